@@ -51,7 +51,8 @@ public final class BlockDevice extends MachineActor<BlockDeviceMessage> {
    */
   public static Behavior<BlockDeviceMessage> create(
       DeviceQueue<BlockDeviceMessage> queue, VirtualClock clock) {
-    return Behaviors.setup(context -> new BlockDevice(queue, clock, context.getSelf()));
+    return Behaviors.setup(
+        context -> new BlockDevice(queue, clock, clock.shortcut(context.getSelf())));
   }
 
   @Override

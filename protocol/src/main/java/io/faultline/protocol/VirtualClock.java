@@ -5,7 +5,7 @@ import akka.actor.typed.ActorRef;
 /**
  * The clock of the machine: the one thing besides messages that its actors are given.
  *
- * <p>Both methods may be called only by an actor of the machine while it handles a message.
+ * <p>Its methods may be called only by an actor of the machine while it handles a message.
  */
 public interface VirtualClock {
 
@@ -21,4 +21,9 @@ public interface VirtualClock {
    * @param message what it is told
    */
   <T> void tellAfter(long delayNanos, ActorRef<T> receiver, T message);
+
+  /** A reference that equals a given one and is cheaper to tell: for actors on a fault's way. */
+  default <T> ActorRef<T> shortcut(ActorRef<T> actor) {
+    return actor;
+  }
 }

@@ -26,15 +26,23 @@ final class PageListFormat implements TraceFormat {
         "Reads and writes are not told apart: all are reads.");
     TraceLines line = new TraceLines(in);
     to.thread(1, 1);
-    while (line.next()) {
-      long page = line.decimal();
+    for (long page = nextPage(line); page >= 0; page = nextPage(line)) {
+      to.time(1);
+      to.access(page, false);
+    }
+  }
+
+  /** The page of the next line; -1 at the end. */
+  private static long nextPage(TraceLines line) throws IOException {
+    long page = line.shortNumberLine();
+    if (page < 0 && line.next()) {
+      page = line.decimal();
       if (!line.ended() || page < 0 || page > Addresses.LAST_PAGE) {
         throw line.wrong(
             "a line is a decimal page number (for addresses, put 'address' above them: that is"
                 + " csv)");
       }
-      to.time(1);
-      to.access(page, false);
     }
+    return page;
   }
 }

@@ -187,16 +187,11 @@ final class TraceLines {
   long decimal() {
     int from = at;
     long eight = (long) EIGHT.get(text, from);
-    // the upper half of a digit is 3, and still is with 6 added
-    long others = ((eight ^ ZEROS) | ((eight + 6 * ONES) ^ ZEROS)) & ~LOWER_HALVES;
-    int digits = Math.min(Long.numberOfTrailingZeros(others) >>> 3, end - from);
+    int digits = Math.min(digits(eight), end - from);
     if (digits == 0) {
       return -1;
     }
-    long values = (eight << ((Long.BYTES - digits) << 3)) & LOWER_HALVES;
-    long pairs = (values * (1 + (10 << 8))) >>> 8;
-    long fours = ((pairs & 0x00ff00ff00ff00ffL) * (1 + (100 << 16))) >>> 16;
-    long value = ((fours & 0x0000ffff0000ffffL) * (1 + (10_000L << 32))) >>> 32;
+    long value = value(eight, digits);
     int i = from + digits;
     if (digits < Long.BYTES) {
       at = i;
@@ -211,6 +206,42 @@ final class TraceLines {
     }
     at = i;
     return i - from > 18 ? -1 : value;
+  }
+
+  /**
+   * Takes the next line if it is nothing but a decimal number of up to seven digits, faster than
+   * {@link #next} and {@link #decimal}.
+   *
+   * @return the number; -1 if no line was taken
+   */
+  long shortNumberLine() {
+    if (next + Long.BYTES > filled) {
+      return -1;
+    }
+    long eight = (long) EIGHT.get(text, next);
+    int digits = digits(eight);
+    if (digits == 0 || digits == Long.BYTES || text[next + digits] != '\n') {
+      return -1;
+    }
+    in.atLine(++line);
+    returned = false;
+    next += digits + 1;
+    return value(eight, digits);
+  }
+
+  /** How many of eight bytes are digits, before the first that is none. */
+  private static int digits(long eight) {
+    // the upper half of a digit is 3, and still is with 6 added
+    long others = ((eight ^ ZEROS) | ((eight + 6 * ONES) ^ ZEROS)) & ~LOWER_HALVES;
+    return Long.numberOfTrailingZeros(others) >>> 3;
+  }
+
+  /** The number that the first 1 to 8 of eight bytes spell. */
+  private static long value(long eight, int digits) {
+    long values = (eight << ((Long.BYTES - digits) << 3)) & LOWER_HALVES;
+    long pairs = (values * (1 + (10 << 8))) >>> 8;
+    long fours = ((pairs & 0x00ff00ff00ff00ffL) * (1 + (100 << 16))) >>> 16;
+    return ((fours & 0x0000ffff0000ffffL) * (1 + (10_000L << 32))) >>> 32;
   }
 
   /**

@@ -116,7 +116,14 @@ public final class Cpus extends MachineActor<CpusMessage> {
     return Behaviors.setup(
         context ->
             new Cpus(
-                clock, scheduler, cpus, tasks, timeSliceNanos, time, turns, context.getSelf()));
+                clock,
+                scheduler,
+                cpus,
+                tasks,
+                timeSliceNanos,
+                time,
+                turns,
+                clock.shortcut(context.getSelf())));
   }
 
   @Override

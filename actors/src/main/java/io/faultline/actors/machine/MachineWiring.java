@@ -1,6 +1,7 @@
 package io.faultline.actors.machine;
 
 import akka.actor.typed.ActorRef;
+import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.ActorContext;
 import io.faultline.actors.cpu.Cpus;
 import io.faultline.actors.cpu.Turn;
@@ -53,7 +54,8 @@ record MachineWiring(
       Function<ActorRef<CpusMessage>, Workload.Milestones> milestones) {
     MachineSpec machine = experiment.machine();
     ActorRef<CpusMessage> cpus =
-        context.spawn(
+        actor(
+            context,
             Cpus.create(
                 runtime,
                 machine.cpu().scheduler(),
@@ -68,9 +70,10 @@ record MachineWiring(
       cpus.tell(new CpusMessage.CountHitsAt(statistics.get(0)));
     }
     ActorRef<SwapAreasMessage> swapAreas =
-        context.spawn(SwapAreas.create(state.slots), "swap-areas");
+        actor(context, SwapAreas.create(state.slots), "swap-areas");
     ActorRef<MemoryMessage> memory =
-        context.spawn(
+        actor(
+            context,
             Memory.create(
                 state.memory,
                 new Memory.Surroundings(
@@ -84,7 +87,8 @@ record MachineWiring(
                     cpus)),
             "memory");
     ActorRef<SwapCacheMessage> swapCache =
-        context.spawn(
+        actor(
+            context,
             SwapCache.create(
                 state.swapCache,
                 new SwapCache.Surroundings(
@@ -102,7 +106,8 @@ record MachineWiring(
     state.vmas.forEach(
         vma ->
             vmas.add(
-                context.spawn(
+                actor(
+                    context,
                     Vma.create(
                         vma,
                         new Vma.Surroundings(
@@ -122,7 +127,8 @@ record MachineWiring(
                             memory,
                             cpus)),
                     "vma-" + vma.name())));
-    return context.spawn(
+    return actor(
+        context,
         Workload.create(
             plan,
             milestones.apply(cpus),
@@ -143,8 +149,10 @@ record MachineWiring(
       ActorRef<CpusMessage> cpus) {
     return state.zswap == null
         ? null
-        : context.spawn(
-            Zswap.create(state.zswap, new Zswap.Surroundings(memory, runtime, cpus)), "zswap");
+        : actor(
+            context,
+            Zswap.create(state.zswap, new Zswap.Surroundings(memory, runtime, cpus)),
+            "zswap");
   }
 
   private List<ActorRef<ReadaheadMessage>> statistics(ActorContext<?> context) {
@@ -153,7 +161,8 @@ record MachineWiring(
       boolean byAddresses = state.scopes.byAddresses(statistics.size());
       String name = state.scopes.name(statistics.size());
       statistics.add(
-          context.spawn(
+          actor(
+              context,
               ReadaheadStatistics.create(scope, experiment.machine().pageCluster(), byAddresses),
               name));
     }
@@ -186,8 +195,10 @@ record MachineWiring(
     List<ActorRef<BlockDeviceMessage>> devices = new ArrayList<>();
     for (SwapDevices.DevicePlace device : state.devices) {
       devices.add(
-          context.spawn(
-              BlockDevice.create(device.queue(), runtime), "device-" + device.spec().name()));
+          actor(
+              context,
+              BlockDevice.create(device.queue(), runtime),
+              "device-" + device.spec().name()));
     }
     List<SwapCache.Backing> backings = new ArrayList<>();
     for (SwapDevices.AreaPlace area : state.areas) {
@@ -246,7 +257,8 @@ record MachineWiring(
     if (!objects.isEmpty()) {
       Process.Populated written = new Process.Populated(objects, List.of(), 0);
       all.add(
-          context.spawn(Process.create(0, written, List.of(), List.of(), new BitSet()), "objects"));
+          actor(
+              context, Process.create(0, written, List.of(), List.of(), new BitSet()), "objects"));
     }
     all.addAll(new ProcessWiring(experiment, state, runtime, turns, vmas, cpus).spawn(context));
     all.addAll(new BuildWiring(experiment, state, runtime, vmas, statistics, cpus).spawn(context));
@@ -264,11 +276,16 @@ record MachineWiring(
     for (MachineState.SwapoffPlace swapoff : state.swapoffs) {
       int task = state.tasks.size() + swapoffs.size();
       swapoffs.add(
-          context.spawn(
+          actor(
+              context,
               Swapoff.create(task, swapoff.area(), swapoff.spec(), swapoff.record(), surroundings),
               "swapoff-" + swapoff.spec().name()));
     }
     return swapoffs;
+  }
+
+  private <T> ActorRef<T> actor(ActorContext<?> context, Behavior<T> behavior, String name) {
+    return runtime.shortcut(context.spawn(behavior, name));
   }
 
   private JitterSource jitter(String actor) {

@@ -310,13 +310,14 @@ final class ClassicLru implements LruPolicy {
     job.agingActive = agingActive;
     job.ofFiles = index >= FIRST_FILE;
     job.batchSize = 0;
-    while (job.batchSize < n && list.size() > 0) {
-      int frame = list.tail();
-      if (!agingActive && !job.chooses(frames, frame)) {
-        break;
+    if (agingActive || job.shrinking == null) {
+      job.takeTail(frames, list, n);
+    } else {
+      while (job.batchSize < n && list.size() > 0 && job.chooses(frames, list.tail())) {
+        int frame = list.tail();
+        list.remove(frame);
+        job.add(frames, frame);
       }
-      list.remove(frame);
-      job.add(frames, frame);
     }
     (job.ofFiles ? job.group().file() : job.group().anon()).noteScanned(job.batchSize);
     return job.batchSize > 0;
@@ -367,6 +368,14 @@ final class ClassicLru implements LruPolicy {
   @Override
   public void putBack(Group group, int frame, Outcome outcome) {
     ListPair pair = lists(group, frame);
+    if (outcome == Outcome.KEEP) {
+      pair.inactive().addHead(frame);
+    } else {
+      move(group, pair, frame, outcome);
+    }
+  }
+
+  private void move(Group group, ListPair pair, int frame, Outcome outcome) {
     switch (outcome) {
       case ACTIVATE -> {
         vmstat.count(VmstatItem.PGACTIVATE);

@@ -47,6 +47,26 @@ final class FrameList {
     size++;
   }
 
+  /**
+   * Cuts frames off the tail; each still says that it is on this list, until it is isolated.
+   *
+   * @param count at most {@link #size}
+   */
+  void cutTail(int[] into, int count) {
+    int frame = tail;
+    for (int i = 0; i < count; i++) {
+      into[i] = frame;
+      frame = frames.previous(frame);
+    }
+    tail = frame;
+    size -= count;
+    if (frame == Frames.NONE) {
+      head = Frames.NONE;
+    } else {
+      frames.next(frame, Frames.NONE);
+    }
+  }
+
   void remove(int frame) {
     int before = frames.previous(frame);
     int after = frames.next(frame);

@@ -124,7 +124,8 @@ public final class Memory extends MachineActor<MemoryMessage> {
    * @param state owned by this actor from now on
    */
   public static Behavior<MemoryMessage> create(MemoryState state, Surroundings outside) {
-    return Behaviors.setup(context -> new Memory(state, outside, context.getSelf()));
+    return Behaviors.setup(
+        context -> new Memory(state, outside, outside.clock().shortcut(context.getSelf())));
   }
 
   /**

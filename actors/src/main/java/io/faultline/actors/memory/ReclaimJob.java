@@ -126,6 +126,17 @@ final class ReclaimJob {
     outcomes[batchSize++] = Outcome.PENDING;
   }
 
+  /** Makes a batch of the last frames of a list, at most {@link Memory#SWAP_CLUSTER_MAX}. */
+  void takeTail(Frames frames, FrameList list, int most) {
+    batchSize = Math.min(most, list.size());
+    list.cutTail(batch, batchSize);
+    for (int i = 0; i < batchSize; i++) {
+      frames.isolate(batch[i], i);
+      newEntries[i] = SwapEntry.NONE;
+      outcomes[i] = Outcome.PENDING;
+    }
+  }
+
   /** Whether a frame may be isolated; a shrinking of all memory takes no more than has to go. */
   boolean chooses(Frames frames, int frame) {
     if (shrinking != null && !frames.leaves(frame)) {

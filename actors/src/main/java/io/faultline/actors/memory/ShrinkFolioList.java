@@ -24,7 +24,6 @@ import io.faultline.protocol.SwapEntry;
 import io.faultline.protocol.VirtualClock;
 import io.faultline.protocol.VmaMessage.Age;
 import io.faultline.protocol.VmaMessage.Unmap;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -109,7 +108,7 @@ final class ShrinkFolioList {
         unknown[count++] = job.batch[i];
       }
     }
-    return Arrays.copyOf(unknown, count);
+    return count == unknown.length ? unknown : Arrays.copyOf(unknown, count);
   }
 
   /** The swap cache has said who maps the frames of a batch that were not known to be mapped. */
@@ -152,7 +151,7 @@ final class ShrinkFolioList {
         }
       }
     }
-    List<Part> mapped = mapped(job, Outcome.PENDING);
+    List<BatchPart> mapped = BatchPart.all(frames, job, Outcome.PENDING);
     job.answersAwaited = mapped.size();
     if (unmappedCount > 0) {
       int[] dropped = Arrays.copyOf(unmapped, unmappedCount);
@@ -161,7 +160,7 @@ final class ShrinkFolioList {
           .tell(new Drop(job.number, dropped, lru.evictionAge(job.group()), workingset(dropped)));
     }
     boolean lookAround = lru.looksAround() && !job.agingActive;
-    for (Part part : mapped) {
+    for (BatchPart part : mapped) {
       neighbours
           .vma(part.vma())
           .replyTo()
@@ -184,70 +183,6 @@ final class ShrinkFolioList {
     }
   }
 
-  /**
-   * The frames of a batch that one VMA maps.
-   *
-   * @param pages the page of the VMA in each frame
-   * @param rest index in the batch of the first frame that belongs to no part yet
-   */
-  private record Part(int vma, int[] frames, int[] pages, int rest) {}
-
-  /** Mapped frames of the batch with an outcome, by VMA, in the order of their first frames. */
-  private List<Part> mapped(ReclaimJob job, Outcome outcome) {
-    int first = 0;
-    while (first < job.batchSize
-        && (job.outcomes[first] != outcome || frames.vma(job.batch[first]) == Frames.NONE)) {
-      first++;
-    }
-    if (first == job.batchSize) {
-      return List.of();
-    }
-    Part part = part(job, outcome, first, List.of());
-    if (part.rest() == job.batchSize) {
-      return List.of(part);
-    }
-    List<Part> parts = new ArrayList<>();
-    parts.add(part);
-    while (part.rest() < job.batchSize) {
-      part = part(job, outcome, part.rest(), parts);
-      parts.add(part);
-    }
-    return parts;
-  }
-
-  private Part part(ReclaimJob job, Outcome outcome, int first, List<Part> before) {
-    int vma = frames.vma(job.batch[first]);
-    int[] mapped = new int[job.batchSize - first];
-    int[] pages = new int[job.batchSize - first];
-    int count = 0;
-    int rest = job.batchSize;
-    for (int i = first; i < job.batchSize; i++) {
-      if (job.outcomes[i] != outcome) {
-        continue;
-      }
-      int frame = job.batch[i];
-      int owner = frames.vma(frame);
-      if (owner == vma) {
-        mapped[count] = frame;
-        pages[count++] = frames.page(frame);
-      } else if (rest == job.batchSize && owner != Frames.NONE && !belongsTo(before, owner)) {
-        rest = i;
-      }
-    }
-    return count == mapped.length
-        ? new Part(vma, mapped, pages, rest)
-        : new Part(vma, Arrays.copyOf(mapped, count), Arrays.copyOf(pages, count), rest);
-  }
-
-  private static boolean belongsTo(List<Part> parts, int vma) {
-    for (Part part : parts) {
-      if (part.vma() == vma) {
-        return true;
-      }
-    }
-    return false;
-  }
-
   /** {@code folio_check_references}; then old pages go to swap. */
   void aged(ReclaimJob job, Aged answer) {
     int[] aged = answer.frames();
@@ -268,7 +203,7 @@ final class ShrinkFolioList {
           reference == Reference.OLD_WITH_SLOT ? Outcome.UNMAP : Outcome.NEEDS_SLOT;
     }
     job.answersAwaited--;
-    if (job.answersAwaited == 0) {
+    if (job.answersAwaited == 0 && job.outstanding > 0) {
       int pages = lru.writesBehindBatch() ? pagesOut(job) : 0;
       if (pages > 0) {
         long cpuNanos = job.unbilledNanos + pages * costs.reclaimPageNanos();
@@ -348,7 +283,7 @@ final class ShrinkFolioList {
 
   private void unmap(ReclaimJob job) {
     keepUnmapped(job);
-    for (Part part : mapped(job, Outcome.UNMAP)) {
+    for (BatchPart part : BatchPart.all(frames, job, Outcome.UNMAP)) {
       long[] entries = new long[part.frames().length];
       for (int i = 0; i < entries.length; i++) {
         int index = frames.batchIndex(part.frames()[i]);
@@ -448,7 +383,8 @@ final class ShrinkFolioList {
       int frame = job.batch[i];
       Group group = groups.get(frames.group(frame));
       frames.putBack(frame);
-      if (frames.vma(frame) != Frames.NONE || job.outcomes[i] == Outcome.KEEP) {
+      if (frames.leaves(frame)
+          && (frames.vma(frame) != Frames.NONE || job.outcomes[i] == Outcome.KEEP)) {
         frames.stay(frame);
       }
       if (frames.gone(frame) && !frames.writeback(frame)) {

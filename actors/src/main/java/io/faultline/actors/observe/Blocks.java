@@ -20,6 +20,9 @@ public final class Blocks<B> {
 
   private B[] blocks = room(0);
 
+  /** Block 0 once more: most machines have no other. */
+  private @Nullable B first;
+
   @SuppressWarnings("unchecked") // it never leaves this class
   private static <B> B[] room(int length) {
     return (B[]) new Object[length];
@@ -27,6 +30,10 @@ public final class Blocks<B> {
 
   /** The block that has an element; null if there is none yet. */
   public @Nullable B of(int element) {
+    return element < SIZE ? first : later(element);
+  }
+
+  private @Nullable B later(int element) {
     int place = place(element / SIZE);
     return place < 0 ? null : blocks[place];
   }
@@ -52,6 +59,7 @@ public final class Blocks<B> {
     moreBlocks[place] = block;
     numbers = moreNumbers;
     blocks = moreBlocks;
+    first = later(0);
   }
 
   /** The first element from a given one on whose block is there; -1 if there is none. */

@@ -167,10 +167,12 @@ final class Pageout {
         store(zswap, job, frames, fates, written, tags);
         return;
       }
+      int index = 0; // written pages are in the order of their frames
       for (long entry : written) {
         AtOnce atOnce = io.atOnce(entry);
         if (atOnce != null) {
-          fates[indexOf(slots.frame(entry), frames)] = Fate.WRITTEN;
+          index = indexOf(slots.frame(entry), frames, index);
+          fates[index] = Fate.WRITTEN;
           slots.endWriteback(entry);
           slots.delete(entry);
           cpuNanos += atOnce.writeNanos();
@@ -182,8 +184,8 @@ final class Pageout {
     memory.tell(new Evicted(job, frames, fates));
   }
 
-  private static int indexOf(int frame, int[] frames) {
-    int index = 0;
+  private static int indexOf(int frame, int[] frames, int from) {
+    int index = from;
     while (frames[index] != frame) {
       index++;
     }
@@ -241,7 +243,7 @@ final class Pageout {
           references.delete(entry, 0);
         }
       } else {
-        eviction.fates()[indexOf(frame, eviction.frames())] = Fate.FREED;
+        eviction.fates()[indexOf(frame, eviction.frames(), 0)] = Fate.FREED;
         references.delete(entry, 0);
       }
     }

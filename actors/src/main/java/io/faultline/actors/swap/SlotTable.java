@@ -28,7 +28,7 @@ public final class SlotTable {
   /** The page was read ahead, and nobody has mapped it yet. */
   private static final int UNTOUCHED = 256;
 
-  /** A fault waits for the page. */
+  /** A fault waits for the page, and does so whatever becomes of it. */
   private static final int AWAITED = 512;
 
   /** Above the flags stands one more than the task whose miss read the cached page. */
@@ -44,101 +44,23 @@ public final class SlotTable {
    */
   record Waiter(SwapFault fault, boolean major, boolean runs, @Nullable Waiter next) {}
 
+  /** Field of a row: number of ptes and {@link #HAS_CACHE}, below the group. */
+  private static final int MAP = 0;
+
+  private static final int FLAGS = 1;
+
   /**
-   * The slots of an area. What is known of a slot lies together, since a fault wants most of it: in
-   * one cache line. An area of 4 TiB has more than an array can hold, so it is in parts.
+   * The complement of the frame, which is negative; without one the age at which the page was
+   * evicted. The kernel has the page or its shadow in one place as well.
    */
-  private static final class Area {
+  private static final int FRAME_OR_AGE = 2;
 
-    private static final int PART_SHIFT = 24;
-    private static final int PART_MASK = (1 << PART_SHIFT) - 1;
-    private static final int ROW_SHIFT = 2;
+  private static final int CONTENT = 3;
+  private static final int GROUP_SHIFT = 16;
+  private static final int MAP_MASK = (1 << GROUP_SHIFT) - 1;
 
-    /** Number of ptes and {@link #HAS_CACHE}, below the group. */
-    private static final int MAP = 0;
-
-    private static final int FLAGS = 1;
-
-    /**
-     * The complement of the frame, which is negative; without one the age at which the page was
-     * evicted. The kernel has the page or its shadow in one place as well.
-     */
-    private static final int FRAME_OR_AGE = 2;
-
-    private static final int CONTENT = 3;
-
-    private static final int GROUP_SHIFT = 16;
-    private static final int MAP_MASK = (1 << GROUP_SHIFT) - 1;
-
-    final int pages;
-    private final int[][] parts;
-
-    Area(int pages) {
-      this.pages = pages;
-      parts = new int[((pages - 1) >> PART_SHIFT) + 1][];
-      for (int part = 0; part < parts.length; part++) {
-        parts[part] = new int[Math.min(pages - (part << PART_SHIFT), 1 << PART_SHIFT) << ROW_SHIFT];
-      }
-    }
-
-    private int get(int slot, int field) {
-      return parts[slot >> PART_SHIFT][((slot & PART_MASK) << ROW_SHIFT) + field];
-    }
-
-    private void set(int slot, int field, int value) {
-      parts[slot >> PART_SHIFT][((slot & PART_MASK) << ROW_SHIFT) + field] = value;
-    }
-
-    int map(int slot) {
-      return get(slot, MAP) & MAP_MASK;
-    }
-
-    void map(int slot, int map) {
-      set(slot, MAP, (get(slot, MAP) & ~MAP_MASK) | map);
-    }
-
-    int group(int slot) {
-      return get(slot, MAP) >>> GROUP_SHIFT;
-    }
-
-    void group(int slot, int group) {
-      set(slot, MAP, (get(slot, MAP) & MAP_MASK) | group << GROUP_SHIFT);
-    }
-
-    int flags(int slot) {
-      return get(slot, FLAGS);
-    }
-
-    void flags(int slot, int flags) {
-      set(slot, FLAGS, flags);
-    }
-
-    int frame(int slot) {
-      return Math.max(NO_FRAME, ~get(slot, FRAME_OR_AGE));
-    }
-
-    void frame(int slot, int frame) {
-      set(slot, FRAME_OR_AGE, ~frame);
-    }
-
-    int content(int slot) {
-      return get(slot, CONTENT);
-    }
-
-    void content(int slot, int content) {
-      set(slot, CONTENT, content);
-    }
-
-    int evictionAge(int slot) {
-      return get(slot, FRAME_OR_AGE);
-    }
-
-    void evictionAge(int slot, int age) {
-      set(slot, FRAME_OR_AGE, age);
-    }
-  }
-
-  private final Area[] areas;
+  private final int[] areaPages;
+  private final SlotRows rows;
   private final ReadaheadUse use;
   private final CachedFrames frames = new CachedFrames();
   private int cachedPages;
@@ -157,45 +79,37 @@ public final class SlotTable {
    */
   public SlotTable(int[] areaPages, ReadaheadUse use) {
     this.use = use;
-    areas = new Area[areaPages.length];
-    for (int i = 0; i < areas.length; i++) {
-      areas[i] = new Area(areaPages[i]);
-    }
-  }
-
-  private Area area(long entry) {
-    return areas[SwapEntry.area(entry)];
+    this.areaPages = areaPages.clone();
+    this.rows = new SlotRows(areaPages);
   }
 
   /** Size of the area that an entry lies in, in pages, header included. */
   public int areaPages(long entry) {
-    return area(entry).pages;
+    return areaPages[SwapEntry.area(entry)];
   }
 
   /** Number of ptes that refer to a slot. */
   public int count(long entry) {
-    return area(entry).map(SwapEntry.slot(entry)) & ~HAS_CACHE;
+    return rows.get(entry, MAP) & MAP_MASK & ~HAS_CACHE;
   }
 
   private void refer(long entry, int more) {
-    Area area = area(entry);
-    int slot = SwapEntry.slot(entry);
-    area.map(slot, area.map(slot) + more);
+    rows.part(entry)[SlotRows.row(entry) + MAP] += more;
   }
 
   /** Whether nothing refers to a slot. */
   public boolean free(long entry) {
-    return area(entry).map(SwapEntry.slot(entry)) == 0;
+    return (rows.get(entry, MAP) & MAP_MASK) == 0;
   }
 
   /** Whether the swap cache has a slot's page, or is about to. */
   public boolean cached(long entry) {
-    return (area(entry).map(SwapEntry.slot(entry)) & HAS_CACHE) != 0;
+    return (rows.get(entry, MAP) & HAS_CACHE) != 0;
   }
 
   /** Frame of a cached page; -1 while it is being charged. */
   public int frame(long entry) {
-    return area(entry).frame(SwapEntry.slot(entry));
+    return Math.max(NO_FRAME, ~rows.get(entry, FRAME_OR_AGE));
   }
 
   /** The same by frames. */
@@ -210,20 +124,18 @@ public final class SlotTable {
 
   /** Tag of what a cached page holds. */
   int content(long entry) {
-    return area(entry).content(SwapEntry.slot(entry));
+    return rows.get(entry, CONTENT);
   }
 
   /** Age of its group's LRU lists when a slot's page was evicted. */
   int evictionAge(long entry) {
     int frame = frame(entry);
-    return frame == NO_FRAME
-        ? area(entry).evictionAge(SwapEntry.slot(entry))
-        : frames.evictionAge(frame);
+    return frame == NO_FRAME ? rows.get(entry, FRAME_OR_AGE) : frames.evictionAge(frame);
   }
 
   /** Group that a slot's page was charged to. */
   public int group(long entry) {
-    return area(entry).group(SwapEntry.slot(entry));
+    return rows.get(entry, MAP) >>> GROUP_SHIFT;
   }
 
   boolean locked(long entry) {
@@ -261,19 +173,15 @@ public final class SlotTable {
   }
 
   private boolean flag(long entry, int flag) {
-    return (area(entry).flags(SwapEntry.slot(entry)) & flag) != 0;
+    return (rows.get(entry, FLAGS) & flag) != 0;
   }
 
   private void set(long entry, int flag) {
-    Area area = area(entry);
-    int slot = SwapEntry.slot(entry);
-    area.flags(slot, area.flags(slot) | flag);
+    rows.part(entry)[SlotRows.row(entry) + FLAGS] |= flag;
   }
 
   private void clear(long entry, int flag) {
-    Area area = area(entry);
-    int slot = SwapEntry.slot(entry);
-    area.flags(slot, area.flags(slot) & ~flag);
+    rows.part(entry)[SlotRows.row(entry) + FLAGS] &= ~flag;
   }
 
   /** Takes a slot into the cache that no fault asks for; it is locked and has no frame yet. */
@@ -297,10 +205,10 @@ public final class SlotTable {
   }
 
   private void take(long entry, int reader, int flags) {
-    Area area = area(entry);
-    int slot = SwapEntry.slot(entry);
-    area.map(slot, area.map(slot) | HAS_CACHE);
-    area.flags(slot, awaited(area, slot) | flags | ((reader + 1) << READER_SHIFT));
+    int[] part = rows.part(entry);
+    int row = SlotRows.row(entry);
+    part[row + MAP] |= HAS_CACHE;
+    part[row + FLAGS] = (part[row + FLAGS] & AWAITED) | flags | ((reader + 1) << READER_SHIFT);
     cachedPages++;
   }
 
@@ -320,19 +228,14 @@ public final class SlotTable {
 
   /** Leaves a taken slot that got no frame: it is on swap alone again. */
   void untake(long entry) {
-    Area area = area(entry);
-    int slot = SwapEntry.slot(entry);
-    if ((area.flags(slot) & UNTOUCHED) != 0) {
-      use.notReadAhead(readerIn(area.flags(slot)));
+    int[] part = rows.part(entry);
+    int row = SlotRows.row(entry);
+    if ((part[row + FLAGS] & UNTOUCHED) != 0) {
+      use.notReadAhead(readerIn(part[row + FLAGS]));
     }
-    area.map(slot, area.map(slot) & ~HAS_CACHE);
-    area.flags(slot, awaited(area, slot));
+    part[row + MAP] &= ~HAS_CACHE;
+    part[row + FLAGS] &= AWAITED;
     cachedPages--;
-  }
-
-  /** Who waits for a page does so whatever becomes of it. */
-  private static int awaited(Area area, int slot) {
-    return area.flags(slot) & AWAITED;
   }
 
   private static int readerIn(int flags) {
@@ -341,7 +244,7 @@ public final class SlotTable {
 
   /** Task whose miss read a cached page; -1 if none did. */
   int reader(long entry) {
-    return readerIn(area(entry).flags(SwapEntry.slot(entry)));
+    return readerIn(rows.get(entry, FLAGS));
   }
 
   /** Task that read a cached page ahead which nobody has touched yet; -1 if there is none. */
@@ -351,9 +254,9 @@ public final class SlotTable {
 
   /** The first slot behind a given one of the same area that is not free; none if there is none. */
   long nextInUse(long after) {
-    Area area = area(after);
-    for (int slot = SwapEntry.slot(after) + 1; slot < area.pages; slot++) {
-      if (area.map(slot) != 0) {
+
+    for (int slot = SwapEntry.slot(after) + 1; slot < areaPages(after); slot++) {
+      if (!free(SwapEntry.of(SwapEntry.area(after), slot))) {
         return SwapEntry.of(SwapEntry.area(after), slot);
       }
     }
@@ -362,14 +265,14 @@ public final class SlotTable {
 
   /** Gives a taken slot its frame. */
   void assign(long entry, int frame) {
-    area(entry).frame(SwapEntry.slot(entry), frame);
+    rows.set(entry, FRAME_OR_AGE, ~frame);
     frames.holds(frame, entry);
   }
 
   /** The page has been read. */
   void unlock(long entry, int content) {
     clear(entry, LOCKED);
-    area(entry).content(SwapEntry.slot(entry), content);
+    rows.set(entry, CONTENT, content);
   }
 
   /**
@@ -391,12 +294,12 @@ public final class SlotTable {
 
   /** A pte maps the cached page and gives up its reference on the slot ({@code swap_free}). */
   void map(long entry, int vma, int page) {
-    Area area = area(entry);
-    int slot = SwapEntry.slot(entry);
-    frames.mapped(area.frame(slot), vma, page);
-    area.map(slot, area.map(slot) - 1);
-    int flags = area.flags(slot);
-    area.flags(slot, (flags & ~UNTOUCHED) | MAPPED);
+    int[] part = rows.part(entry);
+    int row = SlotRows.row(entry);
+    frames.mapped(~part[row + FRAME_OR_AGE], vma, page);
+    part[row + MAP] -= 1;
+    int flags = part[row + FLAGS];
+    part[row + FLAGS] = (flags & ~UNTOUCHED) | MAPPED;
     if ((flags & UNTOUCHED) != 0) {
       use.touched(readerIn(flags));
     }
@@ -404,36 +307,32 @@ public final class SlotTable {
 
   /** Adds an unmapped page that is new to swap; it is written next. */
   void add(long entry, int frame, int group) {
-    Area area = area(entry);
-    int slot = SwapEntry.slot(entry);
-    area.map(slot, HAS_CACHE);
-    area.flags(slot, awaited(area, slot));
-    area.group(slot, group);
-    area.frame(slot, frame);
+    int[] part = rows.part(entry);
+    int row = SlotRows.row(entry);
+    part[row + MAP] = group << GROUP_SHIFT | HAS_CACHE;
+    part[row + FLAGS] &= AWAITED;
+    part[row + FRAME_OR_AGE] = ~frame;
     frames.holds(frame, entry);
     cachedPages++;
   }
 
   /** Ptes of the cached page became swap entries ({@code swap_duplicate}). */
   void unmap(long entry, int ptes, int evictionAge) {
-    Area area = area(entry);
-    int slot = SwapEntry.slot(entry);
-    area.map(slot, area.map(slot) + ptes);
+    int[] part = rows.part(entry);
+    int row = SlotRows.row(entry);
+    part[row + MAP] += ptes;
     clear(entry, MAPPED);
-    frames.unmapped(area.frame(slot), evictionAge);
+    frames.unmapped(~part[row + FRAME_OR_AGE], evictionAge);
   }
 
   /** A page that was laid out remembers what another one does that was pushed out. */
   public void rememberEviction(long entry, SlotTable pushedOut, long entryThere) {
-    area(entry).evictionAge(SwapEntry.slot(entry), pushedOut.evictionAge(entryThere));
+    rows.set(entry, FRAME_OR_AGE, pushedOut.evictionAge(entryThere));
   }
 
   /** A pte refers to a free slot, whose page was written past the swap cache. */
   void writtenPastCache(long entry, int group) {
-    Area area = area(entry);
-    int slot = SwapEntry.slot(entry);
-    area.map(slot, 1);
-    area.group(slot, group);
+    rows.part(entry)[SlotRows.row(entry) + MAP] = group << GROUP_SHIFT | 1;
   }
 
   /** Another pte refers to a slot ({@code swap_duplicate}). */
@@ -465,7 +364,7 @@ public final class SlotTable {
   void beginWriteback(long entry, int content) {
     set(entry, WRITEBACK | READAHEAD);
     clear(entry, DIRTY);
-    area(entry).content(SwapEntry.slot(entry), content);
+    rows.set(entry, CONTENT, content);
   }
 
   /** Has the slot freed when the page has been written. */
@@ -481,15 +380,15 @@ public final class SlotTable {
 
   /** Takes a page out of the swap cache ({@code delete_from_swap_cache}). */
   void delete(long entry) {
-    Area area = area(entry);
-    int slot = SwapEntry.slot(entry);
-    if ((area.flags(slot) & UNTOUCHED) != 0) {
-      use.dropped(readerIn(area.flags(slot)));
+    int[] part = rows.part(entry);
+    int row = SlotRows.row(entry);
+    if ((part[row + FLAGS] & UNTOUCHED) != 0) {
+      use.dropped(readerIn(part[row + FLAGS]));
     }
-    area.map(slot, area.map(slot) & ~HAS_CACHE);
-    area.flags(slot, awaited(area, slot));
-    int frame = area.frame(slot);
-    area.evictionAge(slot, frames.evictionAge(frame));
+    part[row + MAP] &= ~HAS_CACHE;
+    part[row + FLAGS] &= AWAITED;
+    int frame = ~part[row + FRAME_OR_AGE];
+    part[row + FRAME_OR_AGE] = frames.evictionAge(frame);
     frames.slotGone(frame);
     cachedPages--;
   }
@@ -542,11 +441,10 @@ public final class SlotTable {
    * @param evictionAge age of the group's LRU lists when the page was evicted
    */
   public void layOut(long entry, int group, int evictionAge) {
-    Area area = area(entry);
-    int slot = SwapEntry.slot(entry);
-    area.map(slot, 1);
-    area.group(slot, group);
-    area.evictionAge(slot, evictionAge);
+    int[] part = rows.part(entry);
+    int row = SlotRows.row(entry);
+    part[row + MAP] = group << GROUP_SHIFT | 1;
+    part[row + FRAME_OR_AGE] = evictionAge;
   }
 
   /** Has a slot that was laid out be in the swap cache as well, its page unmapped and written. */

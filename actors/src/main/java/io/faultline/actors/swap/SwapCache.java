@@ -169,7 +169,8 @@ public final class SwapCache extends MachineActor<SwapCacheMessage> {
    * @param state owned by this actor from now on
    */
   public static Behavior<SwapCacheMessage> create(SwapCacheState state, Surroundings outside) {
-    return Behaviors.setup(context -> new SwapCache(state, outside, context.getSelf()));
+    return Behaviors.setup(
+        context -> new SwapCache(state, outside, outside.clock().shortcut(context.getSelf())));
   }
 
   @Override

@@ -35,9 +35,9 @@ final class Foundation {
   MachineQueue newQueue(String receiver) {
     DeliveryListener.Receiver told = listener == null ? null : listener.created(receiver);
     MachineQueue queue =
-        parallel
-            ? new SharedQueue(receiver, carriers, told)
-            : new RingQueue(receiver, carriers, told);
+        carriers instanceof SingleCarrier single
+            ? new RingQueue(receiver, single, told)
+            : new SharedQueue(receiver, carriers, told);
     queues.add(queue);
     return queue;
   }

@@ -20,10 +20,6 @@ abstract sealed class MachineQueue implements MessageQueue, UnboundedMessageQueu
     this.listener = listener;
   }
 
-  final Carriers carriers() {
-    return carriers;
-  }
-
   abstract void add(Envelope envelope);
 
   abstract @Nullable Envelope poll();
@@ -55,11 +51,15 @@ abstract sealed class MachineQueue implements MessageQueue, UnboundedMessageQueu
     Envelope envelope = poll();
     if (envelope != null) {
       countDelivery();
-      if (listener != null) {
-        listener.delivered(carriers.now(), envelope.message());
-      }
+      tellListener(envelope.message());
     }
     return envelope;
+  }
+
+  final void tellListener(Object message) {
+    if (listener != null) {
+      listener.delivered(carriers.now(), message);
+    }
   }
 
   /** Called by Akka when the actor has stopped. */

@@ -22,23 +22,39 @@ final class RingQueue extends MachineQueue implements Runnable {
 
   private static final int OPEN = Mailbox.Open();
 
-  private @Nullable Envelope[] ring = new Envelope[8];
+  private final SingleCarrier carrier;
+
+  /** Messages, in an {@link Envelope} if they came by Akka's way. */
+  private @Nullable Object[] ring = new Object[8];
+
   private int head;
   private int size;
   private @Nullable Mailbox mailbox;
   private boolean runnable;
   private @Nullable MachineActor<?> actor;
 
-  RingQueue(String receiver, Carriers carriers, DeliveryListener.@Nullable Receiver listener) {
-    super(receiver, carriers, listener);
+  /** Whether the mailbox was open and without system messages, and Akka has not called since. */
+  private boolean undisturbed;
+
+  RingQueue(String receiver, SingleCarrier carrier, DeliveryListener.@Nullable Receiver listener) {
+    super(receiver, carrier, listener);
+    this.carrier = carrier;
   }
 
-  /** Adds a message, and has the actor take a turn unless it waits for one. Only on the carrier. */
-  void post(Mailbox owner, Envelope envelope) {
-    add(envelope);
+  /**
+   * Adds a message, and has the actor take a turn unless it waits for one.
+   *
+   * @return false, and nothing is done, on any thread but the carrier
+   */
+  boolean post(Mailbox owner, Object message) {
+    if (!carrier.onCarrier()) {
+      return false;
+    }
+    append(message);
     if (!runnable) {
       takeTurn(owner);
     }
+    return true;
   }
 
   /**
@@ -48,6 +64,7 @@ final class RingQueue extends MachineQueue implements Runnable {
    * @return whether it waits for a turn from now on
    */
   boolean registerForTurn(Mailbox owner, boolean hasMessage, boolean hasSystemMessage) {
+    undisturbed = false;
     if (runnable || !(hasMessage || owner.canBeScheduledForExecution(false, hasSystemMessage))) {
       return false;
     }
@@ -56,19 +73,47 @@ final class RingQueue extends MachineQueue implements Runnable {
   }
 
   private void takeTurn(Mailbox owner) {
-    mailbox = owner;
+    if (mailbox == null) {
+      mailbox = owner;
+    }
     runnable = true;
-    carriers().execute(this);
+    carrier.queue(this);
   }
 
+  /**
+   * An actor whose behaviour never changes is handed its message as it is: nobody but the machine
+   * tells it anything. Akka asks of each whether it is of this or that interface of its own, and
+   * the answer no is dear on a JVM before 23 (JDK-8180450).
+   */
   @Override
   public void run() {
-    Mailbox owner = mailbox();
+    MachineActor<?> known = actor;
+    if (known == null || !undisturbed || size == 0) {
+      runByAkka(mailbox());
+      return;
+    }
+    Object posted = take();
+    Object message = posted instanceof Envelope envelope ? envelope.message() : posted;
     try {
-      if (owner.currentStatus() == OPEN && !owner.hasSystemMessages()) {
+      carrier.deliveries++;
+      tellListener(message);
+      receive(known, message);
+    } finally {
+      if (size > 0 || !undisturbed) {
+        carrier.queue(this);
+      } else {
+        runnable = false;
+      }
+    }
+  }
+
+  private void runByAkka(Mailbox owner) {
+    try {
+      if (isOpen(owner)) {
         Envelope envelope = dequeue();
         if (envelope != null) {
-          receive(owner.actor(), envelope);
+          owner.actor().invoke(envelope);
+          actor = machineActor(owner.actor().actor());
         }
       } else {
         owner.run();
@@ -76,30 +121,32 @@ final class RingQueue extends MachineQueue implements Runnable {
     } finally {
       runnable = false;
       registerForTurn(owner, size > 0, false);
+      undisturbed = isOpen(owner);
     }
   }
 
-  /**
-   * What {@link ActorCell#invoke} does. An actor whose behaviour never changes is handed its
-   * message as it is: nobody but the machine tells it anything. Akka asks of each whether it is of
-   * this or that interface of its own, and the answer no is dear on a JVM before 23 (JDK-8180450).
-   */
-  private void receive(ActorCell cell, Envelope envelope) {
-    if (actor == null) {
-      cell.invoke(envelope);
-      actor = machineActor(cell.actor());
-      return;
-    }
+  private static boolean isOpen(Mailbox owner) {
+    return owner.currentStatus() == OPEN && !owner.hasSystemMessages();
+  }
+
+  private void receive(MachineActor<?> known, Object message) {
     try {
-      actor.receive(envelope.message());
+      known.receive(message);
     } catch (Throwable thrown) {
       if (!NonFatal.apply(thrown)) {
         throw thrown;
       }
-      cell.currentMessage_$eq(envelope);
-      cell.handleInvokeFailure(List$.MODULE$.<ActorRef>empty(), thrown);
-      cell.currentMessage_$eq(null);
+      failed(message, thrown);
     }
+  }
+
+  /** What {@link ActorCell#invoke} does with a failure. */
+  private void failed(Object message, Throwable thrown) {
+    undisturbed = false;
+    ActorCell cell = mailbox().actor();
+    cell.currentMessage_$eq(wrapped(message));
+    cell.handleInvokeFailure(List$.MODULE$.<ActorRef>empty(), thrown);
+    cell.currentMessage_$eq(null);
   }
 
   /** The behaviour of an actor, for good, if it is one of these and nothing is wrapped round it. */
@@ -117,14 +164,18 @@ final class RingQueue extends MachineQueue implements Runnable {
 
   @Override
   void add(Envelope envelope) {
+    append(envelope);
+  }
+
+  private void append(Object message) {
     if (size == ring.length) {
       grow();
     }
-    ring[(head + size++) & (ring.length - 1)] = envelope;
+    ring[(head + size++) & (ring.length - 1)] = message;
   }
 
   private void grow() {
-    @Nullable Envelope[] larger = new Envelope[size * 2];
+    @Nullable Object[] larger = new Object[size * 2];
     System.arraycopy(ring, head, larger, 0, size - head);
     System.arraycopy(ring, 0, larger, size - head, head);
     ring = larger;
@@ -133,10 +184,17 @@ final class RingQueue extends MachineQueue implements Runnable {
 
   @Override
   @Nullable Envelope poll() {
-    if (size == 0) {
-      return null;
-    }
-    Envelope first = ring[head];
+    return size == 0 ? null : wrapped(take());
+  }
+
+  private Envelope wrapped(Object posted) {
+    return posted instanceof Envelope envelope
+        ? envelope
+        : Envelope.apply(posted, ActorRef.noSender(), mailbox().actor().system());
+  }
+
+  private Object take() {
+    Object first = Objects.requireNonNull(ring[head]);
     ring[head] = null;
     head = (head + 1) & (ring.length - 1);
     size--;
@@ -145,7 +203,7 @@ final class RingQueue extends MachineQueue implements Runnable {
 
   @Override
   void countDelivery() {
-    carriers().deliveries++;
+    carrier.deliveries++;
   }
 
   @Override

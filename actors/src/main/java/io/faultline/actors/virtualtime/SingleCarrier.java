@@ -48,6 +48,11 @@ final class SingleCarrier extends Carriers {
     }
   }
 
+  /** {@link #execute} for who knows to be on the carrier. */
+  void queue(Runnable task) {
+    queue.add(task);
+  }
+
   @Override
   void schedule(long delayNanos, Timer timer) {
     timers.add(Math.addExact(now(), delayNanos), timer);

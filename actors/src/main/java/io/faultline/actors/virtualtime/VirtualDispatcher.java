@@ -41,9 +41,7 @@ final class VirtualDispatcher extends Dispatcher {
   @Override
   public void dispatch(ActorCell receiver, Envelope envelope) {
     Mailbox mailbox = receiver.mailbox();
-    if (mailbox.messageQueue() instanceof RingQueue queue && carriers.onCarrier()) {
-      queue.post(mailbox, envelope);
-    } else {
+    if (!(mailbox.messageQueue() instanceof RingQueue queue && queue.post(mailbox, envelope))) {
       super.dispatch(receiver, envelope);
     }
   }

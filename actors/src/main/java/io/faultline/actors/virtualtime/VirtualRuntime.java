@@ -290,6 +290,11 @@ public final class VirtualRuntime implements VirtualClock, AutoCloseable {
     }
   }
 
+  @Override
+  public <T> ActorRef<T> shortcut(ActorRef<T> actor) {
+    return Shortcut.to(actor);
+  }
+
   /** How many messages the machine's actors have received. Only at rest. */
   public long deliveries() {
     return foundation.deliveries();

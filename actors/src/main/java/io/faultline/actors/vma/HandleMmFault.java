@@ -356,8 +356,12 @@ final class HandleMmFault {
     long mayTake = Math.min(runQuantumNanos, fault.sliceEnd() - clock.now());
     if (fault.mayGoOn(owed, mayTake)) {
       fault.goOn(told, latency, owed);
-      return;
+    } else {
+      endRun(fault, told, latency, owed);
     }
+  }
+
+  private static void endRun(FaultInProgress fault, Served told, long latency, long owed) {
     Touched touched =
         new Touched(
             fault.accesses(),

@@ -357,6 +357,10 @@ public final class PageTable {
 
   /** Whether a fault on the page is in progress in any row: the page is locked. */
   boolean locked(int page) {
+    return rowPages == flags.length ? inFault(page) : lockedInAnyRow(page);
+  }
+
+  private boolean lockedInAnyRow(int page) {
     for (int other = firstPte(page); other < flags.length; other += rowPages) {
       if ((flags[other] & IN_FAULT) != 0) {
         return true;

@@ -40,9 +40,10 @@ final class Rmap {
   /** {@code folio_referenced}: answered with {@link Aged}. */
   void age(Age age) {
     Reference[] references = new Reference[age.frames().length];
+    int[] ptes = ptesOf(age.frames(), age.pages());
     young.clear();
     for (int i = 0; i < references.length; i++) {
-      references[i] = reference(age.frames()[i], age.pages()[i]);
+      references[i] = reference(age.frames()[i], ptes[i]);
       if (age.lookAround() && references[i].young()) {
         young.lookAround(age.pages()[i]);
       }
@@ -57,20 +58,17 @@ final class Rmap {
         new Walked(walk.job(), state.vma(), young.around(), young.densePmds(), young.looked()));
   }
 
-  private Reference reference(int frame, int page) {
-    if (table.locked(page)) {
+  private Reference reference(int frame, int first) {
+    if (first == NOWHERE || table.locked(first)) {
       return Reference.BUSY;
     }
-    int mapped = NOWHERE;
-    int young = 0;
-    for (int pte = table.firstPte(page); pte < table.pages(); pte += table.rowPages()) {
+    int mapped = first;
+    int young = table.clearYoung(first) ? 1 : 0;
+    for (int pte = first + table.rowPages(); pte < table.pages(); pte += table.rowPages()) {
       if (table.frame(pte) == frame) {
         mapped = pte;
         young += table.clearYoung(pte) ? 1 : 0;
       }
-    }
-    if (mapped == NOWHERE) {
-      return Reference.BUSY;
     }
     boolean slot = table.entry(mapped) != SwapEntry.NONE;
     if (young == 0 || accessesAreTold) {
@@ -84,6 +82,7 @@ final class Rmap {
   /** {@code try_to_unmap}: hands pages to the swap cache, and busy ones back to memory. */
   void unmap(Unmap unmap) {
     int asked = unmap.frames().length;
+    int[] found = ptesOf(unmap.frames(), unmap.pages());
     int[] frames = new int[asked];
     long[] entries = new long[asked];
     boolean[] dirty = new boolean[asked];
@@ -94,7 +93,7 @@ final class Rmap {
     int count = 0;
     int busyCount = 0;
     for (int i = 0; i < asked; i++) {
-      int page = pteOf(unmap.frames()[i], unmap.pages()[i]);
+      int page = found[i];
       long slot = page == NOWHERE ? SwapEntry.NONE : table.entry(page);
       long entry = unmap.entries()[i] == SwapEntry.NONE ? slot : unmap.entries()[i];
       if (page == NOWHERE
@@ -134,6 +133,19 @@ final class Rmap {
     }
   }
 
+  /**
+   * The first pte that maps each frame at its page. The page table is read in a loop of its own, in
+   * which the processor fetches many of its lines at once.
+   */
+  private int[] ptesOf(int[] frames, int[] pages) {
+    int[] ptes = new int[frames.length];
+    for (int i = 0; i < ptes.length; i++) {
+      int first = table.firstPte(pages[i]);
+      ptes[i] = table.frame(first) == frames[i] ? first : pteOf(frames[i], first);
+    }
+    return ptes;
+  }
+
   /** Finds the pte that maps a frame at a page, in any row. */
   private int pteOf(int frame, int page) {
     for (int pte = table.firstPte(page); pte < table.pages(); pte += table.rowPages()) {
@@ -146,8 +158,9 @@ final class Rmap {
 
   /** Replaces all ptes of a frame and returns their number. */
   private int unmap(int frame, int first, long entry) {
-    int ptes = 0;
-    for (int pte = first; pte < table.pages(); pte += table.rowPages()) {
+    table.unmap(first, entry);
+    int ptes = 1;
+    for (int pte = first + table.rowPages(); pte < table.pages(); pte += table.rowPages()) {
       if (table.frame(pte) == frame) {
         table.unmap(pte, entry);
         ptes++;

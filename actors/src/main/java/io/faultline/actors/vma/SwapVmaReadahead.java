@@ -29,7 +29,7 @@ final class SwapVmaReadahead {
 
   /** Counts a fault that found its page in the swap cache, if the VMA decides its own windows. */
   void noteHit(SwapFault fault, boolean flagged, int provider) {
-    if (decides && countsHit(state.fault(fault.task()).walk())) {
+    if (decides && (!fault.unuse() || countsHit(state.fault(fault.task()).walk()))) {
       state.noteHit(fault.page(), fault.task(), provider, flagged);
     }
   }

@@ -126,7 +126,8 @@ public final class Vma extends MachineActor<VmaMessage> {
    * @param state its page table and faults, owned by this actor from now on
    */
   public static Behavior<VmaMessage> create(VmaState state, Surroundings outside) {
-    return Behaviors.setup(context -> new Vma(state, outside, context.getSelf()));
+    return Behaviors.setup(
+        context -> new Vma(state, outside, outside.clock().shortcut(context.getSelf())));
   }
 
   @Override

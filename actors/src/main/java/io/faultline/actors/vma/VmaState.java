@@ -231,20 +231,22 @@ public final class VmaState {
   /** The fault that a task is in or may come to be in. */
   FaultInProgress fault(int task) {
     FaultInProgress fault = faultOf(task);
-    if (fault == null) {
-      fault = new FaultInProgress(task);
-      int place = allFaults.size();
-      while (place > 0 && allFaults.get(place - 1).task() > task) {
-        place--;
-      }
-      allFaults.add(place, fault);
-      @Nullable FaultInProgress[] block = faults.of(task);
-      if (block == null) {
-        block = new FaultInProgress[Blocks.SIZE];
-        faults.put(task, block);
-      }
-      block[task & (Blocks.SIZE - 1)] = fault;
+    return fault == null ? firstFault(task) : fault;
+  }
+
+  private FaultInProgress firstFault(int task) {
+    FaultInProgress fault = new FaultInProgress(task);
+    int place = allFaults.size();
+    while (place > 0 && allFaults.get(place - 1).task() > task) {
+      place--;
     }
+    allFaults.add(place, fault);
+    @Nullable FaultInProgress[] block = faults.of(task);
+    if (block == null) {
+      block = new FaultInProgress[Blocks.SIZE];
+      faults.put(task, block);
+    }
+    block[task & (Blocks.SIZE - 1)] = fault;
     return fault;
   }
 

@@ -130,7 +130,7 @@ public final class Task extends MachineActor<TaskMessage> {
                 runQuantumNanos,
                 pastFaults,
                 turnEnds,
-                context.getSelf(),
+                clock.shortcut(context.getSelf()),
                 vma,
                 cpus));
   }

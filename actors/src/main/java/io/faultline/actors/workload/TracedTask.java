@@ -116,7 +116,14 @@ public final class TracedTask extends MachineActor<TaskMessage> {
       Surroundings outside) {
     return Behaviors.setup(
         context ->
-            new TracedTask(task, cursor, accesses, slowdown, record, outside, context.getSelf()));
+            new TracedTask(
+                task,
+                cursor,
+                accesses,
+                slowdown,
+                record,
+                outside,
+                outside.clock().shortcut(context.getSelf())));
   }
 
   @Override
