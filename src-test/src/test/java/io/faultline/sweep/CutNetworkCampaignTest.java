@@ -3,6 +3,7 @@ package io.faultline.sweep;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.app.Program;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -26,8 +27,31 @@ class CutNetworkCampaignTest {
     return "127.0.0." + (10 + number);
   }
 
+  /** Where a process listens that others reach through a relay. */
+  private static InetSocketAddress freeAt(int number) throws IOException {
+    InetAddress host = InetAddress.getByName(host(number));
+    return new InetSocketAddress(host, Nodes.freePort(host));
+  }
+
+  private static String relay(Network network, InetSocketAddress bound) throws IOException {
+    return "127.0.0.1:" + network.relayTo(bound).getPort();
+  }
+
+  private static String text(InetSocketAddress bound) {
+    return bound.getAddress().getHostAddress() + ":" + bound.getPort();
+  }
+
   private static long joined(Program node) {
     return node.said().lines().filter("faultline: joined"::equals).count();
+  }
+
+  /** Settings with which a process calls others from its own host, as relays have to know. */
+  private String callingFrom(InetSocketAddress bound) throws IOException {
+    String host = bound.getAddress().getHostAddress();
+    return Files.writeString(
+            directory.resolve("from-" + host + ".conf"),
+            "akka.remote.artery.advanced.tcp.outbound-client-hostname = " + host)
+        .toString();
   }
 
   @Test
@@ -38,18 +62,13 @@ class CutNetworkCampaignTest {
     try (Network network = new Network();
         Nodes nodes = new Nodes(directory)) {
       for (int number = 0; number < NODES; number++) {
-        InetAddress host = InetAddress.getByName(host(number));
-        InetSocketAddress bound = new InetSocketAddress(host, Nodes.freePort(host));
-        Path source =
-            Files.writeString(
-                directory.resolve("source" + number + ".conf"),
-                "akka.remote.artery.advanced.tcp.outbound-client-hostname = " + host(number));
+        InetSocketAddress bound = freeAt(number);
         nodes.add(
-            "127.0.0.1:" + network.relayTo(bound).getPort(),
+            relay(network, bound),
             "--bind",
-            host(number) + ":" + bound.getPort(),
+            text(bound),
             "--akka-config",
-            source.toString(),
+            callingFrom(bound),
             "--journal",
             journal);
       }
@@ -60,11 +79,26 @@ class CutNetworkCampaignTest {
       for (Program node : all) {
         node.until(() -> joined(node) == 1);
       }
-      Program coordinator = all.get(0);
-      Program sweep = nodes.submit(file, out);
+      // not one that both sides reach: then they hear of each other, and nobody is simply cut off
+      InetSocketAddress submitter = freeAt(NODES);
+      Program sweep =
+          nodes.submit(
+              file,
+              out,
+              "--listen",
+              relay(network, submitter),
+              "--bind",
+              text(submitter),
+              "--akka-config",
+              callingFrom(submitter));
       sweep.until(() -> SmallSweep.done(out) > 20);
+      List<Program> coordinators =
+          all.stream().filter(node -> node.said().contains("SweepCoordinator: ")).toList();
+      assertThat(coordinators).hasSize(1);
+      Program coordinator = coordinators.get(0);
+      int number = all.indexOf(coordinator);
 
-      network.cut(Set.of(host(0), host(1)));
+      network.cut(Set.of(host(number), host((number + 1) % NODES)));
       coordinator.until(() -> coordinator.said().contains("It joins again"));
       int before = SmallSweep.done(out);
       sweep.until(() -> SmallSweep.done(out) > before + 20);

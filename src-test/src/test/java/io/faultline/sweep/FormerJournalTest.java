@@ -14,10 +14,12 @@ import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Journals that an earlier program wrote. One was stopped at 520 of 600 points, one of them failed,
- * with two lists of metrics, and a snapshot after 500 events.
+ * with two lists of metrics, an event a point, and a snapshot after 500 events.
  */
 class FormerJournalTest {
 
@@ -40,9 +42,10 @@ class FormerJournalTest {
             new double[] {point, 1.5});
   }
 
-  @Test
-  void itIsReadWholeAndGoneOnWith() throws Exception {
-    Path stored = Path.of("src/test/resources/io/faultline/sweep/journal-of-points.sql.gz");
+  @ParameterizedTest
+  @ValueSource(strings = {"journal-of-the-former-package", "journal-of-points"})
+  void itIsReadWholeAndGoneOnWith(String name) throws Exception {
+    Path stored = Path.of("src/test/resources/io/faultline/sweep", name + ".sql.gz");
     try (Connection database =
             DriverManager.getConnection(
                 "jdbc:h2:file:" + directory.toAbsolutePath().resolve("journal"), "sa", "");
@@ -51,7 +54,7 @@ class FormerJournalTest {
           "RUNSCRIPT FROM '" + Files.copy(stored, directory.resolve("s")) + "' COMPRESSION GZIP");
     }
     SweepJournal journal = SweepJournal.inDirectory(directory);
-    journal.createTables();
+    journal.prepare();
     SweepPlan plan = new SweepPlan("sha256-of-s-which-is-long", "s", "1.0", POINTS, "{ name = s }");
     Set<Integer> run = new ConcurrentSkipListSet<>();
     try (SweepSystem system =
@@ -86,7 +89,7 @@ class FormerJournalTest {
       Files.copy(stored, directory.resolve("journal.mv.db"));
     }
     SweepJournal journal = SweepJournal.inDirectory(directory);
-    journal.createTables();
+    journal.prepare();
     SweepPlan plan =
         new SweepPlan(
             "5168513d45c69453cd325b3801689d459cfe199dcf150395f4e5309d1bb38414",

@@ -124,7 +124,7 @@ class LargeRowsTest {
 
   private Optional<SweepJournal> journal() throws SQLException {
     SweepJournal journal = SweepJournal.inDirectory(directory);
-    journal.createTables();
+    journal.prepare();
     return Optional.of(journal);
   }
 }

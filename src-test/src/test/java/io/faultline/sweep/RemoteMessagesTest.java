@@ -68,7 +68,7 @@ class RemoteMessagesTest {
   void thereAreRecordsOfEveryKind() {
     assertThat(records().count()).isGreaterThan(15);
     assertThat(records().map(type -> type.getSimpleName().toString()))
-        .contains("Begin", "Completed", "Run", "SweepJob", "PointDone", "SweepSnapshot");
+        .contains("Report", "Work", "PointsDone", "PointDone", "SweepSnapshot");
   }
 
   @ParameterizedTest
@@ -87,14 +87,14 @@ class RemoteMessagesTest {
     assertThat(received).isExactlyInstanceOf(type).usingRecursiveComparison().isEqualTo(sent);
   }
 
-  static Stream<Class<?>> stored() {
+  static Stream<Class<?>> storedUnderTheFormerPackage() {
     return records()
-        .filter(
-            type -> SweepEvent.class.isAssignableFrom(type) || type.equals(SweepSnapshot.class));
+        .filter(type -> SweepEvent.class.isAssignableFrom(type) || type.equals(SweepSnapshot.class))
+        .filter(type -> !type.equals(SweepEvent.PointsDone.class)); // it came later
   }
 
   @ParameterizedTest
-  @MethodSource("stored")
+  @MethodSource("storedUnderTheFormerPackage")
   void whatAJournalHoldsUnderTheFormerPackageIsRead(Class<?> type) throws Exception {
     Object sent = example(type);
     Serializer serializer = serialization.findSerializerFor(sent);
@@ -146,7 +146,7 @@ class RemoteMessagesTest {
           : example(generic.getRawType());
     }
     Class<?> plain = (Class<?>) type;
-    if (plain == int.class) {
+    if (plain == int.class || plain == Integer.class) {
       return 7;
     } else if (plain == long.class) {
       return 1L << 40;

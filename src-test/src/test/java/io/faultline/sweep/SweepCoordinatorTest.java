@@ -7,11 +7,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorRef;
-import akka.actor.typed.delivery.WorkPullingProducerController;
 import akka.persistence.testkit.javadsl.PersistenceTestKit;
 import akka.persistence.testkit.javadsl.SnapshotTestKit;
 import io.faultline.sweep.SweepStatus.Phase;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -24,9 +26,8 @@ class SweepCoordinatorTest {
 
   private TestProbe<SweepMessage> desk;
   private TestProbe<SubmitReply> submitter;
-  private TestProbe<WorkerMessage> worker;
-  private TestProbe<WorkerMessage> other;
-  private TestProbe<SweepJob> jobs;
+  private final Map<String, TestProbe<WorkerMessage>> workers = new HashMap<>();
+  private TestProbe<SweepMessage.Written> written;
   private ActorRef<SweepMessage> coordinator;
 
   @BeforeEach
@@ -35,9 +36,7 @@ class SweepCoordinatorTest {
     SnapshotTestKit.create(KIT.system()).clearAll();
     desk = KIT.createTestProbe();
     submitter = KIT.createTestProbe();
-    worker = KIT.createTestProbe();
-    other = KIT.createTestProbe();
-    jobs = KIT.createTestProbe();
+    written = KIT.createTestProbe();
     coordinator = spawn();
   }
 
@@ -67,28 +66,34 @@ class SweepCoordinatorTest {
     return submitter.receiveMessage();
   }
 
-  private int given() {
-    coordinator.tell(
-        new SweepMessage.WorkWanted(
-            new WorkPullingProducerController.RequestNext<>(
-                jobs.getRef(), KIT.<akka.Done>createTestProbe().getRef().unsafeUpcast())));
-    return jobs.receiveMessage().point();
+  /** What a worker says that has nothing to do. */
+  private void report(String name, int number, SweepPlan plan, PointResult... results) {
+    SweepMessage.Report report =
+        new SweepMessage.Report(name, number, plan.id(), List.of(results), worker(name).getRef());
+    coordinator.tell(new SweepMessage.Reports(List.of(report), written.getRef()));
+    written.receiveMessage();
   }
 
-  private WorkerMessage begin(SweepPlan plan, int point, String name) {
-    coordinator.tell(new SweepMessage.Begin(plan.id(), point, name, false, worker.getRef()));
-    return worker.receiveMessage();
+  private TestProbe<WorkerMessage> worker(String name) {
+    return workers.computeIfAbsent(name, unknown -> KIT.createTestProbe());
   }
 
-  private WorkerMessage complete(SweepPlan plan, PointRow row, String name, boolean mayRetry) {
-    coordinator.tell(result(plan, row, name, mayRetry));
-    return other.receiveMessage();
+  private WorkerMessage.Work work(String name) {
+    return worker(name).expectMessageClass(WorkerMessage.Work.class);
   }
 
-  private SweepMessage.Completed result(
-      SweepPlan plan, PointRow row, String name, boolean mayRetry) {
-    return new SweepMessage.Completed(
-        plan.id(), row, new PointRun(name, 1, 1000, 2000), mayRetry, other.getRef());
+  /** The point that a worker is given which comes new. */
+  private int given(SweepPlan plan, String name) {
+    report(name, 1, plan);
+    return work(name).points().get(0);
+  }
+
+  private static PointResult result(PointRow row, String name, boolean mayRetry) {
+    return new PointResult(row, new PointRun(name, 1, 1000, 2000), mayRetry);
+  }
+
+  private static PointResult result(int point, String name) {
+    return result(row(point), name, false);
   }
 
   private SweepStatus status() {
@@ -108,12 +113,13 @@ class SweepCoordinatorTest {
     SweepPlan plan = plan("s", 2);
 
     assertThat(submit(plan, false, false)).isEqualTo(new SubmitReply.Accepted(0, "", 0));
+    report("w", 1, plan);
     for (int point = 0; point < 2; point++) {
-      assertThat(given()).isEqualTo(point);
-      assertThat(begin(plan, point, "w")).isEqualTo(new WorkerMessage.Run(plan, point, 1));
-      assertThat(complete(plan, row(point), "w", false))
-          .isEqualTo(new WorkerMessage.Recorded(plan.id(), point, false));
+      assertThat(work("w"))
+          .isEqualTo(new WorkerMessage.Work(point + 1, plan.withoutText(), 1, List.of(point)));
+      report("w", point + 2, plan, result(point, "w"));
     }
+    assertThat(work("w").points()).isEmpty();
 
     assertThat(status().phase()).isEqualTo(Phase.COMPLETE);
     assertThat(rows(plan, 0).entries())
@@ -124,35 +130,48 @@ class SweepCoordinatorTest {
   }
 
   @Test
+  void aWorkerThatCameBeforeTheSweepIsToldOfIt() {
+    SweepPlan before = plan("before", 1);
+    SweepPlan plan = plan("s", 1);
+    report("w", 1, before);
+
+    submit(plan, false, false);
+
+    assertThat(work("w")).isEqualTo(new WorkerMessage.Work(1, plan, 1, List.of(0)));
+    assertThat(status().workers()).isEqualTo(1);
+  }
+
+  @Test
   void whoComesAfterACoordinatorGivesOutWhatIsNotDone() {
     SweepPlan plan = plan("s", 3);
     submit(plan, false, false);
-    begin(plan, given(), "w");
-    begin(plan, given(), "w2");
-    complete(plan, row(0), "w", false);
+    assertThat(given(plan, "w")).isZero();
+    assertThat(given(plan, "w2")).isEqualTo(1);
+    report("w", 2, plan, result(0, "w"));
+    assertThat(work("w").points()).containsExactly(2);
 
     failOver();
 
     assertThat(submit(plan, false, false)).isEqualTo(new SubmitReply.Accepted(1, "", 0));
-    assertThat(given()).isEqualTo(1);
-    assertThat(given()).isEqualTo(2);
-    assertThat(begin(plan, 0, "w3")).isEqualTo(new WorkerMessage.Skip(plan.id(), 0));
+    assertThat(given(plan, "w3")).isEqualTo(1);
+    assertThat(given(plan, "w4")).isEqualTo(2);
   }
 
   @Test
-  void aResultWhoseAnswerWasLostIsRecordedOnceAlsoAfterAFailover() {
-    SweepPlan plan = plan("s", 2);
+  void resultsWhoseAnswerWasLostAreRecordedOnceAlsoAfterAFailover() {
+    SweepPlan plan = plan("s", 3);
     submit(plan, false, false);
-    begin(plan, given(), "w");
-    complete(plan, row(0), "w", false);
+    given(plan, "w");
+    report("w", 2, plan, result(0, "w"), result(1, "w"));
+    WorkerMessage.Work lost = work("w");
 
-    assertThat(complete(plan, row(0), "w", false))
-        .isEqualTo(new WorkerMessage.Recorded(plan.id(), 0, false));
+    report("w", 2, plan, result(0, "w"), result(1, "w"));
+    assertThat(work("w")).isEqualTo(lost);
     failOver();
-    assertThat(complete(plan, row(0), "w", false))
-        .isEqualTo(new WorkerMessage.Recorded(plan.id(), 0, false));
+    report("w", 2, plan, result(0, "w"), result(1, "w"));
+    assertThat(work("w")).isEqualTo(lost);
 
-    assertThat(status().done()).isEqualTo(1);
+    assertThat(status().done()).isEqualTo(2);
     assertThat(status().dropped()).isZero();
   }
 
@@ -160,12 +179,10 @@ class SweepCoordinatorTest {
   void theLateResultOfAnotherWorkerIsDroppedAndCounted() {
     SweepPlan plan = plan("s", 2);
     submit(plan, false, false);
-    begin(plan, given(), "frozen");
-    begin(plan, 0, "w");
-    complete(plan, row(0), "w", false);
+    given(plan, "frozen");
+    report("w", 1, plan, result(0, "w"));
 
-    assertThat(complete(plan, row(0), "frozen", false))
-        .isEqualTo(new WorkerMessage.Recorded(plan.id(), 0, true));
+    report("frozen", 2, plan, result(0, "frozen"));
 
     assertThat(status().done()).isEqualTo(1);
     assertThat(status().dropped()).isEqualTo(1);
@@ -175,40 +192,50 @@ class SweepCoordinatorTest {
   }
 
   @Test
-  void resultsThatAreWrittenTogetherAreEachAnsweredAndCountedAsTheyAre() {
+  void resultsThatAreWrittenTogetherAreEachCountedAsTheyAre() {
     SweepPlan plan = plan("s", 5);
     submit(plan, false, false);
     for (int point = 0; point < 5; point++) {
-      begin(plan, given(), "w" + point);
+      assertThat(given(plan, "w" + point)).isEqualTo(point);
     }
-    complete(plan, row(0), "w0", false);
-    complete(plan, row(1), "w1", false);
+    report("w0", 2, plan, result(0, "w0"));
+    assertThat(work("w0").points()).isEmpty();
+    report("w1", 2, plan, result(1, "w1"));
     PointRow others =
         new PointRow(3, "6.1", "hash", "events", "", new String[] {"c"}, new double[] {1});
-    TestProbe<SweepMessage.Written> written = KIT.createTestProbe();
+    Map<String, PointResult> results = new LinkedHashMap<>();
+    results.put("w0", result(0, "w0"));
+    results.put("frozen", result(1, "frozen"));
+    results.put("w2", result(2, "w2"));
+    results.put("thawed", result(2, "thawed"));
+    results.put("w3", result(others, "w3", false));
+    results.put("w4", result(PointRow.failed(4, "6.1", "hash", "no memory"), "w4", true));
 
     coordinator.tell(
-        new SweepMessage.CompletedTogether(
-            List.of(
-                result(plan, row(0), "w0", false),
-                result(plan, row(1), "frozen", false),
-                result(plan, row(2), "w2", false),
-                result(plan, others, "w3", false),
-                result(plan, PointRow.failed(4, "6.1", "hash", "no memory"), "w4", true)),
+        new SweepMessage.Reports(
+            results.entrySet().stream()
+                .map(
+                    entry ->
+                        new SweepMessage.Report(
+                            entry.getKey(),
+                            2,
+                            plan.id(),
+                            List.of(entry.getValue()),
+                            worker(entry.getKey()).getRef()))
+                .toList(),
             written.getRef()));
 
     written.receiveMessage();
-    assertThat(other.receiveSeveralMessages(5))
-        .extracting(answer -> ((WorkerMessage.Recorded) answer).late())
-        .containsExactly(false, true, false, false, false);
     assertThat(status().done()).isEqualTo(4);
-    assertThat(status().dropped()).isEqualTo(1);
-    assertThat(given()).isEqualTo(4);
+    assertThat(status().dropped()).isEqualTo(2);
     assertThat(rows(plan, 0).entries())
         .filteredOn(entry -> !entry.dropped())
         .extracting(RowsPage.Entry::row)
         .usingRecursiveComparison()
         .isEqualTo(List.of(row(0), row(1), row(2), others));
+    assertThat(work("w0").points())
+        .as("the point that failed is given out again")
+        .containsExactly(4);
   }
 
   @Test
@@ -216,11 +243,12 @@ class SweepCoordinatorTest {
     SweepPlan plan = plan("s", 1);
     submit(plan, false, false);
     PointRow failed = PointRow.failed(0, "6.1", "hash", "no memory");
+    report("w", 1, plan);
     for (int attempt = 1; attempt <= Dispatch.MOST_ATTEMPTS; attempt++) {
-      assertThat(given()).isZero();
-      assertThat(begin(plan, 0, "w" + attempt)).isEqualTo(new WorkerMessage.Run(plan, 0, attempt));
+      assertThat(work("w"))
+          .isEqualTo(new WorkerMessage.Work(attempt, plan.withoutText(), attempt, List.of(0)));
       assertThat(status().done()).isZero();
-      complete(plan, failed, "w" + attempt, true);
+      report("w", attempt + 1, plan, result(failed, "w", true));
     }
 
     assertThat(status().phase()).isEqualTo(Phase.COMPLETE);
@@ -232,9 +260,9 @@ class SweepCoordinatorTest {
   void aFailureThatAlwaysEndsLikeThatIsRecordedAtOnce() {
     SweepPlan plan = plan("s", 1);
     submit(plan, false, false);
-    begin(plan, given(), "w");
+    given(plan, "w");
 
-    complete(plan, PointRow.failed(0, "", "", "no such key"), "w", false);
+    report("w", 2, plan, result(PointRow.failed(0, "", "", "no such key"), "w", false));
 
     assertThat(status().failed()).isEqualTo(1);
   }
@@ -243,15 +271,57 @@ class SweepCoordinatorTest {
   void aPointThatEndsItsNodesProcessIsGivenUp() {
     SweepPlan plan = plan("s", 1);
     submit(plan, false, false);
-    given();
     for (int i = 1; i <= Dispatch.MOST_ATTEMPTS; i++) {
-      assertThat(begin(plan, 0, "w" + i)).isInstanceOf(WorkerMessage.Run.class);
+      assertThat(given(plan, "w" + i)).isZero();
+      assertThat(status().running()).isEqualTo(1);
+      coordinator.tell(new SweepMessage.WorkerLost("w" + i));
     }
-
-    assertThat(begin(plan, 0, "w4")).isEqualTo(new WorkerMessage.Skip(plan.id(), 0));
 
     assertThat(status().phase()).isEqualTo(Phase.COMPLETE);
     assertThat(rows(plan, 0).entries().get(0).row().error()).contains("its node was lost");
+  }
+
+  @Test
+  void aLostWorkerThatIsStillHeardCostsAPointOneAttempt() {
+    SweepPlan plan = plan("s", 1);
+    submit(plan, false, false);
+    for (int i = 1; i <= 2 * Dispatch.MOST_ATTEMPTS; i++) {
+      assertThat(given(plan, "cut off")).isZero();
+      coordinator.tell(new SweepMessage.WorkerLost("cut off"));
+    }
+
+    assertThat(given(plan, "w")).isZero();
+    assertThat(status().done()).isZero();
+  }
+
+  @Test
+  void whatAWorkerDidNotRunOrLeavesToOthersIsGivenOutAgain() {
+    SweepPlan plan = plan("s", 3);
+    submit(plan, false, false);
+    assertThat(given(plan, "w")).isZero();
+    assertThat(given(plan, "slow")).isEqualTo(1);
+
+    report("w", 2, plan);
+    assertThat(work("w").points()).containsExactly(0);
+    coordinator.tell(new SweepMessage.StillRunning("slow", List.of(1), worker("slow").getRef()));
+
+    assertThat(given(plan, "other")).isEqualTo(1);
+  }
+
+  @Test
+  void aSweepOfAnotherVersionIsGoneOnWithOrToldOfByWhetherItsResultsAreTheSame() {
+    SweepPlan begun = plan("s", 2);
+    submit(begun, false, true);
+    given(begun, "w");
+    report("w", 2, begun, result(0, "w"));
+    work("w");
+
+    SweepPlan same = new SweepPlan(begun.id(), "s", "2.0", 2, begun.text());
+    assertThat(submit(same, false, true)).isEqualTo(new SubmitReply.Accepted(1, "", 0));
+    SweepPlan differs = new SweepPlan("other-results", "s", "2.0", 2, begun.text());
+    assertThat(submit(differs, false, true))
+        .isEqualTo(new SubmitReply.BegunByAnother(begun.id(), "1.0"));
+    assertThat(submit(begun, false, true)).isEqualTo(new SubmitReply.Accepted(1, "", 0));
   }
 
   @Test
@@ -261,22 +331,21 @@ class SweepCoordinatorTest {
     submit(first, false, false);
 
     assertThat(submit(second, false, false)).isInstanceOf(SubmitReply.Refused.class);
-    begin(first, given(), "w");
-    complete(first, row(0), "w", false);
+    given(first, "w");
+    report("w", 2, first, result(0, "w"));
     assertThat(submit(second, false, true)).isInstanceOf(SubmitReply.Refused.class);
     assertThat(submit(second, false, false)).isEqualTo(new SubmitReply.Accepted(0, "", 0));
 
     assertThat(rows(first, 0).entries()).hasSize(1);
     assertThat(submit(first, false, false)).isInstanceOf(SubmitReply.Refused.class);
-    assertThat(begin(first, 0, "w")).isInstanceOf(WorkerMessage.Skip.class);
   }
 
   @Test
   void aFreshSweepSaysWhatItDiscards() {
     SweepPlan first = plan("first", 3);
     submit(first, false, false);
-    begin(first, given(), "w");
-    complete(first, row(0), "w", false);
+    given(first, "w");
+    report("w", 2, first, result(0, "w"));
 
     assertThat(submit(plan("second", 1), true, true))
         .isEqualTo(new SubmitReply.Accepted(0, "first", 1));
@@ -302,7 +371,7 @@ class SweepCoordinatorTest {
               "",
               new String[] {"a", "only-" + point % 2},
               new double[] {point, 0.5});
-      complete(plan, row, "w" + point, false);
+      report("w", point + 1, plan, result(row, "w", false));
     }
     long from = 0;
     int read = 0;

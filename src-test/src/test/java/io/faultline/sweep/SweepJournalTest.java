@@ -4,9 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.typesafe.config.Config;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -35,12 +40,45 @@ class SweepJournalTest {
   @Test
   void aJournalInFilesIsSyncedAlsoWhileItIsOpen(@TempDir Path directory) throws Exception {
     SweepJournal journal = SweepJournal.inDirectory(directory);
-    journal.createTables();
+    journal.prepare();
     try (Connection open =
         DriverManager.getConnection(database(journal).getString("url"), "sa", "")) {
       journal.sync();
 
       assertThat(open.isValid(1)).isTrue();
+    }
+  }
+
+  /**
+   * A copy of an open file is what a kill leaves. Without retention, space is used again at once.
+   */
+  @Test
+  void noCommitIsLostByAKillOnceSpaceIsUsedAgain(@TempDir Path directory) throws Exception {
+    Path living = directory.resolve("living");
+    String url = database(SweepJournal.inDirectory(living)).getString("url");
+    Random random = new Random(1);
+    try (Connection open = DriverManager.getConnection(url + ";RETENTION_TIME=0", "sa", "");
+        Statement writing = open.createStatement()) {
+      writing.execute("CREATE TABLE results (point INT PRIMARY KEY, figures VARCHAR)");
+      for (int commits = 1; commits <= 100; commits++) {
+        writing.execute(
+            "INSERT INTO results VALUES (%d, SPACE(%d))".formatted(commits, random.nextInt(3000)));
+        Path killed = Files.createDirectory(directory.resolve("killed;" + commits));
+        Files.copy(living.resolve("journal.mv.db"), killed.resolve("journal.mv.db"));
+
+        assertThat(results(SweepJournal.inDirectory(killed))).isEqualTo(commits);
+      }
+    }
+  }
+
+  private static int results(SweepJournal journal) throws SQLException {
+    journal.prepare();
+    try (Connection open =
+            DriverManager.getConnection(database(journal).getString("url"), "sa", "");
+        Statement reading = open.createStatement();
+        ResultSet count = reading.executeQuery("SELECT COUNT(*) FROM results")) {
+      count.next();
+      return count.getInt(1);
     }
   }
 

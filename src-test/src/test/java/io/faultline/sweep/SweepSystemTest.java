@@ -28,7 +28,7 @@ class SweepSystemTest {
 
   private SweepSystem start() throws SQLException {
     SweepJournal journal = SweepJournal.inDirectory(directory);
-    journal.createTables();
+    journal.prepare();
     return SweepSystem.local(
         journal,
         2,

@@ -8,10 +8,10 @@ import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.actor.testkit.typed.javadsl.ManualTime;
 import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorRef;
-import akka.actor.typed.delivery.ConsumerController;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -26,7 +26,7 @@ class SweepWorkerTest {
   private ActorTestKit kit;
   private ManualTime time;
   private TestProbe<SweepMessage> coordinator;
-  private TestProbe<ConsumerController.Confirmed> confirmed;
+  private Runnable whileRunning = () -> {};
   private ActorRef<WorkerMessage> worker;
 
   @BeforeEach
@@ -34,11 +34,13 @@ class SweepWorkerTest {
     kit = ActorTestKit.create("faultline", ManualTime.config().withFallback(TestNode.config()));
     time = ManualTime.get(kit.system());
     coordinator = kit.createTestProbe();
-    confirmed = kit.createTestProbe();
     worker =
         kit.spawn(
             SweepWorker.create(
-                (known, point) -> new PointRunner.Outcome(row(point), false),
+                (known, point) -> {
+                  whileRunning.run();
+                  return new PointRunner.Outcome(row(point), false);
+                },
                 cores::add,
                 coordinator.getRef(),
                 "w"));
@@ -49,22 +51,18 @@ class SweepWorkerTest {
     kit.shutdownTestKit();
   }
 
-  private void deliver(int point) {
-    worker.tell(
-        new WorkerMessage.Work(
-            new ConsumerController.Delivery<>(
-                new SweepJob(plan.id(), point),
-                confirmed.getRef().unsafeUpcast(),
-                "producer",
-                point + 1L)));
+  private SweepMessage.Report report(int number) {
+    SweepMessage.Report report = coordinator.expectMessageClass(SweepMessage.Report.class);
+    assertThat(report.number()).isEqualTo(number);
+    return report;
   }
 
-  private SweepMessage.Begin asksToBegin() {
-    return coordinator.expectMessageClass(SweepMessage.Begin.class);
+  private void give(int number, Integer... points) {
+    worker.tell(new WorkerMessage.Work(number, plan, 2, List.of(points)));
   }
 
-  private void run(int point) {
-    worker.tell(new WorkerMessage.Run(plan, point, 2));
+  /** Lets the points run that it was given. */
+  private void run() {
     coordinator.awaitAssert(
         () -> {
           assertThat(cores).hasSize(1);
@@ -74,57 +72,65 @@ class SweepWorkerTest {
   }
 
   @Test
-  void aResultIsReportedUntilItIsRecordedAndThenTheNextPointIsTaken() {
-    deliver(1);
-    assertThat(asksToBegin().knowsPlan()).isFalse();
-    run(1);
+  void resultsAreReportedUntilTheyAreAnsweredAndThenTheNextPointsAreRun() {
+    assertThat(report(1).sweep()).isEmpty();
+    give(1, 1, 2);
+    run();
 
-    SweepMessage.Completed report = coordinator.expectMessageClass(SweepMessage.Completed.class);
-    assertThat(report.row().point()).isEqualTo(1);
-    assertThat(report.run().attempt()).isEqualTo(2);
+    SweepMessage.Report report = report(2);
+    assertThat(report.results()).extracting(result -> result.row().point()).containsExactly(1, 2);
+    assertThat(report.results()).extracting(result -> result.run().attempt()).containsOnly(2);
+    assertThat(report.sweep()).isEqualTo(plan.id());
     time.timePasses(PATIENCE);
-    assertThat(coordinator.expectMessageClass(SweepMessage.Completed.class)).isEqualTo(report);
-    confirmed.expectNoMessage(Duration.ZERO);
+    assertThat(report(2)).isEqualTo(report);
 
-    worker.tell(new WorkerMessage.Recorded(plan.id(), 1, false));
-    confirmed.receiveMessage();
-    deliver(2);
-    assertThat(asksToBegin().knowsPlan()).isTrue();
+    worker.tell(new WorkerMessage.Work(2, plan.withoutText(), 1, List.of(0)));
+    run();
+    assertThat(report(3).results()).hasSize(1);
   }
 
   @Test
-  void aQuestionThatIsNotAnsweredIsAskedAgain() {
-    deliver(0);
-    SweepMessage.Begin first = asksToBegin();
+  void aWorkerWithNothingToDoKeepsAskingAndForgetsWhatIsWritten() {
+    report(1);
+    give(1, 0);
+    run();
+    report(2);
 
+    give(2);
     time.timePasses(PATIENCE);
 
-    assertThat(asksToBegin()).isEqualTo(first);
-  }
-
-  @Test
-  void aPointThatIsDoneIsNotRun() {
-    deliver(0);
-    asksToBegin();
-
-    worker.tell(new WorkerMessage.Skip(plan.id(), 0));
-
-    confirmed.receiveMessage();
-    assertThat(cores).isEmpty();
+    assertThat(report(2).results()).isEmpty();
+    give(2, 1);
+    run();
+    assertThat(report(3).results()).hasSize(1);
   }
 
   @Test
   void anAnswerThatComesTwiceStartsOneRun() {
-    deliver(0);
-    asksToBegin();
-    run(0);
-    worker.tell(new WorkerMessage.Run(plan, 0, 1));
-    worker.tell(new WorkerMessage.Skip(plan.id(), 0));
-    coordinator.expectMessageClass(SweepMessage.Completed.class);
+    report(1);
+    give(1, 0);
+    run();
+    give(1, 0);
 
-    worker.tell(new WorkerMessage.Recorded(plan.id(), 0, true));
+    report(2);
+    time.timePasses(PATIENCE);
 
-    confirmed.receiveMessage();
+    report(2);
     assertThat(cores).isEmpty();
+  }
+
+  @Test
+  void whatWaitsBehindALongPointIsLeftToOthers() {
+    report(1);
+    give(1, 0, 1, 2);
+    whileRunning =
+        () -> {
+          time.timePasses(PATIENCE);
+          assertThat(coordinator.expectMessageClass(SweepMessage.StillRunning.class).left())
+              .containsExactly(1, 2);
+        };
+    run();
+
+    assertThat(report(2).results()).extracting(result -> result.row().point()).containsExactly(0);
   }
 }

@@ -1,28 +1,53 @@
 package io.faultline.sweep;
 
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Collection;
 import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.OptionalInt;
-import java.util.TreeMap;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 
 /**
- * Which points of a sweep have been given out, since this coordinator began. Not persisted: a
+ * Which points of a sweep have been given to whom, since this coordinator began. Not persisted: a
  * coordinator that comes after it gives out again whatever is not done.
+ *
+ * <p>Points are given one at a time, unless workers have to queue for them: the longer the queue,
+ * the more each is given, but no more than it runs in a moment, and no more than its share of what
+ * is left.
  */
 final class Dispatch {
 
   /** How often a point is begun at most; what fails more often fails wherever it is run. */
   static final int MOST_ATTEMPTS = 3;
 
+  /** How long a worker has to be busy with what it is given, at most, if that is several points. */
+  private static final double LONGEST_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
+  /** Workers in the queue for each point that is given at a time. */
+  private static final int QUEUE_A_POINT = 4;
+
+  /** What part of the mean length of a point its latest ones are. */
+  private static final double NEWS = 0.1;
+
   private final int points;
   private final BitSet done;
   private final Deque<Integer> again = new ArrayDeque<>();
-  private final Map<Integer, Attempt> underWay = new TreeMap<>();
+  private final Map<Integer, Integer> attempts = new HashMap<>();
+  private final Map<String, Given> given = new HashMap<>();
   private int next;
+  private double meanNanos = Double.MAX_VALUE;
 
-  private record Attempt(int number, String worker, boolean running) {}
+  /**
+   * What a worker has.
+   *
+   * @param report number of the report that it is the answer to
+   * @param attempt 1 for the first time that these points are run
+   */
+  record Given(int report, int attempt, List<Integer> points) {}
 
   /**
    * Gives out what is not done.
@@ -34,62 +59,102 @@ final class Dispatch {
     this.done = done;
   }
 
-  /** The next point to give out; empty if all have been. */
-  OptionalInt next() {
-    Integer repeated = again.poll();
-    if (repeated != null) {
-      return OptionalInt.of(repeated);
-    }
-    next = done.nextClearBit(next);
-    return next < points ? OptionalInt.of(next++) : OptionalInt.empty();
-  }
-
   /**
-   * A worker is about to run a point; one that asks twice makes one attempt.
+   * Gives a worker something to do.
    *
-   * @return the number of the attempt, from 1; may be above {@link #MOST_ATTEMPTS}
+   * @param report number of its report
+   * @param queue how many workers asked for points at the same time
+   * @param workers how many there are, at least 1
+   * @return empty if there is nothing left to give out
    */
-  int begin(int point, String worker) {
-    Attempt before = underWay.get(point);
-    if (before != null && before.running() && before.worker().equals(worker)) {
-      return before.number();
+  Optional<Given> give(String worker, int report, int queue, int workers) {
+    List<Integer> chosen = new ArrayList<>();
+    while (chosen.isEmpty() && !again.isEmpty()) {
+      int repeated = again.remove();
+      if (!done.get(repeated)) {
+        chosen.add(repeated); // alone: what it costs, it costs no other
+      }
     }
-    int number = before == null ? 1 : before.number() + 1;
-    underWay.put(point, new Attempt(number, worker, true));
-    return number;
+    if (chosen.isEmpty()) {
+      double most =
+          Math.min(
+              Math.min(queue / QUEUE_A_POINT, (points - next) / (2 * workers)),
+              LONGEST_NANOS / meanNanos);
+      do {
+        next = done.nextClearBit(next);
+        if (next < points) {
+          chosen.add(next++);
+        }
+      } while (next < points && chosen.size() < most);
+    }
+    if (chosen.isEmpty()) {
+      return Optional.empty();
+    }
+    Given news = new Given(report, attempts(chosen.get(0)) + 1, List.copyOf(chosen));
+    given.put(worker, news);
+    return Optional.of(news);
   }
 
-  /** How often a point has been begun. */
+  /** What a worker was given and has not answered for. */
+  Optional<Given> given(String worker) {
+    return Optional.ofNullable(given.get(worker));
+  }
+
+  /** How often a point has been begun to no end. */
   int attempts(int point) {
-    Attempt attempt = underWay.get(point);
-    return attempt == null ? 0 : attempt.number();
+    return attempts.getOrDefault(point, 0);
   }
 
   /**
-   * Has a point run once more, unless another worker is at it.
+   * A worker has nothing to do any more, or is gone.
    *
-   * @param worker whose attempt has ended
-   * @return whether it has to be given out
+   * @return what it was given, which is to be {@link #repeat repeated} if it is not done
    */
-  boolean repeat(int point, String worker) {
-    Attempt attempt = underWay.get(point);
-    if (attempt == null || !attempt.running() || !attempt.worker().equals(worker)) {
-      return false;
+  List<Integer> takeBack(String worker) {
+    Given taken = given.remove(worker);
+    return taken == null ? List.of() : taken.points();
+  }
+
+  /** A worker leaves some of its points to others. */
+  void takeBack(String worker, Collection<Integer> left) {
+    Given before = given.get(worker);
+    if (before != null) {
+      List<Integer> kept = new ArrayList<>(before.points());
+      for (int point : left) {
+        if (kept.remove((Integer) point)) {
+          again.add(point);
+        }
+      }
+      given.put(worker, new Given(before.report(), before.attempt(), List.copyOf(kept)));
     }
-    underWay.put(point, new Attempt(attempt.number(), worker, false));
+  }
+
+  /**
+   * Has a point run once more.
+   *
+   * @param begun whether it was begun, which counts as an attempt
+   */
+  void repeat(int point, boolean begun) {
+    if (begun) {
+      attempts.merge(point, 1, Integer::sum);
+    }
     again.add(point);
-    return true;
   }
 
   /** A point is done. */
   void done(int point) {
     done.set(point);
-    underWay.remove(point);
-    again.remove(point);
+    attempts.remove(point);
+  }
+
+  /** Learns how long points take. */
+  void took(long wallNanos) {
+    meanNanos =
+        meanNanos == Double.MAX_VALUE ? wallNanos : meanNanos + NEWS * (wallNanos - meanNanos);
   }
 
   /** How many points are being run. */
   int running() {
-    return (int) underWay.values().stream().filter(Attempt::running).count();
+    return given.size();
   }
 }

@@ -13,6 +13,7 @@ import akka.persistence.query.javadsl.CurrentEventsByPersistenceIdQuery;
 import akka.stream.javadsl.Sink;
 import akka.stream.javadsl.Source;
 import io.faultline.sweep.SweepEvent.PointDone;
+import io.faultline.sweep.SweepEvent.PointsDone;
 import io.faultline.sweep.SweepEvent.ResultDropped;
 import java.util.ArrayList;
 import java.util.List;
@@ -124,32 +125,44 @@ final class RowReader extends AbstractBehavior<RowReader.Message> {
      * @return false if there is no room for it
      */
     boolean add(EventEnvelope envelope) {
-      RowsPage.Entry entry = null;
+      int listsBefore = lists.size();
+      List<RowsPage.Entry> more = new ArrayList<>();
       long bytes = 0;
-      int columns = -1;
-      if (envelope.event() instanceof PointDone done) {
-        columns = done.error().isEmpty() ? done.columns() : -1;
-        boolean isNew = columns >= 0 && !lists.contains(columns);
-        int list = isNew ? lists.size() : lists.indexOf(columns);
-        bytes = isNew ? Frame.mostBytes(read.columns().get(columns)) : 0;
-        entry = new RowsPage.Entry(done.row(), list, done.run(), false);
+      if (envelope.event() instanceof PointsDone together) {
+        for (PointDone done : together.points()) {
+          bytes += add(done, more);
+        }
+      } else if (envelope.event() instanceof PointDone done) {
+        bytes = add(done, more);
       } else if (envelope.event() instanceof ResultDropped late) {
         PointRow row = PointRow.failed(late.point(), "", "", "late");
-        entry = new RowsPage.Entry(row, -1, late.run(), true);
+        more.add(new RowsPage.Entry(row, -1, late.run(), true));
+        bytes = Frame.mostBytes(row, late.run());
       }
-      if (entry != null) {
-        bytes += Frame.mostBytes(entry.row(), entry.run());
-        if (!entries.isEmpty() && mostBytes + bytes > PAGE_BYTES) {
-          return false;
-        }
-        mostBytes += bytes;
-        entries.add(entry);
-        if (entry.columns() == lists.size()) {
-          lists.add(columns);
-        }
+      if (!entries.isEmpty() && mostBytes + bytes > PAGE_BYTES) {
+        lists.subList(listsBefore, lists.size()).clear();
+        return false;
       }
+      mostBytes += bytes;
+      entries.addAll(more);
       next = envelope.sequenceNr() + 1;
       return true;
+    }
+
+    /** Adds a row to others, and says what it takes at most, with the names of its metrics. */
+    private long add(PointDone done, List<RowsPage.Entry> more) {
+      int list = -1;
+      long bytes = Frame.mostBytes(done.row(), done.run());
+      if (done.error().isEmpty()) {
+        list = lists.indexOf(done.columns());
+        if (list < 0) {
+          list = lists.size();
+          lists.add(done.columns());
+          bytes += Frame.mostBytes(read.columns().get(done.columns()));
+        }
+      }
+      more.add(new RowsPage.Entry(done.row(), list, done.run(), false));
+      return bytes;
     }
 
     RowsPage rows(Frame frame) {

@@ -2,6 +2,8 @@ package io.faultline.sweep;
 
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
+import akka.actor.typed.javadsl.ActorContext;
+import akka.actor.typed.javadsl.Behaviors;
 import akka.persistence.typed.PersistenceId;
 import akka.persistence.typed.RecoveryCompleted;
 import akka.persistence.typed.SnapshotAdapter;
@@ -11,28 +13,26 @@ import akka.persistence.typed.javadsl.EventHandler;
 import akka.persistence.typed.javadsl.EventSourcedBehavior;
 import akka.persistence.typed.javadsl.RetentionCriteria;
 import akka.persistence.typed.javadsl.SignalHandler;
-import io.faultline.sweep.SweepEvent.ColumnsFound;
-import io.faultline.sweep.SweepEvent.PointDone;
-import io.faultline.sweep.SweepEvent.ResultDropped;
+import io.faultline.sweep.Dispatch.Given;
 import io.faultline.sweep.SweepEvent.SweepSubmitted;
-import io.faultline.sweep.SweepMessage.Begin;
-import io.faultline.sweep.SweepMessage.Completed;
-import io.faultline.sweep.SweepMessage.CompletedTogether;
 import io.faultline.sweep.SweepMessage.FetchRows;
 import io.faultline.sweep.SweepMessage.GetStatus;
 import io.faultline.sweep.SweepMessage.Progressed;
+import io.faultline.sweep.SweepMessage.Report;
+import io.faultline.sweep.SweepMessage.Reports;
+import io.faultline.sweep.SweepMessage.StillRunning;
 import io.faultline.sweep.SweepMessage.Submit;
-import io.faultline.sweep.SweepMessage.WorkWanted;
-import io.faultline.sweep.SweepMessage.Workers;
+import io.faultline.sweep.SweepMessage.WorkerLost;
 import io.faultline.sweep.SweepMessage.Written;
 import io.faultline.sweep.SweepSnapshot.Sweep;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.BitSet;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
-import org.jspecify.annotations.Nullable;
+import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -49,25 +49,34 @@ final class SweepCoordinator extends EventSourcedBehavior<SweepMessage, SweepEve
   static final PersistenceId PERSISTENCE_ID = PersistenceId.ofUniqueId("sweeps");
 
   private static final Logger LOG = LoggerFactory.getLogger(SweepCoordinator.class);
-  private static final int SNAPSHOT_EVERY = 500;
+  private static final int SNAPSHOT_EVERY = 100;
   private static final int SNAPSHOTS_KEPT = 2;
 
-  /** Results that are written together, at most. */
-  static final int MOST_TOGETHER = 64;
-
   /** Events that may follow before a snapshot is stored. */
-  private static final int MARGIN = 2 * MOST_TOGETHER;
+  private static final int MARGIN = 100;
 
   private static final int SHOWN_ID = 12;
 
+  private final ActorContext<SweepMessage> context;
   private final ActorRef<SweepMessage> desk;
   private final ActorRef<RowReader.Message> rows;
 
-  private Dispatch dispatch = new Dispatch(0, new BitSet());
-  private @Nullable WorkWanted wanted;
+  private final Set<String> workers = new HashSet<>();
 
-  private SweepCoordinator(ActorRef<SweepMessage> desk, ActorRef<RowReader.Message> rows) {
+  /** Workers that were lost. Such a one may still be heard, and hear nothing itself. */
+  private final Set<String> lostBefore = new HashSet<>();
+
+  /** The last reports of workers that have nothing to do. */
+  private final Map<String, Report> idle = new LinkedHashMap<>();
+
+  private Dispatch dispatch = new Dispatch(0, new BitSet());
+
+  private SweepCoordinator(
+      ActorContext<SweepMessage> context,
+      ActorRef<SweepMessage> desk,
+      ActorRef<RowReader.Message> rows) {
     super(PERSISTENCE_ID);
+    this.context = context;
     this.desk = desk;
     this.rows = rows;
   }
@@ -80,7 +89,7 @@ final class SweepCoordinator extends EventSourcedBehavior<SweepMessage, SweepEve
    */
   static Behavior<SweepMessage> create(
       ActorRef<SweepMessage> desk, ActorRef<RowReader.Message> rows) {
-    return new SweepCoordinator(desk, rows);
+    return Behaviors.setup(context -> new SweepCoordinator(context, desk, rows));
   }
 
   @Override
@@ -135,14 +144,13 @@ final class SweepCoordinator extends EventSourcedBehavior<SweepMessage, SweepEve
   public CommandHandler<SweepMessage, SweepEvent, SweepState> commandHandler() {
     return newCommandHandlerBuilder()
         .forAnyState()
-        .onCommand(Begin.class, this::onBegin)
-        .onCommand(Completed.class, this::onCompleted)
-        .onCommand(CompletedTogether.class, this::onCompletedTogether)
-        .onCommand(WorkWanted.class, this::onWorkWanted)
+        .onCommand(Reports.class, this::onReports)
+        .onCommand(StillRunning.class, this::onStillRunning)
+        .onCommand(WorkerLost.class, this::onWorkerLost)
         .onCommand(Submit.class, this::onSubmit)
         .onCommand(FetchRows.class, this::onFetchRows)
         .onCommand(GetStatus.class, this::onGetStatus)
-        .onCommand(Workers.class, notForThis -> Effect().none())
+        .onCommand(Report.class, notForThis -> Effect().none())
         .onCommand(Progressed.class, notForThis -> Effect().none())
         .onCommand(Written.class, notForThis -> Effect().none())
         .build();
@@ -152,6 +160,11 @@ final class SweepCoordinator extends EventSourcedBehavior<SweepMessage, SweepEve
     SweepPlan plan = submit.plan();
     Optional<Sweep> known = state.sweep(plan.id());
     Optional<Sweep> other = state.current().filter(sweep -> !sweep.plan().id().equals(plan.id()));
+    if (!submit.fresh() && other.isPresent() && other.get().plan().text().equals(plan.text())) {
+      SweepPlan begun = other.get().plan();
+      submit.replyTo().tell(new SubmitReply.BegunByAnother(begun.id(), begun.version()));
+      return Effect().none();
+    }
     boolean underWay = other.isPresent() && !other.get().complete();
     if (!submit.fresh() && other.isPresent() && (underWay || submit.alone())) {
       submit.replyTo().tell(new SubmitReply.Refused(otherSweep(state, other.get(), plan)));
@@ -176,22 +189,15 @@ final class SweepCoordinator extends EventSourcedBehavior<SweepMessage, SweepEve
   }
 
   private static String otherSweep(SweepState state, Sweep other, SweepPlan plan) {
-    String same =
-        !other.plan().name().equals(plan.name())
-            ? ""
-            : other.plan().version().equals(plan.version())
-                ? ", as it was before it was changed"
-                : ", of version " + other.plan().version();
+    SweepPlan here = other.plan();
+    String done = state.doneCount() + " of " + here.points() + " points are done";
     return "another sweep is here: "
-        + other.plan().name()
+        + here.name()
         + " ("
-        + other.plan().id().substring(0, SHOWN_ID)
-        + same
+        + here.id().substring(0, SHOWN_ID)
+        + (here.name().equals(plan.name()) ? ", as it was before it was changed" : "")
         + "), of which "
-        + state.doneCount()
-        + " of "
-        + other.plan().points()
-        + " points are done";
+        + done;
   }
 
   /** Gives out what is not done. */
@@ -199,165 +205,125 @@ final class SweepCoordinator extends EventSourcedBehavior<SweepMessage, SweepEve
     Optional<Sweep> current = state.current();
     int points = current.map(sweep -> sweep.plan().points()).orElse(0);
     dispatch = new Dispatch(points, state.donePoints());
-    giveOut(state);
+    giveOut(state, 1);
     tellProgress(state);
   }
 
-  private Effect<SweepEvent, SweepState> onWorkWanted(SweepState state, WorkWanted idle) {
-    wanted = idle;
-    giveOut(state);
-    return Effect().none();
-  }
-
-  private void giveOut(SweepState state) {
-    WorkWanted idle = wanted;
-    Optional<Sweep> current = state.current();
-    if (idle == null || current.isEmpty()) {
-      return;
+  private void giveOut(SweepState state, int queue) {
+    Optional<SweepPlan> plan = state.current().map(Sweep::plan);
+    for (Report report : plan.isPresent() ? List.copyOf(idle.values()) : List.<Report>of()) {
+      String worker = report.worker();
+      Optional<Given> given =
+          dispatch
+              .given(worker)
+              .or(() -> dispatch.give(worker, report.number(), queue, workers.size()));
+      if (given.isPresent()) {
+        idle.remove(worker);
+        tell(report, plan.get(), given.get().attempt(), given.get().points());
+      } else if (!report.results().isEmpty()) {
+        idle.put(worker, report.written());
+        tell(report, plan.get(), 0, List.of());
+      }
     }
-    OptionalInt point = dispatch.next();
-    if (point.isPresent()) {
-      wanted = null;
-      idle.next().sendNextTo().tell(new SweepJob(current.get().plan().id(), point.getAsInt()));
-    }
   }
 
-  private Effect<SweepEvent, SweepState> onBegin(SweepState state, Begin begin) {
-    int point = begin.point();
-    if (!state.runs(begin.sweep()) || state.isDone(point)) {
-      begin.replyTo().tell(new WorkerMessage.Skip(begin.sweep(), point));
-      return Effect().none();
-    }
-    int attempt = dispatch.begin(point, begin.worker());
-    if (attempt > Dispatch.MOST_ATTEMPTS) {
-      LOG.warn("point {} has been begun {} times and never ended; given up", point, attempt - 1);
-      PointRow row =
-          PointRow.failed(
-              point,
-              "",
-              "",
-              "it was begun " + Dispatch.MOST_ATTEMPTS + " times and each time its node was lost");
-      PointRun run = new PointRun(begin.worker(), attempt, System.currentTimeMillis(), 0);
-      Entries entries = new Entries(state);
-      entries.add(row, run);
-      return persist(
-          entries, () -> begin.replyTo().tell(new WorkerMessage.Skip(begin.sweep(), point)));
-    }
-    SweepPlan plan = state.current().orElseThrow().plan();
-    begin
-        .replyTo()
-        .tell(
-            new WorkerMessage.Run(
-                begin.knowsPlan()
-                    ? new SweepPlan(plan.id(), plan.name(), plan.version(), plan.points(), "")
-                    : plan,
-                point,
-                attempt));
-    tellProgress(state);
-    return Effect().none();
+  private static void tell(Report report, SweepPlan plan, int attempt, List<Integer> points) {
+    SweepPlan news = report.sweep().equals(plan.id()) ? plan.withoutText() : plan;
+    report.replyTo().tell(new WorkerMessage.Work(report.number(), news, attempt, points));
   }
 
-  private Effect<SweepEvent, SweepState> onCompleted(SweepState state, Completed completed) {
-    return write(state, List.of(completed), () -> {});
-  }
-
-  private Effect<SweepEvent, SweepState> onCompletedTogether(
-      SweepState state, CompletedTogether completed) {
-    return write(state, completed.results(), () -> completed.replyTo().tell(new Written()));
-  }
-
-  /** Writes results of different points, and tells each worker when all of them are written. */
-  private Effect<SweepEvent, SweepState> write(
-      SweepState state, List<Completed> results, Runnable then) {
+  /** Writes results, and tells each worker when all of them are written. */
+  private Effect<SweepEvent, SweepState> onReports(SweepState state, Reports together) {
     Entries entries = new Entries(state);
-    List<Runnable> afterwards = new ArrayList<>();
-    for (Completed completed : results) {
-      boolean late = take(state, completed, entries);
-      int point = completed.row().point();
-      afterwards.add(
-          () ->
-              completed.replyTo().tell(new WorkerMessage.Recorded(completed.sweep(), point, late)));
+    for (Report report : together.reports()) {
+      know(report.worker(), report.replyTo());
+      if (!isAnswered(report)) {
+        take(state, report, entries);
+      }
+      idle.put(report.worker(), report);
     }
     return persist(
-        entries,
-        () -> {
-          afterwards.forEach(Runnable::run);
-          then.run();
-        });
+        entries, together.reports().size(), () -> together.replyTo().tell(new Written()));
   }
 
-  /**
-   * Notes what a result has to leave in the journal, if anything.
-   *
-   * @return whether it came late
-   */
-  private boolean take(SweepState state, Completed completed, Entries entries) {
-    int point = completed.row().point();
-    String worker = completed.run().worker();
-    if (!state.runs(completed.sweep())) {
-      return true;
+  private void know(String worker, ActorRef<WorkerMessage> reference) {
+    if (workers.add(worker)) {
+      context.watchWith(reference, new WorkerLost(worker));
     }
-    if (state.isRepeated(worker, point)) {
-      return false;
-    }
-    if (state.isDone(point)) {
-      LOG.warn("a late result is dropped: point {} of {}, which is done already", point, worker);
-      entries.events.add(new ResultDropped(point, completed.run()));
-      return true;
-    }
-    if (completed.mayRetry() && dispatch.attempts(point) < Dispatch.MOST_ATTEMPTS) {
-      LOG.warn("point {} failed on {}: {}", point, worker, completed.row().error());
-      dispatch.repeat(point, worker);
-      return false;
-    }
-    entries.add(completed.row(), completed.run());
-    return false;
   }
 
-  private Effect<SweepEvent, SweepState> persist(Entries entries, Runnable then) {
+  private boolean isAnswered(Report report) {
+    return dispatch
+        .given(report.worker())
+        .filter(given -> given.report() >= report.number())
+        .isPresent();
+  }
+
+  /** Notes what a report has to leave in the journal, if anything. */
+  private void take(SweepState state, Report report, Entries entries) {
+    String worker = report.worker();
+    List<Integer> given = new ArrayList<>(dispatch.takeBack(worker));
+    List<PointResult> results = state.runs(report.sweep()) ? report.results() : List.of();
+    int last = state.lastPoint(worker);
+    boolean written = results.stream().anyMatch(result -> result.row().point() == last);
+    for (PointResult result : results) {
+      int point = result.row().point();
+      boolean wasGiven = given.remove((Integer) point);
+      if (written) { // the worker only missed the answer
+        written = point != last;
+      } else if (entries.isDone(point)) {
+        LOG.warn("a late result is dropped: point {} of {}, which is done already", point, worker);
+        entries.drop(point, result.run());
+      } else if (!result.mayRetry()
+          || (wasGiven && dispatch.attempts(point) + 1 == Dispatch.MOST_ATTEMPTS)) {
+        entries.add(result.row(), result.run());
+        dispatch.took(result.run().wallNanos());
+      } else if (wasGiven) {
+        LOG.warn("point {} failed on {}: {}", point, worker, result.row().error());
+        dispatch.repeat(point, true);
+      }
+    }
+    given.forEach(point -> dispatch.repeat(point, false));
+  }
+
+  private Effect<SweepEvent, SweepState> onStillRunning(SweepState state, StillRunning running) {
+    know(running.worker(), running.replyTo());
+    dispatch.takeBack(running.worker(), running.left());
+    giveOut(state, 1);
+    return Effect().none();
+  }
+
+  private Effect<SweepEvent, SweepState> onWorkerLost(SweepState state, WorkerLost lost) {
+    String worker = lost.worker();
+    workers.remove(worker);
+    idle.remove(worker);
+    boolean wasBegun = lostBefore.add(worker);
+    Entries entries = new Entries(state);
+    for (int point : dispatch.takeBack(worker)) {
+      int attempt = dispatch.attempts(point) + 1;
+      if (!wasBegun || attempt < Dispatch.MOST_ATTEMPTS) {
+        dispatch.repeat(point, wasBegun);
+      } else if (!state.isDone(point)) {
+        LOG.warn("point {} has been begun {} times and never ended; given up", point, attempt);
+        String error = "it was begun " + attempt + " times and each time its node was lost";
+        entries.add(
+            PointRow.failed(point, "", "", error),
+            new PointRun(worker, attempt, System.currentTimeMillis(), 0));
+      }
+    }
+    return persist(entries, 1, () -> {});
+  }
+
+  private Effect<SweepEvent, SweepState> persist(Entries entries, int queue, Runnable then) {
     return Effect()
-        .persist(entries.events)
+        .persist(entries.events())
         .thenRun(
             recorded -> {
-              entries.points.forEach(dispatch::done);
+              entries.points().forEach(dispatch::done);
               then.run();
-              giveOut(recorded);
+              giveOut(recorded, queue);
               tellProgress(recorded);
             });
-  }
-
-  /** Events of one write, which nobody has applied yet. */
-  private static final class Entries {
-
-    private final SweepState state;
-    private final List<SweepEvent> events = new ArrayList<>();
-    private final List<Integer> points = new ArrayList<>();
-    private final List<String[]> found = new ArrayList<>();
-
-    Entries(SweepState state) {
-      this.state = state;
-    }
-
-    void add(PointRow row, PointRun run) {
-      events.add(PointDone.of(row, row.failed() ? 0 : columns(row.metrics()), run));
-      points.add(row.point());
-    }
-
-    private int columns(String[] metrics) {
-      int known = state.columns(metrics);
-      if (known >= 0) {
-        return known;
-      }
-      int before = state.columns().size();
-      for (int i = 0; i < found.size(); i++) {
-        if (Arrays.equals(found.get(i), metrics)) {
-          return before + i;
-        }
-      }
-      found.add(metrics);
-      events.add(new ColumnsFound(metrics));
-      return before + found.size() - 1;
-    }
   }
 
   private Effect<SweepEvent, SweepState> onFetchRows(SweepState state, FetchRows fetch) {
@@ -387,7 +353,7 @@ final class SweepCoordinator extends EventSourcedBehavior<SweepMessage, SweepEve
   private SweepStatus status(SweepState state) {
     Optional<Sweep> current = state.current();
     if (current.isEmpty()) {
-      return new SweepStatus(SweepStatus.Phase.IDLE, "", "", 0, 0, 0, 0, 0, 0);
+      return new SweepStatus(SweepStatus.Phase.IDLE, "", "", 0, 0, 0, 0, 0, workers.size());
     }
     return new SweepStatus(
         current.get().complete() ? SweepStatus.Phase.COMPLETE : SweepStatus.Phase.RUNNING,
@@ -398,6 +364,6 @@ final class SweepCoordinator extends EventSourcedBehavior<SweepMessage, SweepEve
         state.failedCount(),
         state.droppedCount(),
         dispatch.running(),
-        0);
+        workers.size());
   }
 }

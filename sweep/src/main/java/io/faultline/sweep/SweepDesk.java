@@ -3,25 +3,21 @@ package io.faultline.sweep;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.SupervisorStrategy;
-import akka.actor.typed.delivery.WorkPullingProducerController;
 import akka.actor.typed.javadsl.AbstractBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
-import akka.actor.typed.receptionist.Receptionist;
-import io.faultline.sweep.SweepMessage.Completed;
-import io.faultline.sweep.SweepMessage.CompletedTogether;
 import io.faultline.sweep.SweepMessage.GetStatus;
 import io.faultline.sweep.SweepMessage.Progressed;
-import io.faultline.sweep.SweepMessage.WorkWanted;
-import io.faultline.sweep.SweepMessage.Workers;
+import io.faultline.sweep.SweepMessage.Report;
+import io.faultline.sweep.SweepMessage.Reports;
 import io.faultline.sweep.SweepMessage.Written;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /**
  * Where a sweep is submitted and asked about: answers questions by what it was told last, also
@@ -38,10 +34,12 @@ public final class SweepDesk extends AbstractBehavior<SweepMessage> {
   private static final Duration LONGEST_PAUSE = Duration.ofSeconds(20);
   private static final double PAUSE_SPREAD = 0.2;
 
+  /** Results that are written together: once there are so many, no further report is added. */
+  private static final int ENOUGH_TOGETHER = 256;
+
   private final ActorRef<SweepMessage> coordinator;
   private SweepStatus status = SweepStatus.recovering();
-  private int workers;
-  private List<Completed> waiting = new ArrayList<>();
+  private final Map<String, Report> waiting = new LinkedHashMap<>();
   private boolean writing;
 
   private SweepDesk(ActorContext<SweepMessage> context, String readJournal) {
@@ -49,19 +47,6 @@ public final class SweepDesk extends AbstractBehavior<SweepMessage> {
     ActorRef<RowReader.Message> rows = context.spawn(RowReader.create(readJournal), "rows");
     coordinator = context.spawn(SweepCoordinator.create(context.getSelf(), rows), "coordinator");
     context.watch(coordinator);
-    ActorRef<WorkPullingProducerController.Command<SweepJob>> work =
-        context.spawn(
-            WorkPullingProducerController.create(
-                SweepJob.class, "sweep", SweepWorker.KEY, Optional.empty()),
-            "work");
-    context.watch(work);
-    work.tell(new WorkPullingProducerController.Start<>(workWanted(context)));
-    context
-        .getSystem()
-        .receptionist()
-        .tell(
-            Receptionist.subscribe(
-                SweepWorker.KEY, context.messageAdapter(Receptionist.Listing.class, Workers::new)));
   }
 
   /**
@@ -75,29 +60,19 @@ public final class SweepDesk extends AbstractBehavior<SweepMessage> {
         .onFailure(SupervisorStrategy.restartWithBackoff(FIRST_PAUSE, LONGEST_PAUSE, PAUSE_SPREAD));
   }
 
-  @SuppressWarnings("unchecked") // a class has no type parameters
-  private static ActorRef<WorkPullingProducerController.RequestNext<SweepJob>> workWanted(
-      ActorContext<SweepMessage> context) {
-    Class<WorkPullingProducerController.RequestNext<SweepJob>> type =
-        (Class<WorkPullingProducerController.RequestNext<SweepJob>>)
-            (Class<?>) WorkPullingProducerController.RequestNext.class;
-    return context.messageAdapter(type, WorkWanted::new);
-  }
-
   @Override
   public Receive<SweepMessage> createReceive() {
     return newReceiveBuilder()
         .onMessage(GetStatus.class, this::onGetStatus)
         .onMessage(Progressed.class, this::onProgressed)
-        .onMessage(Workers.class, this::onWorkers)
-        .onMessage(Completed.class, this::onCompleted)
+        .onMessage(Report.class, this::onReport)
         .onMessage(Written.class, written -> onWritten())
         .onAnyMessage(this::passOn)
         .build();
   }
 
   private Behavior<SweepMessage> onGetStatus(GetStatus question) {
-    question.replyTo().tell(status.withWorkers(workers));
+    question.replyTo().tell(status);
     return this;
   }
 
@@ -106,13 +81,8 @@ public final class SweepDesk extends AbstractBehavior<SweepMessage> {
     return this;
   }
 
-  private Behavior<SweepMessage> onWorkers(Workers others) {
-    workers = others.listing().getServiceInstances(SweepWorker.KEY).size();
-    return this;
-  }
-
-  private Behavior<SweepMessage> onCompleted(Completed completed) {
-    waiting.add(completed);
+  private Behavior<SweepMessage> onReport(Report report) {
+    waiting.put(report.worker(), report); // in place of the same, if it was told again
     return writing ? this : write();
   }
 
@@ -122,17 +92,17 @@ public final class SweepDesk extends AbstractBehavior<SweepMessage> {
   }
 
   private Behavior<SweepMessage> write() {
-    Map<Integer, Completed> together = new LinkedHashMap<>();
-    List<Completed> later = new ArrayList<>();
-    for (Completed completed : waiting) {
-      if (together.size() == SweepCoordinator.MOST_TOGETHER
-          || together.putIfAbsent(completed.row().point(), completed) != null) {
-        later.add(completed);
-      }
+    List<Report> together = new ArrayList<>();
+    int results = 0;
+    Iterator<Report> next = waiting.values().iterator();
+    while (next.hasNext() && results < ENOUGH_TOGETHER) {
+      Report report = next.next();
+      next.remove();
+      together.add(report);
+      results += report.results().size();
     }
-    waiting = later;
     writing = true;
-    coordinator.tell(new CompletedTogether(List.copyOf(together.values()), getContext().getSelf()));
+    coordinator.tell(new Reports(together, getContext().getSelf()));
     return this;
   }
 

@@ -1,5 +1,7 @@
 package io.faultline.sweep;
 
+import java.util.List;
+
 /** What the journal of sweeps holds. */
 public sealed interface SweepEvent {
 
@@ -40,6 +42,15 @@ public sealed interface SweepEvent {
     /** The row without the names of its metrics. */
     PointRow row() {
       return new PointRow(point, kernel, experiment, eventHash, error, new String[0], figures);
+    }
+  }
+
+  /** What came of points that were written together. Journals that began earlier have one each. */
+  record PointsDone(List<PointDone> points) implements SweepEvent {
+
+    /** Copies the list. */
+    public PointsDone {
+      points = List.copyOf(points);
     }
   }
 

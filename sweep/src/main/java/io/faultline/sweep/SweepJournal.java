@@ -21,6 +21,7 @@ import java.util.StringJoiner;
  */
 public final class SweepJournal {
 
+  private static final String H2 = "jdbc:h2:";
   private static final String POSTGRESQL = "jdbc:postgresql:";
 
   /** Tells apart those who create tables here from everybody else in the database. */
@@ -110,7 +111,7 @@ public final class SweepJournal {
    */
   public static SweepJournal inDirectory(Path directory) {
     String path = SemicolonPath.of(directory.toAbsolutePath().resolve("journal").toString());
-    return new SweepJournal("jdbc:h2:" + path + ";WRITE_DELAY=0;DB_CLOSE_ON_EXIT=FALSE", "sa", "");
+    return new SweepJournal(H2 + path + ";WRITE_DELAY=0;DB_CLOSE_ON_EXIT=FALSE", "sa", "");
   }
 
   /**
@@ -156,11 +157,14 @@ public final class SweepJournal {
   }
 
   /**
-   * Creates the tables that are not there.
+   * Finds all that a killed process committed, and creates the tables that are not there.
    *
    * @throws SQLException if the database cannot be reached, or is another process's
    */
-  public void createTables() throws SQLException {
+  public void prepare() throws SQLException {
+    if (!isShared()) {
+      LastCommit.find(url.substring(H2.length(), url.indexOf(';')));
+    }
     try (Connection connection = connect();
         Statement statement = connection.createStatement()) {
       if (isShared()) {

@@ -1,8 +1,6 @@
 package io.faultline.sweep;
 
 import akka.actor.typed.ActorRef;
-import akka.actor.typed.delivery.WorkPullingProducerController;
-import akka.actor.typed.receptionist.Receptionist;
 import java.util.List;
 
 /** What can be said to the coordinator of sweeps. */
@@ -29,58 +27,67 @@ public sealed interface SweepMessage {
       implements SweepMessage, RemoteMessage {}
 
   /**
-   * Asks whether a point is to be run.
+   * A worker has nothing to do. It says so until it is answered.
    *
    * @param worker who asks
-   * @param knowsPlan whether it need not be told the plan
-   * @param replyTo told {@link WorkerMessage.Run} or {@link WorkerMessage.Skip}
+   * @param number of this report: one more than that of the worker's last that was answered
+   * @param sweep that the results are of, and whose plan it knows; empty if it knows none
+   * @param results of the points that it was given, in the order in which they were run; those that
+   *     are missing it has not run
+   * @param replyTo told {@link WorkerMessage.Work} once the results are in the journal
    */
-  record Begin(
-      String sweep,
-      int point,
+  record Report(
       String worker,
-      boolean knowsPlan,
-      ActorRef<? super WorkerMessage> replyTo)
-      implements SweepMessage, RemoteMessage {}
-
-  /**
-   * A point has been run.
-   *
-   * @param mayRetry whether another attempt can end otherwise
-   * @param replyTo told {@link WorkerMessage.Recorded} once it is in the journal
-   */
-  record Completed(
+      int number,
       String sweep,
-      PointRow row,
-      PointRun run,
-      boolean mayRetry,
-      ActorRef<? super WorkerMessage> replyTo)
-      implements SweepMessage, RemoteMessage {}
+      List<PointResult> results,
+      ActorRef<WorkerMessage> replyTo)
+      implements SweepMessage, RemoteMessage {
+
+    /** Copies the list. */
+    public Report {
+      results = List.copyOf(results);
+    }
+
+    /** This without its results. */
+    Report written() {
+      return new Report(worker, number, sweep, List.of(), replyTo);
+    }
+  }
 
   /**
-   * Points have been run, each of them once in this, whose results are written together.
+   * A worker is at a long point. It says so again and again.
+   *
+   * @param left points that it was given behind that one, and leaves to others
+   */
+  record StillRunning(String worker, List<Integer> left, ActorRef<WorkerMessage> replyTo)
+      implements SweepMessage, RemoteMessage {
+
+    /** Copies the list. */
+    public StillRunning {
+      left = List.copyOf(left);
+    }
+  }
+
+  /**
+   * Reports of different workers, whose results are written together.
    *
    * @param replyTo told {@link Written}
    */
-  record CompletedTogether(List<Completed> results, ActorRef<? super Written> replyTo)
-      implements SweepMessage {
+  record Reports(List<Report> reports, ActorRef<? super Written> replyTo) implements SweepMessage {
 
     /** Copies the list. */
-    public CompletedTogether {
-      results = List.copyOf(results);
+    public Reports {
+      reports = List.copyOf(reports);
     }
   }
 
   /** Results are in the journal, and more may follow. */
   record Written() implements SweepMessage {}
 
-  /** A worker is idle. */
-  record WorkWanted(WorkPullingProducerController.RequestNext<SweepJob> next)
-      implements SweepMessage {}
+  /** A worker is gone, or its node. */
+  record WorkerLost(String worker) implements SweepMessage {}
 
-  /** The workers are others than before. */
-  record Workers(Receptionist.Listing listing) implements SweepMessage {}
-
-  /** The coordinator has got further; its workers are not counted in it. */
+  /** The coordinator has got further. */
   record Progressed(SweepStatus status) implements SweepMessage {}
 }

@@ -2,6 +2,7 @@ package io.faultline.sweep;
 
 import io.faultline.sweep.SweepEvent.ColumnsFound;
 import io.faultline.sweep.SweepEvent.PointDone;
+import io.faultline.sweep.SweepEvent.PointsDone;
 import io.faultline.sweep.SweepEvent.ResultDropped;
 import io.faultline.sweep.SweepEvent.SweepSubmitted;
 import io.faultline.sweep.SweepSnapshot.Sweep;
@@ -26,6 +27,7 @@ final class SweepState {
   private final List<Sweep> sweeps = new ArrayList<>();
   private final Map<String, Integer> lastPointOfWorker = new LinkedHashMap<>();
   private BitSet done = new BitSet();
+  private int doneCount;
   private int failed;
   private int dropped;
   private long sequenceNumber;
@@ -34,10 +36,10 @@ final class SweepState {
   /** Takes in the next event of the journal. */
   SweepState apply(SweepEvent event) {
     sequenceNumber++;
-    if (event instanceof PointDone point) {
-      done.set(point.point());
-      failed += point.error().isEmpty() ? 0 : 1;
-      remember(point.run().worker(), point.point());
+    if (event instanceof PointsDone together) {
+      together.points().forEach(this::add);
+    } else if (event instanceof PointDone point) {
+      add(point);
     } else if (event instanceof ColumnsFound found) {
       current().ifPresent(sweep -> replaceCurrent(sweep.withColumns(found.metrics())));
     } else if (event instanceof ResultDropped late) {
@@ -49,15 +51,22 @@ final class SweepState {
       sweeps.add(new Sweep(submitted.plan(), sequenceNumber, sequenceNumber, false, List.of()));
       lastPointOfWorker.clear();
       done = new BitSet();
+      doneCount = 0;
       failed = 0;
       dropped = 0;
     }
     current()
         .ifPresent(
             sweep ->
-                replaceCurrent(
-                    sweep.upTo(sequenceNumber, done.cardinality() == sweep.plan().points())));
+                replaceCurrent(sweep.upTo(sequenceNumber, doneCount == sweep.plan().points())));
     return this;
+  }
+
+  private void add(PointDone point) {
+    done.set(point.point());
+    doneCount++;
+    failed += point.error().isEmpty() ? 0 : 1;
+    remember(point.run().worker(), point.point());
   }
 
   private void replaceCurrent(Sweep sweep) {
@@ -97,7 +106,7 @@ final class SweepState {
   }
 
   int doneCount() {
-    return done.cardinality();
+    return doneCount;
   }
 
   int failedCount() {
@@ -108,9 +117,9 @@ final class SweepState {
     return dropped;
   }
 
-  /** Whether the last result that a worker gave is of that point: it only missed the answer. */
-  boolean isRepeated(String worker, int point) {
-    return Integer.valueOf(point).equals(lastPointOfWorker.get(worker));
+  /** The point of the last result that a worker gave and the journal has; -1 if there is none. */
+  int lastPoint(String worker) {
+    return lastPointOfWorker.getOrDefault(worker, -1);
   }
 
   /** The number of a list of columns; -1 if there is no such list yet. */
@@ -156,6 +165,7 @@ final class SweepState {
     state.sequenceNumber = snapshot.sequenceNumber();
     state.snapshotAt = snapshot.sequenceNumber();
     state.done = BitSet.valueOf(snapshot.done());
+    state.doneCount = state.done.cardinality();
     state.failed = snapshot.failed();
     state.dropped = snapshot.dropped();
     for (int i = 0; i < snapshot.workers().length; i++) {

@@ -41,9 +41,4 @@ public record SweepStatus(
   public static SweepStatus recovering() {
     return new SweepStatus(Phase.RECOVERING, "", "", 0, 0, 0, 0, 0, 0);
   }
-
-  /** This with another number of workers. */
-  public SweepStatus withWorkers(int count) {
-    return new SweepStatus(phase, sweep, name, points, done, failed, dropped, running, count);
-  }
 }

@@ -74,6 +74,7 @@ public final class SweepSystem implements AutoCloseable {
         settings.config(),
         context -> {
           ActorSystem<?> system = context.getSystem();
+          TimelyEnd.of(system);
           settings.journal().ifPresent(journal -> spawnSync(context, journal));
           ActorRef<SweepMessage> coordinator =
               ClusterSingleton.get(system)
@@ -107,6 +108,11 @@ public final class SweepSystem implements AutoCloseable {
   public String address() {
     Address self = Cluster.get(system).selfMember().address();
     return self.getHost().orElse("?") + ":" + self.getPort().orElse(0);
+  }
+
+  /** Whether it has begun to end, for whatever reason. */
+  public boolean isEnding() {
+    return CoordinatedShutdown.get(system).getShutdownReason().isPresent();
   }
 
   /** Whether it ended because the cluster is of another program. */

@@ -2,19 +2,19 @@ package io.faultline.sweep;
 
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
-import akka.actor.typed.delivery.ConsumerController;
 import akka.actor.typed.javadsl.AbstractBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
-import akka.actor.typed.receptionist.ServiceKey;
+import io.faultline.sweep.SweepMessage.Report;
+import io.faultline.sweep.SweepMessage.StillRunning;
 import io.faultline.sweep.WorkerMessage.AskAgain;
 import io.faultline.sweep.WorkerMessage.Ran;
-import io.faultline.sweep.WorkerMessage.Recorded;
-import io.faultline.sweep.WorkerMessage.Run;
-import io.faultline.sweep.WorkerMessage.Skip;
 import io.faultline.sweep.WorkerMessage.Work;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
@@ -22,22 +22,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs one point at a time: takes it, asks whether to begin, runs it, and reports until the
- * coordinator says that the result is in its journal. There is one worker a core.
+ * Runs one point at a time: is given some, runs them, and reports until the coordinator says that
+ * the results are in its journal, and gives it more. There is one worker a core.
  *
- * <p>Whoever the coordinator is meanwhile, what is not answered is asked again.
+ * <p>Whoever the coordinator is meanwhile, what is not answered is reported again.
  */
 public final class SweepWorker extends AbstractBehavior<WorkerMessage> {
 
-  /** What workers are found by. */
-  @SuppressWarnings("unchecked") // a class has no type parameters
-  static final ServiceKey<ConsumerController.Command<SweepJob>> KEY =
-      ServiceKey.create(
-          (Class<ConsumerController.Command<SweepJob>>) (Class<?>) ConsumerController.Command.class,
-          "sweep-worker");
-
   private static final Duration PATIENCE = Duration.ofSeconds(2);
   private static final Logger LOG = LoggerFactory.getLogger(SweepWorker.class);
+
+  /** What part of a frame is full of results before they are reported without the others. */
+  private static final int PART_OF_A_FRAME = 4;
 
   private final PointRunner runner;
   private final Executor cores;
@@ -45,18 +41,9 @@ public final class SweepWorker extends AbstractBehavior<WorkerMessage> {
   private final String name;
   private final Frame frame;
 
-  private Phase phase = Phase.IDLE;
-  private ConsumerController.@Nullable Delivery<SweepJob> delivery;
-  private SweepMessage.@Nullable Completed report;
+  private Report report;
   private @Nullable SweepPlan plan;
-  private int attempt;
-
-  private enum Phase {
-    IDLE,
-    ASKING,
-    RUNNING,
-    REPORTING
-  }
+  private @Nullable Batch running;
 
   private SweepWorker(
       ActorContext<WorkerMessage> context,
@@ -70,10 +57,8 @@ public final class SweepWorker extends AbstractBehavior<WorkerMessage> {
     this.coordinator = coordinator;
     this.name = name;
     this.frame = Frame.of(context.getSystem());
-    ActorRef<ConsumerController.Command<SweepJob>> consumer =
-        context.spawn(ConsumerController.create(KEY), "work");
-    context.watch(consumer);
-    consumer.tell(new ConsumerController.Start<>(work(context)));
+    this.report = new Report(name, 1, "", List.of(), context.getSelf());
+    coordinator.tell(report);
   }
 
   /**
@@ -94,133 +79,102 @@ public final class SweepWorker extends AbstractBehavior<WorkerMessage> {
         });
   }
 
-  @SuppressWarnings("unchecked") // a class has no type parameters
-  private static ActorRef<ConsumerController.Delivery<SweepJob>> work(
-      ActorContext<WorkerMessage> context) {
-    Class<ConsumerController.Delivery<SweepJob>> type =
-        (Class<ConsumerController.Delivery<SweepJob>>) (Class<?>) ConsumerController.Delivery.class;
-    return context.messageAdapter(type, Work::new);
-  }
-
   @Override
   public Receive<WorkerMessage> createReceive() {
     return newReceiveBuilder()
         .onMessage(Work.class, this::onWork)
-        .onMessage(Run.class, this::onRun)
-        .onMessage(Skip.class, this::onSkip)
         .onMessage(Ran.class, this::onRan)
-        .onMessage(Recorded.class, this::onRecorded)
         .onMessage(AskAgain.class, tick -> onAskAgain())
         .build();
   }
 
   private Behavior<WorkerMessage> onWork(Work work) {
-    delivery = work.delivery();
-    phase = Phase.ASKING;
-    ask();
-    return this;
-  }
-
-  private void ask() {
-    ConsumerController.Delivery<SweepJob> current = delivery;
-    if (current != null) {
-      SweepJob job = current.message();
-      boolean knowsPlan = plan != null && plan.id().equals(job.sweep());
-      coordinator.tell(
-          new SweepMessage.Begin(
-              job.sweep(), job.point(), name, knowsPlan, getContext().getSelf()));
+    if (running != null || work.number() != report.number()) {
+      return this; // it was answered twice
     }
-  }
-
-  private Behavior<WorkerMessage> onRun(Run run) {
-    if (phase != Phase.ASKING || !isCurrent(run.plan().id(), run.point())) {
-      return this;
-    }
-    if (!run.plan().text().isEmpty()) {
-      plan = run.plan();
+    if (!work.plan().text().isEmpty()) {
+      plan = work.plan();
     }
     SweepPlan known = plan;
-    if (known == null) {
-      return this; // it is asked again, and this time with the plan
+    String sweep = known == null ? "" : known.id();
+    report = new Report(name, report.number(), sweep, List.of(), getContext().getSelf());
+    if (known == null || !sweep.equals(work.plan().id()) || work.points().isEmpty()) {
+      return this;
     }
-    phase = Phase.RUNNING;
-    attempt = run.attempt();
-    LOG.info("point {} is begun", run.point());
-    long startedAt = System.nanoTime();
+    Batch batch = new Batch(work.points());
+    running = batch;
     getContext()
         .pipeToSelf(
-            CompletableFuture.supplyAsync(() -> runner.run(known, run.point()), cores),
-            (outcome, failure) ->
-                new Ran(
-                    known.id(),
-                    outcome == null
-                        ? PointRow.failed(run.point(), "", "", "it could not be run: " + failure)
-                        : outcome.row(),
-                    System.nanoTime() - startedAt,
-                    outcome == null || outcome.mayRetry()));
+            CompletableFuture.supplyAsync(() -> run(known, work.attempt(), batch), cores),
+            (results, failure) -> new Ran(results == null ? List.of() : results));
     return this;
+  }
+
+  /** Runs points on a core, until there is none left or what came of them fills a message. */
+  private List<PointResult> run(SweepPlan known, int attempt, Batch batch) {
+    List<PointResult> results = new ArrayList<>();
+    long bytes = 0;
+    while (bytes <= frame.most() / PART_OF_A_FRAME) {
+      OptionalInt point = batch.next();
+      if (point.isEmpty()) {
+        break;
+      }
+      PointResult result = run(known, attempt, point.getAsInt());
+      results.add(result);
+      bytes += mostBytes(result);
+    }
+    return results;
+  }
+
+  private PointResult run(SweepPlan known, int attempt, int point) {
+    LOG.info("point {} is begun", point);
+    long startedAt = System.nanoTime();
+    PointRunner.Outcome outcome;
+    try {
+      outcome = runner.run(known, point);
+    } catch (RuntimeException | Error e) {
+      outcome =
+          new PointRunner.Outcome(
+              PointRow.failed(point, "", "", "it could not be run: " + e), true);
+    }
+    long wallNanos = System.nanoTime() - startedAt;
+    return new PointResult(
+        outcome.row(),
+        new PointRun(name, attempt, System.currentTimeMillis(), wallNanos),
+        outcome.mayRetry());
   }
 
   private Behavior<WorkerMessage> onRan(Ran ran) {
-    phase = Phase.REPORTING;
-    PointRun run = new PointRun(name, attempt, System.currentTimeMillis(), ran.wallNanos());
-    PointRow row = ran.row();
-    SweepMessage.Completed completed = report(ran, row, run);
-    if (!frame.fits(completed, Frame.mostBytes(row, run) + Frame.mostBytes(row.metrics()))) {
-      completed = report(ran, frame.tooLarge(row), run);
-    }
-    report = completed;
-    coordinator.tell(completed);
+    running = null;
+    report = reportOf(ran.results());
+    coordinator.tell(report);
     return this;
   }
 
-  private SweepMessage.Completed report(Ran ran, PointRow row, PointRun run) {
-    return new SweepMessage.Completed(
-        ran.sweep(), row, run, ran.mayRetry(), getContext().getSelf());
+  private Report reportOf(List<PointResult> results) {
+    Report all =
+        new Report(name, report.number() + 1, report.sweep(), results, getContext().getSelf());
+    if (frame.fits(all, results.stream().mapToLong(SweepWorker::mostBytes).sum())) {
+      return all;
+    }
+    PointResult last = results.get(results.size() - 1);
+    return results.size() > 1
+        ? reportOf(results.subList(0, results.size() - 1)) // the last is run once more, alone
+        : reportOf(
+            List.of(new PointResult(frame.tooLarge(last.row()), last.run(), last.mayRetry())));
   }
 
-  private Behavior<WorkerMessage> onSkip(Skip skip) {
-    if (phase == Phase.ASKING && isCurrent(skip.sweep(), skip.point())) {
-      next();
-    }
-    return this;
-  }
-
-  private Behavior<WorkerMessage> onRecorded(Recorded recorded) {
-    if (phase == Phase.REPORTING && isCurrent(recorded.sweep(), recorded.point())) {
-      if (recorded.late()) {
-        LOG.warn(
-            "the result of point {} came late, when the point was done already: dropped",
-            recorded.point());
-      }
-      next();
-    }
-    return this;
+  private static long mostBytes(PointResult result) {
+    return Frame.mostBytes(result.row(), result.run()) + Frame.mostBytes(result.row().metrics());
   }
 
   private Behavior<WorkerMessage> onAskAgain() {
-    if (phase == Phase.ASKING) {
-      ask();
-    } else if (phase == Phase.REPORTING && report != null) {
+    Batch batch = running;
+    if (batch == null) {
       coordinator.tell(report);
+      return this;
     }
+    coordinator.tell(new StillRunning(name, batch.takeRest(), getContext().getSelf()));
     return this;
-  }
-
-  private void next() {
-    phase = Phase.IDLE;
-    report = null;
-    ConsumerController.Delivery<SweepJob> finished = delivery;
-    delivery = null;
-    if (finished != null) {
-      finished.confirmTo().tell(ConsumerController.confirmed());
-    }
-  }
-
-  private boolean isCurrent(String sweep, int point) {
-    ConsumerController.Delivery<SweepJob> current = delivery;
-    return current != null
-        && current.message().sweep().equals(sweep)
-        && current.message().point() == point;
   }
 }

@@ -1,38 +1,35 @@
 package io.faultline.sweep;
 
-import akka.actor.typed.delivery.ConsumerController;
+import java.util.List;
 
 /** What can be said to a worker, which runs one point at a time. */
 public sealed interface WorkerMessage {
 
-  /** There is work. */
-  record Work(ConsumerController.Delivery<SweepJob> delivery) implements WorkerMessage {}
-
   /**
-   * The point is to be run.
+   * What the worker has reported is in the journal, or need not be; here is more to do.
    *
-   * @param plan of its sweep; its text is empty if the worker has said that it knows it
-   * @param attempt 1 for the first
+   * @param number of the report that this answers
+   * @param plan of the sweep; its text is empty if the worker has said that it knows it
+   * @param attempt 1 for the first time that the points are run
+   * @param points in the order in which to run them; none if there is nothing to do for now
    */
-  record Run(SweepPlan plan, int point, int attempt) implements WorkerMessage, RemoteMessage {}
+  record Work(int number, SweepPlan plan, int attempt, List<Integer> points)
+      implements WorkerMessage, RemoteMessage {
 
-  /** The point is not to be run, or no longer: it is recorded, or its sweep is over. */
-  record Skip(String sweep, int point) implements WorkerMessage, RemoteMessage {}
+    /** Copies the list. */
+    public Work {
+      points = List.copyOf(points);
+    }
+  }
 
-  /**
-   * The result is in the journal, or needs to be no longer.
-   *
-   * @param late whether the point had been recorded before, so that this result was dropped
-   */
-  record Recorded(String sweep, int point, boolean late) implements WorkerMessage, RemoteMessage {}
+  /** The points that were begun have ended. */
+  record Ran(List<PointResult> results) implements WorkerMessage {
 
-  /**
-   * The run has ended.
-   *
-   * @param mayRetry whether another attempt can end otherwise
-   */
-  record Ran(String sweep, PointRow row, long wallNanos, boolean mayRetry)
-      implements WorkerMessage {}
+    /** Copies the list. */
+    public Ran {
+      results = List.copyOf(results);
+    }
+  }
 
   /** Time to ask again what was not answered. */
   record AskAgain() implements WorkerMessage {}

@@ -46,6 +46,7 @@ public final class Bench {
         new DefaultDispatcherRing(quick ? 2_000_000 : 10_000_000));
     rounds("pholdEventsPerSecond", new Phold(quick ? 1_000_000 : 4_000_000));
     rounds("machineStartsPerSecond", new MachineStarts());
+    rounds("sweepPointsPerSecond", new SweepPoints(quick ? 50_000 : 200_000));
     return List.copyOf(figures);
   }
 

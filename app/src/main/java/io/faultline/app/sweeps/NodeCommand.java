@@ -54,6 +54,12 @@ public final class NodeCommand implements Callable<Integer> {
   /** How often it looks whether most of the others have come; then it looks for them anew. */
   private static final long MOST_WAITS = 150;
 
+  /**
+   * How often it looks whether this node has ended, once it has begun to; then it gives up. Where
+   * the journal's server does not answer any more, ending takes more than a minute.
+   */
+  private static final long MOST_ENDING = 600;
+
   @Mixin private final NodeOptions node = new NodeOptions();
 
   @Option(
@@ -145,11 +151,13 @@ public final class NodeCommand implements Callable<Integer> {
    * Waits until this node has to stop, or to begin anew.
    *
    * @throws ConfigError if the others refuse it
+   * @throws UnwritableOutput if it has to end, and does not
    */
   private static Ending serve(SweepSystem system, Interruption interruption, PrintWriter err)
       throws InterruptedException {
     boolean joined = false;
     long waits = 0;
+    long ending = 0;
     while (!system.ended().toCompletableFuture().isDone()) {
       if (!joined && system.hasJoined()) {
         joined = true;
@@ -157,6 +165,11 @@ public final class NodeCommand implements Callable<Integer> {
       }
       if (!joined && system.awaitsOthers() && ++waits > MOST_WAITS) {
         return Ending.TOO_FEW; // the others may have a cluster meanwhile
+      }
+      if (system.isEnding() && ++ending > MOST_ENDING) {
+        throw new UnwritableOutput(
+            "this node was told to end and join again, and two minutes later it has not ended; start"
+                + " it anew");
       }
       if (interruption.await(EVERY_MILLIS, TimeUnit.MILLISECONDS)) {
         return Ending.INTERRUPTED;
@@ -214,7 +227,7 @@ public final class NodeCommand implements Callable<Integer> {
       } else {
         opened = SweepJournal.at(url, password());
       }
-      opened.createTables();
+      opened.prepare();
       return opened;
     } catch (IllegalArgumentException e) {
       throw new ConfigError("--journal: " + e.getMessage(), e);

@@ -88,9 +88,10 @@ public final class SweepCommand implements Callable<Integer> {
     if (workers < 1) {
       throw new ConfigError("--cores is at least 1, not " + workers);
     }
-    SweepPlan plan = plan();
+    SweepPlan asked = plan();
     ResultDirectory.at(out, ResultFiles.SWEEP); // says what is wrong with it
     Path path = ResultDirectory.path(out);
+    SweepPlan plan;
     int failed;
     try (SweepDirectory directory = take(path);
         Interruption interruption = new Interruption();
@@ -98,7 +99,16 @@ public final class SweepCommand implements Callable<Integer> {
             node.joined().isEmpty()
                 ? SweepConnection.local(directory, workers)
                 : SweepConnection.joined(node.settings(0, Optional.empty()), interruption)) {
-      begin(connection.submit(plan, fresh), plan, directory, err);
+      SweepConnection.Submitted submitted = connection.submit(asked, fresh);
+      plan = submitted.plan();
+      begin(submitted.accepted(), plan, directory, err);
+      if (!plan.id().equals(asked.id())) {
+        tell(
+            err,
+            "this sweep was begun by another build ("
+                + plan.version()
+                + "), whose figures may differ: its rows are kept; --fresh runs all points anew");
+      }
       try (StatusFile file = new StatusFile(directory.file(SweepDirectory.STATUS));
           Progress progress =
               Progress.of(err, "points", plan.points(), () -> status.done(), this::failures)) {
@@ -135,9 +145,9 @@ public final class SweepCommand implements Callable<Integer> {
       throw new ConfigError(
           sweep + ": " + String.valueOf(e.getMessage()).replaceFirst("^--metric ", "metrics: "), e);
     }
-    String version = Version.number();
     String text = read.text();
-    return new SweepPlan(sha256(version + "\n" + text), read.name(), version, read.points(), text);
+    String id = sha256("results " + Version.RESULTS + "\n" + text);
+    return new SweepPlan(id, read.name(), Version.number(), read.points(), text);
   }
 
   private static void begin(

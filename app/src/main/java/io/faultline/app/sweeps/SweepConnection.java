@@ -37,6 +37,9 @@ final class SweepConnection implements AutoCloseable {
     this.place = place;
   }
 
+  /** A sweep that is being run, under the plan of the version that began it. */
+  record Submitted(SweepPlan plan, SubmitReply.Accepted accepted) {}
+
   /**
    * This process, with its journal in the directory.
    *
@@ -46,7 +49,7 @@ final class SweepConnection implements AutoCloseable {
     SweepJournal journal = SweepJournal.inDirectory(directory.journal());
     try {
       Files.createDirectories(directory.journal());
-      journal.createTables();
+      journal.prepare();
     } catch (IOException | SQLException e) {
       throw new UnwritableOutput(
           "the journal in "
@@ -117,7 +120,7 @@ final class SweepConnection implements AutoCloseable {
    * @throws ConfigError if it is refused
    * @throws UnwritableOutput if nobody answers
    */
-  SubmitReply.Accepted submit(SweepPlan plan, boolean fresh) {
+  Submitted submit(SweepPlan plan, boolean fresh) {
     if (!system.canSubmit(plan)) {
       throw new ConfigError(
           "the sweep names so many values that nodes cannot tell it each other at once\nsplit it, or"
@@ -134,7 +137,11 @@ final class SweepConnection implements AutoCloseable {
           e);
     }
     if (reply instanceof SubmitReply.Accepted accepted) {
-      return accepted;
+      return new Submitted(plan, accepted);
+    } else if (reply instanceof SubmitReply.BegunByAnother begun) {
+      return submit(
+          new SweepPlan(begun.id(), plan.name(), begun.version(), plan.points(), plan.text()),
+          fresh);
     }
     String reason = reply instanceof SubmitReply.Refused refused ? refused.reason() : "";
     throw new ConfigError(

@@ -10,6 +10,7 @@ import io.faultline.config.SweepReader;
 import io.faultline.sweep.PointRow;
 import io.faultline.sweep.SweepPlan;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -18,6 +19,7 @@ import java.sql.ResultSet;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -54,6 +56,25 @@ class SweepCommandTest {
 
   private static List<String> csv(Path out) throws IOException {
     return Files.readAllLines(out.resolve("results.csv"));
+  }
+
+  /** Commit 92b1ed8 was killed after the first point. */
+  @Test
+  void aSweepThatTheReleasedProgramBeganIsGoneOnWith() throws IOException {
+    Path file = sweep("half", "axes { machine.page-cluster = [0, 3] }", "seeds = 10");
+    Path out = directory.resolve("out");
+    try (InputStream stored =
+        new GZIPInputStream(
+            Files.newInputStream(
+                Path.of("src/test/resources/io/faultline/sweep/killed.mv.db.gz")))) {
+      Files.copy(stored, Files.createDirectories(out.resolve("journal")).resolve("journal.mv.db"));
+    }
+
+    Typed typed = run(file, out);
+
+    assertThat(typed.exitCode()).as(typed.err()).isZero();
+    assertThat(typed.err()).contains("1 of 20 points are done already", "figures may differ");
+    assertThat(csv(out)).hasSize(21);
   }
 
   @Test
