@@ -67,6 +67,7 @@ static const char *const FUNCTIONS[] = {"swapin_nr_pages", "swap_cluster_readahe
 struct symbol {
   uint64_t address;
   uint64_t end;
+  bool fragment; /* name.cold or name.part.0: code of the function that not every call comes to */
 };
 
 /* Whether a symbol is the one of that name, or one that the compiler made of it (name.isra.0, name.123). */
@@ -76,28 +77,60 @@ static bool is_of(const char *symbol, const char *name)
   return !strncmp(symbol, name, length) && (symbol[length] == 0 || symbol[length] == '.');
 }
 
+static struct kallsym {
+  uint64_t address;
+  char *name;
+} *kallsyms;
+static size_t n_kallsyms;
+
+/* Is done once: it takes an emulated processor seconds. */
+static void read_kallsyms(void)
+{
+  char line[1024], *rest;
+  size_t capacity = 0;
+  FILE *file = fopen("/proc/kallsyms", "re");
+  if (!file)
+    fail("cannot read /proc/kallsyms: the kernel needs CONFIG_KALLSYMS");
+  while (fgets(line, sizeof line, file)) {
+    uint64_t address = strtoull(line, &rest, 16);
+    if (address == 0 || strlen(rest) < 4)
+      continue;
+    if (n_kallsyms == capacity)
+      kallsyms = realloc(kallsyms, (capacity += 65536) * sizeof *kallsyms);
+    char *name = strndup(rest + 3, strcspn(rest + 3, " \t\n")); /* behind the letter of its type */
+    if (!kallsyms || !name)
+      fail("no memory");
+    kallsyms[n_kallsyms++] = (struct kallsym){address, name};
+  }
+  fclose(file);
+}
+
 /* Finds all symbols of a name; their ends are where the next symbol begins. */
 static int find_symbols(const char *name, struct symbol *found, int most)
 {
-  char line[512], symbol[256], type;
-  unsigned long long address;
   int n = 0;
-  for (int pass = 0; pass < 2; pass++) {
-    FILE *file = fopen("/proc/kallsyms", "re");
-    if (!file)
-      fail("cannot read /proc/kallsyms: the kernel needs CONFIG_KALLSYMS");
-    while (fgets(line, sizeof line, file)) {
-      if (sscanf(line, "%llx %c %255s", &address, &type, symbol) != 3 || address == 0)
-        continue;
-      if (pass == 0 && n < most && is_of(symbol, name))
-        found[n++] = (struct symbol){address, UINT64_MAX};
-      for (int i = 0; pass == 1 && i < n; i++)
-        if (address > found[i].address && address < found[i].end)
-          found[i].end = address;
-    }
-    fclose(file);
+  for (size_t i = 0; i < n_kallsyms && n < most; i++) {
+    const char *symbol = kallsyms[i].name;
+    if (!is_of(symbol, name))
+      continue;
+    uint64_t address = kallsyms[i].address, end = UINT64_MAX;
+    for (size_t j = 0; j < n_kallsyms; j++)
+      if (kallsyms[j].address > address && kallsyms[j].address < end)
+        end = kallsyms[j].address;
+    found[n++] = (struct symbol){address, end, strstr(symbol, ".cold") || strstr(symbol, ".part")};
   }
   return n;
+}
+
+/* Where a function is entered, or 0. It need not be its first symbol: unlikely code may be linked before all other. */
+static uint64_t find_entry(const char *name)
+{
+  struct symbol symbols[8];
+  int n = find_symbols(name, symbols, 8);
+  for (int i = 0; i < n; i++)
+    if (!symbols[i].fragment)
+      return symbols[i].address;
+  return 0;
 }
 
 /* Reads the kernel's memory by way of /proc/kcore; false if it has none at that address. */
@@ -243,14 +276,16 @@ static int probe(void)
 {
   struct symbol variables[4], functions[8];
   int cluster_windows = 0, cluster_hits = 0, vma_windows = 0;
+  read_kallsyms();
   long offset = member_offset("vm_area_struct", "swap_readahead_info");
   uint64_t window = find_symbols("last_readahead_pages", variables, 4) == 1 ? variables[0].address : 0;
   uint64_t hits = find_symbols("swapin_readahead_hits", variables, 4) == 1 ? variables[0].address : 0;
   if (access(TRACING "kprobe_events", W_OK))
     fail("no windows: the kernel needs CONFIG_KPROBE_EVENTS");
-  if (find_symbols("swapin_readahead", functions, 1) == 0)
+  uint64_t entry = find_entry("swapin_readahead");
+  if (!entry)
     fail("no windows: the kernel has no swapin_readahead in /proc/kallsyms");
-  if (!place("call", functions[0].address, "", ""))
+  if (!place("call", entry, "", ""))
     fail("no windows: the kernel refuses a probe on swapin_readahead");
   for (size_t i = 0; i < sizeof FUNCTIONS / sizeof *FUNCTIONS; i++) {
     int n = find_symbols(FUNCTIONS[i], functions, 8);
@@ -272,10 +307,8 @@ static int probe(void)
   /* swapin_readahead(entry, gfp_mask, vmf): vmf begins with vma, and the word's lowest six bits are the hits */
   if (vma_windows > 0) {
     char fetch[128], path[256];
-    struct symbol entry;
-    find_symbols("swapin_readahead", &entry, 1);
     snprintf(fetch, sizeof fetch, "word=+%ld(+0(%%dx)):u64 hits=+%ld(+0(%%dx)):b6@0/64", offset, offset);
-    snprintf(path, sizeof path, "p:faultline/vma_hits 0x%llx %s", (unsigned long long)entry.address, fetch);
+    snprintf(path, sizeof path, "p:faultline/vma_hits 0x%llx %s", (unsigned long long)entry, fetch);
     if (put(TRACING "kprobe_events", path)
         || put(EVENTS "vma_hits/trigger", "hist:keys=common_pid,hits:size=2048 if word != 0"))
       fprintf(stderr, "swapload: the hits of VMA readahead cannot be seen\n");
