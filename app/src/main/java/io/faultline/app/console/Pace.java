@@ -15,18 +15,21 @@ final class Pace {
 
   private final String what;
   private final long total;
+  private final long before;
   private final ArrayDeque<Seen> recent = new ArrayDeque<>();
 
   /**
-   * Nothing is done yet.
+   * A run that begins, or goes on.
    *
    * @param what is counted, in the plural
    * @param total how many there will be
+   * @param before how many are done already; they say nothing of the rate
    */
-  Pace(String what, long total) {
+  Pace(String what, long total, long before) {
+    this.before = before;
     this.what = what;
     this.total = total;
-    recent.add(new Seen(0, 0));
+    recent.add(new Seen(0, before));
   }
 
   /** How far it is, given how many are done after so long. */
@@ -41,14 +44,14 @@ final class Pace {
     Seen earlier = recent.element();
     double lately =
         (double) (count - earlier.count) / Math.max(1, elapsedNanos - earlier.elapsedNanos);
-    double rate = Math.min((double) count / elapsedNanos, lately);
+    double rate = Math.min((double) (count - before) / elapsedNanos, lately);
     String done = Figures.percent(count, total) + " of " + total + " " + what;
     if (elapsedNanos < FIRST_ESTIMATE_NANOS || rate == 0) {
       return done;
     }
     return done
         + ", "
-        + Figures.rate(count, elapsedNanos)
+        + Figures.rate(count - before, elapsedNanos)
         + " a second, "
         + Figures.duration(Math.max(0, total - count) / rate)
         + " left";

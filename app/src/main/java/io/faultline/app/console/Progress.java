@@ -40,7 +40,7 @@ public final class Progress implements AutoCloseable {
   private Progress(
       PrintWriter err, String what, long total, LongSupplier done, Supplier<String> note) {
     this.err = err;
-    this.pace = new Pace(what, total);
+    this.pace = new Pace(what, total, done.getAsLong());
     this.done = done;
     this.note = note;
     this.ticker =

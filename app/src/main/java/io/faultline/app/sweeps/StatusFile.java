@@ -1,8 +1,14 @@
 package io.faultline.app.sweeps;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.faultline.app.console.Json;
 import io.faultline.app.console.ResultDirectory;
+import io.faultline.config.ConfigError;
 import io.faultline.sweep.SweepStatus;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -14,12 +20,38 @@ final class StatusFile implements AutoCloseable {
 
   private static final long EVERY_NANOS = TimeUnit.MILLISECONDS.toNanos(150);
 
+  private static final ObjectMapper MAPPER =
+      new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
+
   private final Path file;
   private @Nullable SweepStatus latest;
   private long writtenAt;
 
   StatusFile(Path file) {
     this.file = file;
+  }
+
+  /** The status in the directory of a sweep. */
+  static SweepStatus read(Path path) throws IOException {
+    Path file = path.resolve(SweepDirectory.STATUS);
+    if (!Files.isRegularFile(file)) {
+      throw new ConfigError("there is no sweep in " + path + ": it lacks " + SweepDirectory.STATUS);
+    }
+    try {
+      return MAPPER.readValue(Files.readString(file), SweepStatus.class);
+    } catch (JsonProcessingException e) {
+      throw new ConfigError(file + " is not the status of a sweep", e);
+    }
+  }
+
+  /** How many points of a sweep were done when its directory last said so; 0 if it does not. */
+  static int done(Path path, String sweep) {
+    try {
+      SweepStatus last = read(path);
+      return sweep.equals(last.sweep()) ? last.done() : 0;
+    } catch (IOException | ConfigError e) {
+      return 0;
+    }
   }
 
   /** Writes it, unless that was done a moment ago. */

@@ -101,6 +101,15 @@ public final class SweepCommand implements Callable<Integer> {
                 : SweepConnection.joined(node.settings(0, Optional.empty()), interruption)) {
       SweepConnection.Submitted submitted = connection.submit(asked, fresh);
       plan = submitted.plan();
+      int before = submitted.accepted().done();
+      int lost = fresh ? 0 : StatusFile.done(path, plan.id()) - before;
+      if (lost > 0) {
+        tell(
+            err,
+            "the journal lacks "
+                + lost
+                + " points that were done (was its file cut or removed?): they are run again");
+      }
       begin(submitted.accepted(), plan, directory, err);
       if (!plan.id().equals(asked.id())) {
         tell(
@@ -111,7 +120,12 @@ public final class SweepCommand implements Callable<Integer> {
       }
       try (StatusFile file = new StatusFile(directory.file(SweepDirectory.STATUS));
           Progress progress =
-              Progress.of(err, "points", plan.points(), () -> status.done(), this::failures)) {
+              Progress.of(
+                  err,
+                  "points",
+                  plan.points(),
+                  () -> Math.max(before, status.done()),
+                  this::failures)) {
         do {
           connection.status(plan).ifPresent(latest -> status = latest);
           file.write(status);

@@ -1,7 +1,5 @@
 package io.faultline.app.sweeps;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.faultline.app.console.Printing;
@@ -11,7 +9,6 @@ import io.faultline.app.console.UnwritableOutput;
 import io.faultline.config.ConfigError;
 import io.faultline.sweep.SweepStatus;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -30,9 +27,6 @@ import picocli.CommandLine.Parameters;
     sortOptions = false,
     footer = {"", "Ends with 0, with 1 if something went wrong, with 2 if the input is wrong."})
 public final class SweepStatusCommand implements Callable<Integer> {
-
-  private static final ObjectMapper MAPPER =
-      new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
 
   @Parameters(paramLabel = "DIR", arity = "0..1", description = "Directory of a sweep.")
   private @Nullable String directory;
@@ -54,7 +48,7 @@ public final class SweepStatusCommand implements Callable<Integer> {
       status = asked();
     } else {
       Path path = ResultDirectory.path(typed);
-      status = read(path);
+      status = StatusFile.read(path);
       inUse = SweepDirectory.isTaken(path);
     }
     printing.print(inUse ? status : atRest(status), table(status, inUse));
@@ -63,7 +57,7 @@ public final class SweepStatusCommand implements Callable<Integer> {
 
   /** What the directory says of a sweep that nobody runs is from when somebody did. */
   private static ObjectNode atRest(SweepStatus status) {
-    ObjectNode result = MAPPER.valueToTree(status);
+    ObjectNode result = new ObjectMapper().valueToTree(status);
     if (status.phase() != SweepStatus.Phase.COMPLETE) {
       result.put("phase", "STOPPED");
     }
@@ -77,18 +71,6 @@ public final class SweepStatusCommand implements Callable<Integer> {
       return connection.system().status().toCompletableFuture().join();
     } catch (CompletionException e) {
       throw new UnwritableOutput("the cluster has no coordinator that answers", e);
-    }
-  }
-
-  private static SweepStatus read(Path path) throws IOException {
-    Path file = path.resolve(SweepDirectory.STATUS);
-    if (!Files.isRegularFile(file)) {
-      throw new ConfigError("there is no sweep in " + path + ": it lacks " + SweepDirectory.STATUS);
-    }
-    try {
-      return MAPPER.readValue(Files.readString(file), SweepStatus.class);
-    } catch (JsonProcessingException e) {
-      throw new ConfigError(file + " is not the status of a sweep", e);
     }
   }
 

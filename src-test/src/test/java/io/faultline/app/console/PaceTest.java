@@ -9,7 +9,7 @@ class PaceTest {
 
   private static final long SECOND = 1_000_000_000;
 
-  private final Pace pace = new Pace("runs", 100);
+  private final Pace pace = new Pace("runs", 100, 0);
 
   @Test
   void beforeTheFirstItSaysWhatIsToCome() {
@@ -29,5 +29,13 @@ class PaceTest {
     }
 
     assertThat(pace.after(30 * SECOND, 90)).endsWith(" a second, 26.7 s left");
+  }
+
+  @Test
+  void whatWasDoneBeforeASweepWentOnIsNoPartOfItsRate() {
+    Pace pace = new Pace("points", 400, 250);
+
+    assertThat(pace.after(5_000_000_000L, 250)).doesNotContain("left");
+    assertThat(pace.after(6_000_000_000L, 280)).endsWith("24.0 s left");
   }
 }

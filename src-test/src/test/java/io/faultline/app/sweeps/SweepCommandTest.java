@@ -78,6 +78,17 @@ class SweepCommandTest {
   }
 
   @Test
+  void aJournalThatWasCutIsNotBegunAnewInSilence() throws IOException {
+    Path file = sweep("s", "seeds = 2");
+    Path out = directory.resolve("out");
+    run(file, out);
+    Files.write(out.resolve("journal/journal.mv.db"), new byte[0]);
+
+    assertThat(run(file, out).err()).contains("the journal lacks 2 points that were done");
+    assertThat(csv(out)).hasSize(3);
+  }
+
+  @Test
   void aTableThatIsNoSweepsIsNotReplaced(@TempDir Path own) throws IOException {
     Path table = Files.writeString(own.resolve("results.csv"), "mine,yours\n");
 
