@@ -136,6 +136,10 @@ final class CanonicalText {
     node.put("page-cluster", Integer.toString(machine.pageCluster()));
     node.put("swappiness", Integer.toString(machine.swappiness()));
     node.put("watermark-scale-factor", Integer.toString(machine.watermarkScaleFactor()));
+    machine.minFreeKib().ifPresent(kib -> node.put("min-free-kbytes", Long.toString(kib)));
+    if (!machine.hugePages()) {
+      node.put("transparent-hugepage", "false");
+    }
     node.put("vma-ra-enabled", Boolean.toString(machine.vmaRaEnabled()));
     node.put("lru", machine.lru().word());
     node.put("initial-readahead", machine.initialReadahead().word());
@@ -220,6 +224,9 @@ final class CanonicalText {
         each.put("content", vma.content().kind().word());
         each.put("same-filled", Quantity.ofReal(vma.content().sameFilled()));
         each.put("incompressible", Quantity.ofReal(vma.content().incompressible()));
+      }
+      if (vma.content().zeroFilled() > 0) {
+        each.put("zero-filled", Quantity.ofReal(vma.content().zeroFilled()));
       }
     }
     Node tasks = node.child("tasks");

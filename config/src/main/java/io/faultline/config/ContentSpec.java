@@ -5,13 +5,14 @@ package io.faultline.config;
  *
  * @param kind what most pages are like
  * @param sameFilled share of the pages that are one word repeated, 0 to 1
- * @param incompressible share of the pages that no compressor makes smaller, 0 to 1; the two
- *     together are at most 1
+ * @param incompressible share of the pages that no compressor makes smaller, 0 to 1
+ * @param zeroFilled share of the pages that hold zeros alone, 0 to 1; the three together are at
+ *     most 1
  */
-public record ContentSpec(Kind kind, double sameFilled, double incompressible) {
+public record ContentSpec(Kind kind, double sameFilled, double incompressible, double zeroFilled) {
 
   /** The pages of programs. */
-  public static final ContentSpec PROGRAM = new ContentSpec(Kind.PROGRAM, 0, 0);
+  public static final ContentSpec PROGRAM = new ContentSpec(Kind.PROGRAM, 0, 0, 0);
 
   /** A class of contents; sizes are of one page of 4096 bytes, compressed. */
   public enum Kind {
@@ -66,6 +67,15 @@ public record ContentSpec(Kind kind, double sameFilled, double incompressible) {
   /** What a compressed page may come to: a page of one repeated word has no size at all. */
   public static final int SAME_FILLED = 0;
 
+  /** Whether the page with a content tag holds zeros alone. */
+  public boolean isZero(int content) {
+    return draw(content) < zeroFilled;
+  }
+
+  private static double draw(int content) {
+    return (SplitMix64.mix(content * 0x9e3779b97f4a7c15L + 1) >>> 11) * 0x1.0p-53;
+  }
+
   /**
    * Size of a compressed page, which its content alone decides.
    *
@@ -73,14 +83,13 @@ public record ContentSpec(Kind kind, double sameFilled, double incompressible) {
    * @return bytes; {@link #SAME_FILLED} for one word repeated, 4096 for what is incompressible
    */
   public int compressedBytes(int content, ZswapSpec.Compressor compressor) {
-    long bits = SplitMix64.mix(content * 0x9e3779b97f4a7c15L + 1);
-    double draw = (bits >>> 11) * 0x1.0p-53;
+    double draw = draw(content) - zeroFilled;
     if (draw < sameFilled) {
       return SAME_FILLED;
     } else if (draw < sameFilled + incompressible) {
       return PAGE;
     }
-    double rest = 1 - sameFilled - incompressible;
+    double rest = 1 - zeroFilled - sameFilled - incompressible;
     double place = rest > 0 ? (draw - sameFilled - incompressible) / rest : 0;
     double factor = 1 + kind.spread * (2 * place - 1);
     return (int) Math.max(1, Math.min(PAGE, Math.round(kind.meanBytes(compressor) * factor)));

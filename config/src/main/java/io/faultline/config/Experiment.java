@@ -6,6 +6,7 @@ import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * An experiment, complete and checked: every default filled in, every name resolved. {@link
@@ -123,7 +124,7 @@ public record Experiment(
     return with(processes, seed, order);
   }
 
-  /** This with so much memory in the machine and in each of its groups. */
+  /** This with so much memory in the machine and in each of its groups, and low watermarks. */
   Experiment withMemory(long pages) {
     MachineSpec larger =
         new MachineSpec(
@@ -131,7 +132,9 @@ public record Experiment(
             pages,
             machine.pageCluster(),
             machine.swappiness(),
-            machine.watermarkScaleFactor(),
+            1,
+            OptionalLong.empty(),
+            machine.hugePages(),
             machine.vmaRaEnabled(),
             machine.lru(),
             machine.initialReadahead(),

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
 
 /** Makes an experiment of the sections of a file; the bounds of all keys stand here. */
 final class ExperimentAssembly {
@@ -132,12 +133,17 @@ final class ExperimentAssembly {
               + ", not "
               + section.shown("swappiness"));
     }
+    long pages = section.pages("memory", 1, MOST_PAGES);
     return new MachineSpec(
         section.count("cpus", 1, 1024),
-        section.pages("memory", 1, MOST_PAGES),
+        pages,
         section.count("page-cluster", 0, 31),
         swappiness,
-        section.count("watermark-scale-factor", 1, 1000),
+        section.count("watermark-scale-factor", 1, KernelRule.LARGEST_SCALE_FACTOR.in(kernel)),
+        section.has("min-free-kbytes")
+            ? OptionalLong.of(section.whole("min-free-kbytes", 0, 2 * pages))
+            : OptionalLong.empty(),
+        section.flag("transparent-hugepage"),
         section.flag("vma-ra-enabled"),
         lru,
         section.choice(

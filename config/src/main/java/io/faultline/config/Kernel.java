@@ -157,7 +157,8 @@ public enum Kernel {
     return release();
   }
 
-  boolean since(int otherMajor, int otherMinor) {
+  /** Whether it is this release or a later one. */
+  public boolean since(int otherMajor, int otherMinor) {
     return major > otherMajor || (major == otherMajor && minor >= otherMinor);
   }
 

@@ -77,9 +77,10 @@ public final class KernelRule<V> {
           .from("mm/vmscan.c 5.9 [V]");
 
   public static final KernelRule<Boolean> FAULT_ACTIVATES =
-      rule("page that a swap fault maps", true, "activated")
+      rule("page that a swap fault maps", false, "stays inactive")
+          .since(4, 7, true, "activated")
           .since(5, 9, false, "stays inactive unless a near refault")
-          .from("do_swap_page 4.15, mm/vmscan.c 5.9 [V]; before 4.15 [R]");
+          .from("do_swap_page 4.15, mm/vmscan.c 5.9 [V]; since 4.7 [M]");
 
   public static final KernelRule<Boolean> RECLAIM_ACTIVATES_WRITEBACK =
       rule("page under writeback that reclaim finds", false, "stays inactive")
@@ -164,8 +165,8 @@ public final class KernelRule<V> {
 
   /** The scan goes on after an allocated slot and counts what a search scanned. */
   public static final KernelRule<Boolean> HDD_SCAN_SINCE_5_8 =
-      rule("slots of a rotational device", false, "scan for runs of 256")
-          .since(5, 8, true, "scan for runs of 512")
+      rule("slots of a rotational device", false, "scan; a batch ends at a used slot")
+          .since(5, 8, true, "scan; a batch goes on behind it")
           .from("scan_swap_map_slots 3.10, 5.8 [V]; layouts recorded from 6.1, 6.12");
 
   public static final KernelRule<Boolean> CLUSTER_LISTS =
@@ -184,11 +185,17 @@ public final class KernelRule<V> {
           .since(6, 18, true, "one with holes, before a free one")
           .from("cluster_alloc_swap_entry, setup_clusters 6.15.4, 6.18.4 [V]");
 
-  /** All recorded kernels from 5.8 on swap huge pages. */
+  /** Distributions build x86-64 with {@code CONFIG_THP_SWAP}. */
   public static final KernelRule<Integer> SLOT_CLUSTER_PAGES =
       rule("slots of a cluster", 256)
-          .since(5, 8, 512)
-          .from("SWAPFILE_CLUSTER 5.8 [V]; before 5.8 [R]");
+          .since(4, 13, 512)
+          .from("SWAPFILE_CLUSTER 5.8 [V]; since 4.13 [M]");
+
+  public static final KernelRule<Boolean> FREE_CLUSTERS_IN_COLUMNS =
+      rule("free clusters after swapon", false, "one behind the other")
+          .since(4, 11, true, "16384 slots apart")
+          .since(6, 18, false, "one behind the other")
+          .from("setup_swap_map_and_extents 5.8, setup_clusters 6.18.4 [V]; since 4.11 [M]");
 
   public static final KernelRule<Boolean> SWAPON_DRAWS_FIRST_SLOT =
       rule("first slot of a device that does not rotate", true, "drawn by swapon")
@@ -235,7 +242,9 @@ public final class KernelRule<V> {
   public static final KernelRule<Boolean> GENERATIONS_PASS_WRITEBACK_ON =
       rule("page under writeback in the oldest generation", true, "goes to the next one")
           .since(6, 12, false, "is isolated, and activated if it is still being written")
-          .from("sort_folio 6.1.192, 6.12.117 [V]");
+          .since(6, 14, true, "goes to the next one")
+          .since(7, 2, false, "is isolated, and activated if it is still being written")
+          .from("sort_folio 6.1.192, 6.12.117, 6.18.4, 7.1.5, 7.2.12 [V]");
 
   /**
    * A page of a fault begins in the second youngest generation, and one sighting only marks a page:
@@ -255,12 +264,28 @@ public final class KernelRule<V> {
   public static final KernelRule<Boolean> GENERATIONS_START_LOW =
       rule("page from swap among generations", false, "begins in the second youngest")
           .since(7, 2, true, "begins below it")
-          .from("lru_gen_folio_seq, folio_add_lru 7.1.5, 7.3.4 [V]; since 7.2 [R]");
+          .from("lru_gen_folio_seq, folio_add_lru 7.1.5, 7.2.12, 7.3.4 [V]");
 
   public static final KernelRule<Boolean> GENERATIONS_SCAN_ONE_SHARE =
       rule("scan of generations", false, "takes its share anew for each batch")
-          .since(7, 3, true, "has one share, and ages on its way")
-          .from("try_to_shrink_lruvec 7.1.5, 7.3.4 [V]");
+          .since(7, 2, true, "has one share, and ages on its way")
+          .from("try_to_shrink_lruvec 7.1.5, 7.2.12, 7.3.4 [V]");
+
+  public static final KernelRule<Boolean> LIMIT_RECLAIM_COUNTS_AS_DIRECT =
+      rule("reclaim at a group's limit in pgscan_direct", false, "no")
+          .since(7, 1, true, "yes")
+          .from("shrink_inactive_list, scan_folios 7.0.0, 7.1.5 [V]");
+
+  /** A page that was written or read again weighs as much as 32 of them. */
+  public static final KernelRule<Boolean> ROTATIONS_COST =
+      rule("page that reclaim isolates in vain", false, "costs nothing")
+          .since(7, 3, true, "adds to the cost of its type")
+          .from("prepare_scan_control 7.3.4 [V]");
+
+  public static final KernelRule<Boolean> KSWAPD_RESTS_AMONG_GENERATIONS =
+      rule("kswapd among generations that it wrote", true, "as with two lists")
+          .since(6, 3, false, "goes on")
+          .from("shrink_node 7.3.4 [V]; since 6.3 [M]");
 
   public static final KernelRule<Integer> LIMIT_RETRIES =
       rule("attempts of limit reclaim", 5)
@@ -272,10 +297,25 @@ public final class KernelRule<V> {
           .since(6, 9, 31)
           .from("PAGEVEC_SIZE in include/linux/pagevec.h [M]");
 
+  public static final KernelRule<Boolean> WINDOW_DRAINS_BATCH =
+      rule("pages that wait for their list, after a window", true, "go there")
+          .since(7, 3, false, "wait on")
+          .from("swap_cluster_readahead 7.2.12, 7.3.4 [V]");
+
   public static final KernelRule<Integer> MIN_FREE_CAP_KIB =
       rule("largest min_free_kbytes at boot", 65_536)
           .since(5, 8, 262_144)
           .from("mm/page_alloc.c 5.8 [V]");
+
+  public static final KernelRule<Boolean> WATERMARKS_SCALE =
+      rule("low and high watermark", false, "min and a quarter, min and a half")
+          .since(4, 6, true, "at least watermark_scale_factor apart")
+          .from("__setup_per_zone_wmarks 5.8 [V]; since 4.6 [M]");
+
+  public static final KernelRule<Integer> LARGEST_SCALE_FACTOR =
+      rule("largest watermark_scale_factor", 1000)
+          .since(5, 17, 3000)
+          .from("mm/page_alloc.c 7.3.4 [V]; since 5.17 [M]");
 
   public static final KernelRule<Integer> LARGEST_SWAPPINESS =
       rule("largest swappiness", 100).since(5, 8, 200).from("mm/vmscan.c 2.6.36, 5.9 [V]");
@@ -292,6 +332,11 @@ public final class KernelRule<V> {
       rule("requests of a plug", 16)
           .since(5, 16, 32)
           .from("BLK_MAX_REQUEST_COUNT [V]; 32 since 5.16 [M]");
+
+  public static final KernelRule<Boolean> ZERO_MAP =
+      rule("page of zeros", false, "is written as any other")
+          .since(6, 12, true, "takes a slot, and is neither written nor compressed")
+          .from("swap_writeout, swap_read_folio 6.12.0, 7.3.4 [V]");
 
   public static final KernelRule<Boolean> ZSWAP =
       rule("zswap", false, "none").since(3, 11, true, "if enabled").from("since 3.11 [M]");

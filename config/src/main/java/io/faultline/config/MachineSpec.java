@@ -1,5 +1,7 @@
 package io.faultline.config;
 
+import java.util.OptionalLong;
+
 /**
  * The emulated machine.
  *
@@ -9,7 +11,9 @@ package io.faultline.config;
  *     /proc/sys/vm/page-cluster})
  * @param swappiness 0 to 200 ({@code /proc/sys/vm/swappiness})
  * @param watermarkScaleFactor distance between the watermarks in ten-thousandths of memory, 1 to
- *     1000 ({@code /proc/sys/vm/watermark_scale_factor})
+ *     3000 ({@code /proc/sys/vm/watermark_scale_factor})
+ * @param minFreeKib {@code /proc/sys/vm/min_free_kbytes}; empty for what the kernel chooses
+ * @param hugePages whether khugepaged runs, which has the kernel choose more
  * @param vmaRaEnabled whether readahead follows each VMA where no swap area rotates ({@code
  *     /sys/kernel/mm/swap/vma_ra_enabled})
  * @param lru how pages are kept in order of use
@@ -25,6 +29,8 @@ public record MachineSpec(
     int pageCluster,
     int swappiness,
     int watermarkScaleFactor,
+    OptionalLong minFreeKib,
+    boolean hugePages,
     boolean vmaRaEnabled,
     Lru lru,
     InitialReadahead initialReadahead,

@@ -98,9 +98,13 @@ final class ZswapChoice {
         new ContentSpec(
             vma.choice("content", ContentSpec.Kind::word, Arrays.asList(ContentSpec.Kind.values())),
             vma.real("same-filled", 0, false, 1),
-            vma.real("incompressible", 0, false, 1));
+            vma.real("incompressible", 0, false, 1),
+            vma.real("zero-filled", 0, false, 1));
     if (content.sameFilled() + content.incompressible() > 1) {
       throw vma.error("incompressible", "and same-filled are at most 1 together");
+    }
+    if (content.sameFilled() + content.incompressible() + content.zeroFilled() > 1) {
+      throw vma.error("zero-filled", "is at most what same-filled and incompressible leave of 1");
     }
     return content;
   }

@@ -58,8 +58,8 @@ public sealed interface MemoryMessage {
       ActorRef<? super Charged> replyTo)
       implements MemoryMessage {}
 
-  /** Is set in the eviction age of a page that was of the working set. */
-  int OF_WORKINGSET = 1 << 30;
+  /** From this bit on, the eviction age of a page among generations has its tier, 0 to 3. */
+  int TIER_SHIFT = 29;
 
   /** Eviction age of an anonymous page that has never been evicted. */
   int NEVER_EVICTED = -1;
@@ -96,10 +96,15 @@ public sealed interface MemoryMessage {
    *
    * @param activate whether the page is to be on the active list, whatever the kernel generation
    *     does at a fault
-   * @param slotGone whether the fault that read the page from swap has freed its slot
+   * @param slotGone whether the fault has freed the slot of a page from swap
    */
   record Mapped(int frame, int vma, int page, boolean activate, boolean slotGone)
       implements MemoryMessage {}
+
+  /**
+   * The slot of a mapped page is wanted: its VMA is asked, unless reclaim has hold of the frame.
+   */
+  record SlotWanted(int frame, int vma, VmaMessage.GiveUpSlot request) implements MemoryMessage {}
 
   /** Frames are mapped at a page and those that follow it. */
   record MappedRun(int[] frames, int vma, int firstPage) implements MemoryMessage {}
@@ -180,6 +185,8 @@ public sealed interface MemoryMessage {
     WRITEBACK,
     /** The page was under writeback already. */
     STILL_WRITEBACK,
+    /** Zswap refused the page, and its group may not use the device: it stays, unmapped. */
+    REFUSED,
     /** The page is locked or in use: it stays. */
     BUSY
   }

@@ -6,12 +6,12 @@ import akka.actor.typed.ActorRef;
 public sealed interface SwapAreasMessage {
 
   /**
-   * Asks to be told whenever swap becomes more than half full, or no longer is.
+   * Asks to be told whenever swap becomes more than half full, or no longer is, and which slots
+   * searches pass meanwhile.
    *
    * @param replyTo the swap cache
    */
-  record WatchFull(ActorRef<? super SwapCacheMessage.SwapFull> replyTo)
-      implements SwapAreasMessage {}
+  record WatchFull(ActorRef<? super SwapCacheMessage> replyTo) implements SwapAreasMessage {}
 
   /**
    * Allocates slots.

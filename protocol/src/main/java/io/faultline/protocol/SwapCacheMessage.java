@@ -22,6 +22,7 @@ public sealed interface SwapCacheMessage
         SwapCacheMessage.WhoMaps,
         SwapCacheMessage.Drop,
         SwapCacheMessage.SwapFull,
+        SwapCacheMessage.ReclaimSlots,
         SwapCacheMessage.Exchange,
         SwapCacheMessage.Stored,
         SwapCacheMessage.Loaded,
@@ -154,7 +155,7 @@ public sealed interface SwapCacheMessage
    * @param ptes how many ptes of each page were replaced by its entry
    * @param group group that the pages are charged to
    * @param evictionAge age of the group's LRU lists, kept for the refault
-   * @param workingset whether each page is of the working set, kept as well
+   * @param tiers tier of each page among generations, else 0; kept as well
    */
   record Evict(
       int job,
@@ -165,7 +166,7 @@ public sealed interface SwapCacheMessage
       int[] ptes,
       int group,
       int evictionAge,
-      boolean[] workingset)
+      int[] tiers)
       implements SwapCacheMessage {}
 
   /**
@@ -178,8 +179,7 @@ public sealed interface SwapCacheMessage
    * Drops pages that nobody has mapped, unless they are locked or in use; answered with {@link
    * Evicted}.
    */
-  record Drop(int job, int[] frames, int evictionAge, boolean[] workingset)
-      implements SwapCacheMessage {}
+  record Drop(int job, int[] frames, int evictionAge, int[] tiers) implements SwapCacheMessage {}
 
   /**
    * Less, or no longer less, than half of all slots are free ({@code vm_swap_full}).
@@ -189,13 +189,21 @@ public sealed interface SwapCacheMessage
   record SwapFull(boolean full) implements SwapCacheMessage {}
 
   /**
+   * A search for free slots came by these while swap was full: those that only a page in memory
+   * refers to are freed ({@code __try_to_reclaim_swap}).
+   */
+  record ReclaimSlots(int cpu, long[] entries) implements SwapCacheMessage {}
+
+  /**
    * Answers {@link ZswapMessage.Store}.
    *
    * @param requestId as in the store
    * @param stored for each page whether zswap took it; the others are to be written to the device
+   * @param stay for each page whether it was refused and may not be written either
    * @param cpuNanos CPU time that compressing took
    */
-  record Stored(int requestId, boolean[] stored, long cpuNanos) implements SwapCacheMessage {}
+  record Stored(int requestId, boolean[] stored, boolean[] stay, long cpuNanos)
+      implements SwapCacheMessage {}
 
   /**
    * Answers {@link ZswapMessage.Load}, once the CPU time of decompressing has passed.

@@ -23,6 +23,7 @@ public sealed interface VmaMessage
         VmaMessage.Fork,
         VmaMessage.Zap,
         VmaMessage.GiveBack,
+        VmaMessage.GiveUpSlot,
         VmaMessage.Age,
         VmaMessage.Walk,
         VmaMessage.Unmap,
@@ -224,6 +225,9 @@ public sealed interface VmaMessage
    */
   record GiveBack(Zap range) implements VmaMessage {}
 
+  /** Frees the slot that backs a mapped page, if it still does ({@code folio_free_swap}). */
+  record GiveUpSlot(int cpu, int page, long entry) implements VmaMessage {}
+
   /**
    * Reads and clears the young bits of pages, as {@code folio_referenced}.
    *
@@ -232,8 +236,10 @@ public sealed interface VmaMessage
    * @param pages the pages of this VMA that they are mapped at
    * @param lookAround whether pages around young ones are looked at too ({@code
    *     lru_gen_look_around})
+   * @param pastBatch whether that look passes over these pages, so that each has its own
    */
-  record Age(int job, int[] frames, int[] pages, boolean lookAround) implements VmaMessage {}
+  record Age(int job, int[] frames, int[] pages, boolean lookAround, boolean pastBatch)
+      implements VmaMessage {}
 
   /**
    * Reads and clears the young bits of whole parts of the VMA, as the walk of the
@@ -254,10 +260,9 @@ public sealed interface VmaMessage
    * @param pages the pages of this VMA that they are mapped at
    * @param entries swap entry to use for each page; 0 where the page has a slot already
    * @param evictionAge age of the group's LRU lists, kept for the refault
-   * @param workingset whether each page is of the working set, kept as well
+   * @param tiers tier of each page among generations, else 0; kept as well
    */
-  record Unmap(
-      int job, int[] frames, int[] pages, long[] entries, int evictionAge, boolean[] workingset)
+  record Unmap(int job, int[] frames, int[] pages, long[] entries, int evictionAge, int[] tiers)
       implements VmaMessage {}
 
   /**

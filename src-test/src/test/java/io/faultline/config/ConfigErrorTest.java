@@ -50,7 +50,7 @@ class ConfigErrorTest {
           machine.page-cluster=32              | machine.page-cluster is a whole number from 0 to 31, not 32
           machine.page-cluster=-1              | machine.page-cluster is a whole number from 0 to 31, not -1
           machine.swappiness=201               | machine.swappiness is a whole number from 0 to 200, not 201
-          machine.watermark-scale-factor=0     | machine.watermark-scale-factor is a whole number from 1 to 1000, not 0
+          machine.watermark-scale-factor=0     | machine.watermark-scale-factor is a whole number from 1 to 3000, not 0
           machine.vma-ra-enabled=maybe         | machine.vma-ra-enabled is true or false, not maybe
           machine.lru=clasic                   | machine.lru is classic, mglru or exact, not clasic; did you mean classic?
           machine.initial-readahead=warm       | machine.initial-readahead is boot, hot or cold, not warm

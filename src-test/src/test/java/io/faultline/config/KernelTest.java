@@ -76,9 +76,11 @@ class KernelTest {
     changesOnceIn(Kernel.V5_8, KernelRule.CHARGES_WINDOW_WHEN_ALLOCATED::in);
     changesOnceIn(Kernel.V5_8, KernelRule.SCAN_SHARES_FOLLOW_COST::in);
     changesOnceIn(Kernel.V5_8, kernel -> !KernelRule.SWAPON_DRAWS_FIRST_SLOT.in(kernel));
-    changesOnceIn(Kernel.V5_8, kernel -> KernelRule.SLOT_CLUSTER_PAGES.in(kernel) == 512);
+    changesOnceIn(Kernel.V4_14, kernel -> KernelRule.SLOT_CLUSTER_PAGES.in(kernel) == 512);
     changesOnceIn(Kernel.V6_1, kernel -> !KernelRule.ANON_PAGES_START_ACTIVE.in(kernel));
-    changesOnceIn(Kernel.V6_1, kernel -> !KernelRule.FAULT_ACTIVATES.in(kernel));
+    assertThat(Kernel.values())
+        .filteredOn(KernelRule.FAULT_ACTIVATES::in)
+        .containsExactly(Kernel.V4_14, Kernel.V5_6, Kernel.V5_8);
     changesOnceIn(Kernel.V6_1, kernel -> !KernelRule.REFERENCED_ANON_ACTIVATES_AT_ONCE.in(kernel));
     changesOnceIn(Kernel.V6_1, KernelRule.ANON_REFAULTS_ARE_TRACKED::in);
     changesOnceIn(Kernel.V6_1, KernelRule.WRITE_FAULT_FREES_SLOT_BEFORE_MAPPING::in);
@@ -88,7 +90,9 @@ class KernelTest {
     changesOnceIn(Kernel.V6_1, KernelRule.MULTI_GENERATION_LRU::in);
     changesOnceIn(Kernel.V6_8, KernelRule.GROUP_RECLAIM_OF_GENERATIONS_GOES_ON::in);
     changesOnceIn(Kernel.V6_12, kernel -> !KernelRule.GENERATIONS_SPARE_REFAULTS.in(kernel));
-    changesOnceIn(Kernel.V6_12, kernel -> !KernelRule.GENERATIONS_PASS_WRITEBACK_ON.in(kernel));
+    assertThat(Kernel.values())
+        .filteredOn(kernel -> !KernelRule.GENERATIONS_PASS_WRITEBACK_ON.in(kernel))
+        .containsExactly(Kernel.V6_12, Kernel.V7_2, Kernel.V7_3);
     changesOnceIn(Kernel.V6_12, KernelRule.CLUSTER_LISTS::in);
     changesOnceIn(Kernel.V6_15, KernelRule.ROTATIONAL_AREAS_HAVE_CLUSTER_LISTS::in);
     changesOnceIn(Kernel.V6_18, KernelRule.CLUSTERS_WITH_ROOM_FIRST::in);

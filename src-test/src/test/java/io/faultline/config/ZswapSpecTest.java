@@ -132,7 +132,7 @@ class ZswapSpecTest {
 
   @Test
   void pagesComeInTheSharesAndSizesOfTheirContent() {
-    ContentSpec content = new ContentSpec(ContentSpec.Kind.PROGRAM, 0.25, 0.125);
+    ContentSpec content = new ContentSpec(ContentSpec.Kind.PROGRAM, 0.25, 0.125, 0);
     int same = 0;
     int poor = 0;
     long bytes = 0;

@@ -3,8 +3,11 @@ package io.faultline.golden;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.actors.memory.Watermarks;
+import io.faultline.config.Experiment;
+import io.faultline.config.ExperimentReader;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class WatermarksGoldenTest {
@@ -31,5 +34,30 @@ class WatermarksGoldenTest {
                 row.unsigned("expected_min_pages"),
                 row.unsigned("expected_low_pages"),
                 row.unsigned("expected_high_pages")));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "v6.8, memory=8GiB, 16896, 25344",
+    "v6.8, memory=1GiB, 11264, 16896",
+    "v6.8, memory=256MiB, 512, 768",
+    "v6.8, transparent-hugepage=false, 2896, 7090",
+    "v3.14, transparent-hugepage=false, 2896, 4344",
+    "v6.8, min-free-kbytes=400000, 100000, 150000",
+    "v6.8, watermark-scale-factor=3000, 16896, 1275186"
+  })
+  void aMachineHasTheLevelsOfItsKernelAndItsSettings(
+      String kernel, String setting, long min, long high) {
+    Experiment experiment =
+        ExperimentReader.of("mixed")
+            .set("kernel=" + kernel)
+            .set("machine.memory=8GiB")
+            .set("machine." + setting)
+            .read();
+
+    Watermarks levels = Watermarks.of(experiment.machine(), experiment.kernel());
+
+    assertThat(levels.min()).isEqualTo(min);
+    assertThat(levels.high()).isEqualTo(high);
   }
 }

@@ -100,7 +100,7 @@ final class ZswapStage implements AutoCloseable {
               new int[] {1},
               0,
               0,
-              new boolean[1]));
+              new int[1]));
       for (var asked = asked(); !asked.isEmpty(); asked = asked()) {
         int request = asked.get(0).requestId();
         scene.tell(swapCache, new Charged(request, new int[] {frame++}));

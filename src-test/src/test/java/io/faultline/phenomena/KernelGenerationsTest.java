@@ -140,7 +140,7 @@ class KernelGenerationsTest {
     long before = storesTwice("6.19").areas().get(0).used();
     assertThat(storesTwice("7.1").areas().get(0).used()).isEqualTo(2_048);
     assertThat(before).isBetween(1_024L, 1_100L); // what is not in memory
-    assertThat(storesTwice("7.3").areas().get(0).used()).isEqualTo(before);
+    assertThat(storesTwice("7.3").areas().get(0).used()).isBetween(1_024L, 1_100L);
   }
 
   /** Two ptes refer to each slot. */

@@ -16,6 +16,7 @@ import io.faultline.protocol.SwapAreasMessage.Deactivate;
 import io.faultline.protocol.SwapAreasMessage.Free;
 import io.faultline.protocol.SwapAreasMessage.SwapoffEnded;
 import io.faultline.protocol.SwapAreasMessage.WatchFull;
+import io.faultline.protocol.SwapCacheMessage;
 import io.faultline.protocol.SwapCacheMessage.SwapFull;
 import io.faultline.protocol.SwapEntry;
 import io.faultline.protocol.SwapoffMessage.InUse;
@@ -25,7 +26,7 @@ import org.junit.jupiter.api.Test;
 class SwapAreasTest {
 
   private final TestInbox<SlotsAllocated> memory = TestInbox.create();
-  private final TestInbox<SwapFull> swapCache = TestInbox.create();
+  private final TestInbox<SwapCacheMessage> swapCache = TestInbox.create();
   private final BehaviorTestKit<SwapAreasMessage> swapAreas = areas();
 
   private static BehaviorTestKit<SwapAreasMessage> areas() {

@@ -7,6 +7,7 @@ import io.faultline.actors.observe.VmstatItem;
 import io.faultline.actors.swap.SwapCache;
 import io.faultline.actors.swap.SwapCacheState;
 import io.faultline.config.ReadaheadSpec.Marking;
+import io.faultline.golden.GoldenRow;
 import io.faultline.protocol.BlockDeviceMessage;
 import io.faultline.protocol.BlockDeviceMessage.Read;
 import io.faultline.protocol.BlockDeviceMessage.Write;
@@ -184,7 +185,7 @@ class SwapCacheTest {
         new int[] {1},
         0,
         AGE,
-        new boolean[1]);
+        new int[1]);
   }
 
   private Fate[] fates() {
@@ -207,6 +208,36 @@ class SwapCacheTest {
     assertThat(ready).isEqualTo(new PageReady(fault, 118, true, true, 7 * 1018));
     assertThat(state.vmstat().get(VmstatItem.PSWPIN)).isEqualTo(8);
     assertThat(state.vmstat().get(VmstatItem.SWAP_RA)).isEqualTo(7);
+  }
+
+  /** The worked row has the same window 80 slots further on. */
+  @Test
+  void aFreeSlotInAWindowBeginsAnotherRequest() {
+    ActorRef<SwapCacheMessage> swapCache = swapCache();
+    scene.tell(swapCache, new SwapCacheMessage.FreeEntries(0, new long[] {slot(19)}));
+
+    scene.tell(swapCache, window(read(0, 20), 8));
+    charge(swapCache, 1, 7);
+
+    assertThat(
+            "nrswpin +%d and pswpin +%d and swap_ra +%d"
+                .formatted(
+                    state.vmstat().get(VmstatItem.NRSWPIN),
+                    state.vmstat().get(VmstatItem.PSWPIN),
+                    state.vmstat().get(VmstatItem.SWAP_RA)))
+        .isEqualTo(GoldenRow.expected("G-12", "window 96 to 103", "7.3"));
+  }
+
+  @Test
+  void ofTheSlotsThatASearchPassedThoseOfMappedPagesAreAskedBack() {
+    ActorRef<SwapCacheMessage> swapCache = withWindow(18, 16, 23);
+
+    scene.tell(
+        swapCache, new SwapCacheMessage.ReclaimSlots(1, new long[] {slot(17), slot(18), slot(30)}));
+
+    assertThat(memory.next(MemoryMessage.SlotWanted.class))
+        .isEqualTo(
+            new MemoryMessage.SlotWanted(118, 0, new VmaMessage.GiveUpSlot(1, 18, slot(18))));
   }
 
   @Test
@@ -435,7 +466,7 @@ class SwapCacheTest {
 
     scene.tell(swapCache, new WriteCompleted(write.requestId(), write.pages()));
     assertThat(memory.next(WritebackEnded.class).frames()).containsExactly(116);
-    scene.tell(swapCache, new Drop(2, new int[] {116}, AGE, new boolean[1]));
+    scene.tell(swapCache, new Drop(2, new int[] {116}, AGE, new int[1]));
     assertThat(fates()).containsExactly(Fate.FREED);
   }
 
@@ -454,7 +485,7 @@ class SwapCacheTest {
     assertThat(found.readahead()).isTrue(); // PG_reclaim is the same bit
     readahead.next(Hit.class);
     scene.tell(swapCache, new WriteCompleted(write.requestId(), write.pages()));
-    scene.tell(swapCache, new Drop(2, new int[] {116}, AGE, new boolean[1])); // it is mapped again
+    scene.tell(swapCache, new Drop(2, new int[] {116}, AGE, new int[1])); // it is mapped again
     memory.next(WritebackEnded.class);
     assertThat(fates()).containsExactly(Fate.BUSY);
   }
@@ -489,16 +520,16 @@ class SwapCacheTest {
     ActorRef<SwapCacheMessage> swapCache = swapCache();
     scene.tell(swapCache, window(read(0, 16), 8));
     // memory has put the frames on its lists, the charge is not answered yet
-    scene.tell(swapCache, new Drop(1, new int[] {117}, AGE, new boolean[1]));
+    scene.tell(swapCache, new Drop(1, new int[] {117}, AGE, new int[1]));
     Charge charge = memory.next(Charge.class);
     assertThat(fates()).containsExactly(Fate.BUSY);
 
     scene.tell(swapCache, new Charged(charge.requestId(), upTo(116, 123)));
-    scene.tell(swapCache, new Drop(2, new int[] {117, 123}, AGE, new boolean[2]));
+    scene.tell(swapCache, new Drop(2, new int[] {117, 123}, AGE, new int[2]));
     assertThat(fates()).containsExactly(Fate.BUSY, Fate.BUSY);
 
     completeRead(swapCache, 16, 23);
-    scene.tell(swapCache, new Drop(3, new int[] {117}, AGE, new boolean[1]));
+    scene.tell(swapCache, new Drop(3, new int[] {117}, AGE, new int[1]));
     assertThat(fates()).containsExactly(Fate.FREED);
   }
 
@@ -508,7 +539,7 @@ class SwapCacheTest {
     scene.tell(swapCache, new Lookup(read(1, 17)));
     scene.tell(swapCache, new Lookup(write(1, 18)));
 
-    scene.tell(swapCache, new Drop(1, new int[] {117, 118, 119}, AGE, new boolean[3]));
+    scene.tell(swapCache, new Drop(1, new int[] {117, 118, 119}, AGE, new int[3]));
 
     assertThat(fates()).containsExactly(Fate.BUSY, Fate.BUSY, Fate.FREED);
   }
@@ -519,7 +550,7 @@ class SwapCacheTest {
     scene.tell(swapCache, window(read(1, 17), 8)); // 17 is cached; it missed before
     Charge rest = memory.next(Charge.class);
     assertThat(rest.groups()).hasSize(6);
-    scene.tell(swapCache, new Drop(1, new int[] {117}, AGE, new boolean[1]));
+    scene.tell(swapCache, new Drop(1, new int[] {117}, AGE, new int[1]));
     assertThat(fates()).containsExactly(Fate.FREED);
 
     scene.tell(swapCache, new Charged(rest.requestId(), upTo(118, 123)));

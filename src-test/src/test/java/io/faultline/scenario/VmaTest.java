@@ -177,14 +177,26 @@ class VmaTest {
   }
 
   private Reference age(ActorRef<VmaMessage> vma, int page) {
-    scene.tell(vma, new Age(9, new int[] {page}, new int[] {page}, false));
+    scene.tell(vma, new Age(9, new int[] {page}, new int[] {page}, false, false));
     return memory.next(Aged.class).references()[0];
   }
 
   private void unmap(ActorRef<VmaMessage> vma, int page, long entry) {
     scene.tell(
-        vma,
-        new Unmap(9, new int[] {page}, new int[] {page}, new long[] {entry}, 3, new boolean[1]));
+        vma, new Unmap(9, new int[] {page}, new int[] {page}, new long[] {entry}, 3, new int[1]));
+  }
+
+  @Test
+  void aMappedPageGivesUpItsSlotOnDemandAndOneOnSwapDoesNot() {
+    ActorRef<VmaMessage> vma = swappedOut();
+    mapped(vma, 0, 0);
+
+    scene.tell(vma, new VmaMessage.GiveUpSlot(0, 1, slot(1)));
+    scene.tell(vma, new VmaMessage.GiveUpSlot(0, 0, slot(0)));
+
+    assertThat(swapCache.next(SwapCacheMessage.FreeSlots.class).entries()).containsExactly(slot(0));
+    assertThat(state.table().dirty(0)).isTrue();
+    assertThat(state.table().entry(1)).isEqualTo(slot(1));
   }
 
   @Test
@@ -356,10 +368,10 @@ class VmaTest {
   void aLookAroundAYoungPageFindsItsYoungNeighboursAndLeavesThemOld() {
     ActorRef<VmaMessage> vma = swappedOut();
     mapped(vma, 0, 9);
-    scene.tell(vma, new Age(9, new int[] {4}, new int[] {4}, false));
+    scene.tell(vma, new Age(9, new int[] {4}, new int[] {4}, false, false));
     memory.forget();
 
-    scene.tell(vma, new Age(9, new int[] {2, 3, 4}, new int[] {2, 3, 4}, true));
+    scene.tell(vma, new Age(9, new int[] {2, 3, 4}, new int[] {2, 3, 4}, true, false));
 
     Aged aged = memory.next(Aged.class);
     assertThat(aged.references())
@@ -459,8 +471,7 @@ class VmaTest {
     mapped(vma, 0, 1);
 
     scene.tell(
-        vma,
-        new Unmap(9, new int[] {0, 55, 1}, new int[] {0, 5, 1}, new long[3], 3, new boolean[3]));
+        vma, new Unmap(9, new int[] {0, 55, 1}, new int[] {0, 5, 1}, new long[3], 3, new int[3]));
 
     Evicted busy = memory.next(Evicted.class);
     assertThat(busy.frames()).containsExactly(55);

@@ -168,7 +168,7 @@ class ZswapTest {
         new int[] {1},
         0,
         AGE,
-        new boolean[1]);
+        new int[1]);
   }
 
   private Fate evicted(ActorRef<SwapCacheMessage> swapCache, int slot) {
@@ -278,7 +278,7 @@ class ZswapTest {
     scene.tell(swapCache, new Charged(charge.requestId(), new int[] {108, 109}));
     scene.runUntilIdle();
 
-    scene.tell(swapCache, new Drop(3, new int[] {109}, AGE, new boolean[1]));
+    scene.tell(swapCache, new Drop(3, new int[] {109}, AGE, new int[1]));
 
     assertThat(last(Evicted.class).fates()).containsExactly(Fate.FREED);
     assertThat(pool.reading().storedPages()).isOne();
@@ -499,7 +499,7 @@ class ZswapTest {
     ActorRef<SwapCacheMessage> swapCache = swapCache(pool);
     evicted(swapCache, 1);
 
-    assertThat(evicted(swapCache, 2)).isEqualTo(Fate.WRITEBACK);
+    assertThat(evicted(swapCache, 2)).isEqualTo(Fate.REFUSED);
 
     assertThat(pool.reading().storedPages()).isOne();
     assertThat(pool.reading().writtenBackPages()).isZero();
@@ -554,7 +554,7 @@ class ZswapTest {
 
     scene.tell(swapCache, new Lookup(fault(9, false)));
     assertThat(vma.unread()).isEmpty();
-    scene.tell(swapCache, new Stored(store.requestId(), new boolean[] {true}, 0));
+    scene.tell(swapCache, new Stored(store.requestId(), new boolean[] {true}, new boolean[1], 0));
 
     assertThat(memory.next(Evicted.class).fates()).containsExactly(Fate.WRITEBACK);
     assertThat(memory.next(WritebackEnded.class).frames()).containsExactly(109);
@@ -573,7 +573,7 @@ class ZswapTest {
 
     scene.tell(swapCache, new FreeSlots(0, new long[] {slot(9)}));
     assertThat(swapAreas.unread()).isEmpty();
-    scene.tell(swapCache, new Stored(store.requestId(), new boolean[] {true}, 0));
+    scene.tell(swapCache, new Stored(store.requestId(), new boolean[] {true}, new boolean[1], 0));
 
     assertThat(memory.next(Evicted.class).fates()).containsExactly(Fate.WRITEBACK);
     assertThat(memory.next(WritebackEnded.class).frames()).containsExactly(109);

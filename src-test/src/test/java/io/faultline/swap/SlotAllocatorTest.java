@@ -156,20 +156,32 @@ class SlotAllocatorTest {
   }
 
   @Test
-  void aSlotThatIsOnlyCachedIsReclaimedInPassingWhileSwapIsFull() {
+  void aSearchNamesTheSlotsThatItPassesWhileSwapIsFull() {
     HddSlots slots = new HddSlots(8);
     assertThat(fill(slots)).isEqualTo(run(1, 7));
     slots.free(7);
     boolean[] full = {false};
-    slots.reclaimInPassing(() -> full[0], slot -> slot == 3);
+    List<Integer> passed = new ArrayList<>();
+    slots.reclaimInPassing(() -> full[0], passed::add);
+    slots.resumeAt(2, 9);
 
     assertThat(allocate(slots, 0, 1)).containsExactly(7);
     slots.free(7);
     full[0] = true;
     slots.resumeAt(2, 9);
 
-    assertThat(allocate(slots, 0, 1)).containsExactly(3);
-    assertThat(slots.inUse()).isEqualTo(6);
+    assertThat(allocate(slots, 0, 1)).containsExactly(7);
+    assertThat(passed).containsExactly(2, 3, 4, 5, 6);
+  }
+
+  @Test
+  void freeClustersFollowEachOtherBefore4_11() {
+    SsdClusters slots = new SsdClusters(65_536, 1, 300, 256, false);
+    for (int i = 0; i < 4; i++) {
+      allocate(slots, 0, 64);
+    }
+
+    assertThat(allocate(slots, 0, 1)).containsExactly(512);
   }
 
   @Test

@@ -87,18 +87,17 @@ class SwapAreasTest {
   }
 
   @Test
-  void aReclaimedSlotIsCountedOnce() {
+  void slotsThatWerePassedAreNamedOnce() {
     add(8, 0);
     draw(8, 8);
     areas.free(SwapEntry.of(0, 8));
-    areas.reclaimInPassing(entry -> entry == SwapEntry.of(0, 2));
-    ((HddSlots) areas.slots(0)).resumeAt(1, 100);
+    ((HddSlots) areas.slots(0)).resumeAt(6, 100);
 
     long[] out = new long[1];
     assertThat(areas.allocate(0, 1, out)).isOne();
 
-    assertThat(out[0]).isEqualTo(SwapEntry.of(0, 2));
-    assertThat(areas.freeSlots()).isOne();
+    assertThat(areas.takePassed()).containsExactly(SwapEntry.of(0, 6), SwapEntry.of(0, 7));
+    assertThat(areas.takePassed()).isEmpty();
   }
 
   @Test

@@ -6,15 +6,11 @@ import io.faultline.actors.zswap.Zpool;
 import io.faultline.actors.zswap.Zsmalloc;
 import io.faultline.actors.zswap.ZswapEntries;
 import io.faultline.actors.zswap.ZswapPool;
-import io.faultline.config.BuildSpec;
-import io.faultline.config.ContentSpec;
 import io.faultline.config.Experiment;
 import io.faultline.config.GroupSpec;
 import io.faultline.config.Kernel;
 import io.faultline.config.KernelRule;
 import io.faultline.config.ZswapSpec;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 
 /** Makes the zswap of an experiment. */
@@ -31,15 +27,9 @@ final class CompressedPool {
    */
   static ZswapPool of(Experiment experiment, ZswapSpec spec, int[] areaPages) {
     Kernel kernel = experiment.kernel();
-    List<ContentSpec> contents = new ArrayList<>();
-    experiment.processes().stream()
-        .flatMap(process -> process.vmas().stream())
-        .forEach(vma -> contents.add(vma.content()));
-    int jobs = experiment.builds().stream().mapToInt(BuildSpec::jobs).sum();
-    int others = jobs + experiment.objects().size();
-    contents.addAll(Collections.nCopies(others, ContentSpec.PROGRAM));
+    PageContents contents = new PageContents(experiment);
     ZswapPool.Rules rules =
-        ZswapPool.Rules.of(kernel, spec, new Compressibility(contents, spec.compressor()));
+        ZswapPool.Rules.of(kernel, spec, tag -> contents.compressedBytes(tag, spec.compressor()));
     long ram = experiment.machine().memoryPages();
     PoolLimit limit = limit(kernel, spec, ram);
     Zpool zpool =

@@ -3,13 +3,6 @@ package io.faultline.actors.machine;
 import io.faultline.actors.memory.FileSet;
 import io.faultline.actors.memory.Frames;
 import io.faultline.actors.memory.Group;
-import io.faultline.actors.observe.HitLedger;
-import io.faultline.actors.observe.LedgerSums;
-import io.faultline.actors.observe.ReadaheadUse;
-import io.faultline.actors.observe.VmstatItem;
-import io.faultline.actors.observe.WindowHistogram;
-import io.faultline.actors.readahead.ReadaheadScope;
-import io.faultline.actors.readahead.VmaReadahead;
 import io.faultline.actors.swap.CachedFrames;
 import io.faultline.actors.swap.SlotAllocator;
 import io.faultline.actors.swap.SlotTable;
@@ -17,7 +10,6 @@ import io.faultline.actors.vma.PageTable;
 import io.faultline.actors.vma.VmaState;
 import io.faultline.actors.zswap.ZswapEntries;
 import io.faultline.actors.zswap.ZswapPool;
-import io.faultline.config.ReadaheadSpec;
 import io.faultline.protocol.SwapEntry;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -28,14 +20,6 @@ import java.util.List;
  * walks the whole machine.
  */
 final class Invariants {
-
-  /** Heuristics that keep every hit until a decision takes it. */
-  private static final List<String> COUNTERS_OF_HITS =
-      List.of(
-          ReadaheadSpec.HITS,
-          ReadaheadSpec.DICKINS_2012_10,
-          ReadaheadSpec.DICKINS_2012_10_NOPLUS,
-          ReadaheadSpec.DICKINS_2012_11);
 
   private static final int NOWHERE = -1;
 
@@ -62,7 +46,10 @@ final class Invariants {
           "zswap's pool is the sum of its entries, each of a slot in use",
           () -> checkZswap(machine.zswap));
     }
-    check(results, "hits earned = hits spent + pending", this::checkHits);
+    check(
+        results,
+        "hits earned = hits spent + pending",
+        new HitsBalance(machine, this::violated)::check);
     check(results, "what is read back is what was last written", this::checkContents);
     return results;
   }
@@ -220,25 +207,28 @@ final class Invariants {
       int references,
       boolean withCpu,
       SlotAllocator allocator) {
-    String slot = "slot " + SwapEntry.toString(entry);
     if (table.count(entry) < settled || table.count(entry) > references) {
       violated(
-          slot + " counts " + table.count(entry) + " ptes, but " + references + " refer to it");
+          entry, " counts " + table.count(entry) + " ptes, but " + references + " refer to it");
     }
     boolean inUse = table.count(entry) > 0 || table.cached(entry);
     int frame = table.frame(entry);
     if (table.cached(entry)
         && frame >= 0
         && !(machine.memory.frames().inUse(frame) && table.frames().entry(frame) == entry)) {
-      violated(slot + " is cached in frame " + frame + ", which is not its own");
+      violated(entry, " is cached in frame " + frame + ", which is not its own");
     }
     if (inUse && withCpu) {
-      violated(slot + " is in use and with a CPU");
+      violated(entry, " is in use and with a CPU");
     }
     if (allocator.isAllocated(SwapEntry.slot(entry)) != (inUse || withCpu)) {
       violated(
-          slot + (inUse || withCpu ? " is in use but not allocated" : " is allocated but unused"));
+          entry, (inUse || withCpu ? " is in use but not allocated" : " is allocated but unused"));
     }
+  }
+
+  private void violated(long entry, String what) {
+    violated("slot " + SwapEntry.toString(entry) + what);
   }
 
   private void checkFrames() {
@@ -300,147 +290,6 @@ final class Invariants {
     }
     if (poolFrames != pool.pages() && machine.memory.frames().free() > 0) {
       violated("the pool has " + pool.pages() + " pages in " + poolFrames + " frames");
-    }
-  }
-
-  private void checkHits() {
-    long earned = machine.vmstat().get(VmstatItem.SWAP_RA_HIT);
-    long spent = machine.windows().hitsSpent();
-    long start = 0;
-    long pending = 0;
-    if (machine.vmasDecide()) {
-      for (VmaState vma : machine.vmas.subList(0, machine.firstObject())) {
-        start -= vma.hitsLost();
-        for (long word : vma.readaheadWords()) {
-          start += VmaReadahead.hits(VmaReadahead.fresh(0));
-          pending += VmaReadahead.hits(VmaReadahead.fresh(word));
-        }
-      }
-    }
-    if (countsEveryHit()) {
-      for (ReadaheadScope scope : machine.scopes.all) {
-        start += scope.unearnedHits();
-        pending += scope.state().hits();
-      }
-      checkHits(start, earned, spent, pending);
-    } // what other heuristics do with a hit is their own affair, but the ledger follows them
-    checkLedger(earned);
-    checkReadahead();
-  }
-
-  /**
-   * By addresses a counter stops at 63, which the words say of themselves and statistics do not.
-   */
-  private boolean countsEveryHit() {
-    ReadaheadSpec spec = machine.experiment.readahead();
-    return COUNTERS_OF_HITS.contains(spec.algorithm())
-        && (machine.vmasDecide()
-            || spec.placement() == ReadaheadSpec.Placement.SLOTS
-            || !spec.algorithm().equals(ReadaheadSpec.HITS));
-  }
-
-  private void checkLedger(long earned) {
-    LedgerSums sums = machine.ledgerSums();
-    if (!sums.imbalance().isEmpty()) {
-      violated(sums.imbalance());
-    }
-    long earnedByTasks = 0;
-    for (int row = 0; row < machine.ledgerRows.names().size(); row++) {
-      earnedByTasks += sums.earned(row);
-    }
-    if (earnedByTasks != earned) {
-      violated("the ledger has " + earnedByTasks + " hits, and swap_ra_hit is " + earned);
-    }
-    for (ReadaheadScope scope : machine.scopes.all) {
-      checkCounter(scope.ledger(), 0, scope.state().hits());
-    }
-    if (machine.vmasDecide()) {
-      for (VmaState vma : machine.vmas.subList(0, machine.firstObject())) {
-        for (int word = 0; word < vma.ledger().counters(); word++) {
-          checkCounter(vma.ledger(), word, vma.hits(word));
-        }
-      }
-    }
-    if (COUNTERS_OF_HITS.contains(machine.experiment.readahead().algorithm())) {
-      checkSpenders(sums);
-    }
-  }
-
-  private void checkCounter(HitLedger ledger, int counter, int hits) {
-    if (ledger.pending(counter) != hits) {
-      violated(
-          "the ledger has " + ledger.pending(counter) + " pending, and the counter is " + hits);
-    }
-  }
-
-  private void checkSpenders(LedgerSums sums) {
-    WindowHistogram windows = machine.windows();
-    long[] taken = new long[machine.ledgerRows.names().size()];
-    for (int task = 0; task < windows.tasks(); task++) {
-      taken[machine.ledgerRows.of(task)] += windows.hitsSpent(task);
-    }
-    long[] spentBySpender = sums.spentBySpender();
-    for (int spender = 0; spender < taken.length; spender++) {
-      long spent = spentBySpender[spender];
-      if (spent != taken[spender]) {
-        violated(
-            "by the ledger "
-                + machine.ledgerRows.name(spender)
-                + " spent "
-                + spent
-                + " hits, and its decisions took "
-                + taken[spender]);
-      }
-    }
-  }
-
-  /** {@code swap_ra} is what was read ahead: touched, dropped, or still untouched. */
-  private void checkReadahead() {
-    ReadaheadUse use = machine.swapCache.use();
-    long[] untouched = new long[machine.runnables()];
-    SlotTable slots = machine.swapCache.slots();
-    for (int area = 0; area < machine.areas.size(); area++) {
-      int max = machine.slots.areas().slots(area).max();
-      for (int slot = 1; slot < max; slot++) {
-        int task = slots.readAheadInVain(SwapEntry.of(area, slot));
-        if (task >= 0) {
-          untouched[task]++;
-        }
-      }
-    }
-    long readAhead = 0;
-    for (int task = 0; task < untouched.length; task++) {
-      readAhead += use.pages(task, ReadaheadUse.Lane.READ_AHEAD);
-      if (use.untouched(task) != untouched[task]) {
-        violated(
-            machine.taskName(task)
-                + " read ahead "
-                + use.untouched(task)
-                + " pages that nobody touched, and "
-                + untouched[task]
-                + " are there");
-      }
-    }
-    if (readAhead != machine.vmstat().get(VmstatItem.SWAP_RA)) {
-      violated(
-          "the ledger has "
-              + readAhead
-              + " pages read ahead, and swap_ra is "
-              + machine.vmstat().get(VmstatItem.SWAP_RA));
-    }
-  }
-
-  private void checkHits(long start, long earned, long spent, long pending) {
-    if (start + earned != spent + pending) {
-      violated(
-          start
-              + " at start + "
-              + earned
-              + " earned is not "
-              + spent
-              + " spent + "
-              + pending
-              + " pending");
     }
   }
 

@@ -108,14 +108,11 @@ final class MachineState {
             machine.cpus(),
             KernelRule.SLOT_CACHE_PER_CPU.in(kernel),
             KernelRule.FREED_SLOTS_GATHER_PER_CPU.in(kernel));
-    swapCache = SwapCacheState.empty(swapDevices.areaPages());
-    memory =
-        MemoryState.free(
-            machine.memoryPages(),
-            Watermarks.of(
-                machine.memoryPages(),
-                machine.watermarkScaleFactor(),
-                KernelRule.MIN_FREE_CAP_KIB.in(experiment.kernel())));
+    SwapCacheState empty = SwapCacheState.empty(swapDevices.areaPages());
+    PageContents contents = new PageContents(experiment);
+    boolean zeroMap = KernelRule.ZERO_MAP.in(kernel) && contents.anyZero();
+    swapCache = zeroMap ? empty.withZeroMap(contents::isZero) : empty;
+    memory = MemoryState.free(machine.memoryPages(), Watermarks.of(machine, kernel));
     addProcesses();
     addSwapoffs();
     scopes = new ReadaheadScopes(experiment, ledgerRows, runnables(), workers.size(), vmas.size());

@@ -221,6 +221,7 @@ record MachineWiring(
         && state.workers.isEmpty()
         && state.swapoffs.isEmpty()
         && state.zswap == null
+        && state.swapCache.zeroMap() == null
         && state.areas.size() == 1
         && state.devices.get(state.areas.get(0).device()).spec().figures() instanceof Zram zram
         && zram.compressNanos() + zram.decompressNanos() == 0

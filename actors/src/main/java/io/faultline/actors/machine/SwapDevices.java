@@ -81,10 +81,14 @@ final class SwapDevices {
     } else if (rotational) {
       return KernelRule.HDD_SCAN_SINCE_5_8.in(kernel)
           ? HddSlots.since58(pages)
-          : new HddSlots(pages);
+          : new HddSlots(pages, KernelRule.SLOT_CLUSTER_PAGES.in(kernel));
     } else if (KernelRule.SSD_CLUSTERS_PER_CPU.in(kernel)) {
       return new SsdClusters(
-          pages, cpus, firstSlot(area), KernelRule.SLOT_CLUSTER_PAGES.in(kernel));
+          pages,
+          cpus,
+          firstSlot(area),
+          KernelRule.SLOT_CLUSTER_PAGES.in(kernel),
+          KernelRule.FREE_CLUSTERS_IN_COLUMNS.in(kernel));
     }
     return HddSlots.withoutSeeks(pages, firstSlot(area));
   }

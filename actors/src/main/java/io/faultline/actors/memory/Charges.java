@@ -37,6 +37,7 @@ final class Charges {
   private final ProactiveReclaim proactive;
   private final Surroundings outside;
   private final boolean chargesWhenAllocated;
+  private final boolean windowsDrain;
   private final ArrayDeque<PendingCharge> stalled = new ArrayDeque<>();
   private final List<ActorRef<? super GiveUp>> swapoffs = new ArrayList<>();
 
@@ -61,6 +62,7 @@ final class Charges {
     this.kswapd = kswapd;
     this.proactive = proactive;
     this.outside = outside;
+    this.windowsDrain = KernelRule.WINDOW_DRAINS_BATCH.in(outside.kernel());
     this.chargesWhenAllocated = KernelRule.CHARGES_WINDOW_WHEN_ALLOCATED.in(outside.kernel());
   }
 
@@ -231,10 +233,12 @@ final class Charges {
     for (int i = 0; i < charged.length; i++) {
       lru.charged(state.group(charged[i]), charged[i], charge.evictionAges()[i], !charge.mayFail());
     }
-    if (charged.length > 1) {
+    if (charged.length > 1 && windowsDrain) {
       adds.drain();
     } else {
-      adds.othersAdded(charged.length);
+      for (int frame : charged) {
+        adds.takePlace(frame);
+      }
     }
   }
 

@@ -29,6 +29,8 @@ final class ClassicLru implements LruPolicy {
   private final boolean faultActivates;
   private final boolean sharesFollowCost;
   private final boolean activatesAtOnce;
+  private final boolean rotationsCost;
+  private final int ioCost;
 
   ClassicLru(MemoryState state, Kernel kernel, int swappiness) {
     this.frames = state.frames();
@@ -36,6 +38,8 @@ final class ClassicLru implements LruPolicy {
     this.vmstat = state.vmstat();
     this.highWatermark = state.watermarks().high();
     this.swappiness = swappiness;
+    this.rotationsCost = KernelRule.ROTATIONS_COST.in(kernel);
+    this.ioCost = rotationsCost ? Memory.SWAP_CLUSTER_MAX : 1;
     this.newPagesStartActive = KernelRule.ANON_PAGES_START_ACTIVE.in(kernel);
     this.tracksRefaults = KernelRule.ANON_REFAULTS_ARE_TRACKED.in(kernel);
     this.faultActivates = KernelRule.FAULT_ACTIVATES.in(kernel);
@@ -73,7 +77,7 @@ final class ClassicLru implements LruPolicy {
     vmstat.count(VmstatItem.WORKINGSET_ACTIVATE_ANON);
     group.noteAnonActivation();
     group.growOlder(1);
-    group.noteAnonCost(1);
+    group.noteAnonCost(ioCost);
     return true;
   }
 
@@ -86,7 +90,7 @@ final class ClassicLru implements LruPolicy {
         vmstat.count(VmstatItem.WORKINGSET_ACTIVATE_FILE);
         group.growOlder(1);
         group.noteFileActivation();
-        group.noteFileCost(1);
+        group.noteFileCost(ioCost);
         group.file().noteRotated(1);
         group.file().active().addHead(frame);
         return;
@@ -399,7 +403,21 @@ final class ClassicLru implements LruPolicy {
   }
 
   @Override
-  public void freed(Group group) {
+  public void pagedOut(Group group) {
+    group.noteAnonCost(ioCost);
+  }
+
+  @Override
+  public void rotated(ReclaimJob job, int pages) {
+    if (rotationsCost && job.ofFiles) {
+      job.group().noteFileCost(pages);
+    } else if (rotationsCost) {
+      job.group().noteAnonCost(pages);
+    }
+  }
+
+  @Override
+  public void freed(Group group, int frame) {
     group.growOlder(1);
   }
 }

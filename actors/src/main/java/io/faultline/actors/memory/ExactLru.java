@@ -134,7 +134,7 @@ final class ExactLru implements LruPolicy {
   }
 
   @Override
-  public void freed(Group group) {
+  public void freed(Group group, int frame) {
     group.growOlder(1);
   }
 }

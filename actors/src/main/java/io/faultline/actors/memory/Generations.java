@@ -18,6 +18,7 @@ final class Generations {
   private final Frames frames;
   private final FrameList[] lists = new FrameList[MAX];
   private final int[] pages = new int[MAX];
+  private final Tiers tiers = new Tiers();
   private long minSeq;
   private long maxSeq = MIN + 1;
   private boolean walking;
@@ -28,6 +29,10 @@ final class Generations {
     for (int i = 0; i < MAX; i++) {
       lists[i] = new FrameList(frames);
     }
+  }
+
+  Tiers tiers() {
+    return tiers;
   }
 
   /** The youngest generation. */
@@ -127,6 +132,9 @@ final class Generations {
     long before = minSeq;
     while (minSeq + MIN <= maxSeq && lists[slot(minSeq)].size() == 0) {
       minSeq++;
+    }
+    if (minSeq > before) {
+      tiers.halve();
     }
     return minSeq > before;
   }

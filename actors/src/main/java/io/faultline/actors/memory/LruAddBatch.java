@@ -16,6 +16,10 @@ final class LruAddBatch {
   private final MemoryState state;
   private final LruPolicy lru;
   private final int[] waiting;
+
+  /** All frames that have a place in the batch; those of faults are on their lists already. */
+  private final int[] places;
+
   private int count;
   private int used;
 
@@ -28,6 +32,7 @@ final class LruAddBatch {
     this.state = state;
     this.lru = lru;
     this.waiting = new int[size];
+    this.places = new int[size];
   }
 
   /** Whether pages wait here at all. */
@@ -38,12 +43,22 @@ final class LruAddBatch {
   /** Adds a page that is on no list. */
   void add(int frame) {
     waiting[count++] = frame;
-    othersAdded(1);
+    takePlace(frame);
   }
 
-  /** Pages have been added that do not wait here, but take places. */
-  void othersAdded(int pages) {
-    used += pages;
+  /** Whether the kernel would not have put a page on a list yet. */
+  boolean has(int frame) {
+    for (int i = 0; i < used; i++) {
+      if (places[i] == frame) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** A page has been added that does not wait here, but takes a place. */
+  void takePlace(int frame) {
+    places[used++] = frame;
     if (used >= waiting.length) {
       addAll();
     }

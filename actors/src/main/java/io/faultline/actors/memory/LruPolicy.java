@@ -68,9 +68,9 @@ interface LruPolicy {
   /** What a page that is evicted now remembers of its group's lists, at least 0. */
   int evictionAge(Group group);
 
-  /** Whether a page that is evicted now is of the working set. */
-  default boolean ofWorkingset(int frame) {
-    return false;
+  /** Tier of a page that is evicted, 0 to 3: what its shadow keeps of its use. */
+  default int tier(int frame) {
+    return 0;
   }
 
   /** Begins to scan the job's present group at its present priority. */
@@ -108,5 +108,11 @@ interface LruPolicy {
   void putBack(Group group, int frame, Outcome outcome);
 
   /** A page of the group has been freed. */
-  void freed(Group group);
+  void freed(Group group, int frame);
+
+  /** Reclaim has written a page. */
+  default void pagedOut(Group group) {}
+
+  /** So many pages of a batch were not reclaimed. */
+  default void rotated(ReclaimJob job, int pages) {}
 }

@@ -37,6 +37,7 @@ import io.faultline.protocol.MemoryMessage.Release;
 import io.faultline.protocol.MemoryMessage.Replace;
 import io.faultline.protocol.MemoryMessage.ShrinkAll;
 import io.faultline.protocol.MemoryMessage.Shrunk;
+import io.faultline.protocol.MemoryMessage.SlotWanted;
 import io.faultline.protocol.MemoryMessage.SlotsAllocated;
 import io.faultline.protocol.MemoryMessage.SwapoffBegan;
 import io.faultline.protocol.MemoryMessage.SwapoffOver;
@@ -140,7 +141,7 @@ public final class Memory extends MachineActor<MemoryMessage> {
   protected void onMessage(MemoryMessage message) {
     if (message instanceof Mapped mapped) {
       mapped(mapped.frame(), mapped.vma(), mapped.page(), mapped.activate());
-      if (mapped.slotGone()) {
+      if (mapped.slotGone() && adds.has(mapped.frame())) {
         lru.slotGone(state.group(mapped.frame()), mapped.frame());
       }
     } else if (message instanceof Charge charge) {
@@ -213,6 +214,10 @@ public final class Memory extends MachineActor<MemoryMessage> {
       writebackBegan(began.frame());
     } else if (message instanceof Shrunk shrunk) {
       reclaim.shrunk(jobs.get(shrunk.job()), shrunk.scanned());
+    } else if (message instanceof SlotWanted wanted) {
+      if (!frames.isolated(wanted.frame())) {
+        neighbours.vma(wanted.vma()).replyTo().tell(wanted.request());
+      }
     } else if (message instanceof AddZswap added) {
       neighbours.add(added);
     } else if (message instanceof AddVma added) {

@@ -37,6 +37,8 @@ final class MultiGenerationLru implements LruPolicy {
   /** How far below the youngest generation a page begins that no fault wanted. */
   private static final int MAX_BELOW = Generations.MAX - 1;
 
+  private static final int AGE = (1 << MemoryMessage.TIER_SHIFT) - 1;
+
   /** Asks VMAs for young pages. */
   interface Walks {
 
@@ -57,17 +59,12 @@ final class MultiGenerationLru implements LruPolicy {
   private final boolean countsSightings;
   private final boolean startsLow;
   private final boolean oneShare;
+  private final Sightings sightings;
 
   /** Pages that came back while what was evicted with them was the oldest generation still. */
   private final BitSet refaulted = new BitSet();
 
-  /** The {@code lru_activate} batch: pages that were found young, and are still where they were. */
-  private final int[] activating;
-
-  private int activatingCount;
-
-  /** Those of it that have not been freed since. */
-  private final BitSet activates = new BitSet();
+  private final ActivateBatch activates;
 
   MultiGenerationLru(MemoryState state, Kernel kernel, int swappiness, Walks walks) {
     this.frames = state.frames();
@@ -79,24 +76,27 @@ final class MultiGenerationLru implements LruPolicy {
     this.countsSightings = KernelRule.GENERATIONS_COUNT_SIGHTINGS.in(kernel);
     this.startsLow = KernelRule.GENERATIONS_START_LOW.in(kernel);
     this.oneShare = KernelRule.GENERATIONS_SCAN_ONE_SHARE.in(kernel);
-    this.activating = new int[KernelRule.PAGEVEC_SIZE.in(kernel)];
+    this.sightings = new Sightings(frames, startsLow);
+    this.activates = new ActivateBatch(KernelRule.PAGEVEC_SIZE.in(kernel), this::activate);
   }
 
   @Override
   public void charged(Group group, int frame, int evictionAge, boolean inFault) {
     Generations generations = group.generations();
-    boolean recent =
-        evictionAge >= 0
-            && generations.recent(evictionAge & ~MemoryMessage.OF_WORKINGSET, countsSightings);
+    boolean recent = evictionAge >= 0 && generations.recent(evictionAge & AGE, countsSightings);
+    int tier = recent ? evictionAge >> MemoryMessage.TIER_SHIFT : 0;
+    boolean hot = tier == Tiers.WORKINGSET;
     if (recent
         || (evictionAge >= 0 && KernelRule.GROUP_RECLAIM_OF_GENERATIONS_GOES_ON.in(kernel))) {
       vmstat.count(VmstatItem.WORKINGSET_REFAULT_ANON);
     }
-    if (recent && (inFault || !countsSightings)) {
+    if (recent && (inFault || !countsSightings) && (hot || !startsLow)) {
       vmstat.count(VmstatItem.WORKINGSET_ACTIVATE_ANON);
     }
     if (countsSightings) {
-      boolean hot = recent && (evictionAge & MemoryMessage.OF_WORKINGSET) != 0;
+      if (recent) {
+        generations.tiers().refaulted(tier);
+      }
       frames.mark(frame, Mark.WORKINGSET, hot);
       frames.mark(frame, Mark.SEEN, startsLow && inFault && !hot);
       int below = below(evictionAge >= 0, inFault, hot);
@@ -117,7 +117,7 @@ final class MultiGenerationLru implements LruPolicy {
     return startsLow && fromSwap ? 2 : 1;
   }
 
-  /** It is then as good as a new page, if it waits to be added still. */
+  /** It is then as good as a new page. */
   @Override
   public void slotGone(Group group, int frame) {
     Generations generations = group.generations();
@@ -160,7 +160,7 @@ final class MultiGenerationLru implements LruPolicy {
 
   @Override
   public void removed(Group group, int frame) {
-    activates.clear(frame);
+    activates.forget(frame);
     group.generations().remove(frame);
   }
 
@@ -187,12 +187,12 @@ final class MultiGenerationLru implements LruPolicy {
 
   @Override
   public int evictionAge(Group group) {
-    return (int) (group.generations().minSeq() & (MemoryMessage.OF_WORKINGSET - 1));
+    return (int) (group.generations().minSeq() & AGE);
   }
 
   @Override
-  public boolean ofWorkingset(int frame) {
-    return frames.marked(frame, Mark.WORKINGSET);
+  public int tier(int frame) {
+    return sightings.tier(frame);
   }
 
   @Override
@@ -201,6 +201,7 @@ final class MultiGenerationLru implements LruPolicy {
     job.toScan = oneShare ? (long) job.group().generations().size() >> job.priority : 0;
     job.evicted = 1;
     job.aged = false;
+    job.justAged = false;
   }
 
   /** {@code try_to_shrink_lruvec}, from one batch to the next. */
@@ -216,6 +217,7 @@ final class MultiGenerationLru implements LruPolicy {
           return Next.OVER;
         }
         job.aged = true;
+        job.justAged = true;
         if (walks.walk(job)) {
           return Next.WALK;
         }
@@ -230,7 +232,9 @@ final class MultiGenerationLru implements LruPolicy {
   }
 
   private boolean wantsAging(ReclaimJob job, Generations generations) {
-    if (oneShare && generations.usedUp()) {
+    if (job.justAged) {
+      return false;
+    } else if (oneShare && generations.usedUp()) {
       return true;
     }
     return (oneShare || !job.aged)
@@ -256,6 +260,7 @@ final class MultiGenerationLru implements LruPolicy {
     return job.evicted == 0
         || (job.scanned > 0 && job.scanned >= job.toScan)
         || ((job.shrinking != null || stopsAtGoal) && job.satisfied())
+        || (oneShare && job.aged && !job.justAged && job.isGlobal(groups))
         || swappiness == 0;
   }
 
@@ -263,6 +268,9 @@ final class MultiGenerationLru implements LruPolicy {
   private boolean evict(ReclaimJob job) {
     Generations generations = job.group().generations();
     job.batchSize = 0;
+    if (oneShare) {
+      generations.dropEmpty();
+    }
     if (generations.usedUp()) {
       return false;
     }
@@ -273,13 +281,14 @@ final class MultiGenerationLru implements LruPolicy {
       return false;
     }
     long scanned = isolate(job, generations);
-    if (generations.dropEmpty()) {
+    if (generations.dropEmpty() && !oneShare) {
       scanned++;
     }
     if (!oneShare && generations.usedUp()) {
       scanned = 0;
     }
     job.evicted = scanned;
+    job.justAged = false;
     job.scanned += scanned;
     job.agingActive = false;
     return true;
@@ -300,6 +309,7 @@ final class MultiGenerationLru implements LruPolicy {
     long scanned = 0;
     int sorted = 0;
     FrameList oldest = generations.oldest();
+    int highestTier = generations.tiers().highestEvicted();
     while (oldest.size() > 0 && scanned < most && job.batchSize < BATCH) {
       int frame = oldest.tail();
       if (generations.sortPromoted(frame)) {
@@ -309,14 +319,20 @@ final class MultiGenerationLru implements LruPolicy {
         generations.remove(frame);
         generations.addTail(frame, generations.minSeq() + 1);
         sorted++;
+      } else if (tier(frame) > highestTier) {
+        generations.tiers().met(tier(frame));
+        passOn(generations, frame);
+        sorted++;
       } else if (frames.writeback(frame) && KernelRule.GENERATIONS_PASS_WRITEBACK_ON.in(kernel)) {
-        generations.remove(frame);
-        generations.addHead(frame, generations.minSeq() + 1);
+        passOn(generations, frame);
         sorted++;
       } else if (job.chooses(frames, frame)) {
         generations.remove(frame);
         frames.clearReferenced(frame);
-        if (activates.get(frame)) { // its batch has hold of it, so that it cannot be freed
+        // its batch has hold of it, so that it cannot be freed; recordings of 7.2 and 7.3 show that
+        // it
+        // gets its slot in its turn all the same, so since 6.14 it goes as any other
+        if (activates.holds(frame) && !countsSightings) {
           frames.setReferenced(frame);
         }
         job.add(frames, frame);
@@ -326,7 +342,14 @@ final class MultiGenerationLru implements LruPolicy {
       scanned++;
     }
     vmstat.count(VmstatItem.PGREFILL, sorted);
-    return job.batchSize > 0 || scanned == most ? scanned : 0;
+    return oneShare || job.batchSize > 0 || scanned == most ? scanned : 0;
+  }
+
+  /** {@code folio_inc_gen}. */
+  private void passOn(Generations generations, int frame) {
+    sightings.forget(frame);
+    generations.remove(frame);
+    generations.addHead(frame, generations.minSeq() + 1);
   }
 
   @Override
@@ -342,7 +365,10 @@ final class MultiGenerationLru implements LruPolicy {
 
   @Override
   public void foundYoung(ReclaimJob job, int[] young, int vma, int[] densePmds) {
-    boolean walk = job.walksAwaited > 0 || job.pushOut != null;
+    boolean walk =
+        job.walksAwaited > 0
+            || job.pushOut != null
+            || (countsSightings && (job.aged || job.kswapd()));
     for (int frame : young) {
       if (frames.onList(frame)) {
         promote(groups.get(frames.group(frame)).generations(), frame, walk);
@@ -355,53 +381,31 @@ final class MultiGenerationLru implements LruPolicy {
 
   /** {@code folio_activate} of later kernels where no walk is on, {@code folio_update_gen} else. */
   private void promote(Generations generations, int frame, boolean walk) {
-    if (countsSightings && !(walk ? seenAgain(frame) : seenAtEviction(frame))) {
+    if (countsSightings && !(walk ? sightings.byWalk(frame) : sightings.byEviction(frame))) {
       return;
     }
     if (walk || !KernelRule.GROUP_RECLAIM_OF_GENERATIONS_GOES_ON.in(kernel)) {
       refaulted.clear(frame);
       generations.promote(frame);
-    } else if (!generations.youngest(frame) && !activates.get(frame)) {
-      activates.set(frame);
-      activating[activatingCount++] = frame;
-      if (activatingCount == activating.length) {
-        drain();
-      }
+    } else if (!generations.youngest(frame)) {
+      activates.add(frame);
     }
   }
 
-  /** {@code lru_gen_set_refs}: whether a page that is found young was so before. */
-  private boolean seenAgain(int frame) {
-    boolean again = frames.marked(frame, Mark.SEEN) || frames.marked(frame, Mark.WORKINGSET);
-    frames.mark(frame, Mark.SEEN, !again);
-    frames.mark(frame, Mark.WORKINGSET, again);
-    return again;
-  }
-
-  /** The same at eviction or in a look around: whether the page is to be activated. */
-  private boolean seenAtEviction(int frame) {
-    if (startsLow && frames.marked(frame, Mark.SEEN) && !frames.marked(frame, Mark.SEEN_TWICE)) {
-      frames.mark(frame, Mark.SEEN_TWICE, true);
-      return true;
-    }
-    return seenAgain(frame);
-  }
-
-  /** {@code lru_activate} of all that wait for it. */
   @Override
   public void drain() {
-    for (int i = 0; i < activatingCount; i++) {
-      int frame = activating[i];
-      if (activates.get(frame) && frames.onList(frame)) {
-        refaulted.clear(frame);
-        Generations generations = groups.get(frames.group(frame)).generations();
-        generations.remove(frame);
-        generations.addHead(frame, activated(generations, frame));
-        vmstat.count(VmstatItem.PGACTIVATE);
-      }
-      activates.clear(frame);
+    activates.drain();
+  }
+
+  /** {@code lru_activate}. */
+  private void activate(int frame) {
+    if (frames.onList(frame)) {
+      refaulted.clear(frame);
+      Generations generations = groups.get(frames.group(frame)).generations();
+      generations.remove(frame);
+      generations.addHead(frame, activated(generations, frame));
+      vmstat.count(VmstatItem.PGACTIVATE);
     }
-    activatingCount = 0;
   }
 
   /** Where an activated page goes: to the youngest if it is of the working set, or always was. */
@@ -412,10 +416,10 @@ final class MultiGenerationLru implements LruPolicy {
 
   @Override
   public Outcome inUse(ReclaimJob job, int frame, boolean young, boolean slot) {
-    if (countsSightings && young && seenAtEviction(frame)) {
+    if (countsSightings && young && sightings.byEviction(frame)) {
       return Outcome.ACTIVATE;
     } else if (slot) { // it would be of the oldest generation again, and is marked anew
-      frames.mark(frame, Mark.SEEN, false);
+      sightings.forget(frame);
     }
     return Outcome.KEEP;
   }
@@ -437,7 +441,9 @@ final class MultiGenerationLru implements LruPolicy {
     }
   }
 
-  /** Generations are what ages. */
   @Override
-  public void freed(Group group) {}
+  public void freed(Group group, int frame) {
+    group.generations().tiers().met(tier(frame));
+    activates.forget(frame);
+  }
 }

@@ -6,6 +6,7 @@ import io.faultline.actors.observe.Vmstat;
 import io.faultline.actors.observe.VmstatItem;
 import io.faultline.config.Kernel;
 import io.faultline.config.KernelRule;
+import io.faultline.config.Lru;
 import io.faultline.protocol.MemoryMessage;
 import io.faultline.protocol.MemoryMessage.Walked;
 import io.faultline.protocol.ZswapMessage;
@@ -25,7 +26,7 @@ final class Reclaim {
   private final LruAddBatch adds;
   private final ShrinkFolioList folioList;
   private final long pteScanNanos;
-  private final Kernel kernel;
+  private final boolean kswapdRests;
   private final Neighbours neighbours;
   private final Memory memory;
   private final ActorRef<MemoryMessage> self;
@@ -50,7 +51,11 @@ final class Reclaim {
     this.adds = adds;
     this.folioList = folioList;
     this.pteScanNanos = outside.costs().pteScanNanos();
-    this.kernel = outside.kernel();
+    Kernel kernel = outside.kernel();
+    this.kswapdRests =
+        KernelRule.KSWAPD_RESTS_IN_WRITEBACK.in(kernel)
+            && (outside.lru() != Lru.MULTI_GENERATION
+                || KernelRule.KSWAPD_RESTS_AMONG_GENERATIONS.in(kernel));
     this.neighbours = neighbours;
     this.memory = memory;
     this.self = self;
@@ -126,10 +131,7 @@ final class Reclaim {
       job.priority--;
     }
     boolean immediate = job.immediate > 0;
-    if (job.kswapd()
-        && KernelRule.KSWAPD_RESTS_IN_WRITEBACK.in(kernel)
-        && job.underWriteback > 0
-        && job.underWriteback == job.taken) {
+    if (job.kswapd() && kswapdRests && job.underWriteback > 0 && job.underWriteback == job.taken) {
       folioList.nodeUnderWriteback(true);
     }
     job.taken = 0;

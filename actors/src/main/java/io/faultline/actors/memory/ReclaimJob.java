@@ -49,6 +49,10 @@ final class ReclaimJob {
   long toScan;
   long evicted;
   boolean aged;
+
+  /** Whether no batch has followed the last new generation yet. */
+  boolean justAged;
+
   int walksAwaited;
   long reclaimed;
   long reclaimedThisRound;

@@ -50,6 +50,8 @@ final class ShrinkFolioList {
   private final Neighbours neighbours;
   private final ActorRef<MemoryMessage> self;
   private final boolean hearsOfMapping;
+  private final boolean pastBatch;
+  private final boolean limitCountsAsDirect;
   private boolean nodeUnderWriteback;
 
   ShrinkFolioList(
@@ -69,6 +71,8 @@ final class ShrinkFolioList {
     this.swapAreas = outside.swapAreas();
     this.neighbours = neighbours;
     this.self = self;
+    this.limitCountsAsDirect = KernelRule.LIMIT_RECLAIM_COUNTS_AS_DIRECT.in(kernel);
+    this.pastBatch = KernelRule.GENERATIONS_COUNT_SIGHTINGS.in(kernel);
     this.hearsOfMapping = Memory.hearsOfMapping(kernel, outside.lru());
   }
 
@@ -121,11 +125,11 @@ final class ShrinkFolioList {
     askAboutBatch(job);
   }
 
-  /** {@code pgscan_direct} and the like leave out reclaim at a group's own limit. */
+  /** {@code pgscan_direct} and the like leave out reclaim at a group's own limit, up to v7.0. */
   private void countGlobally(ReclaimJob job, VmstatItem byKswapd, VmstatItem direct, long pages) {
     if (job.kswapd()) {
       vmstat.count(byKswapd, pages);
-    } else if (job.isGlobal(groups)) {
+    } else if (job.isGlobal(groups) || (limitCountsAsDirect && job.pushOut == null)) {
       vmstat.count(direct, pages);
     }
   }
@@ -157,14 +161,14 @@ final class ShrinkFolioList {
       int[] dropped = Arrays.copyOf(unmapped, unmappedCount);
       neighbours
           .swapCache()
-          .tell(new Drop(job.number, dropped, lru.evictionAge(job.group()), workingset(dropped)));
+          .tell(new Drop(job.number, dropped, lru.evictionAge(job.group()), tiers(dropped)));
     }
     boolean lookAround = lru.looksAround() && !job.agingActive;
     for (BatchPart part : mapped) {
       neighbours
           .vma(part.vma())
           .replyTo()
-          .tell(new Age(job.number, part.frames(), part.pages(), lookAround));
+          .tell(new Age(job.number, part.frames(), part.pages(), lookAround, pastBatch));
     }
     endBatchIfSettled(job);
   }
@@ -300,16 +304,16 @@ final class ShrinkFolioList {
                   part.pages(),
                   entries,
                   lru.evictionAge(job.group()),
-                  workingset(part.frames())));
+                  tiers(part.frames())));
     }
   }
 
-  private boolean[] workingset(int[] evicted) {
-    boolean[] workingset = new boolean[evicted.length];
-    for (int i = 0; i < workingset.length; i++) {
-      workingset[i] = lru.ofWorkingset(evicted[i]);
+  private int[] tiers(int[] evicted) {
+    int[] tiers = new int[evicted.length];
+    for (int i = 0; i < tiers.length; i++) {
+      tiers[i] = lru.tier(evicted[i]);
     }
-    return workingset;
+    return tiers;
   }
 
   /** Keeps pages that were unmapped since they were aged: a later scan finds them again. */
@@ -338,15 +342,19 @@ final class ShrinkFolioList {
         case WRITTEN -> {
           bill(job, frame);
           frames.unmapped(frame);
-          job.group().noteAnonCost(1);
+          lru.pagedOut(job.group());
           settle(job, index, Outcome.FREED);
         }
         case WRITEBACK -> {
           bill(job, frame);
           frames.unmapped(frame);
           frames.beginWriteback(frame);
-          job.group().noteAnonCost(1);
+          lru.pagedOut(job.group());
           settle(job, index, Outcome.WRITEBACK);
+        }
+        case REFUSED -> {
+          frames.unmapped(frame);
+          settle(job, index, Outcome.ACTIVATE);
         }
         case STILL_WRITEBACK -> {
           frames.unmapped(frame);
@@ -394,13 +402,18 @@ final class ShrinkFolioList {
         if (job.ofFiles) { // clean, since nobody writes files
           Objects.requireNonNull(group.files()).evicted(frames.page(frame), lru.evictionAge(group));
         }
+        lru.freed(group, frame);
         frames.release(frame);
         group.uncharge();
-        lru.freed(group);
         freed++;
       } else {
         lru.putBack(group, frame, job.outcomes[i]);
       }
+    }
+    if (!job.agingActive) {
+      int rotated = job.batchSize - freed;
+      vmstat.count(job.ofFiles ? VmstatItem.PGROTATE_FILE : VmstatItem.PGROTATE_ANON, rotated);
+      lru.rotated(job, rotated);
     }
     job.batchSize = 0;
     job.paid = false;

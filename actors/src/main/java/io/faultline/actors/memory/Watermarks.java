@@ -1,5 +1,9 @@
 package io.faultline.actors.memory;
 
+import io.faultline.config.Kernel;
+import io.faultline.config.KernelRule;
+import io.faultline.config.MachineSpec;
+
 /**
  * The free-page levels of a machine with a single zone: below low kswapd is woken, below min
  * allocations reclaim themselves, at high kswapd is content ({@code init_per_zone_wmark_min} and
@@ -20,6 +24,30 @@ public record Watermarks(long minFreeKib, long min, long low, long high) {
 
   private static final long FLOOR_KIB = 128;
   private static final int KIB_A_PAGE = 4;
+  private static final int USUAL_FACTOR = 10;
+
+  /** Below 512 MiB the kernel switches huge pages off ({@code hugepage_init}). */
+  private static final long HUGE_PAGES_FROM = 1 << 17;
+
+  /** Assumption: a PC has the zones DMA and DMA32, and Normal for what is beyond 3 GiB. */
+  private static final long THIRD_ZONE_ABOVE = 3 << 18;
+
+  /** Blocks of 512 pages that khugepaged wants free in each zone: two, and three times three. */
+  private static final long HUGE_PAGES_A_ZONE = 11 * 512;
+
+  /** The levels of a machine. A factor that was changed holds also where the kernel has none. */
+  public static Watermarks of(MachineSpec machine, Kernel kernel) {
+    long pages = machine.memoryPages();
+    long atBoot =
+        Math.max(
+            minFreeKib(pages, KernelRule.MIN_FREE_CAP_KIB.in(kernel)),
+            machine.hugePages() ? khugepagedKib(pages) : 0);
+    long kib = machine.minFreeKib().orElse(atBoot);
+    long min = kib / KIB_A_PAGE;
+    return KernelRule.WATERMARKS_SCALE.in(kernel) || machine.watermarkScaleFactor() != USUAL_FACTOR
+        ? withMinFree(kib, pages, machine.watermarkScaleFactor())
+        : new Watermarks(kib, min, min + min / 4, min + min / 2);
+  }
 
   /**
    * Levels as the kernel computes them at boot.
@@ -43,6 +71,14 @@ public record Watermarks(long minFreeKib, long min, long low, long high) {
     long min = minFreeKib / KIB_A_PAGE;
     long gap = Math.max(min / 4, managedPages * scaleFactor / 10_000);
     return new Watermarks(minFreeKib, min, min + gap, min + 2 * gap);
+  }
+
+  /** {@code set_recommended_min_free_kbytes} in mm/khugepaged.c, 7.3.4 [V]. */
+  private static long khugepagedKib(long pages) {
+    int zones = pages > THIRD_ZONE_ABOVE ? 3 : 2;
+    return pages < HUGE_PAGES_FROM
+        ? 0
+        : Math.min(zones * HUGE_PAGES_A_ZONE, pages / 20) * KIB_A_PAGE;
   }
 
   /**

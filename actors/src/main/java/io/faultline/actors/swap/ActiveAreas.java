@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
-import java.util.function.LongPredicate;
 
 /**
  * All swap areas of a machine and the order in which they are drawn from: highest priority first,
@@ -24,7 +23,8 @@ public final class ActiveAreas {
   private final int[] slots = new int[SlotAllocator.BATCH];
   private int[] lastAreaOfCpu = new int[0];
   private final BitSet inactive = new BitSet();
-  private LongPredicate reclaimInPassing = entry -> false;
+  private final long[] passed = new long[ClusterLists.CLUSTER];
+  private int passedCount;
   private long totalSlots;
   private long usedSlots;
   private int rotational;
@@ -54,8 +54,7 @@ public final class ActiveAreas {
     if (slots.inUse() < slots.pages()) {
       queue(area);
     }
-    slots.reclaimInPassing(
-        this::swapFull, slot -> reclaimInPassing.test(SwapEntry.of(index, slot)));
+    slots.reclaimInPassing(this::swapFull, slot -> pass(SwapEntry.of(index, slot)));
     return index;
   }
 
@@ -162,12 +161,19 @@ public final class ActiveAreas {
     }
   }
 
+  private void pass(long entry) {
+    if (passedCount < passed.length) {
+      passed[passedCount++] = entry;
+    }
+  }
+
   /**
-   * Lets allocation free slots it comes across while swap is more than half full; what {@code
-   * reclaim} must do and must not stands at {@link SlotAllocator#reclaimInPassing}.
+   * The first allocated slots that searches have passed since the last call, while swap was full.
    */
-  public void reclaimInPassing(LongPredicate reclaim) {
-    this.reclaimInPassing = reclaim;
+  public long[] takePassed() {
+    long[] taken = Arrays.copyOf(passed, passedCount);
+    passedCount = 0;
+    return taken;
   }
 
   /** Whether less than half of all swap is free, {@code vm_swap_full}. */

@@ -33,7 +33,12 @@ public final class HddSlots extends SlotAllocator {
    * @param max size in pages, header included, at least 2
    */
   public HddSlots(int max) {
-    this(max, 1, CLUSTER, false, true);
+    this(max, CLUSTER);
+  }
+
+  /** The same with clusters of so many slots. */
+  public HddSlots(int max, int cluster) {
+    this(max, 1, cluster, false, true);
   }
 
   private HddSlots(int max, int clusterNext, int cluster, boolean countsLatency, boolean seeks) {
@@ -113,7 +118,7 @@ public final class HddSlots extends SlotAllocator {
         base = lowest();
         offset = base;
       }
-      if (isUsed(offset) && !reclaimed(offset)) {
+      if (passes(offset)) {
         int from = offset;
         offset = scan(from, base);
         if (offset == NOTHING) {

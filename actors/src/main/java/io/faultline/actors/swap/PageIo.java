@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 final class PageIo {
 
   private static final int[] NO_CONTENTS = {};
+  private static final int REQUEST_PAGES = 32;
 
   private final PlugTable plugs;
   private final Vmstat vmstat;
@@ -49,6 +50,7 @@ final class PageIo {
    */
   void read(int request, long[] entries) {
     vmstat.count(VmstatItem.PSWPIN, entries.length);
+    vmstat.count(VmstatItem.NRSWPIN, requests(entries));
     if (ByArea.isOne(entries)) {
       readAt(SwapEntry.area(entries[0]), request, entries);
       return;
@@ -93,7 +95,22 @@ final class PageIo {
     int request = plugs.open(plug, entries.length);
     Backing backing = areas.get(area);
     int[] pages = pagesOnDevice(entries, backing.firstPage());
+    vmstat.count(
+        VmstatItem.NRSWPOUT, backing.atOnce() == null ? requests(entries) : entries.length);
     backing.device().tell(new Write(request, pages, contents, self));
+  }
+
+  /** {@code swap_add_folio} of v7.3: a page joins the request before if its slot follows. */
+  private static int requests(long[] entries) {
+    int requests = 1;
+    int first = 0;
+    for (int i = 1; i < entries.length; i++) {
+      if (entries[i] != entries[i - 1] + 1 || i - first == REQUEST_PAGES) {
+        requests++;
+        first = i;
+      }
+    }
+    return requests;
   }
 
   private static int[] pagesOnDevice(long[] entries, int firstPage) {

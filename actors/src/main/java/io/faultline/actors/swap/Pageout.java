@@ -20,8 +20,10 @@ import io.faultline.protocol.SwapCacheMessage.Stored;
 import io.faultline.protocol.SwapCacheMessage.WhoMaps;
 import io.faultline.protocol.SwapEntry;
 import io.faultline.protocol.ZswapMessage;
+import io.faultline.protocol.ZswapMessage.Invalidate;
 import io.faultline.protocol.ZswapMessage.Store;
 import java.util.Arrays;
+import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,6 +36,7 @@ final class Pageout {
   private final PlugTable plugs;
   private final StoresUnderWay stores;
   private final Vmstat vmstat;
+  private final @Nullable IntPredicate zeroMap;
   private final SlotReferences references;
   private final PageLock lock;
   private final PageIo io;
@@ -59,6 +62,7 @@ final class Pageout {
     this.plugs = state.plugs();
     this.stores = state.stores();
     this.vmstat = state.vmstat();
+    this.zeroMap = state.zeroMap();
     this.references = references;
     this.lock = lock;
     this.io = io;
@@ -79,7 +83,7 @@ final class Pageout {
       if (isNew) {
         slots.add(entry, evict.frames()[i], evict.group());
       }
-      slots.unmap(entry, evict.ptes()[i], shadow(evict.evictionAge(), evict.workingset()[i]));
+      slots.unmap(entry, evict.ptes()[i], shadow(evict.evictionAge(), evict.tiers()[i]));
       if (slots.writeback(entry)) {
         fates[i] = Fate.STILL_WRITEBACK;
       } else if (isNew || evict.dirty()[i] || slots.dirty(entry)) {
@@ -123,7 +127,7 @@ final class Pageout {
     Fate[] fates = new Fate[count];
     writes = 0;
     for (int i = 0; i < count; i++) {
-      fates[i] = drop(frames[i], shadow(drop.evictionAge(), drop.workingset()[i]));
+      fates[i] = drop(frames[i], shadow(drop.evictionAge(), drop.tiers()[i]));
       if (fates[i] == Fate.WRITEBACK) {
         long entry = slots.frames().entry(frames[i]);
         write(entry, slots.content(entry));
@@ -133,8 +137,8 @@ final class Pageout {
   }
 
   /** What stays of a page when it is evicted. */
-  private static int shadow(int evictionAge, boolean workingset) {
-    return workingset ? evictionAge | MemoryMessage.OF_WORKINGSET : evictionAge;
+  private static int shadow(int evictionAge, int tier) {
+    return evictionAge | tier << MemoryMessage.TIER_SHIFT;
   }
 
   private Fate drop(int frame, int evictionAge) {
@@ -159,10 +163,14 @@ final class Pageout {
   /** Writes the dirty pages and answers memory, at once or when zswap has answered. */
   private void evicted(int job, int[] frames, Fate[] fates) {
     long cpuNanos = 0;
+    vmstat.count(VmstatItem.NR_VMSCAN_WRITE, writes);
+    if (zeroMap != null) {
+      freeZeros(zeroMap, frames, fates);
+    }
     if (writes > 0) {
       long[] written = Arrays.copyOf(toWrite, writes);
       int[] tags = Arrays.copyOf(contents, writes);
-      vmstat.count(VmstatItem.NR_VMSCAN_WRITE, writes);
+
       if (zswap != null) {
         store(zswap, job, frames, fates, written, tags);
         return;
@@ -182,6 +190,26 @@ final class Pageout {
     }
     spend(job, cpuNanos);
     memory.tell(new Evicted(job, frames, fates));
+  }
+
+  /** {@code swap_zeromap_folio_set}: the slot itself says that its page was zeros. */
+  private void freeZeros(IntPredicate isZero, int[] frames, Fate[] fates) {
+    int all = writes;
+    writes = 0;
+    for (int i = 0; i < all; i++) {
+      long entry = toWrite[i];
+      if (!isZero.test(contents[i])) {
+        write(entry, contents[i]);
+        continue;
+      }
+      vmstat.count(VmstatItem.SWPOUT_ZERO);
+      fates[indexOf(slots.frame(entry), frames, 0)] = Fate.WRITTEN;
+      slots.endWriteback(entry);
+      slots.delete(entry);
+      if (zswap != null) {
+        zswap.tell(new Invalidate(entry));
+      }
+    }
   }
 
   private static int indexOf(int frame, int[] frames, int from) {
@@ -226,7 +254,13 @@ final class Pageout {
     for (int i = 0; i < entries.length; i++) {
       long entry = entries[i];
       slots.endStore(entry);
-      if (!stored.stored()[i]) {
+      if (stored.stay()[i]) {
+        slots.endWriteback(entry);
+        slots.setDirty(entry);
+        eviction.fates()[indexOf(slots.frame(entry), eviction.frames(), 0)] = Fate.REFUSED;
+        vmstat.count(VmstatItem.NR_VMSCAN_WRITE, -1);
+        continue;
+      } else if (!stored.stored()[i]) {
         write(entry, eviction.contents()[i]);
         AtOnce atOnce = io.atOnce(entry);
         if (atOnce == null) {

@@ -3,8 +3,10 @@ package io.faultline.actors.swap;
 import akka.actor.typed.ActorRef;
 import io.faultline.protocol.MemoryMessage;
 import io.faultline.protocol.MemoryMessage.Release;
+import io.faultline.protocol.MemoryMessage.SlotWanted;
 import io.faultline.protocol.MemoryMessage.Unmapped;
 import io.faultline.protocol.SwapEntry;
+import io.faultline.protocol.VmaMessage.GiveUpSlot;
 import java.util.Arrays;
 
 /**
@@ -68,6 +70,25 @@ final class PagesLetGo {
         delete(entry, cpu);
       }
       entry = next;
+    }
+    releaseDeleted();
+  }
+
+  /**
+   * {@code __try_to_reclaim_swap}. The VMA of a mapped page has to forget the slot first, so it is
+   * the next search that finds it free, as since v6.18; earlier kernels take it at once.
+   */
+  void reclaim(int cpu, long[] entries) {
+    count = 0;
+    for (long entry : entries) {
+      if (deletable(entry)) {
+        delete(entry, cpu);
+      } else if (slots.mapped(entry) && slots.count(entry) == 0 && !slots.writeback(entry)) {
+        int frame = slots.frame(entry);
+        CachedFrames known = slots.frames();
+        memory.tell(
+            new SlotWanted(frame, known.vma(frame), new GiveUpSlot(cpu, known.page(frame), entry)));
+      }
     }
     releaseDeleted();
   }

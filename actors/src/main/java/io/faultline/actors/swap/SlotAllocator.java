@@ -1,7 +1,7 @@
 package io.faultline.actors.swap;
 
 import java.util.function.BooleanSupplier;
-import java.util.function.IntPredicate;
+import java.util.function.IntConsumer;
 
 /**
  * The slots of one swap area, one bit each, and the order in which the kernel hands them out
@@ -30,7 +30,7 @@ public abstract sealed class SlotAllocator permits HddSlots, SsdClusters, Cluste
   private int clusterNext;
 
   private BooleanSupplier swapFull = () -> false;
-  private IntPredicate reclaimInPassing = slot -> false;
+  private IntConsumer passed = slot -> {};
 
   SlotAllocator(int max, int clusterNext) {
     if (max < 2) {
@@ -99,18 +99,14 @@ public abstract sealed class SlotAllocator permits HddSlots, SsdClusters, Cluste
   }
 
   /**
-   * Lets the search free slots that it comes across: while swap is full, it offers every allocated
-   * slot it passes ({@code __try_to_reclaim_swap}).
+   * Has the search name every allocated slot that it passes while swap is full.
    *
    * @param swapFull whether swap is more than half full, {@code vm_swap_full}
-   * @param reclaim told a slot; if its page is only in the swap cache, not locked and not under
-   *     way, drops the page from there and answers true, upon which the allocator frees the slot
-   *     and hands it out itself. It must answer false for slots in a CPU's slot cache or return
-   *     list, and must not call the allocator
+   * @param passed must not call the allocator
    */
-  public void reclaimInPassing(BooleanSupplier swapFull, IntPredicate reclaim) {
+  public void reclaimInPassing(BooleanSupplier swapFull, IntConsumer passed) {
     this.swapFull = swapFull;
-    this.reclaimInPassing = reclaim;
+    this.passed = passed;
   }
 
   /** Whether a slot is allocated; false for the header and for what lies outside of the area. */
@@ -202,24 +198,18 @@ public abstract sealed class SlotAllocator permits HddSlots, SsdClusters, Cluste
     return slot != NOTHING ? slot : firstUsable(lowest, base - 1);
   }
 
-  /** Frees an allocated slot if swap is full and its page is only in the swap cache. */
-  final boolean reclaimed(int slot) {
-    if (!swapFull.getAsBoolean() || !reclaimInPassing.test(slot)) {
-      return false;
-    }
-    free(slot);
-    return true;
+  /** Whether a slot is allocated, so that the search passes it. */
+  final boolean passes(int slot) {
+    return firstUsable(slot, slot) == NOTHING;
   }
 
-  /** First slot in {@code from..to} that is free or reclaimed in passing, or {@link #NOTHING}. */
+  /** First free slot in {@code from..to}, or {@link #NOTHING}; those before it are passed. */
   final int firstUsable(int from, int to) {
     int free = nextFree(from, to);
     if (swapFull.getAsBoolean()) {
       int end = free == NOTHING ? to : free - 1;
       for (int slot = from; slot <= end; slot++) {
-        if (reclaimed(slot)) {
-          return slot;
-        }
+        passed.accept(slot);
       }
     }
     return free;

@@ -122,7 +122,7 @@ public final class SlotTable {
     return cachedPages;
   }
 
-  /** Tag of what a cached page holds. */
+  /** Tag of what a cached page holds, or what was last written to the slot. */
   int content(long entry) {
     return rows.get(entry, CONTENT);
   }

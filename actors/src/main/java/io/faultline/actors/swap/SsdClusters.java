@@ -39,6 +39,11 @@ public final class SsdClusters extends SlotAllocator {
    *     pages on swap
    */
   public SsdClusters(int max, int cpus, int clusterNext, int clusterSlots) {
+    this(max, cpus, clusterNext, clusterSlots, true);
+  }
+
+  /** The same with free clusters in columns, or as before v4.11 one behind the other. */
+  public SsdClusters(int max, int cpus, int clusterNext, int clusterSlots, boolean inColumns) {
     super(max, clusterNext);
     if (cpus < 1) {
       throw new IllegalArgumentException("a machine has at least one CPU, got " + cpus);
@@ -59,7 +64,7 @@ public final class SsdClusters extends SlotAllocator {
 
     used[0] = 1; // the header
     used[clusters - 1] += (int) ((long) clusters * clusterSlots - max);
-    int columns = ADDRESS_SPACE / clusterSlots;
+    int columns = inColumns ? ADDRESS_SPACE / clusterSlots : clusters;
     int firstColumn = clusterNext / clusterSlots % columns;
     for (int k = 0; k < columns; k++) {
       for (int cluster = (firstColumn + k) % columns; cluster < clusters; cluster += columns) {
@@ -85,7 +90,7 @@ public final class SsdClusters extends SlotAllocator {
         base = lowest();
         offset = base;
       }
-      if (isUsed(offset) && !reclaimed(offset)) {
+      if (passes(offset)) {
         offset = scan(offset, base);
       }
       if (offset == NOTHING) {

@@ -12,6 +12,8 @@ import io.faultline.protocol.SwapAreasMessage.Free;
 import io.faultline.protocol.SwapAreasMessage.FreeAll;
 import io.faultline.protocol.SwapAreasMessage.SwapoffEnded;
 import io.faultline.protocol.SwapAreasMessage.WatchFull;
+import io.faultline.protocol.SwapCacheMessage;
+import io.faultline.protocol.SwapCacheMessage.ReclaimSlots;
 import io.faultline.protocol.SwapCacheMessage.SwapFull;
 import io.faultline.protocol.SwapoffMessage.InUse;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 public final class SwapAreas extends MachineActor<SwapAreasMessage> {
 
   private final SwapSlots slots;
-  private @Nullable ActorRef<? super SwapFull> watcher;
+  private @Nullable ActorRef<? super SwapCacheMessage> watcher;
   private boolean full;
 
   private SwapAreas(SwapSlots slots) {
@@ -46,6 +48,10 @@ public final class SwapAreas extends MachineActor<SwapAreasMessage> {
     } else if (message instanceof Allocate allocate) {
       long[] entries = slots.allocate(allocate.cpu(), allocate.slots());
       allocate.replyTo().tell(new SlotsAllocated(allocate.job(), entries));
+      long[] passed = slots.areas().takePassed();
+      if (passed.length > 0 && watcher != null) {
+        watcher.tell(new ReclaimSlots(allocate.cpu(), passed));
+      }
     } else if (message instanceof FreeAll free) {
       for (long entry : free.entries()) {
         slots.free(free.cpu(), entry);

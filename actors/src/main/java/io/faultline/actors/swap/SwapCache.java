@@ -34,6 +34,7 @@ import io.faultline.protocol.SwapCacheMessage.NextInUse;
 import io.faultline.protocol.SwapCacheMessage.ReadCompleted;
 import io.faultline.protocol.SwapCacheMessage.ReadEntries;
 import io.faultline.protocol.SwapCacheMessage.ReadWindow;
+import io.faultline.protocol.SwapCacheMessage.ReclaimSlots;
 import io.faultline.protocol.SwapCacheMessage.Reuse;
 import io.faultline.protocol.SwapCacheMessage.Stored;
 import io.faultline.protocol.SwapCacheMessage.SwapFull;
@@ -217,6 +218,8 @@ public final class SwapCache extends MachineActor<SwapCacheMessage> {
       letGo.freeUnreferenced(free.area(), free.cpu());
     } else if (message instanceof NextInUse next) {
       next.replyTo().tell(new NextSlot(slots.nextInUse(next.after())));
+    } else if (message instanceof ReclaimSlots passed) {
+      letGo.reclaim(passed.cpu(), passed.entries());
     } else if (message instanceof SwapFull full) {
       references.swapFull(full.full());
     } else if (message instanceof Exchange asked) {

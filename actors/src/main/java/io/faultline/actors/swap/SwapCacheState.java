@@ -2,6 +2,8 @@ package io.faultline.actors.swap;
 
 import io.faultline.actors.observe.ReadaheadUse;
 import io.faultline.actors.observe.Vmstat;
+import java.util.function.IntPredicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What the swap cache owns.
@@ -11,9 +13,15 @@ import io.faultline.actors.observe.Vmstat;
  * @param stores evictions that wait for zswap
  * @param vmstat events counted here
  * @param use what became of the pages that were read ahead
+ * @param zeroMap whether a content tag stands for zeros, which are not written; null if none does
  */
 public record SwapCacheState(
-    SlotTable slots, PlugTable plugs, StoresUnderWay stores, Vmstat vmstat, ReadaheadUse use) {
+    SlotTable slots,
+    PlugTable plugs,
+    StoresUnderWay stores,
+    Vmstat vmstat,
+    ReadaheadUse use,
+    @Nullable IntPredicate zeroMap) {
 
   /**
    * An empty swap cache.
@@ -23,6 +31,16 @@ public record SwapCacheState(
   public static SwapCacheState empty(int[] areaPages) {
     ReadaheadUse use = new ReadaheadUse();
     return new SwapCacheState(
-        new SlotTable(areaPages, use), new PlugTable(), new StoresUnderWay(), new Vmstat(), use);
+        new SlotTable(areaPages, use),
+        new PlugTable(),
+        new StoresUnderWay(),
+        new Vmstat(),
+        use,
+        null);
+  }
+
+  /** The same of a kernel that knows pages of zeros. */
+  public SwapCacheState withZeroMap(IntPredicate isZero) {
+    return new SwapCacheState(slots, plugs, stores, vmstat, use, isZero);
   }
 }

@@ -23,6 +23,7 @@ import io.faultline.protocol.ZswapMessage;
 import io.faultline.protocol.ZswapMessage.Load;
 import java.util.Arrays;
 import java.util.Objects;
+import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,6 +35,7 @@ final class Swapin {
   private final SlotTable slots;
   private final PlugTable plugs;
   private final Vmstat vmstat;
+  private final @Nullable IntPredicate zeroMap;
   private final ReadaheadUse use;
   private final SlotReferences references;
   private final PageLock lock;
@@ -58,6 +60,7 @@ final class Swapin {
     this.slots = state.slots();
     this.plugs = state.plugs();
     this.vmstat = state.vmstat();
+    this.zeroMap = state.zeroMap();
     this.use = state.use();
     this.references = references;
     this.lock = lock;
@@ -202,6 +205,38 @@ final class Swapin {
     for (int i = 0; i < entries.length; i++) {
       slots.assign(entries[i], frames[i]);
     }
+    if (zeroMap == null) {
+      read(plug, request);
+    } else {
+      plugs.completed(request, entries.length);
+      readAllButZeros(zeroMap, plug);
+    }
+  }
+
+  /** {@code swap_read_folio_zeromap}: pages of zeros are up to date at once. */
+  private void readAllButZeros(IntPredicate isZero, PlugInFlight plug) {
+    long[] others = new long[plug.entries().length];
+    int count = 0;
+    for (long entry : plug.entries()) {
+      if (isZero.test(slots.content(entry))) {
+        vmstat.count(VmstatItem.SWPIN_ZERO);
+        slots.unlock(entry, slots.content(entry));
+        lock.wakeWaiters(entry);
+      } else {
+        others[count++] = entry;
+      }
+    }
+    if (count > 0) {
+      PlugInFlight rest =
+          new PlugInFlight(Arrays.copyOf(others, count), plug.fault(), plug.asleep(), plug.alone());
+      read(rest, plugs.open(rest, count));
+    } else if (plug.fault() != null) {
+      waitForTarget(plug.fault(), 0, plug.asleep());
+    }
+  }
+
+  private void read(PlugInFlight plug, int request) {
+    long[] entries = plug.entries();
     if (zswap != null) {
       int[] groups = new int[entries.length];
       for (int i = 0; i < groups.length; i++) {

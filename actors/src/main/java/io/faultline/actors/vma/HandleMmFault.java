@@ -315,7 +315,7 @@ final class HandleMmFault {
     }
     table.mapSwappedIn(fault.page(), frame, slotKept, content, false);
     if (tellsMapping) {
-      tellMapped(fault, frame, served == Served.MAJOR && !slotKept);
+      tellMapped(fault, frame, !slotKept);
     }
     if (fault.write() && !state.object()) {
       if (table.shared(fault.page())) {

@@ -9,8 +9,10 @@ import io.faultline.protocol.MemoryMessage.Reference;
 import io.faultline.protocol.MemoryMessage.Walked;
 import io.faultline.protocol.SwapCacheMessage;
 import io.faultline.protocol.SwapCacheMessage.Evict;
+import io.faultline.protocol.SwapCacheMessage.FreeSlots;
 import io.faultline.protocol.SwapEntry;
 import io.faultline.protocol.VmaMessage.Age;
+import io.faultline.protocol.VmaMessage.GiveUpSlot;
 import io.faultline.protocol.VmaMessage.Unmap;
 import io.faultline.protocol.VmaMessage.Walk;
 import java.util.Arrays;
@@ -44,7 +46,12 @@ final class Rmap {
     young.clear();
     for (int i = 0; i < references.length; i++) {
       references[i] = reference(age.frames()[i], ptes[i]);
-      if (age.lookAround() && references[i].young()) {
+      if (age.lookAround() && !age.pastBatch() && references[i].young()) {
+        young.lookAround(age.pages()[i]);
+      }
+    }
+    for (int i = 0; age.lookAround() && age.pastBatch() && i < references.length; i++) {
+      if (references[i].young()) {
         young.lookAround(age.pages()[i]);
       }
     }
@@ -56,6 +63,18 @@ final class Rmap {
     young.walk(walk.pmds());
     memory.tell(
         new Walked(walk.job(), state.vma(), young.around(), young.densePmds(), young.looked()));
+  }
+
+  /** {@code folio_free_swap}: the page is dirty from now on. */
+  void giveUpSlot(GiveUpSlot wanted) {
+    int page = wanted.page();
+    if (table.present(page)
+        && table.entry(page) == wanted.entry()
+        && !table.locked(page)
+        && !table.onSlotElsewhere(page, wanted.entry())) {
+      table.forgetSlot(page);
+      swapCache.tell(new FreeSlots(wanted.cpu(), new long[] {wanted.entry()}));
+    }
   }
 
   private Reference reference(int frame, int first) {
@@ -88,7 +107,7 @@ final class Rmap {
     boolean[] dirty = new boolean[asked];
     int[] contents = new int[asked];
     int[] ptes = new int[asked];
-    boolean[] workingset = new boolean[asked];
+    int[] tiers = new int[asked];
     int[] busy = NO_FRAMES;
     int count = 0;
     int busyCount = 0;
@@ -109,7 +128,7 @@ final class Rmap {
       entries[count] = entry;
       dirty[count] = table.dirty(page);
       contents[count] = table.tag(page);
-      workingset[count] = unmap.workingset()[i];
+      tiers[count] = unmap.tiers()[i];
       ptes[count++] = unmap(frames[count - 1], page, entry);
     }
     if (busyCount > 0) {
@@ -129,7 +148,7 @@ final class Rmap {
               all ? ptes : Arrays.copyOf(ptes, count),
               state.group(),
               unmap.evictionAge(),
-              all ? workingset : Arrays.copyOf(workingset, count)));
+              all ? tiers : Arrays.copyOf(tiers, count)));
     }
   }
 

@@ -23,6 +23,7 @@ import io.faultline.protocol.VmaMessage.FaultEntered;
 import io.faultline.protocol.VmaMessage.Fork;
 import io.faultline.protocol.VmaMessage.Found;
 import io.faultline.protocol.VmaMessage.GiveBack;
+import io.faultline.protocol.VmaMessage.GiveUpSlot;
 import io.faultline.protocol.VmaMessage.Locked;
 import io.faultline.protocol.VmaMessage.Missed;
 import io.faultline.protocol.VmaMessage.NoMemory;
@@ -186,6 +187,8 @@ public final class Vma extends MachineActor<VmaMessage> {
       zapping.zap(zap, true);
     } else if (message instanceof GiveBack giveBack) {
       zapping.zap(giveBack.range(), false);
+    } else if (message instanceof GiveUpSlot wanted) {
+      rmap.giveUpSlot(wanted);
     } else if (message instanceof Fork fork) {
       dupMmap(fork);
     } else if (message instanceof PopulateOn) {

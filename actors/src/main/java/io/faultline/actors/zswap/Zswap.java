@@ -140,7 +140,11 @@ public final class Zswap extends MachineActor<ZswapMessage> {
       }
     }
     Store asked = storing.asked;
-    asked.replyTo().tell(new Stored(asked.requestId(), storing.stored, storing.cpuNanos()));
+    boolean[] stay = new boolean[storing.stored.length];
+    for (int i = 0; i < stay.length; i++) {
+      stay[i] = !storing.stored[i] && !pool.usesDevice(asked.groups()[i]);
+    }
+    asked.replyTo().tell(new Stored(asked.requestId(), storing.stored, stay, storing.cpuNanos()));
   }
 
   private void storeNext(Storing storing) {

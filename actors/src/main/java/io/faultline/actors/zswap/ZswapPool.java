@@ -180,6 +180,11 @@ public final class ZswapPool {
     return rules.storesEvict() && limit.refuses(zpool.pages()) ? new ZbudWalk(zbudPages) : null;
   }
 
+  /** {@code memory.zswap.writeback} of a group. */
+  boolean usesDevice(int group) {
+    return groupLimits[group].writeback();
+  }
+
   /** Whether a group's entries may be written back, and it has any. */
   boolean mayWriteBack(int group) {
     return groupLimits[group].writeback() && lru.size(group) > 0;

@@ -128,7 +128,7 @@ record RecordedGuest(
     text.append("kernel = \"").append(kernel()).append("\"\n");
     text.append("machine {\n  cpus = ").append(cpus);
     text.append("\n  memory = 1GiB\n  page-cluster = ").append(pageCluster);
-    text.append("\n  swappiness = ").append(swappiness);
+    text.append("\n  transparent-hugepage = false\n  swappiness = ").append(swappiness);
     text.append("\n  lru = ").append(classicLru ? "classic" : "mglru");
     text.append("\n  vma-ra-enabled = ").append(vmaRaEnabled);
     text.append("\n  cpu.scheduler = ").append(scheduler().word());

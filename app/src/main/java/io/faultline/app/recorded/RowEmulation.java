@@ -70,6 +70,11 @@ final class RowEmulation {
     Optional<List<Companions.Extent>> extents =
         fromInit || populated.obstacle().isPresent() ? Optional.empty() : recorded.layout(row);
     RecordedLayout placed = extents.map(list -> new RecordedLayout(row, list)).orElse(null);
+    // the order in which one task's pages went out is better emulated than guessed
+    if (placed != null && placed.isIncomplete() && row.actors().size() == 1 && !row.swapoff()) {
+      notes.add("layout incomplete: from init");
+      placed = null;
+    }
     machine = placed == null ? populated : new RecordedMachine(row, placed.hasPrimer());
     layout = placed == null ? null : placed.layout();
     otherOrder =
@@ -79,7 +84,7 @@ final class RowEmulation {
     Kernel.of(row.guest().release())
         .filter(kernel -> !(row.guest().release() + ".").startsWith(kernel.release() + "."))
         .ifPresent(kernel -> notes.add("as " + kernel));
-    if (placed == null && !settings.fromInit()) {
+    if (extents.isEmpty() && !settings.fromInit()) {
       notes.add(
           inMemory ? "begins with pages in memory: from init" : "no layout recorded: from init");
     }

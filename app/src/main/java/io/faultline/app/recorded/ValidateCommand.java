@@ -138,7 +138,8 @@ public final class ValidateCommand implements Callable<Integer> {
     if (traces != null) {
       return compareTraces(commandLine, ResultDirectory.path(traces), settings);
     }
-    Path runs = file == null ? Checkout.recordedRuns() : ResultDirectory.path(file);
+    Path named = file == null ? Checkout.recordedRuns() : ResultDirectory.path(file);
+    Path runs = Files.isRegularFile(named.resolve("runs.csv")) ? named.resolve("runs.csv") : named;
     if (ProgramRecording.areIn(runs)) {
       return comparePrograms(commandLine, runs, settings);
     }

@@ -4,7 +4,9 @@ import io.faultline.actors.observe.VmstatItem;
 import io.faultline.app.console.Bars;
 import io.faultline.app.console.Figures;
 import io.faultline.app.console.TextTable;
+import io.faultline.config.Kernel;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -246,7 +248,14 @@ final class RunTables {
 
   private TextTable vmstat() {
     TextTable table = new TextTable().left("").right("");
-    for (Map.Entry<String, Long> counter : summary.vmstat().entrySet()) {
+    Kernel kernel = Kernel.named(summary.kernel());
+    Map<String, Long> counters = new LinkedHashMap<>(summary.vmstat());
+    for (VmstatItem item : VmstatItem.values()) {
+      if (!item.isIn(kernel)) {
+        counters.remove(item.kernelName());
+      }
+    }
+    for (Map.Entry<String, Long> counter : counters.entrySet()) {
       boolean always = ALWAYS.stream().anyMatch(item -> item.kernelName().equals(counter.getKey()));
       if (counter.getValue() != 0 || always) {
         table.row(counter.getKey(), counter.getValue());

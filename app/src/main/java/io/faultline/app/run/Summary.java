@@ -310,7 +310,9 @@ public record Summary(
     }
     counters.put("nr_swapcached", report.memory().swapCached());
     for (VmstatItem item : VmstatItem.values()) {
-      counters.putIfAbsent(item.kernelName(), report.vmstat().get(item));
+      if (item.isWrittenFor(report.experiment().kernel())) {
+        counters.putIfAbsent(item.kernelName(), report.vmstat().get(item));
+      }
     }
     return counters;
   }

@@ -120,4 +120,24 @@ class GenerationRulesTest {
     String said = aged ? "a generation begins and " + job.reclaimed + " are evicted" : evicted;
     assertThat(said).isEqualTo(GoldenRow.expected("G-3", situation, kernel));
   }
+
+  @ParameterizedTest
+  @CsvSource({"63, 1", "64, 0"})
+  void theWorkingSetIsSparedOnceEnoughOfItHasComeBack(int refaults, int evicted) {
+    MultiGenerationLru lru = lru("7.3");
+    Group group = limitedGroup();
+    int frame = state.frames().allocate(1);
+    state.frames().mark(frame, Frames.Mark.WORKINGSET, true);
+    group.generations().addHead(frame, 0);
+    for (int i = 0; i < refaults; i++) {
+      page(lru, group, Tiers.WORKINGSET << MemoryMessage.TIER_SHIFT);
+    }
+    ReclaimJob job = new ReclaimJob(0, List.of(group), 64, 0, null, null, null);
+    job.priority = 6;
+
+    lru.begin(job);
+    lru.next(job);
+
+    assertThat(job.batchSize).isEqualTo(evicted);
+  }
 }

@@ -12,11 +12,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
 
-/** The random writes of 2012 at a thirty-second of their size. */
+/** The random writes of 2012 at a sixteenth of their size. */
 @TestInstance(Lifecycle.PER_CLASS)
 class Li2012Test {
 
-  private static final Scale SMALL = new Scale(32);
+  private static final Scale SMALL = new Scale(16);
 
   private final List<Cell> cells = new Li2012().cells(SMALL);
   private final Map<String, Double> emulated = new LinkedHashMap<>();

@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.faultline.actors.observe.VmstatItem;
 import io.faultline.app.Typed;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -202,7 +201,8 @@ class RunCommandTest {
         .allMatch(line -> line.matches("[a-z_0-9]+ [0-9]+"))
         .anyMatch(line -> line.startsWith("nr_inactive_anon "))
         .anyMatch(line -> line.startsWith("nr_swapcached "))
-        .hasSize(VmstatItem.values().length + 5);
+        .noneMatch(line -> line.startsWith("nrswpin "))
+        .hasSize(39);
     assertThat(Files.readAllLines(out.resolve("swaps")))
         .hasSize(2)
         .startsWith("Filename\tType\tSize\tUsed\tPriority")
@@ -354,7 +354,7 @@ class RunCommandTest {
     assertThat(typed.out())
         .containsPattern(
             "(?m)^ swapoff for each page +reads ahead without lookup \\(vanilla-5\\.6\\) +unuse_pte_range")
-        .containsPattern("(?m)^ slots of a cluster +256 +");
+        .containsPattern("(?m)^ slots of a cluster +512 +");
   }
 
   private static ObjectNode summary(Path directory) throws IOException {

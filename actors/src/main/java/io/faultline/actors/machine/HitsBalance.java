@@ -1,0 +1,173 @@
+package io.faultline.actors.machine;
+
+import io.faultline.actors.observe.HitLedger;
+import io.faultline.actors.observe.LedgerSums;
+import io.faultline.actors.observe.ReadaheadUse;
+import io.faultline.actors.observe.VmstatItem;
+import io.faultline.actors.observe.WindowHistogram;
+import io.faultline.actors.readahead.ReadaheadScope;
+import io.faultline.actors.readahead.VmaReadahead;
+import io.faultline.actors.swap.SlotTable;
+import io.faultline.actors.vma.VmaState;
+import io.faultline.config.ReadaheadSpec;
+import io.faultline.protocol.SwapEntry;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * The invariant of readahead: counters, ledger and swap cache agree on every hit and every page
+ * that was read ahead.
+ *
+ * @param violations is told what does not hold
+ */
+record HitsBalance(MachineState machine, Consumer<String> violations) {
+
+  /** Heuristics that keep every hit until a decision takes it. */
+  private static final List<String> COUNTERS_OF_HITS =
+      List.of(
+          ReadaheadSpec.HITS,
+          ReadaheadSpec.DICKINS_2012_10,
+          ReadaheadSpec.DICKINS_2012_10_NOPLUS,
+          ReadaheadSpec.DICKINS_2012_11);
+
+  void check() {
+    long earned = machine.vmstat().get(VmstatItem.SWAP_RA_HIT);
+    long spent = machine.windows().hitsSpent();
+    long start = 0;
+    long pending = 0;
+    if (machine.vmasDecide()) {
+      for (VmaState vma : machine.vmas.subList(0, machine.firstObject())) {
+        start -= vma.hitsLost();
+        for (long word : vma.readaheadWords()) {
+          start += VmaReadahead.hits(VmaReadahead.fresh(0));
+          pending += VmaReadahead.hits(VmaReadahead.fresh(word));
+        }
+      }
+    }
+    if (countsEveryHit()) {
+      for (ReadaheadScope scope : machine.scopes.all) {
+        start += scope.unearnedHits();
+        pending += scope.state().hits();
+      }
+      checkHits(start, earned, spent, pending);
+    } // what other heuristics do with a hit is their own affair, but the ledger follows them
+    checkLedger(earned);
+    checkReadahead();
+  }
+
+  /**
+   * By addresses a counter stops at 63, which the words say of themselves and statistics do not.
+   */
+  private boolean countsEveryHit() {
+    ReadaheadSpec spec = machine.experiment.readahead();
+    return COUNTERS_OF_HITS.contains(spec.algorithm())
+        && (machine.vmasDecide()
+            || spec.placement() == ReadaheadSpec.Placement.SLOTS
+            || !spec.algorithm().equals(ReadaheadSpec.HITS));
+  }
+
+  private void checkLedger(long earned) {
+    LedgerSums sums = machine.ledgerSums();
+    if (!sums.imbalance().isEmpty()) {
+      violations.accept(sums.imbalance());
+    }
+    long earnedByTasks = 0;
+    for (int row = 0; row < machine.ledgerRows.names().size(); row++) {
+      earnedByTasks += sums.earned(row);
+    }
+    if (earnedByTasks != earned) {
+      violations.accept("the ledger has " + earnedByTasks + " hits, and swap_ra_hit is " + earned);
+    }
+    for (ReadaheadScope scope : machine.scopes.all) {
+      checkCounter(scope.ledger(), 0, scope.state().hits());
+    }
+    if (machine.vmasDecide()) {
+      for (VmaState vma : machine.vmas.subList(0, machine.firstObject())) {
+        for (int word = 0; word < vma.ledger().counters(); word++) {
+          checkCounter(vma.ledger(), word, vma.hits(word));
+        }
+      }
+    }
+    if (COUNTERS_OF_HITS.contains(machine.experiment.readahead().algorithm())) {
+      checkSpenders(sums);
+    }
+  }
+
+  private void checkCounter(HitLedger ledger, int counter, int hits) {
+    if (ledger.pending(counter) != hits) {
+      violations.accept(
+          "the ledger has " + ledger.pending(counter) + " pending, and the counter is " + hits);
+    }
+  }
+
+  private void checkSpenders(LedgerSums sums) {
+    WindowHistogram windows = machine.windows();
+    long[] taken = new long[machine.ledgerRows.names().size()];
+    for (int task = 0; task < windows.tasks(); task++) {
+      taken[machine.ledgerRows.of(task)] += windows.hitsSpent(task);
+    }
+    long[] spentBySpender = sums.spentBySpender();
+    for (int spender = 0; spender < taken.length; spender++) {
+      long spent = spentBySpender[spender];
+      if (spent != taken[spender]) {
+        violations.accept(
+            "by the ledger "
+                + machine.ledgerRows.name(spender)
+                + " spent "
+                + spent
+                + " hits, and its decisions took "
+                + taken[spender]);
+      }
+    }
+  }
+
+  /** {@code swap_ra} is what was read ahead: touched, dropped, or still untouched. */
+  private void checkReadahead() {
+    ReadaheadUse use = machine.swapCache.use();
+    long[] untouched = new long[machine.runnables()];
+    SlotTable slots = machine.swapCache.slots();
+    for (int area = 0; area < machine.areas.size(); area++) {
+      int max = machine.slots.areas().slots(area).max();
+      for (int slot = 1; slot < max; slot++) {
+        int task = slots.readAheadInVain(SwapEntry.of(area, slot));
+        if (task >= 0) {
+          untouched[task]++;
+        }
+      }
+    }
+    long readAhead = 0;
+    for (int task = 0; task < untouched.length; task++) {
+      readAhead += use.pages(task, ReadaheadUse.Lane.READ_AHEAD);
+      if (use.untouched(task) != untouched[task]) {
+        violations.accept(
+            machine.taskName(task)
+                + " read ahead "
+                + use.untouched(task)
+                + " pages that nobody touched, and "
+                + untouched[task]
+                + " are there");
+      }
+    }
+    if (readAhead != machine.vmstat().get(VmstatItem.SWAP_RA)) {
+      violations.accept(
+          "the ledger has "
+              + readAhead
+              + " pages read ahead, and swap_ra is "
+              + machine.vmstat().get(VmstatItem.SWAP_RA));
+    }
+  }
+
+  private void checkHits(long start, long earned, long spent, long pending) {
+    if (start + earned != spent + pending) {
+      violations.accept(
+          start
+              + " at start + "
+              + earned
+              + " earned is not "
+              + spent
+              + " spent + "
+              + pending
+              + " pending");
+    }
+  }
+}

@@ -1,0 +1,53 @@
+package io.faultline.actors.machine;
+
+import io.faultline.actors.vma.PageTable;
+import io.faultline.config.BuildSpec;
+import io.faultline.config.ContentSpec;
+import io.faultline.config.Experiment;
+import io.faultline.config.ZswapSpec;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.TreeMap;
+
+/**
+ * What the pages of an experiment hold. A content tag tells the VMA, since the tags of a VMA's
+ * pages follow its first one, and the first tags of any number of VMAs lie far apart.
+ */
+final class PageContents {
+
+  private final TreeMap<Long, ContentSpec> byFirstTag = new TreeMap<>();
+
+  PageContents(Experiment experiment) {
+    List<ContentSpec> contents = new ArrayList<>();
+    experiment.processes().stream()
+        .flatMap(process -> process.vmas().stream())
+        .forEach(vma -> contents.add(vma.content()));
+    int jobs = experiment.builds().stream().mapToInt(BuildSpec::jobs).sum();
+    contents.addAll(Collections.nCopies(jobs + experiment.objects().size(), ContentSpec.PROGRAM));
+    for (int vma = 0; vma < contents.size(); vma++) {
+      byFirstTag.put(Integer.toUnsignedLong(PageTable.firstTag(vma)), contents.get(vma));
+    }
+  }
+
+  int compressedBytes(int content, ZswapSpec.Compressor compressor) {
+    return of(content).compressedBytes(content, compressor);
+  }
+
+  boolean anyZero() {
+    return byFirstTag.values().stream().anyMatch(spec -> spec.zeroFilled() > 0);
+  }
+
+  /** Tag 0, of a page that was never written, tells no VMA. */
+  boolean isZero(int content) {
+    return content != 0 && of(content).isZero(content);
+  }
+
+  private ContentSpec of(int content) {
+    var behind = byFirstTag.floorEntry(Integer.toUnsignedLong(content));
+    if (behind == null) {
+      behind = byFirstTag.lastEntry();
+    }
+    return behind == null ? ContentSpec.PROGRAM : behind.getValue();
+  }
+}

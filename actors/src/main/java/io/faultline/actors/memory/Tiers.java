@@ -1,0 +1,46 @@
+package io.faultline.actors.memory;
+
+/**
+ * How often the evicted pages of each tier come back, and which tiers are therefore spared: {@code
+ * get_tier_idx} and {@code reset_ctrl_pos} of mm/vmscan.c, since v6.14 (7.3.4 [V]).
+ */
+final class Tiers {
+
+  /** The highest tier: that of the working set. */
+  static final int WORKINGSET = 3;
+
+  /** {@code MIN_LRU_BATCH}: fewer refaults say nothing. */
+  private static final int FEW = 64;
+
+  private final long[] refaulted = new long[WORKINGSET + 1];
+  private final long[] total = new long[WORKINGSET + 1];
+
+  /** A page was evicted or spared. */
+  void met(int tier) {
+    total[tier]++;
+  }
+
+  /** A page came back soon. */
+  void refaulted(int tier) {
+    refaulted[tier]++;
+  }
+
+  /** The oldest generation is gone: what was counted weighs half. */
+  void halve() {
+    for (int tier = 0; tier <= WORKINGSET; tier++) {
+      refaulted[tier] /= 2;
+      total[tier] /= 2;
+    }
+  }
+
+  /** The last tier below the first that comes back half again as often as tier 0. */
+  int highestEvicted() {
+    for (int tier = 1; tier <= WORKINGSET; tier++) {
+      if (refaulted[tier] >= FEW
+          && 2 * refaulted[tier] * (total[0] + FEW) > 3 * (refaulted[0] + 1) * total[tier]) {
+        return tier - 1;
+      }
+    }
+    return WORKINGSET;
+  }
+}

@@ -1,0 +1,32 @@
+package io.faultline.app.recorded;
+
+import static io.faultline.app.Typed.typed;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The newest kernels against their recordings. */
+class ValidateReleasesTest {
+
+  /** These rows begin without a layout, and hang on the order in which generations evict. */
+  @ParameterizedTest
+  @ValueSource(strings = {"7.2", "7.3"})
+  void pagesGoToSwapInTheOrderInWhichTheKernelSentThem(String release) {
+    JsonNode summary =
+        typed(
+                "validate",
+                "src/test/resources/recordings/releases/" + release,
+                "--rows",
+                "seq-.-(2pass|zstd20)$",
+                "--format",
+                "json")
+            .json()
+            .get("summary");
+
+    assertThat(summary.get("within1Percent").asInt())
+        .isPositive()
+        .isEqualTo(summary.get("rows").asInt());
+  }
+}
