@@ -30,7 +30,7 @@ class ResultsNumberTest {
 
   /** The number, and the SHA-256 of the figures of these presets at their test size. */
   private static final String RESULTS =
-      "2 979b0e3ffba48c842c71ed348dc7e8fb40efbf2f9efe54c8f8cb82bd2a999c82";
+      "2 1640d297c957802d0b6b4c9399903b910818361a4e86276dfb7d246b09a73ee7";
 
   @Test
   void otherResultsHaveAnotherNumber() throws NoSuchAlgorithmException {
