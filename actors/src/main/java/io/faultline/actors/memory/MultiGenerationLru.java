@@ -329,9 +329,8 @@ final class MultiGenerationLru implements LruPolicy {
       } else if (job.chooses(frames, frame)) {
         generations.remove(frame);
         frames.clearReferenced(frame);
-        // its batch has hold of it, so that it cannot be freed; recordings of 7.2 and 7.3 show that
-        // it
-        // gets its slot in its turn all the same, so since 6.14 it goes as any other
+        // Its batch has hold of it, so it cannot be freed. In recordings of 7.2 and 7.3 it gets
+        // its slot in its turn all the same: since 6.14 it goes as any other.
         if (activates.holds(frame) && !countsSightings) {
           frames.setReferenced(frame);
         }
