@@ -24,6 +24,8 @@ import java.util.function.Predicate;
 record Experience(
     Map<String, Double> nanos, Map<String, Double> causes, List<String> killed, String why) {
 
+  static final String MAJOR_FAULTS = "major faults";
+
   /** A kill weighs more than any time. */
   private static final double KILL = 1000;
 
@@ -68,12 +70,11 @@ record Experience(
   private static Map<String, Double> causes(MachineReport report) {
     Map<String, Double> causes = new LinkedHashMap<>();
     Vmstat counted = report.vmstat();
-    causes.put("major faults", (double) counted.get(VmstatItem.PGMAJFAULT));
+    causes.put(MAJOR_FAULTS, (double) counted.get(VmstatItem.PGMAJFAULT));
     causes.put("readahead hits", (double) counted.get(VmstatItem.SWAP_RA_HIT));
+    causes.put("pages read ahead in vain", (double) report.ledger().wastedReadahead());
     causes.put(
-        "pages read ahead without a hit",
-        (double)
-            Math.max(0, counted.get(VmstatItem.SWAP_RA) - counted.get(VmstatItem.SWAP_RA_HIT)));
+        "pages read on the hits of another task", (double) report.ledger().stolenWindowPages());
     causes.put("file pages read again", (double) counted.get(VmstatItem.WORKINGSET_REFAULT_FILE));
     causes.put("direct reclaims", (double) counted.get(VmstatItem.ALLOCSTALL_NORMAL));
     for (MachineReport.DeviceReport device : report.devices()) {

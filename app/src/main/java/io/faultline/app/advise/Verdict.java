@@ -35,6 +35,7 @@ record Verdict(
     int seeds) {
 
   private static final int MOST_NAMED = 6;
+  private static final int FEW_FAULTS = 100;
 
   record Change(String name, String now, String advised) {}
 
@@ -73,7 +74,7 @@ record Verdict(
         killed(then),
         timed ? causes(now, then) : List.of(),
         descent.indifferent(best).stream().map(knob -> knob.word).toList(),
-        notes(best, advised, then),
+        notes(best, advised, now, then),
         trials.settings(best),
         best.keySet().stream()
             .flatMap(knob -> knob.lines(trials.stated, advised).stream())
@@ -84,8 +85,13 @@ record Verdict(
   }
 
   private static List<String> notes(
-      Map<Knob, String> best, Experiment advised, List<Experience> runs) {
+      Map<Knob, String> best, Experiment advised, List<Experience> now, List<Experience> runs) {
     List<String> notes = new ArrayList<>();
+    long faults =
+        Math.round(mean(now, run -> run.causes().getOrDefault(Experience.MAJOR_FAULTS, 0.0)));
+    if (!best.isEmpty() && killed(now).isEmpty() && faults > 0 && faults < FEW_FAULTS) {
+      notes.add("This rests on only " + faults + " major faults: a longer run may say otherwise.");
+    }
     runs.stream()
         .filter(run -> !run.killed().isEmpty())
         .findFirst()

@@ -79,4 +79,12 @@ class AdviseTest {
     Files.createDirectories(root.resolve(file).resolveSibling(""));
     Files.writeString(root.resolve(file), text + "\n");
   }
+
+  @Test
+  void aVerdictOnAHandfulOfFaultsSaysSo() {
+    assertThat(
+            Typed.typed("advise", "random", "--set", "processes.p.vmas.v.pages=40", "--seeds", "3")
+                .out())
+        .contains("This rests on only");
+  }
 }

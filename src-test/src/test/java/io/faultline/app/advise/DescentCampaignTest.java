@@ -3,11 +3,11 @@ package io.faultline.app.advise;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.app.emulate.Emulator;
-import io.faultline.config.Experiment;
 import io.faultline.config.ExperimentReader;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -15,12 +15,18 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The search against all 336 combinations of four knobs. */
+/**
+ * The search against all 336 combinations of four knobs; with {@code
+ * -Dfaultline.test.all-knobs=true} against the 5400 of all but swappiness, which these machines
+ * without files ignore.
+ */
 @Tag("campaign")
 class DescentCampaignTest {
 
   private static final List<Knob> KNOBS =
-      List.of(Knob.COMPRESSION, Knob.LRU, Knob.PAGE_CLUSTER, Knob.SWAPPINESS);
+      Boolean.getBoolean("faultline.test.all-knobs")
+          ? List.copyOf(EnumSet.complementOf(EnumSet.of(Knob.SWAPPINESS)))
+          : List.of(Knob.COMPRESSION, Knob.LRU, Knob.PAGE_CLUSTER, Knob.SWAPPINESS);
 
   @Test
   void nineOfTenVerdictsAreWithin3PercentOfTheBest() throws InterruptedException {
@@ -51,7 +57,7 @@ class DescentCampaignTest {
         """
             .formatted(device, incompressible, pattern);
     Trials trials = new Trials(ExperimentReader.text("known", text), new Emulator(), name -> true);
-    List<Map<Knob, String>> all = all(trials.stated);
+    List<Map<Knob, String>> all = all(trials);
     double[] costs = trials.costs(all, 1);
     List<Map<Knob, String>> best =
         IntStream.range(0, costs.length)
@@ -64,12 +70,16 @@ class DescentCampaignTest {
     return Math.expm1(found - Arrays.stream(trials.costs(best, Descent.SEEDS)).min().orElseThrow());
   }
 
-  private static List<Map<Knob, String>> all(Experiment stated) {
+  private static List<Map<Knob, String>> all(Trials trials) {
     List<Map<Knob, String>> all = List.of(Map.of());
     for (Knob knob : KNOBS) {
       List<Map<Knob, String>> more = new ArrayList<>();
       for (Map<Knob, String> each : all) {
-        for (String value : knob.values(stated, stated)) {
+        List<String> values = knob.values(trials.stated, trials.experiment(each));
+        if (values.isEmpty()) {
+          more.add(each);
+        }
+        for (String value : values) {
           Map<Knob, String> turned = new TreeMap<>(each);
           turned.put(knob, value);
           more.add(turned);
