@@ -26,6 +26,7 @@ final class BuildReader {
             section.has("group")
                 ? Optional.of(section.reference("group", "group", groups))
                 : Optional.empty(),
+            section.nanos("start", 0),
             section.count("jobs", 1, 4096),
             section.count("units", 1, MOST_PAGES),
             section.nanos("cpu", 0),

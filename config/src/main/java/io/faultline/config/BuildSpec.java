@@ -9,6 +9,7 @@ import java.util.Optional;
  *
  * @param name its key in the experiment
  * @param group the memory cgroup of its processes; empty for the root
+ * @param startNanos when it begins, from the start of the measured phase
  * @param jobs processes at a time, 1 to 4096
  * @param units processes in all, at least 1
  * @param cpuNanos CPU time that a process takes for itself, beside what its accesses and the kernel
@@ -29,6 +30,7 @@ import java.util.Optional;
 public record BuildSpec(
     String name,
     Optional<String> group,
+    long startNanos,
     int jobs,
     int units,
     long cpuNanos,

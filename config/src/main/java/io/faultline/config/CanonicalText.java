@@ -239,6 +239,9 @@ final class CanonicalText {
     if (trace.accesses() < Long.MAX_VALUE) {
       node.put("accesses", Long.toString(trace.accesses()));
     }
+    if (trace.startNanos() > 0) {
+      node.put("start", Quantity.ofNanos(trace.startNanos()));
+    }
     if (trace.slowdown() != 1) {
       node.put("slowdown", Quantity.ofReal(trace.slowdown()));
     }
@@ -280,6 +283,9 @@ final class CanonicalText {
 
   private static void build(Node node, BuildSpec build) {
     build.group().ifPresent(group -> node.put("group", quoted(group)));
+    if (build.startNanos() > 0) {
+      node.put("start", Quantity.ofNanos(build.startNanos()));
+    }
     node.put("jobs", Integer.toString(build.jobs()));
     node.put("units", Integer.toString(build.units()));
     node.put("cpu", Quantity.ofNanos(build.cpuNanos()));

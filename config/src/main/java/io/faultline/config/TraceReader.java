@@ -93,7 +93,14 @@ final class TraceReader {
         tasks,
         Optional.empty(),
         false,
-        Optional.of(new TraceSpec(file, format, accesses, slowdown, trace)));
+        Optional.of(
+            new TraceSpec(
+                file,
+                format,
+                accesses,
+                slowdown,
+                section.has("start") ? section.nanos("start", 0) : 0,
+                trace)));
   }
 
   private static Trace read(Section section, String file, Optional<String> format) {

@@ -11,7 +11,13 @@ import java.util.Optional;
  * @param accesses how many accesses each thread makes before it ends, at least 1; {@link
  *     Long#MAX_VALUE} for all that were recorded
  * @param slowdown by what its processor times are multiplied, above 0
+ * @param startNanos when it begins, from the start of the measured phase
  * @param trace what was recorded
  */
 public record TraceSpec(
-    String file, Optional<String> format, long accesses, double slowdown, Trace trace) {}
+    String file,
+    Optional<String> format,
+    long accesses,
+    double slowdown,
+    long startNanos,
+    Trace trace) {}

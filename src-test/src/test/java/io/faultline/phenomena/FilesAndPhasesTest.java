@@ -79,4 +79,28 @@ class FilesAndPhasesTest {
                     "s { vma = v, pattern = random, after = t }, t { vma = v, pattern = random, after = s }"))
         .hasMessageContaining("wait for its own end");
   }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "builds.late { units = 2, cpu = 1ms, pages = 100",
+        "processes.late { trace = \"example:sort\", accesses = 5000"
+      })
+  void aBuildOrARecordedProgramBeginsAtItsStart(String late) {
+    long atOnce = Runs.text("push-out = false\n" + late + " }").virtualNanos();
+    assertThat(Runs.text("push-out = false\n" + late + ", start = 2s }").virtualNanos())
+        .isEqualTo(atOnce + 2_000_000_000L);
+  }
+
+  @Test
+  void aReaderThatLooksElsewhereBetweenItsPagesIsStillReadAheadFor() {
+    MachineReport report =
+        run(
+            """
+            t { repeat = 4096, phases = [
+              { file = f, pattern = sequential, first-page = 1000, accesses = 1 }
+              { file = f, pattern = sequential, first-page = 9, pages = 1 } ] }
+            """);
+    assertThat(report.devices().get(0).statistics().pagesPerRequest()).isGreaterThan(25);
+  }
 }

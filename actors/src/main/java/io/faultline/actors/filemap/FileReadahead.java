@@ -37,12 +37,34 @@ final class FileReadahead {
     misses = Math.max(0, misses - 1);
   }
 
-  /** A {@code read()} missed: it begins a stream if it follows the one before. */
-  Window readMissed(int page) {
-    if (largest < 2 || (page != 0 && page != previous + 1)) {
+  /**
+   * A {@code read()} missed: it goes on with the stream if it lies behind its window, and begins
+   * one if it follows the read before, or pages that are cached ({@code try_context_readahead}).
+   */
+  Window readMissed(int page, IntPredicate cached) {
+    if (largest < 2) {
       return Window.alone(page);
     }
-    last = new Window(page, largest >= 32 ? 4 : 2, page + 1);
+    if (page > 0 && page == last.start + last.size) {
+      int size = grown(last.size);
+      int both = size + grown(size);
+      last =
+          both <= largest
+              ? new Window(page, both, page + size)
+              : new Window(page, largest, page + largest - largest / 2);
+    } else if (page == 0 || page == previous || page == previous + 1) {
+      last = new Window(page, largest >= 32 ? 4 : 2, page + 1);
+    } else {
+      int before = 0;
+      while (before < Math.min(page, largest) && cached.test(page - before - 1)) {
+        before++;
+      }
+      if (before < 2) {
+        return Window.alone(page);
+      }
+      int size = Math.min(largest, (before == page ? 2 * before : before) + 1);
+      last = new Window(page, size, page + size - 1);
+    }
     return last;
   }
 
@@ -66,9 +88,17 @@ final class FileReadahead {
       while (start - page <= largest && cached.test(start)) {
         start++;
       }
+      if (start - page > largest) {
+        return Window.alone(page);
+      }
       size = start - page + 1;
     }
-    last = new Window(start, Math.min(largest, (size < largest / 16 ? 4 : 2) * size), start);
+    last = new Window(start, grown(size), start);
     return last;
+  }
+
+  /** {@code get_next_ra_size}. */
+  private int grown(int size) {
+    return Math.min(largest, (size < largest / 16 ? 4 : 2) * size);
   }
 }

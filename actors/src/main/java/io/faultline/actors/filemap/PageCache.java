@@ -259,7 +259,11 @@ public final class PageCache extends MachineActor<VmaMessage> {
       charge(access, Window.alone(page));
     } else {
       access.missed = true;
-      charge(access, access.run.file() ? readahead.readMissed(page) : readahead.faultMissed(page));
+      charge(
+          access,
+          access.run.file()
+              ? readahead.readMissed(page, this::isCached)
+              : readahead.faultMissed(page));
     }
   }
 

@@ -33,6 +33,7 @@ import io.faultline.config.ObjectSpec;
 import io.faultline.config.ProcessSpec;
 import io.faultline.config.SwapoffSpec;
 import io.faultline.config.TaskSpec;
+import io.faultline.config.TraceSpec;
 import io.faultline.config.VmaSpec;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -43,6 +44,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -275,7 +277,21 @@ final class MachineState {
         experiment.hibernation(),
         liftedGroups(),
         swapoffsAfter(),
-        priming);
+        priming,
+        starts());
+  }
+
+  /** Of the actor that writes objects, if there is one, of the processes, and of the builds. */
+  private long[] starts() {
+    LongStream.Builder starts = LongStream.builder();
+    if (experiment.objects().stream().anyMatch(ObjectSpec::populate)) {
+      starts.add(0);
+    }
+    experiment
+        .processes()
+        .forEach(process -> starts.add(process.trace().map(TraceSpec::startNanos).orElse(0L)));
+    experiment.builds().forEach(build -> starts.add(build.startNanos()));
+    return starts.build().toArray();
   }
 
   /** Tasks of a process. */

@@ -154,6 +154,7 @@ record MachineWiring(
         context,
         Workload.create(
             plan,
+            runtime,
             milestones.apply(cpus),
             workforce(context, memory, vmas, statistics, cpus),
             swapoffs(

@@ -14,6 +14,7 @@ import io.faultline.protocol.ProcessMessage.Populate;
 import io.faultline.protocol.ProcessMessage.Run;
 import io.faultline.protocol.ProcessMessage.Stop;
 import io.faultline.protocol.SwapoffMessage;
+import io.faultline.protocol.VirtualClock;
 import io.faultline.protocol.VmaMessage;
 import io.faultline.protocol.VmaMessage.Fork;
 import io.faultline.protocol.WorkloadMessage;
@@ -62,6 +63,7 @@ final class Workload extends MachineActor<WorkloadMessage> {
    * @param liftedGroups indexes of the groups whose limit ends with the measured phase
    * @param swapoffsAfter for each swapoff the index of the one it waits for; -1 if there is none
    * @param priming indexes of the processes that run to their end before it, and not in it
+   * @param startNanos when each process begins
    */
   record Plan(
       boolean populate,
@@ -70,9 +72,11 @@ final class Workload extends MachineActor<WorkloadMessage> {
       Optional<HibernationSpec> hibernation,
       int[] liftedGroups,
       int[] swapoffsAfter,
-      BitSet priming) {}
+      BitSet priming,
+      long[] startNanos) {}
 
   private final Plan plan;
+  private final VirtualClock clock;
   private final Milestones milestones;
   private final List<ActorRef<ProcessMessage>> processes;
   private final List<ActorRef<SwapoffMessage>> swapoffs;
@@ -88,6 +92,7 @@ final class Workload extends MachineActor<WorkloadMessage> {
 
   private Workload(
       Plan plan,
+      VirtualClock clock,
       Milestones milestones,
       List<ActorRef<ProcessMessage>> processes,
       List<ActorRef<SwapoffMessage>> swapoffs,
@@ -95,6 +100,7 @@ final class Workload extends MachineActor<WorkloadMessage> {
       ActorRef<MemoryMessage> memory,
       ActorRef<WorkloadMessage> self) {
     this.plan = plan;
+    this.clock = clock;
     this.milestones = milestones;
     this.processes = processes;
     this.swapoffs = swapoffs;
@@ -110,6 +116,7 @@ final class Workload extends MachineActor<WorkloadMessage> {
    */
   static Behavior<WorkloadMessage> create(
       Plan plan,
+      VirtualClock clock,
       Milestones milestones,
       List<ActorRef<ProcessMessage>> processes,
       List<ActorRef<SwapoffMessage>> swapoffs,
@@ -117,7 +124,8 @@ final class Workload extends MachineActor<WorkloadMessage> {
       ActorRef<MemoryMessage> memory) {
     return Behaviors.setup(
         context ->
-            new Workload(plan, milestones, processes, swapoffs, forked, memory, context.getSelf()));
+            new Workload(
+                plan, clock, milestones, processes, swapoffs, forked, memory, context.getSelf()));
   }
 
   @Override
@@ -248,10 +256,12 @@ final class Workload extends MachineActor<WorkloadMessage> {
   private void run(boolean those) {
     finished = 0;
     for (int i = 0; i < processes.size(); i++) {
-      if (plan.priming().get(i) == those) {
-        processes.get(i).tell(new Run(self));
-      } else {
+      if (plan.priming().get(i) != those) {
         finished++;
+      } else if (plan.startNanos()[i] > 0) {
+        clock.tellAfter(plan.startNanos()[i], processes.get(i), new Run(self));
+      } else {
+        processes.get(i).tell(new Run(self));
       }
     }
   }
