@@ -324,7 +324,7 @@ public final class KernelRule<V> {
 
   public static final KernelRule<Boolean> WINDOW_DRAINS_BATCH =
       rule("pages that wait for their list, after a window", true, "go there")
-          .since(7, 3, false, "wait on")
+          .since(7, 3, false, "wait on, out of reach of reclaim on other CPUs")
           .from("swap_cluster_readahead 7.2.12, 7.3.4 [V]");
 
   public static final KernelRule<Integer> MIN_FREE_CAP_KIB =

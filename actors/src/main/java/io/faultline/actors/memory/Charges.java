@@ -40,6 +40,7 @@ final class Charges {
   private final Vmstat vmstat;
   private final LruPolicy lru;
   private final LruAddBatch adds;
+  private final CpuBatches batches;
   private final ReclaimJobs jobs;
   private final Reclaim reclaim;
   private final Kswapd kswapd;
@@ -57,6 +58,7 @@ final class Charges {
       MemoryState state,
       LruPolicy lru,
       LruAddBatch adds,
+      CpuBatches batches,
       ReclaimJobs jobs,
       Reclaim reclaim,
       Kswapd kswapd,
@@ -71,6 +73,7 @@ final class Charges {
     this.vmstat = state.vmstat();
     this.lru = lru;
     this.adds = adds;
+    this.batches = batches;
     this.jobs = jobs;
     this.reclaim = reclaim;
     this.kswapd = kswapd;
@@ -244,6 +247,7 @@ final class Charges {
       lru.fileRead(
           state.group(charged[i]), charged[i], asked.charge().evictionAges()[i], asked.mapped());
     }
+    batches.add(asked.charge().cpu(), charged);
     writeback.reading(charged, asked.reads() ? 1 : 0);
   }
 
@@ -306,6 +310,7 @@ final class Charges {
     for (int i = 0; i < charged.length; i++) {
       lru.charged(state.group(charged[i]), charged[i], charge.evictionAges()[i], !charge.mayFail());
     }
+    batches.add(charge.cpu(), charged);
     if (charged.length > 1 && windowsDrain) {
       adds.drain();
     } else {
@@ -342,6 +347,10 @@ final class Charges {
     if (job.reclaimed > 0
         || hasRoom(charge)
         || charge.fruitless() <= KernelRule.LIMIT_RETRIES.in(outside.kernel())) {
+      serve(charge);
+    } else if (job.missedWaiting && frames.underWriteback() == 0) {
+      charge.drainsAll = true;
+      charge.tryAfresh();
       serve(charge);
     } else if (frames.underWriteback() > 0
         || othersReclaim()

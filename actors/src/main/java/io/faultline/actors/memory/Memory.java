@@ -91,6 +91,7 @@ public final class Memory extends MachineActor<MemoryMessage> {
   private final Neighbours neighbours = new Neighbours();
   private final LruPolicy lru;
   private final LruAddBatch adds;
+  private final CpuBatches batches;
   private final MmList mmList;
   private final PoolFrames pool;
   private final ReclaimJobs jobs;
@@ -123,8 +124,9 @@ public final class Memory extends MachineActor<MemoryMessage> {
         };
     int batch = outside.lru() == Lru.MULTI_GENERATION ? KernelRule.PAGEVEC_SIZE.in(kernel) : 1;
     adds = new LruAddBatch(state, lru, batch);
+    batches = new CpuBatches(state, kernel, outside.lru());
     folioList = new ShrinkFolioList(state, lru, neighbours, outside, self);
-    reclaim = new Reclaim(state, lru, adds, folioList, neighbours, outside, this, self);
+    reclaim = new Reclaim(state, lru, adds, batches, folioList, neighbours, outside, this, self);
     kswapd = new Kswapd(state, jobs, reclaim, outside, self);
     proactive = new ProactiveReclaim(state, jobs, reclaim, neighbours, outside, self);
     shrinkAll = new ShrinkAllMemory(frames, jobs, reclaim, KernelRule.LIMIT_RETRIES.in(kernel));
@@ -132,7 +134,8 @@ public final class Memory extends MachineActor<MemoryMessage> {
     shortage = new Shortage(state, outside, pool);
     charges =
         new Charges(
-            state, lru, adds, jobs, reclaim, kswapd, proactive, writeback, shortage, outside);
+            state, lru, adds, batches, jobs, reclaim, kswapd, proactive, writeback, shortage,
+            outside);
     replacement = new PageReplacement(state, jobs, outside.swapAreas(), self);
   }
 
@@ -313,6 +316,7 @@ public final class Memory extends MachineActor<MemoryMessage> {
     } else {
       adds.forget(frame);
     }
+    batches.forget(frame);
     group.uncharge();
     frames.release(frame);
     vmstat.count(VmstatItem.PGFREE);

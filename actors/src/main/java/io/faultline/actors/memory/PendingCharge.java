@@ -32,6 +32,13 @@ final class PendingCharge {
   /** Whether it reclaims for {@code memory.high} at present. */
   boolean aboveHigh;
 
+  /**
+   * Whether its retries were in vain while pages waited on other processors. Assumption: something
+   * that is not emulated drains those, a page of another program or an munmap, before anybody is
+   * killed.
+   */
+  boolean drainsAll;
+
   private final int unpaid;
   private final boolean windowPays;
   private final boolean someSuffice;

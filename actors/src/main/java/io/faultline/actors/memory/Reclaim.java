@@ -24,6 +24,7 @@ final class Reclaim {
   private final Vmstat vmstat;
   private final LruPolicy lru;
   private final LruAddBatch adds;
+  private final CpuBatches batches;
   private final ShrinkFolioList folioList;
   private final long pteScanNanos;
   private final boolean kswapdRests;
@@ -40,6 +41,7 @@ final class Reclaim {
       MemoryState state,
       LruPolicy lru,
       LruAddBatch adds,
+      CpuBatches batches,
       ShrinkFolioList folioList,
       Neighbours neighbours,
       Surroundings outside,
@@ -49,6 +51,7 @@ final class Reclaim {
     this.vmstat = state.vmstat();
     this.lru = lru;
     this.adds = adds;
+    this.batches = batches;
     this.folioList = folioList;
     this.pteScanNanos = outside.costs().pteScanNanos();
     Kernel kernel = outside.kernel();
@@ -74,10 +77,8 @@ final class Reclaim {
           continue;
         }
         adds.drain();
-        lru.begin(job);
-        job.scanning = true;
       }
-      switch (lru.next(job)) {
+      switch (choose(job)) {
         case BATCH -> {
           folioList.start(job);
           return;
@@ -96,6 +97,18 @@ final class Reclaim {
         }
       }
     }
+  }
+
+  /** Begins a scan or goes on with it, among the pages that the job's processor finds. */
+  private LruPolicy.Next choose(ReclaimJob job) {
+    batches.hideFrom(job);
+    if (!job.scanning) {
+      lru.begin(job);
+      job.scanning = true;
+    }
+    LruPolicy.Next next = lru.next(job);
+    batches.putBack();
+    return next;
   }
 
   /**
@@ -155,7 +168,9 @@ final class Reclaim {
     job.unbilledNanos += walked.ptes() * pteScanNanos;
     job.walksAwaited--;
     if (job.walksAwaited == 0) {
+      batches.hideFrom(job);
       lru.walked(job);
+      batches.putBack();
       step(job);
     }
   }

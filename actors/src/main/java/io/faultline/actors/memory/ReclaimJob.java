@@ -51,6 +51,9 @@ final class ReclaimJob {
   long evicted;
   boolean aged;
 
+  /** Whether pages were out of its reach, in the batch of another processor. */
+  boolean missedWaiting;
+
   /** Whether no batch has followed the last new generation yet. */
   boolean justAged;
 
@@ -117,6 +120,11 @@ final class ReclaimJob {
 
   boolean kswapd() {
     return charge == null && pushOut == null && shrinking == null;
+  }
+
+  /** {@code lru_add_drain_all}: whether it reaches the pages that wait on any processor. */
+  boolean drainsAll() {
+    return charge == null ? !kswapd() : charge.drainsAll;
   }
 
   Group group() {

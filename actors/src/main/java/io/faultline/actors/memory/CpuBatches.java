@@ -1,0 +1,118 @@
+package io.faultline.actors.memory;
+
+import io.faultline.config.Kernel;
+import io.faultline.config.KernelRule;
+import io.faultline.config.Lru;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+
+/**
+ * {@code cpu_fbatches}, where no window drains them: a new page waits in the batch of its processor
+ * until that is full or reclaims, and reclaim on another processor does not find it.
+ *
+ * <p>Such a page is on its list for all but the scan: it is taken off while a scan chooses, and
+ * comes back at the head, so it does not age while it waits.
+ *
+ * <p>Source: the callers of {@code lru_add_drain} in mm/vmscan.c and mm/memory.c, 7.3.4 [V].
+ */
+final class CpuBatches {
+
+  /** Where a page was: its list, or how far below the youngest generation. */
+  private record Hidden(int frame, FrameList list, int below) {}
+
+  private final MemoryState state;
+  private final Frames frames;
+  private final boolean inUse;
+  private final boolean amongGenerations;
+  private final int size;
+  private final List<List<Integer>> ofCpu = new ArrayList<>();
+  private final BitSet waiting = new BitSet();
+  private final List<Hidden> hidden = new ArrayList<>();
+
+  CpuBatches(MemoryState state, Kernel kernel, Lru lru) {
+    this.state = state;
+    this.frames = state.frames();
+    this.inUse = !KernelRule.WINDOW_DRAINS_BATCH.in(kernel) && lru != Lru.EXACT;
+    this.amongGenerations = lru == Lru.MULTI_GENERATION;
+    this.size = KernelRule.PAGEVEC_SIZE.in(kernel);
+  }
+
+  /** {@code folio_add_lru} of pages that have just been charged and listed. */
+  void add(int cpu, int[] charged) {
+    if (!inUse) {
+      return;
+    }
+    while (ofCpu.size() <= cpu) {
+      ofCpu.add(new ArrayList<>());
+    }
+    List<Integer> batch = ofCpu.get(cpu);
+    for (int frame : charged) {
+      batch.add(frame);
+      waiting.set(frame);
+      if (batch.size() == size) {
+        drain(batch);
+      }
+    }
+  }
+
+  /** A page that may wait here is gone. */
+  void forget(int frame) {
+    if (waiting.get(frame)) {
+      waiting.clear(frame);
+      ofCpu.forEach(batch -> batch.removeIf(other -> other == frame));
+    }
+  }
+
+  /**
+   * Drains the batch of a job's processor, and takes what waits in the others off the lists of the
+   * job's present group, until {@link #putBack}.
+   */
+  void hideFrom(ReclaimJob job) {
+    for (int cpu = 0; cpu < ofCpu.size(); cpu++) {
+      List<Integer> batch = ofCpu.get(cpu);
+      if (cpu == job.cpu || job.drainsAll()) {
+        drain(batch);
+      }
+      for (int frame : batch) {
+        if (frames.onList(frame) && state.group(frame).equals(job.group())) {
+          hide(frame);
+          job.missedWaiting = true;
+        }
+      }
+    }
+  }
+
+  private void hide(int frame) {
+    FrameList list = frames.list(frame);
+    if (amongGenerations) {
+      hidden.add(new Hidden(frame, list, generations(frame).below(frame)));
+      generations(frame).remove(frame);
+    } else {
+      hidden.add(new Hidden(frame, list, 0));
+      list.remove(frame);
+    }
+  }
+
+  /** The scan has chosen. */
+  void putBack() {
+    for (Hidden page : hidden) {
+      if (amongGenerations) {
+        Generations own = generations(page.frame());
+        own.addHead(page.frame(), Math.max(own.maxSeq() - page.below(), own.minSeq()));
+      } else {
+        page.list().addHead(page.frame());
+      }
+    }
+    hidden.clear();
+  }
+
+  private Generations generations(int frame) {
+    return state.group(frame).generations(frames.file(frame));
+  }
+
+  private void drain(List<Integer> batch) {
+    batch.forEach(waiting::clear);
+    batch.clear();
+  }
+}
