@@ -145,6 +145,9 @@ final class CanonicalText {
     node.put("page-cluster", Integer.toString(machine.pageCluster()));
     node.put("swappiness", Integer.toString(machine.swappiness()));
     node.put("watermark-scale-factor", Integer.toString(machine.watermarkScaleFactor()));
+    if (machine.watermarkGap() > 0) {
+      node.put("watermark-gap", Integer.toString(machine.watermarkGap()));
+    }
     machine.minFreeKib().ifPresent(kib -> node.put("min-free-kbytes", Long.toString(kib)));
     if (!machine.hugePages()) {
       node.put("transparent-hugepage", "false");

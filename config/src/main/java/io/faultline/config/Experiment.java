@@ -136,6 +136,7 @@ public record Experiment(
             machine.pageCluster(),
             machine.swappiness(),
             1,
+            0,
             OptionalLong.empty(),
             machine.hugePages(),
             machine.folioSizes(),

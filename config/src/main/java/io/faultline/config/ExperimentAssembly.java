@@ -142,6 +142,7 @@ final class ExperimentAssembly {
         section.count("page-cluster", 0, 31),
         swappiness,
         section.count("watermark-scale-factor", 1, KernelRule.LARGEST_SCALE_FACTOR.in(kernel)),
+        section.count("watermark-gap", 0, 3000),
         section.has("min-free-kbytes")
             ? OptionalLong.of(section.whole("min-free-kbytes", 0, 2 * pages))
             : OptionalLong.empty(),

@@ -3,14 +3,12 @@ package io.faultline.config;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
-import com.typesafe.config.ConfigList;
 import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigParseOptions;
 import com.typesafe.config.ConfigRenderOptions;
 import com.typesafe.config.ConfigResolveOptions;
 import com.typesafe.config.ConfigSyntax;
 import com.typesafe.config.ConfigUtil;
-import com.typesafe.config.ConfigValue;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -239,13 +237,7 @@ public final class ExperimentReader {
    */
   public List<String> notes() {
     List<String> notes = new ArrayList<>(origin.notes());
-    Config complete = layered().withFallback(Schema.defaults());
-    ConfigValue kernel = complete.root().get("kernel");
-    if (kernel != null && !(kernel instanceof ConfigObject || kernel instanceof ConfigList)) {
-      String release = kernel.atKey("it").getString("it");
-      Kernel.taken(release).ifPresent(notes::add);
-      Kernel.of(release).map(of -> ZswapChoice.notes(complete, of)).ifPresent(notes::addAll);
-    }
+    notes.addAll(KernelNotes.of(layered().withFallback(Schema.defaults())));
     return notes;
   }
 

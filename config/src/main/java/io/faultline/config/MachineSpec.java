@@ -12,6 +12,7 @@ import java.util.OptionalLong;
  * @param swappiness 0 to 200 ({@code /proc/sys/vm/swappiness})
  * @param watermarkScaleFactor distance between the watermarks in ten-thousandths of memory, 1 to
  *     3000 ({@code /proc/sys/vm/watermark_scale_factor})
+ * @param watermarkGap the least such distance on any kernel, 0 to 3000; no kernel has this setting
  * @param minFreeKib {@code /proc/sys/vm/min_free_kbytes}; empty for what the kernel chooses
  * @param hugePages whether khugepaged runs, which has the kernel choose more
  * @param folioSizes sizes of large folios that are enabled, in pages: a sum of powers of two
@@ -30,6 +31,7 @@ public record MachineSpec(
     int pageCluster,
     int swappiness,
     int watermarkScaleFactor,
+    int watermarkGap,
     OptionalLong minFreeKib,
     boolean hugePages,
     int folioSizes,

@@ -1,6 +1,5 @@
 package io.faultline.config;
 
-import com.typesafe.config.Config;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -11,23 +10,6 @@ final class ZswapChoice {
   private static final String KERNEL = "kernel";
 
   private ZswapChoice() {}
-
-  /** What the experiment asks of zswap that the kernel does not have, a sentence each. */
-  static List<String> notes(Config experiment, Kernel kernel) {
-    if (!experiment.hasPath("zswap") || says(experiment, "zswap.enabled", "false")) {
-      return List.of();
-    } else if (!KernelRule.ZSWAP.in(kernel)) {
-      return List.of("kernel " + kernel + " has no zswap, so there is none");
-    } else if (says(experiment, "zswap.zpool", "zbud") && !KernelRule.ZBUD.in(kernel)) {
-      return List.of("kernel " + kernel + " has no zbud, so zswap.zpool is zsmalloc");
-    }
-    return List.of();
-  }
-
-  private static boolean says(Config experiment, String path, String value) {
-    return experiment.hasPath(path)
-        && experiment.getValue(path).unwrapped().toString().equals(value);
-  }
 
   /** The section {@code zswap}; empty if there is none, it is switched off, or too new. */
   static Optional<ZswapSpec> read(Section root, Kernel kernel) {

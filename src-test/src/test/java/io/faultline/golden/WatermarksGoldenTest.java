@@ -43,6 +43,8 @@ class WatermarksGoldenTest {
     "v6.8, memory=256MiB, 512, 768",
     "v6.8, transparent-hugepage=false, 2896, 7090",
     "v3.14, transparent-hugepage=false, 2896, 4344",
+    "v3.14, watermark-scale-factor=340, 16896, 25344",
+    "v3.14, watermark-gap=340, 16896, 159502",
     "v6.8, min-free-kbytes=400000, 100000, 150000",
     "v6.8, watermark-scale-factor=3000, 16896, 1275186"
   })

@@ -24,7 +24,6 @@ public record Watermarks(long minFreeKib, long min, long low, long high) {
 
   private static final long FLOOR_KIB = 128;
   private static final int KIB_A_PAGE = 4;
-  private static final int USUAL_FACTOR = 10;
 
   /** Below 512 MiB the kernel switches huge pages off ({@code hugepage_init}). */
   private static final long HUGE_PAGES_FROM = 1 << 17;
@@ -35,7 +34,7 @@ public record Watermarks(long minFreeKib, long min, long low, long high) {
   /** Blocks of 512 pages that khugepaged wants free in each zone: two, and three times three. */
   private static final long HUGE_PAGES_A_ZONE = 11 * 512;
 
-  /** The levels of a machine. A factor that was changed holds also where the kernel has none. */
+  /** The levels of a machine. */
   public static Watermarks of(MachineSpec machine, Kernel kernel) {
     long pages = machine.memoryPages();
     long atBoot =
@@ -44,8 +43,10 @@ public record Watermarks(long minFreeKib, long min, long low, long high) {
             machine.hugePages() ? khugepagedKib(pages) : 0);
     long kib = machine.minFreeKib().orElse(atBoot);
     long min = kib / KIB_A_PAGE;
-    return KernelRule.WATERMARKS_SCALE.in(kernel) || machine.watermarkScaleFactor() != USUAL_FACTOR
-        ? withMinFree(kib, pages, machine.watermarkScaleFactor())
+    int ofKernel = KernelRule.WATERMARKS_SCALE.in(kernel) ? machine.watermarkScaleFactor() : 0;
+    int factor = Math.max(ofKernel, machine.watermarkGap());
+    return factor > 0
+        ? withMinFree(kib, pages, factor)
         : new Watermarks(kib, min, min + min / 4, min + min / 2);
   }
 

@@ -1,0 +1,80 @@
+package io.faultline.config;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigObject;
+import com.typesafe.config.ConfigValue;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * What an experiment asks of a kernel that does not have it. It runs without, so that one file
+ * serves a comparison of kernels.
+ */
+final class KernelNotes {
+
+  private static final String SCALE_FACTOR = "machine.watermark-scale-factor";
+  private static final Set<String> ON = Set.of("true", "yes", "on");
+  private static final Set<String> OFF = Set.of("false", "no", "off");
+
+  private KernelNotes() {}
+
+  /** A sentence each. The experiment has not been checked yet: any key may hold anything. */
+  static List<String> of(Config experiment) {
+    List<String> notes = new ArrayList<>();
+    String release = word(experiment.root(), "kernel");
+    Kernel.taken(release).ifPresent(notes::add);
+    Kernel.of(release)
+        .ifPresent(
+            kernel -> {
+              if (experiment.root().get("machine") instanceof ConfigObject machine) {
+                ofMachine(machine, kernel, notes);
+              }
+              if (experiment.root().get("zswap") instanceof ConfigObject zswap
+                  && !OFF.contains(word(zswap, "enabled"))) {
+                ofZswap(zswap, kernel, notes);
+              }
+            });
+    return notes;
+  }
+
+  private static void ofMachine(ConfigObject machine, Kernel kernel, List<String> notes) {
+    String factor = word(machine, "watermark-scale-factor");
+    if (!KernelRule.WATERMARKS_SCALE.in(kernel)
+        && factor.matches("[1-9][0-9_]*")
+        && !factor.equals(Schema.defaults().getString(SCALE_FACTOR))) {
+      notes.add(
+          "kernel "
+              + kernel
+              + " has no watermark_scale_factor, so it has no effect; machine.watermark-gap = "
+              + factor
+              + " sets that distance on any kernel");
+    }
+    if (!KernelRule.SWAPS_IN_LARGE_FOLIOS.in(kernel)
+        && machine.get("hugepages") instanceof ConfigObject sizes
+        && sizes.keySet().stream().anyMatch(size -> ON.contains(word(sizes, size)))) {
+      notes.add(
+          "kernel " + kernel + " swaps no large folios in, so machine.hugepages has no effect");
+    }
+  }
+
+  private static void ofZswap(ConfigObject zswap, Kernel kernel, List<String> notes) {
+    if (!KernelRule.ZSWAP.in(kernel)) {
+      notes.add("kernel " + kernel + " has no zswap, so there is none");
+    } else if (word(zswap, "zpool").equals("zbud") && !KernelRule.ZBUD.in(kernel)) {
+      notes.add("kernel " + kernel + " has no zbud, so zswap.zpool is zsmalloc");
+    }
+  }
+
+  /** A value as it was typed, 6.10 with its zero; empty where there is no single one. */
+  private static String word(ConfigObject section, String key) {
+    ConfigValue value = section.get(key);
+    if (value == null) {
+      return "";
+    }
+    return switch (value.valueType()) {
+      case STRING, NUMBER, BOOLEAN -> value.atKey("it").getString("it");
+      case OBJECT, LIST, NULL -> "";
+    };
+  }
+}

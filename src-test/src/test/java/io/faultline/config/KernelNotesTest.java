@@ -1,0 +1,41 @@
+package io.faultline.config;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A setting that a kernel does not have is named, and no other. */
+class KernelNotesTest {
+
+  private static List<String> notes(String kernel, String setting) {
+    return ExperimentReader.of("mixed").set("kernel=" + kernel).set(setting).notes();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "3.14, vm.watermark_scale_factor=340, machine.watermark-gap = 340",
+    "6.1, machine.hugepages.64kB=on, machine.hugepages has no effect",
+    "3.6, zswap.enabled=Y, has no zswap",
+    "6.15, zswap.zpool=zbud, has no zbud",
+    "6.10, seed=1, 6.10 is taken for 6.8"
+  })
+  void whatItLacksIsSaidInOneLine(String kernel, String setting, String said) {
+    assertThat(notes(kernel, setting)).singleElement().asString().contains(said);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "4.14, vm.watermark_scale_factor=340",
+    "3.6, machine.watermark-gap=340",
+    "6.12, machine.hugepages.64kB=on",
+    "3.6, zswap.enabled=off",
+    "3.6, zswap=3",
+    "3.6, machine=3",
+    "null, seed=1"
+  })
+  void nothingIsSaidOfWhatItHasOrWhatIsOffOrMalformed(String kernel, String setting) {
+    assertThat(notes(kernel, setting)).isEmpty();
+  }
+}
