@@ -13,21 +13,21 @@ class WaitingPagesTest {
   private static final String MACHINE =
       """
       kernel = "7.3"
-      machine { cpus = 2, memory = 32MiB }
-      groups.g.memory-max = 1MiB
+      machine { cpus = 2, memory = 2MiB }
+      groups.g.memory-max = 512KiB
       devices.d.model = nvme
-      swap.a { device = d, size = 128MiB }
+      swap.a { device = d, size = 4MiB }
       processes.few {
         group = g
         vmas { v.pages = 20, w.pages = 1 }
         tasks.t.phases = [
           { vma = v, pattern = sequential, write = true, passes = 1 }
-          { vma = w, pattern = sequential, write = true, accesses = 2, think = 2s }
+          { vma = w, pattern = sequential, write = true, accesses = 2, think = 50ms }
         ]
       }
       processes.large {
         group = g
-        vmas.v.pages = 2048
+        vmas.v.pages = 512
         tasks.t { start = 1ms, vma = v, pattern = sequential, write = true, passes = 1 }
       }
       init = none
