@@ -90,7 +90,7 @@ public final class KernelRule<V> {
       rule("page that a swap fault maps", false, "stays inactive")
           .since(4, 7, true, "activated")
           .since(5, 9, false, "stays inactive unless a near refault")
-          .from("do_swap_page 4.15, mm/vmscan.c 5.9 [V]; since 4.7 [M]");
+          .from("do_swap_page 3.10, 3.14, 4.15, mm/vmscan.c 5.9 [V]; since 4.7 [M]");
 
   public static final KernelRule<Boolean> RECLAIM_ACTIVATES_WRITEBACK =
       rule("page under writeback that reclaim finds", false, "stays inactive")
@@ -171,7 +171,7 @@ public final class KernelRule<V> {
   public static final KernelRule<Boolean> SSD_CLUSTERS_PER_CPU =
       rule("slots of a device that does not rotate", false, "scan")
           .since(3, 12, true, "a cluster of each CPU")
-          .from("scan_swap_map_try_ssd_cluster 5.8 [V]; since 3.12 [M]");
+          .from("scan_swap_map_try_ssd_cluster 4.14, 5.8 [V]; since 3.12 [M]");
 
   /** The scan goes on after an allocated slot and counts what a search scanned. */
   public static final KernelRule<Boolean> HDD_SCAN_SINCE_5_8 =
@@ -199,13 +199,13 @@ public final class KernelRule<V> {
   public static final KernelRule<Integer> SLOT_CLUSTER_PAGES =
       rule("slots of a cluster", 256)
           .since(4, 13, 512)
-          .from("SWAPFILE_CLUSTER 5.8 [V]; since 4.13 [M]");
+          .from("SWAPFILE_CLUSTER 4.14, 5.8 [V]; since 4.13 [M]");
 
   public static final KernelRule<Boolean> FREE_CLUSTERS_IN_COLUMNS =
       rule("free clusters after swapon", false, "one behind the other")
           .since(4, 11, true, "16384 slots apart")
           .since(6, 18, false, "one behind the other")
-          .from("setup_swap_map_and_extents 5.8, setup_clusters 6.18.4 [V]; since 4.11 [M]");
+          .from("patch that brought the columns, mm/swapfile.c 5.8, 6.18.4 [V]; since 4.11 [M]");
 
   public static final KernelRule<Boolean> SWAPON_DRAWS_FIRST_SLOT =
       rule("first slot of a device that does not rotate", true, "drawn by swapon")
@@ -310,7 +310,7 @@ public final class KernelRule<V> {
   public static final KernelRule<Boolean> KSWAPD_RESTS_AMONG_GENERATIONS =
       rule("kswapd among generations that it wrote", true, "as with two lists")
           .since(6, 3, false, "goes on")
-          .from("shrink_node 7.3.4 [V]; since 6.3 [M]");
+          .from("shrink_node 6.6, 6.12, 7.3.4 [V]; since 6.3 [M]");
 
   public static final KernelRule<Integer> LIMIT_RETRIES =
       rule("attempts of limit reclaim", 5)
@@ -335,12 +335,12 @@ public final class KernelRule<V> {
   public static final KernelRule<Boolean> WATERMARKS_SCALE =
       rule("low and high watermark", false, "min and a quarter, min and a half")
           .since(4, 6, true, "at least watermark_scale_factor apart")
-          .from("__setup_per_zone_wmarks 5.8 [V]; since 4.6 [M]");
+          .from("__setup_per_zone_wmarks, patch of March 2016, 5.8 [V]; in 4.6 [R]");
 
   public static final KernelRule<Integer> LARGEST_SCALE_FACTOR =
       rule("largest watermark_scale_factor", 1000)
           .since(5, 17, 3000)
-          .from("mm/page_alloc.c 7.3.4 [V]; since 5.17 [M]");
+          .from("mm/page_alloc.c 6.12, 7.3.4 [V]; since 5.17 [M]");
 
   public static final KernelRule<Integer> LARGEST_SWAPPINESS =
       rule("largest swappiness", 100).since(5, 8, 200).from("mm/vmscan.c 2.6.36, 5.9 [V]");
@@ -364,7 +364,9 @@ public final class KernelRule<V> {
           .from("swap_writeout, swap_read_folio 6.12.0, 7.3.4 [V]");
 
   public static final KernelRule<Boolean> ZSWAP =
-      rule("zswap", false, "none").since(3, 11, true, "if enabled").from("since 3.11 [M]");
+      rule("zswap", false, "none")
+          .since(3, 11, true, "if enabled")
+          .from("the kernel's documentation [V]");
 
   public static final KernelRule<Boolean> ZBUD =
       rule("zbud", true, "if chosen").since(6, 15, false, "none").from("mm/Kconfig 6.12, 6.15 [V]");
@@ -406,7 +408,7 @@ public final class KernelRule<V> {
   public static final KernelRule<Boolean> ZSWAP_STORES_EVICT =
       rule("store that meets a full zswap", true, "writes back the oldest page of zbud itself")
           .since(5, 6, false, "is refused until the pool has shrunk to a threshold")
-          .from("zswap_frontswap_store 3.14, 4.14, 5.7 [V]; since 5.6 [M]");
+          .from("zswap_frontswap_store 3.14, 4.14, 5.7 [V]; since 5.6 by the tag of a fix [R]");
 
   /** It opens again below its threshold. */
   public static final KernelRule<Boolean> ZSWAP_FULL_AT_LIMIT =
