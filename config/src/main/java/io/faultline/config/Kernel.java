@@ -141,8 +141,9 @@ public enum Kernel {
         .orElseThrow(
             () ->
                 new ConfigError(
-                    "no kernel generation is called "
-                        + release
+                    (release.isBlank()
+                            ? "the kernel's release is missing"
+                            : "no kernel generation is called " + release)
                         + "\nthe kernel generations are "
                         + releases()));
   }
@@ -169,12 +170,18 @@ public enum Kernel {
         : -1;
   }
 
-  /** Releases since 3.0: each of 3.x, 5.x, 6.x had 20, 4.x had 21. */
+  /**
+   * Releases since 3.0. A number beyond its series is the first of the next, as 6.20 became 7.0.
+   */
   static int position(int major, int minor) {
-    int releases = minor;
+    int releases = Math.min(minor, releasesOf(major));
     for (int earlier = 3; earlier < major; earlier++) {
-      releases += earlier == 4 ? 21 : 20;
+      releases += releasesOf(earlier);
     }
     return releases;
+  }
+
+  private static int releasesOf(int major) {
+    return major == 4 ? 21 : 20;
   }
 }

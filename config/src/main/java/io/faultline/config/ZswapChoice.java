@@ -9,6 +9,9 @@ final class ZswapChoice {
 
   private static final String KERNEL = "kernel";
 
+  /** 0.34 + 0.56 + 0.1 is more than 1 in doubles. */
+  private static final double ROUNDING = 1e-12;
+
   private ZswapChoice() {}
 
   /** The section {@code zswap}; empty if there is none, it is switched off, or too new. */
@@ -85,7 +88,7 @@ final class ZswapChoice {
     if (content.sameFilled() + content.incompressible() > 1) {
       throw vma.error("incompressible", "and same-filled are at most 1 together");
     }
-    if (content.sameFilled() + content.incompressible() + content.zeroFilled() > 1) {
+    if (content.sameFilled() + content.incompressible() + content.zeroFilled() > 1 + ROUNDING) {
       throw vma.error("zero-filled", "is at most what same-filled and incompressible leave of 1");
     }
     return content;

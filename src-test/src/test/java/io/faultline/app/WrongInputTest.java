@@ -95,6 +95,12 @@ class WrongInputTest {
   }
 
   @Test
+  void sharesThatAddUpToOneAreNotRefusedForTheirRounding() {
+    String shares = "processes.p.vmas.v={same-filled=0.34,incompressible=0.56,zero-filled=0.1}";
+    assertThat(typed("run", "swapoff-2025", "--set", shares).exitCode()).isZero();
+  }
+
+  @Test
   void aNumberWithSeparatorsIsAnsweredWithHowOneIsWritten() {
     assertThat(typed("run", "mixed", "--seed", "1,000").err())
         .contains("'--seed': it is a whole number in digits alone such as 1000, not 1,000");

@@ -161,6 +161,9 @@ class KernelTest {
     "7.0.9-amd64, 7.0",
     "7.2.12+deb14-amd64, 7.2",
     "8.1, 7.3",
+    "6.20, 7.0",
+    "3.99, 3.14",
+    "5.40, 6.1",
     "6.1x, 6.1",
     "x,"
   })
@@ -189,6 +192,12 @@ class KernelTest {
             "no kernel generation is called 2.6\n"
                 + "the kernel generations are 3.6, 3.14, 4.14, 5.6, 5.8, 6.1, 6.8, 6.12, 6.15,"
                 + " 6.18, 6.19, 7.0, 7.1, 7.2, 7.3");
+  }
+
+  @Test
+  void noReleaseAtAllIsSaidToBeMissing() {
+    assertThatThrownBy(() -> Kernel.named(""))
+        .hasMessageStartingWith("the kernel's release is missing");
   }
 
   private static void changesOnceIn(Kernel first, Function<Kernel, Boolean> rule) {
