@@ -221,8 +221,8 @@ public final class KernelRule<V> {
 
   public static final KernelRule<Boolean> KSWAPD_RESTS_IN_WRITEBACK =
       rule("kswapd among pages that it wrote", false, "goes on")
-          .since(3, 11, true, "rests up to 100 ms")
-          .from("shrink_page_list, shrink_node 5.9 [V]; since 3.11 [M]");
+          .since(3, 11, true, "rests up to 100 ms, but not among generations")
+          .from("shrink_page_list, shrink_node 5.9, 6.1, 6.6, 6.12 [V]; since 3.11 [M]");
 
   public static final KernelRule<Boolean> MULTI_GENERATION_LRU =
       rule("multi-generational LRU", false, "no")
@@ -306,11 +306,6 @@ public final class KernelRule<V> {
       rule("page that reclaim isolates in vain", false, "costs nothing")
           .since(7, 3, true, "adds to the cost of its type")
           .from("prepare_scan_control 7.3.4 [V]");
-
-  public static final KernelRule<Boolean> KSWAPD_RESTS_AMONG_GENERATIONS =
-      rule("kswapd among generations that it wrote", true, "as with two lists")
-          .since(6, 3, false, "goes on")
-          .from("shrink_node 6.6, 6.12, 7.3.4 [V]; since 6.3 [M]");
 
   public static final KernelRule<Integer> LIMIT_RETRIES =
       rule("attempts of limit reclaim", 5)

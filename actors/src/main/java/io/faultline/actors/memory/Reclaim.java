@@ -55,10 +55,9 @@ final class Reclaim {
     this.folioList = folioList;
     this.pteScanNanos = outside.costs().pteScanNanos();
     Kernel kernel = outside.kernel();
+    // Only shrink_inactive_list counts nr.immediate, evict_folios does not.
     this.kswapdRests =
-        KernelRule.KSWAPD_RESTS_IN_WRITEBACK.in(kernel)
-            && (outside.lru() != Lru.MULTI_GENERATION
-                || KernelRule.KSWAPD_RESTS_AMONG_GENERATIONS.in(kernel));
+        KernelRule.KSWAPD_RESTS_IN_WRITEBACK.in(kernel) && outside.lru() != Lru.MULTI_GENERATION;
     this.neighbours = neighbours;
     this.memory = memory;
     this.self = self;
