@@ -61,8 +61,8 @@ final class RighiSwapoff {
   /** What the guest is made of beyond what was published. */
   static String assumptionsRemark() {
     return "how many processes allocated the memory, how many pages the task beside swapoff touches"
-        + " at a time and how much the disk's times vary are assumptions, made with the window"
-        + " distributions and times of all variants in sight";
+        + " at a time, how the disk serves requests and how much its times vary are assumptions,"
+        + " made with the window distributions and times of both tables in sight";
   }
 
   /** How long the swapoff took, in seconds at full scale. */
