@@ -67,6 +67,14 @@ final class Invariants {
     }
   }
 
+  private void violated(VmaState vma, int page, String what) {
+    violated("page " + page + " of " + vma.name() + what);
+  }
+
+  private void violated(long entry, String what) {
+    violated("slot " + SwapEntry.toString(entry) + what);
+  }
+
   private void checkPages() {
     Frames frames = machine.memory.frames();
     int[] mapped = new int[frames.bound()];
@@ -74,16 +82,18 @@ final class Invariants {
     for (VmaState vma : machine.vmas) {
       PageTable table = vma.table();
       for (int page = 0; page < table.pages(); page++) {
-        String where = "page " + page + " of " + vma.name();
+
         if (table.present(page)) {
-          checkPresent(vma, page, where, mapped);
+          checkPresent(vma, page, mapped);
         } else if (table.swapped(page)
             && !table.inFault(page)
             && machine.swapCache.slots().count(table.entry(page)) == 0) {
           violated(
-              where + " is in slot " + SwapEntry.toString(table.entry(page)) + ", which is free");
+              vma,
+              page,
+              " is in slot " + SwapEntry.toString(table.entry(page)) + ", which is free");
         } else if (table.entry(page) == SwapEntry.NONE && table.tag(page) != 0) {
-          violated(where + " was written and is nowhere");
+          violated(vma, page, " was written and is nowhere");
         }
       }
     }
@@ -137,24 +147,24 @@ final class Invariants {
     return files != null && frames.file(frame) && files.frame(frames.page(frame)) == frame;
   }
 
-  private void checkPresent(VmaState vma, int page, String where, int[] mapped) {
+  private void checkPresent(VmaState vma, int page, int[] mapped) {
     Frames frames = machine.memory.frames();
     int frame = vma.table().frame(page);
     long entry = vma.table().entry(page);
     if (frame >= mapped.length) {
-      violated(where + " maps frame " + frame + ", which was never in use");
+      violated(vma, page, " maps frame " + frame + ", which was never in use");
       return;
     }
     int samePage = page % vma.table().rowPages();
     if (mapped[frame] != NOWHERE && mapped[frame] != samePage) {
-      violated(where + " shares frame " + frame);
+      violated(vma, page, " shares frame " + frame);
     }
     mapped[frame] = samePage;
     if (!frames.inUse(frame) || frames.gone(frame) || !isKnownAt(frame, vma, samePage)) {
-      violated(where + " maps frame " + frame + ", which is not its own");
+      violated(vma, page, " maps frame " + frame + ", which is not its own");
     }
     if (entry != SwapEntry.NONE && machine.swapCache.slots().frame(entry) != frame) {
-      violated(where + " is backed by a slot that the swap cache does not have");
+      violated(vma, page, " is backed by a slot that the swap cache does not have");
     }
   }
 
@@ -235,10 +245,6 @@ final class Invariants {
       violated(
           entry, (inUse || withCpu ? " is in use but not allocated" : " is allocated but unused"));
     }
-  }
-
-  private void violated(long entry, String what) {
-    violated("slot " + SwapEntry.toString(entry) + what);
   }
 
   private void checkFrames() {
