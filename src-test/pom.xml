@@ -8,33 +8,27 @@
     <artifactId>faultline</artifactId>
     <version>0.2.0</version>
   </parent>
-  <artifactId>faultline-src-test</artifactId>
-  <name>Faultline src-test</name>
-  <properties>
-    <!-- it makes no jar -->
-    <maven.install.skip>true</maven.install.skip>
-    <maven.deploy.skip>true</maven.deploy.skip>
-  </properties>
+  <artifactId>faultline-testkit</artifactId>
+  <name>Faultline test kit</name>
+  <description>Deterministic scenarios for an actor or a heuristic of your own.</description>
   <dependencies>
+    <dependency>
+      <groupId>io.faultline</groupId>
+      <artifactId>faultline-actors</artifactId>
+    </dependency>
     <dependency><groupId>io.faultline</groupId><artifactId>faultline-app</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>com.typesafe.akka</groupId><artifactId>akka-actor-testkit-typed_${scala.binary.version}</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>com.typesafe.akka</groupId><artifactId>akka-actor-testkit-typed_${scala.binary.version}</artifactId></dependency>
     <dependency><groupId>com.typesafe.akka</groupId><artifactId>akka-persistence-testkit_${scala.binary.version}</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId></dependency>
     <dependency><groupId>net.jqwik</groupId><artifactId>jqwik</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.openjdk.jol</groupId><artifactId>jol-core</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.apache.commons</groupId><artifactId>commons-csv</artifactId><scope>test</scope></dependency>
+    <dependency>
+      <groupId>com.github.siom79.japicmp</groupId>
+      <artifactId>japicmp</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
-  <build>
-    <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-jar-plugin</artifactId>
-        <configuration>
-          <skipIfEmpty>true</skipIfEmpty>
-        </configuration>
-      </plugin>
-    </plugins>
-  </build>
 </project>

@@ -63,6 +63,8 @@ public final class Program implements AutoCloseable {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.add("-XX:+UseSerialGC");
+    command.add("-XX:TieredStopAtLevel=1"); // few live long enough to repay the second compiler
+
     command.addAll(jvm);
     command.add("-cp");
     command.add(

@@ -26,7 +26,15 @@ class ArchitectureTest {
     classes()
         .should(
             Directions.below(
-                "io.faultline", "protocol", "trace", "device", "config", "actors", "sweep", "app"))
+                "io.faultline",
+                "protocol",
+                "trace",
+                "device",
+                "config",
+                "actors",
+                "sweep",
+                "app",
+                "testkit"))
         .check(PRODUCTION);
   }
 
@@ -147,7 +155,8 @@ class ArchitectureTest {
       public void check(JavaClass inside, ConditionEvents events) {
         String module = inside.getPackageName().split("\\.", -1)[2];
         String location = inside.getSource().orElseThrow().getUri().toString();
-        if (!location.contains("/" + module + "/target/")
+        String folder = module.equals("testkit") ? "src-test" : module;
+        if (!location.contains("/" + folder + "/target/")
             && !location.contains("/faultline-" + module + "-")) {
           events.add(
               SimpleConditionEvent.violated(inside, inside.getFullName() + " lies in " + location));

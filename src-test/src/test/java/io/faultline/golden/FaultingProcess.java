@@ -5,7 +5,7 @@ import io.faultline.protocol.TaskMessage;
 import io.faultline.protocol.TaskMessage.Dispatched;
 import io.faultline.protocol.TaskMessage.Touched;
 import io.faultline.protocol.VmaMessage.Touch;
-import io.faultline.scenario.Probe;
+import io.faultline.testkit.Probe;
 
 /** The process of a fault trace, with one task that makes one access at a time. */
 final class FaultingProcess extends SwappedProcess {

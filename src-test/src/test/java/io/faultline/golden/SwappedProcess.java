@@ -44,7 +44,7 @@ import io.faultline.protocol.SwapAreasMessage;
 import io.faultline.protocol.SwapCacheMessage;
 import io.faultline.protocol.SwapEntry;
 import io.faultline.protocol.VmaMessage;
-import io.faultline.scenario.Scene;
+import io.faultline.testkit.Scene;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -66,7 +66,7 @@ abstract class SwappedProcess implements AutoCloseable {
   private static final long QUANTUM_NANOS = 20_000;
   private static final CpuCosts COSTS = new CpuCosts(20, 400, 350, 250, 200, 60, 250, 0, 2, 0, 0);
 
-  final Scene scene = new Scene(receiver -> (now, message) -> note(message));
+  final Scene scene = new Scene().watchedBy(this::note);
   private final List<List<Integer>> reads = new ArrayList<>();
   private final List<Integer> windows = new ArrayList<>();
   private final WindowHistogram clusterWindows = new WindowHistogram(1);

@@ -9,7 +9,7 @@ import io.faultline.config.SwapoffSpec.Variant;
 import io.faultline.protocol.SwapoffMessage;
 import io.faultline.protocol.SwapoffMessage.Begin;
 import io.faultline.protocol.WorkloadMessage.SwapoffFinished;
-import io.faultline.scenario.Probe;
+import io.faultline.testkit.Probe;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;

@@ -26,8 +26,8 @@ import io.faultline.protocol.SwapCacheMessage;
 import io.faultline.protocol.SwapCacheMessage.Evict;
 import io.faultline.protocol.SwapEntry;
 import io.faultline.protocol.ZswapMessage;
-import io.faultline.scenario.Probe;
-import io.faultline.scenario.Scene;
+import io.faultline.testkit.Probe;
+import io.faultline.testkit.Scene;
 import java.util.List;
 
 /** One group's pages, evicted one by one before a zswap with room, by the rules of a kernel. */

@@ -44,6 +44,8 @@ import io.faultline.protocol.VmaMessage.OnCpu;
 import io.faultline.protocol.VmaMessage.PageReady;
 import io.faultline.protocol.ZswapMessage;
 import io.faultline.protocol.ZswapMessage.WorkerRuns;
+import io.faultline.testkit.Probe;
+import io.faultline.testkit.Scene;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;

@@ -51,6 +51,8 @@ import io.faultline.protocol.VmaMessage.Age;
 import io.faultline.protocol.VmaMessage.Unmap;
 import io.faultline.protocol.WorkloadMessage;
 import io.faultline.protocol.WorkloadMessage.PushedOut;
+import io.faultline.testkit.Probe;
+import io.faultline.testkit.Scene;
 import java.util.Arrays;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;

@@ -54,6 +54,8 @@ import io.faultline.protocol.VmaMessage.Missed;
 import io.faultline.protocol.VmaMessage.NoMemory;
 import io.faultline.protocol.VmaMessage.PageReady;
 import io.faultline.protocol.VmaMessage.Reused;
+import io.faultline.testkit.Probe;
+import io.faultline.testkit.Scene;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;

@@ -26,6 +26,8 @@ import io.faultline.protocol.TaskMessage.Stop;
 import io.faultline.protocol.TaskMessage.Touched;
 import io.faultline.protocol.VmaMessage;
 import io.faultline.protocol.VmaMessage.Touch;
+import io.faultline.testkit.Probe;
+import io.faultline.testkit.Scene;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;

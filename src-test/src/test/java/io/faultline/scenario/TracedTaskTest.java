@@ -22,6 +22,8 @@ import io.faultline.protocol.VmaMessage;
 import io.faultline.protocol.VmaMessage.GiveBack;
 import io.faultline.protocol.VmaMessage.Replay;
 import io.faultline.protocol.Zapped;
+import io.faultline.testkit.Probe;
+import io.faultline.testkit.Scene;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;

@@ -55,6 +55,8 @@ import io.faultline.protocol.VmaMessage.Touch;
 import io.faultline.protocol.VmaMessage.Unmap;
 import io.faultline.protocol.VmaMessage.Unuse;
 import io.faultline.protocol.VmaMessage.Walk;
+import io.faultline.testkit.Probe;
+import io.faultline.testkit.Scene;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;

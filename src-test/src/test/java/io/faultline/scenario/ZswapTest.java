@@ -53,6 +53,8 @@ import io.faultline.protocol.ZswapMessage;
 import io.faultline.protocol.ZswapMessage.Invalidate;
 import io.faultline.protocol.ZswapMessage.Shrink;
 import io.faultline.protocol.ZswapMessage.Store;
+import io.faultline.testkit.Probe;
+import io.faultline.testkit.Scene;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;

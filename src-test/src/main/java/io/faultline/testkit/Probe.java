@@ -1,4 +1,4 @@
-package io.faultline.scenario;
+package io.faultline.testkit;
 
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.javadsl.Behaviors;

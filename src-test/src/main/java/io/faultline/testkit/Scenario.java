@@ -1,0 +1,53 @@
+package io.faultline.testkit;
+
+import io.faultline.actors.machine.Machine;
+import io.faultline.actors.machine.MachineReport;
+import io.faultline.actors.readahead.ReadaheadHeuristic;
+import io.faultline.config.ExperimentReader;
+
+/** A whole machine as a test states it; {@link RunAssert#assertThatRun} runs it. Immutable. */
+public final class Scenario {
+
+  private final ExperimentReader reader;
+  private final boolean checkedAlways;
+
+  private Scenario(ExperimentReader reader, boolean checkedAlways) {
+    this.reader = reader;
+    this.checkedAlways = checkedAlways;
+  }
+
+  /**
+   * A preset, a question, or the file of an experiment or a trace, as {@code faultline run} takes
+   * them.
+   */
+  public static Scenario of(String nameOrFile) {
+    return new Scenario(ExperimentReader.of(nameOrFile), false);
+  }
+
+  /** An experiment in HOCON. */
+  public static Scenario text(String hocon) {
+    return new Scenario(ExperimentReader.text("scenario", hocon), false);
+  }
+
+  /** This with a key changed, as by {@code --set machine.page-cluster=0}. */
+  public Scenario set(String assignment) {
+    return new Scenario(reader.set(assignment), checkedAlways);
+  }
+
+  /**
+   * This with windows decided by a public class that has a public constructor without parameters.
+   */
+  public Scenario decidedBy(Class<? extends ReadaheadHeuristic> heuristic) {
+    return set("readahead.algorithm=\"" + heuristic.getName() + "\"");
+  }
+
+  /** This with the invariants checked at every instant, not only at the end: for small machines. */
+  public Scenario checkedAlways() {
+    return new Scenario(reader, true);
+  }
+
+  MachineReport run() {
+    Machine machine = new Machine(reader.read()).withEventHash();
+    return (checkedAlways ? machine.checkingAlways() : machine).run();
+  }
+}

@@ -1,0 +1,87 @@
+package io.faultline.scenario;
+
+import static io.faultline.testkit.RunAssert.assertThatRun;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import akka.actor.testkit.typed.javadsl.TestProbe;
+import com.fasterxml.jackson.databind.JsonNode;
+import io.faultline.app.Typed;
+import io.faultline.readahead.DoublingHeuristic;
+import io.faultline.testkit.Probe;
+import io.faultline.testkit.RunAssert;
+import io.faultline.testkit.Scenario;
+import io.faultline.testkit.Scene;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** The kit says what the program says, and fails where it should. */
+class TestKitTest {
+
+  private record Knock(int number) {}
+
+  @Test
+  void itsFiguresAreThoseOfTheSummary() {
+    JsonNode summary = Typed.typed("run", "mixed", "--event-hash", "--format", "json").json();
+    RunAssert run = assertThatRun(Scenario.of("mixed")).keepsInvariants().killsNobody();
+    run.eventHash().isEqualTo(summary.get("eventHash").asText());
+    run.counter("pswpin").isEqualTo(summary.at("/vmstat/pswpin").asLong());
+    run.majorFaults("p2.rnd").isEqualTo(summary.at("/tasks/1/pgmajfault").asLong());
+    run.nanos("p2.rnd").isEqualTo(summary.at("/tasks/1/virtualNanos").asLong());
+    run.windows("p1.seq").containsEntry(8, summary.at("/tasks/0/windows/8").asLong());
+    run.shareOfWindow("p1.seq", 8).isBetween(0.9, 1.0);
+    run.hits("p1.seq", "p2.rnd").isGreaterThan(500);
+    run.hits("p2.rnd", "p1.seq").isLessThan(50);
+    run.crossTalk().isBetween(0.03, 0.1);
+    assertThatThrownBy(() -> run.windows("seq")).hasMessage("there is no seq, but p1.seq, p2.rnd");
+  }
+
+  @Test
+  void anotherHeuristicHasOtherEvents() {
+    Scenario small =
+        Scenario.of("sequential").set("processes.p.vmas.v.pages=200").set("swap.a.size=4MiB");
+    RunAssert run = assertThatRun(small.checkedAlways()).repeats();
+    assertThatThrownBy(() -> run.hasTheEventsOf(small.decidedBy(DoublingHeuristic.class)))
+        .isInstanceOf(AssertionError.class);
+  }
+
+  @Test
+  void aShuffledSceneRepeatsWithItsSeedAlone() {
+    assertThat(knocking(1)).isEqualTo(knocking(1)).isNotEqualTo(knocking(2));
+  }
+
+  private static String knocking(long seed) {
+    try (Scene scene = Scene.shuffled(seed)) {
+      List<Probe<Knock>> doors =
+          IntStream.range(0, 8).mapToObj(i -> scene.<Knock>probe("door" + i)).toList();
+      Probe<Knock> first = scene.probe("first");
+      first.answering(knock -> doors.forEach(door -> door.ref().tell(knock)));
+      scene.tell(first.ref(), new Knock(1));
+      return scene.eventHash();
+    }
+  }
+
+  @Test
+  void aProbeOfAkkaHearsFromTheStage() {
+    try (Scene scene = new Scene()) {
+      TestProbe<Knock> outside = scene.testKit().createTestProbe();
+      Probe<Knock> door = scene.probe("door");
+      door.answering(knock -> scene.clock().tellAfter(5, outside.ref(), knock));
+      scene.tell(door.ref(), new Knock(7));
+      scene.runUntilIdle();
+      assertThat(outside.receiveMessage().number()).isEqualTo(7);
+    }
+  }
+
+  @Test
+  void theTestInTheDocsIsThatOfTheSample() throws IOException {
+    String page = Files.readString(Path.of("../docs/library.md"));
+    assertThat(Path.of("../docs/samples/own-heuristic/src/test/java/example/DoublingTest.java"))
+        .content()
+        .contains(page.split("```java", -1)[1].split("```", -1)[0]);
+  }
+}
