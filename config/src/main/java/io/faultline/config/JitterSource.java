@@ -33,14 +33,27 @@ public abstract sealed class JitterSource {
       case NONE -> 1;
       case UNIFORM -> 1 + spread * (2 * random.nextDouble() - 1);
       case EXPONENTIAL -> 1 - spread - spread * StrictMath.log(1 - random.nextDouble());
-      case LOGNORMAL -> StrictMath.exp(spread * normal(random) - spread * spread / 2);
+      case LOGNORMAL -> lognormal(spread, random.nextDouble(), random.nextDouble());
     };
   }
 
   /** A standard normal variate by the method of Box and Muller. */
-  private static double normal(SplitMix64 random) {
-    double radius = Math.sqrt(-2 * StrictMath.log(1 - random.nextDouble()));
-    return radius * StrictMath.cos(2 * Math.PI * random.nextDouble());
+  private static double lognormal(double spread, double u, double v) {
+    double normal = Math.sqrt(-2 * StrictMath.log(1 - u)) * StrictMath.cos(2 * Math.PI * v);
+    return StrictMath.exp(spread * normal - spread * spread / 2);
+  }
+
+  /**
+   * The same as by {@link #lognormal}, rounded. The processor's own functions are quicker and may
+   * differ in the last bits: they decide unless that could round the other way.
+   */
+  private static long timesLognormal(long nanos, double spread, double u, double v) {
+    double normal = Math.sqrt(-2 * Math.log(1 - u)) * Math.cos(2 * Math.PI * v);
+    double near = nanos * Math.exp(spread * normal - spread * spread / 2);
+    long rounded = Math.round(near);
+    return Math.abs(near - (double) rounded) + near * 1e-11 < 0.5
+        ? rounded
+        : Math.round(nanos * lognormal(spread, u, v));
   }
 
   private static final class Steady extends JitterSource {
@@ -61,7 +74,12 @@ public abstract sealed class JitterSource {
 
     @Override
     public long apply(long nowNanos, long nanos) {
-      return nanos == 0 ? 0 : Math.round(nanos * factor(spec.distribution(), spec.share(), random));
+      if (nanos == 0) {
+        return 0;
+      }
+      return spec.distribution() == JitterSpec.Distribution.LOGNORMAL
+          ? timesLognormal(nanos, spec.share(), random.nextDouble(), random.nextDouble())
+          : Math.round(nanos * factor(spec.distribution(), spec.share(), random));
     }
   }
 

@@ -1,6 +1,7 @@
 package io.faultline.config;
 
 import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Page k - 1 with a probability proportional to k^-exponent, for k = 1 ... P: page 0 is the hottest
@@ -46,6 +47,8 @@ public record Zipf(double exponent) implements PatternSpec {
     private final double integralAtFirst;
     private final double integralAtLast;
     private final double acceptedDistance;
+    private int beforeTable = 2 * SmoothTable.PIECES;
+    private @Nullable SmoothTable table;
 
     Draw(int pages, double exponent, SplitMix64 random) {
       this.pages = pages;
@@ -58,14 +61,37 @@ public record Zipf(double exponent) implements PatternSpec {
 
     @Override
     public int next() {
+      if (table == null && --beforeTable == 0) {
+        table = new SmoothTable(drawn -> inverseIntegral(spread(drawn)));
+      }
       while (true) {
-        double u = integralAtLast + random.nextDouble() * (integralAtFirst - integralAtLast);
+        double drawn = random.nextDouble();
+        int sure = table == null ? 0 : sureRank(table.near(drawn));
+        if (sure > 0) {
+          return sure - 1;
+        }
+        double u = spread(drawn);
         double x = inverseIntegral(u);
         long rank = Math.max(1, Math.min(pages, (long) (x + 0.5)));
         if (rank - x <= acceptedDistance || u >= integral(rank + 0.5) - weight((double) rank)) {
           return (int) (rank - 1);
         }
       }
+    }
+
+    private double spread(double drawn) {
+      return integralAtLast + drawn * (integralAtFirst - integralAtLast);
+    }
+
+    /** The rank that is accepted at once whatever the table's error is; 0 if there is none. */
+    private int sureRank(double x) {
+      int rank = (int) (x + 0.5);
+      double error = x * SmoothTable.ERROR;
+      return rank <= pages
+              && x + error < rank + 0.5
+              && rank - x + error < Math.min(0.5, acceptedDistance)
+          ? rank
+          : 0;
     }
 
     // StrictMath, so that a run is the same on every JDK.

@@ -18,7 +18,11 @@ class TebibyteCampaignTest {
   @Test
   void aTenthOfATebibyteFitsIntoAHeapOfEightGibibytes() throws Exception {
     try (Program run =
-        Program.start(directory.resolve("log"), List.of("-Xmx8g"), "run", "tebibyte")) {
+        Program.start(
+            directory.resolve("log"),
+            List.of("-Xmx8g", "-XX:TieredStopAtLevel=4"),
+            "run",
+            "tebibyte")) {
       assertThat(run.exitCode()).as(run.said()).isZero();
     }
   }

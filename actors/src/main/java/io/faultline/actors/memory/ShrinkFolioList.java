@@ -43,7 +43,10 @@ final class ShrinkFolioList {
   private final Vmstat vmstat;
   private final LruPolicy lru;
   private final CpuCosts costs;
-  private final Kernel kernel;
+
+  /** The outcome of a page under writeback. */
+  private final Outcome underWriteback;
+
   private final JitterSource jitter;
   private final VirtualClock clock;
   private final ActorRef<SwapAreasMessage> swapAreas;
@@ -65,7 +68,9 @@ final class ShrinkFolioList {
     this.vmstat = state.vmstat();
     this.lru = lru;
     this.costs = outside.costs();
-    this.kernel = outside.kernel();
+    Kernel kernel = outside.kernel();
+    this.underWriteback =
+        KernelRule.RECLAIM_ACTIVATES_WRITEBACK.in(kernel) ? Outcome.ACTIVATE : Outcome.KEEP;
     this.jitter = outside.jitter();
     this.clock = outside.clock();
     this.swapAreas = outside.swapAreas();
@@ -130,7 +135,7 @@ final class ShrinkFolioList {
         settle(job, i, job.agingActive ? Outcome.DEACTIVATE : Outcome.FREED);
       } else if (frames.writeback(frame) && !job.agingActive) {
         noteUnderWriteback(job);
-        settle(job, i, underWriteback());
+        settle(job, i, underWriteback);
       } else if (frames.vma(frame) == Frames.NONE) {
         if (job.agingActive) {
           settle(job, i, Outcome.DEACTIVATE);
@@ -160,11 +165,6 @@ final class ShrinkFolioList {
           .tell(new Age(job.number, part.frames(), part.pages(), lookAround, pastBatch));
     }
     endBatchIfSettled(job);
-  }
-
-  /** The outcome of a page under writeback. */
-  private Outcome underWriteback() {
-    return KernelRule.RECLAIM_ACTIVATES_WRITEBACK.in(kernel) ? Outcome.ACTIVATE : Outcome.KEEP;
   }
 
   /** After a scan that met only such pages, kswapd counts them, and rests at the end of a scan. */
@@ -357,7 +357,7 @@ final class ShrinkFolioList {
           } else {
             frames.unmapped(frame);
           }
-          settle(job, index, underWriteback());
+          settle(job, index, underWriteback);
         }
         case BUSY -> {
           if (job.newEntries[index] != SwapEntry.NONE) {

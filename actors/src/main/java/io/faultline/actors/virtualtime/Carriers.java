@@ -57,6 +57,14 @@ abstract sealed class Carriers permits SingleCarrier, ParallelCarriers {
   /** Fires a timer later; only on a carrier. */
   abstract void schedule(long delayNanos, Timer timer);
 
+  /** A timer that is not waiting. */
+  TellTimer freeTimer() {
+    return new TellTimer();
+  }
+
+  /** A timer has done its work. */
+  void fired(Timer timer) {}
+
   abstract void unschedule(Timer timer);
 
   abstract Hold hold();
@@ -105,7 +113,9 @@ abstract sealed class Carriers permits SingleCarrier, ParallelCarriers {
   final void moveTo(long instant) {
     now = instant;
     do {
-      timers.poll().fire();
+      Timer due = timers.poll();
+      due.fire();
+      fired(due);
     } while (timers.nextAt() == instant);
   }
 

@@ -22,6 +22,7 @@ final class SingleCarrier extends Carriers {
 
   private boolean ended;
   private long turns;
+  private @Nullable TellTimer spare;
   private @Nullable Runnable running;
 
   SingleCarrier(RunQueue queue, long tasksPerInstant) {
@@ -56,6 +57,21 @@ final class SingleCarrier extends Carriers {
   @Override
   void schedule(long delayNanos, Timer timer) {
     timers.add(Math.addExact(now(), delayNanos), timer);
+  }
+
+  @Override
+  TellTimer freeTimer() {
+    TellTimer free = spare;
+    spare = null;
+    return free == null ? new TellTimer() : free;
+  }
+
+  /** Most messages that were due lead to one that is due later. */
+  @Override
+  void fired(Timer timer) {
+    if (timer instanceof TellTimer done) {
+      spare = done;
+    }
   }
 
   @Override

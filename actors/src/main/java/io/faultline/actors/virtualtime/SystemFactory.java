@@ -10,6 +10,8 @@ import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigValueFactory;
 import java.net.MalformedURLException;
 import java.net.URL;
+import java.util.Collections;
+import java.util.Enumeration;
 import java.util.Objects;
 
 /**
@@ -57,9 +59,22 @@ final class SystemFactory {
   /** Resolved once: it is the same for every machine. What Akka has for sweeps is left out. */
   private static final Config COMPLETE =
       FIXED
+          .withValue("akka.version", ConfigValueFactory.fromAnyRef(akka.Version.current()))
           .withFallback(reference(ActorSystem.class))
           .withFallback(reference(akka.actor.ActorSystem.class))
           .resolve();
+
+  /**
+   * Finds classes, and lists no resources. For each machine Akka would read the manifest of every
+   * jar, and check the settings against those of all its modules: half of a machine's start.
+   */
+  private static final ClassLoader CLASSES_ALONE =
+      new ClassLoader(SystemFactory.class.getClassLoader()) {
+        @Override
+        public Enumeration<URL> getResources(String name) {
+          return Collections.emptyEnumeration();
+        }
+      };
 
   static {
     // machines that start at the same time would each hold a class of Akka's log that the other
@@ -85,8 +100,7 @@ final class SystemFactory {
     Config config =
         COMPLETE.withValue(RuntimeRegistry.KEY, ConfigValueFactory.fromAnyRef(runtimeId));
     ActorSystemSetup setup =
-        ActorSystemSetup.create(
-            BootstrapSetup.create(config).withClassloader(SystemFactory.class.getClassLoader()));
+        ActorSystemSetup.create(BootstrapSetup.create(config).withClassloader(CLASSES_ALONE));
     return ActorSystem.create(guardian, name, setup);
   }
 }

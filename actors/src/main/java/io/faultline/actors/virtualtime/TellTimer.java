@@ -1,20 +1,24 @@
 package io.faultline.actors.virtualtime;
 
 import akka.actor.typed.ActorRef;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
-/** A message to be told later. */
-final class TellTimer<T> extends Timer {
+/** A message to be told later. Nobody cancels one, so it can be set again once it has fired. */
+final class TellTimer extends Timer {
 
-  private final ActorRef<T> receiver;
-  private final T message;
+  private @Nullable ActorRef<Object> receiver;
+  private @Nullable Object message;
 
-  TellTimer(ActorRef<T> receiver, T message) {
-    this.receiver = receiver;
-    this.message = message;
+  @SuppressWarnings("unchecked") // it is told this message alone
+  <T> TellTimer set(ActorRef<T> whom, T what) {
+    receiver = (ActorRef<Object>) whom;
+    message = what;
+    return this;
   }
 
   @Override
   void fire() {
-    receiver.tell(message);
+    Objects.requireNonNull(receiver).tell(message);
   }
 }

@@ -282,7 +282,7 @@ public final class VirtualRuntime implements VirtualClock, AutoCloseable {
   @Override
   public <T> void tellAfter(long delayNanos, ActorRef<T> receiver, T message) {
     if (delayNanos > 0) {
-      carriers.schedule(delayNanos, new TellTimer<>(receiver, message));
+      carriers.schedule(delayNanos, carriers.freeTimer().set(receiver, message));
     } else if (delayNanos == 0) {
       receiver.tell(message);
     } else {

@@ -1,0 +1,52 @@
+package io.faultline.config;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.stream.IntStream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What makes draws quicker leaves each of them as it was. */
+class QuickDrawsTest {
+
+  @ParameterizedTest
+  @CsvSource({
+    "1,1",
+    "7,0.001",
+    "1000,0.5",
+    "131072,0.9",
+    "131072,1",
+    "50000,1.3",
+    "1000000000,0.99",
+    "1000000000,2",
+    "500,10"
+  })
+  void aLongWalkByZipfIsLikeManyThatAreTooShortForATable(int pages, double exponent) {
+    AccessPattern whole = new Zipf(exponent).walk(pages, new SplitMix64(5));
+    SplitMix64 shared = new SplitMix64(5);
+    for (int part = 0; part < 300; part++) {
+      AccessPattern brief = new Zipf(exponent).walk(pages, shared);
+      assertThat(thousand(whole)).isEqualTo(thousand(brief));
+    }
+  }
+
+  private static int[] thousand(AccessPattern pattern) {
+    return IntStream.generate(pattern::next).limit(1000).toArray();
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {3, 50_000, 3_600_000_000_000L})
+  void lognormalTimesAreThoseOfStrictMath(long nanos) {
+    JitterSource jitter =
+        JitterSource.of(new JitterSpec(JitterSpec.Distribution.LOGNORMAL, 2, 0, 0), 9);
+    SplitMix64 random = new SplitMix64(9);
+    for (int i = 0; i < 100_000; i++) {
+      double normal =
+          Math.sqrt(-2 * StrictMath.log(1 - random.nextDouble()))
+              * StrictMath.cos(2 * Math.PI * random.nextDouble());
+      assertThat(jitter.apply(0, nanos))
+          .isEqualTo(Math.round(nanos * StrictMath.exp(2 * normal - 2)));
+    }
+  }
+}
