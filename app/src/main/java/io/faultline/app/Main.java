@@ -95,7 +95,7 @@ public final class Main implements Callable<Integer> {
   }
 
   /** The program as a command line that has not been given its arguments. */
-  static CommandLine commandLine() {
+  public static CommandLine commandLine() {
     return commandLine(COMMANDS);
   }
 

@@ -3,7 +3,7 @@ package io.faultline.app.console;
 import java.util.Objects;
 import picocli.CommandLine.IVersionProvider;
 
-/** The version that the jar's manifest states. */
+/** The version that the jar's manifest states, and the commit that the launcher names. */
 public final class Version implements IVersionProvider {
 
   /**
@@ -12,12 +12,18 @@ public final class Version implements IVersionProvider {
    */
   public static final int RESULTS = 2;
 
+  /** Set by the launcher; empty where the sources were not under git. */
+  private static final String COMMIT = "faultline.commit";
+
   @Override
   public String[] getVersion() {
-    return new String[] {"faultline " + number()};
+    String commit = System.getProperty(COMMIT, "");
+    return new String[] {
+      "faultline " + number() + (commit.isEmpty() ? "" : " (commit " + commit + ")")
+    };
   }
 
-  /** The version without the program's name. */
+  /** The version without the program's name and the commit. */
   public static String number() {
     return Objects.requireNonNullElse(
         Version.class.getPackage().getImplementationVersion(), "unpackaged");

@@ -2,7 +2,7 @@ package io.faultline.app.recorded;
 
 import java.nio.file.Path;
 
-/** The source tree that the program was built from. */
+/** The source tree, or the package, which has the recordings at the same place. */
 final class Checkout {
 
   /** Set by the launcher. */

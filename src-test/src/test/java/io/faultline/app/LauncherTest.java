@@ -1,0 +1,182 @@
+package io.faultline.app;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * What the launcher decides, with scripts in the place of Java and Maven. The real packages are
+ * tried by packaging/check.
+ */
+@DisabledOnOs(OS.WINDOWS) // the launcher is a shell script
+class LauncherTest {
+
+  private static final Path LAUNCHER = Path.of("../faultline");
+  private static final String LOAD = "-XX:AOTCache=";
+  private static final String INSTALLED = "a package/bin/faultline";
+  private static final String CLONED = "a clone/faultline";
+
+  @TempDir private Path directory;
+  private final Map<String, String> environment = new HashMap<>();
+
+  @BeforeEach
+  void aPackageARuntimeAndAHome() throws IOException {
+    directory = directory.toRealPath();
+    write(INSTALLED, Files.readString(LAUNCHER));
+    write("a package/lib/commit", "0123abc\n");
+    write("a package/lib/app.jar", "PK");
+    runtime("java", "25.0.3");
+    environment.put("JAVA_HOME", directory.resolve("java").toString());
+    environment.put("HOME", Files.createDirectory(directory.resolve("my home")).toString());
+    environment.put("PATH", directory.resolve("maven") + ":" + System.getenv("PATH"));
+  }
+
+  @Test
+  void aPackageNeedsNoCompilerAndKnowsItsFolderAndCommitThroughALink() throws Exception {
+    Files.createSymbolicLink(directory.resolve("link"), Path.of(INSTALLED));
+
+    assertThat(launched("link").out().lines())
+        .contains(
+            "-Dfaultline.home=" + directory.resolve("a package"), "-Dfaultline.commit=0123abc");
+  }
+
+  @Test
+  void aRuntimeInThePackageGoesBeforeJavaHome() throws Exception {
+    runtime("a package/runtime", "25.0.3");
+
+    assertThat(launched(INSTALLED).out()).startsWith(directory + "/a package/runtime/bin/java\n");
+  }
+
+  @Test
+  void aRuntimeThatIsTooOldIsNamed() throws Exception {
+    runtime("java", "11.0.2");
+
+    Typed run = launched(INSTALLED);
+
+    assertThat(run.exitCode()).isEqualTo(2);
+    assertThat(run.err()).hasLineCount(1).contains("too old", "Java runtime 17");
+  }
+
+  @Test
+  void theStartUpArchiveIsTheUsersAndIsReplacedWithTheJars() throws Exception {
+    Path first = archive(INSTALLED);
+    Files.setLastModifiedTime(directory.resolve("a package/lib/app.jar"), FileTime.fromMillis(0));
+
+    assertThat(archive(INSTALLED)).startsWith(directory.resolve("my home/.cache/faultline"));
+    assertThat(first).doesNotExist();
+    try (Stream<Path> files = Files.list(directory.resolve("a package/lib"))) {
+      assertThat(files).hasSize(2);
+    }
+  }
+
+  @Test
+  void aShippedArchiveMovesWithItsPackageAndIsForOneJavaAlone() throws Exception {
+    Path made = archive(INSTALLED);
+    Files.move(made, directory.resolve("a package/lib").resolve(made.getFileName()));
+    Files.move(directory.resolve("a package"), directory.resolve("moved"));
+
+    assertThat(archive("moved/bin/faultline")).startsWith(directory.resolve("moved/lib"));
+    runtime("java", "25.0.4");
+    assertThat(archive("moved/bin/faultline")).startsWith(directory.resolve("my home"));
+  }
+
+  @Test
+  void withoutAHomeItRunsWithoutAnArchiveAndSaysNothing() throws Exception {
+    Files.delete(directory.resolve("my home"));
+
+    Typed run = launched(INSTALLED);
+
+    assertThat(run.out()).contains("io.faultline.app.Main").doesNotContain(LOAD);
+    assertThat(run.err()).isEmpty();
+    assertThat(directory.resolve("my home")).doesNotExist();
+  }
+
+  @Test
+  void sourcesWithoutGitAreBuiltOnceWithProgress() throws Exception {
+    sourcesBuiltBy(
+        """
+        echo '[INFO] Building Faultline app 0.2.0        [8/8]'
+        seq 50 | sed 's/^/[INFO] Downloaded from central: /'
+        mkdir -p app/target/quick/lib && touch app/target/quick/a.jar app/target/quick/lib/b.jar
+        """);
+
+    Typed first = launched(CLONED);
+
+    assertThat(first.err()).contains("[8/8] Faultline app\n", "50 files of libraries fetched");
+    assertThat(first.out().lines()).contains("-Dfaultline.commit=");
+    assertThat(launched(CLONED)).isEqualTo(new Typed(0, first.out(), ""));
+  }
+
+  @Test
+  void aBuildThatFailsShowsItsErrorsAndRunsNothing() throws Exception {
+    sourcesBuiltBy("echo '[INFO] Scanning'; echo '[ERROR] Main.java'; exit 1");
+
+    Typed run = launched(CLONED);
+
+    assertThat(run.exitCode()).isEqualTo(2);
+    assertThat(run.err()).contains("[ERROR] Main.java", "build failed").doesNotContain("Scanning");
+    assertThat(run.out()).isEmpty();
+  }
+
+  private void sourcesBuiltBy(String maven) throws IOException {
+    write(CLONED, Files.readString(LAUNCHER));
+    write("a clone/pom.xml", "");
+    write("java/bin/javac", "");
+    write("maven/mvn", "#!/bin/sh\n" + maven);
+  }
+
+  /** One that prints its arguments, and writes an archive where it is asked to. */
+  private void runtime(String folder, String version) throws IOException {
+    write(folder + "/release", "JAVA_VERSION=\"" + version + "\"\n");
+    write(
+        folder + "/bin/java",
+        """
+        #!/bin/sh
+        for word in "$0" "$@"; do
+          echo "$word"
+          case $word in -XX:AOTCacheOutput=*) echo classes >"${word#*=}" ;; esac
+        done
+        """);
+  }
+
+  private void write(String name, String text) throws IOException {
+    Path file = directory.resolve(name);
+    Files.createDirectories(file.getParent());
+    Files.writeString(file, text);
+    Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwx------"));
+  }
+
+  private Path archive(String launcher) throws IOException, InterruptedException {
+    List<String> options =
+        launched(launcher).out().lines().filter(l -> l.startsWith(LOAD)).toList();
+    assertThat(options).hasSize(1);
+    return Path.of(options.get(0).substring(LOAD.length()));
+  }
+
+  private Typed launched(String launcher) throws IOException, InterruptedException {
+    Path out = directory.resolve("out");
+    Path err = directory.resolve("err");
+    ProcessBuilder builder =
+        new ProcessBuilder("sh", launcher, "--version")
+            .directory(directory.toFile())
+            .redirectOutput(out.toFile())
+            .redirectError(err.toFile());
+    builder.environment().clear();
+    builder.environment().putAll(environment);
+    int exitCode = builder.start().waitFor();
+    return new Typed(exitCode, Files.readString(out), Files.readString(err));
+  }
+}
