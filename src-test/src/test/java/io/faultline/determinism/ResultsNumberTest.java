@@ -30,7 +30,7 @@ class ResultsNumberTest {
 
   /** The number, and the SHA-256 of the figures of these presets at their test size. */
   private static final String RESULTS =
-      "2 172eb6dee5033a3f0b086ca5cab9f2a50efbe2e52337ec9df4b809ee197d29f3";
+      "2 d5a3da031dda6093bb70e68bf63921857feebc7f8f1cc0719527a202652221cb";
 
   @Test
   void otherResultsHaveAnotherNumber() throws NoSuchAlgorithmException {

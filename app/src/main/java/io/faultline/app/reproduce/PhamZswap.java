@@ -26,7 +26,7 @@ public final class PhamZswap implements Reproduction {
               + " the published user time and swap-ins of the column neither, and to"
               + " nothing else.",
           List.of(
-              LeastSquaresFit.Parameter.count("builds.make.pages", 24_875, 1_000),
+              LeastSquaresFit.Parameter.count("builds.make.revisits", 1_850, 100),
               LeastSquaresFit.Parameter.nanos("builds.make.cpu", 1_790_000_000, 1_000_000)),
           scale ->
               twoGigabytes().cells(scale).stream()
@@ -111,9 +111,10 @@ public final class PhamZswap implements Reproduction {
     return List.of(
         "published are averages of " + AVERAGED + " runs, and emulated averages of as many seeds",
         "the build's processes are assumptions, one set for all schemes and both tables: how much CPU"
-            + " time and memory they take is set by the column "
+            + " time they take and how often they go back to their memory is set by the column "
             + BASELINE
-            + " of pham-2g; how many run at a time and how local their accesses are was chosen with"
+            + " of pham-2g; their number, size and files, and how local their accesses are, were"
+            + " chosen with"
             + " all columns of both tables in sight",
         "counting every swap-in should change little here: the shrinker is asked at least once for"
             + " 32 pages reclaimed and each time uses the counter up, which then holds a few"

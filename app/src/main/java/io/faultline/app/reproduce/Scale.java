@@ -2,18 +2,20 @@ package io.faultline.app.reproduce;
 
 import io.faultline.config.BuildSpec;
 import io.faultline.config.Experiment;
+import io.faultline.config.FileSpec;
 import io.faultline.config.GroupSpec;
 import io.faultline.config.ObjectSpec;
 import io.faultline.config.ProcessSpec;
 import io.faultline.config.SwapAreaSpec;
+import io.faultline.config.TaskSpec;
 import io.faultline.config.VmaSpec;
 import java.util.ArrayList;
 import java.util.List;
 
 /**
  * By how much the page counts of an experiment are divided: memory, limits, the image of a
- * hibernation, swap areas, VMAs, objects, and what each process of a build works on and how long.
- * Accesses follow where they are stated as passes.
+ * hibernation, swap areas, VMAs, objects, files, how often a task repeats, and what each process of
+ * a build works on and how long. Accesses follow where they are stated as passes.
  *
  * @param divisor at least 1
  */
@@ -58,6 +60,20 @@ public record Scale(int divisor) {
         settings.add(
             "processes." + process.name() + ".vmas." + vma.name() + ".pages=" + count(vma.pages()));
       }
+      for (TaskSpec task : process.tasks()) {
+        if (task.life().repeat() > 1) {
+          settings.add(
+              "processes."
+                  + process.name()
+                  + ".tasks."
+                  + task.name()
+                  + ".repeat="
+                  + count(task.life().repeat()));
+        }
+      }
+    }
+    for (FileSpec file : full.files()) {
+      settings.add("files." + file.name() + ".size=" + size(file.pages()));
     }
     for (ObjectSpec object : full.objects()) {
       settings.add("objects." + object.name() + ".pages=" + count(object.pages()));
@@ -76,7 +92,7 @@ public record Scale(int divisor) {
     return settings;
   }
 
-  private int count(int pages) {
+  private long count(long pages) {
     return Math.max(1, pages / divisor);
   }
 
