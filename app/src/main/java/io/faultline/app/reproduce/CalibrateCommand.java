@@ -71,7 +71,7 @@ public final class CalibrateCommand implements Callable<Integer> {
             commandLine.getErr(), "runs at most", calibration.mostRuns(), emulator::runsDone)) {
       calibrated = calibration.calibrate(emulator, divided);
     }
-    String text = calibrated.render(divided);
+    String text = calibrated.render(reproduction.name(), divided);
     if (file == null) {
       commandLine.getOut().print(text);
       commandLine.getOut().flush();

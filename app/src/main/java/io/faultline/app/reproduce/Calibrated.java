@@ -40,15 +40,16 @@ public record Calibrated(
   /**
    * As a file to be included by a preset: the parameters, and in comments how they were found.
    *
+   * @param name of the reproduction that was asked for; several may share a calibration
    * @param scale of the runs
    */
-  public String render(Scale scale) {
+  public String render(String name, Scale scale) {
     StringBuilder text = new StringBuilder();
     String size =
         scale.isFull()
             ? ""
             : " NOT FULL SCALE: page counts were divided by " + scale.divisor() + ".";
-    wrapped(description + size)
+    wrapped("Written by faultline calibrate " + name + ". " + description + size)
         .lines()
         .forEach(line -> text.append("# ").append(line).append('\n'));
     text.append("#\n");

@@ -54,7 +54,7 @@ public final class Khlebnikov2012 implements Reproduction {
   public Optional<Calibration> calibration() {
     return Optional.of(
         new LeastSquaresFit(
-                "Written by faultline calibrate khlebnikov-2012. Fitted by least squares on the"
+                "Fitted by least squares on the"
                     + " relative errors to the published pswpin, pswpout, pgmajfault and real time"
                     + " of the columns RA=0 and RA=3, and to nothing else.",
                 List.of(

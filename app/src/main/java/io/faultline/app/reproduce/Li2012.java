@@ -122,7 +122,7 @@ public final class Li2012 implements Reproduction {
   public Optional<Calibration> calibration() {
     return Optional.of(
         new LeastSquaresFit(
-            "Written by faultline calibrate li-2012. The drive's time for the first page of a read"
+            "The drive's time for the first page of a read"
                 + " is fitted to one published time, that of li-2012; no other was looked at here.",
             List.of(LeastSquaresFit.Parameter.nanos("devices.ssd.read", 500_000, 10_000)),
             this::cells));

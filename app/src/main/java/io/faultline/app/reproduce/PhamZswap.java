@@ -22,7 +22,7 @@ public final class PhamZswap implements Reproduction {
 
   private static final Calibration FIT =
       new LeastSquaresFit(
-          "Written by faultline calibrate pham-2g. Fitted by least squares on the relative errors to"
+          "Fitted by least squares on the relative errors to"
               + " the published user time and swap-ins of the column neither, and to"
               + " nothing else.",
           List.of(

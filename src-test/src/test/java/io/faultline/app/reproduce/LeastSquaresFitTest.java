@@ -52,8 +52,8 @@ class LeastSquaresFitTest {
     assertThat(calibrated.residuals())
         .hasSize(2)
         .allSatisfy(residual -> assertThat(residual.relative()).isBetween(-0.02, 0.02));
-    assertThat(calibrated.render(Scale.FULL))
-        .startsWith("# Two times\n")
+    assertThat(calibrated.render("a-table", Scale.FULL))
+        .startsWith("# Written by faultline calibrate a-table. Two times\n")
         .contains("machine.cpu.costs");
   }
 }
