@@ -5,11 +5,14 @@
  *   swapload check KEY=VALUE... ACTOR...  says what is wrong with a run, without doing it
  *   swapload probe                        places the kprobes that see the windows; says what it could not place
  *   swapload swapon DEVICE                with the priority that all areas of the runs have
- *   swapload run KEY=VALUE... ACTOR...    one run; the keys and actors stand in docs/record-your-own.md
+ *   swapload run KEY=VALUE... ACTOR...    one run; the keys and actors stand in README.md
  *   swapload split TEXT                   prints the words of a text, quoted for a shell
  *
  * The parent stays in the root group. The processes of the workload move to the group "t" before they allocate, so that
  * only they are reclaimed. All measuring is done by the parent.
+ *
+ * Windows are computed in functions that the compiler inlines, so there is no symbol to probe: the kprobe goes on the
+ * instruction that stores the window. If it does not see one for every call, windows are left out and counters kept.
  */
 #define _GNU_SOURCE
 #include <dirent.h>

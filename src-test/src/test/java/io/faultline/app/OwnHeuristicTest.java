@@ -181,7 +181,7 @@ class OwnHeuristicTest {
   private static String block(String kind) {
     try {
       String page = Files.readString(PAGE, StandardCharsets.UTF_8);
-      var matcher = Pattern.compile("(?s)```" + kind + "\n(.*?)```").matcher(page);
+      var matcher = Pattern.compile("(?s)```" + kind + "[^\n]*\n(.*?)```").matcher(page);
       assertThat(matcher.find()).as("a block of " + kind + " in " + PAGE).isTrue();
       return matcher.group(1);
     } catch (IOException e) {

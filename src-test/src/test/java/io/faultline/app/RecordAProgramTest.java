@@ -25,7 +25,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class RecordAProgramTest {
 
   private static final Path TOOLS = Path.of("../tools/record").toAbsolutePath().normalize();
-  private static final Path PAGE = Path.of("../docs/record-your-own.md");
+  private static final Path KEYS = TOOLS.resolve("README.md");
+  private static final Path COLUMNS = Path.of("src/test/resources/recordings/README.md");
 
   @TempDir private Path directory;
 
@@ -152,13 +153,13 @@ class RecordAProgramTest {
 
   @Test
   void thePageExplainsEveryKeyAndColumnOfAProgram() throws IOException {
-    String page = Files.readString(PAGE);
+    String page = Files.readString(COLUMNS);
     String source = Files.readString(TOOLS.resolve("program.c"));
     int end = source.indexOf("NULL}", source.indexOf("keys[] = {"));
     String keys = source.substring(source.indexOf("keys[] = {"), end);
     String columns = source.substring(source.indexOf("int drive_program"));
 
-    assertThat(names("\"([a-z_0-9]+)\"", keys)).hasSize(10).allSatisfy(in(page));
+    assertThat(names("\"([a-z_0-9]+)\"", keys)).hasSize(10).allSatisfy(in(Files.readString(KEYS)));
     assertThat(names(" cell\\(\"([a-z_0-9]+)\"", columns)).hasSize(5).allSatisfy(in(page));
     assertThat(names("\"((?:trace|majflt|user_s|output)2?)\"", columns))
         .hasSize(8)

@@ -19,8 +19,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Traces of 40 000 references to 2048 pages under exact LRU, with the experiment of
- * docs/exact-lru.md. An LRU of a few lines says what misses.
+ * Traces of 40 000 references to 2048 pages under exact LRU, with the experiment of docs/traces.md.
+ * An LRU of a few lines says what misses.
  */
 class ExactLruTest {
 
@@ -57,10 +57,10 @@ class ExactLruTest {
   private void missesWhatAnExactLruMisses(IntUnaryOperator pattern, String... settings)
       throws IOException {
     int[] references = IntStream.range(0, REFERENCES).map(pattern).toArray();
-    String page = Files.readString(Path.of("../docs/exact-lru.md"));
+    String page = Files.readString(Path.of("../docs/traces.md"));
     String experiment =
-        page.substring(page.indexOf("```hocon") + 8, page.lastIndexOf("```"))
-            .replace("FILE", "\"" + written(references) + "\"");
+        page.split("```hocon exact.conf", -1)[1].split("```", -1)[0].replace(
+            "sort.trace", "\"" + written(references) + "\"");
     for (int size : new int[] {24, 1000, 2000, 2048}) {
       String[] all = Arrays.copyOf(settings, settings.length + 1);
       all[settings.length] = "groups.cache.memory-max=" + 4 * size + "KiB";

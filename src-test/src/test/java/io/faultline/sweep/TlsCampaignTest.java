@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The example of {@code docs/sweeps.md}: nodes that show each other certificates. */
+/** The example of {@code docs/cluster.md}: nodes that show each other certificates. */
 @Tag("campaign")
 class TlsCampaignTest {
 
@@ -28,8 +28,8 @@ class TlsCampaignTest {
 
   /** A fenced block of the section on TLS. */
   private static String block(int number) throws IOException {
-    String page = Files.readString(Path.of("..", "docs", "sweeps.md"));
-    String section = page.substring(page.indexOf("### TLS"));
+    String page = Files.readString(Path.of("..", "docs", "cluster.md"));
+    String section = page.substring(page.indexOf("## TLS"));
     String[] parts = section.split(FENCE, -1);
     String block = parts[2 * number + 1];
     return block.substring(block.indexOf('\n') + 1);

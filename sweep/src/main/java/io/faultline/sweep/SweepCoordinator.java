@@ -42,6 +42,10 @@ import org.slf4j.LoggerFactory;
  *
  * <p>There is one sweep at a time. Behind {@link SweepDesk}, which answers questions while this
  * reads its journal.
+ *
+ * <p>Results that come while others are written are written together, as one event. Its memory and
+ * its snapshots have a bit a point. Events are never deleted, so a snapshot that cannot be read
+ * costs time alone.
  */
 final class SweepCoordinator extends EventSourcedBehavior<SweepMessage, SweepEvent, SweepState> {
 

@@ -18,6 +18,9 @@ import java.util.StringJoiner;
 /**
  * The database that a coordinator's journal lies in: H2 in a directory, for one process at a time,
  * or PostgreSQL, where coordinators may move from host to host.
+ *
+ * <p>H2's file grows with the commits: what one replaces is kept for 45 s, since until then a disk
+ * may not have it. That is up to 25 kB a point where each result is a commit of its own.
  */
 public final class SweepJournal {
 

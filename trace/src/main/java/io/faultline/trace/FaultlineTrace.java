@@ -9,6 +9,8 @@ import java.util.Map;
 /**
  * Faultline's own format, version 1, which {@code tools/trace} writes: lines of text, then blocks
  * of one process each with accesses and events as varints.
+ *
+ * <p>tools/trace/README.md specifies it.
  */
 final class FaultlineTrace implements TraceFormat {
 

@@ -21,7 +21,14 @@ import picocli.CommandLine.Spec;
     description = {
       "Measures how fast Faultline is on this machine, on one core: the time is that of the one"
           + " thread that emulates, and of the collector that it waits for.",
-      "Each figure is the median of several rounds. See docs/performance.md."
+      "Each figure is the median of several rounds. See docs/performance.md.",
+      "",
+      "Major faults: random reads of 256 MiB under a limit of 64 MiB, window 1.",
+      "Pages swapped in, swap-cache hits: the same in sequence, windows of 8 and 32.",
+      "Resident touches: the same with all pages in memory.",
+      "Messages: one goes round eight actors. PHOLD: 1024 actors, an event each.",
+      "By the wall clock: Akka's dispatcher, starts of machines with two tasks, and",
+      "points of a sweep that take no time, for 64 workers."
     },
     sortOptions = false,
     footer = {"", "Ends with 0, with 1 if something went wrong, with 2 if the input is wrong."})

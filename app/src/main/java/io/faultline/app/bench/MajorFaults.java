@@ -6,6 +6,9 @@ import io.faultline.config.Experiment;
 /**
  * Major faults with a window of one page: random reads of 256 MiB under a limit of 64 MiB, so that
  * three reads in four are faults, each with its share of reclaim.
+ *
+ * <p>Much of a fault is waiting for memory: these pages have 3 MB of page table, slots and frames,
+ * more than a core's cache.
  */
 public final class MajorFaults {
 

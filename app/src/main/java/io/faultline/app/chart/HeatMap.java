@@ -10,7 +10,11 @@ import org.jfree.chart.renderer.LookupPaintScale;
 import org.jfree.chart.renderer.xy.XYBlockRenderer;
 import org.jfree.data.xy.DefaultXYZDataset;
 
-/** A matrix of counts: the larger, the darker. */
+/**
+ * A matrix of counts: the larger, the darker.
+ *
+ * <p>Shades follow the square root of the count, so that a few can be told from none.
+ */
 public final class HeatMap {
 
   private static final int DARK = 5;

@@ -12,6 +12,9 @@ import org.jfree.data.xy.XYIntervalSeriesCollection;
 /**
  * A swap area from its first slot at the top left to its last at the bottom right, coloured by
  * whose pages the slots hold.
+ *
+ * <p>A cell is free if half of its slots are, and has a VMA's colour if two thirds of its pages are
+ * of that VMA.
  */
 public final class SlotMap {
 

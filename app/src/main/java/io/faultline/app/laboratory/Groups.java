@@ -5,6 +5,8 @@ import java.util.Arrays;
 /**
  * A distribution as a histogram, cut in two where it has a hollow.
  *
+ * <p>Otsu's threshold finds the two groups.
+ *
  * @param first lower end of the first bin
  * @param width of a bin
  * @param counts by bin

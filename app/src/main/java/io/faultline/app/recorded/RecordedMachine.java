@@ -12,7 +12,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** The experiment that repeats a recorded run. */
+/**
+ * The experiment that repeats a recorded run.
+ *
+ * <p>The multi-generational LRU of 6.12.117 is not that of 6.8, nor is 6.1.192's that of 6.1: they
+ * spare neither pages that came back soon nor pages under writeback. The primer's pages are charged
+ * in batches of 64 and can be reclaimed, so they are no smaller limit.
+ */
 final class RecordedMachine {
 
   private static final Pattern STRIDE = Pattern.compile("str([1-9][0-9]{0,8})");

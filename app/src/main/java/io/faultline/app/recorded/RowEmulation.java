@@ -25,7 +25,15 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Emulates one recorded run as often as asked and compares. */
+/**
+ * Emulates one recorded run as often as asked and compares.
+ *
+ * <p>A layout is not all that a push-out leaves. The multi-generational LRU notes where young pages
+ * lie dense, and each page remembers the generation it was evicted from; without these a random
+ * reader takes up to 1.9 % too many faults. So memory is pushed out on a second machine first. A
+ * hot start is hot by pages, not by hits: the primer's last window reaches into the region, so a
+ * run begins by reading what the recording's driver read, uncounted.
+ */
 final class RowEmulation {
 
   /** Above this difference between a hot and a cold start it matters which one the run had. */

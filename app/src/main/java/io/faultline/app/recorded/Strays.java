@@ -5,6 +5,9 @@ import java.util.List;
 /**
  * Pages on swap besides the regions.
  *
+ * <p>{@code d_pswpin} says how many a swapoff found. Those that it missed are in the trace with
+ * their slots; the others came in windows, from slots beside those.
+ *
  * @param injected pages that threads fault on in a trace, each by a task of its own
  * @param belowRegion entries of pages that a swapoff finds before a region
  * @param aboveRegion and of those behind it

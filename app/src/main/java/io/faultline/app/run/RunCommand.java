@@ -73,7 +73,7 @@ public final class RunCommand implements Callable<Integer> {
       names = "--events",
       paramLabel = "FILE",
       description =
-          "Write every event, a line of JSON each (see docs/events.md): some 100 MB for a second of"
+          "Write every event, a line of JSON each (see docs/formats.md): some 100 MB for a second of"
               + " mixed, of a trace gigabytes. For explain and diff.")
   private @Nullable String events;
 

@@ -46,7 +46,7 @@ final class NodeOptions {
   @Option(
       names = "--akka-config",
       paramLabel = "FILE",
-      description = "Settings of Akka's in HOCON, over Faultline's; for TLS, see docs/sweeps.md.")
+      description = "Settings of Akka's in HOCON, over Faultline's; for TLS, see docs/cluster.md.")
   private @Nullable String more;
 
   /** Nodes to join; empty if none was named. */

@@ -16,7 +16,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.openjdk.jol.info.GraphLayout;
 
-/** What {@code docs/memory.md} says an emulated page takes. */
+/** What {@code docs/performance.md} says an emulated page takes. */
 class BytesOfAPageTest {
 
   /** So many that what does not grow with them is below a hundredth of a byte each. */
@@ -32,18 +32,19 @@ class BytesOfAPageTest {
   }
 
   private static double documented(String kind) throws IOException {
-    List<String> rows =
-        Files.readAllLines(Path.of("..", "docs", "memory.md")).stream()
-            .filter(line -> line.startsWith("| " + kind + " |"))
+    List<List<String>> rows =
+        Files.readAllLines(Path.of("..", "docs", "performance.md")).stream()
+            .dropWhile(line -> !line.startsWith("| a page "))
+            .map(line -> List.of(line.split(" ?\\| ?", -1)))
             .toList();
-    assertThat(rows).as(kind).hasSize(1);
-    return Double.parseDouble(rows.get(0).split("\\|", -1)[2].strip());
+    assertThat(rows.get(0)).containsOnlyOnce(kind);
+    return Double.parseDouble(rows.get(2).get(rows.get(0).indexOf(kind)));
   }
 
   @Test
   void ofAnAddressSpace() throws IOException {
     assertThat(bytes(new PageTable(0, PAGES, 1)))
-        .isCloseTo(documented("of an address space, populated or not"), within(0.1));
+        .isCloseTo(documented("of address space"), within(0.1));
   }
 
   @Test
@@ -53,8 +54,7 @@ class BytesOfAPageTest {
     for (int i = 0; i < PAGES; i++) {
       frames.allocate(0);
     }
-    assertThat(bytes(frames) + inSwapCache)
-        .isCloseTo(documented("of memory, once it has been used"), within(0.1));
+    assertThat(bytes(frames) + inSwapCache).isCloseTo(documented("of used memory"), within(0.1));
   }
 
   @Test
@@ -68,13 +68,12 @@ class BytesOfAPageTest {
   void ofADevice() throws IOException {
     DeviceQueue<Object> queue = new DeviceQueue<>(new NullBlk(1000), (at, nanos) -> nanos, 16);
     queue.layOut(PAGES - 1, 1);
-    assertThat(bytes(queue))
-        .isCloseTo(documented("of a device, up to the highest that was written"), within(0.1));
+    assertThat(bytes(queue)).isCloseTo(documented("of a device"), within(0.1));
   }
 
   @Test
   void ofZswap() throws IOException {
     assertThat(bytes(new ZswapEntries(new int[] {PAGES})))
-        .isCloseTo(documented("of a swap area, with zswap"), within(0.1));
+        .isCloseTo(documented("more with zswap"), within(0.1));
   }
 }

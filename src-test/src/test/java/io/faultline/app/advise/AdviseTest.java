@@ -29,8 +29,11 @@ class AdviseTest {
   void theAnswerToAQuestionStandsInTheDocs(String question) throws IOException {
     Typed typed = Typed.typed("advise", question);
     assertThat(typed.exitCode()).as(typed.err()).isZero();
+    String answer = typed.out().substring(0, typed.out().indexOf("From "));
+    String saidOnceForAll = "Nobody is surely slower for it.\n";
+    assertThat(answer).contains(saidOnceForAll);
     assertThat(Files.readString(Path.of("../docs/questions.md")))
-        .contains(typed.out().substring(0, typed.out().indexOf("From ")).indent(4));
+        .contains(answer.replace(saidOnceForAll, "").indent(4));
   }
 
   @Test

@@ -11,14 +11,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** What README.md shows is what the program prints now, and what was recorded. */
@@ -27,8 +24,8 @@ class ReadmeTest {
   private static final Path README = Path.of("../README.md");
   private static final Path RUNS = Path.of("src/test/resources/recordings/runs.csv");
 
-  /** One task of a run: its major faults, its calls by window, the hits that they took. */
-  private record Share(long majorFaults, SortedMap<Integer, Long> windows, long hits) {
+  /** One task of a run: its calls by window, the hits that they took. */
+  private record Share(SortedMap<Integer, Long> windows, long hits) {
 
     String callsFrom(int window) {
       return Figures.percent(sum(windows.tailMap(window)), sum(windows));
@@ -41,7 +38,7 @@ class ReadmeTest {
 
   @Test
   void theOutputShownIsWhatTheProgramPrints() throws IOException {
-    String shown = Files.readString(README).split("```", -1)[1];
+    String shown = Files.readString(README).split("```text", -1)[1].split("```", -1)[0];
 
     Typed run = typed("run", "mixed");
 
@@ -54,24 +51,17 @@ class ReadmeTest {
   @Test
   void theNumbersBesideItAreThoseOfTheRunAndOfTheRecordings() throws IOException {
     List<String> shown =
-        Files.readString(README)
-            .lines()
-            .filter(line -> line.startsWith("| "))
-            .limit(names().size())
-            .toList();
+        Files.readString(README).lines().filter(line -> line.startsWith("| ")).limit(4).toList();
 
     Recording old = recorded("6.1/smp2/b-cluster_hdd-pc3-p1s1r-r");
     Recording recent = recorded("6.12/smp2/b-cluster_hdd-pc3-p1s1r-r");
-    List<List<String>> columns =
-        List.of(names(), emulated(), column("Linux 6.1", old), column("Linux 6.12", recent));
+    List<List<String>> rows =
+        List.of(names(), emulated(), cells("Linux 6.1", old), cells("Linux 6.12", recent));
 
     assertThat(shown)
         .as("the table in README.md")
         .containsExactlyElementsOf(
-            IntStream.range(0, names().size())
-                .mapToObj(row -> columns.stream().map(column -> column.get(row)))
-                .map(cells -> cells.collect(Collectors.joining(" | ", "| ", " |")))
-                .toList());
+            rows.stream().map(cells -> "| " + String.join(" | ", cells) + " |").toList());
   }
 
   private static List<String> lines(String block) {
@@ -80,21 +70,17 @@ class ReadmeTest {
 
   private static List<String> names() {
     return List.of(
-        "counted",
+        "counted by",
         "`pgmajfault`",
         "`pswpin`",
         "`swap_ra`",
         "`swap_ra_hit`",
-        "hit ratio",
-        "p1.seq: major faults",
-        "p1.seq: calls with a window of 8",
-        "p1.seq: hits spent",
-        "p2.rnd: major faults",
-        "p2.rnd: calls with a window of 2 or more",
+        "p1.seq: windows of 8",
+        "p2.rnd: of 2 or more",
         "p2.rnd: hits spent");
   }
 
-  private static List<String> column(
+  private static List<String> cells(
       String title, Function<VmstatItem, Long> counter, Share sequential, Share random) {
     List<String> cells = new ArrayList<>(List.of(title));
     for (VmstatItem item :
@@ -102,22 +88,14 @@ class ReadmeTest {
             VmstatItem.PGMAJFAULT, VmstatItem.PSWPIN, VmstatItem.SWAP_RA, VmstatItem.SWAP_RA_HIT)) {
       cells.add(String.valueOf(counter.apply(item)));
     }
-    cells.add(
-        Figures.percent(counter.apply(VmstatItem.SWAP_RA_HIT), counter.apply(VmstatItem.SWAP_RA)));
     cells.addAll(
-        Arrays.asList(
-            String.valueOf(sequential.majorFaults()),
-            sequential.callsFrom(8),
-            String.valueOf(sequential.hits()),
-            String.valueOf(random.majorFaults()),
-            random.callsFrom(2),
-            String.valueOf(random.hits())));
+        List.of(sequential.callsFrom(8), random.callsFrom(2), String.valueOf(random.hits())));
     return cells;
   }
 
   private static List<String> emulated() {
     JsonNode summary = typed("run", "mixed", "--format", "json").json();
-    return column(
+    return cells(
         "Faultline",
         item -> summary.at("/vmstat/" + item.kernelName()).longValue(),
         share(summary.at("/tasks/0")),
@@ -130,8 +108,7 @@ class ReadmeTest {
         .properties()
         .forEach(
             window -> windows.put(Integer.valueOf(window.getKey()), window.getValue().longValue()));
-    return new Share(
-        task.get("pgmajfault").longValue(), windows, task.get("hitsSpent").longValue());
+    return new Share(windows, task.get("hitsSpent").longValue());
   }
 
   private static Recording recorded(String run) {
@@ -141,15 +118,13 @@ class ReadmeTest {
         .orElseThrow();
   }
 
-  private static List<String> column(String title, Recording row) {
+  private static List<String> cells(String title, Recording row) {
     Companions companions = new Companions(RUNS);
-    return column(title, row::counter, share(row, companions, 0), share(row, companions, 1));
+    return cells(title, row::counter, share(row, companions, 0), share(row, companions, 1));
   }
 
   private static Share share(Recording row, Companions companions, int actor) {
     return new Share(
-        companions.majorFaults(row, actor).orElseThrow(),
-        companions.windows(row, actor).orElseThrow(),
-        companions.hits(row, actor).orElseThrow());
+        companions.windows(row, actor).orElseThrow(), companions.hits(row, actor).orElseThrow());
   }
 }

@@ -26,7 +26,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RecordYourOwnTest {
 
   private static final Path TOOLS = Path.of("../tools/record");
-  private static final Path PAGE = Path.of("../docs/record-your-own.md");
+  private static final Path KEYS = TOOLS.resolve("README.md");
+  private static final Path COLUMNS = Path.of("src/test/resources/recordings/README.md");
   private static final String RECORDED = "src/test/resources/recordings-own/";
 
   /** One task, pages on swap at the start, no zswap: nothing is left to chance. */
@@ -73,7 +74,7 @@ class RecordYourOwnTest {
 
   @Test
   void thePageExplainsEveryColumn() throws IOException {
-    String page = Files.readString(PAGE);
+    String page = Files.readString(COLUMNS);
     String header = Files.readAllLines(Path.of(RECORDED + "6.1/runs.csv")).get(0);
 
     for (String column : header.split(",", -1)) {
@@ -85,7 +86,7 @@ class RecordYourOwnTest {
 
   @Test
   void thePageExplainsEveryKeyOfARun() throws IOException {
-    String page = Files.readString(PAGE);
+    String page = Files.readString(KEYS);
     String program = Files.readString(TOOLS.resolve("swapload.c"));
     String keys = between(program, "keys[] = {", "\"out\"");
 
