@@ -82,7 +82,7 @@ public final class ValidateCommand implements Callable<Integer> {
   @Parameters(
       arity = "0..1",
       paramLabel = "RUNS.csv",
-      description = "The recorded runs. Default: those in the checkout.")
+      description = "The recorded runs. Default: those that come with Faultline.")
   private @Nullable String file;
 
   @Option(

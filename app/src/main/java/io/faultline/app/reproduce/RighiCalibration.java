@@ -38,7 +38,7 @@ final class RighiCalibration implements Calibration {
 
   @Override
   public String description() {
-    return "Written by faultline calibrate righi-page-cluster. The times per page (allocate), per"
+    return "The times per page (allocate), per"
         + " request (base) and per slot that a window visits (window-slot), and the pauses of the task"
         + " beside swapoff, are fitted to the four"
         + " published times of the fixed window at page-cluster 1, 2, 4 and 8, and that of a lookup"
