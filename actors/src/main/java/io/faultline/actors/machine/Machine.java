@@ -237,7 +237,7 @@ public final class Machine {
 
   /** The run ends where no message is under way: only there is conservation a question. */
   private void onQuiescent(VirtualRuntime runtime, Measurement measurement, long now) {
-    measurement.sample(now, runtime.deliveries());
+    measurement.sample(now, runtime);
     if (checkAlways) {
       checkNow(runtime);
     }

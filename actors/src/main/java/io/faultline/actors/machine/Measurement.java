@@ -75,9 +75,9 @@ final class Measurement {
   }
 
   /** Samples where pages lie, if that is due. */
-  void sample(long now, long deliveries) {
+  void sample(long now, VirtualRuntime runtime) {
     if (placements.due(now)) {
-      placements.sample(now, deliveries);
+      placements.sample(now, runtime.deliveries());
     }
   }
 

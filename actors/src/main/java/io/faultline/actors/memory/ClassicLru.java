@@ -321,7 +321,7 @@ final class ClassicLru implements LruPolicy {
     job.ofFiles = index >= FIRST_FILE;
     job.batchSize = 0;
     if (agingActive || job.shrinking == null) {
-      job.takeTail(frames, list, n);
+      job.takeTail(list, n);
     } else {
       while (job.batchSize < n && list.size() > 0 && job.chooses(frames, list.tail())) {
         int frame = list.tail();

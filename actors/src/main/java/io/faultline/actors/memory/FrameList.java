@@ -48,7 +48,7 @@ final class FrameList {
   }
 
   /**
-   * Cuts frames off the tail; each still says that it is on this list, until it is isolated.
+   * Cuts frames off the tail, and isolates them.
    *
    * @param count at most {@link #size}
    */
@@ -56,6 +56,8 @@ final class FrameList {
     int frame = tail;
     for (int i = 0; i < count; i++) {
       into[i] = frame;
+      frames.isolate(frame, i); // its row arrives while the next link is waited for
+
       frame = frames.previous(frame);
     }
     tail = frame;

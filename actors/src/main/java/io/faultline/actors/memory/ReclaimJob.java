@@ -198,14 +198,11 @@ final class ReclaimJob {
   }
 
   /** Makes a batch of the last frames of a list, at most {@link Memory#SWAP_CLUSTER_MAX}. */
-  void takeTail(Frames frames, FrameList list, int most) {
+  void takeTail(FrameList list, int most) {
     batchSize = Math.min(most, list.size());
     list.cutTail(batch, batchSize);
-    for (int i = 0; i < batchSize; i++) {
-      frames.isolate(batch[i], i);
-      newEntries[i] = SwapEntry.NONE;
-      outcomes[i] = Outcome.PENDING;
-    }
+    Arrays.fill(newEntries, 0, batchSize, SwapEntry.NONE);
+    Arrays.fill(outcomes, 0, batchSize, Outcome.PENDING);
   }
 
   /** Whether a frame may be isolated; a shrinking of all memory takes no more than has to go. */
