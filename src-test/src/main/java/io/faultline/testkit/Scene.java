@@ -21,6 +21,7 @@ public final class Scene implements AutoCloseable {
   private final VirtualRuntime runtime;
   private Consumer<Object> watcher = message -> {};
   private @Nullable ActorTestKit testKit;
+  private boolean closed;
 
   /** An empty stage at virtual time 0, whose actors take their turns first come, first served. */
   public Scene() {
@@ -46,6 +47,7 @@ public final class Scene implements AutoCloseable {
 
   /** Puts an actor on the stage. */
   public <T> ActorRef<T> spawn(Behavior<T> behavior, String name) {
+    requireOpen();
     return runtime.spawn(behavior, name);
   }
 
@@ -56,17 +58,20 @@ public final class Scene implements AutoCloseable {
 
   /** Tells an actor something and lets the present instant come to rest. */
   public <T> void tell(ActorRef<T> receiver, T message) {
+    requireOpen();
     runtime.inject(() -> receiver.tell(message));
     advance(0);
   }
 
   /** Lets time pass, and everything that is due meanwhile happen. */
   public void advance(long nanos) {
+    requireOpen();
     runtime.advance(Duration.ofNanos(nanos));
   }
 
   /** Lets everything happen that is left to do. */
   public void runUntilIdle() {
+    requireOpen();
     runtime.runUntilIdle();
   }
 
@@ -92,14 +97,23 @@ public final class Scene implements AutoCloseable {
    * real time, and must not answer.
    */
   public ActorTestKit testKit() {
+    requireOpen();
     if (testKit == null) {
       testKit = ActorTestKit.create("beside-the-scene");
     }
     return testKit;
   }
 
+  private void requireOpen() {
+    if (closed) {
+      throw new IllegalStateException("the scene is closed");
+    }
+  }
+
+  /** Ends the actors. Probes can still be read; to play on throws {@link IllegalStateException}. */
   @Override
   public void close() {
+    closed = true;
     runtime.close();
     if (testKit != null) {
       testKit.shutdownTestKit();

@@ -84,4 +84,19 @@ class TestKitTest {
         .content()
         .contains(page.split("```java", -1)[1].split("```", -1)[0]);
   }
+
+  @Test
+  void aClosedSceneRefusesToPlayOn() {
+    Scene scene = new Scene();
+    var probe = scene.<String>probe("probe");
+    scene.tell(probe.ref(), "early");
+    scene.close();
+
+    assertThatThrownBy(() -> scene.tell(probe.ref(), "late")).hasMessage("the scene is closed");
+    assertThatThrownBy(() -> scene.probe("other")).hasMessage("the scene is closed");
+    assertThatThrownBy(() -> scene.advance(1)).hasMessage("the scene is closed");
+    assertThatThrownBy(scene::runUntilIdle).hasMessage("the scene is closed");
+    assertThatThrownBy(scene::testKit).hasMessage("the scene is closed");
+    assertThat(probe.unread()).containsExactly("early");
+  }
 }
