@@ -81,7 +81,10 @@ final class FioOutput {
       JsonLocation at = e.getLocation();
       long line =
           text.substring(0, start.start()).lines().count() + (at == null ? 1 : at.getLineNr());
-      String cause = line >= text.lines().count() ? "ends too early" : "is damaged";
+      boolean cut =
+          e.getOriginalMessage().contains("end-of-input")
+              || (line >= text.lines().count() && !text.endsWith("}"));
+      String cause = cut ? "ends too early" : "is damaged";
       throw new ConfigError(file + ":" + line + ": the JSON " + cause, e);
     }
   }

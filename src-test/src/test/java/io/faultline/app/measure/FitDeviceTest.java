@@ -94,6 +94,8 @@ class FitDeviceTest {
     assertRefused(directory, json.substring(0, 700), "ends too early");
     assertRefused(directory, json.replace("[", "("), ":4: the JSON is damaged");
     assertRefused(directory, "{\"jobs\": []}", "has no jobs");
+    assertRefused(directory, "{\"jobs\": [],}", ":1: the JSON is damaged");
+    assertRefused(directory, "{\"jobs\": [{}", "ends too early");
     assertRefused(directory, json + json, "several reports");
     assertRefused(directory, json.replace("direct", "invalidate"), "page cache");
     assertRefused(directory, json.replace("\"error\": 0", "\"error\": 5"), "error 5");
