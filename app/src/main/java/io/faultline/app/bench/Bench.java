@@ -44,9 +44,11 @@ public final class Bench {
     rounds(
         "akkaDispatcherMessagesPerSecond",
         new DefaultDispatcherRing(quick ? 2_000_000 : 10_000_000));
-    rounds("pholdEventsPerSecond", new Phold(quick ? 1_000_000 : 4_000_000));
+    long pholdEvents = quick ? 1_000_000 : 4_000_000;
+    rounds("pholdEventsPerSecond", new Phold(pholdEvents));
     rounds("machineStartsPerSecond", new MachineStarts());
     rounds("sweepPointsPerSecond", new SweepPoints(quick ? 50_000 : 200_000));
+    rounds("plainLoopPholdEventsPerSecond", new PlainLoopPhold(pholdEvents));
     return List.copyOf(figures);
   }
 

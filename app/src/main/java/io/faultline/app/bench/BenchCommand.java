@@ -27,6 +27,7 @@ import picocli.CommandLine.Spec;
       "Pages swapped in, swap-cache hits: the same in sequence, windows of 8 and 32.",
       "Resident touches: the same with all pages in memory.",
       "Messages: one goes round eight actors. PHOLD: 1024 actors, an event each.",
+      "Plain loop: the same PHOLD on a priority queue, without actors.",
       "By the wall clock: Akka's dispatcher, starts of machines with two tasks, and",
       "points of a sweep that take no time, for 64 workers."
     },

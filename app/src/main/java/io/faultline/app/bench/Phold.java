@@ -14,9 +14,17 @@ import java.util.List;
  */
 public final class Phold implements Workload {
 
-  private static final int ACTORS = 1024;
+  static final int ACTORS = 1024;
   private static final long LOOKAHEAD_NANOS = 1_000;
   private static final double MEAN_NANOS = 1_000_000;
+
+  /**
+   * What a run came to.
+   *
+   * @param round what it took
+   * @param endNanos the virtual time of its last event
+   */
+  record Outcome(Round round, long endNanos) {}
 
   private record Event(long number) {}
 
@@ -33,6 +41,10 @@ public final class Phold implements Workload {
 
   @Override
   public Round round() {
+    return run().round();
+  }
+
+  Outcome run() {
     Stopwatch stopwatch = new Stopwatch();
     try (VirtualRuntime runtime = VirtualRuntime.named("phold").start()) {
       List<ActorRef<Event>> all = new ArrayList<>();
@@ -46,8 +58,14 @@ public final class Phold implements Workload {
           });
       stopwatch.start();
       runtime.run(() -> all.forEach(each -> each.tell(new Event(0))));
-      return stopwatch.stop(events);
+      return new Outcome(stopwatch.stop(events), runtime.now());
     }
+  }
+
+  /** Draws the time from an event to the one that it causes. */
+  static long delayNanos(SplitMix64 random) {
+    double exponential = -Math.log(1 - random.nextDouble());
+    return LOOKAHEAD_NANOS + (long) (MEAN_NANOS * exponential);
   }
 
   private static final class LogicalProcess extends MachineActor<Event> {
@@ -70,11 +88,8 @@ public final class Phold implements Workload {
         runtime.stop();
         return;
       }
-      double exponential = -Math.log(1 - random.nextDouble());
       runtime.tellAfter(
-          LOOKAHEAD_NANOS + (long) (MEAN_NANOS * exponential),
-          all.get(random.nextBelow(ACTORS)),
-          new Event(event.number() + 1));
+          delayNanos(random), all.get(random.nextBelow(ACTORS)), new Event(event.number() + 1));
     }
   }
 }
