@@ -143,6 +143,9 @@ final class ProcessReader {
     if (TraceReader.isTrace(section)) {
       return TraceReader.process(name, section, group);
     }
+    if (section.has("start")) {
+      throw section.error("start", "is a key of each task here: tasks.NAME.start");
+    }
     List<VmaSpec> vmas = new ArrayList<>();
     vmas(section)
         .forEach(

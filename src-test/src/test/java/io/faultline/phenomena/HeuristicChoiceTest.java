@@ -183,8 +183,9 @@ class HeuristicChoiceTest {
 
   private static Stream<Arguments> whatCannotBeDone() {
     return Stream.of(
-        arguments(NoPage.class, "a window of 0 pages, and it is a power of two from 1 to 8"),
-        arguments(ThreePages.class, "a window of 3 pages, and it is a power of two from 1 to 8"),
+        arguments(NoPage.class, "a window of 0 pages, but it must be a power of two from 1 to 8"),
+        arguments(
+            ThreePages.class, "a window of 3 pages, but it must be a power of two from 1 to 8"),
         arguments(
             FarStride.class, "a stride of -9223372036854775808 pages, and it is at most 2^62"),
         arguments(

@@ -116,7 +116,7 @@ public final class ReadaheadStatistics extends MachineActor<ReadaheadMessage> {
       throw new IllegalStateException(
           "the heuristic chose a window of "
               + window
-              + " pages, and it is "
+              + " pages, but it must be "
               + (placed ? "" : "a power of two ")
               + "from 1 to "
               + largest);

@@ -183,7 +183,7 @@ enum Knob {
     }
     if (COMPRESSION.in(advised).startsWith("zram")) {
       lines.add(
-          "cat > /etc/systemd/zram-generator.conf <<END\n[zram0]\nzram-size = ram * %s / 100\ncompression-algorithm = %s\nswap-priority = 32767\nEND"
+          "# needs systemd-zram-generator, and replaces its settings\ncat > /etc/systemd/zram-generator.conf <<END\n[zram0]\nzram-size = ram * %s / 100\ncompression-algorithm = %s\nswap-priority = 32767\nEND"
               .formatted(SIZE.in(advised), compressor));
       lines.add("systemctl daemon-reload\nsystemctl restart systemd-zram-setup@zram0");
     } else if (!onZram(stated).isEmpty() && onZram(advised).isEmpty()) {
