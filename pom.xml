@@ -72,6 +72,17 @@
       </dependency>
       <dependency><groupId>at.yawk.lz4</groupId><artifactId>lz4-java</artifactId><version>1.15.0</version></dependency>
       <dependency><groupId>com.typesafe.akka</groupId><artifactId>akka-persistence-testkit_${scala.binary.version}</artifactId><version>${akka.version}</version></dependency>
+      <dependency>
+        <groupId>com.typesafe.akka</groupId>
+        <artifactId>akka-http-core_${scala.binary.version}</artifactId>
+        <version>10.5.3</version>
+      </dependency>
+      <!-- the charts of the page; Routes and app/src/page/package.json name this version too -->
+      <dependency>
+        <groupId>org.webjars.npm</groupId>
+        <artifactId>uplot</artifactId>
+        <version>1.6.30</version>
+      </dependency>
       <dependency><groupId>com.lightbend.akka</groupId><artifactId>akka-persistence-jdbc_${scala.binary.version}</artifactId><version>5.2.1</version></dependency>
       <!-- what Akka 2.8.5 was built with; its libraries ask for several -->
       <dependency><groupId>org.scala-lang</groupId><artifactId>scala-library</artifactId><version>2.13.11</version></dependency>
@@ -208,6 +219,9 @@
                       <includes>
                         <!-- spelled out, so that changing the property alone does not move the pin -->
                         <include>com.typesafe.akka:*:[2.8.5]</include>
+                        <!-- the HTTP for Akka 2.8, under Apache-2.0 since October 2026 -->
+                        <include>com.typesafe.akka:akka-http-core_2.13:[10.5.3]</include>
+                        <include>com.typesafe.akka:akka-parsing_2.13:[10.5.3]</include>
                         <!-- the one for Akka 2.8, under Apache-2.0 since 2026-02-21 -->
                         <include>com.lightbend.akka:akka-persistence-jdbc_2.13:[5.2.1]</include>
                       </includes>

@@ -20,6 +20,7 @@ import io.faultline.app.recorded.ValidateCommand;
 import io.faultline.app.reproduce.CalibrateCommand;
 import io.faultline.app.reproduce.ReproduceCommand;
 import io.faultline.app.run.RunCommand;
+import io.faultline.app.serve.ServeCommand;
 import io.faultline.app.sweeps.NodeCommand;
 import io.faultline.app.sweeps.SweepCommand;
 import io.faultline.app.sweeps.SweepReportCommand;
@@ -55,6 +56,7 @@ public final class Main implements Callable<Integer> {
       List.of(
           RunCommand.class,
           AdviseCommand.class,
+          ServeCommand.class,
           ListCommand.class,
           ShowCommand.class,
           ValidateCommand.class,

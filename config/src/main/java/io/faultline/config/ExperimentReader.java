@@ -96,6 +96,15 @@ public final class ExperimentReader {
    * @throws ConfigError if it cannot be read wholly or has a syntax error
    */
   public static ExperimentReader file(Path file) {
+    return file(file, other -> {});
+  }
+
+  /**
+   * The same for who may not read every file.
+   *
+   * @param guard sees each included file and each trace before it is read, and throws to refuse it
+   */
+  public static ExperimentReader file(Path file, Consumer<Path> guard) {
     String text = textOf(file);
     if (text.isBlank()) {
       throw new ConfigError(file + " is empty");
@@ -104,7 +113,9 @@ public final class ExperimentReader {
     Set<Path> files = new LinkedHashSet<>(Set.of(file));
     Config located =
         TraceReader.located(
-            parseFile(file, files::add), directory == null ? Path.of("/") : directory);
+            parseFile(file, guard.andThen(files::add)),
+            directory == null ? Path.of("/") : directory);
+    TraceReader.files(located).forEach(guard);
     return new ExperimentReader(
         nameOf(file),
         file.toString(),
@@ -229,6 +240,12 @@ public final class ExperimentReader {
   /** The file that was read and those that it includes; some of them may not exist. */
   public Set<Path> files() {
     return Set.copyOf(origin.files());
+  }
+
+  /** The key under which a process was stated: its name, or that of what it is a copy of. */
+  public String keyOf(ProcessSpec process) {
+    String key = "processes." + process.name();
+    return layered().hasPath(key) ? key : key.substring(0, key.lastIndexOf('-'));
   }
 
   /**

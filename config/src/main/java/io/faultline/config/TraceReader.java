@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeSet;
 
 /** Reads a process that is a recorded program. */
 final class TraceReader {
@@ -159,5 +160,22 @@ final class TraceReader {
     return experiment.withValue(
         ConfigUtil.joinPath("processes", process, KEY),
         ConfigValueFactory.fromAnyRef(absolute).withOrigin(file.origin()));
+  }
+
+  /** The files that an experiment names as traces, standard input too. */
+  static List<Path> files(Config experiment) {
+    List<Path> files = new ArrayList<>();
+    if (experiment.root().get("processes") instanceof ConfigObject processes) {
+      for (String name : new TreeSet<>(processes.keySet())) {
+        ConfigValue file =
+            processes.get(name) instanceof ConfigObject process ? process.get(KEY) : null;
+        if (file != null
+            && file.unwrapped() != null
+            && !file.unwrapped().toString().startsWith(EXAMPLE)) {
+          files.add(ExperimentReader.pathOf(file.unwrapped().toString()));
+        }
+      }
+    }
+    return files;
   }
 }

@@ -34,7 +34,10 @@ record DocumentedPage(String name, List<Command> commands, Map<String, String> f
     QUICK,
     /** With {@code -Dfaultline.test.long=true}: "takes minutes". */
     LONG,
-    /** Never: "needs" root, a guest, a drive or several hosts. */
+    /**
+     * Never: "needs" root, a guest, a drive or several hosts; or serves the page, which has its own
+     * test.
+     */
     NEEDS_MORE,
     /** By .ci/run: it clones, builds or packs. */
     BUILD
@@ -47,7 +50,7 @@ record DocumentedPage(String name, List<Command> commands, Map<String, String> f
       if (line.matches("(mvn |git clone |packaging/).*")) {
         return Kind.BUILD;
       }
-      if (line.matches(".* # needs (root|a guest|a drive|several hosts).*")) {
+      if (line.matches(".* # (needs (root|a guest|a drive|several hosts)|runs until Ctrl-C).*")) {
         return Kind.NEEDS_MORE;
       }
       return line.contains(" # takes minutes") ? Kind.LONG : Kind.QUICK;

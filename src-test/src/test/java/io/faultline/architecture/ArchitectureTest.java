@@ -78,6 +78,7 @@ class ArchitectureTest {
                 "bench",
                 "measure",
                 "catalogue",
+                "serve",
                 "")) // Main, which nobody uses
         .check(PRODUCTION);
   }

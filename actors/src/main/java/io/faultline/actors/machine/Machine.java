@@ -37,6 +37,8 @@ public final class Machine {
   private @Nullable DecisionLog decisions;
   private @Nullable EventHash eventHash;
   private @Nullable EventLog eventLog;
+  private @Nullable Spectator spectator;
+  private boolean measuring;
   private boolean checkAlways;
   private boolean mapSlots;
   private volatile boolean finished;
@@ -151,7 +153,13 @@ public final class Machine {
   /** Logs every delivery, every hit and every window decision. */
   public Machine withEventLog(EventLog log) {
     eventLog = log;
-    state.logTo(log);
+    state.logTo(log::counter);
+    return this;
+  }
+
+  /** Lets somebody watch, which changes nothing of the run. Not together with an event log. */
+  public Machine watchedBy(Spectator somebody) {
+    spectator = somebody;
     return this;
   }
 
@@ -241,7 +249,8 @@ public final class Machine {
     if (checkAlways) {
       checkNow(runtime);
     }
-    if (finished) {
+    boolean seenEnough = measuring && spectator != null && !spectator.atRest(now, finished);
+    if (finished || seenEnough) {
       runtime.stop();
     }
   }
@@ -273,6 +282,11 @@ public final class Machine {
         measurement.begin(runtime.now(), runtime.deliveries());
         if (!turns.isEmpty()) {
           cpus.tell(new CpusMessage.TakeTurns());
+        }
+        measuring = true;
+        if (spectator != null) {
+          spectator.begins(runtime.now(), new MachineView(state));
+          state.logTo(spectator::counter);
         }
         onMeasuring.run();
       }

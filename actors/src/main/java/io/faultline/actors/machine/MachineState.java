@@ -4,8 +4,8 @@ import io.faultline.actors.cpu.CpuTime;
 import io.faultline.actors.memory.MemoryState;
 import io.faultline.actors.memory.Watermarks;
 import io.faultline.actors.observe.DecisionLog;
-import io.faultline.actors.observe.EventLog;
 import io.faultline.actors.observe.HitLedger;
+import io.faultline.actors.observe.LedgerListener;
 import io.faultline.actors.observe.LedgerRows;
 import io.faultline.actors.observe.LedgerSums;
 import io.faultline.actors.observe.Vmstat;
@@ -42,6 +42,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -379,12 +380,13 @@ final class MachineState {
   }
 
   /** Has every hit and every decision logged from now on, by the name of the actor that counts. */
-  void logTo(EventLog log) {
+  void logTo(BiFunction<String, LedgerRows, LedgerListener> ofCounter) {
     for (int scope = 0; scope < scopes.all.size(); scope++) {
-      scopes.all.get(scope).ledger().logTo(log, scopes.name(scope));
+      scopes.all.get(scope).ledger().logTo(ofCounter.apply(scopes.name(scope), ledgerRows));
     }
     if (vmasDecide()) {
-      vmas.subList(0, firstObject).forEach(vma -> vma.ledger().logTo(log, "vma-" + vma.name()));
+      vmas.subList(0, firstObject)
+          .forEach(vma -> vma.ledger().logTo(ofCounter.apply("vma-" + vma.name(), ledgerRows)));
     }
   }
 

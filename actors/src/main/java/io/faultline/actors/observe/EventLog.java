@@ -64,7 +64,7 @@ public final class EventLog implements DeliveryListener {
   }
 
   /** What hears of one counter. */
-  LedgerListener counter(String actor, LedgerRows rows) {
+  public LedgerListener counter(String actor, LedgerRows rows) {
     return new LedgerListener() {
       @Override
       public void hit(long nanos, int earner, int provider, int left) {

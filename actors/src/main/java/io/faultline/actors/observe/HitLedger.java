@@ -98,13 +98,9 @@ public final class HitLedger {
     now = virtualNanos;
   }
 
-  /**
-   * Has every hit and every decision logged from now on.
-   *
-   * @param counter the counter's owner, as the log names it
-   */
-  public void logTo(EventLog log, String counter) {
-    listener = log.counter(counter, rows);
+  /** Has every hit and every decision logged from now on. */
+  public void logTo(LedgerListener heard) {
+    listener = heard;
     taken = new int[rows.count()];
   }
 

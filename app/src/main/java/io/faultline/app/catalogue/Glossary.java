@@ -15,12 +15,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The words of the output: the table of docs/glossary.md, which the build puts into the jar. */
-record Glossary(List<Glossary.Term> terms) {
+public record Glossary(List<Glossary.Term> terms) {
 
   /** Words that are explained together. */
-  record Term(List<String> words, String meaning) {}
+  public record Term(List<String> words, String meaning) {}
 
-  static Glossary read() {
+  public static Glossary read() {
     try (InputStream in = Glossary.class.getResourceAsStream("glossary.md")) {
       if (in == null) {
         throw new IllegalStateException("the jar lacks glossary.md");

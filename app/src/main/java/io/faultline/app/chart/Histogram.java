@@ -52,7 +52,7 @@ public final class Histogram {
       outline.add(bar.to(), (double) bar.count());
     }
     XYAreaRenderer renderer = new XYAreaRenderer(XYAreaRenderer.AREA);
-    renderer.setSeriesPaint(0, Palette.series(0));
+    renderer.setSeriesPaint(0, Palette.SEVERAL);
     renderer.setOutline(false);
     return ChartFrame.around(
         new XYPlot(new XYSeriesCollection(outline), axis, ChartFrame.axis(up, true), renderer));

@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The life of one task's windows, told in words from the events of a run. */
-final class WindowStory {
+public final class WindowStory {
 
   /** Decisions on either side that say whether a task has wide windows or narrow ones. */
   private static final int AROUND = 8;
@@ -25,8 +25,22 @@ final class WindowStory {
    * @param counter whose counter decided
    * @param taken hits that it took, by their earner
    */
-  record Decision(
+  public record Decision(
       long nanos, String counter, String task, int window, Map<String, Integer> taken) {}
+
+  /**
+   * A stretch of wide or of narrow windows.
+   *
+   * @param lost hits that the task had earned, by who spent them
+   */
+  public record Episode(
+      String task,
+      long fromNanos,
+      long toNanos,
+      boolean wide,
+      int windows,
+      double meanPages,
+      Map<String, Integer> lost) {}
 
   /**
    * A decision of the task, and what came before it.
@@ -59,7 +73,8 @@ final class WindowStory {
   private long earned;
   private int own;
 
-  WindowStory(String task) {
+  /** The story of a task that has decided nothing yet. */
+  public WindowStory(String task) {
     this.task = task;
   }
 
@@ -69,7 +84,7 @@ final class WindowStory {
   }
 
   /** Somebody's window was decided; in the order of the run. */
-  void decided(Decision decision) {
+  public void decided(Decision decision) {
     if (decision.task().equals(task)) {
       Decision before = lastOf.get(decision.counter());
       Decision miss = lastMissOf.get(decision.counter());
@@ -98,6 +113,47 @@ final class WindowStory {
   /** Tasks that have decided something. */
   List<String> tasks() {
     return List.copyOf(tasks);
+  }
+
+  /**
+   * Why the task's last window is what it is; the story forgets all decisions but what the next
+   * needs.
+   */
+  public String takeLast() {
+    String why = why(steps.get(steps.size() - 1));
+    steps.clear();
+    return why;
+  }
+
+  /** The episodes that {@link #summary} tells. */
+  public List<Episode> episodes() {
+    List<Episode> episodes = new ArrayList<>();
+    int half = half();
+    List<Integer> begins = steps.isEmpty() ? List.of() : joined(begins(half), half);
+    for (int e = 0; e < begins.size(); e++) {
+      int from = begins.get(e);
+      int to = from + length(begins, e);
+      Map<String, Integer> gone = new TreeMap<>();
+      steps
+          .subList(from, to)
+          .forEach(
+              step -> step.lost().forEach((thief, hits) -> gone.merge(thief, hits, Integer::sum)));
+      episodes.add(
+          new Episode(
+              task,
+              steps.get(from).decision().nanos(),
+              steps.get(to - 1).decision().nanos(),
+              mean(from, to) >= half,
+              to - from,
+              mean(from, to),
+              gone));
+    }
+    return episodes;
+  }
+
+  /** From this size on a window is wide. */
+  private int half() {
+    return Math.max(2, steps.stream().mapToInt(Step::window).max().orElse(1) / 2);
   }
 
   /** Decision by decision. */
@@ -169,7 +225,7 @@ final class WindowStory {
 
   /** The whole in a few lines, then in episodes of wide and narrow windows. */
   String summary() {
-    return head() + changes() + "\n" + episodes();
+    return head() + changes() + "\n" + episodesInWords();
   }
 
   private String head() {
@@ -235,8 +291,8 @@ final class WindowStory {
         lowered[1]);
   }
 
-  private String episodes() {
-    int half = Math.max(2, steps.stream().mapToInt(Step::window).max().orElse(1) / 2);
+  private String episodesInWords() {
+    int half = half();
     List<Integer> begins = joined(begins(half), half);
     StringBuilder text = new StringBuilder();
     for (int e = 0; e < begins.size(); e++) {

@@ -2,13 +2,14 @@ package io.faultline.app.run;
 
 import io.faultline.actors.observe.VmstatItem;
 import io.faultline.app.console.Figures;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
 /** What a run's readahead figures say, in plain sentences. */
-final class Findings {
+public final class Findings {
 
   /** Patterns in which one access says nothing of the next. */
   private static final Set<String> SCATTERED = Set.of("random", "zipf", "hot-cold");
@@ -155,5 +156,19 @@ final class Findings {
 
   private static long calls(Map<String, Long> windows) {
     return windows.values().stream().mapToLong(Long::longValue).sum();
+  }
+
+  /**
+   * What a page says first: the answer about a recorded program, if there is one, and the findings.
+   */
+  public static List<String> of(Summary summary) {
+    List<String> sentences = new ArrayList<>();
+    if (summary.answer() != null) {
+      AnswerText answer = new AnswerText(summary.answer());
+      sentences.add(answer.sentence());
+      sentences.addAll(answer.causes());
+    }
+    sentences.addAll(new Findings(summary, false).sentences());
+    return sentences;
   }
 }

@@ -41,11 +41,17 @@ final class LedgerTable {
 
   /** The text; empty if there is nobody but one task, or nobody read ahead. */
   String render(Terminal terminal) {
+    String words = inWords();
+    return words.isEmpty() ? "" : hits().render(terminal) + words;
+  }
+
+  /** What stands below the table. */
+  String inWords() {
     long readAhead = ledger.rows().stream().mapToLong(LedgerSummary.Row::readAhead).sum();
     if (ledger.rows().size() < 2 || readAhead == 0) {
       return "";
     }
-    return hits().render(terminal) + sentences(readAhead);
+    return sentences(readAhead);
   }
 
   private List<String> names() {

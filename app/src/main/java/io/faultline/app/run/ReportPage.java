@@ -5,6 +5,9 @@ import io.faultline.app.console.Figures;
 import io.faultline.app.console.Markup;
 import io.faultline.app.console.Terminal;
 import io.faultline.app.console.TextTable;
+import io.faultline.config.Experiment;
+import io.faultline.config.MachineSpec;
+import io.faultline.config.Sizes;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -20,7 +23,7 @@ import java.util.Set;
  * A run as one page that needs nothing from elsewhere: what was run, what came of it in words,
  * tables and charts. The same bytes for the same run; how long it really took is not in it.
  */
-final class ReportPage {
+public final class ReportPage {
 
   private static final String NAME = "report.html";
 
@@ -30,14 +33,17 @@ final class ReportPage {
   /** The kernel's names, which are not words. */
   private static final Set<String> NAMES = Set.of("vmstat", "zswap");
 
-  private static final String INVARIANTS = "invariants";
-
   private final Summary summary;
+  private final Experiment experiment;
+  private final String command;
   private final List<Figure> figures;
   private final RunTables tables;
   private final Markup page = new Markup();
 
-  ReportPage(MachineReport report, Summary summary) {
+  /** The page of a run that mapped its slots, and of the command that gives this run. */
+  public ReportPage(MachineReport report, Summary summary, String command) {
+    this.experiment = report.experiment();
+    this.command = command;
     this.summary = summary;
     this.figures = RunFigures.of(report);
     this.tables =
@@ -53,7 +59,8 @@ final class ReportPage {
     return files;
   }
 
-  private String html() {
+  /** The page alone; to be asked once. */
+  public String html() {
     page.raw("<!DOCTYPE html>\n");
     page.open("html", "lang", "en", "xmlns", "http://www.w3.org/1999/xhtml").line();
     head();
@@ -61,9 +68,9 @@ final class ReportPage {
     header();
     page.open("main").line();
     List<RunTables.Section> sections = tables.results();
-    sections.stream().filter(section -> !comesLater(section)).forEach(this::section);
-    figures.forEach(figure -> figure(figure, sections));
-    sections.stream().filter(section -> section.title().equals(INVARIANTS)).forEach(this::section);
+    figures.forEach(this::figure);
+    sections.stream().filter(section -> !isCharted(section)).forEach(this::section);
+    whatWasRun();
     return page.close().close().close().line().render();
   }
 
@@ -81,39 +88,73 @@ final class ReportPage {
     page.open("header").line();
     page.element("h1", summary.experiment()).line();
     page.open("ul", "class", "findings").line();
-    if (summary.answer() != null) {
-      AnswerText answer = new AnswerText(summary.answer());
-      page.element("li", answer.sentence()).line();
-      answer.causes().forEach(cause -> page.element("li", cause).line());
-    }
-    new Findings(summary, false)
-        .sentences()
-        .forEach(sentence -> page.element("li", sentence).line());
+    Findings.of(summary).forEach(sentence -> page.element("li", sentence).line());
     page.close().line();
-    pin().addTo(page);
+    page.element("pre", command, "class", "command").line();
     page.open("nav", "aria-label", "Charts").open("ul");
     for (Figure figure : figures) {
       page.open("li").element("a", figure.title(), "href", "#" + figure.id()).close();
     }
+    page.open("li").element("a", "What was run", "href", "#run").close();
     page.close().close().line().close().line();
+  }
+
+  private void whatWasRun() {
+    page.open("section", "id", "run").element("h2", "What was run").line();
+    limits(pin()).addTo(page);
+    page.open("details")
+        .element("summary", "Every setting")
+        .element("pre", experiment.render(), "class", "command")
+        .close()
+        .close()
+        .line();
+  }
+
+  private TextTable limits(TextTable table) {
+    MachineSpec machine = experiment.machine();
+    table.row("processors", machine.cpus()).row("memory", Sizes.inWords(machine.memoryPages()));
+    experiment
+        .groups()
+        .forEach(
+            group ->
+                table.row("limit of group " + group.name(), Sizes.inWords(group.memoryMaxPages())));
+    experiment
+        .swapAreas()
+        .forEach(
+            area ->
+                table.row(
+                    "swap area " + area.name(),
+                    Sizes.inWords(area.pages())
+                        + " on "
+                        + experiment.device(area.device()).model().word()));
+    return table
+        .row(
+            "zswap",
+            experiment
+                .zswap()
+                .map(
+                    zswap ->
+                        zswap.compressor().word()
+                            + ", at most "
+                            + zswap.maxPoolPercent()
+                            + " % of memory")
+                .orElse("off"))
+        .row("readahead", summary.readahead())
+        .row("vm.page-cluster", machine.pageCluster())
+        .row("vm.swappiness", machine.swappiness())
+        .row("LRU", machine.lru().word());
   }
 
   private TextTable pin() {
     return tables
-        .pin()
+        .pin(summary.experimentSha256())
         .row("virtual time", Figures.duration(summary.virtualNanos()))
         .row("messages", summary.messages())
         .row("swap faults", summary.swapFaults() + " (major and swap-cache hits)");
   }
 
-  /** Behind the charts, or within one of the same title. */
-  private boolean comesLater(RunTables.Section section) {
-    return section.title().equals(INVARIANTS)
-        || figures.stream().anyMatch(figure -> isOf(section, figure));
-  }
-
-  private static boolean isOf(RunTables.Section section, Figure figure) {
-    return figure.title().equalsIgnoreCase(section.title());
+  private boolean isCharted(RunTables.Section section) {
+    return figures.stream().anyMatch(figure -> figure.title().equalsIgnoreCase(section.title()));
   }
 
   private void section(RunTables.Section section) {
@@ -151,7 +192,7 @@ final class ReportPage {
     return title.substring(0, 1).toUpperCase(Locale.ROOT) + title.substring(1);
   }
 
-  private void figure(Figure figure, List<RunTables.Section> sections) {
+  private void figure(Figure figure) {
     page.open("section", "id", figure.id()).element("h2", figure.title()).line();
     page.element("p", figure.look()).line();
     if (!figure.keys().isEmpty()) {
@@ -164,7 +205,12 @@ final class ReportPage {
       page.close().line();
     }
     figure.drawings().forEach(drawing -> drawing(figure, drawing));
-    sections.stream().filter(section -> isOf(section, figure)).forEach(this::body);
+    if (figure.id().equals("ledger")) {
+      new LedgerTable(summary.ledger(), summary.placement(), Set.of(), true)
+          .inWords()
+          .lines()
+          .forEach(line -> page.element("p", line).line());
+    }
     page.open("p", "class", "data")
         .element("a", figure.source().file(), "href", figure.source().file());
     page.text(": " + figure.source().columns()).close().close().line();

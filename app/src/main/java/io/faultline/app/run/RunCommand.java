@@ -8,11 +8,15 @@ import io.faultline.app.console.Printing;
 import io.faultline.app.console.Progress;
 import io.faultline.app.console.ResultDirectory;
 import io.faultline.app.console.ResultFiles;
+import io.faultline.app.console.ShellWords;
 import io.faultline.app.console.Terminal;
 import io.faultline.app.events.EventsFile;
 import io.faultline.config.Experiment;
 import io.faultline.config.ExperimentReader;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -146,9 +150,26 @@ public final class RunCommand implements Callable<Integer> {
       log.keep();
     }
     if (directory != null) {
-      directory.write(files(checked, summary, new ReportPage(report, summary).files()));
+      directory.write(
+          files(checked, summary, new ReportPage(report, summary, typed(commandLine)).files()));
     }
     return exitCode;
+  }
+
+  /** What was typed, as far as it decides the run. */
+  private static String typed(CommandLine commandLine) {
+    CommandLine.ParseResult parsed = commandLine.getParseResult();
+    List<String> words =
+        new ArrayList<>(List.of("faultline", "run", parsed.matchedPositionalValue(0, "")));
+    for (String option : List.of("--set", "--memory", "--from", "--seed", "--interleaving")) {
+      if (parsed.hasMatchedOption(option)) {
+        parsed
+            .matchedOption(option)
+            .originalStringValues()
+            .forEach(value -> Collections.addAll(words, option, value));
+      }
+    }
+    return ShellWords.line(words);
   }
 
   private ExperimentReader reader() {

@@ -77,7 +77,7 @@ final class RunTables {
       section("", new AnswerText(summary.answer()).render(terminal));
     }
     section("", String.join("\n", new Findings(summary, all).sentences()) + "\n");
-    section("", pin());
+    section("", pin(summary.experimentSha256().substring(0, SHORT_HASH) + "..."));
     results();
     section("", all ? "" : leftOut());
     section("", speed());
@@ -129,13 +129,13 @@ final class RunTables {
   }
 
   /** What pins the run. */
-  TextTable pin() {
+  TextTable pin(String sha256) {
     return new TextTable()
         .left("")
         .left("")
         .row("faultline", summary.version())
         .row("experiment", summary.experiment())
-        .row("sha256", summary.experimentSha256().substring(0, SHORT_HASH) + "...")
+        .row("sha256", sha256)
         .row("kernel", summary.kernel())
         .row("seed", summary.seed())
         .row("interleaving", interleaving())

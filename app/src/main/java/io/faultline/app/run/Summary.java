@@ -259,7 +259,7 @@ public record Summary(
    *
    * @param wallNanos real duration of the measured phase
    */
-  static Summary of(MachineReport report, long wallNanos, @Nullable Answer answer) {
+  public static Summary of(MachineReport report, long wallNanos, @Nullable Answer answer) {
     Experiment experiment = report.experiment();
     return new Summary(
         Version.number(),

@@ -1,0 +1,105 @@
+package io.faultline.actors.machine;
+
+import io.faultline.actors.vma.PageTable;
+import io.faultline.actors.vma.VmaState;
+import io.faultline.actors.zswap.ZswapEntries;
+import io.faultline.protocol.SwapEntry;
+import java.util.BitSet;
+import java.util.List;
+
+/** What a {@link Spectator} can see of a machine at rest. */
+public final class MachineView {
+
+  /** Is told of pages. */
+  public interface PageVisitor {
+    /**
+     * A page that is in memory, has a slot, or both.
+     *
+     * @param entry its slot, or {@link SwapEntry#NONE}
+     * @param zswapBytes what it takes in zswap; 0 if it is not there
+     */
+    void page(int vma, boolean mapped, long entry, int zswapBytes);
+  }
+
+  private final MachineState state;
+
+  MachineView(MachineState state) {
+    this.state = state;
+  }
+
+  /** Names of the rows of the ledger: tasks, swapoffs and builds. */
+  public List<String> tasks() {
+    return state.ledgerRows.names();
+  }
+
+  /** Names of the VMAs, each after its process or build and a dot, and of the tmpfs objects. */
+  public List<String> vmas() {
+    return state.vmas.stream().map(VmaState::name).toList();
+  }
+
+  /** Requests that a device holds, waiting or in service. */
+  public int requests(int device) {
+    return state.devices.get(device).queue().unfinished();
+  }
+
+  /** Frames in use, for whatever. */
+  public long usedPages() {
+    return state.memory.frames().used();
+  }
+
+  /** Frames that hold pages of files. */
+  public long filePages() {
+    return state.memory.groups().stream()
+        .mapToLong(group -> (long) group.activeFilePages() + group.inactiveFilePages())
+        .sum();
+  }
+
+  /** Frames of zswap and zram. */
+  public long compressedPages() {
+    return state.swapCache.charges().zramPages() + (state.zswap == null ? 0 : state.zswap.pages());
+  }
+
+  /**
+   * Walks all page tables; a page that forks share is met once.
+   *
+   * @return how many ptes that were
+   */
+  public long walk(PageVisitor visitor) {
+    long ptes = 0;
+    BitSet met = new BitSet();
+    for (VmaState vma : state.vmas) {
+      PageTable table = vma.table();
+      boolean forked = table.rowPages() < table.pages();
+      ptes += table.pages();
+      for (int page = 0; page < table.pages(); page++) {
+        long entry = table.entry(page);
+        if (table.present(page) && !(forked && met.get(table.frame(page)))) {
+          if (forked) {
+            met.set(table.frame(page));
+          }
+          visitor.page(vma.vma(), true, entry, zswapBytes(entry));
+        } else if (table.swapped(page) && !(forked && hasEarlier(table, page, entry))) {
+          visitor.page(vma.vma(), false, entry, zswapBytes(entry));
+        }
+      }
+    }
+    return ptes;
+  }
+
+  private static boolean hasEarlier(PageTable table, int page, long entry) {
+    for (int pte = page % table.rowPages(); pte < page; pte += table.rowPages()) {
+      if (table.entry(pte) == entry) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private int zswapBytes(long entry) {
+    if (state.zswap == null || entry == SwapEntry.NONE) {
+      return 0;
+    }
+    int stored = state.zswap.entries().find(entry);
+    return stored == ZswapEntries.NONE ? 0 : state.zswap.entries().bytes(stored);
+  }
+}

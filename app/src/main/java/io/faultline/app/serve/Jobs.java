@@ -1,0 +1,145 @@
+package io.faultline.app.serve;
+
+import com.typesafe.config.ConfigFactory;
+import io.faultline.actors.machine.Machine;
+import io.faultline.actors.machine.MachineReport;
+import io.faultline.app.emulate.Emulator;
+import io.faultline.app.events.WindowStory;
+import io.faultline.app.laboratory.Compared;
+import io.faultline.app.laboratory.Measurement;
+import io.faultline.app.laboratory.Metrics;
+import io.faultline.app.laboratory.Sample;
+import io.faultline.app.laboratory.Sampling;
+import io.faultline.app.run.Answer;
+import io.faultline.app.run.Findings;
+import io.faultline.app.run.ReportPage;
+import io.faultline.app.run.Summary;
+import io.faultline.config.Experiment;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/** What the page has machines run for. */
+final class Jobs {
+
+  /** Work that may say how far it is, and has a result. It ends when its thread is interrupted. */
+  interface Job {
+    Object run(Consumer<Object> progress);
+  }
+
+  /**
+   * A run that is over.
+   *
+   * @param settings the experiment, key by key
+   */
+  record Finished(
+      Summary summary,
+      List<String> findings,
+      List<WindowStory.Episode> episodes,
+      boolean toldAll,
+      String command,
+      String experiment,
+      Map<String, String> settings) {}
+
+  private static final int SEEDS = 5;
+  private static final List<String> COMPARED =
+      List.of(
+          "slowest",
+          "fault-latency",
+          "pgmajfault",
+          "pswpin",
+          "pswpout",
+          "hit-ratio",
+          "ledger.crossTalk");
+
+  private Jobs() {}
+
+  /** The film as it grows, and what came of the run. */
+  static Job run(Choice choice) {
+    return progress -> {
+      Experiment experiment = choice.experiment();
+      Camera camera = new Camera(experiment, progress::accept);
+      Summary summary = summary(new Machine(experiment).watchedBy(camera).withEventHash().run());
+      String text = experiment.render();
+      Map<String, String> settings = new TreeMap<>();
+      ConfigFactory.parseString(text)
+          .entrySet()
+          .forEach(
+              key ->
+                  settings.put(
+                      key.getKey().replace("\"", ""), String.valueOf(key.getValue().unwrapped())));
+      return new Finished(
+          summary,
+          Findings.of(summary),
+          camera.episodes(),
+          camera.toldAll(),
+          choice.command(),
+          text,
+          settings);
+    };
+  }
+
+  /** {@code report.html}, as {@code run --out} writes it. */
+  static Job report(Choice choice) {
+    return progress -> {
+      MachineReport report = new Machine(choice.experiment()).withEventHash().mappingSlots().run();
+      return new ReportPage(report, summary(report), choice.command()).html();
+    };
+  }
+
+  private static Summary summary(MachineReport report) {
+    if (!report.invariantsHold()) {
+      throw new IllegalStateException("an invariant does not hold; faultline run says which");
+    }
+    Optional<MachineReport> enough =
+        Answer.asksFor(report.experiment()).map(other -> new Machine(other).run());
+    return Summary.of(report, 0, Answer.of(report, enough).orElse(null));
+  }
+
+  static Job decisions(Choice choice, long afterNanos) {
+    return progress -> Decisions.after(afterNanos, choice.experiment());
+  }
+
+  /** Whether two differ by more than chance, as {@code compare} finds it. */
+  static Job chance(Choice one, Choice other) {
+    return progress -> {
+      List<List<Map<String, Double>>> both = List.of(seeds(one), seeds(other));
+      boolean pairs = one.experiment().seed() == other.experiment().seed();
+      return COMPARED.stream()
+          .map(
+              metric ->
+                  Compared.metric(
+                      metric,
+                      List.of(Map.of("run", "A"), Map.of("run", "B")),
+                      both.stream().map(runs -> sample(metric, runs)).toList(),
+                      0,
+                      column -> pairs))
+          .toList();
+    };
+  }
+
+  private static List<Map<String, Double>> seeds(Choice choice) {
+    List<Map<String, Double>> runs = new ArrayList<>();
+    for (Experiment seeded : new Sampling(SEEDS, 1).of(choice.experiment())) {
+      Measurement.Reading reading =
+          Metrics.reading(
+              new Emulator.Trial(seeded, new Machine(seeded).run(), null), COMPARED::contains);
+      if (reading.failure() != null) {
+        throw new IllegalStateException(reading.failure());
+      }
+      runs.add(reading.figures());
+    }
+    return runs;
+  }
+
+  private static Sample sample(String metric, List<Map<String, Double>> runs) {
+    return new Sample(
+        Metrics.unit(metric),
+        runs.stream()
+            .map(run -> new double[] {run.getOrDefault(metric, Double.NaN)})
+            .toArray(double[][]::new));
+  }
+}

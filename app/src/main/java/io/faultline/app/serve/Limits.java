@@ -1,0 +1,69 @@
+package io.faultline.app.serve;
+
+import io.faultline.config.BuildSpec;
+import io.faultline.config.Experiment;
+import io.faultline.config.FileSpec;
+import io.faultline.config.Interleaving;
+import io.faultline.config.ObjectSpec;
+import io.faultline.config.ProcessSpec;
+import io.faultline.config.SwapAreaSpec;
+import io.faultline.config.VmaSpec;
+import java.time.Duration;
+
+/**
+ * What visitors may ask for.
+ *
+ * @param runs at a time
+ * @param accesses of one run
+ */
+record Limits(int runs, long accesses) {
+
+  /** A page takes some 20 bytes of the heap. */
+  static final long PAGES = 32L << 20;
+
+  static final int TASKS = 256;
+
+  /** Ends what no other limit foresees, such as a task in the background beside one that sleeps. */
+  static final Duration TIME = Duration.ofMinutes(10);
+
+  void check(Experiment experiment) {
+    if (experiment.interleaving() instanceof Interleaving.Parallel) {
+      throw new Refusal(
+          Refusal.WRONG,
+          "a run with interleaving = parallel does not repeat, so it cannot be played here");
+    }
+    long pages =
+        experiment.swapAreas().stream().mapToLong(SwapAreaSpec::pages).sum()
+            + experiment.objects().stream().mapToLong(ObjectSpec::pages).sum()
+            + experiment.files().stream().mapToLong(FileSpec::pages).sum();
+    long tasks = 0;
+    for (ProcessSpec process : experiment.processes()) {
+      pages +=
+          process.forkOf().map(experiment::process).orElse(process).vmas().stream()
+              .mapToLong(VmaSpec::pages)
+              .sum();
+      tasks += process.tasks().size();
+    }
+    for (BuildSpec build : experiment.builds()) {
+      pages += (long) build.jobs() * build.mostPages();
+      tasks += build.jobs();
+    }
+    atMost(accesses, experiment.totalAccesses(), "accesses (--most-accesses)");
+    atMost(PAGES, pages, "pages of VMAs, files and swap");
+    atMost(TASKS, tasks, "tasks");
+  }
+
+  private static void atMost(long most, long asked, String what) {
+    if (asked > most) {
+      throw new Refusal(
+          Refusal.TOO_LARGE,
+          "a run here has at most "
+              + most
+              + " "
+              + what
+              + ", and this one has "
+              + asked
+              + "; faultline run takes it");
+    }
+  }
+}

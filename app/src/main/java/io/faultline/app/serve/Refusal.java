@@ -1,0 +1,18 @@
+package io.faultline.app.serve;
+
+/** A request that is not served, with the status of HTTP and the reason in a line. */
+final class Refusal extends RuntimeException {
+
+  static final int WRONG = 400;
+  static final int FORBIDDEN = 403;
+  static final int UNKNOWN = 404;
+  static final int TOO_LARGE = 413;
+  static final int TOO_MANY = 429;
+
+  final int status;
+
+  Refusal(int status, String reason) {
+    super(reason);
+    this.status = status;
+  }
+}

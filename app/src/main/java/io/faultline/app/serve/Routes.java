@@ -1,0 +1,133 @@
+package io.faultline.app.serve;
+
+import akka.http.javadsl.model.ContentType;
+import akka.http.javadsl.model.ContentTypes;
+import akka.http.javadsl.model.HttpEntities;
+import akka.http.javadsl.model.HttpRequest;
+import akka.http.javadsl.model.HttpResponse;
+import akka.http.javadsl.model.MediaTypes;
+import akka.http.javadsl.model.Query;
+import akka.http.javadsl.model.headers.RawHeader;
+import akka.http.scaladsl.model.IllegalUriException;
+import io.faultline.app.catalogue.Glossary;
+import io.faultline.config.ConfigError;
+import io.faultline.config.Presets;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.InvalidPathException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/**
+ * What is answered to which request. It may read files, so it is not called on Akka's own threads.
+ */
+record Routes(Gate gate, Folders folders, Limits limits, Streams streams) {
+
+  record Catalogue(List<Folders.Entry> entries, List<Glossary.Term> terms) {}
+
+  private static final String CHARTS = "/META-INF/resources/webjars/uplot/1.6.30/dist/";
+
+  private static final Map<String, String> FILES =
+      Map.of(
+          "/",
+          "index.html",
+          "/page.js",
+          "page.js",
+          "/page.css",
+          "page.css",
+          "/report.css",
+          "/io/faultline/app/run/report.css",
+          "/uplot.js",
+          CHARTS + "uPlot.esm.js",
+          "/uplot.css",
+          CHARTS + "uPlot.min.css");
+
+  HttpResponse answer(HttpRequest request) {
+    return servedOrRefused(request)
+        .addHeader(
+            RawHeader.create(
+                "Content-Security-Policy",
+                "default-src 'self'; img-src data:; base-uri 'none'; frame-ancestors 'none'"))
+        .addHeader(RawHeader.create("X-Content-Type-Options", "nosniff"))
+        .addHeader(RawHeader.create("Cache-Control", "no-store"));
+  }
+
+  private HttpResponse servedOrRefused(HttpRequest request) {
+    try {
+      gate.check(request);
+      return served(request.getUri().path(), request.getUri().query());
+    } catch (Refusal refusal) {
+      return line(refusal.status, refusal);
+    } catch (ConfigError | IllegalUriException | InvalidPathException | IOException wrong) {
+      return line(Refusal.WRONG, wrong);
+    } catch (InterruptedException ending) {
+      Thread.currentThread().interrupt();
+      return HttpResponse.create().withStatus(503);
+    }
+  }
+
+  private HttpResponse served(String path, Query query) throws IOException, InterruptedException {
+    return switch (path) {
+      case "/api/catalogue" -> json(catalogue());
+      case "/api/sliders" -> json(Choice.sliders(query.getOrElse("source", ""), folders));
+      case "/api/work" -> json(FinishedWork.read(query.getOrElse("source", ""), folders));
+      case "/api/run" -> events(Jobs.run(choice(query, "")));
+      case "/api/report" -> events(Jobs.report(choice(query, "")));
+      case "/api/decisions" -> events(Jobs.decisions(choice(query, ""), after(query)));
+      case "/api/chance" -> events(Jobs.chance(choice(query, ""), choice(query, "b.")));
+      default -> file(path);
+    };
+  }
+
+  private Choice choice(Query query, String prefix) {
+    return Choice.of(key -> query.get(prefix + key), folders, limits);
+  }
+
+  private static long after(Query query) {
+    return query
+        .get("after")
+        .filter(text -> text.matches("-?[0-9]{1,18}"))
+        .map(Long::valueOf)
+        .orElseThrow(() -> new Refusal(Refusal.WRONG, "after is a whole number of nanoseconds"));
+  }
+
+  private Catalogue catalogue() throws IOException {
+    List<Folders.Entry> entries = new ArrayList<>(folders.entries());
+    Presets.QUESTIONS.forEach(
+        name -> entries.add(new Folders.Entry("question", name, Presets.description(name))));
+    Presets.names()
+        .forEach(name -> entries.add(new Folders.Entry("preset", name, Presets.description(name))));
+    return new Catalogue(entries, Glossary.read().terms());
+  }
+
+  private HttpResponse events(Jobs.Job job) throws InterruptedException {
+    return HttpResponse.create()
+        .withEntity(
+            HttpEntities.createChunked(
+                MediaTypes.TEXT_EVENT_STREAM.toContentType(), streams.start(job)));
+  }
+
+  private static HttpResponse json(Object content) {
+    return HttpResponse.create().withEntity(ContentTypes.APPLICATION_JSON, Streams.json(content));
+  }
+
+  private static HttpResponse file(String path) throws IOException {
+    String resource = FILES.get(path);
+    if (resource == null) {
+      throw new Refusal(Refusal.UNKNOWN, "there is no such page; it begins at /");
+    }
+    String kind = resource.substring(resource.lastIndexOf('.') + 1);
+    ContentType type =
+        ContentTypes.parse("text/" + (kind.equals("js") ? "javascript" : kind) + "; charset=UTF-8");
+    try (InputStream in =
+        Objects.requireNonNull(Routes.class.getResourceAsStream(resource), resource)) {
+      return HttpResponse.create().withEntity(type, in.readAllBytes());
+    }
+  }
+
+  private static HttpResponse line(int status, Exception reason) {
+    return HttpResponse.create().withStatus(status).withEntity(reason.getMessage() + "\n");
+  }
+}

@@ -1,0 +1,91 @@
+package io.faultline.app.serve;
+
+import akka.actor.typed.ActorSystem;
+import akka.actor.typed.DispatcherSelector;
+import akka.actor.typed.javadsl.Behaviors;
+import akka.http.javadsl.Http;
+import akka.http.javadsl.model.HttpRequest;
+import com.typesafe.config.ConfigFactory;
+import io.faultline.app.console.Failures;
+import io.faultline.config.ConfigError;
+import java.util.Locale;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
+
+/** Akka HTTP on one address. */
+final class Server implements AutoCloseable {
+
+  private static final String SETTINGS =
+      """
+      akka.actor.provider = local
+      akka.library-extensions = ["akka.stream.SystemMaterializer$"]
+      akka.log-dead-letters = off
+      akka.loglevel = WARNING
+      # a long trace is read before the first answer
+      akka.http.server { request-timeout = 10m, idle-timeout = 11m, server-header = "" }
+      akka.http.server.parsing.illegal-header-warnings = off
+      """;
+
+  private final ActorSystem<Void> system;
+  private final String address;
+
+  /**
+   * Listens.
+   *
+   * @param port 0 for any that is free
+   * @throws ConfigError if it cannot
+   */
+  Server(String host, int port, Folders folders, Limits limits) {
+    system =
+        ActorSystem.create(
+            Behaviors.empty(),
+            "serve",
+            ConfigFactory.parseString(SETTINGS).withFallback(ConfigFactory.defaultReference()));
+    Routes routes =
+        new Routes(
+            new Gate(host.toLowerCase(Locale.ROOT)),
+            folders,
+            limits,
+            new Streams(system, limits.runs()));
+    Executor blocking = system.dispatchers().lookup(DispatcherSelector.blocking());
+    try {
+      int bound =
+          Http.get(system)
+              .newServerAt(host, port)
+              .bind(
+                  (HttpRequest request) -> {
+                    request.discardEntityBytes(system);
+                    return CompletableFuture.supplyAsync(() -> routes.answer(request), blocking);
+                  })
+              .toCompletableFuture()
+              .join()
+              .localAddress()
+              .getPort();
+      address = "http://" + (host.contains(":") ? "[" + host + "]" : host) + ":" + bound + "/";
+    } catch (CompletionException e) {
+      close();
+      throw new ConfigError(
+          "cannot listen on "
+              + Failures.oneLine(host)
+              + ", port "
+              + port
+              + ": it is taken, or not this machine's; --port 0 takes a free one",
+          e);
+    }
+  }
+
+  String address() {
+    return address;
+  }
+
+  void awaitEnd() {
+    system.getWhenTerminated().toCompletableFuture().join();
+  }
+
+  @Override
+  public void close() {
+    system.terminate();
+    awaitEnd();
+  }
+}

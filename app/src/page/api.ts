@@ -1,0 +1,108 @@
+/** What the server says, as the records of the package `serve` have it, and how it is asked. */
+
+export type Unit = "COUNT" | "TIME" | "RATE" | "SHARE";
+export type Entry = { kind: string; source: string; description: string };
+export type Term = { words: string[]; meaning: string };
+export type Slider = { key: string; label: string; meaning: string; values: string[]; stated: string };
+export type AreaMap = { slotsPerCell: number; cells: string };
+
+/** Counts are sums since the beginning. */
+export type Frame = {
+  nanos: number;
+  calls: number[];
+  pages: number[];
+  earned: number[];
+  spent: number[][];
+  held: number[];
+  where: { memory: number[]; zswap: number[]; areas: AreaMap[] };
+};
+export type Film = { tasks: string[]; owners: string[]; devices: string[]; areas: string[]; frames: Frame[] };
+export type Decision = { nanos: number; task: string; window: number; stolen: boolean; why: string };
+export type Episode = {
+  task: string;
+  fromNanos: number;
+  toNanos: number;
+  wide: boolean;
+  windows: number;
+  meanPages: number;
+  lost: Record<string, number>;
+};
+export type Summary = {
+  version: string;
+  eventHash: string | null;
+  virtualNanos: number;
+  marking?: string;
+  vmstat: Record<string, number>;
+  ledger: { crossTalk: number; earnedBySpentBy: Record<string, Record<string, number>> };
+  tasks: { process: string; name: string; pgmajfault: number; virtualNanos: number }[];
+};
+export type Finished = {
+  summary: Summary;
+  findings: string[];
+  episodes: Episode[];
+  toldAll: boolean;
+  command: string;
+  experiment: string;
+  settings: Record<string, string>;
+};
+export type Change = { relative: number | null; low: number | null; high: number | null; significant: boolean };
+export type Metric = {
+  name: string;
+  unit: Unit;
+  combinations: { values: Record<string, string>; average: number | null; difference: Change | null }[];
+};
+
+export type Parameters = Record<string, string>;
+
+async function ask(what: string, parameters: Parameters, signal?: AbortSignal): Promise<Response> {
+  const response = await fetch(`/api/${what}?${new URLSearchParams(parameters)}`, { signal }).catch(() => {
+    throw new Error("faultline serve does not answer: is it still running?");
+  });
+  if (!response.ok) throw new Error(await response.text());
+  return response;
+}
+
+export async function get<T>(what: string, parameters: Parameters = {}, signal?: AbortSignal): Promise<T> {
+  return (await ask(what, parameters, signal)).json();
+}
+
+/** Follows a job's events to its result. EventSource would hide why a job is refused, and start it again. */
+export async function job<T>(
+  what: string,
+  parameters: Parameters,
+  signal: AbortSignal,
+  progress?: (film: Film) => void,
+): Promise<T> {
+  const reader = (await ask(what, parameters, signal)).body?.pipeThrough(new TextDecoderStream()).getReader();
+  let rest = "";
+  for (let part = await reader?.read(); part && !part.done; part = await reader?.read()) {
+    signal.throwIfAborted();
+    const events = (rest + part.value).split("\n\n");
+    rest = events.pop() ?? "";
+    for (const event of events) {
+      const [, name, data = "null"] = /^event: (\w+)\ndata: (.*)$/s.exec(event) ?? [];
+      if (name === "done") return JSON.parse(data);
+      if (name === "failed") throw new Error(`The run failed: ${JSON.parse(data)}`);
+      if (name === "progress") progress?.(JSON.parse(data));
+    }
+  }
+  throw new Error("The run was ended: it took more than ten minutes, or the server has stopped.");
+}
+
+/** Work of which only the newest counts: beginning it anew ends what was under way, on the server too. */
+export class Latest {
+  private controller = new AbortController();
+
+  constructor(private readonly failed: (why: string) => void) {}
+
+  begin(work: (signal: AbortSignal) => Promise<void>): void {
+    this.stop();
+    const { signal } = this.controller;
+    work(signal).catch((error: Error) => signal.aborted || this.failed(error.message));
+  }
+
+  stop(): void {
+    this.controller.abort();
+    this.controller = new AbortController();
+  }
+}

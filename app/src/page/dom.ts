@@ -1,0 +1,90 @@
+/** Elements. Text becomes text nodes, never markup: names come from experiments. */
+
+export type Child = Node | string;
+
+export function h<K extends keyof HTMLElementTagNameMap>(
+  tag: K,
+  attributes: Record<string, string> = {},
+  ...children: Child[]
+): HTMLElementTagNameMap[K] {
+  const element = document.createElement(tag);
+  for (const [name, value] of Object.entries(attributes)) element.setAttribute(name, value);
+  element.append(...children);
+  return element;
+}
+
+export function button(label: string, action: () => void, attributes: Record<string, string> = {}): HTMLButtonElement {
+  const element = h("button", { type: "button", ...attributes }, label);
+  element.addEventListener("click", action);
+  return element;
+}
+
+export function select(label: string, values: string[], value: string, chosen: (value: string) => void): HTMLElement {
+  const element = h(
+    "select",
+    { "aria-label": label },
+    ...values.map((each) => new Option(each, each, false, each === value)),
+  );
+  element.addEventListener("change", () => chosen(element.value));
+  return h("label", {}, `${label} `, element);
+}
+
+/** A choice among values; `chosen` hears of it when it is let go. */
+export function slider(
+  label: HTMLElement,
+  values: string[],
+  value: string,
+  chosen: (value: string) => void,
+): HTMLElement {
+  const shown = h("b", {}, value);
+  const input = h("input", {
+    type: "range",
+    max: `${values.length - 1}`,
+    value: `${values.indexOf(value)}`,
+    "aria-label": label.textContent ?? "",
+    "aria-valuetext": value,
+  });
+  const now = () => values[input.valueAsNumber] ?? value;
+  input.disabled = values.length < 2;
+  input.addEventListener("input", () => {
+    shown.textContent = now();
+    input.ariaValueText = now();
+  });
+  input.addEventListener("change", () => chosen(now()));
+  return h("div", {}, label, " ", shown, input);
+}
+
+export function table(name: string, head: Child[], rows: Child[][]): HTMLElement {
+  const line = (cells: Child[], scope: string) =>
+    h(
+      "tr",
+      {},
+      ...cells.map((cell, i) =>
+        i === 0 ? h("th", { scope }, cell) : h(scope === "col" ? "th" : "td", { class: "figures" }, cell),
+      ),
+    );
+  return h(
+    "div",
+    { class: "scroll", tabindex: "0" },
+    h(
+      "table",
+      { "aria-label": name },
+      h("thead", {}, line(head, "col")),
+      h("tbody", {}, ...rows.map((row) => line(row, "row"))),
+    ),
+  );
+}
+
+/** A line that says how things stand, also to a screen reader. */
+export class Status {
+  readonly element = h("p", { role: "status", class: "hint" });
+
+  say(text: string, failed = false): void {
+    this.element.textContent = text;
+    this.element.classList.toggle("failed", failed);
+  }
+}
+
+/** What a variable of the style sheet is now, for a canvas. */
+export const colour = (name: string) => getComputedStyle(document.documentElement).getPropertyValue(name);
+export const series = (index: number) => `--series-${index % 8}`;

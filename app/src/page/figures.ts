@@ -1,0 +1,18 @@
+import type { Unit } from "./api";
+
+export const number = (value: number) =>
+  `${Math.abs(value) >= 1000 ? Math.round(value) : Number(value.toPrecision(3))}`;
+export const percent = (share: number) => `${(100 * share).toFixed(1)} %`;
+export const signed = (share: number) => `${share > 0 ? "+" : ""}${percent(share)}`;
+export const mebibytes = (value: number) => `${number(value)} MiB`;
+export const sum = (values: number[]) => values.reduce((all, value) => all + value, 0);
+
+export function duration(nanos: number, digits = 3): string {
+  const step = Math.max(0, Math.min(3, Math.floor(Math.log10(Math.abs(nanos)) / 3)));
+  return nanos === 0 ? "0" : `${Number((nanos / 1000 ** step).toPrecision(digits))} ${["ns", "µs", "ms", "s"][step]}`;
+}
+
+export function figure(value: number | null | undefined, unit: Unit): string {
+  if (typeof value !== "number") return "-";
+  return { TIME: duration(value), SHARE: percent(value), RATE: `${number(value)}/s`, COUNT: number(value) }[unit];
+}

@@ -1,0 +1,148 @@
+/** Finished work, from the files that the commands wrote. */
+
+import type { Metric, Summary, Unit } from "./api";
+import { Chart } from "./chart";
+import { h, series, table } from "./dom";
+import { figure, number, percent, signed } from "./figures";
+import type { Link } from "./link";
+import { type Sweep, showSweep } from "./sweep";
+import { card, explained, term } from "./terms";
+import { changeCells, changeHeads } from "./versus";
+
+type Point = { x: number; label: string; average: number | null; low: number | null; high: number | null };
+type Curve = {
+  title: string;
+  x: string;
+  xUnit: string;
+  metric: string;
+  unit: Unit;
+  seeds: number;
+  lines: { name: string; points: Point[] }[];
+  crossovers: { lowerBefore: string; lowerAfter: string; x: number }[];
+};
+type Comparison = { experiment: string; seeds: number; metrics: Metric[]; failures: unknown[] };
+type Cell = { row: string; column: string; published: number; emulated: number; relativeError: number; role: string };
+type Reproduction = { name: string; scale: number; cells: Cell[]; medianPredictedError: number | null };
+
+export type Work =
+  | { kind: "run"; content: Summary }
+  | { kind: "sweep"; content: Sweep }
+  | { kind: "curve"; content: Curve }
+  | { kind: "comparison"; content: Comparison }
+  | { kind: "reproduction"; content: Reproduction };
+
+const lead = (sentence: string) => h("p", { class: "whole" }, ...explained(sentence));
+
+function showCurve(curve: Curve, place: HTMLElement): void {
+  const across = curve.xUnit ? `${curve.x} (${curve.xUnit})` : curve.x;
+  const labels = new Map(curve.lines.flatMap((line) => line.points.map((point) => [point.x, point.label] as const)));
+  const xs = [...labels.keys()].sort((a, b) => a - b);
+  const lines = curve.lines.map(({ name, points }, i) => {
+    const values = (key: "average" | "low" | "high") =>
+      xs.map((x) => points.find((point) => point.x === x)?.[key] ?? null);
+    return { name, colour: series(i), values: values("average"), low: values("low"), high: values("high") };
+  });
+  const chart = new Chart(
+    curve.title,
+    across,
+    (x) => labels.get(x) ?? number(x),
+    (y) => figure(y, curve.unit),
+  );
+  place.append(
+    card(
+      curve.title,
+      `${curve.metric}: the mean of ${curve.seeds} seeds, and its 95 % interval as a band.`,
+      chart.element,
+      ...curve.crossovers.map((each) =>
+        h("p", {}, `${each.lowerBefore} is lower up to ${number(each.x)}, then ${each.lowerAfter}.`),
+      ),
+    ),
+    card(
+      term(curve.metric),
+      "The points of the chart.",
+      table(
+        "Points",
+        [across, ...lines.map((line) => line.name)],
+        xs.map((x, i) => [labels.get(x) ?? "", ...lines.map((line) => figure(line.values[i], curve.unit))]),
+      ),
+    ),
+  );
+  chart.show(
+    xs,
+    lines.map((line) => ({ ...line, band: [line.low, line.high] })),
+  );
+}
+
+function showComparison({ experiment, seeds, metrics, failures }: Comparison, place: HTMLElement): void {
+  place.append(
+    lead(
+      `${experiment}, with ${seeds} seeds for each setting; ${failures.length ? "some runs" : "no run"} failed. Differences are from the row that has none.`,
+    ),
+  );
+  for (const { name, unit, combinations } of metrics) {
+    const rows = combinations.map((each) => [
+      Object.values(each.values).join(", "),
+      figure(each.average, unit),
+      ...changeCells(each.difference),
+    ]);
+    place.append(
+      card(
+        term(name),
+        "",
+        table(
+          name,
+          [Object.keys(combinations[0]?.values ?? {}).join(", ") || "setting", term("mean"), ...changeHeads()],
+          rows,
+        ),
+      ),
+    );
+  }
+}
+
+function showReproduction({ name, scale, cells, medianPredictedError }: Reproduction, place: HTMLElement): void {
+  place.append(
+    lead(
+      `${name}, at ${scale === 1 ? "full size" : `1/${scale} of its size`}.${typeof medianPredictedError === "number" ? ` The median error of the predicted cells is ${percent(medianPredictedError)}.` : ""} To calibrated cells a parameter was fitted.`,
+    ),
+  );
+  for (const column of new Set(cells.map((cell) => cell.column))) {
+    const own = cells.filter((cell) => cell.column === column);
+    const brief = own.every((cell) => cell.row.length <= 4);
+    const chart = new Chart(column, "row", (i) => (brief ? (own[i]?.row ?? "") : `${i + 1}`), number);
+    const rows = own.map((cell, i) => [
+      brief ? cell.row : `${i + 1}. ${cell.row}`,
+      number(cell.published),
+      number(cell.emulated),
+      signed(cell.relativeError),
+      cell.role,
+    ]);
+    place.append(
+      card(
+        `Column ${column}`,
+        "",
+        chart.element,
+        table(
+          column,
+          ["row", "published", "emulated", "error", "role"].map((word) => term(word)),
+          rows,
+        ),
+      ),
+    );
+    chart.show(
+      [...own.keys()],
+      (["published", "emulated"] as const).map((key, i) => ({
+        name: key,
+        colour: series(i),
+        dashed: i === 0,
+        values: own.map((cell) => cell[key]),
+      })),
+    );
+  }
+}
+
+export function showWork(work: Work, place: HTMLElement, link: Link): void {
+  if (work.kind === "sweep") showSweep(work.content, place, link);
+  else if (work.kind === "curve") showCurve(work.content, place);
+  else if (work.kind === "comparison") showComparison(work.content, place);
+  else if (work.kind === "reproduction") showReproduction(work.content, place);
+}
