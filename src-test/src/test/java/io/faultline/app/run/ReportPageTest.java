@@ -68,7 +68,7 @@ class ReportPageTest {
       }
     }
     assertThat(ids).doesNotHaveDuplicates();
-    assertThat(links).containsAll(DATA).hasSize(2 * DATA.size());
+    assertThat(links).containsAll(DATA).contains("#run").hasSize(2 * DATA.size() + 1);
     for (String link : links) {
       assertThat(link.startsWith("#") ? ids : DATA).contains(link.replace("#", ""));
     }
