@@ -14,6 +14,8 @@ import io.faultline.protocol.SwapCacheMessage.WriteCompleted;
 import io.faultline.protocol.VirtualClock;
 import io.faultline.protocol.VmaMessage.Exchanged;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A block device: the one owner of its queue, of its head and of what its pages hold. */
@@ -26,6 +28,9 @@ public final class BlockDevice extends MachineActor<BlockDeviceMessage> {
   /** Tags of requests that take no time: they are served in the turn that starts them. */
   private final ArrayDeque<Integer> servedAtOnce = new ArrayDeque<>();
 
+  /** The message of each tag, made once. */
+  private final List<Served> ends = new ArrayList<>();
+
   private BlockDevice(
       DeviceQueue<BlockDeviceMessage> queue,
       VirtualClock clock,
@@ -35,7 +40,7 @@ public final class BlockDevice extends MachineActor<BlockDeviceMessage> {
     this.timer =
         (delayNanos, tag) -> {
           if (delayNanos > 0) {
-            clock.tellAfter(delayNanos, self, new Served(tag));
+            clock.tellAfter(delayNanos, self, servedOf(tag));
           } else {
             servedAtOnce.add(tag);
           }
@@ -73,6 +78,13 @@ public final class BlockDevice extends MachineActor<BlockDeviceMessage> {
   private void submit(BlockDeviceMessage plug, int[] pages, int @Nullable [] written) {
     queue.submit(plug, pages, written, clock.now());
     start();
+  }
+
+  private Served servedOf(int tag) {
+    while (ends.size() <= tag) {
+      ends.add(new Served(ends.size()));
+    }
+    return ends.get(tag);
   }
 
   private void start() {

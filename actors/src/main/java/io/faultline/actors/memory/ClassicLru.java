@@ -195,7 +195,7 @@ final class ClassicLru implements LruPolicy {
     ListPair file = group.file();
     boolean global = job.isGlobal(groups);
     ListTotals node = ListTotals.of(global ? groups : List.of(group));
-    ListTotals target = balancesNode ? node : ListTotals.of(List.of(group));
+    ListTotals target = balancesNode || !global ? node : ListTotals.of(List.of(group));
     if (!job.maySwap() || (!global && swappiness == 0)) {
       return ScanBalance.FILE_ONLY;
     } else if (job.priority == 0 && swappiness > 0) {

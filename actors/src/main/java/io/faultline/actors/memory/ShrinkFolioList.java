@@ -56,6 +56,7 @@ final class ShrinkFolioList {
   private final boolean pastBatch;
   private final ReclaimCounters counters;
   private boolean nodeUnderWriteback;
+  private int[] picked = NO_FRAMES;
 
   ShrinkFolioList(
       MemoryState state,
@@ -106,14 +107,17 @@ final class ShrinkFolioList {
     if (job.ofFiles) {
       return NO_FRAMES;
     }
-    int[] unknown = new int[job.batchSize];
-    int count = 0;
-    for (int i = 0; i < job.batchSize; i++) {
-      if (frames.vma(job.batch[i]) == Frames.NONE) {
-        unknown[count++] = job.batch[i];
-      }
+    if (picked.length < job.batchSize) {
+      picked = new int[job.batchSize];
     }
-    return count == unknown.length ? unknown : Arrays.copyOf(unknown, count);
+    int count = 0;
+    for (int i = 0;
+        i < job.batchSize;
+        i++) { // without a branch, which would be guessed wrong half of the time
+      picked[count] = job.batch[i];
+      count += frames.vma(job.batch[i]) == Frames.NONE ? 1 : 0;
+    }
+    return count == 0 ? NO_FRAMES : Arrays.copyOf(picked, count);
   }
 
   /** The swap cache has said who maps the frames of a batch that were not known to be mapped. */

@@ -49,6 +49,7 @@ final class Swapin {
   private final ActorRef<SwapCacheMessage> self;
   private long[] window = new long[256];
   private int readAhead;
+  private int[] lastGroups = {};
 
   Swapin(
       SwapCacheState state,
@@ -180,10 +181,9 @@ final class Swapin {
       return;
     }
     long[] entries = Arrays.copyOf(window, count);
-    int[] groups = new int[count];
+    int[] groups = groupsOf(entries);
     int[] evictionAges = new int[count];
     for (int i = 0; i < count; i++) {
-      groups[i] = slots.group(entries[i]);
       evictionAges[i] = slots.evictionAge(entries[i]);
     }
     int request = plugs.open(new PlugInFlight(entries, fault, asleep, alone), count);
@@ -242,11 +242,7 @@ final class Swapin {
   private void read(PlugInFlight plug, int request) {
     long[] entries = plug.entries();
     if (zswap != null) {
-      int[] groups = new int[entries.length];
-      for (int i = 0; i < groups.length; i++) {
-        groups[i] = slots.group(entries[i]);
-      }
-      zswap.tell(new Load(request, entries, groups, plug.alone(), self));
+      zswap.tell(new Load(request, entries, groupsOf(entries), plug.alone(), self));
       return;
     }
     io.read(request, entries);
@@ -342,5 +338,16 @@ final class Swapin {
       lock.wakeWaiters(entry);
     }
     plugs.completed(request, pages.length);
+  }
+
+  /** Who pays for each page. A page that is read alone mostly has the payer of the one before. */
+  private int[] groupsOf(long[] entries) {
+    if (entries.length > 1 || lastGroups.length != 1 || lastGroups[0] != slots.group(entries[0])) {
+      lastGroups = new int[entries.length];
+      for (int i = 0; i < entries.length; i++) {
+        lastGroups[i] = slots.group(entries[i]);
+      }
+    }
+    return lastGroups;
   }
 }

@@ -157,10 +157,17 @@ final class Rmap {
    * which the processor fetches many of its lines at once.
    */
   private int[] ptesOf(int[] frames, int[] pages) {
-    int[] ptes = new int[frames.length];
+    boolean copied = false;
+    int[] ptes = pages; // which they are unless a page has gone or a fork has it
+
     for (int i = 0; i < ptes.length; i++) {
       int first = table.firstPte(pages[i]);
-      ptes[i] = table.frame(first) == frames[i] ? first : pteOf(frames[i], first);
+      int pte = table.frame(first) == frames[i] ? first : pteOf(frames[i], first);
+      if (pte != pages[i]) {
+        ptes = copied ? ptes : pages.clone();
+        copied = true;
+        ptes[i] = pte;
+      }
     }
     return ptes;
   }
