@@ -2,10 +2,13 @@ package io.faultline.app.serve;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.faultline.app.console.CsvFile;
 import io.faultline.app.console.Failures;
 import io.faultline.app.laboratory.Metrics;
 import io.faultline.app.laboratory.Unit;
+import io.faultline.app.reproduce.Reproduction;
+import io.faultline.app.reproduce.Reproductions;
 import io.faultline.config.ConfigError;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,6 +16,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,6 +37,10 @@ record FinishedWork(String kind, Object content) {
   private static final String SEED = "run.seed";
   private static final String POINT = "run.point";
 
+  /** A number whose comma cannot be one between thousands. */
+  private static final Pattern DECIMAL_COMMA =
+      Pattern.compile("(?![1-9][0-9]{0,2},[0-9]{3}$)[0-9]+,[0-9]+");
+
   static FinishedWork read(String source, Folders folders) {
     Path directory = folders.path(source);
     Folders.Work work =
@@ -48,13 +56,27 @@ record FinishedWork(String kind, Object content) {
             Refusal.TOO_LARGE, file + " has more than the 64 MiB that the page opens");
       }
       return new FinishedWork(
-          work.word(),
-          work == Folders.Work.SWEEP ? table(file) : new ObjectMapper().readTree(file.toFile()));
+          work.word(), work == Folders.Work.SWEEP ? table(file) : json(file, work));
     } catch (JsonProcessingException e) {
       throw new ConfigError(file + " is not whole JSON", e);
     } catch (IOException e) {
       throw Failures.unreadable(file, e);
     }
+  }
+
+  /** The file of a reproduction does not say what its figures are, so that is added. */
+  private static ObjectNode json(Path file, Folders.Work work) throws IOException {
+    if (!(new ObjectMapper().readTree(file.toFile()) instanceof ObjectNode content)) {
+      throw new ConfigError(file + " holds no JSON object");
+    }
+    if (work == Folders.Work.REPRODUCTION) {
+      for (Reproduction known : Reproductions.all()) {
+        if (known.name().equals(content.path("name").asText())) {
+          content.put("description", known.description()).putPOJO("style", known.chart());
+        }
+      }
+    }
+    return content;
   }
 
   private static Table table(Path file) {
@@ -81,11 +103,17 @@ record FinishedWork(String kind, Object content) {
               metrics.forEach(metric -> cells.add(figure(row, metric)));
               rows.add(cells);
             });
+    if (metrics.isEmpty()) {
+      throw new ConfigError(file + " has no row with figures");
+    }
     return new Table(axes, metrics, metrics.stream().map(Metrics::unit).toList(), rows);
   }
 
   private static @Nullable Double figure(CsvFile.Row row, String metric) {
     String text = row.text(metric);
+    if (text.contains(",") && row.cells().stream().anyMatch(DECIMAL_COMMA.asMatchPredicate())) {
+      text = text.replace(',', '.');
+    }
     if (!text.matches("(-?[0-9]+(\\.[0-9]+)?([eE][+-]?[0-9]+)?)?")) {
       throw row.wrong(metric, "a number with a decimal point");
     }

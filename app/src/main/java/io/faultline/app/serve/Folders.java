@@ -4,11 +4,10 @@ import io.faultline.app.console.Failures;
 import io.faultline.config.ConfigError;
 import io.faultline.trace.Traces;
 import java.io.IOException;
-import java.nio.file.FileVisitResult;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.SimpleFileVisitor;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -17,7 +16,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.stream.Stream;
 
 /** The folders that were named: what there is to open in them, and that nothing else is read. */
 final class Folders {
@@ -95,7 +94,7 @@ final class Folders {
       throw new Refusal(
           Refusal.FORBIDDEN,
           Failures.oneLine(path.toString())
-              + " is in none of the folders that faultline serve was started with");
+              + " does not exist, or is in none of the folders that faultline serve was started with");
     }
     return path;
   }
@@ -112,60 +111,61 @@ final class Folders {
   }
 
   /** Experiments, traces and finished work, down to three levels. */
-  List<Entry> entries() throws IOException {
-    List<Entry> found = new ArrayList<>();
-    for (Path root : roots.keySet()) {
-      Files.walkFileTree(root, Set.of(), DEPTH + 1, new Search(root, found));
-    }
-    return found.stream().distinct().sorted(Comparator.comparing(Entry::source)).toList();
+  List<Entry> entries() {
+    return roots.keySet().stream()
+        .flatMap(root -> search(root).stream())
+        .flatMap(path -> kind(path).map(kind -> new Entry(kind, source(path), "")).stream())
+        .distinct()
+        .sorted(Comparator.comparing(Entry::source))
+        .toList();
   }
 
-  private final class Search extends SimpleFileVisitor<Path> {
-    private final Path root;
-    private final List<Entry> found;
-    private int lookedAt;
-
-    Search(Path root, List<Entry> found) {
-      this.root = root;
-      this.found = found;
+  /** Level by level, so that a large folder does not hide what lies beside it. */
+  private static List<Path> search(Path root) {
+    List<Path> seen = new ArrayList<>(List.of(root));
+    List<Path> level = List.of(root);
+    for (int depth = 0; depth <= DEPTH; depth++) {
+      int first = seen.size();
+      level.forEach(folder -> seen.addAll(within(folder, MOST_LOOKED_AT - seen.size())));
+      level = seen.stream().skip(first).filter(Folders::isSearched).toList();
     }
+    return seen;
+  }
 
-    @Override
-    public FileVisitResult preVisitDirectory(Path directory, BasicFileAttributes attributes) {
-      boolean below = !directory.equals(root);
-      if (below && String.valueOf(directory.getFileName()).startsWith(".")) {
-        return FileVisitResult.SKIP_SUBTREE;
-      }
-      Optional<Work> work = Work.in(directory);
-      work.ifPresent(kind -> add(kind.word(), directory));
-      return below && work.isPresent() ? FileVisitResult.SKIP_SUBTREE : next();
-    }
+  private static boolean isSearched(Path path) {
+    return Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS) && Work.in(path).isEmpty();
+  }
 
-    @Override
-    public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
-      if (isInside(file) && Files.isRegularFile(file)) {
-        if (file.toString().endsWith(".conf")) {
-          add("experiment", file);
-        } else if (Traces.recognises(file)) {
-          add("trace", file);
-        }
-      }
-      return next();
+  /** Without what is hidden; nothing if it cannot be read. */
+  private static List<Path> within(Path folder, int most) {
+    try (Stream<Path> all = Files.list(folder)) {
+      return all.filter(path -> !String.valueOf(path.getFileName()).startsWith("."))
+          .limit(most)
+          .toList();
+    } catch (IOException | UncheckedIOException e) {
+      return List.of();
     }
+  }
 
-    @Override
-    public FileVisitResult visitFileFailed(Path file, IOException e) {
-      return next();
+  private Optional<String> kind(Path path) {
+    if (!isInside(path)) {
+      return Optional.empty();
     }
+    if (Files.isDirectory(path)) {
+      return Work.in(path).map(Work::word);
+    }
+    if (path.toString().endsWith(".conf")) {
+      return Optional.of("experiment");
+    }
+    // prose such as "Linux 7.3: readahead" looks like a line of perf script
+    return !path.toString().endsWith(".md") && Traces.recognises(path)
+        ? Optional.of("trace")
+        : Optional.empty();
+  }
 
-    /** With a slash, so that it is taken for no preset and no option. */
-    private void add(String kind, Path path) {
-      String name = path.toString();
-      found.add(new Entry(kind, name.matches("[^-].*/.*|/.*") ? name : "./" + name, ""));
-    }
-
-    private FileVisitResult next() {
-      return ++lookedAt < MOST_LOOKED_AT ? FileVisitResult.CONTINUE : FileVisitResult.TERMINATE;
-    }
+  /** With a slash, so that it is taken for no preset and no option. */
+  private static String source(Path path) {
+    String name = path.toString();
+    return name.contains("/") && !name.startsWith("-") ? name : "./" + name;
   }
 }

@@ -93,7 +93,7 @@ record Routes(Gate gate, Folders folders, Limits limits, Streams streams) {
         .orElseThrow(() -> new Refusal(Refusal.WRONG, "after is a whole number of nanoseconds"));
   }
 
-  private Catalogue catalogue() throws IOException {
+  private Catalogue catalogue() {
     List<Folders.Entry> entries = new ArrayList<>(folders.entries());
     Presets.QUESTIONS.forEach(
         name -> entries.add(new Folders.Entry("question", name, Presets.description(name))));

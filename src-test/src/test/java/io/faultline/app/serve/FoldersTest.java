@@ -1,0 +1,62 @@
+package io.faultline.app.serve;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What is found in the named folders, and how finished work in them is read. */
+class FoldersTest {
+
+  private static FinishedWork work(Path folder, String file, String lines) throws IOException {
+    Files.writeString(folder.resolve(file), lines.replace("/", "\r\n"));
+    return FinishedWork.read(folder.toString(), new Folders(List.of(folder)));
+  }
+
+  @Test
+  void aLargeFolderHidesNothingBesideIt(@TempDir Path folder) throws IOException {
+    for (int i = 0; i < 10; i++) {
+      Files.createFile(folder.resolve(i + ".conf"));
+      for (int below = 0; below < 400; below++) {
+        Files.createDirectories(folder.resolve(i + "/" + below));
+      }
+    }
+    assertThat(new Folders(List.of(folder)).entries()).hasSize(10);
+  }
+
+  @Test
+  void aReadmeIsNoTrace(@TempDir Path folder) throws IOException {
+    Files.writeString(folder.resolve("README.md"), "1\n2\n");
+    Path trace = Files.writeString(folder.resolve("pages.txt"), "1\n2\n");
+    assertThat(new Folders(List.of(folder)).entries())
+        .containsExactly(new Folders.Entry("trace", trace.toString(), ""));
+  }
+
+  @Test
+  void aSweepThatWasSavedWithDecimalCommasOpens(@TempDir Path folder) throws IOException {
+    FinishedWork sweep =
+        work(folder, "results.csv", "run.point;run.seed;throughput;slowest/0;1;3297,54;1,125");
+    assertThat(Streams.json(sweep)).contains("[[3297.54,1.125]]");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "results.csv | run.point;run.seed;pswpin/0;1;12,063 | a number with a decimal point",
+        "results.csv | run.point,run.seed,pswpin | has no row with figures",
+        "summary.json | null | holds no JSON object",
+        "curve.json | '' | holds no JSON object",
+        "compare.json | { | is not whole JSON"
+      })
+  void aDamagedFileIsNamed(String file, String lines, String why, @TempDir Path folder) {
+    assertThatThrownBy(() -> work(folder, file, lines)).hasMessageContainingAll(file, why);
+  }
+}
