@@ -50,7 +50,7 @@ final class Decisions implements Spectator {
           long nanos, int spender, int window, int[] taken, int left, boolean stolen) {
         stories.decided(nanos, name, rows, spender, window, taken);
         String why = stories.takeLast(spender);
-        if (nanos - beganAt > afterNanos) {
+        if (window > 0 && nanos - beganAt > afterNanos) {
           found.add(new Decision(nanos - beganAt, rows.name(spender), window, stolen, why));
         }
       }

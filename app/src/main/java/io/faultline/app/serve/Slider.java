@@ -27,7 +27,8 @@ enum Slider {
   THINK("think time", "How long each task computes after an access, or after a burst of them."),
   COUNTER(
       "whose counter decides",
-      "Whose hits open a window: everybody's (cluster readahead), the process's, or the VMA's (VMA readahead)."),
+      "Whose hits open a window: everybody's (cluster readahead), the process's, or the VMA's (VMA readahead)."
+          + " As stated, the experiment and the kernel choose; Results says how."),
   KERNEL("kernel", "The generation of Linux whose rules are followed.");
 
   /**
@@ -38,7 +39,10 @@ enum Slider {
   record Shown(String key, String label, String meaning, List<String> values, String stated) {}
 
   private static final String AS_STATED = "as stated";
-  private static final String ADDED = "processes.added-random";
+
+  /** Late in the alphabet, so that the tasks of the experiment keep their colours. */
+  private static final String ADDED = "processes.x-random";
+
   private static final int MOST_ADDED_PAGES = 16_384;
 
   private final String label;
@@ -87,8 +91,7 @@ enum Slider {
                       .allMatch(task -> task.thinkNanos() == 0)
               ? "0us"
               : AS_STATED;
-      case COUNTER ->
-          stated.readahead().cluster() ? "global" : stated.readahead().vma() ? "vma" : AS_STATED;
+      case COUNTER -> AS_STATED; // which that is changes with the kernel's slider
       case KERNEL -> stated.kernel().release();
     };
   }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.faultline.actors.machine.Machine;
 import io.faultline.actors.machine.MachineReport;
 import io.faultline.config.Experiment;
+import io.faultline.config.ExperimentReader;
 import io.faultline.config.Presets;
 import io.faultline.config.SmallPresets;
 import java.util.ArrayList;
@@ -59,6 +60,14 @@ class CameraTest {
   }
 
   @Test
+  void withoutReadaheadThereIsNoDecisionToStepTo() {
+    assertThat(
+            Decisions.after(
+                -1, ExperimentReader.preset("sequential").set("machine.page-cluster=0").read()))
+        .isEmpty();
+  }
+
+  @Test
   void eachEndOfEachSliderGivesAnExperiment() {
     Folders none = new Folders(List.of());
     for (String source :
@@ -72,7 +81,9 @@ class CameraTest {
                   key -> Optional.ofNullable(asked.get(key)), none, new Limits(1, Long.MAX_VALUE));
           assertThat(choice.experiment().equals(Presets.read(source)))
               .as(choice.command())
-              .isEqualTo(value.equals(slider.stated()));
+              .isEqualTo(
+                  value.equals(slider.stated())
+                      || (value.equals("vma") && Presets.read(source).readahead().vma()));
         }
       }
     }

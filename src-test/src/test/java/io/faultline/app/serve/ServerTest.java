@@ -139,6 +139,12 @@ class ServerTest {
   }
 
   @Test
+  void aChosenCounterDecidesWhateverTheKernelWouldChoose() throws IOException {
+    assertThat(answer("/api/run?source=mixture&kernel=3.14&counter=vma", OWN))
+        .contains("Readahead by VMA");
+  }
+
+  @Test
   void aPortThatIsTakenIsNamed() {
     Typed second =
         Typed.typed("serve", "--port", String.valueOf(URI.create(server.address()).getPort()));
