@@ -54,12 +54,18 @@ export type Metric = {
 
 export type Parameters = Record<string, string>;
 
-async function ask(what: string, parameters: Parameters, signal?: AbortSignal): Promise<Response> {
+/** Runs that were given up may hold their places for some seconds; the server waits one before it says so. */
+const BUSY = 429;
+const TRIES = 8;
+
+async function ask(what: string, parameters: Parameters, signal?: AbortSignal, tries = TRIES): Promise<Response> {
   const response = await fetch(`/api/${what}?${new URLSearchParams(parameters)}`, { signal }).catch(() => {
     throw new Error("faultline serve does not answer: is it still running?");
   });
-  if (!response.ok) throw new Error(await response.text());
-  return response;
+  if (response.ok) return response;
+  const why = await response.text();
+  if (response.status === BUSY && tries > 1) return ask(what, parameters, signal, tries - 1);
+  throw new Error(why.trim());
 }
 
 export async function get<T>(what: string, parameters: Parameters = {}, signal?: AbortSignal): Promise<T> {
@@ -74,8 +80,9 @@ export async function job<T>(
   progress?: (film: Film) => void,
 ): Promise<T> {
   const reader = (await ask(what, parameters, signal)).body?.pipeThrough(new TextDecoderStream()).getReader();
+  const read = () => reader?.read().catch(() => undefined);
   let rest = "";
-  for (let part = await reader?.read(); part && !part.done; part = await reader?.read()) {
+  for (let part = await read(); part && !part.done; part = await read()) {
     signal.throwIfAborted();
     const events = (rest + part.value).split("\n\n");
     rest = events.pop() ?? "";

@@ -2,8 +2,18 @@ import uPlot from "uplot";
 import { colour, h } from "./dom";
 
 export type Values = (number | null)[];
-export type Line = { name: string; colour: string; values: Values; dashed?: boolean; band?: [Values, Values] };
+export type Line = {
+  name: string;
+  colour: string;
+  values: Values;
+  dashed?: boolean;
+  dots?: boolean;
+  band?: [Values, Values];
+};
 export type Format = (value: number) => string;
+
+/** Pixels that the longest of an axis's labels needs. */
+const room = (labels: string[]) => 8 * Math.max(0, ...labels.map((label) => label.length));
 
 /** Lines over one axis, with their values under the pointer; as wide as its place. */
 export class Chart {
@@ -57,27 +67,46 @@ export class Chart {
       ticks: { show: false },
       values: (_, ticks) => ticks.map(format),
     });
-    const legend = (format: Format) => (_: uPlot, value: number | null) =>
-      typeof value === "number" ? format(value) : "-";
+    const legend =
+      (format: Format, none = "-") =>
+      (_: uPlot, value: number | null) =>
+        typeof value === "number" ? format(value) : none;
     const whole = xs.every(Number.isInteger) && xs.length <= 12;
     return {
       ...this.size(),
-      padding: [8, 24, 0, 0],
+      padding: [8, Math.max(24, whole ? room(xs.slice(-1).map(this.x)) / 2 : 0), 0, 0],
       scales: { x: { time: false }, y: { range: (_, least, most) => [Math.min(0, least), 1.05 * (most || 1)] } },
       axes: [
-        { ...axis(this.x), size: 26, space: 70, label: this.across, labelSize: 18, splits: whole ? xs : undefined },
-        { ...axis(this.y), size: 64 },
+        {
+          ...axis(this.x),
+          size: 28,
+          gap: 8,
+          space: 70,
+          label: this.across,
+          labelSize: 18,
+          splits: whole ? xs : undefined,
+        },
+        { ...axis(this.y), gap: 8, size: (_, labels) => Math.max(64, 8 + room(labels ?? [])) },
       ],
       cursor: { y: false, points: { show: false }, drag: { x: false, setScale: false } },
       legend: { markers: { stroke: "transparent", fill: (_, i) => `var(${lines[i - 1]?.colour})` } },
       series: [
-        { label: this.across, value: legend(this.x) },
+        { label: this.across, value: legend(this.x, "point at the chart") },
         ...lines.map((line) => ({
           label: line.name,
           value: legend(this.y),
           stroke: () => colour(line.colour),
           dash: line.dashed ? [6, 4] : [],
           width: 2,
+          ...(line.dots && {
+            paths: () => null,
+            points: {
+              show: true,
+              size: line.dashed ? 13 : 7,
+              width: 2,
+              fill: () => colour(line.dashed ? "--paper" : line.colour),
+            },
+          }),
         })),
       ],
     };

@@ -10,7 +10,7 @@ export class Clock {
   constructor() {
     for (const key of ["from", "to", "at"] as const) {
       const nanos = Number(this.link.all()[key]);
-      if (nanos >= 0) this.wanted[key] = nanos;
+      if (nanos >= (key === "to" ? 1 : 0)) this.wanted[key] = nanos;
     }
   }
 

@@ -63,9 +63,11 @@ export function table(name: string, head: Child[], rows: Child[][]): HTMLElement
         i === 0 ? h("th", { scope }, cell) : h(scope === "col" ? "th" : "td", { class: "figures" }, cell),
       ),
     );
+  const long = rows.some((row) => row.slice(1).join("").length > 24);
+  const stacked = head.length <= 6 && (head.length > 3 || long);
   return h(
     "div",
-    { class: "scroll", tabindex: "0" },
+    { class: stacked ? "scroll stacked" : "scroll", tabindex: "0" },
     h(
       "table",
       { "aria-label": name },

@@ -13,13 +13,20 @@ export class Episodes {
   readonly element = h("div");
   private marks: [Episode, HTMLElement][] = [];
 
-  constructor(private readonly clock: Clock) {}
+  constructor(private readonly clock: Clock) {
+    this.element.addEventListener("keydown", (event) => {
+      const step = { ArrowLeft: -1, ArrowRight: 1 }[event.key];
+      if (!step) return;
+      const shown = [...this.element.querySelectorAll<HTMLElement>("button:not([hidden])")];
+      shown[shown.indexOf(event.target as HTMLElement) + step]?.focus();
+    });
+  }
 
   show(tasks: string[], episodes: Episode[], toldAll: boolean): void {
     const text = h(
       "p",
       { class: "hint told" },
-      "Episodes of wide windows are strong, of narrow ones pale. Point at one to see who took its hits; click to zoom.",
+      "A bar for each task: strong in episodes of wide windows, faint in those of narrow ones. Point at one, or use the arrow keys, to see who took its hits; click to zoom.",
       toldAll ? "" : " They end after 200 000 decisions.",
     );
     const rows = tasks.map(() => h("div", { class: "episodes" }));
@@ -39,10 +46,14 @@ export class Episodes {
     this.follow();
   }
 
+  /** Tab stops once in a row, however many episodes it has. */
   follow(): void {
+    const reached = new Set<string>();
     for (const [episode, mark] of this.marks) {
       const [from, to] = [this.clock.share(episode.fromNanos), this.clock.share(episode.toNanos)];
       mark.hidden = from === to;
+      mark.tabIndex = reached.has(episode.task) ? -1 : 0;
+      if (!mark.hidden) reached.add(episode.task);
       mark.style.left = `${100 * from}%`;
       mark.style.width = `${100 * (to - from)}%`;
     }

@@ -2,8 +2,9 @@ import type { Unit } from "./api";
 
 export const number = (value: number) =>
   `${Math.abs(value) >= 1000 ? Math.round(value) : Number(value.toPrecision(3))}`;
-export const percent = (share: number) => `${(100 * share).toFixed(1)} %`;
-export const signed = (share: number) => `${share > 0 ? "+" : ""}${percent(share)}`;
+export const percent = (share: number) => `${(100 * share).toFixed(1)}\u00a0%`;
+export const signed = (share: number) =>
+  Math.abs(share) < 0.0005 ? percent(0) : `${share > 0 ? "+" : ""}${percent(share)}`;
 export const mebibytes = (value: number) => `${number(value)} MiB`;
 export const sum = (values: number[]) => values.reduce((all, value) => all + value, 0);
 

@@ -42,12 +42,13 @@ export function flow(tasks: string[], from: Frame, to: Frame, end: Frame): HTMLE
     side("spent", columns(hits)),
   );
   picture.style.minHeight = "13rem";
+  const many = tasks.length > 3;
   return [
     picture,
     table(
       "Hits",
-      ["earned by", ...tasks.map((task) => `spent by ${task}`)],
-      hits.map((row, i) => [tasks[i] ?? "", ...row.map(String)]),
+      ["earned by", ...tasks.map((task, i) => `spent by ${many ? i + 1 : task}`)],
+      hits.map((row, i) => [many ? `${i + 1}: ${tasks[i]}` : `${tasks[i]}`, ...row.map(String)]),
     ),
   ];
 }

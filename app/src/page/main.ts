@@ -22,7 +22,7 @@ async function begin(main: HTMLElement): Promise<void> {
     changed,
   );
   const player = new Player(clock, () => a.link.all());
-  const panels = h("div", { class: "panels" }, a.element, b.element, versus.element);
+  const panels = h("div", { class: "panels" }, a.element, versus.element, b.element);
 
   function openB(parameters: Parameters, focused?: HTMLElement): void {
     b.link.replace(parameters);
@@ -40,8 +40,8 @@ async function begin(main: HTMLElement): Promise<void> {
   }
 
   versus.element.classList.add("versus", "whole");
-  main.replaceChildren(panels, player.element);
-  a.link.replace({ source: "mixed", ...a.link.all() });
+  main.replaceChildren(player.element, panels);
+  a.link.replace({ ...a.link.all(), source: a.link.all().source || "mixed" });
   b.open();
   a.open();
 }

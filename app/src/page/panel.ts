@@ -10,6 +10,9 @@ import { showWork, type Work } from "./work";
 /** Kinds of finished work that are looked at, and not run. */
 export const STILL = ["sweep", "curve", "comparison", "reproduction"];
 
+/** An arrow key that is held down starts one run, not one for each step. */
+const SETTLE_MILLIS = 100;
+
 /** One run with its picker and its sliders, or a piece of finished work in its place. */
 export class Panel {
   readonly element: HTMLElement;
@@ -82,11 +85,18 @@ export class Panel {
     this.picker.value = source;
     this.title.textContent = this.isStill ? `Finished ${this.entry?.kind}` : `Run ${this.name}`;
     this.about.textContent = this.entry?.description ?? "";
+    if (this.entry?.kind === "question")
+      this.about.append(
+        " This is the machine in question; ",
+        h("code", {}, `faultline advise ${source}`),
+        " gives the answer.",
+      );
     this.status.say("Opening ...");
     this.running.begin(async (signal) => {
       if (this.isStill || this.entry?.kind === "run") {
         const work = await get<Work>("work", { source }, signal);
-        if (work.kind !== "run") return this.look(work);
+        this.look(work);
+        if (work.kind !== "run") return;
         this.stored = { [`stored by ${work.content.version}`]: work.content };
       }
       this.sliders.replaceChildren(
@@ -100,9 +110,10 @@ export class Panel {
     const place = h("div", { class: "cards whole" });
     this.showBelow(place);
     try {
-      showWork(work, place, this.link);
+      if (work.kind === "run") place.append(results([], { stored: work.content }));
+      else showWork(work, place, this.link);
     } catch {
-      throw new Error(`This is no ${work.kind} as Faultline writes one.`);
+      throw new Error(`${this.link.all().source} holds no ${work.kind} as Faultline writes one.`);
     }
     this.status.say("");
   }
@@ -121,6 +132,7 @@ export class Panel {
     this.status.say("Running ...");
     this.element.classList.add("stale");
     this.changed();
+    await new Promise((settled) => setTimeout(settled, SETTLE_MILLIS));
     const finished = await job<Finished>("run", parameters, signal, (film) => {
       this.element.classList.remove("stale");
       this.screen.show(film);

@@ -25,9 +25,14 @@ export class Player {
   ) {
     const now = h("span", { class: "now" });
     const position = h("input", { type: "range", max: `${STEPS}`, "aria-label": "Virtual time" });
-    const whole = button("Whole run", () => clock.select(0, Infinity));
-    const from = button("From here", () => clock.select(clock.at, clock.to));
-    const to = button("Up to here", () => clock.select(clock.from, clock.at));
+    // each of these buttons disables itself, and would take the focus with it
+    const zoom = (from: number, to: number) => {
+      clock.select(from, to);
+      position.focus({ preventScroll: true });
+    };
+    const whole = button("Whole run", () => zoom(0, Infinity));
+    const from = button("From here", () => zoom(clock.at, clock.to));
+    const to = button("Up to here", () => zoom(clock.from, clock.at));
     position.addEventListener("input", () => {
       this.status.say("");
       clock.moveTo(clock.from + ((clock.to - clock.from) * position.valueAsNumber) / STEPS);

@@ -37,12 +37,15 @@ export function figuresOf(runs: Record<string, Summary>): HTMLElement {
 }
 
 export function results(findings: string[], runs: Record<string, Summary>): HTMLElement {
-  return card(
+  const more = Object.values(runs).some((run) => run.tasks.length > MOST_TASKS);
+  const element = card(
     "Results",
-    "Of the whole run, with one seed.",
+    `Of the whole run, with one seed.${more ? ` The first ${MOST_TASKS} tasks are listed; report.html has more.` : ""}`,
     h("ul", { class: "findings" }, ...findings.map((sentence) => h("li", {}, ...explained(sentence)))),
     figuresOf(runs),
   );
+  element.classList.add("results");
+  return element;
 }
 
 function save(name: string, text: string): void {

@@ -50,7 +50,7 @@ export class Screen {
     this.cards = [
       card(
         "Windows",
-        "The mean window of each task: pages that one fault may read. Drag across any chart to select a stretch.",
+        "The mean window of each task: pages that one fault may read; a gap where it chose none. Drag across any chart to select a stretch.",
         this.noWindows,
         this.charts.windows.element,
         this.episodes.element,
@@ -62,7 +62,7 @@ export class Screen {
       ),
       card(
         "Swap area",
-        "Whose pages the slots hold. The paler a cell, the more of it is free or back in memory.",
+        "Whose pages the slots hold. The fainter a cell, the more of it is free or back in memory.",
         this.areas,
       ),
       card(
@@ -77,11 +77,12 @@ export class Screen {
       ),
       card(
         "zswap by owner",
-        "What each process's pages take in zswap, compressed.",
+        "What each process's pages take in zswap, compressed, without the room that the pool wastes.",
         this.noZswap,
         this.charts.zswap.element,
       ),
     ];
+    this.noZswap.parentElement?.classList.add("zswap");
     clock.listen(() => this.follow());
   }
 
@@ -154,12 +155,12 @@ export class Screen {
     this.shown = wanted;
     this.episodes.follow();
     this.hits.replaceChildren(
-      ...(film.frames.at(-1)?.earned.some(Boolean)
+      ...(film.frames.at(-1)?.spent.flat().some(Boolean)
         ? [
             ...flow(film.tasks, from, at, to),
             h("p", { class: "hint" }, `From ${duration(from.nanos)} to ${duration(at.nanos)}.`),
           ]
-        : ["Nobody earns a hit in this run."]),
+        : ["No hit is spent in this run: none is earned, or its windows do not depend on hits."]),
     );
     for (const [i, map] of at.where.areas.entries()) this.maps[i]?.show(map);
   }

@@ -25,7 +25,7 @@ export class SwapMap {
       (_, i) => owners[i] ?? { name: "several owners", colour: "--several" },
     );
     const keys = this.owners
-      .filter((_, i) => i < owners.length || i === SEVERAL)
+      .filter((_, i) => i < owners.length || (i === SEVERAL && owners.length > 1))
       .map((owner) => {
         const swatch = h("span");
         swatch.style.background = `var(${owner.colour})`;
@@ -56,7 +56,7 @@ export class SwapMap {
       context.globalAlpha = 0.2 * (cell.quarters + 1);
       context.fillRect(i % COLUMNS, Math.floor(i / COLUMNS), 1, 1);
     }
-    this.caption.textContent = `Area ${this.area}, slots 1 to ${map.slotsPerCell * map.cells.length}, ${map.slotsPerCell} a cell`;
+    this.caption.textContent = `Area ${this.area}, slots 1 to ${map.slotsPerCell * map.cells.length}, ${map.slotsPerCell} a cell${used ? "" : ": empty at this moment"}`;
     this.canvas.ariaLabel = `${used} of ${map.cells.length} cells are in use, ${shared} by several owners`;
   }
 

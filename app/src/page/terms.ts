@@ -4,7 +4,7 @@ import type { Term } from "./api";
 import { button, type Child, h } from "./dom";
 
 const IN_SENTENCES =
-  /\b(hit counter|hit ratio|swap cache|cross-talk|readahead|windows?|hits|slots?|VMA|zswap|zram|faults?|seeds?|calls|95 % interval|calibrated|predicted)\b/i;
+  /(?<![\w.-])(hit counter|hit ratio|swap cache|cross-talk|readahead|windows?|hits|slots?|VMA|zswap|zram|faults?|seeds?|calls|95 % interval|calibrated|predicted)(?![\w-]|\.\w)([.,:;)]*)/i;
 const meanings = new Map<string, string>();
 const bubble = h("div", { class: "meaning", role: "status" });
 const plain = (word: string) =>
@@ -33,8 +33,12 @@ export function term(word: string, meaning = meanings.get(plain(word))): HTMLEle
   return element;
 }
 
+/** A line may break after any button, so a term is tied to its punctuation. */
 export const explained = (sentence: string): Child[] =>
-  sentence.split(IN_SENTENCES).map((part, i) => (i % 2 ? term(part) : part));
+  sentence.split(IN_SENTENCES).flatMap<Child>((part, i, parts) => {
+    if (i % 3 === 0) return part;
+    return i % 3 === 1 ? h("span", { class: "unbroken" }, term(part), parts[i + 1] ?? "") : [];
+  });
 
 /** A box with a title and a sentence on how to read what is in it. */
 export function card(title: Child, hint: string, ...content: Child[]): HTMLElement {

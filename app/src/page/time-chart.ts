@@ -41,6 +41,7 @@ export class TimeChart extends Chart {
     Object.assign(options.axes?.[0] ?? {}, { label: undefined, splits: undefined });
     return {
       ...options,
+      padding: [8, 24, 0, 0],
       scales: { ...options.scales, x: { time: false, range: () => [this.clock.from, Math.max(1, this.clock.to)] } },
       cursor: {
         ...options.cursor,

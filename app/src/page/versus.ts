@@ -4,14 +4,17 @@ import { figure, signed } from "./figures";
 import type { Panel } from "./panel";
 import { card, term } from "./terms";
 
-export const changeHeads = () => [term("difference"), "more than chance?", term("95 % interval")];
+const CHANCE =
+  "Yes, if chance alone gives so large a difference less than once in 20 times. Otherwise these seeds cannot tell: there may be none, or more seeds may show one.";
+
+export const changeHeads = () => [term("difference"), term("more than chance?", CHANCE), term("95 % interval")];
 
 export function changeCells(change: Change | null | undefined): string[] {
   const share = (value: number | null) => (value === null ? "-" : signed(value));
   return change
     ? [
         share(change.relative),
-        change.significant ? "yes" : "not shown",
+        change.significant ? "yes" : change.low === 0 && change.high === 0 ? "equal" : "cannot tell",
         change.low === null ? "-" : `${share(change.low)} to ${share(change.high)}`,
       ]
     : ["-", "-", "-"];
@@ -52,7 +55,9 @@ export class Versus {
     this.tables.replaceChildren();
     const settings = a.finished && b.finished && differences(a.finished, b.finished);
     if (!settings?.length) {
-      this.status.say(settings ? "Both have the same settings: move a slider." : "Waiting for both runs.");
+      this.status.say(
+        settings ? "Both have the same settings: move a slider." : "They are compared when both have finished.",
+      );
       return;
     }
     this.tables.append(table("Settings that differ", ["setting", "A", "B"], settings));

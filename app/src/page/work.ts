@@ -22,7 +22,14 @@ type Curve = {
 };
 type Comparison = { experiment: string; seeds: number; metrics: Metric[]; failures: unknown[] };
 type Cell = { row: string; column: string; published: number; emulated: number; relativeError: number; role: string };
-type Reproduction = { name: string; scale: number; cells: Cell[]; medianPredictedError: number | null };
+type Reproduction = {
+  name: string;
+  scale: number;
+  cells: Cell[];
+  medianPredictedError: number | null;
+  description?: string;
+  style?: { title: string; rows: string; values: string; lines: boolean };
+};
 
 export type Work =
   | { kind: "run"; content: Summary }
@@ -54,7 +61,11 @@ function showCurve(curve: Curve, place: HTMLElement): void {
       `${curve.metric}: the mean of ${curve.seeds} seeds, and its 95 % interval as a band.`,
       chart.element,
       ...curve.crossovers.map((each) =>
-        h("p", {}, `${each.lowerBefore} is lower up to ${number(each.x)}, then ${each.lowerAfter}.`),
+        h(
+          "p",
+          {},
+          `The lines cross where ${across} is ${number(each.x)}: before that “${each.lowerBefore}” is lower, after it “${each.lowerAfter}”.`,
+        ),
       ),
     ),
     card(
@@ -76,7 +87,7 @@ function showCurve(curve: Curve, place: HTMLElement): void {
 function showComparison({ experiment, seeds, metrics, failures }: Comparison, place: HTMLElement): void {
   place.append(
     lead(
-      `${experiment}, with ${seeds} seeds for each setting; ${failures.length ? "some runs" : "no run"} failed. Differences are from the row that has none.`,
+      `The experiment “${experiment}”, with ${seeds} seeds for each setting; ${failures.length ? "some runs" : "no run"} failed. Differences are from the baseline, the row with dashes.`,
     ),
   );
   for (const { name, unit, combinations } of metrics) {
@@ -99,16 +110,19 @@ function showComparison({ experiment, seeds, metrics, failures }: Comparison, pl
   }
 }
 
-function showReproduction({ name, scale, cells, medianPredictedError }: Reproduction, place: HTMLElement): void {
+function showReproduction(
+  { name, scale, cells, medianPredictedError, description, style }: Reproduction,
+  place: HTMLElement,
+): void {
   place.append(
     lead(
-      `${name}, at ${scale === 1 ? "full size" : `1/${scale} of its size`}.${typeof medianPredictedError === "number" ? ` The median error of the predicted cells is ${percent(medianPredictedError)}.` : ""} To calibrated cells a parameter was fitted.`,
+      `${description ?? name}. Emulated at ${scale === 1 ? "full size" : `1/${scale} of its size`}.${typeof medianPredictedError === "number" ? ` The median error of the predicted cells is ${percent(medianPredictedError)}.` : ""} To calibrated cells a parameter was fitted.`,
     ),
   );
   for (const column of new Set(cells.map((cell) => cell.column))) {
     const own = cells.filter((cell) => cell.column === column);
     const brief = own.every((cell) => cell.row.length <= 4);
-    const chart = new Chart(column, "row", (i) => (brief ? (own[i]?.row ?? "") : `${i + 1}`), number);
+    const chart = new Chart(column, style?.rows ?? "row", (i) => (brief ? (own[i]?.row ?? "") : `${i + 1}`), number);
     const rows = own.map((cell, i) => [
       brief ? cell.row : `${i + 1}. ${cell.row}`,
       number(cell.published),
@@ -118,8 +132,8 @@ function showReproduction({ name, scale, cells, medianPredictedError }: Reproduc
     ]);
     place.append(
       card(
-        `Column ${column}`,
-        "",
+        `${style?.title ?? "Column"}: ${column}`,
+        `The column “${column}” of the published table${style ? `: ${style.values} by ${style.rows}` : ""}.`,
         chart.element,
         table(
           column,
@@ -134,6 +148,7 @@ function showReproduction({ name, scale, cells, medianPredictedError }: Reproduc
         name: key,
         colour: series(i),
         dashed: i === 0,
+        dots: !style?.lines,
         values: own.map((cell) => cell[key]),
       })),
     );

@@ -85,7 +85,17 @@ async function copied(what: string): Promise<string> {
   return page.evaluate(() => navigator.clipboard.readText());
 }
 
-/** No width makes the page scroll sideways, and axe finds nothing in either theme. */
+/** Cells of which the edge of their table shows only a part. */
+const cutCells = () =>
+  page.locator(".scroll td:visible").evaluateAll((all) =>
+    all.flatMap((cell) => {
+      const { left, right } = cell.getBoundingClientRect();
+      const edge = cell.closest(".scroll")?.getBoundingClientRect().right ?? 0;
+      return left < edge - 3 && right > edge + 3 ? [cell.textContent] : [];
+    }),
+  );
+
+/** No width makes the page scroll sideways or cuts a figure, and axe finds nothing in either theme. */
 async function inspect(view: string): Promise<void> {
   await page.evaluate(axe.source);
   for (const colorScheme of ["dark", "light"] as const) {
@@ -95,11 +105,18 @@ async function inspect(view: string): Promise<void> {
       await page.waitForFunction(() =>
         [...document.querySelectorAll(".chart, html")].every((each) => each.scrollWidth <= each.clientWidth),
       );
-      if (process.env.SCREENSHOTS)
+      assert.deepEqual(await cutCells(), []);
+      if (process.env.SCREENSHOTS) {
+        // once the charts have their new size, to the end: there the player covers nothing
+        await page.evaluate(async () => {
+          for (let frame = 0; frame < 3; frame++) await new Promise(requestAnimationFrame);
+          scrollTo(0, document.documentElement.scrollHeight);
+        });
         await page.screenshot({
           path: `${process.env.SCREENSHOTS}/${view}-${width}-${colorScheme}.png`,
           fullPage: true,
         });
+      }
     }
     const found = await page.evaluate<axe.AxeResults>("axe.run({ runOnly: ['wcag2a', 'wcag2aa', 'wcag21aa'] })");
     assert.deepEqual(
@@ -165,6 +182,7 @@ test("what the page shows is the summary of the copied command, of the copied ex
 test("one plays, steps and selects, and a link brings it back", async (t) => {
   await open("mixed");
   await finished();
+  assert.ok(await a.getByText("zswap by owner").isHidden());
   await inspect("run");
   const all = await cells("Hits");
   await press("Play");
@@ -210,7 +228,7 @@ test("two runs stand side by side, with what differs and whether that is chance"
   await page.getByText("Both have the same settings").waitFor();
   await b.getByRole("slider", { name: "whose counter decides" }).press("End");
   const means = await cells("Means of five seeds", page.locator(".versus"));
-  assert.deepEqual([means["hit-ratio"]?.[3], means.pswpout?.[3] === "yes"], ["yes", false]);
+  assert.deepEqual([means["hit-ratio"]?.[3], means.pswpout?.[3], means.slowest?.[3]], ["yes", "equal", "cannot tell"]);
   assert.deepEqual((await cells("Settings that differ", page.locator(".versus")))["readahead.scope"], [
     "global",
     "vma",
@@ -243,6 +261,7 @@ test("a curve, a comparison and a reproduction of version 0.1 open", async () =>
   await inspect("comparison");
   await open("work/reproduce");
   assert.deepEqual((await cells("1"))["1. vanilla-5.6"]?.slice(0, 2), ["49290", "80640"]);
+  assert.match(await a.innerText(), /Righi and Huang/);
   await inspect("reproduction");
 });
 
@@ -253,9 +272,44 @@ test("a trace and a file run, a name stays text, and a refusal is shown", async 
   await finished();
   assert.equal(await copied("command"), `faultline run 'work/${HOSTILE}.conf'`);
   assert.equal(await page.locator("img").count(), 0);
+  assert.ok(await a.getByText("zswap by owner").isVisible());
   await inspect("zswap");
   await a.getByLabel("What to open").selectOption("tebibyte");
   assert.match(await a.locator(".failed").innerText(), /a run here has at most/);
+});
+
+test("the keyboard reaches the player first, keeps its focus, and passes a row of episodes in one step", async () => {
+  await open(`work/${HOSTILE}.conf`);
+  await finished();
+  const focused = page.locator(":focus");
+  for (const key of ["Tab", "Tab", "Tab", "Tab", "PageDown", "Tab", "Tab", "Enter"]) await page.keyboard.press(key);
+  assert.match(page.url(), /t\.to=/);
+  assert.equal(await focused.getAttribute("aria-label"), "Virtual time");
+  const marks = a.locator(".episodes button");
+  await marks.first().press("ArrowRight");
+  assert.equal(await a.locator(".told").innerText(), await marks.nth(1).getAttribute("aria-label"));
+  await page.keyboard.press("Tab");
+  assert.match(await a.locator(".told").innerText(), /^p2.rnd/);
+});
+
+test("sliders that are moved in quick succession end in the runs of their last values", async () => {
+  await visit(`${address}#a.source=mixed&b.source=mixed`);
+  for (const panel of [a, b]) {
+    await panel.getByRole("slider", { name: "kernel" }).press("End");
+    for (let step = 0; step < 20; step++) await page.keyboard.press("ArrowLeft", { delay: panel === a ? 20 : 130 });
+  }
+  await page.getByText("Both have the same settings").waitFor();
+  assert.equal(await copied("command"), "faultline run mixed --set kernel=3.6");
+});
+
+test("an odd link leaves the player, and a damaged run is named", async () => {
+  await visit(`${address}#a.source=&t.to=0&t.at=x`);
+  await finished();
+  assert.ok(await page.getByRole("region", { name: "Player" }).isVisible());
+  mkdirSync(join(folder, "work/damaged"));
+  writeFileSync(join(folder, "work/damaged/summary.json"), "{}");
+  await open("work/damaged");
+  assert.equal(await a.locator(".failed").innerText(), "work/damaged holds no run as Faultline writes one.");
 });
 
 test("a run of two million faults is seen while it goes on", async (t) => {
