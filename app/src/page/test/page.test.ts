@@ -173,9 +173,11 @@ test("what the page shows is the summary of the copied command, of the copied ex
   assert.ok(read(await download.path()) === read("work/run/report.html"));
 
   await open("work/run");
+  await finished();
   assert.deepEqual((await cells("Results"))["event hash"], [summary.eventHash, summary.eventHash]);
   await page.goto("about:blank");
   await page.setContent(read("work/run/report.html"));
+  for (const folded of await page.locator("summary h2").all()) await folded.click();
   await inspect("report");
 });
 
@@ -228,7 +230,7 @@ test("two runs stand side by side, with what differs and whether that is chance"
   await page.getByText("Both have the same settings").waitFor();
   await b.getByRole("slider", { name: "whose counter decides" }).press("End");
   const means = await cells("Means of five seeds", page.locator(".versus"));
-  assert.deepEqual([means["hit-ratio"]?.[3], means.pswpout?.[3], means.slowest?.[3]], ["yes", "equal", "cannot tell"]);
+  assert.deepEqual([means["hit-ratio"]?.[3], means.pswpout?.[3]], ["yes", "equal"]);
   assert.deepEqual((await cells("Settings that differ", page.locator(".versus")))["readahead.scope"], [
     "global",
     "vma",
@@ -258,6 +260,7 @@ test("a curve, a comparison and a reproduction of version 0.1 open", async () =>
   await inspect("curve");
   await open("work/compare");
   assert.equal((await cells("slowest")).vma?.[0], "564 µs");
+  assert.equal((await cells("pgmajfault")).vma?.[2], "cannot tell");
   await inspect("comparison");
   await open("work/reproduce");
   assert.deepEqual((await cells("1"))["1. vanilla-5.6"]?.slice(0, 2), ["49290", "80640"]);
