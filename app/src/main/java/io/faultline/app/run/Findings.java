@@ -132,7 +132,7 @@ public final class Findings {
     if (share < UNDISTURBED) {
       return said + ": one page at a time, as if " + (task.many() ? "each" : "it") + " were alone.";
     }
-    return partners.isEmpty()
+    return partners.isEmpty() || !summary.countsHits()
         ? said + "."
         : said
             + (task.many() ? ": each" : ": it")
