@@ -89,7 +89,7 @@ record Verdict(
     List<String> notes = new ArrayList<>();
     long faults =
         Math.round(mean(now, run -> run.causes().getOrDefault(Experience.MAJOR_FAULTS, 0.0)));
-    if (!best.isEmpty() && killed(now).isEmpty() && faults > 0 && faults < FEW_FAULTS) {
+    if (killed(now).isEmpty() && faults > 0 && faults < FEW_FAULTS) {
       notes.add("This rests on only " + faults + " major faults: a longer run may say otherwise.");
     }
     runs.stream()
