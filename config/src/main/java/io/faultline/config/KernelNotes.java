@@ -5,7 +5,7 @@ import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigValue;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * What an experiment asks of a kernel that does not have it. It runs without, so that one file
@@ -14,8 +14,8 @@ import java.util.Set;
 final class KernelNotes {
 
   private static final String SCALE_FACTOR = "machine.watermark-scale-factor";
-  private static final Set<String> ON = Set.of("true", "yes", "on");
-  private static final Set<String> OFF = Set.of("false", "no", "off");
+  private static final List<String> ON = List.of("true", "yes", "on");
+  private static final List<String> OFF = List.of("false", "no", "off");
 
   private KernelNotes() {}
 
@@ -52,7 +52,8 @@ final class KernelNotes {
     }
     if (!KernelRule.SWAPS_IN_LARGE_FOLIOS.in(kernel)
         && machine.get("hugepages") instanceof ConfigObject sizes
-        && sizes.keySet().stream().anyMatch(size -> ON.contains(word(sizes, size)))) {
+        && new TreeSet<>(sizes.keySet())
+            .stream().anyMatch(size -> ON.contains(word(sizes, size)))) {
       notes.add(
           "kernel " + kernel + " swaps no large folios in, so machine.hugepages has no effect");
     }
