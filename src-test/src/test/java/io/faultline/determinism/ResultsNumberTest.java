@@ -30,7 +30,7 @@ class ResultsNumberTest {
 
   /** The number, and the SHA-256 of the figures of these presets at their test size. */
   private static final String RESULTS =
-      "2 d5a3da031dda6093bb70e68bf63921857feebc7f8f1cc0719527a202652221cb";
+      "2 7507d50a95f8b31b4b1fd125b9725773a239f59906602bf42832779bed99202c";
 
   @Test
   void otherResultsHaveAnotherNumber() throws NoSuchAlgorithmException {

@@ -26,7 +26,7 @@ public final class PhamZswap implements Reproduction {
               + " the published user time and swap-ins of the column neither, and to"
               + " nothing else.",
           List.of(
-              LeastSquaresFit.Parameter.count("builds.make.revisits", 1_850, 100),
+              LeastSquaresFit.Parameter.count("builds.make.revisits", 3_900, 100),
               LeastSquaresFit.Parameter.nanos("builds.make.cpu", 1_790_000_000, 1_000_000)),
           scale ->
               twoGigabytes().cells(scale).stream()

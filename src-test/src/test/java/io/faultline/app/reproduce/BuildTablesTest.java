@@ -36,7 +36,8 @@ class BuildTablesTest {
 
   @Test
   void aLargerWindowReadsMoreAndSavesFaults() throws InterruptedException {
-    Map<String, Double> emulated = emulated(new Khlebnikov2012(), new Scale(8));
+    Map<String, Double> emulated =
+        emulated(new Khlebnikov2012(), new Scale(8), "RA=0", "RA=1", "RA=3", "RA=4");
     assertThat(emulated.get("pswpin RA=0")).isLessThan(emulated.get("pswpin RA=1"));
     assertThat(emulated.get("pswpin RA=1")).isLessThan(emulated.get("pswpin RA=3"));
     assertThat(emulated.get("pswpin RA=3")).isLessThan(emulated.get("pswpin RA=4"));
@@ -45,13 +46,15 @@ class BuildTablesTest {
 
   @Test
   void aSecondChanceKeepsInZswapWhatIsNeededAgain() throws InterruptedException {
-    Map<String, Double> emulated = emulated(PhamZswap.twoGigabytes(), new Scale(16));
+    Map<String, Double> emulated =
+        emulated(PhamZswap.twoGigabytes(), new Scale(16), "neither", "second-chance");
     assertThat(emulated.get("swapins second-chance")).isLessThan(emulated.get("swapins neither"));
   }
 
-  private static Map<String, Double> emulated(Reproduction table, Scale scale)
+  private static Map<String, Double> emulated(Reproduction table, Scale scale, String... rows)
       throws InterruptedException {
-    List<Cell> cells = table.cells(scale);
+    List<Cell> cells =
+        table.cells(scale).stream().filter(cell -> List.of(rows).contains(cell.row())).toList();
     Outcomes outcomes =
         Outcomes.emulated(
             cells.stream().flatMap(cell -> cell.runs().stream()).toList(), scale, new Emulator());
