@@ -126,7 +126,9 @@ public final class Swapoff extends MachineActor<SwapoffMessage> {
   public static Behavior<SwapoffMessage> create(
       int task, int area, SwapoffSpec spec, SwapoffRecord record, Surroundings outside) {
     return Behaviors.setup(
-        context -> new Swapoff(task, area, spec, record, outside, context.getSelf()));
+        context ->
+            new Swapoff(
+                task, area, spec, record, outside, outside.clock().shortcut(context.getSelf())));
   }
 
   @Override

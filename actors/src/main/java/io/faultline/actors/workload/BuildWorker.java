@@ -104,7 +104,9 @@ public final class BuildWorker extends MachineActor<TaskMessage> {
    * @param record filled with what its processes experience; owned by this actor from now on
    */
   public static Behavior<TaskMessage> create(int task, Surroundings outside, TaskRecord record) {
-    return Behaviors.setup(context -> new BuildWorker(task, outside, record, context.getSelf()));
+    return Behaviors.setup(
+        context ->
+            new BuildWorker(task, outside, record, outside.clock().shortcut(context.getSelf())));
   }
 
   @Override

@@ -71,7 +71,8 @@ public final class Zswap extends MachineActor<ZswapMessage> {
    * @param pool owned by this actor from now on
    */
   public static Behavior<ZswapMessage> create(ZswapPool pool, Surroundings outside) {
-    return Behaviors.setup(context -> new Zswap(pool, outside, context.getSelf()));
+    return Behaviors.setup(
+        context -> new Zswap(pool, outside, outside.clock().shortcut(context.getSelf())));
   }
 
   @Override
