@@ -159,6 +159,9 @@ final class CanonicalText {
       node.put("dirty-background-ratio", Integer.toString(machine.dirty().background()));
       node.put("dirty-ratio", Integer.toString(machine.dirty().limit()));
     }
+    if (machine.compressionRatio() != ContentSpec.USUAL_RATIO) {
+      node.put("compression-ratio", Quantity.ofReal(machine.compressionRatio()));
+    }
     node.put("vma-ra-enabled", Boolean.toString(machine.vmaRaEnabled()));
     node.put("lru", machine.lru().word());
     node.put("initial-readahead", machine.initialReadahead().word());

@@ -14,6 +14,12 @@ public record ContentSpec(Kind kind, double sameFilled, double incompressible, d
   /** The pages of programs. */
   public static final ContentSpec PROGRAM = new ContentSpec(Kind.PROGRAM, 0, 0, 0);
 
+  /** How many times smaller zstd makes the pages of programs, unless the machine says otherwise. */
+  public static final double USUAL_RATIO = 3.15;
+
+  /** The most that a machine may say. */
+  public static final double LARGEST_RATIO = 100;
+
   /** A class of contents; sizes are of one page of 4096 bytes, compressed. */
   public enum Kind {
     /**
@@ -80,9 +86,10 @@ public record ContentSpec(Kind kind, double sameFilled, double incompressible, d
    * Size of a compressed page, which its content alone decides.
    *
    * @param content tag of what the page holds
+   * @param ratio the machine's {@link MachineSpec#compressionRatio}
    * @return bytes; {@link #SAME_FILLED} for one word repeated, 4096 for what is incompressible
    */
-  public int compressedBytes(int content, ZswapSpec.Compressor compressor) {
+  public int compressedBytes(int content, ZswapSpec.Compressor compressor, double ratio) {
     double draw = draw(content) - zeroFilled;
     if (draw < sameFilled) {
       return SAME_FILLED;
@@ -92,6 +99,9 @@ public record ContentSpec(Kind kind, double sameFilled, double incompressible, d
     double rest = 1 - zeroFilled - sameFilled - incompressible;
     double place = rest > 0 ? (draw - sameFilled - incompressible) / rest : 0;
     double factor = 1 + kind.spread * (2 * place - 1);
+    if (kind == Kind.PROGRAM) {
+      factor *= USUAL_RATIO / ratio;
+    }
     return (int) Math.max(1, Math.min(PAGE, Math.round(kind.meanBytes(compressor) * factor)));
   }
 }

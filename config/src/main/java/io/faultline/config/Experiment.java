@@ -141,6 +141,7 @@ public record Experiment(
             machine.hugePages(),
             machine.folioSizes(),
             machine.dirty(),
+            machine.compressionRatio(),
             machine.vmaRaEnabled(),
             machine.lru(),
             machine.initialReadahead(),

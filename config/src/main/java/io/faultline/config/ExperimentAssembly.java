@@ -150,6 +150,7 @@ final class ExperimentAssembly {
         folioSizes(section),
         new DirtyRatios(
             section.count("dirty-background-ratio", 0, 100), section.count("dirty-ratio", 0, 100)),
+        section.real("compression-ratio", 1, false, ContentSpec.LARGEST_RATIO),
         section.flag("vma-ra-enabled"),
         lru,
         section.choice(

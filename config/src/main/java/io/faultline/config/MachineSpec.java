@@ -16,6 +16,7 @@ import java.util.OptionalLong;
  * @param minFreeKib {@code /proc/sys/vm/min_free_kbytes}; empty for what the kernel chooses
  * @param hugePages whether khugepaged runs, which has the kernel choose more
  * @param folioSizes sizes of large folios that are enabled, in pages: a sum of powers of two
+ * @param compressionRatio how many times smaller zstd makes the pages of programs, 1 to 100
  * @param vmaRaEnabled whether readahead follows each VMA where no swap area rotates ({@code
  *     /sys/kernel/mm/swap/vma_ra_enabled})
  * @param lru how pages are kept in order of use
@@ -36,6 +37,7 @@ public record MachineSpec(
     boolean hugePages,
     int folioSizes,
     DirtyRatios dirty,
+    double compressionRatio,
     boolean vmaRaEnabled,
     Lru lru,
     InitialReadahead initialReadahead,

@@ -137,7 +137,7 @@ class ZswapSpecTest {
     int poor = 0;
     long bytes = 0;
     for (int tag = 1; tag <= 10_000; tag++) {
-      int size = content.compressedBytes(tag, Compressor.ZSTD);
+      int size = content.compressedBytes(tag, Compressor.ZSTD, ContentSpec.USUAL_RATIO);
       same += size == ContentSpec.SAME_FILLED ? 1 : 0;
       poor += size == 4096 ? 1 : 0;
       bytes += size == 4096 ? 0 : size;

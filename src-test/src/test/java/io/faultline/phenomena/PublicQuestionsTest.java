@@ -27,10 +27,7 @@ class PublicQuestionsTest {
   @Test
   void pagesThatCompressToAQuarterTakeAQuarterOnZram() {
     MachineReport report =
-        run(
-            "zram-memory",
-            "devices.z.compressor=zstd",
-            "processes.p.vmas.m.content=quarter-random");
+        run("zram-memory", "devices.z.compressor=zstd", "machine.compression-ratio=4");
     ZramPool.MmStat stat = report.zram().get(0);
     assertThat(stat.origSize()).isEqualTo(4096 * report.vmstat().get(VmstatItem.PSWPOUT));
     assertThat(stat.memUsedTotal()).isBetween(stat.comprSize(), stat.comprSize() * 21 / 20);

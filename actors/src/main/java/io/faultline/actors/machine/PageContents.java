@@ -17,8 +17,10 @@ import java.util.TreeMap;
 final class PageContents {
 
   private final TreeMap<Long, ContentSpec> byFirstTag = new TreeMap<>();
+  private final double ratio;
 
   PageContents(Experiment experiment) {
+    ratio = experiment.machine().compressionRatio();
     List<ContentSpec> contents = new ArrayList<>();
     experiment.processes().stream()
         .flatMap(process -> process.vmas().stream())
@@ -31,7 +33,7 @@ final class PageContents {
   }
 
   int compressedBytes(int content, ZswapSpec.Compressor compressor) {
-    return of(content).compressedBytes(content, compressor);
+    return of(content).compressedBytes(content, compressor, ratio);
   }
 
   boolean anyZero() {

@@ -1,7 +1,10 @@
 package io.faultline.app.advise;
 
 import io.faultline.config.ConfigError;
+import io.faultline.config.ContentSpec;
+import io.faultline.config.ContentSpec.Kind;
 import io.faultline.config.Experiment;
+import io.faultline.config.ZswapSpec.Compressor;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -11,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -25,6 +29,15 @@ import java.util.stream.Stream;
 record ThisMachine(Path root) {
 
   private static final String ZSWAP = "sys/module/zswap/parameters/";
+
+  private static final int ORIG_DATA_SIZE = 0;
+  private static final int COMPR_DATA_SIZE = 1;
+  private static final int MEM_LIMIT = 3;
+  private static final int SAME_PAGES = 5;
+  private static final long PAGE = 4096;
+
+  /** A zram that holds less says little of how the machine's pages compress. */
+  private static final long TELLING_BYTES = 16 << 20;
 
   /** What puts the work of an experiment on this machine; what cannot be read stays as it is. */
   List<String> settings(Experiment work) {
@@ -69,7 +82,10 @@ record ThisMachine(Path root) {
     List<String> swaps = text("proc/swaps").lines().skip(1).toList();
     for (int i = 0; i < swaps.size(); i++) {
       String[] columns = swaps.get(i).strip().split("\\s+", -1);
-      settings.add("devices.host" + i + "={ " + device(columns[0]) + " }");
+      String drive = drive(columns[0].startsWith("/dev/") ? columns[0] : mountedAt(columns[0]));
+      settings.add("devices.host" + i + "={ " + device(drive) + " }");
+      compressionRatio(drive)
+          .ifPresent(ratio -> settings.add("machine.compression-ratio=" + ratio));
       settings.add(
           "swap.host%s={ enabled = true, device = host%1$s, size = %2$sKiB, priority = %3$s }"
               .formatted(
@@ -80,12 +96,37 @@ record ThisMachine(Path root) {
     return settings;
   }
 
-  private String device(String swap) {
-    String drive = drive(swap.startsWith("/dev/") ? swap : mountedAt(swap));
+  /** What zstd would make of the pages that a zram holds now; empty if they are too few to tell. */
+  private Optional<Double> compressionRatio(String drive) {
+    double bytes = mmStat(drive, ORIG_DATA_SIZE) - PAGE * mmStat(drive, SAME_PAGES);
+    if (bytes < TELLING_BYTES) {
+      return Optional.empty();
+    }
+    Compressor compressor = Compressor.valueOf(compressor(drive).toUpperCase(Locale.ROOT));
+    double withZstd =
+        (double) mmStat(drive, COMPR_DATA_SIZE)
+            * Kind.PROGRAM.meanBytes(Compressor.ZSTD)
+            / Kind.PROGRAM.meanBytes(compressor);
+    double ratio = Math.max(1, Math.min(ContentSpec.LARGEST_RATIO, bytes / withZstd));
+    return Optional.of(Math.round(100 * ratio) / 100.0);
+  }
+
+  /** A column of a zram's {@code mm_stat}, from 0; 0 if there is none. */
+  private long mmStat(String drive, int column) {
+    return find("sys/block/" + drive + "/mm_stat", "^(?:[0-9]+ +){" + column + "}([0-9]+)")
+        .map(Long::parseLong)
+        .orElse(0L);
+  }
+
+  private String compressor(String zram) {
+    return find("sys/block/" + zram + "/comp_algorithm", "\\[(lzo|lz4|zstd)").orElse("lzo");
+  }
+
+  private String device(String drive) {
     String block = "sys/block/" + drive;
     if (drive.startsWith("zram")) {
-      return "model = zram, compressor = "
-          + find(block + "/comp_algorithm", "\\[(lzo|lz4|zstd)").orElse("lzo");
+      return "model = zram, compressor = %s, mem-limit = %sB"
+          .formatted(compressor(drive), mmStat(drive, MEM_LIMIT));
     }
     boolean rotational = text(block + "/queue/rotational").equals("1");
     String model =

@@ -64,6 +64,7 @@ class AdviseTest {
     write(root, "sys/block/dm-0/dm/name", "root");
     write(root, "sys/block/dm-0/slaves/nvme0n1p2", "");
     write(root, "sys/block/zram0/comp_algorithm", "lzo lz4 [zstd]");
+    write(root, "sys/block/zram0/mm_stat", "41943040  9437184 9900032 16777216 9900032 1024 0 0 0");
     ExperimentReader reader = ExperimentReader.of("zram-or-zswap");
     for (String setting : new ThisMachine(root).settings(reader.read())) {
       reader = reader.set(setting);
@@ -75,7 +76,22 @@ class AdviseTest {
     assertThat(read.machine().swappiness()).isEqualTo(180);
     assertThat(read.swapAreas()).extracting(SwapAreaSpec::pages).containsExactly(1024L, 2048L);
     assertThat(Knob.COMPRESSION.in(read)).isEqualTo("zram with zstd");
+    assertThat(read.machine().compressionRatio()).isEqualTo(4);
+    assertThat(read.render()).contains("mem-limit = 16MiB");
     assertThat(read.device("host1").model().word()).isEqualTo("nvme-pcie4");
+  }
+
+  @Test
+  void whatLz4MakesOfAMachinesPagesTellsWhatZstdWould(@TempDir Path root) throws IOException {
+    write(root, "proc/meminfo", "MemTotal:        8000003 kB");
+    write(root, "proc/swaps", "Filename Type Size Used Priority\n/dev/zram0 partition 4092 0 100");
+    write(root, "sys/block/zram0/comp_algorithm", "lzo [lz4] zstd");
+    Experiment work = ExperimentReader.of("zram-or-zswap").read();
+
+    write(root, "sys/block/zram0/mm_stat", "    4096       74    12288        0    12288    0 0 0");
+    assertThat(new ThisMachine(root).settings(work)).noneMatch(each -> each.contains("ratio"));
+    write(root, "sys/block/zram0/mm_stat", "67108864 33554432 34000896 0 34000896 0 0 0");
+    assertThat(new ThisMachine(root).settings(work)).contains("machine.compression-ratio=2.52");
   }
 
   private static void write(Path root, String file, String text) throws IOException {
