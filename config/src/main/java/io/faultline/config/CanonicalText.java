@@ -171,6 +171,9 @@ final class CanonicalText {
     if (machine.cpu().scheduler() != CpuScheduler.ROUND_ROBIN) {
       cpu.put("scheduler", machine.cpu().scheduler().word());
     }
+    if (machine.cpu().switchesInAging()) {
+      cpu.put("switches-in-aging", "true");
+    }
     if (machine.cpu().emulated()) {
       cpu.put("emulated", "true");
     }
@@ -189,6 +192,9 @@ final class CanonicalText {
     String swapCache = Quantity.ofNanos(costs.swapCacheNanos());
     if (!swapCache.equals(Schema.defaults().getString("machine.cpu.costs.swap-cache"))) {
       each.put("swap-cache", swapCache);
+    }
+    if (costs.unplugNanos() > 0) {
+      each.put("unplug", Quantity.ofNanos(costs.unplugNanos()));
     }
     if (costs.swapoffLookupNanos() > 0) {
       each.put("swapoff-lookup", Quantity.ofNanos(costs.swapoffLookupNanos()));

@@ -8,6 +8,7 @@ package io.faultline.config;
  * @param accessNanos a task touches a resident page, at least 1
  * @param faultEntryNanos entering and leaving a page fault, the lookup in the swap cache included
  * @param allocateNanos allocating, charging, inserting and issuing the read of one page of a window
+ * @param unplugNanos a fault has handed its reads to a drive, and has not yet gone to sleep
  * @param mapNanos mapping a page that is up to date
  * @param copyNanos filling a new page: clearing it
  * @param reclaimScanNanos reclaim looks at one page of a list
@@ -22,6 +23,7 @@ public record CpuCosts(
     long accessNanos,
     long faultEntryNanos,
     long allocateNanos,
+    long unplugNanos,
     long mapNanos,
     long copyNanos,
     long reclaimScanNanos,

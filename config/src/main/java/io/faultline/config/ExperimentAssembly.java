@@ -178,6 +178,7 @@ final class ExperimentAssembly {
             costs.nanos("access", 1),
             costs.nanos("fault-entry", 0),
             costs.nanos("allocate", 0),
+            costs.nanos("unplug", 0),
             costs.nanos("map", 0),
             costs.nanos("copy", 0),
             costs.nanos("reclaim-scan", 0),
@@ -186,7 +187,8 @@ final class ExperimentAssembly {
             costs.nanos("pte-scan", 0),
             costs.nanos("swapoff-lookup", 0),
             costs.nanos("swap-cache", 0)),
-        section.flag("emulated"));
+        section.flag("emulated"),
+        section.flag("switches-in-aging"));
   }
 
   private static GroupSpec group(String name, Section stated, MachineSpec machine) {

@@ -8,6 +8,7 @@ public sealed interface SwapCacheMessage
     permits SwapCacheMessage.Lookup,
         SwapCacheMessage.LookupFolio,
         SwapCacheMessage.MapFolio,
+        SwapCacheMessage.Unplugged,
         SwapCacheMessage.Unuse,
         SwapCacheMessage.FreeSlots,
         SwapCacheMessage.Reuse,
@@ -45,6 +46,9 @@ public sealed interface SwapCacheMessage
    * @param countsBusy whether a size that a slot does not allow counts as {@code swpin_fallback}
    */
   record LookupFolio(SwapFault fault, int sizes, boolean countsBusy) implements SwapCacheMessage {}
+
+  /** A fault has handed its reads to the drives, and turns to its own page. */
+  record Unplugged(SwapFault fault) implements SwapCacheMessage {}
 
   /**
    * Maps those of a fault's neighbours that came in its folio; answered with {@link

@@ -64,7 +64,8 @@ abstract class SwappedProcess implements AutoCloseable {
   private static final int ROOT_GROUP = 0;
   private static final long SLICE_NANOS = 3_000_000;
   private static final long QUANTUM_NANOS = 20_000;
-  private static final CpuCosts COSTS = new CpuCosts(20, 400, 350, 250, 200, 60, 250, 0, 2, 0, 0);
+  private static final CpuCosts COSTS =
+      new CpuCosts(20, 400, 350, 0, 250, 200, 60, 250, 0, 2, 0, 0);
 
   final Scene scene = new Scene().watchedBy(this::note);
   private final List<List<Integer>> reads = new ArrayList<>();
@@ -124,6 +125,7 @@ abstract class SwappedProcess implements AutoCloseable {
                     Kernel.V6_1,
                     60,
                     Lru.CLASSIC,
+                    false,
                     DirtyRatios.DEFAULT,
                     COSTS,
                     steady,
@@ -152,6 +154,7 @@ abstract class SwappedProcess implements AutoCloseable {
                     memory,
                     cpus,
                     scene.clock(),
+                    0,
                     0,
                     false,
                     null)),

@@ -80,6 +80,7 @@ final class ZswapStage implements AutoCloseable {
                     cpus.ref(),
                     scene.clock(),
                     0,
+                    0,
                     false,
                     zswap)),
             "swap-cache");

@@ -85,6 +85,7 @@ class SwapCacheTest {
   private final SwapCacheState state = SwapCacheState.empty(new int[] {AREA_PAGES});
   private Marking marking = Marking.NEW;
   private SwapCache.@Nullable AtOnce atOnce;
+  private long unplugNanos;
 
   @AfterEach
   void close() {
@@ -112,6 +113,7 @@ class SwapCacheTest {
                     cpus.ref(),
                     scene.clock(),
                     0,
+                    unplugNanos,
                     false,
                     null)),
             "swap-cache");
@@ -210,6 +212,38 @@ class SwapCacheTest {
     assertThat(ready).isEqualTo(new PageReady(fault, 118, true, true, 7 * 1018));
     assertThat(state.vmstat().get(VmstatItem.PSWPIN)).isEqualTo(8);
     assertThat(state.vmstat().get(VmstatItem.SWAP_RA)).isEqualTo(7);
+  }
+
+  @Test
+  void aTaskWhosePageIsInBeforeItSleepsKeepsItsProcessor() {
+    unplugNanos = 50;
+    ActorRef<SwapCacheMessage> swapCache = swapCache();
+    SwapFault fault = read(0, 18);
+    scene.tell(swapCache, window(fault, 8));
+    charge(swapCache, 16, 23);
+    completeRead(swapCache, 16, 23);
+    assertThat(vma.unread()).isEmpty();
+
+    scene.advance(50);
+
+    assertThat(vma.next(PageReady.class))
+        .isEqualTo(new PageReady(fault, 118, true, true, 7 * 1018));
+    assertThat(cpus.unread()).isEmpty();
+  }
+
+  @Test
+  void aTaskWhosePageTakesLongerSleepsAfterTheUnplug() {
+    unplugNanos = 50;
+    ActorRef<SwapCacheMessage> swapCache = swapCache();
+    scene.tell(swapCache, window(read(0, 18), 8));
+    charge(swapCache, 16, 23);
+
+    scene.advance(50);
+    completeRead(swapCache, 16, 23);
+
+    assertThat(cpus.next(Sleep.class)).isEqualTo(new Sleep(0));
+    assertThat(cpus.heardAt()).isEqualTo(50);
+    assertThat(cpus.next(Wake.class).resumed().frame()).isEqualTo(118);
   }
 
   /** The worked row has the same window 80 slots further on. */

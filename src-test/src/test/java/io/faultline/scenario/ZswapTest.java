@@ -144,6 +144,7 @@ class ZswapTest {
                     cpus.ref(),
                     scene.clock(),
                     0,
+                    0,
                     false,
                     before)),
             "swap-cache");

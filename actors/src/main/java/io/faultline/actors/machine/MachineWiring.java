@@ -85,6 +85,7 @@ record MachineWiring(
                     experiment.kernel(),
                     machine.swappiness(),
                     machine.lru(),
+                    machine.cpu().switchesInAging(),
                     machine.dirty(),
                     machine.cpu().costs(),
                     jitter("memory"),
@@ -105,6 +106,7 @@ record MachineWiring(
                     cpus,
                     runtime,
                     machine.cpu().costs().windowSlotNanos(),
+                    machine.cpu().costs().unplugNanos(),
                     KernelRule.SWAPPED_IN_STORE_KEEPS_SLOT.in(experiment.kernel()),
                     zswap(context, memory, runtime, cpus))),
             "swap-cache");

@@ -77,6 +77,7 @@ public final class Memory extends MachineActor<MemoryMessage> {
       Kernel kernel,
       int swappiness,
       Lru lru,
+      boolean switchesInAging,
       DirtyRatios dirty,
       CpuCosts costs,
       JitterSource jitter,
@@ -112,7 +113,7 @@ public final class Memory extends MachineActor<MemoryMessage> {
     this.vmstat = state.vmstat();
     Kernel kernel = outside.kernel();
     faultTakesReclaimMark = KernelRule.FAULT_TAKES_RECLAIM_MARK.in(kernel);
-    mmList = new MmList(groups, neighbours, outside.clock());
+    mmList = new MmList(groups, neighbours, outside.clock(), outside.switchesInAging());
     pool = new PoolFrames(frames, groups.get(0), neighbours);
     jobs = new ReclaimJobs(groups, outside.lru() == Lru.EXACT ? 1 : SWAP_CLUSTER_MAX);
     lru =

@@ -15,12 +15,15 @@ final class MmList {
   private final List<Group> groups;
   private final Neighbours neighbours;
   private final VirtualClock clock;
+  private final boolean switches;
   private final BitSet ranSinceWalk = new BitSet();
 
-  MmList(List<Group> groups, Neighbours neighbours, VirtualClock clock) {
+  /** A list; with {@code switches} a task that reclaims has been switched to before each walk. */
+  MmList(List<Group> groups, Neighbours neighbours, VirtualClock clock, boolean switches) {
     this.groups = groups;
     this.neighbours = neighbours;
     this.clock = clock;
+    this.switches = switches;
   }
 
   /** A task has mapped a page of a VMA, so the next walk visits its page table. */
@@ -38,7 +41,7 @@ final class MmList {
     Group group = job.group();
     Generations generations = group.generations();
     generations.walking(true);
-    boolean ranAgain = job.charge != null && job.charge.ranAgain(clock.now());
+    boolean ranAgain = job.charge != null && (switches || job.charge.ranAgain(clock.now()));
     for (AddVma vma : neighbours.vmas()) {
       if (vma.group() == Neighbours.ANY_GROUP
           ? group.filePages() > 0

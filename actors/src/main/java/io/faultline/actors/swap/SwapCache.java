@@ -41,6 +41,7 @@ import io.faultline.protocol.SwapCacheMessage.Reuse;
 import io.faultline.protocol.SwapCacheMessage.Stored;
 import io.faultline.protocol.SwapCacheMessage.SwapFull;
 import io.faultline.protocol.SwapCacheMessage.Unmapped;
+import io.faultline.protocol.SwapCacheMessage.Unplugged;
 import io.faultline.protocol.SwapCacheMessage.Unuse;
 import io.faultline.protocol.SwapCacheMessage.WhoMaps;
 import io.faultline.protocol.SwapCacheMessage.WriteBack;
@@ -113,6 +114,7 @@ public final class SwapCache extends MachineActor<SwapCacheMessage> {
    * The neighbours of the swap cache, and its settings.
    *
    * @param windowSlotNanos CPU time that looking at one slot of a window takes, in nanoseconds
+   * @param unplugNanos CPU time between handing a read to a drive and sleeping, in nanoseconds
    * @param storesKeepSlots whether a store that swaps its page in leaves it its slot, while swap is
    *     less than half full
    * @param zswap null if the machine has none
@@ -125,6 +127,7 @@ public final class SwapCache extends MachineActor<SwapCacheMessage> {
       ActorRef<CpusMessage> cpus,
       VirtualClock clock,
       long windowSlotNanos,
+      long unplugNanos,
       boolean storesKeepSlots,
       @Nullable ActorRef<ZswapMessage> zswap) {}
 
@@ -238,6 +241,8 @@ public final class SwapCache extends MachineActor<SwapCacheMessage> {
       }
     } else if (message instanceof MapFolio asked) {
       folios.map(asked);
+    } else if (message instanceof Unplugged unplugged) {
+      swapin.unplugged(unplugged.fault());
     }
     charges.tell(memory);
   }

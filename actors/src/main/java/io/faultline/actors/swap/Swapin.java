@@ -15,6 +15,7 @@ import io.faultline.protocol.MemoryMessage;
 import io.faultline.protocol.MemoryMessage.Charge;
 import io.faultline.protocol.SwapCacheMessage;
 import io.faultline.protocol.SwapCacheMessage.ReadWindow;
+import io.faultline.protocol.SwapCacheMessage.Unplugged;
 import io.faultline.protocol.SwapEntry;
 import io.faultline.protocol.SwapFault;
 import io.faultline.protocol.VirtualClock;
@@ -42,6 +43,7 @@ final class Swapin {
   private final PageIo io;
   private final Marking marking;
   private final long windowSlotNanos;
+  private final long unplugNanos;
   private final ActorRef<MemoryMessage> memory;
   private final ActorRef<CpusMessage> cpus;
   private final VirtualClock clock;
@@ -68,6 +70,7 @@ final class Swapin {
     this.io = io;
     this.marking = outside.readahead().marking();
     this.windowSlotNanos = outside.windowSlotNanos();
+    this.unplugNanos = outside.unplugNanos();
     this.memory = outside.memory();
     this.cpus = outside.cpus();
     this.clock = outside.clock();
@@ -246,9 +249,25 @@ final class Swapin {
       return;
     }
     io.read(request, entries);
-    if (plug.fault() != null) {
-      waitForTarget(plug.fault(), 0, plug.asleep());
+    unplug(plug);
+  }
+
+  /** {@code blk_finish_plug}: the drives have their requests, and work while the task runs on. */
+  private void unplug(PlugInFlight plug) {
+    SwapFault fault = plug.fault();
+    if (fault == null) {
+      return;
     }
+    if (unplugNanos == 0 || plug.asleep() || io.atOnce(fault.entry()) != null) {
+      waitForTarget(fault, 0, plug.asleep());
+    } else {
+      clock.tellAfter(unplugNanos, self, new Unplugged(fault));
+    }
+  }
+
+  /** A task that has its page by now does not sleep, and so keeps its processor. */
+  void unplugged(SwapFault fault) {
+    waitForTarget(fault, 0, false);
   }
 
   /** The pages of a window that zswap had are up to date; the rest is read from the device. */
@@ -272,8 +291,8 @@ final class Swapin {
     if (count > 0) {
       long[] read = Arrays.copyOf(elsewhere, count);
       io.read(plugs.open(PlugInFlight.atDevice(read), count), read);
-    }
-    if (plug.fault() != null) {
+      unplug(plug);
+    } else if (plug.fault() != null) {
       waitForTarget(plug.fault(), 0, plug.asleep());
     }
   }

@@ -34,6 +34,7 @@ import java.util.regex.Pattern;
  * @param calls of {@code swapin_readahead}, of all tasks; without a column {@code ra_calls_total},
  *     those in {@code windows}, of which there are none where page-cluster is 0
  * @param swapped for each actor, how many pages were on swap at the start
+ * @param extents in how many pieces those of the first actor lay; 0 if that was not recorded
  * @param zswapSettings how zswap was set; empty without the columns for it
  * @param usedKib for each area, KiB in use at the end; empty where that was not recorded
  */
@@ -55,6 +56,7 @@ record Recording(
     SortedMap<Integer, Long> windows,
     long calls,
     List<Long> swapped,
+    long extents,
     Optional<RecordedZswap> zswapSettings,
     List<Long> usedKib) {
 
@@ -107,7 +109,6 @@ record Recording(
   private static final Pattern START = Pattern.compile("-(hot|cold)(?:-rep[0-9]+)?$");
   private static final Pattern WINDOW = Pattern.compile("([0-9]{1,9}):([0-9]{1,15})");
   private static final Pattern WINDOWS = Pattern.compile("(?:" + WINDOW + "(?: " + WINDOW + ")*)?");
-  private static final Pattern SWAPPED = Pattern.compile("(?:^|,)swapped=([0-9]{1,9})(?:,|$)");
 
   /** Pages of all regions, 4 GiB: more than the memory and the swap areas of any guest. */
   private static final int MOST_PAGES = 1 << 20;
@@ -250,6 +251,7 @@ record Recording(
             ? windows.values().stream().mapToLong(Long::longValue).sum()
             : row.number("ra_calls_total"),
         swapped(row, actors.size()),
+        ofLayout(row, 0, "extents"),
         RecordedZswap.of(row),
         usedKib(row));
   }
@@ -316,14 +318,20 @@ record Recording(
   private static List<Long> swapped(CsvFile.Row row, int actors) {
     List<Long> swapped = new ArrayList<>();
     for (int actor = 0; actor < actors; actor++) {
-      String column = "layout_a" + actor;
-      Matcher matcher = SWAPPED.matcher(row.text(column));
-      long pages = matcher.find() ? Long.parseLong(matcher.group(1)) : 0;
+      long pages = ofLayout(row, actor, "swapped");
       if (pages > row.number("pages_per_actor")) {
-        throw row.wrong(column, "of no more pages than pages_per_actor");
+        throw row.wrong("layout_a" + actor, "of no more pages than pages_per_actor");
       }
       swapped.add(pages);
     }
     return List.copyOf(swapped);
+  }
+
+  /** A figure of an actor's layout; 0 if there is none. */
+  private static long ofLayout(CsvFile.Row row, int actor, String figure) {
+    Matcher matcher =
+        Pattern.compile("(?:^|,)" + figure + "=([0-9]{1,9})(?:,|$)")
+            .matcher(row.text("layout_a" + actor));
+    return matcher.find() ? Long.parseLong(matcher.group(1)) : 0;
   }
 }

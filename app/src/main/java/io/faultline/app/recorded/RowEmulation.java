@@ -101,6 +101,9 @@ final class RowEmulation {
       notes.add("layout incomplete");
     }
     if (machine.obstacle().isEmpty()) {
+      if (machine.switchedInAging()) {
+        notes.add("stored in pieces: switches-in-aging");
+      }
       machine.experiment(InitialReadahead.COLD, 1, settings.interleaving()); // or say what is wrong
     }
   }
