@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.faultline.config.Experiment;
+import io.faultline.config.ExperimentReader;
 import io.faultline.config.SplitMix64;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -28,6 +30,14 @@ class AnyPressureTest {
     Experiment experiment = CheckedRun.read(text);
     assertThat(CheckedRun.read(experiment.render())).isEqualTo(experiment);
     assertThatCode(() -> CheckedRun.mortal(experiment)).as(text).doesNotThrowAnyException();
+  }
+
+  /** Reclaim asked that page's frame whose page table the answer was of. */
+  @Test
+  void aPageMayBeUnmappedWhileItsVmaSaysWhetherItIsYoung() {
+    Experiment experiment =
+        ExperimentReader.of("src/test/resources/cases/unmapped-while-aged.conf").read();
+    assertThatCode(() -> CheckedRun.mortal(experiment)).doesNotThrowAnyException();
   }
 
   private String one(String... choices) {

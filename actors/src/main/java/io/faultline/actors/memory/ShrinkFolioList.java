@@ -37,6 +37,7 @@ import java.util.Objects;
 final class ShrinkFolioList {
 
   private static final int[] NO_FRAMES = {};
+  private static final int[] NO_PMDS = {};
 
   private final Frames frames;
   private final List<Group> groups;
@@ -183,7 +184,8 @@ final class ShrinkFolioList {
   /** {@code folio_check_references}; then old pages go to swap. */
   void aged(ReclaimJob job, Aged answer) {
     int[] aged = answer.frames();
-    lru.foundYoung(job, answer.around(), frames.vma(aged[0]), answer.densePmds());
+    int vma = frames.vma(aged[0]); // none if the page has gone since the VMA answered
+    lru.foundYoung(job, answer.around(), vma, vma == Frames.NONE ? NO_PMDS : answer.densePmds());
     for (int i = 0; i < aged.length; i++) {
       int index = frames.batchIndex(aged[i]);
       Reference reference = answer.references()[i];
