@@ -35,6 +35,15 @@ class PublicQuestionsTest {
   }
 
   @Test
+  void pagesThatHardlyShrinkAreStoredAsTheyAre() {
+    String[] nearly = {"machine.compression-ratio=1.7", "processes.p.vmas.m.pages=34000"};
+    ZramPool.MmStat stat = run("zram-memory", nearly).zram().get(0);
+    // of 1986 to 3943 bytes, those from 3257 on have a page of their own in 6.1: 35 %
+    assertThat(4096.0 * stat.hugePages() / stat.origSize()).isBetween(0.33, 0.37);
+    assertThat(stat.memUsedTotal()).isBetween(stat.comprSize(), stat.comprSize() * 11 / 10);
+  }
+
+  @Test
   void whatNothingCompressesDoesNotFitOntoZram() {
     assertThat(run("impossible-zram").killed().get(0).why()).contains("zram held");
   }
@@ -42,7 +51,8 @@ class PublicQuestionsTest {
   @Test
   void zramStaysBelowItsLimit() {
     MachineReport report = run("zram-memory", "devices.z.mem-limit=4MiB");
-    assertThat(report.zram().get(0).memUsedMax()).isLessThanOrEqualTo(4 << 20);
+    // the peak counts the block of a page that is then refused, as zram_can_store_page does
+    assertThat(report.zram().get(0).memUsedMax()).isBetween(4L << 20, (4L << 20) + 4 * 4096);
     assertThat(report.killed()).hasSize(1);
   }
 

@@ -65,8 +65,10 @@ public final class ZramPool {
   /** Stores a page in place of what was there; false if it may fail and does. */
   boolean write(int page, int content, boolean mayFail) {
     free(page);
-    int size = compressedBytes.applyAsInt(content);
+    int compressed = compressedBytes.applyAsInt(content);
+    int size = zsmalloc.isHuge(compressed) ? PAGE : compressed;
     int handle = size == 0 ? 0 : zsmalloc.allocate(size);
+    mostPages = Math.max(mostPages, pages()); // before the limit is looked at
     if (mayFail && size > 0 && limitPages > 0 && pages() > limitPages) {
       zsmalloc.free(handle);
       failed++;
@@ -79,7 +81,6 @@ public final class ZramPool {
     sizes[page] = (short) (size + 1);
     handles[page] = handle;
     count(size, 1);
-    mostPages = Math.max(mostPages, pages());
     return true;
   }
 

@@ -82,8 +82,7 @@ public final class Zsmalloc implements Zpool {
     if (bytes > PAGE) {
       return TOO_LARGE;
     }
-    int size = Math.min(PAGE, bytes + HANDLE_BYTES);
-    int sizeClass = classOf[Math.max(0, (size - SMALLEST + STEP - 1) / STEP)];
+    int sizeClass = sizeClass(bytes);
     int block = roomyBlock(sizeClass);
     if (block == RoomLists.NONE) {
       block = newBlock();
@@ -96,6 +95,18 @@ public final class Zsmalloc implements Zpool {
     used[block]++;
     fullest.add(list(block), block);
     return block;
+  }
+
+  /**
+   * {@code zs_huge_class_size}: whether an object of at most 4096 bytes takes a page of its own.
+   */
+  public boolean isHuge(int bytes) {
+    return blockObjects[sizeClass(bytes)] == 1;
+  }
+
+  private int sizeClass(int bytes) {
+    int size = Math.min(PAGE, bytes + HANDLE_BYTES);
+    return classOf[Math.max(0, (size - SMALLEST + STEP - 1) / STEP)];
   }
 
   private int roomyBlock(int sizeClass) {
