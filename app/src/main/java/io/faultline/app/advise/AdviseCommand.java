@@ -38,11 +38,17 @@ import picocli.CommandLine.Spec;
     description =
         "Tries what an administrator can set, and says what to type and what it brings to whom.",
     sortOptions = false,
-    footer = {"", "Ends with 0, with 1 if a run failed, with 2 if the input is wrong."})
+    footer = {
+      "",
+      "faultline list names ready questions, such as zram-or-zswap. If zstd makes your pages four"
+          + " times smaller, add --set machine.compression-ratio=4; lz4 and lzo follow from it.",
+      "",
+      "Ends with 0, with 1 if a run failed, with 2 if the input is wrong."
+    })
 public final class AdviseCommand implements Callable<Integer> {
 
   /** About what a search takes, for the line of progress. */
-  private static final int USUAL_RUNS = 200;
+  private static final int USUAL_RUNS = 120;
 
   @Mixin private final ExperimentChoice choice = new ExperimentChoice();
 

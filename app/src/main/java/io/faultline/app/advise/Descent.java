@@ -3,15 +3,23 @@ package io.faultline.app.advise;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /**
  * Looks for the best setting, a knob at a time and round again. Each value is run with one seed;
  * only the best gets more, and is taken if they agree. Where that ends, each kind of compression is
- * tried once more as a beginning of its own, since what is best for a drive is not for zram.
+ * tried once more as a beginning of its own, since what is best for a drive is not for zram. Its
+ * size and the LRU are tried together there: a small zram in front of a drive may beat both, under
+ * one LRU alone. A small experiment, whose runs are cheap and whose times jump, is searched
+ * further.
  */
 final class Descent {
 
@@ -26,6 +34,14 @@ final class Descent {
   /** Another beginning is followed if it takes at most half as long again. */
   private static final double PROMISING = Math.log(1.5);
 
+  /** Either takes some seconds. */
+  private static final long CHEAP_MESSAGES = 10_000_000;
+
+  private static final int CHEAP_RUNS = 1000;
+
+  /** Settings by their cost with one seed; of those that come to the same, the first. */
+  private final SortedMap<Double, Map<Knob, String>> seen = new TreeMap<>();
+
   private final Trials trials;
   private final List<Knob> knobs;
 
@@ -37,18 +53,13 @@ final class Descent {
   /** What to change; empty if nothing. */
   Map<Knob, String> best() throws InterruptedException {
     Map<Knob, String> best = descend(Map.of(), knobs);
-    List<Knob> others = knobs.stream().filter(knob -> knob != Knob.COMPRESSION).toList();
-    for (String kind :
-        knobs.equals(others) ? List.<String>of() : List.of("none", "zram", "zswap")) {
-      List<Map<Knob, String>> starts =
-          around(Map.of(), Knob.COMPRESSION).stream().filter(each -> isOf(kind, each)).toList();
-      if (!starts.isEmpty() && !isOf(kind, best)) {
-        Map<Knob, String> start = cheapest(starts);
-        if (gain(start, best, 1) < PROMISING) {
-          best = better(best, descend(start, others));
-        }
+    for (String kind : List.of("none", "zram", "zswap")) {
+      Optional<Map<Knob, String>> start = start(kind, best);
+      if (start.isPresent() && gain(start.get(), best, 1) < PROMISING) {
+        best = better(best, descend(start.get(), knobs));
       }
     }
+    best = better(best, explore());
     for (Knob knob : List.copyOf(best.keySet())) {
       Map<Knob, String> without = new TreeMap<>(best);
       without.remove(knob);
@@ -58,6 +69,53 @@ final class Descent {
       best = better(without, best);
     }
     return best;
+  }
+
+  /**
+   * Tries all around the best setting that has not had its turn, while runs are cheap. Returns the
+   * best by all seeds of those that led with one.
+   */
+  private Map<Knob, String> explore() throws InterruptedException {
+    Set<Double> explored = new HashSet<>();
+    while (trials.messages() < CHEAP_MESSAGES && trials.runs() < CHEAP_RUNS) {
+      Optional<Double> next = seen.keySet().stream().filter(explored::add).findFirst();
+      if (next.isEmpty()) {
+        break;
+      }
+      Map<Knob, String> from = Objects.requireNonNull(seen.get(next.get()));
+      cheapest(knobs.stream().flatMap(knob -> around(from, knob).stream()).toList());
+    }
+    return cheapest(seen.values().stream().limit(Math.max(1, explored.size())).toList(), SEEDS);
+  }
+
+  /** The best that is found with zswap if a setting has zram, and the other way round. */
+  Optional<Map<Knob, String>> rival(Map<Knob, String> advised) throws InterruptedException {
+    Optional<Map<Knob, String>> start =
+        isOf("none", advised)
+            ? Optional.empty()
+            : start(isOf("zram", advised) ? "zswap" : "zram", advised);
+    List<Knob> others = knobs.stream().filter(knob -> knob != Knob.COMPRESSION).toList();
+    return start.isEmpty() ? start : Optional.of(descend(start.get(), others));
+  }
+
+  /**
+   * A setting with another kind of compression: its best compressor, and then the best of all sizes
+   * under both LRUs. Empty if the machine cannot have that kind.
+   */
+  private Optional<Map<Knob, String>> start(String kind, Map<Knob, String> from)
+      throws InterruptedException {
+    List<Map<Knob, String>> starts =
+        around(from, Knob.COMPRESSION).stream().filter(each -> isOf(kind, each)).toList();
+    if (starts.isEmpty() || !knobs.contains(Knob.COMPRESSION)) {
+      return Optional.empty();
+    }
+    starts = List.of(cheapest(starts));
+    for (Knob knob : List.of(Knob.SIZE, Knob.LRU)) {
+      if (knobs.contains(knob)) {
+        starts = starts.stream().flatMap(each -> around(each, knob).stream()).toList();
+      }
+    }
+    return Optional.of(cheapest(starts));
   }
 
   private boolean isOf(String kind, Map<Knob, String> turned) {
@@ -100,6 +158,15 @@ final class Descent {
 
   private Map<Knob, String> cheapest(List<Map<Knob, String>> settings) throws InterruptedException {
     double[] costs = trials.costs(settings, 1);
+    for (int i = 0; i < costs.length; i++) {
+      seen.putIfAbsent(costs[i], settings.get(i));
+    }
+    return cheapest(settings, 1);
+  }
+
+  private Map<Knob, String> cheapest(List<Map<Knob, String>> settings, int seeds)
+      throws InterruptedException {
+    double[] costs = trials.costs(settings, seeds);
     return settings.get(
         IntStream.range(0, costs.length)
             .boxed()

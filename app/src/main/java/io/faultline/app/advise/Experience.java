@@ -18,11 +18,18 @@ import java.util.function.Predicate;
  *
  * @param nanos how long each took; of one that runs in the background, a million accesses
  * @param causes figures that may explain it, by their words
+ * @param paged whether any page left memory or came back
+ * @param messages that it took to emulate
  * @param killed who was killed
  * @param why why the first of them was
  */
 record Experience(
-    Map<String, Double> nanos, Map<String, Double> causes, List<String> killed, String why) {
+    Map<String, Double> nanos,
+    Map<String, Double> causes,
+    boolean paged,
+    long messages,
+    List<String> killed,
+    String why) {
 
   static final String MAJOR_FAULTS = "major faults";
 
@@ -35,7 +42,8 @@ record Experience(
   static Experience of(Emulator.Trial trial) {
     MachineReport report = trial.report();
     if (report == null && trial.ranOutOfMemory()) {
-      return new Experience(Map.of(), Map.of(), List.of("the machine"), "nobody was left to kill");
+      return new Experience(
+          Map.of(), Map.of(), true, 0, List.of("the machine"), "nobody was left to kill");
     }
     if (report == null || !report.invariantsHold()) {
       throw new IllegalStateException(
@@ -63,6 +71,10 @@ record Experience(
     return new Experience(
         nanos,
         causes(report),
+        report.vmstat().get(VmstatItem.PGSTEAL_ANON) + report.vmstat().get(VmstatItem.PGSTEAL_FILE)
+                > 0
+            || report.vmstat().get(VmstatItem.PSWPIN) + report.vmstat().get(VmstatItem.ZSWPIN) > 0,
+        report.messages(),
         report.killed().stream().map(OomKiller.Victim::process).toList(),
         report.killed().isEmpty() ? "" : report.killed().get(0).why());
   }

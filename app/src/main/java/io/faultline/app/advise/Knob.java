@@ -174,17 +174,18 @@ enum Knob {
   private static List<String> compressionLines(Experiment stated, Experiment advised) {
     List<String> lines = new ArrayList<>();
     String compressor = COMPRESSION.in(advised).replaceFirst(".* ", "");
+    String size = SIZE.in(advised);
     if (advised.zswap().isPresent()) {
       lines.add("echo " + compressor + " > " + ZSWAP + "compressor");
-      lines.add("echo " + SIZE.in(advised) + " > " + ZSWAP + "max_pool_percent");
+      lines.add("echo " + size + " > " + ZSWAP + "max_pool_percent");
       lines.add("echo Y > " + ZSWAP + "enabled");
     } else if (stated.zswap().isPresent()) {
       lines.add("echo N > " + ZSWAP + "enabled");
     }
     if (COMPRESSION.in(advised).startsWith("zram")) {
       lines.add(
-          "# needs systemd-zram-generator, and replaces its settings\ncat > /etc/systemd/zram-generator.conf <<END\n[zram0]\nzram-size = ram * %s / 100\ncompression-algorithm = %s\nswap-priority = 32767\nEND"
-              .formatted(SIZE.in(advised), compressor));
+          "# needs systemd-zram-generator, and replaces its settings\ncat > /etc/systemd/zram-generator.conf <<END\n[zram0]\nzram-size = %s\ncompression-algorithm = %s\nswap-priority = 32767\nEND"
+              .formatted(size.equals("100") ? "ram" : "ram * " + size + " / 100", compressor));
       lines.add("systemctl daemon-reload\nsystemctl restart systemd-zram-setup@zram0");
     } else if (!onZram(stated).isEmpty() && onZram(advised).isEmpty()) {
       lines.add("swapoff /dev/zram*");

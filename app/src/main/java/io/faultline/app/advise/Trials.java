@@ -43,6 +43,11 @@ final class Trials {
     return known.size();
   }
 
+  /** What the runs so far have cost: unlike their time, the same on every host. */
+  long messages() {
+    return known.values().stream().mapToLong(Experience::messages).sum();
+  }
+
   /** What to give to {@code --set}. */
   List<String> settings(Map<Knob, String> turned) {
     List<String> settings = new ArrayList<>();

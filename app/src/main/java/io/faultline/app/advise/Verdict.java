@@ -9,6 +9,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 
@@ -59,6 +60,17 @@ record Verdict(
     List<Experience> then = fresh.get(holds ? 1 : 0);
     Experiment advised = trials.experiment(best);
     boolean timed = holds && killed(now).isEmpty() && killed(then).isEmpty();
+    boolean pressed = now.stream().anyMatch(run -> run.paged() || !run.killed().isEmpty());
+    List<String> notes = notes(best, advised, now, then);
+    if (!pressed) {
+      notes.add(
+          "Nothing is swapped: this work fits into the machine's memory. Make its processes larger,"
+              + " or record a program of your own (docs/traces.md).");
+    }
+    Optional<Map<Knob, String>> rival = timed ? descent.rival(best) : Optional.empty();
+    if (rival.isPresent()) {
+      notes.add(0, beside(trials, rival.get(), then));
+    }
     return new Verdict(
         trials.stated.name(),
         best.keySet().stream()
@@ -73,8 +85,8 @@ record Verdict(
         killed(now),
         killed(then),
         timed ? causes(now, then) : List.of(),
-        descent.indifferent(best).stream().map(knob -> knob.word).toList(),
-        notes(best, advised, now, then),
+        pressed ? descent.indifferent(best).stream().map(knob -> knob.word).toList() : List.of(),
+        notes,
         trials.settings(best),
         best.keySet().stream()
             .flatMap(knob -> knob.lines(trials.stated, advised).stream())
@@ -96,6 +108,14 @@ record Verdict(
         .filter(run -> !run.killed().isEmpty())
         .findFirst()
         .ifPresent(run -> notes.add("It is killed since " + run.why() + "."));
+    if (!killed(runs).isEmpty()) {
+      advised.groups().stream()
+          .filter(group -> group.limits().swapMaxPages() == 0)
+          .forEach(
+              group ->
+                  notes.add(
+                      "No swap can help group " + group.name() + ": its memory.swap.max is 0."));
+    }
     if (best.containsKey(Knob.COMPRESSION)
         && !Knob.onZram(advised).isEmpty()
         && advised.groups().stream()
@@ -103,6 +123,23 @@ record Verdict(
       notes.add("What zram takes comes on top of a group's limit.");
     }
     return notes;
+  }
+
+  /** How the other kind of compressed swap does, with the same fresh seeds. */
+  private static String beside(Trials trials, Map<Knob, String> rival, List<Experience> advised)
+      throws InterruptedException {
+    List<Experience> runs = trials.run(List.of(rival), Descent.SEEDS, advised.size()).get(0);
+    String name = "In place of that, " + Knob.COMPRESSION.in(trials.experiment(rival));
+    if (!killed(runs).isEmpty()) {
+      return name + " has " + String.join(", ", killed(runs)) + " killed.";
+    }
+    Statistics.Difference change = Statistics.paired(trials.costs(advised), trials.costs(runs));
+    return name
+        + " at its best changes the time by "
+        + share(
+            Math.expm1(change.mean()),
+            Math.expm1(change.interval().low()),
+            Math.expm1(change.interval().high()));
   }
 
   private static List<String> killed(List<Experience> runs) {
@@ -186,14 +223,20 @@ record Verdict(
   }
 
   private static String sentence(Effect effect) {
+    return "%s takes %s in place of %s: %s"
+        .formatted(
+            effect.name,
+            Figures.duration(effect.advisedNanos),
+            Figures.duration(effect.nowNanos),
+            share(effect.change, effect.low, effect.high));
+  }
+
+  private static String share(double change, double low, double high) {
     return String.format(
         Locale.ROOT,
-        "%s takes %s in place of %s: %+.1f %% (95 %% interval %+.1f to %+.1f %%).",
-        effect.name,
-        Figures.duration(effect.advisedNanos),
-        Figures.duration(effect.nowNanos),
-        100 * effect.change,
-        100 * effect.low,
-        100 * effect.high);
+        "%+.1f %% (95 %% interval %+.1f to %+.1f %%).",
+        100 * change,
+        100 * low,
+        100 * high);
   }
 }

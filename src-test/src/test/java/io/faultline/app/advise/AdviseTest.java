@@ -42,7 +42,16 @@ class AdviseTest {
             Typed.typed("advise", "zram-page-cluster", "--set", "processes.game.vmas.heap.pages=99")
                 .out())
         .startsWith("Leave it as it is")
-        .doesNotContain("As root");
+        .contains("Nothing is swapped")
+        .doesNotContain("As root", "No difference");
+  }
+
+  @Test
+  void aGroupThatMayNotSwapIsNamedAsWhatKeepsAllSwapFromHelping() {
+    assertThat(
+            Typed.typed("advise", "src/test/resources/cases/swap-max.conf", "--seeds", "2").out())
+        .startsWith("None of these settings helps.")
+        .contains("No swap can help group c: its memory.swap.max is 0.");
   }
 
   @Test

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.EnumSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -44,7 +45,10 @@ class DescentCampaignTest {
         .hasSizeGreaterThanOrEqualTo(9);
   }
 
-  /** All are run with one seed, the best ten and the verdict with as many as the search has. */
+  /**
+   * All are run with one seed; the verdict, and the best ten under which no seed has a kill, with
+   * as many as the search has.
+   */
   private static double loss(String device, String pattern, double incompressible)
       throws InterruptedException {
     String text =
@@ -56,18 +60,31 @@ class DescentCampaignTest {
         processes.p.tasks.t { vma = v, passes = 2, think = 80us, burst = 16, pattern = %s }
         """
             .formatted(device, incompressible, pattern);
-    Trials trials = new Trials(ExperimentReader.text("known", text), new Emulator(), name -> true);
+    Trials trials = trials(text);
     List<Map<Knob, String>> all = all(trials);
     double[] costs = trials.costs(all, 1);
-    List<Map<Knob, String>> best =
+    Iterator<Map<Knob, String>> ranked =
         IntStream.range(0, costs.length)
             .boxed()
             .sorted(Comparator.comparingDouble(i -> costs[i]))
-            .limit(10)
             .map(all::get)
-            .toList();
-    double found = trials.costs(List.of(new Descent(trials, KNOBS).best()), Descent.SEEDS)[0];
+            .iterator();
+    List<Map<Knob, String>> best = new ArrayList<>();
+    while (best.size() < 10) {
+      Map<Knob, String> next = ranked.next();
+      List<Experience> runs = trials.run(List.of(next), 0, Descent.SEEDS).get(0);
+      if (runs.stream().allMatch(run -> run.killed().isEmpty())) {
+        best.add(next);
+      }
+    }
+    Map<Knob, String> verdict = new Descent(trials(text), KNOBS).best();
+    double found = trials.costs(List.of(verdict), Descent.SEEDS)[0];
     return Math.expm1(found - Arrays.stream(trials.costs(best, Descent.SEEDS)).min().orElseThrow());
+  }
+
+  /** The search has trials of its own: how far it goes depends on what they have cost. */
+  private static Trials trials(String text) {
+    return new Trials(ExperimentReader.text("known", text), new Emulator(), name -> true);
   }
 
   private static List<Map<Knob, String>> all(Trials trials) {
