@@ -27,7 +27,7 @@ final class ExperimentAssembly {
 
   Experiment experiment(String name) {
     Kernel kernel = kernel();
-    MachineSpec machine = machine(root.section("machine"), kernel);
+    MachineSpec machine = machine(root.section("machine"), kernel, release());
     long seed = root.seed("seed");
     List<GroupSpec> groups = new ArrayList<>();
     root.named("groups").forEach((key, group) -> groups.add(group(key, group, machine)));
@@ -110,19 +110,24 @@ final class ExperimentAssembly {
         section.flag("populate"));
   }
 
+  private String release() {
+    return root.text("kernel", "a kernel generation in quotes");
+  }
+
   private Kernel kernel() {
-    String release = root.text("kernel", "a kernel generation in quotes");
-    return Kernel.of(release)
+    return Kernel.of(release())
         .orElseThrow(
             () ->
                 root.error(
                     "kernel", "is one of " + Kernel.releases() + ", not " + root.shown("kernel")));
   }
 
-  private static MachineSpec machine(Section section, Kernel kernel) {
+  private static MachineSpec machine(Section section, Kernel kernel, String release) {
     Lru lru = section.choice("lru", Lru::word, Arrays.asList(Lru.values()));
-    if (lru == Lru.MULTI_GENERATION && !KernelRule.MULTI_GENERATION_LRU.in(kernel)) {
-      throw section.error("lru", "is classic with kernel " + kernel + "; there is mglru since 6.1");
+    // by the release itself: 5.10 and 5.15 are taken for 6.1
+    if (lru == Lru.MULTI_GENERATION && Kernel.position(release) < Kernel.position(6, 1)) {
+      throw section.error(
+          "lru", "is classic with kernel " + release + "; there is mglru since 6.1");
     }
     int swappiness = section.count("swappiness", 0, 200);
     if (swappiness > KernelRule.LARGEST_SWAPPINESS.in(kernel)) {

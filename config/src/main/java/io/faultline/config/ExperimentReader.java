@@ -317,6 +317,9 @@ public final class ExperimentReader {
     } catch (ConfigException.UnresolvedSubstitution e) {
       throw new ConfigError(source + ": nothing to put in for " + unresolved(e), e);
     } catch (ConfigException.Parse e) {
+      if (value.matches("[0-9]+,[0-9]+ ?[A-Za-z]*")) {
+        throw new ConfigError(source + ": a number has no comma: write 4.5, or 1000", e);
+      }
       // parallel:2 is no bare text in HOCON; on a command line the quotes would be a nuisance
       if (!value.matches("[\\w.:+-]+")) {
         throw new ConfigError(source + ": the value is not HOCON: " + reason(e), e);

@@ -163,7 +163,7 @@ public enum Kernel {
     return major > otherMajor || (major == otherMajor && minor >= otherMinor);
   }
 
-  private static int position(String release) {
+  static int position(String release) {
     Matcher matcher = RELEASE.matcher(release);
     return matcher.matches()
         ? position(Integer.parseInt(matcher.group(1)), Integer.parseInt(matcher.group(2)))

@@ -35,7 +35,7 @@ final class Pace {
   /** How far it is, given how many are done after so long. */
   String after(long elapsedNanos, long count) {
     if (count == 0) {
-      return "preparing " + total + " " + what;
+      return total == 0 ? "working" : "preparing " + total + " " + what;
     }
     recent.add(new Seen(elapsedNanos, count));
     while (recent.size() > 2 && elapsedNanos - recent.element().elapsedNanos > RECENT_NANOS) {

@@ -147,6 +147,9 @@ final class FioOutput {
     if (option(entry, "direct", "0").equals("0") && !option(entry, "buffered", "1").equals("0")) {
       throw refused(name, "has measured the page cache; run fio with --direct=1");
     }
+    if (option(entry, "ioengine", "").equals("null")) {
+      throw refused(name, "has ioengine=null, which touches no drive; run fio with libaio");
+    }
     for (String option : NOT_REPLAYED) {
       if (!option(entry, option, "0").equals("0")) {
         throw refused(name, "has " + option + ", which is not emulated; run it without");

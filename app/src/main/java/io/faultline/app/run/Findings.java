@@ -2,6 +2,7 @@ package io.faultline.app.run;
 
 import io.faultline.actors.observe.VmstatItem;
 import io.faultline.app.console.Figures;
+import io.faultline.config.SwapoffSpec.Variant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +17,10 @@ public final class Findings {
 
   /** Below this share of its calls a random task is as good as undisturbed: alone it has 0.3 %. */
   private static final double UNDISTURBED = 0.01;
+
+  /** What the kernels' swapoffs do that earn no hits: from 5.1 to 5.7, and since 6.18. */
+  private static final Set<String> WITHOUT_HITS =
+      Set.of(Variant.VANILLA.word(), Variant.LOOKUP_WITHOUT_HITS.word());
 
   private final Summary summary;
 
@@ -61,6 +66,13 @@ public final class Findings {
               + " none.");
       return sentences;
     }
+    if (summary.swapoffs().stream().anyMatch(off -> WITHOUT_HITS.contains(off.variant()))) {
+      sentences.add(
+          "Of %s pages read ahead %s counted as hits. This swapoff uses those it finds, and counts none."
+              .formatted(
+                  summary.counter(VmstatItem.SWAP_RA), summary.counter(VmstatItem.SWAP_RA_HIT)));
+      return sentences;
+    }
     sentences.add(
         "Of "
             + summary.counter(VmstatItem.SWAP_RA)
@@ -83,7 +95,7 @@ public final class Findings {
           + " slots were left, and the area is in use again.";
     }
     return swapoff.emptied()
-        ? "Swapoff emptied "
+        ? "Swapoff emptied area "
             + swapoff.area()
             + " in "
             + Figures.duration(swapoff.elapsedNanos())

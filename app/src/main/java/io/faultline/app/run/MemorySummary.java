@@ -93,7 +93,7 @@ public record MemorySummary(
     for (Map<String, Object> device : zram) {
       device.forEach(
           (name, value) -> {
-            if (all || !value.equals(0L)) {
+            if (all || !value.equals(0L) || name.equals("orig_data_size")) {
               table.row(name.equals("name") ? "device" : name, value);
             }
           });

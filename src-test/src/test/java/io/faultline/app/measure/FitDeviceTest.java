@@ -98,6 +98,7 @@ class FitDeviceTest {
     assertRefused(directory, "{\"jobs\": [{}", "ends too early");
     assertRefused(directory, json + json, "several reports");
     assertRefused(directory, json.replace("direct", "invalidate"), "page cache");
+    assertRefused(directory, json.replace("libaio", "null"), "touches no drive");
     assertRefused(directory, json.replace("\"error\": 0", "\"error\": 5"), "error 5");
     assertRefused(directory, json.replace("\"groupid\": 1", "\"groupid\": 0"), "stonewall");
   }

@@ -304,12 +304,26 @@ class RunCommandTest {
   }
 
   @Test
+  void pagesThatASwapoffUsesWithoutAHitAreNotCalledUnused() {
+    assertThat(typed("run", "swapoff-2025", "--set", "kernel=7.3").out())
+        .contains("0 counted as hits. This swapoff uses those it finds, and counts none.");
+  }
+
+  @Test
+  void aReleaseBeforeTheGenerationsHasNoneThoughItIsTakenFor61() {
+    Typed typed = typed("run", "mixed", "--set", "kernel=5.15.0", "--set", "machine.lru=mglru");
+
+    assertThat(typed.exitCode()).isEqualTo(2);
+    assertThat(typed.err()).contains("is classic with kernel 5.15.0; there is mglru since 6.1");
+  }
+
+  @Test
   void aSwapoffIsInATableOfItsOwnAndBesideTheTasks() {
     Typed typed = runSwapoff();
 
     assertThat(typed.exitCode()).isZero();
     assertThat(typed.out())
-        .contains("Swapoff emptied a in ")
+        .contains("Swapoff emptied area a in ")
         .containsPattern("(?m)^ swapoff +area +variant +order +virtual time +pages +outcome$")
         .containsPattern("(?m)^ s +a +lookup-correct +page-tables +[0-9.]+ ms +[0-9]+ +emptied$")
         .containsPattern("(?m)^ swapoff s +[0-9]+ .* -$")
