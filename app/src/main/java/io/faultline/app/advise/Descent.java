@@ -59,16 +59,25 @@ final class Descent {
         best = better(best, descend(start.get(), knobs));
       }
     }
-    best = better(best, explore());
-    for (Knob knob : List.copyOf(best.keySet())) {
-      Map<Knob, String> without = new TreeMap<>(best);
+    Map<Knob, String> leader = cheapest(List.of(best, explore()), SEEDS);
+    return simplified(gain(best, leader, SEEDS) > WORTH ? leader : best, leader);
+  }
+
+  /** A setting without the changes that, all together, bring too little against the leader. */
+  private Map<Knob, String> simplified(Map<Knob, String> setting, Map<Knob, String> leader)
+      throws InterruptedException {
+    Map<Knob, String> kept = setting;
+    for (Knob knob : setting.keySet()) {
+      Map<Knob, String> without = new TreeMap<>(kept);
       without.remove(knob);
       if (knob == Knob.COMPRESSION) {
         without.remove(Knob.SIZE);
       }
-      best = better(without, best);
+      if (gain(without, leader, SEEDS) <= WORTH) {
+        kept = without;
+      }
     }
-    return best;
+    return kept;
   }
 
   /**
