@@ -20,7 +20,11 @@ class TebibyteCampaignTest {
     try (Program run =
         Program.start(
             directory.resolve("log"),
-            List.of("-Xmx8g", "-XX:TieredStopAtLevel=4"),
+            List.of(
+                "-Xmx8g",
+                "-XX:TieredStopAtLevel=4",
+                "-XX:+IgnoreUnrecognizedVMOptions",
+                "-XX:+UseTransparentHugePages"),
             "run",
             "tebibyte")) {
       assertThat(run.exitCode()).as(run.said()).isZero();
