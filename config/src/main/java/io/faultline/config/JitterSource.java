@@ -3,6 +3,9 @@ package io.faultline.config;
 /** Stretches the times of one actor. Stateful, for that actor alone. */
 public abstract sealed class JitterSource {
 
+  /** How many times can be known beforehand. */
+  public static final int AHEAD = 16;
+
   private static final JitterSource STEADY = new Steady();
 
   private JitterSource() {}
@@ -15,6 +18,13 @@ public abstract sealed class JitterSource {
    * @return {@code nanos} times the factor, rounded, at least 0; 0 stays 0
    */
   public abstract long apply(long nowNanos, long nanos);
+
+  /**
+   * What {@link #apply} will say once it has been asked so many other times above 0.
+   *
+   * @param others below {@link #AHEAD}
+   */
+  public abstract long ahead(int others, long nowNanos, long nanos);
 
   static JitterSource of(JitterSpec spec, long seed) {
     boolean varies = spec.share() > 0;
@@ -44,16 +54,11 @@ public abstract sealed class JitterSource {
   }
 
   /**
-   * The same as by {@link #lognormal}, rounded. The processor's own functions are quicker and may
-   * differ in the last bits: they decide unless that could round the other way.
+   * The same by the processor's own functions, which are quicker and may differ in the last bits.
    */
-  private static long timesLognormal(long nanos, double spread, double u, double v) {
+  private static double nearLognormal(double spread, double u, double v) {
     double normal = Math.sqrt(-2 * Math.log(1 - u)) * Math.cos(2 * Math.PI * v);
-    double near = nanos * Math.exp(spread * normal - spread * spread / 2);
-    long rounded = Math.round(near);
-    return Math.abs(near - (double) rounded) + near * 1e-11 < 0.5
-        ? rounded
-        : Math.round(nanos * lognormal(spread, u, v));
+    return Math.exp(spread * normal - spread * spread / 2);
   }
 
   private static final class Steady extends JitterSource {
@@ -61,25 +66,65 @@ public abstract sealed class JitterSource {
     public long apply(long nowNanos, long nanos) {
       return nanos;
     }
+
+    @Override
+    public long ahead(int others, long nowNanos, long nanos) {
+      return nanos;
+    }
   }
 
+  /** Draws its factors several at a time, which the processor overlaps. */
   private static final class EachTime extends JitterSource {
+
     private final JitterSpec spec;
+    private final long seed;
+    private final boolean lognormal;
     private final SplitMix64 random;
+    private final double[] factors = new double[AHEAD];
+    private long drawn;
+    private long used;
 
     EachTime(JitterSpec spec, long seed) {
       this.spec = spec;
+      this.seed = seed;
+      this.lognormal = spec.distribution() == JitterSpec.Distribution.LOGNORMAL;
       this.random = new SplitMix64(seed);
     }
 
     @Override
     public long apply(long nowNanos, long nanos) {
+      long time = ahead(0, nowNanos, nanos);
+      used += nanos == 0 ? 0 : 1;
+      return time;
+    }
+
+    @Override
+    public long ahead(int others, long nowNanos, long nanos) {
       if (nanos == 0) {
         return 0;
       }
-      return spec.distribution() == JitterSpec.Distribution.LOGNORMAL
-          ? timesLognormal(nanos, spec.share(), random.nextDouble(), random.nextDouble())
-          : Math.round(nanos * factor(spec.distribution(), spec.share(), random));
+      long number = used + others;
+      if (number >= drawn) {
+        draw();
+      }
+      double near = nanos * factors[(int) number & (AHEAD - 1)];
+      long rounded = Math.round(near);
+      boolean sure = !lognormal || Math.abs(near - (double) rounded) + near * 1e-11 < 0.5;
+      return sure ? rounded : Math.round(nanos * exactLognormal(number));
+    }
+
+    private void draw() {
+      for (; drawn < used + AHEAD; drawn++) {
+        factors[(int) drawn & (AHEAD - 1)] =
+            lognormal
+                ? nearLognormal(spec.share(), random.nextDouble(), random.nextDouble())
+                : factor(spec.distribution(), spec.share(), random);
+      }
+    }
+
+    /** For when the last bits could round the other way. */
+    private double exactLognormal(long number) {
+      return factor(spec.distribution(), spec.share(), SplitMix64.after(seed, 2 * number));
     }
   }
 
@@ -99,13 +144,22 @@ public abstract sealed class JitterSource {
 
     @Override
     public long apply(long nowNanos, long nanos) {
+      return Math.round(eachTime.apply(nowNanos, nanos) * factorAt(nowNanos));
+    }
+
+    @Override
+    public long ahead(int others, long nowNanos, long nanos) {
+      return Math.round(eachTime.ahead(others, nowNanos, nanos) * factorAt(nowNanos));
+    }
+
+    private double factorAt(long nowNanos) {
       long current = nowNanos / spec.periodNanos();
       if (current != period) {
         period = current;
         SplitMix64 random = new SplitMix64(SplitMix64.mix(seed + current) ^ seed);
         factor = factor(spec.distribution(), spec.drift(), random);
       }
-      return Math.round(eachTime.apply(nowNanos, nanos) * factor);
+      return factor;
     }
   }
 }

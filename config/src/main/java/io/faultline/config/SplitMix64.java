@@ -19,6 +19,11 @@ public final class SplitMix64 {
     state = seed;
   }
 
+  /** The generator of a seed as it is after so many steps. */
+  static SplitMix64 after(long seed, long steps) {
+    return new SplitMix64(seed + steps * GOLDEN_GAMMA);
+  }
+
   /** The next 64 bits. */
   public long next() {
     state += GOLDEN_GAMMA;

@@ -153,7 +153,9 @@ public sealed interface MemoryMessage {
     /** Not accessed, and it has no slot. */
     OLD_WITHOUT_SLOT,
     /** A fault on the page is in progress, or it is no longer mapped there. */
-    BUSY;
+    BUSY,
+    /** Not accessed, and unmapped by {@link VmaMessage.AgeAndUnmap}: {@link Evicted} follows. */
+    UNMAPPED;
 
     /** Whether the page has been accessed since it was last asked about. */
     public boolean young() {

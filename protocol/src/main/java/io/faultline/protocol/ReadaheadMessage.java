@@ -15,6 +15,14 @@ public sealed interface ReadaheadMessage {
   record Hit(SwapFault fault, boolean flagged, int provider) implements ReadaheadMessage {}
 
   /**
+   * A flagged {@link Hit} each for the first pages of a run.
+   *
+   * @param times virtual time of each, in nanoseconds
+   */
+  record Hits(SwapCacheMessage.LookupRun run, long[] times, int provider)
+      implements ReadaheadMessage {}
+
+  /**
    * Decides the window of a fault that missed.
    *
    * @param largest whether the window is the largest there is and no state is touched, as for

@@ -6,6 +6,7 @@ import io.faultline.protocol.MemoryMessage.Evicted;
 /** What can be said to the swap cache. */
 public sealed interface SwapCacheMessage
     permits SwapCacheMessage.Lookup,
+        SwapCacheMessage.LookupRun,
         SwapCacheMessage.LookupFolio,
         SwapCacheMessage.MapFolio,
         SwapCacheMessage.Unplugged,
@@ -37,6 +38,16 @@ public sealed interface SwapCacheMessage
    * VmaMessage.PageReady} once the page has been read; a miss goes to whoever decides the window.
    */
   record Lookup(SwapFault fault) implements SwapCacheMessage {}
+
+  /**
+   * The lookups of loads from neighbouring pages, between which nothing else can happen. Those that
+   * hit the pages of one window are answered by {@link VmaMessage.FoundRun}; if the first does not,
+   * this is its {@link Lookup}.
+   *
+   * @param fault on the first page
+   * @param entries of that page and of those that follow it
+   */
+  record LookupRun(SwapFault fault, long[] entries) implements SwapCacheMessage {}
 
   /**
    * A {@link Lookup} whose miss may read a large folio.

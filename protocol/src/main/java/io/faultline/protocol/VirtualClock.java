@@ -22,6 +22,17 @@ public interface VirtualClock {
    */
   <T> void tellAfter(long delayNanos, ActorRef<T> receiver, T message);
 
+  /**
+   * For how many nanoseconds from now nothing will happen but what the caller brings about: no
+   * message is under way, and none is due. Within that time steps may be taken together, since
+   * nobody can come between them.
+   *
+   * @return 0 if something may happen in this instant, as always where actors are meant to race
+   */
+  default long quietNanos() {
+    return 0;
+  }
+
   /** A reference that equals a given one and is cheaper to tell: for actors on a fault's way. */
   default <T> ActorRef<T> shortcut(ActorRef<T> actor) {
     return actor;

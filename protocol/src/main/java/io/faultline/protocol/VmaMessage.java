@@ -14,6 +14,7 @@ public sealed interface VmaMessage
         VmaMessage.Replay,
         VmaMessage.FaultEntered,
         VmaMessage.Found,
+        VmaMessage.FoundRun,
         VmaMessage.Missed,
         VmaMessage.FolioMapped,
         VmaMessage.PlaceWindow,
@@ -29,6 +30,7 @@ public sealed interface VmaMessage
         VmaMessage.GiveBack,
         VmaMessage.GiveUpSlot,
         VmaMessage.Age,
+        VmaMessage.AgeAndUnmap,
         VmaMessage.Walk,
         VmaMessage.Unmap,
         VmaMessage.Replaced,
@@ -111,6 +113,20 @@ public sealed interface VmaMessage
    */
   record Found(
       SwapFault fault, int frame, boolean slotKept, boolean readahead, int provider, int content)
+      implements VmaMessage {}
+
+  /**
+   * Answers {@link SwapCacheMessage.LookupRun} for its first pages, as a {@link Found} each: all
+   * carried the readahead flag, and keep their slots.
+   *
+   * @param statistics told {@link ReadaheadMessage.Hits}; null where the VMA decides
+   */
+  record FoundRun(
+      SwapCacheMessage.LookupRun run,
+      int[] frames,
+      int provider,
+      int[] contents,
+      @Nullable ActorRef<? super ReadaheadMessage.Hits> statistics)
       implements VmaMessage {}
 
   /** The swap cache does not have the page; the VMA decides the window. VMA readahead only. */
@@ -258,6 +274,12 @@ public sealed interface VmaMessage
    */
   record Age(int job, int[] frames, int[] pages, boolean lookAround, boolean pastBatch)
       implements VmaMessage {}
+
+  /**
+   * An {@link Age} that nothing can come behind. If no old page needs a slot or a write, memory has
+   * nothing to decide: the VMA unmaps them at once, as for an {@link Unmap}.
+   */
+  record AgeAndUnmap(int job, int[] frames, int[] pages, int evictionAge) implements VmaMessage {}
 
   /**
    * Reads and clears the young bits of whole parts of the VMA, as the walk of the

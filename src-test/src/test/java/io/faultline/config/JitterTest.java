@@ -12,6 +12,26 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** How times vary. */
 class JitterTest {
 
+  @ParameterizedTest
+  @EnumSource(value = Distribution.class, names = "NONE", mode = EnumSource.Mode.EXCLUDE)
+  void timesThatAreKnownBeforehandComeTrueAndLookingChangesNothing(Distribution distribution) {
+    JitterSpec spec = new JitterSpec(distribution, 0.5, 0.5, 1000);
+    JitterSource watched = spec.source(1, "a");
+    JitterSource alone = spec.source(1, "a");
+    long nanos = 20_000_000_000L; // so long that the last bits of a factor often count
+    for (int round = 0; round < 200; round++) {
+      long[] foreseen = new long[1 + round % JitterSource.AHEAD];
+      for (int i = 0; i < foreseen.length; i++) {
+        foreseen[i] = watched.ahead(i, 400L * i, nanos);
+      }
+      for (int i = 0; i < (foreseen.length + 1) / 2; i++) {
+        assertThat(watched.apply(400L * i, nanos))
+            .isEqualTo(foreseen[i])
+            .isEqualTo(alone.apply(400L * i, nanos));
+      }
+    }
+  }
+
   @Test
   void withoutJitterEveryTimeIsWhatItIs() {
     JitterSource source = JitterSpec.NONE.source(1, "disk");

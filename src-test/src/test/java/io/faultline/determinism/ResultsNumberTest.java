@@ -30,7 +30,7 @@ class ResultsNumberTest {
 
   /** The number, and the SHA-256 of the figures of these presets at their test size. */
   private static final String RESULTS =
-      "2 7507d50a95f8b31b4b1fd125b9725773a239f59906602bf42832779bed99202c";
+      "2 8e495d2cce1635c9894207202f2f36084f8a135b0df4b3f26191a2564ae35746";
 
   @Test
   void otherResultsHaveAnotherNumber() throws NoSuchAlgorithmException {

@@ -3,6 +3,7 @@ package io.faultline.invariants;
 import io.faultline.config.Kernel;
 import io.faultline.config.KernelRule;
 import io.faultline.config.ReadaheadSpec;
+import io.faultline.determinism.StepByStep;
 import io.faultline.invariants.SmallExperiment.Area;
 import io.faultline.invariants.SmallExperiment.Build;
 import io.faultline.invariants.SmallExperiment.Limit;
@@ -29,6 +30,11 @@ class AnyExperimentTest {
   @Property(tries = 40)
   void everyRunEndsAndConserves(@ForAll("experiments") SmallExperiment experiment) {
     CheckedRun.of(experiment.read());
+  }
+
+  @Property(tries = 24)
+  void stepsThatAreTakenTogetherChangeNoFigure(@ForAll("shared") SmallExperiment experiment) {
+    StepByStep.savedWithEqualFigures(CheckedRun.read(experiment.hocon(), "interleaving=fifo"));
   }
 
   /** The hit ledger follows whatever decides, and its sums are those of the counters. */

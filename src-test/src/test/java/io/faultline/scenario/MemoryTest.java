@@ -48,6 +48,7 @@ import io.faultline.protocol.SwapoffMessage;
 import io.faultline.protocol.SwapoffMessage.GiveUp;
 import io.faultline.protocol.VmaMessage;
 import io.faultline.protocol.VmaMessage.Age;
+import io.faultline.protocol.VmaMessage.AgeAndUnmap;
 import io.faultline.protocol.VmaMessage.Unmap;
 import io.faultline.protocol.WorkloadMessage;
 import io.faultline.protocol.WorkloadMessage.PushedOut;
@@ -162,7 +163,11 @@ class MemoryTest {
   private void everyPageMeets(ActorRef<MemoryMessage> memory, Reference reference, Fate fate) {
     vma.answering(
         message -> {
-          if (message instanceof Age age) {
+          VmaMessage asked =
+              message instanceof AgeAndUnmap both // which a VMA may answer as it does an Age
+                  ? new Age(both.job(), both.frames(), both.pages(), false, false)
+                  : message;
+          if (asked instanceof Age age) {
             Reference[] references = new Reference[age.frames().length];
             Arrays.fill(references, reference);
             memory.tell(aged(age, references));

@@ -45,6 +45,7 @@ import io.faultline.protocol.UnuseRules.Hits;
 import io.faultline.protocol.UnuseRules.Reads;
 import io.faultline.protocol.VmaMessage;
 import io.faultline.protocol.VmaMessage.Age;
+import io.faultline.protocol.VmaMessage.AgeAndUnmap;
 import io.faultline.protocol.VmaMessage.Found;
 import io.faultline.protocol.VmaMessage.Missed;
 import io.faultline.protocol.VmaMessage.NoMemory;
@@ -386,6 +387,36 @@ class VmaTest {
     assertThat(aged.around()).containsExactly(0, 1, 3, 5, 6, 7, 8, 9);
     assertThat(aged.densePmds()).containsExactly(0); // nine of 64
     assertThat(age(vma, 9)).isEqualTo(Reference.OLD_WITH_SLOT);
+  }
+
+  @Test
+  void oldPagesThatAreCleanAreUnmappedAsTheyAreAged() {
+    ActorRef<VmaMessage> vma = swappedOut();
+    mapped(vma, 0, 2);
+    age(vma, 0);
+    age(vma, 2);
+
+    scene.tell(vma, new AgeAndUnmap(9, new int[] {0, 1, 2}, new int[] {0, 1, 2}, 3));
+
+    assertThat(memory.next(Aged.class).references())
+        .containsExactly(Reference.UNMAPPED, Reference.YOUNG_WITH_SLOT, Reference.UNMAPPED);
+    assertThat(swapCache.next(Evict.class).entries()).containsExactly(slot(0), slot(2));
+    assertThat(state.table().swapped(2)).isTrue();
+  }
+
+  @Test
+  void anOldPageThatNeedsASlotLeavesAllToMemory() {
+    ActorRef<VmaMessage> vma = swappedOut();
+    mapped(vma, 0, 1);
+    age(vma, 0);
+    age(vma, 1);
+    scene.tell(vma, new VmaMessage.GiveUpSlot(0, 1, slot(1)));
+
+    scene.tell(vma, new AgeAndUnmap(9, new int[] {0, 1}, new int[] {0, 1}, 3));
+
+    assertThat(memory.next(Aged.class).references())
+        .containsExactly(Reference.OLD_WITH_SLOT, Reference.OLD_WITHOUT_SLOT);
+    assertThat(state.table().present(0)).isTrue();
   }
 
   @Test

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.function.BiConsumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** How time passes: the clock moves only when nothing is runnable, and what is due comes first. */
@@ -42,6 +43,36 @@ class VirtualClockTest {
                       return Behaviors.same();
                     }));
     return runtime.spawn(behavior, name);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"fifo, 0 0 30 0 70", "shuffled, 0 0 0 0 0", "parallel:1, 0 0 0 0 0"})
+  void theMachineIsQuietUntilTheNextMessageOrTheHorizon(String interleaving, String expected) {
+    List<String> quiet = new ArrayList<>();
+    try (VirtualRuntime runtime = start(interleaving)) {
+      ActorRef<String> other = scribe(runtime, "other", (context, message) -> {});
+      ActorRef<String> asker =
+          scribe(
+              runtime,
+              "asker",
+              (context, message) -> {
+                if (message.equals("tells another")) {
+                  other.tell("anything");
+                }
+                quiet.add(String.valueOf(runtime.quietNanos()));
+              });
+      runtime.inject(
+          () -> {
+            runtime.tellAfter(1, asker, "tells another");
+            runtime.tellAfter(10, asker, "has another message");
+            runtime.tellAfter(10, asker, "waits for a timer");
+            runtime.tellAfter(40, asker, "is due with another");
+            runtime.tellAfter(40, other, "anything");
+            runtime.tellAfter(50, asker, "has the horizon ahead");
+          });
+      runtime.advance(Duration.ofNanos(120));
+    }
+    assertThat(String.join(" ", quiet)).isEqualTo(expected);
   }
 
   @ParameterizedTest

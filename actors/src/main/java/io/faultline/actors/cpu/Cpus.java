@@ -133,6 +133,8 @@ public final class Cpus extends MachineActor<CpusMessage> {
   protected void onMessage(CpusMessage message) {
     if (message instanceof Sleep sleep) {
       leave(sleep.task(), false);
+    } else if (message instanceof Wake) {
+      wake(message);
     } else if (message instanceof Yield
         || message instanceof SwapoffYields
         || message instanceof WorkerYields
@@ -419,10 +421,10 @@ public final class Cpus extends MachineActor<CpusMessage> {
   }
 
   private int taskOf(CpusMessage waiter) {
-    if (waiter instanceof LastOfTurn last) {
-      return last.task();
-    } else if (waiter instanceof Wake wake) {
+    if (waiter instanceof Wake wake) {
       return wake.resumed().fault().task();
+    } else if (waiter instanceof LastOfTurn last) {
+      return last.task();
     } else if (waiter instanceof Ready ready) {
       return ready.task();
     } else if (waiter instanceof Yield yield) {

@@ -40,6 +40,7 @@ public final class Machine {
   private @Nullable Spectator spectator;
   private boolean measuring;
   private boolean checkAlways;
+  private boolean stepByStep;
   private boolean mapSlots;
   private volatile boolean finished;
   private Runnable onMeasuring = () -> {};
@@ -172,6 +173,12 @@ public final class Machine {
     return this;
   }
 
+  /** Has actors take no steps together where nobody can come between: more messages, no more. */
+  public Machine stepByStep() {
+    stepByStep = true;
+    return this;
+  }
+
   /** Notes whose the slots are when the measured phase begins and when it ends. */
   public Machine mappingSlots() {
     mapSlots = true;
@@ -207,6 +214,7 @@ public final class Machine {
             .interleaving(experiment.interleaving())
             .seed(experiment.interleaving().seedOr(experiment.seed()))
             .tasksPerInstant(experiment.machine().tasksPerInstant())
+            .stepByStep(stepByStep)
             .listener(listener())
             .start()) {
       runtime.whoWaits(() -> new WhoWaits(state).toString());

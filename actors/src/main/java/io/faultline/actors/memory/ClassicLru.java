@@ -194,8 +194,9 @@ final class ClassicLru implements LruPolicy {
     ListPair anon = group.anon();
     ListPair file = group.file();
     boolean global = job.isGlobal(groups);
-    ListTotals node = ListTotals.of(global ? groups : List.of(group));
-    ListTotals target = balancesNode || !global ? node : ListTotals.of(List.of(group));
+    ListTotals own = ListTotals.of(group);
+    ListTotals node = global ? ListTotals.of(groups) : own;
+    ListTotals target = balancesNode ? node : own;
     if (!job.maySwap() || (!global && swappiness == 0)) {
       return ScanBalance.FILE_ONLY;
     } else if (job.priority == 0 && swappiness > 0) {
@@ -319,18 +320,17 @@ final class ClassicLru implements LruPolicy {
     FrameList list = list(job.group(), index);
     job.agingActive = agingActive;
     job.ofFiles = index >= FIRST_FILE;
-    job.batchSize = 0;
     if (agingActive || job.shrinking == null) {
-      job.takeTail(list, n);
+      job.batch.takeTail(list, n);
     } else {
-      while (job.batchSize < n && list.size() > 0 && job.chooses(frames, list.tail())) {
+      while (job.batch.size() < n && list.size() > 0 && job.chooses(frames, list.tail())) {
         int frame = list.tail();
         list.remove(frame);
-        job.add(frames, frame);
+        job.batch.add(frame);
       }
     }
-    (job.ofFiles ? job.group().file() : job.group().anon()).noteScanned(job.batchSize);
-    return job.batchSize > 0;
+    (job.ofFiles ? job.group().file() : job.group().anon()).noteScanned(job.batch.size());
+    return job.batch.size() > 0;
   }
 
   @Override

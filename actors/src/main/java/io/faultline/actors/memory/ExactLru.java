@@ -32,9 +32,7 @@ final class ExactLru implements LruPolicy {
   @Override
   public void accessed(Group group, int frame) {
     if (frames.onList(frame)) {
-      FrameList list = group.anon().inactive();
-      list.remove(frame);
-      list.addHead(frame);
+      group.anon().inactive().moveToHead(frame);
     }
   }
 
@@ -88,9 +86,8 @@ final class ExactLru implements LruPolicy {
     job.toScan--;
     job.agingActive = false;
     job.ofFiles = false;
-    job.batchSize = 0;
     list.remove(frame);
-    job.add(frames, frame);
+    job.batch.add(frame);
     return Next.BATCH;
   }
 

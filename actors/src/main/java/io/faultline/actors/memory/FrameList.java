@@ -2,14 +2,25 @@ package io.faultline.actors.memory;
 
 /**
  * An LRU list: frames from the most recently added, the head, to the next to be looked at, the
- * tail.
+ * tail. They lie side by side in a ring, so that a batch is read off it in one go, where links
+ * would have to be followed one cache miss after the other. A frame that is removed leaves a gap.
  */
 final class FrameList {
 
+  private static final int[] NO_RING = {};
+  private static final int SMALLEST = 16;
+
+  /** A ring that is longer is given up when it is empty. */
+  private static final int KEPT = 4096;
+
   private final Frames frames;
   private final int number;
-  private int head = Frames.NONE;
-  private int tail = Frames.NONE;
+
+  /** By position modulo its length, a power of two. There is no gap at the tail. */
+  private int[] ring = NO_RING;
+
+  private int tail;
+  private int pastHead;
   private int size;
 
   FrameList(Frames frames) {
@@ -22,29 +33,50 @@ final class FrameList {
   }
 
   int tail() {
-    return tail;
+    return size == 0 ? Frames.NONE : at(tail);
+  }
+
+  private int at(int position) {
+    return ring[position & (ring.length - 1)];
   }
 
   void addHead(int frame) {
-    frames.link(frame, number, Frames.NONE, head);
-    if (head == Frames.NONE) {
-      tail = frame;
-    } else {
-      frames.previous(head, frame);
-    }
-    head = frame;
-    size++;
+    makeRoom();
+    put(frame, pastHead++);
   }
 
   void addTail(int frame) {
-    frames.link(frame, number, tail, Frames.NONE);
-    if (tail == Frames.NONE) {
-      head = frame;
-    } else {
-      frames.next(tail, frame);
-    }
-    tail = frame;
+    makeRoom();
+    put(frame, --tail);
+  }
+
+  private void put(int frame, int position) {
+    ring[position & (ring.length - 1)] = frame;
+    frames.link(frame, number, position);
     size++;
+  }
+
+  private void makeRoom() {
+    if (pastHead - tail == ring.length) {
+      closeGaps();
+    }
+  }
+
+  /** Into a ring with room for at least half as many again. */
+  private void closeGaps() {
+    int[] next = new int[Math.max(SMALLEST, 2 * Integer.highestOneBit(size + size / 2))];
+    int count = 0;
+    for (int position = tail; position != pastHead; position++) {
+      int frame = at(position);
+      next[count] = frame;
+      count += ~frame >>> 31; // a branch would be guessed wrong half of the time
+    }
+    for (int position = 0; position < size; position++) {
+      frames.position(next[position], position);
+    }
+    ring = next;
+    tail = 0;
+    pastHead = size;
   }
 
   /**
@@ -53,36 +85,44 @@ final class FrameList {
    * @param count at most {@link #size}
    */
   void cutTail(int[] into, int count) {
-    int frame = tail;
+    int position = tail;
+    for (int cut = 0; cut < count; position++) {
+      int frame = at(position);
+      into[cut] = frame;
+      cut += ~frame >>> 31;
+    }
     for (int i = 0; i < count; i++) {
-      into[i] = frame;
-      frames.isolate(frame, i); // its row arrives while the next link is waited for
-
-      frame = frames.previous(frame);
+      frames.isolate(into[i], i);
     }
-    tail = frame;
+    tail = position;
     size -= count;
-    if (frame == Frames.NONE) {
-      head = Frames.NONE;
-    } else {
-      frames.next(frame, Frames.NONE);
-    }
+    trim();
   }
 
   void remove(int frame) {
-    int before = frames.previous(frame);
-    int after = frames.next(frame);
-    if (before == Frames.NONE) {
-      head = after;
-    } else {
-      frames.next(before, after);
-    }
-    if (after == Frames.NONE) {
-      tail = before;
-    } else {
-      frames.previous(after, before);
-    }
+    ring[frames.position(frame) & (ring.length - 1)] = Frames.NONE;
     frames.noList(frame);
     size--;
+    trim();
+  }
+
+  /** {@link #remove} and {@link #addHead} in one, which need not look at the frame itself. */
+  void moveToHead(int frame) {
+    makeRoom();
+    ring[frames.position(frame) & (ring.length - 1)] = Frames.NONE;
+    ring[pastHead & (ring.length - 1)] = frame;
+    frames.position(frame, pastHead++);
+    trim();
+  }
+
+  private void trim() {
+    if (size == 0) {
+      tail = pastHead;
+      ring = ring.length > KEPT ? NO_RING : ring;
+      return;
+    }
+    while (at(tail) == Frames.NONE) {
+      tail++;
+    }
   }
 }

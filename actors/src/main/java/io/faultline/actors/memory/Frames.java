@@ -1,15 +1,11 @@
 package io.faultline.actors.memory;
 
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.List;
 
 /**
  * The page frames of a machine, the little of {@code struct page} that reclaim needs: who maps a
  * frame, which group pays for it, and its place on an LRU list. What is known of a frame lies
- * together, since most of it is wanted at once, but for its neighbours on the list: who takes pages
- * from there goes from one to the next before it looks at any. The arrays grow with the frames in
- * use.
+ * together, since most of it is wanted at once. The arrays grow with the frames in use.
  */
 public final class Frames {
 
@@ -68,11 +64,12 @@ public final class Frames {
   private static final int NO_LIST = 0;
 
   private final long total;
-  private final List<FrameList> lists = new ArrayList<>();
+  private FrameList[] lists = new FrameList[16];
+  private int listCount;
   private int[] rows = new int[1024 << ROW_SHIFT];
 
-  /** The frames after and before each one on its list. */
-  private int[] links = new int[2 * 1024];
+  /** Where on its list each one is. */
+  private int[] positions = new int[1024];
 
   private int[] released = new int[1024];
   private int releasedCount;
@@ -131,7 +128,7 @@ public final class Frames {
     }
     int size = Math.min(2 * released.length, MOST);
     rows = Arrays.copyOf(rows, size << ROW_SHIFT);
-    links = Arrays.copyOf(links, 2 * size);
+    positions = Arrays.copyOf(positions, size);
     released = Arrays.copyOf(released, size);
   }
 
@@ -183,6 +180,15 @@ public final class Frames {
   /** Page of that VMA. */
   public int page(int frame) {
     return get(frame, PAGE);
+  }
+
+  /** The same of several frames. */
+  int[] pages(int[] frames) {
+    int[] pages = new int[frames.length];
+    for (int i = 0; i < pages.length; i++) {
+      pages[i] = page(frames[i]);
+    }
+    return pages;
   }
 
   /** Group that pays for a frame. */
@@ -340,8 +346,11 @@ public final class Frames {
 
   /** Registers a list; returns the number by which its frames know it. */
   int add(FrameList list) {
-    lists.add(list);
-    return lists.size();
+    if (++listCount == lists.length) {
+      lists = Arrays.copyOf(lists, 2 * listCount);
+    }
+    lists[listCount] = list;
+    return listCount;
   }
 
   /** Whether a frame is on an LRU list. */
@@ -350,32 +359,23 @@ public final class Frames {
   }
 
   FrameList list(int frame) {
-    return lists.get(get(frame, PLACE) - 1);
+    return lists[get(frame, PLACE)];
   }
 
   void noList(int frame) {
     set(frame, PLACE, NO_LIST);
   }
 
-  void link(int frame, int list, int before, int after) {
+  void link(int frame, int list, int position) {
     set(frame, PLACE, list);
-    previous(frame, before);
-    next(frame, after);
+    positions[frame] = position;
   }
 
-  int next(int frame) {
-    return links[2 * frame];
+  int position(int frame) {
+    return positions[frame];
   }
 
-  int previous(int frame) {
-    return links[2 * frame + 1];
-  }
-
-  void next(int frame, int after) {
-    links[2 * frame] = after;
-  }
-
-  void previous(int frame, int before) {
-    links[2 * frame + 1] = before;
+  void position(int frame, int position) {
+    positions[frame] = position;
   }
 }

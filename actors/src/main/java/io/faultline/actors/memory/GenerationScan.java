@@ -90,7 +90,7 @@ final class GenerationScan {
         walked(job);
       } else if (!evict(job)) {
         return Next.OVER;
-      } else if (job.batchSize > 0) {
+      } else if (job.batch.size() > 0) {
         return Next.BATCH;
       }
     }
@@ -132,7 +132,6 @@ final class GenerationScan {
   /** {@code get_nr_to_scan} and {@code evict_folios}; false where there is nothing to scan. */
   private boolean evict(ReclaimJob job) {
     Evictable generations = evictable(job);
-    job.batchSize = 0;
     if (oneShare) {
       generations.dropEmpty();
     }
@@ -190,7 +189,7 @@ final class GenerationScan {
     int sorted = 0;
     FrameList oldest = generations.oldest();
     int highestTier = generations.tiers().highestEvicted(countsSightings ? 3 : 4);
-    while (oldest.size() > 0 && scanned < most && job.batchSize < BATCH) {
+    while (oldest.size() > 0 && scanned < most && job.batch.size() < BATCH) {
       int frame = oldest.tail();
       if (generations.sortPromoted(frame)) {
         sorted++;
@@ -217,14 +216,14 @@ final class GenerationScan {
         if (activates.holds(frame) && !countsSightings) {
           frames.setReferenced(frame);
         }
-        job.add(frames, frame);
+        job.batch.add(frame);
       } else {
         break;
       }
       scanned++;
     }
     vmstat.count(VmstatItem.PGREFILL, sorted);
-    return oneShare || job.batchSize > 0 || scanned == most ? scanned : 0;
+    return oneShare || job.batch.size() > 0 || scanned == most ? scanned : 0;
   }
 
   /** {@code folio_inc_gen}. */

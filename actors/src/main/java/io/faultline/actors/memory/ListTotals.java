@@ -11,19 +11,32 @@ record ListTotals(
     long fileCost,
     boolean thrashing) {
 
+  static ListTotals of(Group group) {
+    return new ListTotals(
+        group.anon().inactive().size(),
+        group.file().inactive().size(),
+        group.file().size(),
+        group.anon().cost(),
+        group.file().cost(),
+        group.thrashing());
+  }
+
   static ListTotals of(List<Group> groups) {
-    ListTotals sum = new ListTotals(0, 0, 0, 0, 0, false);
-    for (Group group : groups) {
-      sum =
-          new ListTotals(
-              sum.inactiveAnon + group.anon().inactive().size(),
-              sum.inactiveFile + group.file().inactive().size(),
-              sum.file + group.file().size(),
-              sum.anonCost + group.anon().cost(),
-              sum.fileCost + group.file().cost(),
-              sum.thrashing || group.thrashing());
+    ListTotals sum = of(groups.get(0));
+    for (int i = 1; i < groups.size(); i++) {
+      sum = sum.plus(of(groups.get(i)));
     }
     return sum;
+  }
+
+  private ListTotals plus(ListTotals other) {
+    return new ListTotals(
+        inactiveAnon + other.inactiveAnon,
+        inactiveFile + other.inactiveFile,
+        file + other.file,
+        anonCost + other.anonCost,
+        fileCost + other.fileCost,
+        thrashing || other.thrashing);
   }
 
   /** {@code cache_trim_mode}: whether there are file pages enough that nobody misses. */

@@ -115,7 +115,7 @@ public final class Memory extends MachineActor<MemoryMessage> {
     faultTakesReclaimMark = KernelRule.FAULT_TAKES_RECLAIM_MARK.in(kernel);
     mmList = new MmList(groups, neighbours, outside.clock(), outside.switchesInAging());
     pool = new PoolFrames(frames, groups.get(0), neighbours);
-    jobs = new ReclaimJobs(groups, outside.lru() == Lru.EXACT ? 1 : SWAP_CLUSTER_MAX);
+    jobs = new ReclaimJobs(state, outside.lru() == Lru.EXACT ? 1 : SWAP_CLUSTER_MAX);
     lru =
         switch (outside.lru()) {
           case CLASSIC -> new ClassicLru(state, kernel, outside.swappiness());
@@ -353,7 +353,7 @@ public final class Memory extends MachineActor<MemoryMessage> {
 
   /** The CPU time of a batch has passed, or that of its first part, before pages are unmapped. */
   private void batchEnded(ReclaimJob job) {
-    if (job.batchSize > 0) {
+    if (job.batch.size() > 0) {
       folioList.pageOut(job);
       return;
     }

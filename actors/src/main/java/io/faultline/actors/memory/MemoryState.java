@@ -3,22 +3,48 @@ package io.faultline.actors.memory;
 import io.faultline.actors.observe.Vmstat;
 import io.faultline.config.Lru;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 
-/**
- * What memory owns.
- *
- * @param frames all page frames
- * @param groups the root group, without limit, then the others in the order of their names
- * @param watermarks free-page levels of the machine
- * @param vmstat events counted here
- */
-public record MemoryState(Frames frames, List<Group> groups, Watermarks watermarks, Vmstat vmstat) {
+/** What memory owns. */
+public final class MemoryState {
+
+  private final Frames frames;
+  private final Watermarks watermarks;
+  private final Vmstat vmstat = new Vmstat();
+  private final List<Group> groups = new ArrayList<>();
+
+  /** The same without a list's checks: it is asked for every page. */
+  private Group[] byIndex = new Group[1];
+
+  private MemoryState(Frames frames, Watermarks watermarks) {
+    this.frames = frames;
+    this.watermarks = watermarks;
+  }
+
+  /** All page frames. */
+  public Frames frames() {
+    return frames;
+  }
+
+  /** The root group, without limit, then the others in the order of their names. */
+  public List<Group> groups() {
+    return groups;
+  }
+
+  /** Free-page levels of the machine. */
+  public Watermarks watermarks() {
+    return watermarks;
+  }
+
+  /** Events counted here. */
+  public Vmstat vmstat() {
+    return vmstat;
+  }
 
   /** Free memory with a root group alone. */
   public static MemoryState free(long frames, Watermarks watermarks) {
-    MemoryState state =
-        new MemoryState(new Frames(frames), new ArrayList<>(), watermarks, new Vmstat());
+    MemoryState state = new MemoryState(new Frames(frames), watermarks);
     state.addGroup("", Group.UNLIMITED);
     return state;
   }
@@ -30,8 +56,13 @@ public record MemoryState(Frames frames, List<Group> groups, Watermarks watermar
    * @return its index
    */
   public int addGroup(String name, long limit) {
-    groups.add(new Group(name, limit, frames));
-    return groups.size() - 1;
+    int index = groups.size();
+    if (index == byIndex.length) {
+      byIndex = Arrays.copyOf(byIndex, 2 * index);
+    }
+    byIndex[index] = new Group(name, limit, frames);
+    groups.add(byIndex[index]);
+    return index;
   }
 
   /**
@@ -54,6 +85,6 @@ public record MemoryState(Frames frames, List<Group> groups, Watermarks watermar
 
   /** The group that pays for a frame. */
   Group group(int frame) {
-    return groups.get(frames.group(frame));
+    return byIndex[frames.group(frame)];
   }
 }

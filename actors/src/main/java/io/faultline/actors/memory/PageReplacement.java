@@ -87,6 +87,7 @@ final class PageReplacement {
     int misses = 0;
     int evictions = 0;
     int made = 0;
+    long taken = 0; // frames that were given to another page, modulo 64
     for (; made < accesses; made++) {
       int page = asked.pages()[asked.from() + made];
       int frame = asked.frames()[made];
@@ -94,22 +95,23 @@ final class PageReplacement {
         if (!group.full()) {
           group.charge();
           frame = frames.allocate(asked.group());
+          list.addHead(frame);
         } else if (evictions < slots.length && frames.vma(list.tail()) == asked.vma()) {
           frame = list.tail();
           evicted[evictions++] = frames.page(frame);
-          list.remove(frame);
+          taken |= 1L << frame;
+          list.moveToHead(frame);
           group.growOlder(1);
         } else {
           break;
         }
         frames.mapped(frame, asked.vma(), page);
         given[misses++] = frame;
-      } else if (frames.page(frame) == page) {
-        list.remove(frame);
+      } else if ((taken >>> frame & 1) == 0 || frames.page(frame) == page) {
+        list.moveToHead(frame);
       } else { // an earlier access of the run has its frame
         break;
       }
-      list.addHead(frame);
     }
     count(evictions);
     if (evictions < slots.length) {

@@ -141,11 +141,7 @@ final class Reclaim {
    */
   private boolean endScan(ReclaimJob job) {
     job.scanning = false;
-    job.groupIndex++;
-    if (job.groupIndex == job.groups.size()) {
-      job.groupIndex = 0;
-      job.priority--;
-    }
+    job.nextGroup();
     boolean immediate = job.immediate > 0;
     if (job.kswapd() && kswapdRests && job.underWriteback > 0 && job.underWriteback == job.taken) {
       folioList.nodeUnderWriteback(true);

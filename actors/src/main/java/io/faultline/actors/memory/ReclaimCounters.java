@@ -14,23 +14,24 @@ record ReclaimCounters(Vmstat vmstat, List<Group> groups, boolean countsLimits) 
 
   void scanned(ReclaimJob job) {
     if (job.agingActive) {
-      vmstat.count(VmstatItem.PGREFILL, job.batchSize);
+      vmstat.count(VmstatItem.PGREFILL, job.batch.size());
       return;
     }
-    vmstat.count(job.ofFiles ? VmstatItem.PGSCAN_FILE : VmstatItem.PGSCAN_ANON, job.batchSize);
+    vmstat.count(job.ofFiles ? VmstatItem.PGSCAN_FILE : VmstatItem.PGSCAN_ANON, job.batch.size());
     if (job.kswapd()) {
-      vmstat.count(VmstatItem.PGSCAN_KSWAPD, job.batchSize);
+      vmstat.count(VmstatItem.PGSCAN_KSWAPD, job.batch.size());
     } else if (countsLimits || job.isGlobal(groups)) {
       vmstat.count(
           job.pushOut == null ? VmstatItem.PGSCAN_DIRECT : VmstatItem.PGSCAN_PROACTIVE,
-          job.batchSize);
+          job.batch.size());
     }
   }
 
   void freed(ReclaimJob job, int pages) {
     if (!job.agingActive) {
       vmstat.count(
-          job.ofFiles ? VmstatItem.PGROTATE_FILE : VmstatItem.PGROTATE_ANON, job.batchSize - pages);
+          job.ofFiles ? VmstatItem.PGROTATE_FILE : VmstatItem.PGROTATE_ANON,
+          job.batch.size() - pages);
     }
     vmstat.count(VmstatItem.PGFREE, pages);
     vmstat.count(job.ofFiles ? VmstatItem.PGSTEAL_FILE : VmstatItem.PGSTEAL_ANON, pages);

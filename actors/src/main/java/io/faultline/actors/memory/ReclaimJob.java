@@ -2,9 +2,7 @@ package io.faultline.actors.memory;
 
 import akka.actor.typed.ActorRef;
 import io.faultline.config.MemoryProtection;
-import io.faultline.protocol.SwapEntry;
 import io.faultline.protocol.WorkloadMessage;
-import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -20,9 +18,6 @@ final class ReclaimJob {
 
   /** What became of an isolated page. */
   enum Outcome {
-    PENDING,
-    NEEDS_SLOT,
-    UNMAP,
     KEEP,
     ACTIVATE,
     DEACTIVATE,
@@ -32,6 +27,7 @@ final class ReclaimJob {
 
   final int number;
   final List<Group> groups;
+  private final int groupCount;
   long goal;
   final @Nullable PendingCharge charge;
   final @Nullable ActorRef<? super WorkloadMessage.PushedOut> pushOut;
@@ -39,7 +35,8 @@ final class ReclaimJob {
   int cpu;
 
   int priority = DEF_PRIORITY;
-  int groupIndex;
+  private int groupIndex;
+  private Group group;
   boolean scanning;
   final long[] targets = new long[4];
   final long[] left = new long[4];
@@ -82,16 +79,13 @@ final class ReclaimJob {
 
   boolean agingActive;
   boolean ofFiles;
-  int[] batch = new int[Memory.SWAP_CLUSTER_MAX];
-  long[] newEntries = new long[Memory.SWAP_CLUSTER_MAX];
-  Outcome[] outcomes = new Outcome[Memory.SWAP_CLUSTER_MAX];
-  int batchSize;
-  int outstanding;
+  final FolioList batch;
   int answersAwaited;
   boolean paid;
 
   ReclaimJob(
       int number,
+      FolioList batch,
       List<Group> groups,
       long goal,
       int cpu,
@@ -99,7 +93,10 @@ final class ReclaimJob {
       @Nullable ActorRef<? super WorkloadMessage.PushedOut> pushOut,
       @Nullable Shrinking shrinking) {
     this.number = number;
+    this.batch = batch;
     this.groups = groups;
+    this.groupCount = groups.size();
+    this.group = groups.get(0);
     this.goal = goal;
     this.cpu = cpu;
     this.charge = charge;
@@ -128,12 +125,21 @@ final class ReclaimJob {
   }
 
   Group group() {
-    return groups.get(groupIndex);
+    return group;
+  }
+
+  /** On to the next group, after the last to the next priority. */
+  void nextGroup() {
+    if (++groupIndex == groupCount) {
+      groupIndex = 0;
+      priority--;
+    }
+    group = groups.get(groupIndex);
   }
 
   /** Whether the machine as a whole is short of memory, rather than a group at its limit. */
   boolean isGlobal(List<Group> all) {
-    return groups.size() == all.size() && pushOut == null;
+    return groupCount == all.size() && pushOut == null;
   }
 
   /** {@code shrink_node_memcgs}: whether the present group has no more than it may keep. */
@@ -182,27 +188,6 @@ final class ReclaimJob {
   boolean maySwap() {
     boolean full = noSlots || group().swapLeft() == 0;
     return group().swapMax() > 0 && !(full && priority > 0 && group().filePages() > 0);
-  }
-
-  /** Takes a frame that is off its list into the batch. */
-  void add(Frames frames, int frame) {
-    if (batchSize == batch.length) {
-      batch = Arrays.copyOf(batch, 2 * batchSize);
-      newEntries = Arrays.copyOf(newEntries, 2 * batchSize);
-      outcomes = Arrays.copyOf(outcomes, 2 * batchSize);
-    }
-    frames.isolate(frame, batchSize);
-    batch[batchSize] = frame;
-    newEntries[batchSize] = SwapEntry.NONE;
-    outcomes[batchSize++] = Outcome.PENDING;
-  }
-
-  /** Makes a batch of the last frames of a list, at most {@link Memory#SWAP_CLUSTER_MAX}. */
-  void takeTail(FrameList list, int most) {
-    batchSize = Math.min(most, list.size());
-    list.cutTail(batch, batchSize);
-    Arrays.fill(newEntries, 0, batchSize, SwapEntry.NONE);
-    Arrays.fill(outcomes, 0, batchSize, Outcome.PENDING);
   }
 
   /** Whether a frame may be isolated; a shrinking of all memory takes no more than has to go. */

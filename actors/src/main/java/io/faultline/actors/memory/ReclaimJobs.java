@@ -10,18 +10,23 @@ import org.jspecify.annotations.Nullable;
 final class ReclaimJobs {
 
   private final List<Group> allGroups;
+  private final Frames frames;
   private final int directGoal;
+
+  /** One for each number, which outlasts its jobs. */
+  private final List<FolioList> batches = new ArrayList<>();
+
   private final List<@Nullable ReclaimJob> jobs = new ArrayList<>();
   private int underWay;
 
   /**
    * None yet.
    *
-   * @param allGroups the groups of the machine
    * @param directGoal pages that a direct reclaim is to free, at least 1
    */
-  ReclaimJobs(List<Group> allGroups, int directGoal) {
-    this.allGroups = allGroups;
+  ReclaimJobs(MemoryState state, int directGoal) {
+    this.allGroups = state.groups();
+    this.frames = state.frames();
     this.directGoal = directGoal;
   }
 
@@ -75,8 +80,10 @@ final class ReclaimJobs {
     if (number < 0) {
       number = jobs.size();
       jobs.add(null);
+      batches.add(new FolioList(frames));
     }
-    ReclaimJob job = new ReclaimJob(number, groups, goal, cpu, charge, pushOut, shrinking);
+    ReclaimJob job =
+        new ReclaimJob(number, batches.get(number), groups, goal, cpu, charge, pushOut, shrinking);
     jobs.set(number, job);
     underWay++;
     return job;

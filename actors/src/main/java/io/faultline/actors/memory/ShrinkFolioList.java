@@ -1,5 +1,8 @@
 package io.faultline.actors.memory;
 
+import static io.faultline.actors.memory.FolioList.first;
+import static io.faultline.actors.memory.FolioList.rest;
+
 import akka.actor.typed.ActorRef;
 import io.faultline.actors.memory.Memory.Surroundings;
 import io.faultline.actors.memory.ReclaimJob.Outcome;
@@ -22,10 +25,10 @@ import io.faultline.protocol.SwapCacheMessage.Drop;
 import io.faultline.protocol.SwapCacheMessage.WhoMaps;
 import io.faultline.protocol.SwapEntry;
 import io.faultline.protocol.VirtualClock;
+import io.faultline.protocol.VmaMessage;
 import io.faultline.protocol.VmaMessage.Age;
+import io.faultline.protocol.VmaMessage.AgeAndUnmap;
 import io.faultline.protocol.VmaMessage.Unmap;
-import java.util.Arrays;
-import java.util.List;
 import java.util.Objects;
 
 /**
@@ -36,11 +39,10 @@ import java.util.Objects;
  */
 final class ShrinkFolioList {
 
-  private static final int[] NO_FRAMES = {};
   private static final int[] NO_PMDS = {};
 
   private final Frames frames;
-  private final List<Group> groups;
+  private final MemoryState state;
   private final Vmstat vmstat;
   private final LruPolicy lru;
   private final CpuCosts costs;
@@ -57,7 +59,6 @@ final class ShrinkFolioList {
   private final boolean pastBatch;
   private final ReclaimCounters counters;
   private boolean nodeUnderWriteback;
-  private int[] picked = NO_FRAMES;
 
   ShrinkFolioList(
       MemoryState state,
@@ -66,7 +67,7 @@ final class ShrinkFolioList {
       Surroundings outside,
       ActorRef<MemoryMessage> self) {
     this.frames = state.frames();
-    this.groups = state.groups();
+    this.state = state;
     this.vmstat = state.vmstat();
     this.lru = lru;
     this.costs = outside.costs();
@@ -79,7 +80,8 @@ final class ShrinkFolioList {
     this.neighbours = neighbours;
     this.self = self;
     this.counters =
-        new ReclaimCounters(vmstat, groups, KernelRule.LIMIT_RECLAIM_COUNTS_AS_DIRECT.in(kernel));
+        new ReclaimCounters(
+            vmstat, state.groups(), KernelRule.LIMIT_RECLAIM_COUNTS_AS_DIRECT.in(kernel));
     this.pastBatch = KernelRule.GENERATIONS_COUNT_SIGHTINGS.in(kernel);
     this.hearsOfMapping = Memory.hearsOfMapping(kernel, outside.lru());
   }
@@ -91,34 +93,16 @@ final class ShrinkFolioList {
 
   /** Starts the batch that the job has taken. */
   void start(ReclaimJob job) {
-    job.taken += job.agingActive ? 0 : job.batchSize;
-    job.outstanding = job.batchSize;
-    job.unbilledNanos += job.batchSize * costs.reclaimScanNanos();
+    FolioList batch = job.batch;
+    job.taken += job.agingActive ? 0 : batch.size();
+    job.unbilledNanos += batch.size() * costs.reclaimScanNanos();
     counters.scanned(job);
-    int[] unknown = hearsOfMapping ? NO_FRAMES : unknown(job);
-    if (unknown.length > 0) {
-      neighbours.swapCache().tell(new WhoMaps(job.number, unknown));
+    long unmapped = batch.unmapped();
+    if (unmapped != 0 && !hearsOfMapping && !job.ofFiles) { // their pages came from swap
+      neighbours.swapCache().tell(new WhoMaps(job.number, batch.frames(unmapped)));
     } else {
-      askAboutBatch(job);
+      askAboutBatch(job, unmapped);
     }
-  }
-
-  /** Frames of which memory does not know that they are mapped: their pages came from swap. */
-  private int[] unknown(ReclaimJob job) {
-    if (job.ofFiles) {
-      return NO_FRAMES;
-    }
-    if (picked.length < job.batchSize) {
-      picked = new int[job.batchSize];
-    }
-    int count = 0;
-    for (int i = 0;
-        i < job.batchSize;
-        i++) { // without a branch, which would be guessed wrong half of the time
-      picked[count] = job.batch[i];
-      count += frames.vma(job.batch[i]) == Frames.NONE ? 1 : 0;
-    }
-    return count == 0 ? NO_FRAMES : Arrays.copyOf(picked, count);
   }
 
   /** The swap cache has said who maps the frames of a batch that were not known to be mapped. */
@@ -128,48 +112,63 @@ final class ShrinkFolioList {
         frames.mapped(answer.frames()[i], answer.vmas()[i], answer.pages()[i]);
       }
     }
-    askAboutBatch(job);
+    askAboutBatch(job, job.batch.unmapped());
   }
 
-  private void askAboutBatch(ReclaimJob job) {
-    int[] unmapped = NO_FRAMES;
-    int unmappedCount = 0;
-    for (int i = 0; i < job.batchSize; i++) {
-      int frame = job.batch[i];
-      if (job.ofFiles && frames.vma(frame) == Frames.NONE) { // of a file set, which is clean
-        settle(job, i, job.agingActive ? Outcome.DEACTIVATE : Outcome.FREED);
-      } else if (frames.writeback(frame) && !job.agingActive) {
+  private void askAboutBatch(ReclaimJob job, long unmapped) {
+    FolioList batch = job.batch;
+    if (job.agingActive) {
+      settle(batch, unmapped, Outcome.DEACTIVATE);
+    } else {
+      settle(batch, job.ofFiles ? unmapped : 0, Outcome.FREED); // of a file set, which is clean
+      for (long rest = batch.underWriteback() & batch.pending(); rest != 0; rest = rest(rest)) {
         noteUnderWriteback(job);
-        settle(job, i, underWriteback);
-      } else if (frames.vma(frame) == Frames.NONE) {
-        if (job.agingActive) {
-          settle(job, i, Outcome.DEACTIVATE);
-        } else {
-          if (unmappedCount == 0) {
-            unmapped = new int[job.batchSize - i];
-          }
-          unmapped[unmappedCount++] = frame;
-        }
+        batch.settle(first(rest), underWriteback);
       }
     }
-    List<BatchPart> mapped = BatchPart.all(frames, job, Outcome.PENDING);
-    job.answersAwaited = mapped.size();
-    if (unmappedCount > 0) {
-      int[] dropped = Arrays.copyOf(unmapped, unmappedCount);
-      neighbours
-          .swapCache()
-          .tell(
-              new Drop(
-                  job.number, dropped, lru.evictionAge(job.group(), job.ofFiles), tiers(dropped)));
+    boolean atOnce = unmapsAtOnce(job);
+    int evictionAge = lru.evictionAge(job.group(), job.ofFiles);
+    if ((batch.pending() & unmapped) != 0) {
+      int[] dropped = batch.frames(batch.pending() & unmapped);
+      neighbours.swapCache().tell(new Drop(job.number, dropped, evictionAge, tiers(dropped)));
     }
     boolean lookAround = lru.looksAround() && !job.agingActive;
-    for (BatchPart part : mapped) {
-      neighbours
-          .vma(part.vma())
-          .replyTo()
-          .tell(new Age(job.number, part.frames(), part.pages(), lookAround, pastBatch));
+    for (long rest = batch.pending() & ~unmapped; rest != 0; ) {
+      long part = batch.ofFirstVma(rest);
+      int[] mapped = batch.frames(part);
+      int[] pages = frames.pages(mapped);
+      vma(batch, part)
+          .tell(
+              atOnce
+                  ? new AgeAndUnmap(job.number, mapped, pages, evictionAge)
+                  : new Age(job.number, mapped, pages, lookAround, pastBatch));
+      job.answersAwaited++;
+      rest &= ~part;
     }
     endBatchIfSettled(job);
+  }
+
+  /**
+   * Whether clean pages may be unmapped as they are found old: nobody else is about, and no time
+   * lies between the two. With zswap a page that is clean to its pte may have to be written.
+   */
+  private boolean unmapsAtOnce(ReclaimJob job) {
+    return !job.agingActive
+        && !job.ofFiles
+        && !lru.looksAround()
+        && !lru.writesBehindBatch()
+        && neighbours.zswap() == null
+        && clock.quietNanos() > 0;
+  }
+
+  private ActorRef<VmaMessage> vma(FolioList batch, long part) {
+    return neighbours.vma(batch.vma(first(part))).replyTo();
+  }
+
+  private static void settle(FolioList batch, long pages, Outcome outcome) {
+    for (long rest = pages; rest != 0; rest = rest(rest)) {
+      batch.settle(first(rest), outcome);
+    }
   }
 
   /** After a scan that met only such pages, kswapd counts them, and rests at the end of a scan. */
@@ -183,29 +182,21 @@ final class ShrinkFolioList {
 
   /** {@code folio_check_references}; then old pages go to swap. */
   void aged(ReclaimJob job, Aged answer) {
+    FolioList batch = job.batch;
     int[] aged = answer.frames();
     int vma = frames.vma(aged[0]); // none if the page has gone since the VMA answered
     lru.foundYoung(job, answer.around(), vma, vma == Frames.NONE ? NO_PMDS : answer.densePmds());
     for (int i = 0; i < aged.length; i++) {
-      int index = frames.batchIndex(aged[i]);
-      Reference reference = answer.references()[i];
-      boolean young = reference.young();
-      if (reference == Reference.YOUNG_IN_SEVERAL) {
-        lru.accessedInSeveral(aged[i]);
+      if (answer.references()[i] == Reference.UNMAPPED) {
+        frames.clearReferenced(aged[i]);
+      } else {
+        checkReferences(job, aged[i], answer.references()[i]);
       }
-      if (job.agingActive || young || reference == Reference.BUSY || foundYoung(aged[i])) {
-        settle(job, index, lru.inUse(job, aged[i], young, reference == Reference.YOUNG_WITH_SLOT));
-        continue;
-      }
-      frames.clearReferenced(aged[i]);
-      job.outcomes[index] =
-          reference == Reference.OLD_WITH_SLOT ? Outcome.UNMAP : Outcome.NEEDS_SLOT;
     }
     job.answersAwaited--;
-    if (job.answersAwaited == 0 && job.outstanding > 0) {
-      int pages = lru.writesBehindBatch() ? pagesOut(job) : 0;
-      if (pages > 0) {
-        long cpuNanos = job.unbilledNanos + pages * costs.reclaimPageNanos();
+    if (job.answersAwaited == 0 && batch.old != 0) {
+      if (lru.writesBehindBatch()) {
+        long cpuNanos = job.unbilledNanos + Long.bitCount(batch.old) * costs.reclaimPageNanos();
         job.unbilledNanos = 0;
         job.paid = true; // for the mapped pages
         endAfter(job, cpuNanos);
@@ -216,6 +207,21 @@ final class ShrinkFolioList {
     endBatchIfSettled(job);
   }
 
+  private void checkReferences(ReclaimJob job, int frame, Reference reference) {
+    int place = frames.batchIndex(frame);
+    boolean young = reference.young();
+    if (reference == Reference.YOUNG_IN_SEVERAL) {
+      lru.accessedInSeveral(frame);
+    }
+    if (job.agingActive || young || reference == Reference.BUSY || foundYoung(frame)) {
+      job.batch.settle(place, lru.inUse(job, frame, young, reference == Reference.YOUNG_WITH_SLOT));
+    } else {
+      frames.clearReferenced(frame);
+      job.batch.old |= 1L << place;
+      job.batch.withoutSlot |= reference == Reference.OLD_WITH_SLOT ? 0 : 1L << place;
+    }
+  }
+
   /** Whether the look around another page found this one young. */
   private boolean foundYoung(int frame) {
     return lru.looksAround() && frames.referenced(frame);
@@ -223,7 +229,7 @@ final class ShrinkFolioList {
 
   /** Unmaps and writes the old pages of a batch, after the time that this takes. */
   void pageOut(ReclaimJob job) {
-    int slotsWanted = slotsWanted(job);
+    int slotsWanted = Long.bitCount(job.batch.withoutSlot);
     job.slotsReserved = (int) Math.min(slotsWanted, job.group().swapLeft());
     job.group().reserveSwap(job.slotsReserved);
     if (job.slotsReserved > 0) {
@@ -236,43 +242,20 @@ final class ShrinkFolioList {
     endBatchIfSettled(job);
   }
 
-  private static int pagesOut(ReclaimJob job) {
-    int pages = 0;
-    for (int i = 0; i < job.batchSize; i++) {
-      if (job.outcomes[i] == Outcome.NEEDS_SLOT || job.outcomes[i] == Outcome.UNMAP) {
-        pages++;
-      }
-    }
-    return pages;
-  }
-
-  private static int slotsWanted(ReclaimJob job) {
-    int wanted = 0;
-    for (int i = 0; i < job.batchSize; i++) {
-      if (job.outcomes[i] == Outcome.NEEDS_SLOT) {
-        wanted++;
-      }
-    }
-    return wanted;
-  }
-
   /**
    * {@code add_to_swap}: pages get slots in the order of the batch; pages without one are
    * activated.
    */
   void slotsAllocated(ReclaimJob job, long[] entries) {
+    FolioList batch = job.batch;
     int used = 0;
     job.noSlots |= entries.length < job.slotsReserved;
-    for (int i = 0; i < job.batchSize; i++) {
-      if (job.outcomes[i] != Outcome.NEEDS_SLOT) {
-        continue;
-      }
+    for (long rest = batch.withoutSlot; rest != 0; rest = rest(rest)) {
       if (used < entries.length) {
-        job.newEntries[i] = entries[used++];
+        batch.newEntry(first(rest), entries[used++]);
         job.newSlots++;
-        job.outcomes[i] = Outcome.UNMAP;
       } else {
-        settle(job, i, Outcome.ACTIVATE);
+        batch.settle(first(rest), Outcome.ACTIVATE);
         if (job.shrinking != null) {
           job.shrinking.noSlots();
         }
@@ -285,26 +268,22 @@ final class ShrinkFolioList {
     endBatchIfSettled(job);
   }
 
+  /** Pages that were unmapped since they were aged are kept: a later scan finds them again. */
   private void unmap(ReclaimJob job) {
-    keepUnmapped(job);
-    for (BatchPart part : BatchPart.all(frames, job, Outcome.UNMAP)) {
-      long[] entries = new long[part.frames().length];
-      for (int i = 0; i < entries.length; i++) {
-        int index = frames.batchIndex(part.frames()[i]);
-        entries[i] = job.newEntries[index];
-        job.outcomes[index] = Outcome.PENDING;
-      }
-      neighbours
-          .vma(part.vma())
-          .replyTo()
+    FolioList batch = job.batch;
+    for (long rest = batch.old & batch.pending() & batch.unmapped(); rest != 0; rest = rest(rest)) {
+      keep(job, first(rest));
+    }
+    int evictionAge = lru.evictionAge(job.group(), job.ofFiles);
+    for (long rest = batch.old & batch.pending(); rest != 0; ) {
+      long part = batch.ofFirstVma(rest);
+      int[] mapped = batch.frames(part);
+      long[] entries = batch.newEntries(part);
+      vma(batch, part)
           .tell(
               new Unmap(
-                  job.number,
-                  part.frames(),
-                  part.pages(),
-                  entries,
-                  lru.evictionAge(job.group(), job.ofFiles),
-                  tiers(part.frames())));
+                  job.number, mapped, frames.pages(mapped), entries, evictionAge, tiers(mapped)));
+      rest &= ~part;
     }
   }
 
@@ -316,64 +295,53 @@ final class ShrinkFolioList {
     return tiers;
   }
 
-  /** Keeps pages that were unmapped since they were aged: a later scan finds them again. */
-  private void keepUnmapped(ReclaimJob job) {
-    for (int i = 0; i < job.batchSize; i++) {
-      if (job.outcomes[i] == Outcome.UNMAP && frames.vma(job.batch[i]) == Frames.NONE) {
-        if (job.newEntries[i] != SwapEntry.NONE) {
-          swapAreas.tell(new Free(job.cpu, job.newEntries[i]));
-        }
-        settle(job, i, Outcome.KEEP);
-      }
+  /** An old page stays after all, and gives a new slot back. */
+  private void keep(ReclaimJob job, int place) {
+    if (job.batch.newEntry(place) != SwapEntry.NONE) {
+      swapAreas.tell(new Free(job.cpu, job.batch.newEntry(place)));
     }
+    job.batch.settle(place, Outcome.KEEP);
   }
 
   /** Pages were freed, are being written, or were busy. */
   void evicted(ReclaimJob job, int[] evicted, Fate[] fates) {
     for (int i = 0; i < evicted.length; i++) {
       int frame = evicted[i];
-      int index = frames.batchIndex(frame);
-      switch (fates[i]) {
-        case FREED -> {
-          bill(job, frame);
-          frames.unmapped(frame);
-          settle(job, index, Outcome.FREED);
-        }
-        case WRITTEN -> {
-          bill(job, frame);
-          frames.unmapped(frame);
-          lru.pagedOut(job.group());
-          settle(job, index, Outcome.FREED);
-        }
-        case WRITEBACK -> {
-          bill(job, frame);
-          frames.unmapped(frame);
-          frames.beginWriteback(frame);
-          lru.pagedOut(job.group());
-          settle(job, index, Outcome.WRITEBACK);
-        }
-        case REFUSED -> {
-          job.refused = true;
-          frames.unmapped(frame);
-          settle(job, index, Outcome.ACTIVATE);
-        }
-        case STILL_WRITEBACK -> {
-          if (job.ofFiles) {
-            noteUnderWriteback(job);
-          } else {
-            frames.unmapped(frame);
-          }
-          settle(job, index, underWriteback);
-        }
-        case BUSY -> {
-          if (job.newEntries[index] != SwapEntry.NONE) {
-            swapAreas.tell(new Free(job.cpu, job.newEntries[index]));
-          }
-          settle(job, index, Outcome.KEEP);
-        }
+      if (fates[i] == Fate.FREED) {
+        bill(job, frame);
+        frames.unmapped(frame);
+        job.batch.settle(frames.batchIndex(frame), Outcome.FREED);
+      } else if (fates[i] == Fate.BUSY) {
+        keep(job, frames.batchIndex(frame));
+      } else {
+        job.batch.settle(frames.batchIndex(frame), written(job, frame, fates[i]));
       }
     }
     endBatchIfSettled(job);
+  }
+
+  /** What comes of a page that had to be written. */
+  private Outcome written(ReclaimJob job, int frame, Fate fate) {
+    if (fate == Fate.STILL_WRITEBACK) {
+      if (job.ofFiles) {
+        noteUnderWriteback(job);
+      } else {
+        frames.unmapped(frame);
+      }
+      return underWriteback;
+    } else if (fate == Fate.REFUSED) {
+      job.refused = true;
+      frames.unmapped(frame);
+      return Outcome.ACTIVATE;
+    }
+    bill(job, frame);
+    frames.unmapped(frame);
+    lru.pagedOut(job.group());
+    if (fate == Fate.WRITTEN) {
+      return Outcome.FREED;
+    }
+    frames.beginWriteback(frame);
+    return Outcome.WRITEBACK;
   }
 
   private void bill(ReclaimJob job, int frame) {
@@ -382,53 +350,66 @@ final class ShrinkFolioList {
     }
   }
 
-  private void settle(ReclaimJob job, int index, Outcome outcome) {
-    job.outcomes[index] = outcome;
-    job.outstanding--;
+  private void endBatchIfSettled(ReclaimJob job) {
+    if (job.batch.size() > 0 && job.batch.pending() == 0) {
+      endBatch(job);
+    }
   }
 
-  private void endBatchIfSettled(ReclaimJob job) {
-    if (job.outstanding > 0 || job.batchSize == 0) {
-      return;
-    }
+  private void endBatch(ReclaimJob job) {
+    FolioList batch = job.batch;
     int freed = 0;
-    for (int i = 0; i < job.batchSize; i++) {
-      int frame = job.batch[i];
-      Group group = groups.get(frames.group(frame));
-      frames.putBack(frame);
-      if (frames.leaves(frame)
-          && (frames.vma(frame) != Frames.NONE || job.outcomes[i] == Outcome.KEEP)) {
-        frames.stay(frame);
-      }
-      if (frames.gone(frame) && !frames.writeback(frame)) {
-        frames.release(frame);
-        group.uncharge();
-      } else if (job.outcomes[i] == Outcome.FREED) {
-        if (job.ofFiles && frames.page(frame) != Frames.NONE) {
-          int shadow = lru.evictionAge(group, true) | lru.tier(frame) << MemoryMessage.TIER_SHIFT;
-          Objects.requireNonNull(group.files()).evicted(frames.page(frame), shadow);
-        }
-        lru.freed(group, frame);
-        frames.release(frame);
-        group.uncharge();
+    for (int place = 0; place < batch.size(); place++) {
+      if (batch.outcome(place) != Outcome.FREED) {
+        putBack(batch.frame(place), batch.outcome(place));
+      } else if (free(job, batch.frame(place))) {
         freed++;
-      } else {
-        lru.putBack(group, frame, job.outcomes[i]);
       }
     }
     counters.freed(job, freed);
     if (!job.agingActive) {
-      lru.rotated(job, job.batchSize - freed);
+      lru.rotated(job, batch.size() - freed);
     }
     job.group().reserveSwap(-job.slotsReserved);
     job.slotsReserved = 0;
-    job.batchSize = 0;
+    batch.clear();
     job.paid = false;
     job.reclaimed += freed;
     job.reclaimedThisRound += freed;
     long cpuNanos = job.unbilledNanos;
     job.unbilledNanos = 0;
     endAfter(job, cpuNanos);
+  }
+
+  /** A page goes back to a list, unless its last owner has let go of it meanwhile. */
+  private void putBack(int frame, Outcome outcome) {
+    Group group = state.group(frame);
+    frames.putBack(frame);
+    if (frames.leaves(frame) && (frames.vma(frame) != Frames.NONE || outcome == Outcome.KEEP)) {
+      frames.stay(frame);
+    }
+    if (frames.gone(frame) && !frames.writeback(frame)) {
+      frames.release(frame);
+      group.uncharge();
+    } else {
+      lru.putBack(group, frame, outcome);
+    }
+  }
+
+  /** Frees a frame; false if its last owner had let go of it, so that reclaim gets no credit. */
+  private boolean free(ReclaimJob job, int frame) {
+    Group group = state.group(frame);
+    boolean reclaimed = !frames.gone(frame) || frames.writeback(frame);
+    if (reclaimed) {
+      if (job.ofFiles && frames.page(frame) != Frames.NONE) {
+        int shadow = lru.evictionAge(group, true) | lru.tier(frame) << MemoryMessage.TIER_SHIFT;
+        Objects.requireNonNull(group.files()).evicted(frames.page(frame), shadow);
+      }
+      lru.freed(group, frame);
+    }
+    frames.release(frame);
+    group.uncharge();
+    return reclaimed;
   }
 
   private void endAfter(ReclaimJob job, long cpuNanos) {

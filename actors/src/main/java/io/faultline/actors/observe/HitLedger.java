@@ -114,6 +114,11 @@ public final class HitLedger {
    * @param left what the counter holds now
    */
   public void found(int counter, int task, int provider, boolean flagged, int left) {
+    found(counter, task, provider, flagged, left, now.getAsLong());
+  }
+
+  /** The same at a virtual time that may lie ahead, with nothing else before it. */
+  public void found(int counter, int task, int provider, boolean flagged, int left, long at) {
     HitQueue queue = counters[counter];
     int more = left - queue.hits();
     if (flagged) {
@@ -121,7 +126,7 @@ public final class HitLedger {
       int from = rows.of(provider);
       earned.add(earner, 1);
       provided.add(from, 1);
-      inTime.add(earner * LANES + Lane.EARNED.ordinal(), inTime.bucket(now.getAsLong()), 1);
+      inTime.add(earner * LANES + Lane.EARNED.ordinal(), inTime.bucket(at), 1);
       if (more > 0) {
         queue.add(HitQueue.kind(earner, from), 1);
         more--;
@@ -132,7 +137,7 @@ public final class HitLedger {
     }
     settle(queue, more);
     if (flagged && listener != null) {
-      listener.hit(now.getAsLong(), rows.of(task), rows.of(provider), left);
+      listener.hit(at, rows.of(task), rows.of(provider), left);
     }
   }
 

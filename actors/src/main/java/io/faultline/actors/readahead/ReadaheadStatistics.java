@@ -9,6 +9,7 @@ import io.faultline.protocol.ReadaheadMessage.ChooseWindow;
 import io.faultline.protocol.ReadaheadMessage.CountHits;
 import io.faultline.protocol.ReadaheadMessage.Forget;
 import io.faultline.protocol.ReadaheadMessage.Hit;
+import io.faultline.protocol.ReadaheadMessage.Hits;
 import io.faultline.protocol.ReadaheadMessage.SetHitsToLastWindow;
 import io.faultline.protocol.ReadaheadMessage.SwappedOut;
 import io.faultline.protocol.ReadaheadMessage.UnusedDropped;
@@ -64,6 +65,8 @@ public final class ReadaheadStatistics extends MachineActor<ReadaheadMessage> {
       } else {
         choose(miss);
       }
+    } else if (message instanceof Hits hits) {
+      count(hits);
     } else if (message instanceof SwappedOut out) {
       heuristic.swappedOut(state, out.pages());
       scope.ledger().changed(0, state.hits());
@@ -82,8 +85,20 @@ public final class ReadaheadStatistics extends MachineActor<ReadaheadMessage> {
     }
   }
 
+  private void count(Hits hits) {
+    SwapFault first = hits.run().fault();
+    for (int i = 0; i < hits.times().length; i++) {
+      heuristic.hit(state, position(first.vma(), first.page() + i, hits.run().entries()[i]), true);
+      scope.ledger().found(0, first.task(), hits.provider(), true, state.hits(), hits.times()[i]);
+    }
+  }
+
   private long position(SwapFault fault) {
-    return byAddresses ? VirtualPages.of(fault.vma(), fault.page()) : SwapEntry.slot(fault.entry());
+    return position(fault.vma(), fault.page(), fault.entry());
+  }
+
+  private long position(int vma, int page, long entry) {
+    return byAddresses ? VirtualPages.of(vma, page) : SwapEntry.slot(entry);
   }
 
   private void choose(ChooseWindow miss) {

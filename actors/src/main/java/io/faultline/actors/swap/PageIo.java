@@ -12,7 +12,6 @@ import io.faultline.protocol.BlockDeviceMessage.Write;
 import io.faultline.protocol.ReadaheadMessage.SwappedOut;
 import io.faultline.protocol.SwapCacheMessage;
 import io.faultline.protocol.SwapEntry;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,21 +25,21 @@ final class PageIo {
 
   private final PlugTable plugs;
   private final Vmstat vmstat;
-  private final List<Backing> areas;
+  private final Backing[] areas;
   private final Readahead readahead;
   private final ActorRef<SwapCacheMessage> self;
 
   PageIo(SwapCacheState state, Surroundings outside, ActorRef<SwapCacheMessage> self) {
     this.plugs = state.plugs();
     this.vmstat = state.vmstat();
-    this.areas = outside.areas();
+    this.areas = outside.areas().toArray(Backing[]::new);
     this.readahead = outside.readahead();
     this.self = self;
   }
 
   /** How the device of a slot answers at once; null if requests queue there. */
   @Nullable AtOnce atOnce(long entry) {
-    return areas.get(SwapEntry.area(entry)).atOnce();
+    return areas[SwapEntry.area(entry)].atOnce();
   }
 
   /**
@@ -67,7 +66,7 @@ final class PageIo {
   }
 
   private void readAt(int area, int request, long[] entries) {
-    Backing backing = areas.get(area);
+    Backing backing = areas[area];
     int[] pages = pagesOnDevice(entries, backing.firstPage());
     backing.device().tell(new Read(request, pages, self));
   }
@@ -87,13 +86,13 @@ final class PageIo {
         entries,
         contents,
         (area, slotsThere, tags) ->
-            writeAt(area, slotsThere, tags, evicted && areas.get(area).atOnce() != null));
+            writeAt(area, slotsThere, tags, evicted && areas[area].atOnce() != null));
   }
 
   private void writeAt(int area, long[] entries, int[] contents, boolean stored) {
     PlugInFlight plug = stored ? PlugInFlight.stored(entries) : PlugInFlight.atDevice(entries);
     int request = plugs.open(plug, entries.length);
-    Backing backing = areas.get(area);
+    Backing backing = areas[area];
     int[] pages = pagesOnDevice(entries, backing.firstPage());
     vmstat.count(
         VmstatItem.NRSWPOUT, backing.atOnce() == null ? requests(entries) : entries.length);
@@ -121,9 +120,9 @@ final class PageIo {
     return pages;
   }
 
-  /** The slot of a page on the device; all slots of a plug lie in one area. */
-  long entryOn(PlugInFlight plug, int page) {
+  /** What makes the slot of a plug's page of its address on the device: they lie in one area. */
+  long entryOffset(PlugInFlight plug) {
     int area = SwapEntry.area(plug.entries()[0]);
-    return SwapEntry.of(area, page - areas.get(area).firstPage());
+    return SwapEntry.of(area, 0) - areas[area].firstPage();
   }
 }

@@ -18,7 +18,6 @@ import io.faultline.protocol.SwapCacheMessage.Drop;
 import io.faultline.protocol.SwapCacheMessage.Evict;
 import io.faultline.protocol.SwapCacheMessage.Stored;
 import io.faultline.protocol.SwapCacheMessage.WhoMaps;
-import io.faultline.protocol.SwapEntry;
 import io.faultline.protocol.ZswapMessage;
 import io.faultline.protocol.ZswapMessage.Invalidate;
 import io.faultline.protocol.ZswapMessage.Store;
@@ -78,24 +77,27 @@ final class Pageout {
   void evict(Evict evict) {
     int count = evict.frames().length;
     Fate[] fates = new Fate[count];
+    long unchanged = slots.asInSlot(evict.entries());
     writes = 0;
     for (int i = 0; i < count; i++) {
       long entry = evict.entries()[i];
-      boolean isNew = !slots.cached(entry);
-      if (isNew) {
+      int shadow = shadow(evict.evictionAge(), evict.tiers()[i]);
+      if ((unchanged >>> i & 1) != 0 && !evict.dirty()[i]) {
+        fates[i] = Fate.FREED;
+        slots.evict(entry, evict.ptes()[i], shadow);
+        continue;
+      }
+      if (!slots.cached(entry)) {
         slots.add(entry, evict.frames()[i], evict.group());
         charges.charge(evict.group(), 1);
       }
-      slots.unmap(entry, evict.ptes()[i], shadow(evict.evictionAge(), evict.tiers()[i]));
+      slots.unmap(entry, evict.ptes()[i], shadow);
       if (slots.writeback(entry)) {
         fates[i] = Fate.STILL_WRITEBACK;
-      } else if (isNew || evict.dirty()[i] || slots.dirty(entry)) {
+      } else {
         fates[i] = Fate.WRITEBACK;
         slots.beginWriteback(entry, evict.contents()[i]);
         write(entry, evict.contents()[i]);
-      } else {
-        fates[i] = Fate.FREED;
-        slots.delete(entry);
       }
     }
     evicted(evict.job(), evict.frames(), fates);
@@ -128,11 +130,13 @@ final class Pageout {
     int[] frames = drop.frames();
     int count = frames.length;
     Fate[] fates = new Fate[count];
+    long unused = slots.unused(frames);
     writes = 0;
     for (int i = 0; i < count; i++) {
-      fates[i] = drop(frames[i], shadow(drop.evictionAge(), drop.tiers()[i]));
+      long entry = slots.frames().entry(frames[i]);
+      int shadow = shadow(drop.evictionAge(), drop.tiers()[i]);
+      fates[i] = (unused >>> i & 1) == 0 ? Fate.BUSY : drop(entry, shadow);
       if (fates[i] == Fate.WRITEBACK) {
-        long entry = slots.frames().entry(frames[i]);
         write(entry, slots.content(entry));
       }
     }
@@ -144,11 +148,8 @@ final class Pageout {
     return evictionAge | tier << MemoryMessage.TIER_SHIFT;
   }
 
-  private Fate drop(int frame, int evictionAge) {
-    long entry = slots.frames().entry(frame);
-    if (entry == SwapEntry.NONE || slots.locked(entry) || slots.mapped(entry)) {
-      return Fate.BUSY;
-    } else if (slots.writeback(entry)) {
+  private Fate drop(long entry, int evictionAge) {
+    if (slots.writeback(entry)) {
       return Fate.STILL_WRITEBACK;
     }
     if (readahead.evictions() && slots.clearReadahead(entry)) {
@@ -329,8 +330,9 @@ final class Pageout {
     }
     int[] frames = new int[pages.length];
     boolean[] mapped = new boolean[pages.length];
+    long offset = io.entryOffset(plug);
     for (int i = 0; i < pages.length; i++) {
-      long entry = io.entryOn(plug, pages[i]);
+      long entry = offset + pages[i];
       boolean free = slots.endWriteback(entry);
       frames[i] = slots.frame(entry);
       mapped[i] = slots.mapped(entry);

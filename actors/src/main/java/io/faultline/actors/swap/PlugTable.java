@@ -1,13 +1,13 @@
 package io.faultline.actors.swap;
 
-import java.util.ArrayList;
-import java.util.List;
+import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /** The plugs that are under way, each under a number that is used again once it is done. */
 public final class PlugTable {
 
-  private final List<@Nullable PlugInFlight> plugs = new ArrayList<>();
+  private @Nullable PlugInFlight[] plugs = new PlugInFlight[64];
+  private int numbers;
   private int[] left = new int[64];
   private int[] unused = new int[64];
   private int unusedCount;
@@ -22,21 +22,21 @@ public final class PlugTable {
     int number;
     if (unusedCount > 0) {
       number = unused[--unusedCount];
-      plugs.set(number, plug);
     } else {
-      number = plugs.size();
-      plugs.add(plug);
+      number = numbers++;
       if (number == left.length) {
-        left = java.util.Arrays.copyOf(left, 2 * number);
-        unused = java.util.Arrays.copyOf(unused, 2 * number);
+        plugs = Arrays.copyOf(plugs, 2 * number);
+        left = Arrays.copyOf(left, 2 * number);
+        unused = Arrays.copyOf(unused, 2 * number);
       }
     }
+    plugs[number] = plug;
     left[number] = pages;
     return number;
   }
 
   PlugInFlight get(int number) {
-    PlugInFlight plug = plugs.get(number);
+    PlugInFlight plug = plugs[number];
     if (plug == null) {
       throw new IllegalStateException("plug " + number + " is not under way");
     }
@@ -47,13 +47,13 @@ public final class PlugTable {
   void completed(int number, int pages) {
     left[number] -= pages;
     if (left[number] == 0) {
-      plugs.set(number, null);
+      plugs[number] = null;
       unused[unusedCount++] = number;
     }
   }
 
   /** Whether a page that zswap writes back waits for its frame. */
   public boolean awaitsFrame() {
-    return plugs.stream().anyMatch(plug -> plug != null && plug.writesBack());
+    return Arrays.stream(plugs).anyMatch(plug -> plug != null && plug.writesBack());
   }
 }

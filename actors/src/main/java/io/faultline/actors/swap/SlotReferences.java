@@ -53,11 +53,7 @@ final class SlotReferences {
     long entry = fault.entry();
     boolean mappedBefore = slots.mapped(entry); // by another process of its fork family
     slots.map(entry, fault.vma(), fault.page());
-    if ((asksToFree(fault.cause())
-            || swapFull
-            || charges.halfFull(slots.group(entry))
-            || slots.pastCache(entry)
-            || isAlone(entry))
+    if ((asksToFree(fault.cause()) || freesWhenMapped(entry))
         && !mappedBefore
         && slots.count(entry) == 0
         && !slots.writeback(entry)) {
@@ -65,6 +61,14 @@ final class SlotReferences {
       return false;
     }
     return true;
+  }
+
+  /** Whether even a load asks for the slot of its page to be freed. */
+  boolean freesWhenMapped(long entry) {
+    return swapFull
+        || charges.halfFull(slots.group(entry))
+        || slots.pastCache(entry)
+        || isAlone(entry);
   }
 
   private boolean asksToFree(Cause cause) {

@@ -283,6 +283,12 @@ public final class SlotTable {
     set(entry, reader(entry) == NOBODY ? READAHEAD | ((task + 1) << READER_SHIFT) : READAHEAD);
   }
 
+  /** Whether a page is up to date and carries the readahead flag of a task's window. */
+  boolean awaitsHit(long entry, int provider) {
+    int flags = rows.get(entry, FLAGS);
+    return (flags & (READAHEAD | LOCKED | STORING)) == READAHEAD && readerIn(flags) == provider;
+  }
+
   /** Clears the readahead flag and says whether it was set. */
   boolean clearReadahead(long entry) {
     boolean readahead = flag(entry, READAHEAD);
@@ -378,8 +384,41 @@ public final class SlotTable {
     return flag(entry, FREE_AFTER_WRITEBACK);
   }
 
+  /**
+   * Which of up to 64 slots hold what their cached pages do, a bit each. The rows are read in a
+   * loop of its own, in which the processor fetches many of them at once.
+   */
+  long asInSlot(long[] entries) {
+    long set = 0;
+    for (int i = 0; i < entries.length; i++) {
+      set |= (cached(entries[i]) && !flag(entries[i], WRITEBACK | DIRTY) ? 1L : 0) << i;
+    }
+    return set;
+  }
+
+  /** Likewise, which frames hold a cached page that is neither locked nor mapped. */
+  long unused(int[] those) {
+    long set = 0;
+    for (int i = 0; i < those.length; i++) {
+      long entry = frames.entry(those[i]);
+      set |= (entry != SwapEntry.NONE && !flag(entry, LOCKED | MAPPED) ? 1L : 0) << i;
+    }
+    return set;
+  }
+
+  /** {@link #unmap} and {@link #delete} in one. */
+  void evict(long entry, int ptes, int evictionAge) {
+    refer(entry, ptes);
+    frames.unmapped(frame(entry), evictionAge);
+    delete(entry, evictionAge);
+  }
+
   /** Takes a page out of the swap cache ({@code delete_from_swap_cache}). */
   void delete(long entry) {
+    delete(entry, frames.evictionAge(frame(entry)));
+  }
+
+  private void delete(long entry, int evictionAge) {
     int[] part = rows.part(entry);
     int row = SlotRows.row(entry);
     if ((part[row + FLAGS] & UNTOUCHED) != 0) {
@@ -388,7 +427,7 @@ public final class SlotTable {
     part[row + MAP] &= ~HAS_CACHE;
     part[row + FLAGS] &= AWAITED;
     int frame = ~part[row + FRAME_OR_AGE];
-    part[row + FRAME_OR_AGE] = frames.evictionAge(frame);
+    part[row + FRAME_OR_AGE] = evictionAge;
     frames.slotGone(frame);
     cachedPages--;
   }

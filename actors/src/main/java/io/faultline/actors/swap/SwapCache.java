@@ -31,6 +31,7 @@ import io.faultline.protocol.SwapCacheMessage.FreeUnreferenced;
 import io.faultline.protocol.SwapCacheMessage.Loaded;
 import io.faultline.protocol.SwapCacheMessage.Lookup;
 import io.faultline.protocol.SwapCacheMessage.LookupFolio;
+import io.faultline.protocol.SwapCacheMessage.LookupRun;
 import io.faultline.protocol.SwapCacheMessage.MapFolio;
 import io.faultline.protocol.SwapCacheMessage.NextInUse;
 import io.faultline.protocol.SwapCacheMessage.ReadCompleted;
@@ -54,6 +55,7 @@ import io.faultline.protocol.UnuseRules.Hits;
 import io.faultline.protocol.UnuseRules.Reads;
 import io.faultline.protocol.VirtualClock;
 import io.faultline.protocol.VmaMessage.Found;
+import io.faultline.protocol.VmaMessage.FoundRun;
 import io.faultline.protocol.VmaMessage.Locked;
 import io.faultline.protocol.VmaMessage.Missed;
 import io.faultline.protocol.ZswapMessage;
@@ -195,6 +197,8 @@ public final class SwapCache extends MachineActor<SwapCacheMessage> {
       charged(charged.requestId(), charged.frames());
     } else if (message instanceof ReadCompleted read) {
       swapin.readCompleted((int) read.requestId(), read.pages(), read.contents());
+    } else if (message instanceof LookupRun run) {
+      lookup(run);
     } else if (message instanceof ReadEntries read) {
       swapin.readEntries(read.fault(), read.entries(), read.stolen());
     } else if (message instanceof Unuse unuse) {
@@ -254,6 +258,34 @@ public final class SwapCache extends MachineActor<SwapCacheMessage> {
     } else {
       missed(fault);
     }
+  }
+
+  /** The same for as many faults in a row as hit what one window has read. */
+  private void lookup(LookupRun run) {
+    SwapFault fault = run.fault();
+    long[] entries = run.entries();
+    int provider = slots.reader(fault.entry());
+    int hits = 0;
+    while (hits < entries.length
+        && slots.awaitsHit(entries[hits], provider)
+        && !references.freesWhenMapped(entries[hits])) {
+      hits++;
+    }
+    if (hits == 0) {
+      lookup(fault);
+      return;
+    }
+    int[] frames = new int[hits];
+    int[] contents = new int[hits];
+    for (int i = 0; i < hits; i++) {
+      frames[i] = slots.frame(entries[i]);
+      contents[i] = slots.content(entries[i]);
+      slots.clearReadahead(entries[i]);
+      slots.map(entries[i], fault.vma(), fault.page() + i);
+    }
+    vmstat.count(VmstatItem.SWAP_RA_HIT, hits);
+    ActorRef<ReadaheadMessage> statistics = vmaDecides(fault) ? null : statistics(fault);
+    fault.replyTo().tell(new FoundRun(run, frames, provider, contents, statistics));
   }
 
   /** Counts a lookup that found its page; returns whether readahead had read it. */

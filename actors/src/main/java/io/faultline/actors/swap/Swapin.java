@@ -92,7 +92,7 @@ final class Swapin {
       int start = (int) ClusterWindow.start(slot, pages);
       int end = (int) ClusterWindow.end(slot, pages, slots.areaPages(entry));
       for (int s = start; s <= end; s++) {
-        count = getOrTake(SwapEntry.of(area, s), fault, count);
+        count = getOrTake(entry - slot + s, fault, count);
       }
       visited = end - start + 1;
     } else {
@@ -351,8 +351,9 @@ final class Swapin {
   /** Pages have been read. */
   void readCompleted(int request, int[] pages, int[] contents) {
     PlugInFlight plug = plugs.get(request);
+    long offset = io.entryOffset(plug);
     for (int i = 0; i < pages.length; i++) {
-      long entry = io.entryOn(plug, pages[i]);
+      long entry = offset + pages[i];
       slots.unlock(entry, contents[i]);
       lock.wakeWaiters(entry);
     }

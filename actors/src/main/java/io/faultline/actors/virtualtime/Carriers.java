@@ -65,6 +65,11 @@ abstract sealed class Carriers permits SingleCarrier, ParallelCarriers {
   /** A timer has done its work. */
   void fired(Timer timer) {}
 
+  /** See {@link VirtualRuntime#quietNanos}. */
+  long quietNanos() {
+    return 0;
+  }
+
   abstract void unschedule(Timer timer);
 
   abstract Hold hold();

@@ -7,7 +7,7 @@ import akka.actor.typed.internal.adapter.ActorAdapter;
 import akka.dispatch.Envelope;
 import akka.dispatch.Mailbox;
 import io.faultline.protocol.MachineActor;
-import java.util.Arrays;
+import java.util.ArrayDeque;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import scala.collection.immutable.List$;
@@ -24,10 +24,10 @@ final class RingQueue extends MachineQueue implements Runnable {
 
   private final SingleCarrier carrier;
 
-  /** Messages, in an {@link Envelope} if they came by Akka's way. */
-  private @Nullable Object[] ring = new Object[8];
+  /** The oldest message, mostly the only one; in an {@link Envelope} if it came by Akka's way. */
+  private @Nullable Object first;
 
-  private int head;
+  private final ArrayDeque<Object> later = new ArrayDeque<>(8);
   private int size;
   private @Nullable Mailbox mailbox;
   private boolean runnable;
@@ -168,18 +168,11 @@ final class RingQueue extends MachineQueue implements Runnable {
   }
 
   private void append(Object message) {
-    if (size == ring.length) {
-      grow();
+    if (size++ == 0) {
+      first = message;
+    } else {
+      later.addLast(message);
     }
-    ring[(head + size++) & (ring.length - 1)] = message;
-  }
-
-  private void grow() {
-    @Nullable Object[] larger = new Object[size * 2];
-    System.arraycopy(ring, head, larger, 0, size - head);
-    System.arraycopy(ring, 0, larger, size - head, head);
-    ring = larger;
-    head = 0;
   }
 
   @Override
@@ -194,11 +187,11 @@ final class RingQueue extends MachineQueue implements Runnable {
   }
 
   private Object take() {
-    Object first = Objects.requireNonNull(ring[head]);
-    ring[head] = null;
-    head = (head + 1) & (ring.length - 1);
-    size--;
-    return first;
+    Object oldest = Objects.requireNonNull(first);
+    if (--size > 0) {
+      first = later.pollFirst();
+    }
+    return oldest;
   }
 
   @Override
@@ -208,7 +201,7 @@ final class RingQueue extends MachineQueue implements Runnable {
 
   @Override
   void clear() {
-    Arrays.fill(ring, null);
+    later.clear();
     size = 0;
   }
 

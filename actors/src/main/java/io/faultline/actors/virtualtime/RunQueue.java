@@ -10,6 +10,8 @@ interface RunQueue {
   /** Takes the next out, or null if none is runnable. */
   @Nullable Runnable poll();
 
+  boolean isEmpty();
+
   /** Starts the order of turns afresh. */
   void reseed(long seed);
 }

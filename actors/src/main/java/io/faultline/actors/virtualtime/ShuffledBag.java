@@ -35,6 +35,11 @@ final class ShuffledBag implements RunQueue {
   }
 
   @Override
+  public boolean isEmpty() {
+    return size == 0;
+  }
+
+  @Override
   public void reseed(long seed) {
     random = new SplitMix64(seed);
   }

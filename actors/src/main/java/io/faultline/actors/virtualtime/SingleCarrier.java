@@ -12,8 +12,10 @@ import org.jspecify.annotations.Nullable;
 final class SingleCarrier extends Carriers {
 
   private static final int TURNS_BETWEEN_VISITS = 1024;
+  private static final int TURNS_A_CALL = 16;
 
   private final RunQueue queue;
+  private final boolean stepByStep;
   private final Inbox inbox = new Inbox();
   private final ArrayDeque<Runnable> foreign = new ArrayDeque<>();
 
@@ -22,12 +24,15 @@ final class SingleCarrier extends Carriers {
 
   private boolean ended;
   private long turns;
+  private long horizon;
   private @Nullable TellTimer spare;
   private @Nullable Runnable running;
 
-  SingleCarrier(RunQueue queue, long tasksPerInstant) {
+  /** A carrier; with {@code stepByStep} it never says that the machine is quiet. */
+  SingleCarrier(RunQueue queue, long tasksPerInstant, boolean stepByStep) {
     super(tasksPerInstant);
     this.queue = queue;
+    this.stepByStep = stepByStep;
   }
 
   @Override
@@ -75,6 +80,13 @@ final class SingleCarrier extends Carriers {
   }
 
   @Override
+  long quietNanos() {
+    boolean quiet =
+        !stepByStep && queue.isEmpty() && running instanceof RingQueue own && !own.hasMessages();
+    return quiet ? Math.min(timers.nextAt(), horizon) - now() : 0;
+  }
+
+  @Override
   void unschedule(Timer timer) {
     if (onCarrier()) {
       timers.remove(timer);
@@ -89,9 +101,10 @@ final class SingleCarrier extends Carriers {
   }
 
   @Override
-  Rest drive(Runnable first, long horizon) {
+  Rest drive(Runnable first, long until) {
     inbox.open();
     carrier = Thread.currentThread();
+    horizon = until;
     ended = false;
     turns = 0;
     Rest rest = null;
@@ -99,7 +112,10 @@ final class SingleCarrier extends Carriers {
       throwIfFailed();
       first.run();
       while (rest == null) {
-        rest = ended ? Rest.ENDED : turn(horizon);
+        rest = someTurns();
+        if (Thread.interrupted()) {
+          throw new InterruptedException("interrupted while messages are received");
+        }
       }
     } catch (InterruptedException interrupted) {
       carrier.interrupt();
@@ -115,11 +131,20 @@ final class SingleCarrier extends Carriers {
     return rest == null ? Rest.ENDED : rest;
   }
 
+  /** So few that it is called often, and is compiled early. */
+  private @Nullable Rest someTurns() throws InterruptedException {
+    Rest rest = null;
+    for (int i = 0; i < TURNS_A_CALL && rest == null; i++) {
+      rest = ended ? Rest.ENDED : turn();
+    }
+    return rest;
+  }
+
   /** Lets one mailbox take its turn, or moves the clock, or says why neither is possible. */
-  private @Nullable Rest turn(long horizon) throws InterruptedException {
+  private @Nullable Rest turn() throws InterruptedException {
     Runnable task = queue.poll();
     if (task == null) {
-      return settle(horizon);
+      return settle();
     }
     running = task;
     if (++turns > tasksPerInstant && !closing()) {
@@ -131,13 +156,10 @@ final class SingleCarrier extends Carriers {
       runForeign();
     }
     task.run();
-    if (Thread.interrupted()) {
-      throw new InterruptedException("interrupted while messages are received");
-    }
     return null;
   }
 
-  private @Nullable Rest settle(long horizon) throws InterruptedException {
+  private @Nullable Rest settle() throws InterruptedException {
     running = null;
     if ((inbox.attention() || !foreign.isEmpty()) && (runForeign() || inbox.parkWhileHeld())) {
       return null;

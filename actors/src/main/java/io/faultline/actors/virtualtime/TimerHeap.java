@@ -15,35 +15,60 @@ final class TimerHeap {
   private int size;
   private long nextSequence;
 
+  /** A timer before all of the heap: most are the next to fire, and so never enter it. */
+  private @Nullable Timer soonest;
+
+  private long soonestSequence;
+  private long nextAt = NEVER;
+
   boolean isEmpty() {
-    return size == 0;
+    return size == 0 && soonest == null;
   }
 
   /** The earliest instant, or {@link #NEVER}. */
   long nextAt() {
-    return size == 0 ? NEVER : at[0];
+    return nextAt;
   }
 
   void add(long instant, Timer timer) {
+    if (instant >= nextAt) {
+      insert(instant, nextSequence++, timer);
+      return;
+    }
+    if (soonest != null) {
+      insert(nextAt, soonestSequence, soonest);
+    }
+    soonest = timer;
+    soonestSequence = nextSequence++;
+    nextAt = instant;
+  }
+
+  private void insert(long instant, long order, Timer timer) {
     if (size == at.length) {
       at = Arrays.copyOf(at, size * 2);
       sequence = Arrays.copyOf(sequence, size * 2);
       timers = Arrays.copyOf(timers, size * 2);
     }
-    siftUp(size++, instant, nextSequence++, timer);
+    siftUp(size++, instant, order, timer);
   }
 
   /** Takes the earliest timer out. The heap must not be empty. */
   Timer poll() {
-    Timer first = timer(0);
-    removeAt(0);
+    Timer first = soonest == null ? timer(0) : soonest;
+    remove(first);
     return first;
   }
 
   /** Takes a timer out; one that is not waiting is left alone. */
+  @SuppressWarnings("ReferenceEquality") // that very timer
   void remove(Timer timer) {
-    if (timer.place != Timer.NOT_WAITING) {
+    if (timer == soonest) {
+      soonest = null;
+    } else if (timer.place != Timer.NOT_WAITING) {
       removeAt(timer.place);
+    }
+    if (soonest == null) {
+      nextAt = size == 0 ? NEVER : at[0];
     }
   }
 

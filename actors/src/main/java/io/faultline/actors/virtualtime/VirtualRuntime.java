@@ -76,9 +76,9 @@ public final class VirtualRuntime implements VirtualClock, AutoCloseable {
       return new ParallelCarriers(name, parallel.carriers(), limit);
     }
     if (settings.interleaving instanceof Interleaving.Shuffled) {
-      return new SingleCarrier(new ShuffledBag(), limit);
+      return new SingleCarrier(new ShuffledBag(), limit, true);
     }
-    return new SingleCarrier(new FifoQueue(), limit);
+    return new SingleCarrier(new FifoQueue(), limit, settings.stepByStep);
   }
 
   /**
@@ -97,6 +97,7 @@ public final class VirtualRuntime implements VirtualClock, AutoCloseable {
     private final String name;
     private Interleaving interleaving = new Interleaving.Fifo();
     private long seed = 1;
+    private boolean stepByStep;
     private long tasksPerInstant = DEFAULT_TASKS_PER_INSTANT;
     private @Nullable DeliveryListener listener;
 
@@ -128,6 +129,12 @@ public final class VirtualRuntime implements VirtualClock, AutoCloseable {
         throw new IllegalArgumentException("an instant needs at least one turn, not " + limit);
       }
       this.tasksPerInstant = limit;
+      return this;
+    }
+
+    /** Whether {@link #quietNanos} is always 0, as it is in all orders but {@code fifo}. */
+    public Builder stepByStep(boolean always) {
+      this.stepByStep = always;
       return this;
     }
 
@@ -288,6 +295,11 @@ public final class VirtualRuntime implements VirtualClock, AutoCloseable {
     } else {
       throw new IllegalArgumentException("a delay is at least 0, not " + delayNanos);
     }
+  }
+
+  @Override
+  public long quietNanos() {
+    return carriers.quietNanos();
   }
 
   @Override

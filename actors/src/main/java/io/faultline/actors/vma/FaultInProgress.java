@@ -33,6 +33,7 @@ final class FaultInProgress {
   private int earlierCount;
   private long owedNanos;
   private boolean goesOn;
+  private boolean swappedIn;
   private long @Nullable [] costs;
   private long askedForMemoryAt;
   private long newPageMemoryNanos;
@@ -83,14 +84,36 @@ final class FaultInProgress {
 
   /** The access has been made, and the run goes on behind it. */
   void goOn(Served served, long latencyNanos, long owed) {
-    if (earlierCount == earlier.length) {
-      earlier = Arrays.copyOf(earlier, 2 * earlierCount);
-    }
-    earlier[earlierCount++] = Touched.packed(served, latencyNanos);
+    note(served, latencyNanos);
     owedNanos = owed;
     goesOn = true;
     holdsPage = false;
     foundSwapEntry = false;
+  }
+
+  /** The access has been made at some time, when that of the next page faults. */
+  void goOnToNext(Served served, long at) {
+    note(served, at - accessedAt);
+    accessedAt = at;
+    accesses++;
+    page++;
+  }
+
+  private void note(Served served, long latencyNanos) {
+    if (earlierCount == earlier.length) {
+      earlier = Arrays.copyOf(earlier, 2 * earlierCount);
+    }
+    earlier[earlierCount++] = Touched.packed(served, latencyNanos);
+  }
+
+  /** Whether the run loads from the page so far behind this one, as many accesses later. */
+  boolean loadsNext(int distance) {
+    Touch run = running();
+    int access = run.from() + accesses - 1 + distance;
+    return access < run.to()
+        && run.pages()[access] == page + distance
+        && !run.write()
+        && costs == null;
   }
 
   /** The run that goes on now; null if it has ended. */
@@ -105,6 +128,17 @@ final class FaultInProgress {
   /** What a run that goes on owes. */
   long owedNanos() {
     return owedNanos;
+  }
+
+  void swapsIn() {
+    swappedIn = true;
+  }
+
+  /** Whether the task has had a page from swap since this was last asked. */
+  boolean hasSwappedIn() {
+    boolean has = swappedIn;
+    swappedIn = false;
+    return has;
   }
 
   /** The faults that the run went on past. */
@@ -239,6 +273,10 @@ final class FaultInProgress {
 
   @Nullable FaultInProgress takeFollower() {
     return followers.poll();
+  }
+
+  boolean hasFollowers() {
+    return !followers.isEmpty();
   }
 
   /** Whether this fault waits for another task's fault on the same page. */

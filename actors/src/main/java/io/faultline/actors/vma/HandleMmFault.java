@@ -16,6 +16,7 @@ import io.faultline.protocol.MemoryMessage.ChargeSome;
 import io.faultline.protocol.MemoryMessage.Mapped;
 import io.faultline.protocol.MemoryMessage.MappedRun;
 import io.faultline.protocol.SwapCacheMessage;
+import io.faultline.protocol.SwapCacheMessage.LookupRun;
 import io.faultline.protocol.SwapCacheMessage.MapFolio;
 import io.faultline.protocol.SwapCacheMessage.Reuse;
 import io.faultline.protocol.SwapEntry;
@@ -27,6 +28,7 @@ import io.faultline.protocol.VmaMessage;
 import io.faultline.protocol.VmaMessage.FaultEntered;
 import io.faultline.protocol.VmaMessage.FolioMapped;
 import io.faultline.protocol.VmaMessage.Found;
+import io.faultline.protocol.VmaMessage.FoundRun;
 import io.faultline.protocol.VmaMessage.PageReady;
 import io.faultline.protocol.VmaMessage.Touch;
 import java.util.Arrays;
@@ -45,6 +47,7 @@ final class HandleMmFault {
   private final VmaFaults faults;
   private final UnuseVma unuseVma;
   private final ZapPteRange zapping;
+  private final HitsInARow row;
   private final CpuCosts costs;
   private final JitterSource jitter;
   private final long runQuantumNanos;
@@ -73,6 +76,7 @@ final class HandleMmFault {
     this.faults = faults;
     this.unuseVma = unuseVma;
     this.zapping = zapping;
+    this.row = new HitsInARow(state, outside);
     this.costs = outside.costs();
     this.jitter = outside.jitter();
     this.runQuantumNanos = outside.runQuantumNanos();
@@ -96,7 +100,12 @@ final class HandleMmFault {
     if (table.swapped(page) && !table.inFault(page)) {
       countFault(fault);
       faults.hold(fault);
-      clock.tellAfter(delayNanos, swapCache, folios.lookup(table, faults.swapFault(fault)));
+      SwapFault swapFault = faults.swapFault(fault);
+      long[] entries = row.entries(fault, clock.now() + delayNanos);
+      clock.tellAfter(
+          delayNanos,
+          swapCache,
+          entries == null ? folios.lookup(table, swapFault) : new LookupRun(swapFault, entries));
     } else {
       clock.tellAfter(delayNanos, self, new FaultEntered(fault.task()));
     }
@@ -278,6 +287,12 @@ final class HandleMmFault {
     swappedIn(found.fault(), found.frame(), found.slotKept(), found.content(), Served.SWAP_CACHE);
   }
 
+  /** It had that page, and some that follow. */
+  void found(FoundRun found) {
+    FaultInProgress fault = state.fault(found.run().fault().task());
+    enter(fault, row.map(fault, found));
+  }
+
   /** The page that a task slept for is in memory. */
   void ready(PageReady ready) {
     FaultInProgress fault = state.fault(ready.fault().task());
@@ -343,6 +358,10 @@ final class HandleMmFault {
       return;
     }
     table.mapSwappedIn(fault.page(), frame, slotKept, content, false);
+    fault.swapsIn();
+    if (slotKept && !fault.hasFollowers() && !zapping.waits()) {
+      row.begin(fault);
+    }
     if (tellsMapping) {
       tellMapped(fault, frame, !slotKept);
     }
@@ -354,6 +373,7 @@ final class HandleMmFault {
       table.reuse(fault.page());
     }
     answerMapped(fault, frame, served, costs.mapNanos());
+    row.end();
   }
 
   private void tellMapped(FaultInProgress fault, int frame, boolean slotGone) {

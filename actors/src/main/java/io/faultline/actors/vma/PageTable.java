@@ -40,6 +40,9 @@ public final class PageTable {
   private final boolean object;
   private long mismatches;
 
+  @SuppressWarnings("UnusedVariable") // what nobody keeps the compiler would not read
+  private long prefetched;
+
   /**
    * An empty table.
    *
@@ -126,6 +129,15 @@ public final class PageTable {
     return (int) words[2 * page + 1] - 1;
   }
 
+  /** The same for some accesses, in a loop in which the processor fetches many ptes at once. */
+  int[] frames(int[] pages, int from, int to) {
+    int[] frames = new int[to - from];
+    for (int i = 0; i < frames.length; i++) {
+      frames[i] = frame(pages[from + i]);
+    }
+    return frames;
+  }
+
   private void frame(int page, int frame) {
     long word = words[2 * page + 1];
     words[2 * page + 1] = (word & ~FRAME_MASK) | (frame + 1 & FRAME_MASK);
@@ -151,6 +163,19 @@ public final class PageTable {
   private void tag(int page, int tag) {
     long word = words[2 * page + 1];
     words[2 * page + 1] = (word & FRAME_MASK) | ((long) tag << TAG_SHIFT);
+  }
+
+  /**
+   * Has the processor fetch the ptes of the accesses that will fault side by side; fault by fault
+   * it would wait for each.
+   */
+  void prefetch(int[] pages, int from, int to) {
+    long any = 0;
+    for (int i = from; i < to; i++) {
+      int absent = (flags[pages[i]] & PRESENT) - 1; // all bits, or none
+      any |= entry(pages[i] & absent);
+    }
+    prefetched = any;
   }
 
   /** How often a page came back with other content than was last written to it. */

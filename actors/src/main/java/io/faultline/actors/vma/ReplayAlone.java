@@ -60,7 +60,7 @@ final class ReplayAlone {
   /** Finds the resident pages of a run, up to an access that depends on an earlier one. */
   void replay(Replay asked) {
     Touch run = asked.run();
-    int[] found = new int[run.to() - run.from()];
+    int[] found = table.frames(run.pages(), run.from(), run.to());
     int count = 0;
     while (count < found.length) {
       int access = run.from() + count;
@@ -69,7 +69,6 @@ final class ReplayAlone {
       if (faultsThough || table.inFault(page)) {
         break;
       }
-      found[count] = table.frame(page);
       if (found[count++] == NO_FRAME) {
         table.enterFault(page);
       }

@@ -12,6 +12,7 @@ import io.faultline.protocol.SwapCacheMessage.Evict;
 import io.faultline.protocol.SwapCacheMessage.FreeSlots;
 import io.faultline.protocol.SwapEntry;
 import io.faultline.protocol.VmaMessage.Age;
+import io.faultline.protocol.VmaMessage.AgeAndUnmap;
 import io.faultline.protocol.VmaMessage.GiveUpSlot;
 import io.faultline.protocol.VmaMessage.Unmap;
 import io.faultline.protocol.VmaMessage.Walk;
@@ -56,6 +57,57 @@ final class Rmap {
       }
     }
     memory.tell(new Aged(age.job(), age.frames(), references, young.around(), young.densePmds()));
+  }
+
+  /** {@code folio_referenced}, and {@code try_to_unmap} as well if all old pages are clean. */
+  void ageAndUnmap(AgeAndUnmap asked) {
+    int[] frames = asked.frames();
+    int[] ptes = ptesOf(frames, asked.pages());
+    Reference[] references = new Reference[frames.length];
+    long clean = 0;
+    boolean onlyClean = true;
+    for (int i = 0; i < frames.length; i++) {
+      Reference reference = reference(frames[i], ptes[i]);
+      references[i] = reference;
+      if (reference == Reference.OLD_WITH_SLOT && !table.dirty(ptes[i])) {
+        clean |= 1L << i;
+      } else if (reference == Reference.OLD_WITH_SLOT || reference == Reference.OLD_WITHOUT_SLOT) {
+        onlyClean = false;
+      }
+    }
+    Evict evict = onlyClean && clean != 0 ? unmapClean(asked, ptes, clean, references) : null;
+    memory.tell(new Aged(asked.job(), frames, references, NO_FRAMES, NO_FRAMES));
+    if (evict != null) {
+      swapCache.tell(evict);
+    }
+  }
+
+  /** Unmaps pages whose slots hold what they do, a bit each, and notes that in the references. */
+  private Evict unmapClean(AgeAndUnmap asked, int[] found, long clean, Reference[] references) {
+    int count = Long.bitCount(clean);
+    int[] frames = new int[count];
+    long[] entries = new long[count];
+    int[] contents = new int[count];
+    int[] ptes = new int[count];
+    long rest = clean;
+    for (int n = 0; n < count; n++, rest &= rest - 1) {
+      int i = Long.numberOfTrailingZeros(rest);
+      references[i] = Reference.UNMAPPED;
+      frames[n] = asked.frames()[i];
+      entries[n] = table.entry(found[i]);
+      contents[n] = table.tag(found[i]);
+      ptes[n] = unmap(frames[n], found[i], entries[n]);
+    }
+    return new Evict(
+        asked.job(),
+        frames,
+        entries,
+        new boolean[count],
+        contents,
+        ptes,
+        state.group(),
+        asked.evictionAge(),
+        new int[count]);
   }
 
   /** {@code walk_mm} in this VMA: answered with {@link Walked}. */

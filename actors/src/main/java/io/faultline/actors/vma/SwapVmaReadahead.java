@@ -5,6 +5,7 @@ import io.faultline.actors.readahead.VmaReadahead;
 import io.faultline.protocol.SwapCacheMessage;
 import io.faultline.protocol.SwapCacheMessage.ReadEntries;
 import io.faultline.protocol.SwapFault;
+import io.faultline.protocol.VirtualClock;
 import io.faultline.protocol.VmaMessage.PlaceWindow;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
@@ -14,6 +15,7 @@ final class SwapVmaReadahead {
 
   private final VmaState state;
   private final PageTable table;
+  private final VirtualClock clock;
   private final int pageCluster;
   private final boolean decides;
   private final ActorRef<SwapCacheMessage> swapCache;
@@ -22,6 +24,7 @@ final class SwapVmaReadahead {
   SwapVmaReadahead(VmaState state, Vma.Surroundings outside) {
     this.state = state;
     this.table = state.table();
+    this.clock = outside.clock();
     this.pageCluster = outside.pageCluster();
     this.decides = outside.vmaReadahead() && !state.object();
     this.swapCache = outside.swapCache();
@@ -30,7 +33,7 @@ final class SwapVmaReadahead {
   /** Counts a fault that found its page in the swap cache, if the VMA decides its own windows. */
   void noteHit(SwapFault fault, boolean flagged, int provider) {
     if (decides && (!fault.unuse() || countsHit(state.fault(fault.task()).walk()))) {
-      state.noteHit(fault.page(), fault.task(), provider, flagged);
+      state.noteHit(fault.page(), fault.task(), provider, flagged, clock.now());
     }
   }
 

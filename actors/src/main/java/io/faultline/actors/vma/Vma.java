@@ -19,12 +19,14 @@ import io.faultline.protocol.TaskMessage.Touched;
 import io.faultline.protocol.VirtualClock;
 import io.faultline.protocol.VmaMessage;
 import io.faultline.protocol.VmaMessage.Age;
+import io.faultline.protocol.VmaMessage.AgeAndUnmap;
 import io.faultline.protocol.VmaMessage.CountPages;
 import io.faultline.protocol.VmaMessage.Exchanged;
 import io.faultline.protocol.VmaMessage.FaultEntered;
 import io.faultline.protocol.VmaMessage.FolioMapped;
 import io.faultline.protocol.VmaMessage.Fork;
 import io.faultline.protocol.VmaMessage.Found;
+import io.faultline.protocol.VmaMessage.FoundRun;
 import io.faultline.protocol.VmaMessage.GiveBack;
 import io.faultline.protocol.VmaMessage.GiveUpSlot;
 import io.faultline.protocol.VmaMessage.Locked;
@@ -155,6 +157,10 @@ public final class Vma extends MachineActor<VmaMessage> {
       PageReady resumed = onCpu.resumed();
       state.fault(resumed.fault().task()).runsOn(onCpu.cpu(), onCpu.sliceEnd());
       faults.ready(resumed);
+    } else if (message instanceof FoundRun found) {
+      faults.found(found);
+    } else if (message instanceof AgeAndUnmap asked) {
+      rmap.ageAndUnmap(asked);
     } else if (message instanceof PageReady ready) {
       faults.ready(ready);
     } else if (message instanceof Missed missed) {
@@ -232,6 +238,9 @@ public final class Vma extends MachineActor<VmaMessage> {
 
   private void touch(Touch touch) {
     FaultInProgress fault = state.fault(touch.task());
+    if (touch.from() == 0 && fault.hasSwappedIn()) {
+      table.prefetch(touch.pages(), 0, touch.to());
+    }
     run(touch, fault, touch.from(), touch.owedNanos(), touch.cpu(), touch.sliceEnd());
   }
 
@@ -294,11 +303,7 @@ public final class Vma extends MachineActor<VmaMessage> {
 
   private void markAccessed(int[] pages, int from, int to) {
     if (from < to) {
-      int[] frames = new int[to - from];
-      for (int i = from; i < to; i++) {
-        frames[i - from] = table.frame(pages[i]);
-      }
-      outside.memory().tell(new Accessed(frames));
+      outside.memory().tell(new Accessed(table.frames(pages, from, to)));
     }
   }
 

@@ -146,14 +146,14 @@ public final class VmaState {
     return ledger.decided(word, task, window, hits(word));
   }
 
-  void noteHit(int page, int task, int provider, boolean flagged) {
+  void noteHit(int page, int task, int provider, boolean flagged, long at) {
     int word = word(page);
     long before = readaheadWords[word];
     if (flagged && VmaReadahead.hits(VmaReadahead.fresh(before)) == VmaReadahead.MAX_HITS) {
       hitsLost++;
     }
     readaheadWords[word] = VmaReadahead.onHit(before, virtualPage(page) << PAGE_SHIFT, flagged);
-    ledger.found(word, task, provider, flagged, hits(word));
+    ledger.found(word, task, provider, flagged, hits(word), at);
   }
 
   /** Hits that the word had no room for. */

@@ -74,9 +74,14 @@ final class ZapPteRange {
     }
   }
 
+  /** Whether a range waits for a fault or a swapoff. */
+  boolean waits() {
+    return !unfinished.isEmpty();
+  }
+
   /** Retries the ranges in which swapoff or a fault held a page. */
   void goOn() {
-    if (!unfinished.isEmpty()) {
+    if (waits()) {
       unfinished.removeIf(this::zap);
     }
   }

@@ -72,7 +72,7 @@ public final class Metrics {
             .findFirst()
             .or(() -> MemorySummary.firstKill(report))
             .orElse(null);
-    Map<String, Double> figures = broken == null ? of(report) : new LinkedHashMap<>();
+    Map<String, Double> figures = broken == null ? of(report, wanted) : new LinkedHashMap<>();
     figures.keySet().removeIf(wanted.negate());
     return new Measurement.Reading(seed, interleaving, figures, broken);
   }
@@ -83,14 +83,16 @@ public final class Metrics {
         trial.experiment().seed(), trial.experiment().interleaving().toString(), Map.of(), null);
   }
 
-  /** All figures of a run. */
-  static Map<String, Double> of(MachineReport report) {
+  /** The figures of a run; a mean latency, which walks a histogram, only if it is wanted. */
+  private static Map<String, Double> of(MachineReport report, Predicate<String> wanted) {
     Map<String, Double> figures = new LinkedHashMap<>();
     Histogram faults = new Histogram(3);
     long slowest = 0;
     long accesses = 0;
     for (MachineReport.TaskReport task : report.tasks()) {
-      faults.add(task.record().faultLatency());
+      if (wanted.test(FAULT_LATENCY)) {
+        faults.add(task.record().faultLatency());
+      }
       if (!task.spec().background()) {
         slowest = Math.max(slowest, task.record().virtualNanos());
         accesses += task.record().accesses();
@@ -120,7 +122,7 @@ public final class Metrics {
             name + THROUGHPUT,
             task.record().accesses() * NANOS_PER_SECOND / task.record().virtualNanos());
       }
-      if (task.record().faultLatency().getTotalCount() > 0) {
+      if (task.record().faultLatency().getTotalCount() > 0 && wanted.test(name + FAULT_LATENCY)) {
         figures.put(name + FAULT_LATENCY, task.record().faultLatency().getMean());
       }
     }

@@ -51,8 +51,9 @@ class BytesOfAPageTest {
   void ofMemory() throws IOException {
     Frames frames = new Frames(PAGES);
     int inSwapCache = 2 * Long.BYTES; // the slot of its page, and who maps it
+    FrameList list = new FrameList(frames);
     for (int i = 0; i < PAGES; i++) {
-      frames.allocate(0);
+      list.addHead(frames.allocate(0));
     }
     assertThat(bytes(frames) + inSwapCache).isCloseTo(documented("of used memory"), within(0.1));
   }

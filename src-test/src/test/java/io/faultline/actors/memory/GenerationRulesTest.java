@@ -80,7 +80,7 @@ class GenerationRulesTest {
     }
     assertThat(generation(group, frame)).isEqualTo(4);
 
-    ReclaimJob job = new ReclaimJobs(state.groups(), Memory.SWAP_CLUSTER_MAX).kswapd();
+    ReclaimJob job = new ReclaimJobs(state, Memory.SWAP_CLUSTER_MAX).kswapd();
     job.walksAwaited = 1;
     lru.foundYoung(job, new int[] {frame}, 0, NONE);
     String found =
@@ -108,12 +108,14 @@ class GenerationRulesTest {
       group.generations().addHead(frame, i < 1_000 ? oldest : oldest + 1 + i % (3 - oldest));
     }
     group.generations().dropBefore(group.generations().oldestInUse());
-    ReclaimJob job = new ReclaimJob(0, List.of(group), 64, 0, null, null, null);
+    ReclaimJob job =
+        new ReclaimJob(0, new FolioList(state.frames()), List.of(group), 64, 0, null, null, null);
     job.priority = priority;
 
     lru.begin(job);
     while (lru.next(job) == Next.BATCH) {
-      job.reclaimed += job.batchSize;
+      job.reclaimed += job.batch.size();
+      job.batch.clear();
     }
 
     String evicted = job.reclaimed + " evicted";
@@ -132,12 +134,13 @@ class GenerationRulesTest {
     for (int i = 0; i < refaults; i++) {
       page(lru, group, Tiers.WORKINGSET << MemoryMessage.TIER_SHIFT);
     }
-    ReclaimJob job = new ReclaimJob(0, List.of(group), 64, 0, null, null, null);
+    ReclaimJob job =
+        new ReclaimJob(0, new FolioList(state.frames()), List.of(group), 64, 0, null, null, null);
     job.priority = 6;
 
     lru.begin(job);
     lru.next(job);
 
-    assertThat(job.batchSize).isEqualTo(evicted);
+    assertThat(job.batch.size()).isEqualTo(evicted);
   }
 }

@@ -17,7 +17,7 @@ class OldestGenerationTest {
 
   private final MemoryState state = MemoryState.free(64, new Watermarks(0, 0, 0, 0));
   private final Group group = state.groups().get(0);
-  private final ReclaimJob job = new ReclaimJobs(state.groups(), Memory.SWAP_CLUSTER_MAX).kswapd();
+  private final ReclaimJob job = new ReclaimJobs(state, Memory.SWAP_CLUSTER_MAX).kswapd();
 
   private MultiGenerationLru lru(String release) {
     return new MultiGenerationLru(state, Kernel.named(release), 60, walked -> false);
@@ -37,7 +37,7 @@ class OldestGenerationTest {
       lru.begin(job);
     }
     List<Integer> frames = new ArrayList<>();
-    Arrays.stream(job.batch, 0, job.batchSize).forEach(frames::add);
+    Arrays.stream(job.batch.frames(job.batch.pending())).forEach(frames::add);
     return frames;
   }
 

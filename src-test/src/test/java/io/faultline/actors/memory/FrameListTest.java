@@ -1,0 +1,56 @@
+package io.faultline.actors.memory;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.faultline.config.SplitMix64;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class FrameListTest {
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 17, 300, 6000})
+  void keepsTheOrderOfAPlainListWhileItFillsAndEmpties(int most) {
+    Frames frames = new Frames(most);
+    FrameList list = new FrameList(frames);
+    List<Integer> tailFirst = new ArrayList<>();
+    SplitMix64 random = new SplitMix64(most);
+    boolean fills = true;
+    int emptied = 0;
+    while (emptied < 3) {
+      int step = random.nextBelow(8);
+      if (tailFirst.isEmpty() || (fills && step < 5)) {
+        int frame = frames.allocate(0);
+        if (step == 0) {
+          list.addTail(frame);
+        } else {
+          list.addHead(frame);
+        }
+        tailFirst.add(step == 0 ? 0 : tailFirst.size(), frame);
+      } else if (step == 0) {
+        int[] cut = new int[Math.min(tailFirst.size(), 1 + random.nextBelow(32))];
+        list.cutTail(cut, cut.length);
+        for (int frame : cut) {
+          assertThat(frame).isEqualTo(tailFirst.remove(0));
+          frames.release(frame);
+        }
+      } else {
+        int frame = tailFirst.remove(random.nextBelow(tailFirst.size()));
+        if (step == 5) {
+          list.remove(frame);
+          frames.release(frame);
+        } else {
+          list.moveToHead(frame);
+          tailFirst.add(frame);
+        }
+      }
+
+      assertThat(list.size()).isEqualTo(tailFirst.size());
+      assertThat(list.tail()).isEqualTo(tailFirst.isEmpty() ? Frames.NONE : tailFirst.get(0));
+      emptied += !fills && tailFirst.isEmpty() ? 1 : 0;
+      fills = tailFirst.isEmpty() || (fills && tailFirst.size() < most);
+    }
+  }
+}

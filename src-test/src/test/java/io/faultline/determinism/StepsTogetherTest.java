@@ -1,0 +1,79 @@
+package io.faultline.determinism;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.faultline.actors.machine.Machine;
+import io.faultline.actors.observe.EventLog;
+import io.faultline.config.Experiment;
+import io.faultline.config.ExperimentReader;
+import io.faultline.config.SmallPresets;
+import java.io.StringWriter;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Where nobody can come between two steps they take one message, and nothing else changes. */
+class StepsTogetherTest {
+
+  private static Experiment experiment(String preset, String settings) {
+    ExperimentReader reader = SmallPresets.of(preset);
+    for (String setting : settings.split(" ", -1)) {
+      reader = reader.set(setting);
+    }
+    return reader.read();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "mixed, seed=1",
+    "mixed, jitter.distribution=none",
+    "mixed, jitter.distribution=exponential jitter.share=0.3",
+    "mixed, machine.cpus=1 machine.cpu.time-slice=50us",
+    "mixed, machine.page-cluster=7",
+    "mixed, kernel=7.3 machine.lru=mglru jitter.distribution=none",
+    "mixed, readahead.algorithm=leap",
+    "mixed-vma, jitter.distribution=none",
+    "mixed-threads, jitter.distribution=none",
+    "two-programs, seed=1"
+  })
+  void allFiguresStayAndMessagesAreFewer(String preset, String settings) {
+    assertThat(StepByStep.savedWithEqualFigures(experiment(preset, settings))).isPositive();
+  }
+
+  @Test
+  void whereActorsAreMeantToRaceNoneIsSaved() {
+    assertThat(StepByStep.savedWithEqualFigures(experiment("mixed", "interleaving=shuffled")))
+        .isZero();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"mixed, seed=1", "mixed-vma, kernel=7.3 machine.lru=mglru"})
+  void everyHitIsLoggedAtItsOwnTimeAndNoEventIsOlderThanTheOneBefore(
+      String preset, String settings) {
+    Experiment experiment = experiment(preset, settings);
+    List<String> together = events(new Machine(experiment));
+    List<String> apart = events(new Machine(experiment).stepByStep());
+
+    assertThat(together).anyMatch(line -> line.contains("\"event\":\"FoundRun\""));
+    assertThat(hits(together)).isNotEmpty().isEqualTo(hits(apart));
+    assertThat(together.stream().map(StepsTogetherTest::nanos).toList()).isSorted();
+  }
+
+  private static List<String> events(Machine machine) {
+    StringWriter lines = new StringWriter();
+    machine.withEventLog(new EventLog(lines, "\"format\":1")).run();
+    return lines.toString().lines().toList();
+  }
+
+  private static List<String> hits(List<String> events) {
+    return events.stream()
+        .filter(line -> line.contains("\"event\":\"hit\""))
+        .map(line -> line.replaceFirst("\"seq\":\\d+", ""))
+        .toList();
+  }
+
+  private static long nanos(String event) {
+    return Long.parseLong(event.substring(event.indexOf(':') + 1, event.indexOf(',')));
+  }
+}
