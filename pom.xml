@@ -168,6 +168,7 @@
               -Xlog:disable -XX:+UseTransparentHugePages
               -XX:Tier4InvocationThreshold=30000 -XX:Tier4MinInvocationThreshold=4000
               -XX:Tier4CompileThreshold=90000 -XX:Tier4BackEdgeThreshold=240000
+              -XX:Tier2BackedgeNotifyFreqLog=21 -XX:Tier3BackedgeNotifyFreqLog=21
             </argLine>
           </configuration>
         </plugin>
