@@ -164,7 +164,7 @@ abstract sealed class Carriers permits SingleCarrier, ParallelCarriers {
 
   private static String describe(@Nullable Runnable task) {
     Mailbox mailbox =
-        task instanceof RingQueue queue
+        task instanceof CarrierQueue queue
             ? queue.mailbox()
             : task instanceof Mailbox other ? other : null;
     if (mailbox != null && mailbox.actor() != null) {

@@ -36,7 +36,7 @@ final class Foundation {
     DeliveryListener.Receiver told = listener == null ? null : listener.created(receiver);
     MachineQueue queue =
         carriers instanceof SingleCarrier single
-            ? new RingQueue(receiver, single, told)
+            ? new CarrierQueue(receiver, single, told)
             : new SharedQueue(receiver, carriers, told);
     queues.add(queue);
     return queue;

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The messages of one actor of the machine. Only carriers may add to it. */
 abstract sealed class MachineQueue implements MessageQueue, UnboundedMessageQueueSemantics
-    permits RingQueue, SharedQueue {
+    permits CarrierQueue, SharedQueue {
 
   private final String receiver;
   private final Carriers carriers;

@@ -17,9 +17,9 @@ import akka.dispatch.Mailbox;
 final class Shortcut<T> extends ActorRefAdapter<T> {
 
   private final Mailbox mailbox;
-  private final RingQueue queue;
+  private final CarrierQueue queue;
 
-  private Shortcut(LocalActorRef actor, Mailbox mailbox, RingQueue queue) {
+  private Shortcut(LocalActorRef actor, Mailbox mailbox, CarrierQueue queue) {
     super(actor);
     this.mailbox = mailbox;
     this.queue = queue;
@@ -29,7 +29,7 @@ final class Shortcut<T> extends ActorRefAdapter<T> {
   static <T> ActorRef<T> to(ActorRef<T> actor) {
     if (actor instanceof ActorRefAdapter<T> adapter
         && adapter.classicRef() instanceof LocalActorRef local
-        && local.underlying().mailbox().messageQueue() instanceof RingQueue queue) {
+        && local.underlying().mailbox().messageQueue() instanceof CarrierQueue queue) {
       return new Shortcut<>(local, local.underlying().mailbox(), queue);
     }
     return actor;

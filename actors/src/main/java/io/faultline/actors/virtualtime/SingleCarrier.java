@@ -82,7 +82,7 @@ final class SingleCarrier extends Carriers {
   @Override
   long quietNanos() {
     boolean quiet =
-        !stepByStep && queue.isEmpty() && running instanceof RingQueue own && !own.hasMessages();
+        !stepByStep && queue.isEmpty() && running instanceof CarrierQueue own && !own.hasMessages();
     return quiet ? Math.min(timers.nextAt(), horizon) - now() : 0;
   }
 

@@ -41,7 +41,7 @@ final class VirtualDispatcher extends Dispatcher {
   @Override
   public void dispatch(ActorCell receiver, Envelope envelope) {
     Mailbox mailbox = receiver.mailbox();
-    if (!(mailbox.messageQueue() instanceof RingQueue queue && queue.post(mailbox, envelope))) {
+    if (!(mailbox.messageQueue() instanceof CarrierQueue queue && queue.post(mailbox, envelope))) {
       super.dispatch(receiver, envelope);
     }
   }
@@ -49,7 +49,7 @@ final class VirtualDispatcher extends Dispatcher {
   @Override
   public boolean registerForExecution(
       Mailbox mailbox, boolean hasMessage, boolean hasSystemMessage) {
-    if (mailbox.messageQueue() instanceof RingQueue queue && carriers.onCarrier()) {
+    if (mailbox.messageQueue() instanceof CarrierQueue queue && carriers.onCarrier()) {
       return queue.registerForTurn(mailbox, hasMessage, hasSystemMessage);
     }
     if (mailbox.canBeScheduledForExecution(hasMessage, hasSystemMessage)

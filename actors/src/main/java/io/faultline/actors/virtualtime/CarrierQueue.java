@@ -14,11 +14,11 @@ import scala.collection.immutable.List$;
 import scala.util.control.NonFatal;
 
 /**
- * Messages in a ring, for one carrier, and the turns of their actor. What {@link Mailbox#run} does
- * with four atomic operations a message is done here without: no other thread takes turns. Akka's
- * own way is taken when there is a system message, or the actor is suspended or closed.
+ * The messages of an actor, for one carrier, and its turns. What {@link Mailbox#run} does with four
+ * atomic operations a message is done here without: no other thread takes turns. Akka's own way is
+ * taken when there is a system message, or the actor is suspended or closed.
  */
-final class RingQueue extends MachineQueue implements Runnable {
+final class CarrierQueue extends MachineQueue implements Runnable {
 
   private static final int OPEN = Mailbox.Open();
 
@@ -36,7 +36,8 @@ final class RingQueue extends MachineQueue implements Runnable {
   /** Whether the mailbox was open and without system messages, and Akka has not called since. */
   private boolean undisturbed;
 
-  RingQueue(String receiver, SingleCarrier carrier, DeliveryListener.@Nullable Receiver listener) {
+  CarrierQueue(
+      String receiver, SingleCarrier carrier, DeliveryListener.@Nullable Receiver listener) {
     super(receiver, carrier, listener);
     this.carrier = carrier;
   }
