@@ -42,6 +42,31 @@ class StepsTogetherTest {
   }
 
   @Test
+  void aPageThatZramHasRefusedIsWrittenInItsTurn() {
+    String hocon =
+        """
+        kernel = "6.18", seed = 22, init = parallel, push-out = false
+        machine { cpus = 2, memory = 64MiB, page-cluster = 4 }
+        groups.g.memory-max = 2520KiB
+        devices.d { model = zram, mem-limit = 1680KiB }
+        swap.a { device = d, size = 33600KiB }
+        processes.p0 { group = g, vmas.v.pages = 700 }
+        processes.p0.tasks.t0 { vma = v, pattern = random, passes = 2 }
+        processes.p0.tasks.t1 { vma = v, pattern = sequential, passes = 3, write = true, start = 1ms }
+        processes.p1 { group = g, vmas.v.pages = 700 }
+        processes.p1.tasks.t0 { vma = v, pattern = sequential, passes = 4 }
+        processes.p1.tasks.t1 { vma = v, pattern = sequential, passes = 2 }
+        processes.p2 { group = g, vmas.v.pages = 700 }
+        processes.p2.tasks.t0 { vma = v, pattern = random, passes = 2 }
+        processes.p2.tasks.t1 { vma = v, pattern = random, passes = 2 }
+        processes.p2.tasks.t2 { vma = v, pattern = sequential, passes = 2 }
+        """;
+
+    assertThat(StepByStep.savedWithEqualFigures(ExperimentReader.text("zram", hocon).read()))
+        .isNotNegative();
+  }
+
+  @Test
   void whereActorsAreMeantToRaceNoneIsSaved() {
     assertThat(StepByStep.savedWithEqualFigures(experiment("mixed", "interleaving=shuffled")))
         .isZero();

@@ -59,6 +59,7 @@ final class ShrinkFolioList {
   private final boolean pastBatch;
   private final ReclaimCounters counters;
   private boolean nodeUnderWriteback;
+  private boolean anyRefused;
 
   ShrinkFolioList(
       MemoryState state,
@@ -150,7 +151,8 @@ final class ShrinkFolioList {
 
   /**
    * Whether clean pages may be unmapped as they are found old: nobody else is about, and no time
-   * lies between the two. With zswap a page that is clean to its pte may have to be written.
+   * lies between the two. A page that came from zswap, or that zram has refused, is clean to its
+   * pte and has to be written all the same, in its turn.
    */
   private boolean unmapsAtOnce(ReclaimJob job) {
     return !job.agingActive
@@ -158,6 +160,7 @@ final class ShrinkFolioList {
         && !lru.looksAround()
         && !lru.writesBehindBatch()
         && neighbours.zswap() == null
+        && !anyRefused
         && clock.quietNanos() > 0;
   }
 
@@ -331,6 +334,7 @@ final class ShrinkFolioList {
       return underWriteback;
     } else if (fate == Fate.REFUSED) {
       job.refused = true;
+      anyRefused = true;
       frames.unmapped(frame);
       return Outcome.ACTIVATE;
     }

@@ -60,7 +60,7 @@ public final class RunCommand implements Callable<Integer> {
       names = "--event-hash",
       description =
           "Hash every delivery, so that two runs can be compared event by event. Always on with"
-              + " --out; costs about a quarter of the speed.")
+              + " --out; a run takes about 40 %% longer.")
   private boolean eventHash;
 
   @Option(
