@@ -173,7 +173,7 @@ public final class Machine {
     return this;
   }
 
-  /** Has actors take no steps together where nobody can come between: more messages, no more. */
+  /** Has every step take its own messages, also where nobody can come between. For tests. */
   public Machine stepByStep() {
     stepByStep = true;
     return this;
