@@ -229,6 +229,9 @@ public sealed interface MemoryMessage {
    */
   record KswapdRested(int rest) implements MemoryMessage {}
 
+  /** A charge whose reclaim met pages that are being read has waited for a tick. */
+  record TickPassed() implements MemoryMessage {}
+
   /**
    * Who pushes memory out has been given a processor.
    *

@@ -366,7 +366,11 @@ final class Charges {
       swapoffsGiveUp();
     } else {
       stalled.add(charge);
-      shortage.declare(job, charge);
+      if (job.metReads && !job.noSlots && !job.refused && stallsInVain < MOST_STALLS_IN_VAIN) {
+        shortage.throttle();
+      } else {
+        shortage.declare(job, charge);
+      }
     }
     if (job.reclaimed > 0) {
       kswapd.forgetFailures();

@@ -18,7 +18,7 @@ final class PendingCharge {
   private static final int[] NO_PAGES = {};
 
   /** A timer tick where {@code HZ} is 250. */
-  private static final long TICK_NANOS = 4_000_000;
+  static final long TICK_NANOS = 4_000_000;
 
   final Charge request;
   final int[] frames;

@@ -63,6 +63,10 @@ final class ReclaimJob {
   boolean noSlots;
 
   boolean refused;
+
+  /** Whether it met pages of the swap cache that are being read. */
+  boolean metReads;
+
   int slotsReserved;
   int walksAwaited;
   long reclaimed;

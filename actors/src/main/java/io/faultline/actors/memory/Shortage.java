@@ -16,14 +16,20 @@ final class Shortage {
   private final MemoryState state;
   private final Memory.Surroundings outside;
   private final PoolFrames pool;
+  private final ActorRef<MemoryMessage> self;
   private @Nullable ActorRef<OomMessage> killer;
   private @Nullable PendingCharge caller;
   private String why = "";
 
-  Shortage(MemoryState state, Memory.Surroundings outside, PoolFrames pool) {
+  Shortage(
+      MemoryState state,
+      Memory.Surroundings outside,
+      PoolFrames pool,
+      ActorRef<MemoryMessage> self) {
     this.state = state;
     this.outside = outside;
     this.pool = pool;
+    this.self = self;
   }
 
   void killer(ActorRef<OomMessage> added) {
@@ -33,6 +39,15 @@ final class Shortage {
   /** Whether the killer is at work. */
   boolean isHandled() {
     return caller != null;
+  }
+
+  /**
+   * Pages that are being read can be reclaimed soon, so charges try again after a tick ({@code
+   * reclaim_throttle} with {@code VMSCAN_THROTTLE_NOPROGRESS} in mm/vmscan.c; here for all
+   * kernels).
+   */
+  void throttle() {
+    outside.clock().tellAfter(PendingCharge.TICK_NANOS, self, new MemoryMessage.TickPassed());
   }
 
   /** {@code out_of_memory}. */
