@@ -6,6 +6,9 @@ public abstract sealed class JitterSource {
   /** How many times can be known beforehand. */
   public static final int AHEAD = 16;
 
+  /** The share by which {@link #nearLognormal} is off at most. */
+  static final double NEAR = 1e-11;
+
   private static final JitterSource STEADY = new Steady();
 
   private JitterSource() {}
@@ -25,6 +28,11 @@ public abstract sealed class JitterSource {
    * @param others below {@link #AHEAD}
    */
   public abstract long ahead(int others, long nowNanos, long nanos);
+
+  /** The virtual time from which on times are stretched by another drift than now. */
+  public long driftsAfter(long nowNanos) {
+    return Long.MAX_VALUE;
+  }
 
   static JitterSource of(JitterSpec spec, long seed) {
     boolean varies = spec.share() > 0;
@@ -53,12 +61,10 @@ public abstract sealed class JitterSource {
     return StrictMath.exp(spread * normal - spread * spread / 2);
   }
 
-  /**
-   * The same by the processor's own functions, which are quicker and may differ in the last bits.
-   */
-  private static double nearLognormal(double spread, double u, double v) {
-    double normal = Math.sqrt(-2 * Math.log(1 - u)) * Math.cos(2 * Math.PI * v);
-    return Math.exp(spread * normal - spread * spread / 2);
+  /** The same more quickly, and nearly. */
+  static double nearLognormal(double spread, double u, double v) {
+    double normal = Math.sqrt(-2 * NearMath.log(1 - u)) * NearMath.cosOfTurn(v);
+    return NearMath.exp(spread * normal - spread * spread / 2);
   }
 
   private static final class Steady extends JitterSource {
@@ -108,8 +114,8 @@ public abstract sealed class JitterSource {
         draw();
       }
       double near = nanos * factors[(int) number & (AHEAD - 1)];
-      long rounded = Math.round(near);
-      boolean sure = !lognormal || Math.abs(near - (double) rounded) + near * 1e-11 < 0.5;
+      long rounded = NearMath.round(near);
+      boolean sure = !lognormal || Math.abs(near - (double) rounded) + near * NEAR < 0.5;
       return sure ? rounded : Math.round(nanos * exactLognormal(number));
     }
 
@@ -133,7 +139,8 @@ public abstract sealed class JitterSource {
     private final JitterSpec spec;
     private final long seed;
     private final JitterSource eachTime;
-    private long period = -1;
+    private long from;
+    private long until;
     private double factor = 1;
 
     EachPeriod(JitterSpec spec, long seed, JitterSource eachTime) {
@@ -144,18 +151,25 @@ public abstract sealed class JitterSource {
 
     @Override
     public long apply(long nowNanos, long nanos) {
-      return Math.round(eachTime.apply(nowNanos, nanos) * factorAt(nowNanos));
+      return NearMath.round(eachTime.apply(nowNanos, nanos) * factorAt(nowNanos));
     }
 
     @Override
     public long ahead(int others, long nowNanos, long nanos) {
-      return Math.round(eachTime.ahead(others, nowNanos, nanos) * factorAt(nowNanos));
+      return NearMath.round(eachTime.ahead(others, nowNanos, nanos) * factorAt(nowNanos));
+    }
+
+    @Override
+    public long driftsAfter(long nowNanos) {
+      factorAt(nowNanos);
+      return until;
     }
 
     private double factorAt(long nowNanos) {
-      long current = nowNanos / spec.periodNanos();
-      if (current != period) {
-        period = current;
+      if (nowNanos < from || nowNanos >= until) {
+        long current = nowNanos / spec.periodNanos();
+        from = current * spec.periodNanos();
+        until = from + spec.periodNanos();
         SplitMix64 random = new SplitMix64(SplitMix64.mix(seed + current) ^ seed);
         factor = factor(spec.distribution(), spec.drift(), random);
       }

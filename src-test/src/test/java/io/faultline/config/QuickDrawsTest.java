@@ -3,6 +3,7 @@ package io.faultline.config;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -29,6 +30,27 @@ class QuickDrawsTest {
       AccessPattern brief = new Zipf(exponent).walk(pages, shared);
       assertThat(thousand(whole)).isEqualTo(thousand(brief));
     }
+  }
+
+  @Test
+  void theQuickLognormalIsWithinTheMarginThatItIsTrustedBy() {
+    SplitMix64 random = new SplitMix64(3);
+    double worst = 0;
+    for (int i = 0; i < 500_000; i++) {
+      double small = Math.scalb(random.nextDouble(), -random.nextBelow(53));
+      double u = Math.min(Math.nextDown(1.0), i % 2 == 0 ? small : 1 - small);
+      double v = i % 3 == 0 ? random.nextBelow(256) / 256.0 : random.nextDouble();
+      double normal = Math.sqrt(-2 * StrictMath.log(1 - u)) * StrictMath.cos(2 * Math.PI * v);
+      double exact = StrictMath.exp(3 * normal - 4.5);
+      worst = Math.max(worst, Math.abs(JitterSource.nearLognormal(3, u, v) / exact - 1));
+    }
+    assertThat(worst).isLessThan(JitterSource.NEAR / 5);
+  }
+
+  @ParameterizedTest
+  @ValueSource(doubles = {0, 0.49999999999999994, 0.5, 1.5, 2.4999999999999996, 0x1p52 + 1, 0x1p61})
+  void roundingIsThatOfMath(double x) {
+    assertThat(NearMath.round(x)).isEqualTo(Math.round(x));
   }
 
   private static int[] thousand(AccessPattern pattern) {
