@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.javadsl.Behaviors;
 import io.faultline.actors.virtualtime.MachineFailure;
+import io.faultline.actors.virtualtime.SpareRuntimes;
 import io.faultline.actors.virtualtime.VirtualRuntime;
 import io.faultline.config.Interleaving;
 import java.util.Set;
@@ -83,21 +84,60 @@ class StartAndStopTest {
   @ValueSource(strings = {"fifo", "shuffled", "parallel:2"})
   void aMachineStoppedWithWorkUnderWayStopsAsCleanly(String interleaving) {
     try (VirtualRuntime runtime = start(interleaving)) {
-      ActorRef<String> busy =
-          runtime.spawn(
-              Behaviors.setup(
-                  context ->
-                      Behaviors.receiveMessage(
-                          message -> {
-                            context.getSelf().tell(message);
-                            runtime.tellAfter(1, context.getSelf(), message);
-                            runtime.stop();
-                            return Behaviors.same();
-                          })),
-              "busy");
-      runtime.run(() -> busy.tell("go"));
-      assertThat(runtime.deliveries()).isEqualTo(1);
+      leavesWorkUnderWay(runtime);
     }
+    assertThat(threadsNamed("leaves-nothing")).isEmpty();
+  }
+
+  @Test
+  void aRuntimeIsLentAgainAsIfNewUnlessItsMachineFailed() {
+    VirtualRuntime.Builder settings = VirtualRuntime.named("leaves nothing");
+    try (SpareRuntimes spares = new SpareRuntimes()) {
+      VirtualRuntime first = spares.lend(settings, StartAndStopTest::leavesWorkUnderWay);
+      assertThat(spares.lend(settings, StartAndStopTest::leavesWorkUnderWay)).isSameAs(first);
+
+      assertThatThrownBy(
+              () ->
+                  spares.lend(
+                      settings,
+                      runtime -> {
+                        throw new IllegalStateException("broken");
+                      }))
+          .hasMessage("broken");
+      assertThat(threadsNamed("leaves-nothing")).isEmpty();
+      assertThat(spares.lend(settings, StartAndStopTest::leavesWorkUnderWay)).isNotSameAs(first);
+    }
+    assertThat(threadsNamed("leaves-nothing")).isEmpty();
+  }
+
+  private static VirtualRuntime leavesWorkUnderWay(VirtualRuntime runtime) {
+    ActorRef<String> busy =
+        runtime.spawn(
+            Behaviors.setup(
+                context ->
+                    Behaviors.receiveMessage(
+                        message -> {
+                          context.getSelf().tell(message);
+                          runtime.tellAfter(1, context.getSelf(), message);
+                          runtime.stop();
+                          return Behaviors.same();
+                        })),
+            "busy");
+    runtime.run(() -> runtime.tellAfter(5, busy, "go"));
+    assertThat(runtime.now()).isEqualTo(5);
+    assertThat(runtime.deliveries()).isEqualTo(1);
+    return runtime;
+  }
+
+  @Test
+  void aRuntimeThatIsLentWhileTheSparesAreClosedEndsWithItsMachine() {
+    SpareRuntimes spares = new SpareRuntimes();
+    spares.lend(
+        VirtualRuntime.named("leaves nothing"),
+        runtime -> {
+          spares.close();
+          return leavesWorkUnderWay(runtime);
+        });
     assertThat(threadsNamed("leaves-nothing")).isEmpty();
   }
 

@@ -8,6 +8,7 @@ import io.faultline.actors.observe.DeliveryLog;
 import io.faultline.actors.observe.EventHash;
 import io.faultline.actors.observe.EventLog;
 import io.faultline.actors.virtualtime.DeliveryListener;
+import io.faultline.actors.virtualtime.SpareRuntimes;
 import io.faultline.actors.virtualtime.VirtualRuntime;
 import io.faultline.actors.vma.PageTable;
 import io.faultline.config.Experiment;
@@ -209,27 +210,37 @@ public final class Machine {
    * @throws io.faultline.actors.virtualtime.Deadlock if nothing is left to do before the end
    */
   public MachineReport run() {
-    try (VirtualRuntime runtime =
-        VirtualRuntime.named("machine")
-            .interleaving(experiment.interleaving())
-            .seed(experiment.interleaving().seedOr(experiment.seed()))
-            .tasksPerInstant(experiment.machine().tasksPerInstant())
-            .stepByStep(stepByStep)
-            .listener(listener())
-            .start()) {
-      runtime.whoWaits(() -> new WhoWaits(state).toString());
-      state.clock(runtime::now);
-      Measurement measurement = new Measurement(state, mapSlots);
-      runtime.onQuiescent(now -> onQuiescent(runtime, measurement, now));
-      MachineWiring wiring = new MachineWiring(experiment, state, runtime, turns);
-      Workload.Plan plan = state.plan(layout != null, primers());
-      ActorRef<WorkloadMessage> workload =
-          runtime.wire(
-              context ->
-                  wiring.spawn(context, plan, cpus -> milestones(runtime, measurement, cpus)));
-      runtime.run(() -> workload.tell(new WorkloadMessage.Begin()));
-      return measurement.report(runtime, eventHash);
+    try (VirtualRuntime runtime = settings().start()) {
+      return runOn(runtime);
     }
+  }
+
+  /** The same, more quickly if it is one of many. */
+  public MachineReport run(SpareRuntimes spares) {
+    return spares.lend(settings(), this::runOn);
+  }
+
+  private VirtualRuntime.Builder settings() {
+    return VirtualRuntime.named("machine")
+        .interleaving(experiment.interleaving())
+        .seed(experiment.interleaving().seedOr(experiment.seed()))
+        .tasksPerInstant(experiment.machine().tasksPerInstant())
+        .stepByStep(stepByStep)
+        .listener(listener());
+  }
+
+  private MachineReport runOn(VirtualRuntime runtime) {
+    runtime.whoWaits(() -> new WhoWaits(state).toString());
+    state.clock(runtime::now);
+    Measurement measurement = new Measurement(state, mapSlots);
+    runtime.onQuiescent(now -> onQuiescent(runtime, measurement, now));
+    MachineWiring wiring = new MachineWiring(experiment, state, runtime, turns);
+    Workload.Plan plan = state.plan(layout != null, primers());
+    ActorRef<WorkloadMessage> workload =
+        runtime.wire(
+            context -> wiring.spawn(context, plan, cpus -> milestones(runtime, measurement, cpus)));
+    runtime.run(() -> workload.tell(new WorkloadMessage.Begin()));
+    return measurement.report(runtime, eventHash);
   }
 
   private @Nullable DeliveryListener listener() {

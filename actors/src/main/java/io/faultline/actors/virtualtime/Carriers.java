@@ -98,6 +98,17 @@ abstract sealed class Carriers permits SingleCarrier, ParallelCarriers {
     failure = null;
   }
 
+  /** The actors have stopped: all is as it was before the first of them. Only at rest. */
+  void reopen() {
+    while (!timers.isEmpty()) {
+      timers.poll();
+    }
+    now = 0;
+    deliveries = 0;
+    quiescence = null;
+    closing = false;
+  }
+
   final boolean closing() {
     return closing;
   }

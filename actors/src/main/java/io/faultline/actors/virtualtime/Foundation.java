@@ -47,6 +47,11 @@ final class Foundation {
     queues.forEach(MachineQueue::clear);
   }
 
+  /** Their actors have stopped. */
+  void forgetQueues() {
+    queues.clear();
+  }
+
   long deliveries() {
     long sum = carriers.deliveries;
     if (parallel) {

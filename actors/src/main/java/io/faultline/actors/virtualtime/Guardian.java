@@ -2,11 +2,13 @@ package io.faultline.actors.virtualtime;
 
 import akka.actor.DeadLetter;
 import akka.actor.UnhandledMessage;
+import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.MailboxSelector;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Adapter;
 import akka.actor.typed.javadsl.Behaviors;
+import java.util.List;
 import java.util.function.Consumer;
 
 /** The parent of the machine's actors: it runs the wiring that the runtime is given. */
@@ -31,6 +33,13 @@ final class Guardian {
                 return Behaviors.same();
               });
         });
+  }
+
+  /** Its children, but for the one that it has made itself. */
+  static List<ActorRef<Void>> machineActors(ActorContext<?> context) {
+    return context.getChildren().stream()
+        .filter(child -> !child.path().name().equals(DeadLetterTrap.ACTOR))
+        .toList();
   }
 
   private static void subscribeToLostMessages(ActorContext<Wire> context) {

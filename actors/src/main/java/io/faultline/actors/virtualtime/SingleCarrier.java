@@ -79,6 +79,13 @@ final class SingleCarrier extends Carriers {
     }
   }
 
+  /** The spare timer would keep the whole machine from the garbage collector. */
+  @Override
+  void reopen() {
+    super.reopen();
+    spare = null;
+  }
+
   @Override
   long quietNanos() {
     boolean quiet =

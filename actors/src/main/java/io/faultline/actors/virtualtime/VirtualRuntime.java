@@ -9,7 +9,9 @@ import io.faultline.config.Interleaving;
 import io.faultline.protocol.VirtualClock;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
@@ -37,13 +39,15 @@ public final class VirtualRuntime implements VirtualClock, AutoCloseable {
    */
   public static final long DEFAULT_TASKS_PER_INSTANT = 1_000_000;
 
+  private static final String NOBODY_KNOWS = "nobody can say who waits for whom";
+
   private final Carriers carriers;
   private final Foundation foundation;
   private final ServiceThreads threads;
-  private final long seed;
   private final long id;
   private final ActorSystem<Guardian.Wire> system;
-  private Supplier<String> whoWaits = () -> "nobody can say who waits for whom";
+  private long seed;
+  private Supplier<String> whoWaits = () -> NOBODY_KNOWS;
   private boolean closed;
 
   private VirtualRuntime(Builder settings) {
@@ -144,6 +148,19 @@ public final class VirtualRuntime implements VirtualClock, AutoCloseable {
       return this;
     }
 
+    /** Whether a runtime of these settings can serve another machine afterwards. */
+    boolean reusable() {
+      return listener == null && !(interleaving instanceof Interleaving.Parallel);
+    }
+
+    /** Whether other settings differ in no more than their seed. */
+    boolean isLike(Builder other) {
+      return name.equals(other.name)
+          && interleaving.getClass() == other.interleaving.getClass()
+          && stepByStep == other.stepByStep
+          && tasksPerInstant == other.tasksPerInstant;
+    }
+
     /** Starts the actor system, frozen at virtual time 0. */
     public VirtualRuntime start() {
       return new VirtualRuntime(this);
@@ -174,14 +191,16 @@ public final class VirtualRuntime implements VirtualClock, AutoCloseable {
   public <R> R wire(Function<ActorContext<?>, R> wiring) {
     carriers.reseed(seed);
     AtomicReference<@Nullable R> result = new AtomicReference<>();
-    carriers.drive(
-        () -> system.tell(new Guardian.Wire(context -> result.set(wired(wiring, context)))),
-        carriers.now());
+    inGuardian(context -> result.set(wired(wiring, context)));
     R made = result.get();
     if (made == null) {
       throw new IllegalStateException("the wiring returned nothing");
     }
     return made;
+  }
+
+  private void inGuardian(Consumer<ActorContext<?>> work) {
+    carriers.drive(() -> system.tell(new Guardian.Wire(work)), carriers.now());
   }
 
   private <R> @Nullable R wired(Function<ActorContext<?>, R> wiring, ActorContext<?> context) {
@@ -315,6 +334,28 @@ public final class VirtualRuntime implements VirtualClock, AutoCloseable {
   /** The actor system, for the probes of a test. */
   public ActorSystem<?> system() {
     return system;
+  }
+
+  /**
+   * Stops the machine's actors and sets the clock back to 0.
+   *
+   * @return whether all are gone, so that another machine can be wired
+   */
+  boolean vacate() {
+    carriers.beginClosing();
+    foundation.clearQueues();
+    inGuardian(context -> Guardian.machineActors(context).forEach(context::stop));
+    AtomicBoolean empty = new AtomicBoolean();
+    inGuardian(context -> empty.set(Guardian.machineActors(context).isEmpty()));
+    foundation.forgetQueues();
+    carriers.reopen();
+    whoWaits = () -> NOBODY_KNOWS;
+    return empty.get();
+  }
+
+  VirtualRuntime seededBy(Builder settings) {
+    seed = settings.seed;
+    return this;
   }
 
   /** Stops all actors where they stand and waits until every thread of the machine has ended. */

@@ -2,6 +2,7 @@ package io.faultline.app.emulate;
 
 import io.faultline.actors.machine.Machine;
 import io.faultline.actors.machine.MachineReport;
+import io.faultline.actors.virtualtime.SpareRuntimes;
 import io.faultline.app.console.Failures;
 import io.faultline.config.ConfigError;
 import io.faultline.config.Experiment;
@@ -51,8 +52,10 @@ public final class Emulator {
   public <T> List<T> run(List<Experiment> experiments, Function<Trial, T> reading)
       throws InterruptedException {
     List<Callable<T>> tasks = new ArrayList<>();
-    experiments.forEach(experiment -> tasks.add(() -> reading.apply(tried(experiment))));
-    return sideBySide(tasks, 1);
+    try (SpareRuntimes spares = new SpareRuntimes()) {
+      experiments.forEach(experiment -> tasks.add(() -> reading.apply(tried(experiment, spares))));
+      return sideBySide(tasks, 1);
+    }
   }
 
   /**
@@ -83,9 +86,9 @@ public final class Emulator {
     }
   }
 
-  private Trial tried(Experiment experiment) {
+  private Trial tried(Experiment experiment, SpareRuntimes spares) {
     try {
-      return new Trial(experiment, new Machine(experiment).run(), null);
+      return new Trial(experiment, new Machine(experiment).run(spares), null);
     } catch (ConfigError refused) {
       throw refused;
     } catch (RuntimeException | OutOfMemoryError e) {

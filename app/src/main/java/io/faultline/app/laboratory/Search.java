@@ -12,6 +12,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -185,6 +186,13 @@ public final class Search {
     return best(entries, globalSlower).map(Entry::mixture).distinct().limit(PARENTS);
   }
 
+  /** All seeds with one counter, then all with one for each VMA. */
+  private static Stream<Experiment> runs(Mixture mixture, int seeds) {
+    return Stream.of(Mixture.GLOBAL, Mixture.PER_VMA)
+        .map(mixture::experiment)
+        .flatMap(experiment -> IntStream.rangeClosed(1, seeds).mapToObj(experiment::reseeded));
+  }
+
   private static Mixture child(List<Mixture> parents, SplitMix64 random) {
     return parents.isEmpty()
         ? Mixture.drawn(random)
@@ -215,15 +223,8 @@ public final class Search {
 
   private void add(Phase phase, List<Mixture> mixtures, int seeds, Consumer<List<Entry>> tried)
       throws InterruptedException {
-    List<Experiment> runs = new ArrayList<>();
-    for (Mixture mixture : mixtures) {
-      for (String readahead : new String[] {Mixture.GLOBAL, Mixture.PER_VMA}) {
-        Experiment experiment = mixture.experiment(readahead);
-        for (int seed = 1; seed <= seeds; seed++) {
-          runs.add(experiment.reseeded(seed));
-        }
-      }
-    }
+    List<Experiment> runs =
+        mixtures.parallelStream().flatMap(mixture -> runs(mixture, seeds)).toList();
     List<Slowest> slowest = emulator.run(runs, Slowest::of);
     List<Entry> added = new ArrayList<>();
     for (int i = 0; i < mixtures.size(); i++) {
