@@ -127,7 +127,7 @@ record HitsBalance(MachineState machine, Consumer<String> violations) {
     long[] untouched = new long[machine.runnables()];
     SlotTable slots = machine.swapCache.slots();
     for (int area = 0; area < machine.areas.size(); area++) {
-      int max = machine.slots.areas().slots(area).max();
+      int max = slots.bound(area);
       for (int slot = 1; slot < max; slot++) {
         int task = slots.readAheadInVain(SwapEntry.of(area, slot));
         if (task >= 0) {

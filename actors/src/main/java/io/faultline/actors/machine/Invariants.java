@@ -14,6 +14,7 @@ import io.faultline.actors.zswap.ZswapPool;
 import io.faultline.protocol.SwapEntry;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 
 /**
@@ -183,13 +184,18 @@ final class Invariants {
     int[][] references = new int[machine.areas.size()][];
     int[][] inFault = new int[machine.areas.size()][];
     for (int area = 0; area < references.length; area++) {
-      references[area] = new int[machine.slots.areas().slots(area).max()];
+      int allocated = machine.slots.areas().slots(area).bound();
+      references[area] = new int[Math.max(table.bound(area), allocated)];
       inFault[area] = new int[references[area].length];
     }
     for (VmaState vma : machine.vmas) {
       for (int page = 0; page < vma.table().pages(); page++) {
         if (vma.table().swapped(page)) {
           long entry = vma.table().entry(page);
+          if (SwapEntry.slot(entry) >= references[SwapEntry.area(entry)].length) {
+            violated(entry, " was never used, but a pte refers to it");
+            return;
+          }
           references[SwapEntry.area(entry)][SwapEntry.slot(entry)]++;
           if (vma.table().inFault(page)) {
             inFault[SwapEntry.area(entry)][SwapEntry.slot(entry)]++;
@@ -197,18 +203,21 @@ final class Invariants {
         }
       }
     }
-    boolean[][] withCpu = new boolean[references.length][];
-    for (int area = 0; area < references.length; area++) {
-      withCpu[area] = new boolean[references[area].length];
-    }
-    machine.slots.forEachCached(e -> withCpu[SwapEntry.area(e)][SwapEntry.slot(e)] = true);
-    machine.slots.forEachReturning(e -> withCpu[SwapEntry.area(e)][SwapEntry.slot(e)] = true);
+    BitSet[] withCpu = new BitSet[references.length];
+    Arrays.setAll(withCpu, area -> new BitSet());
+    machine.slots.forEachCached(e -> withCpu[SwapEntry.area(e)].set(SwapEntry.slot(e)));
+    machine.slots.forEachReturning(e -> withCpu[SwapEntry.area(e)].set(SwapEntry.slot(e)));
     for (int area = 0; area < references.length; area++) {
       SlotAllocator allocator = machine.slots.areas().slots(area);
-      for (int slot = 1; slot < allocator.max(); slot++) {
+      if (withCpu[area].length() > references[area].length) {
+        violated(
+            SwapEntry.of(area, withCpu[area].length() - 1), " is with a CPU but not allocated");
+      }
+      for (int slot = 1; slot < references[area].length; slot++) {
         long entry = SwapEntry.of(area, slot);
         int settled = references[area][slot] - inFault[area][slot];
-        checkSlot(table, entry, settled, references[area][slot], withCpu[area][slot], allocator);
+        checkSlot(
+            table, entry, settled, references[area][slot], withCpu[area].get(slot), allocator);
       }
     }
   }
@@ -283,7 +292,7 @@ final class Invariants {
     long[] bytes = new long[pool.groups()];
     int found = 0;
     for (int area = 0; area < machine.areas.size(); area++) {
-      int max = machine.slots.areas().slots(area).max();
+      int max = machine.swapCache.slots().bound(area);
       for (int slot = 1; slot < max; slot++) {
         long swapEntry = SwapEntry.of(area, slot);
         int entry = pool.entries().find(swapEntry);

@@ -1,6 +1,7 @@
 package io.faultline.actors.swap;
 
 import akka.actor.typed.ActorRef;
+import io.faultline.actors.swap.PageWaiters.Waiter;
 import io.faultline.actors.swap.SwapCache.Surroundings;
 import io.faultline.protocol.CpusMessage;
 import io.faultline.protocol.CpusMessage.Wake;
@@ -16,12 +17,14 @@ import org.jspecify.annotations.Nullable;
 final class PageLock {
 
   private final SlotTable slots;
+  private final PageWaiters waiters;
   private final SlotReferences references;
   private final ActorRef<CpusMessage> cpus;
   private final VirtualClock clock;
 
   PageLock(SlotTable slots, SlotReferences references, Surroundings outside) {
     this.slots = slots;
+    this.waiters = new PageWaiters(slots);
     this.references = references;
     this.cpus = outside.cpus();
     this.clock = outside.clock();
@@ -42,7 +45,12 @@ final class PageLock {
    * @param runs whether its task keeps its processor while it waits
    */
   void await(SwapFault fault, boolean major, boolean runs) {
-    slots.addWaiter(fault.entry(), fault, major, runs);
+    waiters.add(fault, major, runs);
+  }
+
+  /** The faults that wait for a page, latest first; they wait no longer. */
+  @Nullable Waiter takeWaiters(long entry) {
+    return waiters.take(entry);
   }
 
   /** Gives the page to a fault that waited for it. */
@@ -54,11 +62,9 @@ final class PageLock {
 
   /** Gives a page to the faults that wait for it, except those that must wait for its writeback. */
   void wakeWaiters(long entry) {
-    for (SlotTable.@Nullable Waiter waiter = slots.takeWaiters(entry);
-        waiter != null;
-        waiter = waiter.next()) {
+    for (@Nullable Waiter waiter = waiters.take(entry); waiter != null; waiter = waiter.next()) {
       if (mustWait(waiter.fault())) { // swapoff: the page is being written
-        slots.addWaiter(entry, waiter.fault(), waiter.major(), waiter.runs());
+        waiters.add(waiter.fault(), waiter.major(), waiter.runs());
         continue;
       }
       PageReady ready = ready(waiter.fault(), waiter.major());

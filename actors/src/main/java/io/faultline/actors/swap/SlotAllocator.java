@@ -114,6 +114,11 @@ public abstract sealed class SlotAllocator permits HddSlots, SsdClusters, Cluste
     return slot > 0 && slot < max && isUsed(slot);
   }
 
+  /** One past the highest slot that is allocated. */
+  public int bound() {
+    return lastUsed(1, max - 1) + 1;
+  }
+
   /** Whether the area lies on a rotational device, as its allocator sees it. */
   public boolean rotational() {
     return false;

@@ -2,14 +2,11 @@ package io.faultline.actors.swap;
 
 import io.faultline.actors.observe.ReadaheadUse;
 import io.faultline.protocol.SwapEntry;
-import io.faultline.protocol.SwapFault;
-import java.util.Arrays;
-import org.jspecify.annotations.Nullable;
 
 /**
  * What the swap cache knows of every slot: the {@code swap_map} byte of {@code mm/swapfile.c}
  * (number of ptes that refer to the slot, and whether the swap cache has it), and of a cached page
- * its frame, its state and who waits for it.
+ * its frame and its state.
  */
 public final class SlotTable {
 
@@ -37,13 +34,6 @@ public final class SlotTable {
   private static final int NO_FRAME = -1;
   private static final int NOBODY = -1;
 
-  /**
-   * A fault that waits for a page to be read.
-   *
-   * @param runs whether its task keeps its processor meanwhile
-   */
-  record Waiter(SwapFault fault, boolean major, boolean runs, @Nullable Waiter next) {}
-
   /** Field of a row: number of ptes and {@link #HAS_CACHE}, below the group. */
   private static final int MAP = 0;
 
@@ -60,16 +50,11 @@ public final class SlotTable {
   private static final int MAP_MASK = (1 << GROUP_SHIFT) - 1;
 
   private final int[] areaPages;
+  private final int[] bounds;
   private final SlotRows rows;
   private final ReadaheadUse use;
   private final CachedFrames frames = new CachedFrames();
   private int cachedPages;
-
-  /** The slots whose pages faults wait for, in no order; and for each who waits, latest first. */
-  private long[] awaitedEntries = new long[16];
-
-  private @Nullable Waiter[] waiters = new Waiter[16];
-  private int awaitedCount;
 
   /**
    * Free slots.
@@ -80,12 +65,18 @@ public final class SlotTable {
   public SlotTable(int[] areaPages, ReadaheadUse use) {
     this.use = use;
     this.areaPages = areaPages.clone();
+    this.bounds = new int[areaPages.length];
     this.rows = new SlotRows(areaPages);
   }
 
   /** Size of the area that an entry lies in, in pages, header included. */
   public int areaPages(long entry) {
     return areaPages[SwapEntry.area(entry)];
+  }
+
+  /** A slot of an area from which on none was ever used. */
+  public int bound(int area) {
+    return bounds[area];
   }
 
   /** Number of ptes that refer to a slot. */
@@ -255,12 +246,12 @@ public final class SlotTable {
   /** The first slot behind a given one of the same area that is not free; none if there is none. */
   long nextInUse(long after) {
 
-    for (int slot = SwapEntry.slot(after) + 1; slot < areaPages(after); slot++) {
-      if (!free(SwapEntry.of(SwapEntry.area(after), slot))) {
-        return SwapEntry.of(SwapEntry.area(after), slot);
-      }
+    long end = after - SwapEntry.slot(after) + bound(SwapEntry.area(after));
+    long next = after + 1;
+    while (next < end && free(next)) {
+      next++;
     }
-    return SwapEntry.NONE;
+    return next < end ? next : SwapEntry.NONE;
   }
 
   /** Gives a taken slot its frame. */
@@ -313,12 +304,9 @@ public final class SlotTable {
 
   /** Adds an unmapped page that is new to swap; it is written next. */
   void add(long entry, int frame, int group) {
-    int[] part = rows.part(entry);
-    int row = SlotRows.row(entry);
-    part[row + MAP] = group << GROUP_SHIFT | HAS_CACHE;
-    part[row + FLAGS] &= AWAITED;
-    part[row + FRAME_OR_AGE] = ~frame;
-    frames.holds(frame, entry);
+    use(entry, group, HAS_CACHE);
+    clear(entry, ~AWAITED);
+    assign(entry, frame);
     cachedPages++;
   }
 
@@ -338,7 +326,14 @@ public final class SlotTable {
 
   /** A pte refers to a free slot, whose page was written past the swap cache. */
   void writtenPastCache(long entry, int group) {
-    rows.part(entry)[SlotRows.row(entry) + MAP] = group << GROUP_SHIFT | 1;
+    use(entry, group, 1);
+  }
+
+  /** The one way in which a free slot comes into use. */
+  private void use(long entry, int group, int map) {
+    rows.set(entry, MAP, group << GROUP_SHIFT | map);
+    int area = SwapEntry.area(entry);
+    bounds[area] = Math.max(bounds[area], SwapEntry.slot(entry) + 1);
   }
 
   /** Another pte refers to a slot ({@code swap_duplicate}). */
@@ -432,41 +427,12 @@ public final class SlotTable {
     cachedPages--;
   }
 
-  void addWaiter(long entry, SwapFault fault, boolean major, boolean runs) {
-    if (awaited(entry)) {
-      int place = placeOf(entry);
-      waiters[place] = new Waiter(fault, major, runs, waiters[place]);
-      return;
-    }
+  void setAwaited(long entry) {
     set(entry, AWAITED);
-    if (awaitedCount == waiters.length) {
-      waiters = Arrays.copyOf(waiters, 2 * awaitedCount);
-      awaitedEntries = Arrays.copyOf(awaitedEntries, 2 * awaitedCount);
-    }
-    awaitedEntries[awaitedCount] = entry;
-    waiters[awaitedCount++] = new Waiter(fault, major, runs, null);
   }
 
-  /** The faults that wait for a page, latest first; they wait no longer. */
-  @Nullable Waiter takeWaiters(long entry) {
-    if (!awaited(entry)) {
-      return null;
-    }
+  void clearAwaited(long entry) {
     clear(entry, AWAITED);
-    int place = placeOf(entry);
-    Waiter taken = waiters[place];
-    waiters[place] = waiters[--awaitedCount];
-    awaitedEntries[place] = awaitedEntries[awaitedCount];
-    waiters[awaitedCount] = null;
-    return taken;
-  }
-
-  private int placeOf(long entry) {
-    int place = 0;
-    while (awaitedEntries[place] != entry) {
-      place++;
-    }
-    return place;
   }
 
   /** Whether a fault waits for a page. */
@@ -480,10 +446,8 @@ public final class SlotTable {
    * @param evictionAge age of the group's LRU lists when the page was evicted
    */
   public void layOut(long entry, int group, int evictionAge) {
-    int[] part = rows.part(entry);
-    int row = SlotRows.row(entry);
-    part[row + MAP] = group << GROUP_SHIFT | 1;
-    part[row + FRAME_OR_AGE] = evictionAge;
+    use(entry, group, 1);
+    rows.set(entry, FRAME_OR_AGE, evictionAge);
   }
 
   /** Has a slot that was laid out be in the swap cache as well, its page unmapped and written. */

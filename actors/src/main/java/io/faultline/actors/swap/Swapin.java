@@ -6,6 +6,7 @@ import io.faultline.actors.observe.Vmstat;
 import io.faultline.actors.observe.VmstatItem;
 import io.faultline.actors.readahead.ClusterWindow;
 import io.faultline.actors.readahead.StridedWindow;
+import io.faultline.actors.swap.PageWaiters.Waiter;
 import io.faultline.actors.swap.SwapCache.Surroundings;
 import io.faultline.config.ReadaheadSpec.Marking;
 import io.faultline.protocol.CpusMessage;
@@ -323,7 +324,7 @@ final class Swapin {
 
   /** The read of a page was cancelled: faults that wait for it read it themselves. */
   void readForWaiters(long entry) {
-    for (SlotTable.@Nullable Waiter waiter = slots.takeWaiters(entry);
+    for (@Nullable Waiter waiter = lock.takeWaiters(entry);
         waiter != null;
         waiter = waiter.next()) {
       readTaken(waiter.fault(), getOrTake(entry, waiter.fault(), 0), 0, true, false);

@@ -135,6 +135,13 @@ class InvariantsTest {
   }
 
   @Test
+  void aSlotBehindAllThatWereEverUsed() {
+    table.layOut(3, FREE_SLOT);
+
+    assertThat(detail(SLOTS)).isEqualTo("slot 0:100 was never used, but a pte refers to it");
+  }
+
+  @Test
   void aSlotThatIsAllocatedForNothing() {
     state.slots.areas().take(FREE_SLOT);
     assertThat(violated()).containsExactly(SLOTS);
