@@ -72,6 +72,18 @@ public sealed interface MemoryMessage {
       ActorRef<? super Charged> replyTo)
       implements MemoryMessage {}
 
+  /**
+   * A {@link Charge} for a new page, from a task that goes on to the next ones while nothing else
+   * is due. As many of those as need no reclaim are charged too, each at its time; {@link Charged}
+   * has the frames of all, and all but the last count as {@link Mapped}.
+   *
+   * @param page the page of the VMA that {@code first} is for
+   * @param gaps nanoseconds from each frame until the next is asked for
+   * @param until virtual time before which the answer has to arrive, if it has several frames
+   */
+  record ChargeRun(Charge first, int vma, int page, long[] gaps, long until)
+      implements MemoryMessage {}
+
   /** From this bit on, the eviction age of a page among generations has its tier, 0 to 3. */
   int TIER_SHIFT = 29;
 

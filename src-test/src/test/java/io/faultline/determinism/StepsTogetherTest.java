@@ -35,10 +35,31 @@ class StepsTogetherTest {
     "mixed, readahead.algorithm=leap",
     "mixed-vma, jitter.distribution=none",
     "mixed-threads, jitter.distribution=none",
-    "two-programs, seed=1"
+    "two-programs, seed=1",
+    "mixed, init=none push-out=false",
+    "mixed, init=none push-out=false machine.cpus=1 jitter.period=100us",
+    "mixed, init=none push-out=false machine.cpus=1 machine.cpu.time-slice=50us",
+    "mixed, init=none push-out=false machine.cpus=1 kernel=7.3 machine.lru=mglru",
+    "righi, seed=1"
   })
   void allFiguresStayAndMessagesAreFewer(String preset, String settings) {
     assertThat(StepByStep.savedWithEqualFigures(experiment(preset, settings))).isPositive();
+  }
+
+  @Test
+  void aTaskAloneInNewMemoryTakesLessThanAMessageAPage() {
+    String hocon =
+        """
+        init = none, push-out = false
+        jitter { distribution = lognormal, share = 1, drift = 0.5, period = 1ms }
+        devices.d.model = nvme
+        swap.a { device = d, size = 1MiB }
+        processes.p { vmas.v.pages = 4096, tasks.t { vma = v, pattern = sequential, write = true } }
+        """;
+    Experiment experiment = ExperimentReader.text("new", hocon).read();
+
+    assertThat(StepByStep.savedWithEqualFigures(experiment)).isPositive();
+    assertThat(new Machine(experiment).run().messages()).isLessThan(4096);
   }
 
   @Test

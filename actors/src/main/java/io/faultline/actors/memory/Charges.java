@@ -97,12 +97,11 @@ final class Charges {
 
   /** Serves a charge for new frames, after the file reads that go with it. */
   void charge(Charge charge) {
-    Group group = groups.get(charge.groups()[0]);
-    FileSet files = group.files();
-    if (files == null && hasRoomForAll(charge, group)) {
-      chargeAtOnce(charge, group);
+    if (hasRoomForAll(charge)) {
+      answer(charge, chargeAtOnce(charge), 0);
       return;
     }
+    FileSet files = groups.get(charge.groups()[0]).files();
     PendingCharge pending = PendingCharge.of(charge, chargesWhenAllocated);
     if (files != null && !charge.mayFail()) {
       for (int n = files.accesses(charge.groups().length); n > 0; n--) {
@@ -112,28 +111,31 @@ final class Charges {
     begin(pending);
   }
 
-  /** Whether a charge is for one group, and needs no reclaim. */
-  private boolean hasRoomForAll(Charge charge, Group group) {
+  /** Whether a charge is for one group, and needs neither reclaim nor reads of files. */
+  boolean hasRoomForAll(Charge charge) {
     int[] payers = charge.groups();
+    Group group = groups.get(payers[0]);
     for (int payer : payers) {
       if (payer != payers[0]) {
         return false;
       }
     }
     return chargesWhenAllocated
+        && group.files() == null
         && group.hasRoomFor(payers.length)
         && group.usage() <= group.high().pages()
         && frames.free() - payers.length >= watermarks.low();
   }
 
-  private void chargeAtOnce(Charge charge, Group group) {
+  int[] chargeAtOnce(Charge charge) {
+    Group group = groups.get(charge.groups()[0]);
     int[] charged = new int[charge.groups().length];
     for (int i = 0; i < charged.length; i++) {
       group.charge();
       charged[i] = frames.allocate(charge.groups()[i]);
     }
     addToLists(charge, charged);
-    answer(charge, charged, 0);
+    return charged;
   }
 
   /**
@@ -242,6 +244,7 @@ final class Charges {
   }
 
   private void addToPageCache(ChargeFile asked, int[] charged) {
+    stallsInVain = 0;
     for (int i = 0; i < charged.length; i++) {
       frames.holdsFile(charged[i], asked.file(), asked.pages()[i]);
       lru.fileRead(
@@ -252,7 +255,6 @@ final class Charges {
   }
 
   private void answer(Charge charge, int[] charged, long readNanos) {
-    stallsInVain = 0;
     CpuCosts costs = outside.costs();
     long cpuNanos =
         charged.length * (charge.pastCache() ? costs.pastCacheNanos() : costs.allocateNanos())
@@ -307,6 +309,7 @@ final class Charges {
 
   /** {@code lru_add_drain} after a window: later pages are nearer to the head. */
   private void addToLists(Charge charge, int[] charged) {
+    stallsInVain = 0;
     for (int i = 0; i < charged.length; i++) {
       lru.charged(state.group(charged[i]), charged[i], charge.evictionAges()[i], !charge.mayFail());
     }

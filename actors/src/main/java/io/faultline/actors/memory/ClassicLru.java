@@ -1,5 +1,8 @@
 package io.faultline.actors.memory;
 
+import static io.faultline.actors.memory.FolioList.first;
+import static io.faultline.actors.memory.FolioList.rest;
+
 import io.faultline.actors.memory.ReclaimJob.Outcome;
 import io.faultline.actors.observe.Vmstat;
 import io.faultline.actors.observe.VmstatItem;
@@ -160,7 +163,11 @@ final class ClassicLru implements LruPolicy {
 
   @Override
   public void broughtBack(Group group, int frame) {
-    putBack(group, frame, Outcome.WRITEBACK);
+    if (frames.writeback(frame)) {
+      group.anon().inactive().addHead(frame);
+    } else {
+      group.anon().inactive().addTail(frame);
+    }
   }
 
   @Override
@@ -376,36 +383,23 @@ final class ClassicLru implements LruPolicy {
   }
 
   @Override
-  public void putBack(Group group, int frame, Outcome outcome) {
-    ListPair pair = lists(group, frame);
-    if (outcome == Outcome.KEEP) {
-      pair.inactive().addHead(frame);
-    } else {
-      move(group, pair, frame, outcome);
+  public void putBack(Group group, FolioList batch, long set) {
+    ListPair pair = lists(group, batch.frame(first(set)));
+    long activated = set & batch.with(Outcome.ACTIVATE);
+    long inactive = set & ~activated;
+    for (long rest = set & batch.with(Outcome.WRITEBACK); rest != 0; rest = rest(rest)) {
+      int frame = batch.frame(first(rest));
+      if (!frames.writeback(frame)) { // written already
+        pair.inactive().addTail(frame);
+        inactive &= ~Long.lowestOneBit(rest);
+      }
     }
-  }
-
-  private void move(Group group, ListPair pair, int frame, Outcome outcome) {
-    switch (outcome) {
-      case ACTIVATE -> {
-        vmstat.count(VmstatItem.PGACTIVATE);
-        pair.active().addHead(frame);
-        pair.noteRotated(1);
-        group.growOlder(1);
-      }
-      case DEACTIVATE -> {
-        vmstat.count(VmstatItem.PGDEACTIVATE);
-        pair.inactive().addHead(frame);
-      }
-      case WRITEBACK -> {
-        if (frames.writeback(frame)) {
-          pair.inactive().addHead(frame);
-        } else { // written already
-          pair.inactive().addTail(frame);
-        }
-      }
-      default -> pair.inactive().addHead(frame);
-    }
+    pair.inactive().addHead(batch, inactive);
+    pair.active().addHead(batch, activated);
+    vmstat.count(VmstatItem.PGDEACTIVATE, Long.bitCount(set & batch.with(Outcome.DEACTIVATE)));
+    vmstat.count(VmstatItem.PGACTIVATE, Long.bitCount(activated));
+    pair.noteRotated(Long.bitCount(activated));
+    group.growOlder(Long.bitCount(activated));
   }
 
   @Override

@@ -1,5 +1,8 @@
 package io.faultline.actors.memory;
 
+import static io.faultline.actors.memory.FolioList.first;
+import static io.faultline.actors.memory.FolioList.rest;
+
 import io.faultline.actors.memory.ReclaimJob.Outcome;
 
 /**
@@ -60,7 +63,7 @@ final class ExactLru implements LruPolicy {
 
   @Override
   public void broughtBack(Group group, int frame) {
-    putBack(group, frame, Outcome.WRITEBACK);
+    putBack(group, frame, true);
   }
 
   @Override
@@ -122,8 +125,14 @@ final class ExactLru implements LruPolicy {
   }
 
   @Override
-  public void putBack(Group group, int frame, Outcome outcome) {
-    if (outcome == Outcome.WRITEBACK && !frames.writeback(frame)) { // written already
+  public void putBack(Group group, FolioList batch, long set) {
+    for (long rest = set; rest != 0; rest = rest(rest)) {
+      putBack(group, batch.frame(first(rest)), batch.has(first(rest), Outcome.WRITEBACK));
+    }
+  }
+
+  private void putBack(Group group, int frame, boolean pagedOut) {
+    if (pagedOut && !frames.writeback(frame)) { // written already
       group.anon().inactive().addTail(frame);
     } else {
       group.anon().inactive().addHead(frame);

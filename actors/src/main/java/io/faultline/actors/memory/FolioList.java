@@ -2,6 +2,7 @@ package io.faultline.actors.memory;
 
 import io.faultline.actors.memory.ReclaimJob.Outcome;
 import io.faultline.protocol.SwapEntry;
+import java.util.Arrays;
 
 /**
  * The batch of a reclaim, the {@code folio_list} of {@code shrink_folio_list}: pages that were
@@ -14,7 +15,7 @@ final class FolioList {
   private final int[] isolated = new int[Long.SIZE];
   private final int[] vmas = new int[Long.SIZE];
   private final long[] newEntries = new long[Long.SIZE];
-  private final Outcome[] outcomes = new Outcome[Long.SIZE];
+  private final long[] byOutcome = new long[Outcome.values().length];
   private int size;
   private long settled;
   private long withNewEntry;
@@ -50,6 +51,7 @@ final class FolioList {
   void clear() {
     size = 0;
     settled = 0;
+    Arrays.fill(byOutcome, 0);
     withNewEntry = 0;
     old = 0;
     withoutSlot = 0;
@@ -69,16 +71,44 @@ final class FolioList {
 
   /** The pages that have no outcome yet. */
   long pending() {
-    return size == 0 ? 0 : (-1L >>> -size) & ~settled;
+    return all() & ~settled;
+  }
+
+  long all() {
+    return size == 0 ? 0 : -1L >>> -size;
   }
 
   void settle(int place, Outcome outcome) {
-    settled |= 1L << place;
-    outcomes[place] = outcome;
+    settleAll(1L << place, outcome);
   }
 
-  Outcome outcome(int place) {
-    return outcomes[place];
+  void settleAll(long set, Outcome outcome) {
+    settled |= set;
+    byOutcome[outcome.ordinal()] |= set;
+  }
+
+  /** The pages that have an outcome. */
+  long with(Outcome outcome) {
+    return byOutcome[outcome.ordinal()];
+  }
+
+  boolean has(int place, Outcome outcome) {
+    return (with(outcome) >>> place & 1) != 0;
+  }
+
+  /**
+   * Ends the isolation of pages. Says whether all are of the first one's group, and can go back to
+   * its lists together.
+   */
+  boolean goBack(long set) {
+    int group = frames.group(isolated[first(set)]);
+    boolean all = true;
+    for (long rest = set; rest != 0; rest = rest(rest)) {
+      int frame = isolated[first(rest)];
+      all &= frames.justGoesBack(frame, group);
+      frames.putBack(frame);
+    }
+    return all;
   }
 
   /** Looks up who maps each page now, for {@link #vma}; returns those that nobody is known to. */

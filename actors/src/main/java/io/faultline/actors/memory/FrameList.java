@@ -1,5 +1,8 @@
 package io.faultline.actors.memory;
 
+import static io.faultline.actors.memory.FolioList.first;
+import static io.faultline.actors.memory.FolioList.rest;
+
 /**
  * An LRU list: frames from the most recently added, the head, to the next to be looked at, the
  * tail. They lie side by side in a ring, so that a batch is read off it in one go, where links
@@ -40,31 +43,50 @@ final class FrameList {
     return ring[position & (ring.length - 1)];
   }
 
+  /** Has the processor fetch about so many frames at the tail. */
+  void prefetchTail(int count) {
+    int from = tail & (ring.length - 1);
+    frames.prefetch(ring, from, Math.min(ring.length, from + Math.min(2 * count, pastHead - tail)));
+  }
+
   void addHead(int frame) {
-    makeRoom();
+    makeRoom(1);
     put(frame, pastHead++);
+    size++;
+  }
+
+  /** Adds a set of pages of a batch, in their order. */
+  void addHead(FolioList batch, long set) {
+    int count = Long.bitCount(set);
+    makeRoom(count);
+    int position = pastHead;
+    for (long rest = set; rest != 0; rest = rest(rest)) {
+      put(batch.frame(first(rest)), position++);
+    }
+    pastHead = position;
+    size += count;
   }
 
   void addTail(int frame) {
-    makeRoom();
+    makeRoom(1);
     put(frame, --tail);
+    size++;
   }
 
   private void put(int frame, int position) {
     ring[position & (ring.length - 1)] = frame;
     frames.link(frame, number, position);
-    size++;
   }
 
-  private void makeRoom() {
-    if (pastHead - tail == ring.length) {
-      closeGaps();
+  private void makeRoom(int more) {
+    if (pastHead - tail + more > ring.length) {
+      closeGaps(size + Math.max(more, size / 2));
     }
   }
 
-  /** Into a ring with room for at least half as many again. */
-  private void closeGaps() {
-    int[] next = new int[Math.max(SMALLEST, 2 * Integer.highestOneBit(size + size / 2))];
+  /** Into a ring with room for more than so many. */
+  private void closeGaps(int room) {
+    int[] next = new int[Math.max(SMALLEST, 2 * Integer.highestOneBit(room))];
     int count = 0;
     for (int position = tail; position != pastHead; position++) {
       int frame = at(position);
@@ -108,7 +130,7 @@ final class FrameList {
 
   /** {@link #remove} and {@link #addHead} in one, which need not look at the frame itself. */
   void moveToHead(int frame) {
-    makeRoom();
+    makeRoom(1);
     ring[frames.position(frame) & (ring.length - 1)] = Frames.NONE;
     ring[pastHead & (ring.length - 1)] = frame;
     frames.position(frame, pastHead++);

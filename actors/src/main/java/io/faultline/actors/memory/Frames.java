@@ -77,6 +77,9 @@ public final class Frames {
   private int leaving;
   private int underWriteback;
 
+  @SuppressWarnings("UnusedVariable") // what nobody keeps the compiler would not read
+  private int prefetched;
+
   /**
    * Free memory.
    *
@@ -122,11 +125,26 @@ public final class Frames {
     return frame;
   }
 
+  /** Has the processor fetch frames side by side; one by one it would wait for each. */
+  void prefetch(int[] those, int from, int to) {
+    int any = 0;
+    for (int i = from; i < to; i++) {
+      int frame = those[i] & ~(those[i] >> 31); // 0 for none
+      any |= get(frame, FLAGS) | positions[frame];
+    }
+    prefetched = any;
+  }
+
+  /** The same for those that are allocated next. */
+  void prefetchFree(int count) {
+    prefetch(released, Math.max(0, releasedCount - count), releasedCount);
+  }
+
   private void grow() {
     if (released.length == MOST) {
       throw new IllegalStateException("more than " + MOST + " frames are in use");
     }
-    int size = Math.min(2 * released.length, MOST);
+    int size = (int) Math.min(Math.min(2L * released.length, MOST), total);
     rows = Arrays.copyOf(rows, size << ROW_SHIFT);
     positions = Arrays.copyOf(positions, size);
     released = Arrays.copyOf(released, size);
@@ -277,6 +295,11 @@ public final class Frames {
 
   void putBack(int frame) {
     clear(frame, ISOLATED);
+  }
+
+  /** Whether an isolated frame of a group goes back to its list with nothing else to be done. */
+  boolean justGoesBack(int frame, int group) {
+    return (get(frame, FLAGS) & (GROUP_MASK | GONE | LEAVING)) == group << GROUP_SHIFT;
   }
 
   /** Its last owner has let go of a frame that cannot be free yet. */

@@ -104,8 +104,8 @@ interface LruPolicy {
    */
   Outcome inUse(ReclaimJob job, int frame, boolean young, boolean slot);
 
-  /** Puts a page of the batch back that was not freed. */
-  void putBack(Group group, int frame, Outcome outcome);
+  /** Puts a set of pages of a batch back that were not freed, in their order; all are of a kind. */
+  void putBack(Group group, FolioList batch, long set);
 
   /** A page of the group has been freed. */
   void freed(Group group, int frame);

@@ -25,6 +25,7 @@ import io.faultline.protocol.MemoryMessage.BatchEnded;
 import io.faultline.protocol.MemoryMessage.Charge;
 import io.faultline.protocol.MemoryMessage.ChargeFile;
 import io.faultline.protocol.MemoryMessage.ChargeMapped;
+import io.faultline.protocol.MemoryMessage.ChargeRun;
 import io.faultline.protocol.MemoryMessage.ChargeSome;
 import io.faultline.protocol.MemoryMessage.ChargeWriteback;
 import io.faultline.protocol.MemoryMessage.Cleaned;
@@ -103,6 +104,7 @@ public final class Memory extends MachineActor<MemoryMessage> {
   private final ProactiveReclaim proactive;
   private final ShrinkAllMemory shrinkAll;
   private final Charges charges;
+  private final ChargesInARow row;
   private final PageWriteback writeback;
   private final Shortage shortage;
   private final PageReplacement replacement;
@@ -138,6 +140,7 @@ public final class Memory extends MachineActor<MemoryMessage> {
         new Charges(
             state, lru, adds, batches, jobs, reclaim, kswapd, proactive, writeback, shortage,
             outside);
+    row = new ChargesInARow(this, charges, outside);
     replacement = new PageReplacement(state, jobs, outside.swapAreas(), self);
   }
 
@@ -198,7 +201,10 @@ public final class Memory extends MachineActor<MemoryMessage> {
       for (int frame : unmapped.frames()) {
         frames.unmapped(frame);
       }
+    } else if (message instanceof ChargeRun run) {
+      row.charge(run);
     } else if (message instanceof ChargeSome some) {
+      frames.prefetchFree(some.pages());
       charges.begin(PendingCharge.of(some));
     } else if (message instanceof Replace run) {
       replacement.begin(run);
@@ -294,7 +300,7 @@ public final class Memory extends MachineActor<MemoryMessage> {
    *
    * @param activate whether the frame is in use, whatever the kernel does at a fault
    */
-  private void mapped(int frame, int vma, int page, boolean activate) {
+  void mapped(int frame, int vma, int page, boolean activate) {
     mmList.ran(vma);
     frames.mapped(frame, vma, page);
     lru.mapped(state.group(frame), frame, activate, neighbours.vma(vma).object());
@@ -302,7 +308,11 @@ public final class Memory extends MachineActor<MemoryMessage> {
 
   /** {@code free_unref_page_list}. */
   private void release(int[] released) {
-    for (int frame : released) {
+    for (int i = 0; i < released.length; i++) {
+      if (i % SWAP_CLUSTER_MAX == 0) {
+        frames.prefetch(released, i, Math.min(released.length, i + SWAP_CLUSTER_MAX));
+      }
+      int frame = released[i];
       frames.unmapped(frame);
       if (frames.isolated(frame) || frames.writeback(frame)) {
         frames.go(frame);

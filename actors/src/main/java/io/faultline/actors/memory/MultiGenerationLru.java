@@ -1,5 +1,8 @@
 package io.faultline.actors.memory;
 
+import static io.faultline.actors.memory.FolioList.first;
+import static io.faultline.actors.memory.FolioList.rest;
+
 import io.faultline.actors.memory.Frames.Mark;
 import io.faultline.actors.memory.ReclaimJob.Outcome;
 import io.faultline.actors.observe.Vmstat;
@@ -287,18 +290,25 @@ final class MultiGenerationLru implements LruPolicy {
   }
 
   @Override
-  public void putBack(Group group, int frame, Outcome outcome) {
+  public void putBack(Group group, FolioList batch, long set) {
+    for (long rest = set; rest != 0; rest = rest(rest)) {
+      putBack(batch, first(rest));
+    }
+  }
+
+  private void putBack(FolioList batch, int place) {
+    int frame = batch.frame(place);
     refaulted.clear(frame);
     Generations generations = of(frame);
-    if (outcome == Outcome.WRITEBACK) {
+    if (batch.has(place, Outcome.WRITEBACK)) {
       if (frames.writeback(frame)) {
         generations.addHead(frame, generations.maxSeq() - 1);
       } else { // written already
         generations.addTail(frame, generations.minSeq());
       }
     } else {
-      vmstat.count(VmstatItem.PGACTIVATE, outcome == Outcome.ACTIVATE ? 1 : 0);
-      boolean kept = countsSightings && outcome == Outcome.KEEP;
+      vmstat.count(VmstatItem.PGACTIVATE, batch.has(place, Outcome.ACTIVATE) ? 1 : 0);
+      boolean kept = countsSightings && batch.has(place, Outcome.KEEP);
       generations.addHead(frame, kept ? generations.maxSeq() - 1 : activated(generations, frame));
     }
   }

@@ -81,6 +81,7 @@ final class PageReplacement {
     run = null;
     Group group = state.groups().get(asked.group());
     FrameList list = group.anon().inactive();
+    list.prefetchTail(slots.length);
     int accesses = asked.frames().length;
     int[] given = new int[accesses];
     int[] evicted = new int[slots.length];

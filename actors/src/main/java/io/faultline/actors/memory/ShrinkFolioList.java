@@ -119,13 +119,12 @@ final class ShrinkFolioList {
   private void askAboutBatch(ReclaimJob job, long unmapped) {
     FolioList batch = job.batch;
     if (job.agingActive) {
-      settle(batch, unmapped, Outcome.DEACTIVATE);
+      batch.settleAll(unmapped, Outcome.DEACTIVATE);
     } else {
-      settle(batch, job.ofFiles ? unmapped : 0, Outcome.FREED); // of a file set, which is clean
-      for (long rest = batch.underWriteback() & batch.pending(); rest != 0; rest = rest(rest)) {
-        noteUnderWriteback(job);
-        batch.settle(first(rest), underWriteback);
-      }
+      batch.settleAll(job.ofFiles ? unmapped : 0, Outcome.FREED); // of a file set, which is clean
+      long written = batch.underWriteback() & batch.pending();
+      noteUnderWriteback(job, Long.bitCount(written));
+      batch.settleAll(written, underWriteback);
     }
     boolean atOnce = unmapsAtOnce(job);
     int evictionAge = lru.evictionAge(job.group(), job.ofFiles);
@@ -168,18 +167,12 @@ final class ShrinkFolioList {
     return neighbours.vma(batch.vma(first(part))).replyTo();
   }
 
-  private static void settle(FolioList batch, long pages, Outcome outcome) {
-    for (long rest = pages; rest != 0; rest = rest(rest)) {
-      batch.settle(first(rest), outcome);
-    }
-  }
-
   /** After a scan that met only such pages, kswapd counts them, and rests at the end of a scan. */
-  private void noteUnderWriteback(ReclaimJob job) {
-    job.underWriteback++;
+  private void noteUnderWriteback(ReclaimJob job, int pages) {
+    job.underWriteback += pages;
     if (job.kswapd() && nodeUnderWriteback) {
-      vmstat.count(VmstatItem.NR_VMSCAN_IMMEDIATE_RECLAIM);
-      job.immediate++;
+      vmstat.count(VmstatItem.NR_VMSCAN_IMMEDIATE_RECLAIM, pages);
+      job.immediate += pages;
     }
   }
 
@@ -328,7 +321,7 @@ final class ShrinkFolioList {
   private Outcome written(ReclaimJob job, int frame, Fate fate) {
     if (fate == Fate.STILL_WRITEBACK) {
       if (job.ofFiles) {
-        noteUnderWriteback(job);
+        noteUnderWriteback(job, 1);
       } else {
         frames.unmapped(frame);
       }
@@ -364,9 +357,17 @@ final class ShrinkFolioList {
   private void endBatch(ReclaimJob job) {
     FolioList batch = job.batch;
     int freed = 0;
-    for (int place = 0; place < batch.size(); place++) {
-      if (batch.outcome(place) != Outcome.FREED) {
-        putBack(batch.frame(place), batch.outcome(place));
+    long left = batch.all();
+    long back = left & ~batch.with(Outcome.FREED);
+    // a page of a file that is freed remembers how many were activated before it
+    if (back != 0 && batch.goBack(back) && !job.ofFiles) {
+      lru.putBack(state.group(batch.frame(first(back))), batch, back);
+      left &= ~back;
+    }
+    for (; left != 0; left = rest(left)) {
+      int place = first(left);
+      if (!batch.has(place, Outcome.FREED)) {
+        putBack(batch, place);
       } else if (free(job, batch.frame(place))) {
         freed++;
       }
@@ -387,17 +388,18 @@ final class ShrinkFolioList {
   }
 
   /** A page goes back to a list, unless its last owner has let go of it meanwhile. */
-  private void putBack(int frame, Outcome outcome) {
+  private void putBack(FolioList batch, int place) {
+    int frame = batch.frame(place);
     Group group = state.group(frame);
-    frames.putBack(frame);
-    if (frames.leaves(frame) && (frames.vma(frame) != Frames.NONE || outcome == Outcome.KEEP)) {
+    if (frames.leaves(frame)
+        && (frames.vma(frame) != Frames.NONE || batch.has(place, Outcome.KEEP))) {
       frames.stay(frame);
     }
     if (frames.gone(frame) && !frames.writeback(frame)) {
       frames.release(frame);
       group.uncharge();
     } else {
-      lru.putBack(group, frame, outcome);
+      lru.putBack(group, batch, 1L << place);
     }
   }
 

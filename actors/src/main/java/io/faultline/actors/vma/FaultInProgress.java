@@ -99,6 +99,14 @@ final class FaultInProgress {
     page++;
   }
 
+  /** A new page has been mapped, and so many nanoseconds later the next is asked for. */
+  void goOnToNewPage(long nanos) {
+    note(Served.MINOR, 0);
+    askedForMemoryAt += nanos;
+    accesses++;
+    page++;
+  }
+
   private void note(Served served, long latencyNanos) {
     if (earlierCount == earlier.length) {
       earlier = Arrays.copyOf(earlier, 2 * earlierCount);
@@ -106,14 +114,19 @@ final class FaultInProgress {
     earlier[earlierCount++] = Touched.packed(served, latencyNanos);
   }
 
-  /** Whether the run loads from the page so far behind this one, as many accesses later. */
-  boolean loadsNext(int distance) {
+  /** Whether the run goes on to the page so far behind this one, as many accesses later. */
+  boolean goesOnTo(int distance) {
     Touch run = running();
     int access = run.from() + accesses - 1 + distance;
     return access < run.to()
         && run.pages()[access] == page + distance
-        && !run.write()
+        && run.pastFaults()
         && costs == null;
+  }
+
+  /** The same for a load. */
+  boolean loadsNext(int distance) {
+    return goesOnTo(distance) && !running().write();
   }
 
   /** The run that goes on now; null if it has ended. */

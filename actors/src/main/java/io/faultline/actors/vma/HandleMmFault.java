@@ -40,6 +40,9 @@ import java.util.Objects;
  */
 final class HandleMmFault {
 
+  /** The group that pays for a page as long as nobody else does. */
+  private static final int ROOT = 0;
+
   private final Vma vma;
   private final VmaState state;
   private final PageTable table;
@@ -48,6 +51,7 @@ final class HandleMmFault {
   private final UnuseVma unuseVma;
   private final ZapPteRange zapping;
   private final HitsInARow row;
+  private final NewPagesInARow newPages;
   private final CpuCosts costs;
   private final JitterSource jitter;
   private final long runQuantumNanos;
@@ -77,6 +81,7 @@ final class HandleMmFault {
     this.unuseVma = unuseVma;
     this.zapping = zapping;
     this.row = new HitsInARow(state, outside);
+    this.newPages = new NewPagesInARow(state, outside);
     this.costs = outside.costs();
     this.jitter = outside.jitter();
     this.runQuantumNanos = outside.runQuantumNanos();
@@ -144,7 +149,8 @@ final class HandleMmFault {
             new ChargeSome(
                 fault.task(), state.group(), newPages(fault), state.newPage(), fault.cpu(), self));
       } else {
-        chargeNewPage(fault);
+        Charge charge = newPage(fault);
+        memory.tell(zapping.waits() ? charge : newPages.with(fault, charge));
       }
     }
   }
@@ -200,7 +206,7 @@ final class HandleMmFault {
   /** {@code wp_page_copy}: asks for the new frame. */
   private void copy(FaultInProgress fault, Served served) {
     fault.waitForCopy(served);
-    chargeNewPage(fault);
+    memory.tell(newPage(fault));
   }
 
   private void onCopied(FaultInProgress fault, int frame, Served served) {
@@ -212,21 +218,19 @@ final class HandleMmFault {
     mapped(fault, frame, served, costs.copyNanos() + costs.mapNanos());
   }
 
-  private void chargeNewPage(FaultInProgress fault) {
+  private Charge newPage(FaultInProgress fault) {
     fault.asksForMemory(clock.now());
-    memory.tell(
-        new Charge(
-            fault.task(),
-            new int[] {state.group()},
-            new int[] {state.newPage()},
-            fault.cpu(),
-            false,
-            self));
+    int[] group = {state.group()};
+    return new Charge(fault.task(), group, new int[] {state.newPage()}, fault.cpu(), false, self);
   }
 
   /** Memory has charged a task's pages; {@code frames} is empty if swapoff may not have one. */
   void charged(int task, int[] frames) {
     FaultInProgress fault = state.fault(task);
+    boolean inARow = frames.length > 1 && fault.running().together() == 1;
+    if (inARow) {
+      newPages.map(fault, frames);
+    }
     fault.hasMemory(clock.now());
     SwappedIn swappedIn = fault.takeCharged();
     if (swappedIn != null) {
@@ -246,11 +250,12 @@ final class HandleMmFault {
     Served copied = fault.takeCopying();
     if (copied != null) {
       onCopied(fault, frames[0], copied);
-    } else if (frames.length > 1) {
+    } else if (frames.length > 1 && !inARow) {
       mapNewRun(fault, frames);
     } else {
-      table.mapNew(fault.page(), frames[0], fault.write() && !state.object());
-      mapped(fault, frames[0], Served.MINOR, costs.copyNanos() + costs.mapNanos());
+      int frame = frames[frames.length - 1];
+      table.mapNew(fault.page(), frame, fault.write() && !state.object());
+      mapped(fault, frame, Served.MINOR, costs.copyNanos() + costs.mapNanos());
     }
   }
 
@@ -315,7 +320,7 @@ final class HandleMmFault {
   private void swappedIn(
       SwapFault swapFault, int frame, boolean slotKept, int content, Served served) {
     FaultInProgress fault = state.fault(swapFault.task());
-    if (chargesWhenMapped) {
+    if (chargesWhenMapped && !(state.group() == ROOT && clock.quietNanos() > 0)) {
       boolean mayFail = fault.walk() != null;
       fault.asksForMemory(clock.now());
       fault.waitForCharge(new SwappedIn(frame, slotKept, content, served));

@@ -169,10 +169,11 @@ public final class PageTable {
    * Has the processor fetch the ptes of the accesses that will fault side by side; fault by fault
    * it would wait for each.
    */
-  void prefetch(int[] pages, int from, int to) {
+  void prefetch(int[] pages, int from, int to, boolean stores) {
+    int present = stores ? 0 : PRESENT; // a store changes the tag
     long any = 0;
     for (int i = from; i < to; i++) {
-      int absent = (flags[pages[i]] & PRESENT) - 1; // all bits, or none
+      int absent = (flags[pages[i]] & present) - 1; // all bits, or none
       any |= entry(pages[i] & absent);
     }
     prefetched = any;

@@ -238,8 +238,8 @@ public final class Vma extends MachineActor<VmaMessage> {
 
   private void touch(Touch touch) {
     FaultInProgress fault = state.fault(touch.task());
-    if (touch.from() == 0 && fault.hasSwappedIn()) {
-      table.prefetch(touch.pages(), 0, touch.to());
+    if (touch.from() == 0 && (fault.hasSwappedIn() || touch.write())) {
+      table.prefetch(touch.pages(), 0, touch.to(), touch.write());
     }
     run(touch, fault, touch.from(), touch.owedNanos(), touch.cpu(), touch.sliceEnd());
   }

@@ -206,8 +206,8 @@ public final class BuildUnit {
     int run = Math.min(spec.run(), used);
     int[] which = new int[visits * run];
     int count = 0;
+    int hot = (int) Math.max(1, Math.min(used, Math.round(spec.hotShare() * pages)));
     for (int visit = 0; visit < visits; visit++) {
-      int hot = (int) Math.max(1, Math.min(used, Math.round(spec.hotShare() * pages)));
       boolean toHot = random.nextDouble() < spec.hotRevisits();
       int first = random.nextBelow(toHot ? hot : used);
       for (int page = first; page < Math.min(first + run, used); page++) {

@@ -32,10 +32,18 @@ class FrameListTest {
       } else if (step == 0) {
         int[] cut = new int[Math.min(tailFirst.size(), 1 + random.nextBelow(32))];
         list.cutTail(cut, cut.length);
-        for (int frame : cut) {
-          assertThat(frame).isEqualTo(tailFirst.remove(0));
-          frames.release(frame);
+        FolioList batch = new FolioList(frames);
+        long back = random.next() & ((1L << cut.length) - 1) & (fills ? -1 : 0xf);
+        for (int place = 0; place < cut.length; place++) {
+          assertThat(cut[place]).isEqualTo(tailFirst.remove(0));
+          batch.add(cut[place]);
+          if ((back >> place & 1) != 0) {
+            tailFirst.add(cut[place]);
+          } else {
+            frames.release(cut[place]);
+          }
         }
+        list.addHead(batch, back);
       } else {
         int frame = tailFirst.remove(random.nextBelow(tailFirst.size()));
         if (step == 5) {

@@ -1,0 +1,52 @@
+package io.faultline.actors.memory;
+
+import io.faultline.config.JitterSource;
+import io.faultline.protocol.Charged;
+import io.faultline.protocol.MemoryMessage.Charge;
+import io.faultline.protocol.MemoryMessage.ChargeRun;
+import io.faultline.protocol.VirtualClock;
+import java.util.Arrays;
+
+/**
+ * Charges the new pages of a task that stores its way through untouched memory. Each costs what it
+ * does in {@link Charges}, which serves the one that needs reclaim.
+ */
+final class ChargesInARow {
+
+  private final Memory memory;
+  private final Charges charges;
+  private final VirtualClock clock;
+  private final JitterSource jitter;
+  private final long allocateNanos;
+
+  ChargesInARow(Memory memory, Charges charges, Memory.Surroundings outside) {
+    this.memory = memory;
+    this.charges = charges;
+    this.clock = outside.clock();
+    this.jitter = outside.jitter();
+    this.allocateNanos = outside.costs().allocateNanos();
+  }
+
+  void charge(ChargeRun run) {
+    Charge charge = run.first();
+    if (!charges.hasRoomForAll(charge)) {
+      charges.charge(charge);
+      return;
+    }
+    int[] frames = new int[run.gaps().length + 1];
+    frames[0] = charges.chargeAtOnce(charge)[0];
+    long at = clock.now() + jitter.apply(clock.now(), allocateNanos);
+    int count = 1;
+    for (; count < frames.length && charges.hasRoomForAll(charge); count++) {
+      long asked = at + run.gaps()[count - 1];
+      if (asked + jitter.ahead(0, asked, allocateNanos) >= run.until()) {
+        break;
+      }
+      memory.mapped(frames[count - 1], run.vma(), run.page() + count - 1, false);
+      frames[count] = charges.chargeAtOnce(charge)[0];
+      at = asked + jitter.apply(asked, allocateNanos);
+    }
+    Charged answer = new Charged(charge.requestId(), Arrays.copyOf(frames, count));
+    clock.tellAfter(at - clock.now(), charge.replyTo(), answer);
+  }
+}

@@ -1,0 +1,72 @@
+package io.faultline.actors.vma;
+
+import io.faultline.actors.observe.VmstatItem;
+import io.faultline.config.JitterSource;
+import io.faultline.protocol.MemoryMessage;
+import io.faultline.protocol.MemoryMessage.Charge;
+import io.faultline.protocol.MemoryMessage.ChargeRun;
+import io.faultline.protocol.VirtualClock;
+import java.util.Arrays;
+
+/**
+ * Serves the faults of a task that goes through untouched pages in their order. While nothing else
+ * happens in the machine, their frames are asked for in one message. Each is a fault all the same,
+ * and costs and counts what it does in {@link HandleMmFault}.
+ */
+final class NewPagesInARow {
+
+  private final VmaState state;
+  private final PageTable table;
+  private final VirtualClock clock;
+  private final JitterSource jitter;
+  private final long mapNanos;
+  private final long faultEntryNanos;
+  private final long runQuantumNanos;
+
+  private final long[] gaps = new long[JitterSource.AHEAD];
+
+  NewPagesInARow(VmaState state, Vma.Surroundings outside) {
+    this.state = state;
+    this.table = state.table();
+    this.clock = outside.clock();
+    this.jitter = outside.jitter();
+    this.mapNanos = outside.costs().copyNanos() + outside.costs().mapNanos();
+    this.faultEntryNanos = outside.costs().faultEntryNanos();
+    this.runQuantumNanos = outside.runQuantumNanos();
+  }
+
+  /** The charge of a fault, with those of the faults behind it if any can be made along with it. */
+  MemoryMessage with(FaultInProgress fault, Charge charge) {
+    if (state.object() || !fault.goesOnTo(1)) {
+      return charge;
+    }
+    long now = clock.now();
+    long until = Math.min(now + clock.quietNanos(), fault.sliceEnd());
+    until = Math.min(until, jitter.driftsAfter(now));
+    int count = 0;
+    for (long time = now; count < gaps.length; count++) {
+      long owed = jitter.ahead(count, now, mapNanos);
+      gaps[count] = owed + faultEntryNanos;
+      time += gaps[count];
+      if (time >= until
+          || owed >= runQuantumNanos
+          || !fault.goesOnTo(count + 1)
+          || !table.empty(fault.page() + count + 1)) {
+        break;
+      }
+    }
+    return count == 0
+        ? charge
+        : new ChargeRun(charge, state.vma(), fault.page(), Arrays.copyOf(gaps, count), until);
+  }
+
+  /** Maps all frames but the last, and leaves the task in the fault that waits for that one. */
+  void map(FaultInProgress fault, int[] frames) {
+    table.leaveFault(fault.page());
+    for (int i = 0; i < frames.length - 1; i++) {
+      table.mapNew(fault.page(), frames[i], fault.write());
+      fault.goOnToNewPage(jitter.apply(clock.now(), mapNanos) + faultEntryNanos);
+    }
+    state.vmstat().count(VmstatItem.PGFAULT, frames.length - 1);
+  }
+}
