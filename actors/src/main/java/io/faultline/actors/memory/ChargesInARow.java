@@ -34,17 +34,20 @@ final class ChargesInARow {
       return;
     }
     int[] frames = new int[run.gaps().length + 1];
-    frames[0] = charges.chargeAtOnce(charge)[0];
-    long at = clock.now() + jitter.apply(clock.now(), allocateNanos);
-    int count = 1;
-    for (; count < frames.length && charges.hasRoomForAll(charge); count++) {
-      long asked = at + run.gaps()[count - 1];
+    int count = 0;
+    long asked = clock.now();
+    long at;
+    while (true) {
+      frames[count++] = charges.chargeAtOnce(charge)[0];
+      at = asked + jitter.apply(asked, allocateNanos);
+      if (count == frames.length || !charges.hasRoomForAll(charge)) {
+        break;
+      }
+      asked = at + run.gaps()[count - 1];
       if (asked + jitter.ahead(0, asked, allocateNanos) >= run.until()) {
         break;
       }
       memory.mapped(frames[count - 1], run.vma(), run.page() + count - 1, false);
-      frames[count] = charges.chargeAtOnce(charge)[0];
-      at = asked + jitter.apply(asked, allocateNanos);
     }
     Charged answer = new Charged(charge.requestId(), Arrays.copyOf(frames, count));
     clock.tellAfter(at - clock.now(), charge.replyTo(), answer);

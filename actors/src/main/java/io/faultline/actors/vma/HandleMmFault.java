@@ -40,7 +40,6 @@ import java.util.Objects;
  */
 final class HandleMmFault {
 
-  /** The group that pays for a page as long as nobody else does. */
   private static final int ROOT = 0;
 
   private final Vma vma;
@@ -320,7 +319,7 @@ final class HandleMmFault {
   private void swappedIn(
       SwapFault swapFault, int frame, boolean slotKept, int content, Served served) {
     FaultInProgress fault = state.fault(swapFault.task());
-    if (chargesWhenMapped && !(state.group() == ROOT && clock.quietNanos() > 0)) {
+    if (chargesWhenMapped && !isPaidFor()) {
       boolean mayFail = fault.walk() != null;
       fault.asksForMemory(clock.now());
       fault.waitForCharge(new SwappedIn(frame, slotKept, content, served));
@@ -333,6 +332,11 @@ final class HandleMmFault {
     } else {
       map(fault, frame, slotKept, content, served);
     }
+  }
+
+  /** The root group pays for a page that nobody else does, so memory would only say yes. */
+  private boolean isPaidFor() {
+    return state.group() == ROOT && clock.quietNanos() > 0;
   }
 
   /** Maps the other pages of a large folio, and then that of the fault. */
