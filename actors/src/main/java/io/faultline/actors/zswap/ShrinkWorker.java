@@ -146,7 +146,13 @@ final class ShrinkWorker {
   private void endStep() {
     if (isDone()) {
       rest();
-    } else if (cpus != null && onCpu) {
+    } else {
+      goOnInTurn();
+    }
+  }
+
+  private void goOnInTurn() {
+    if (cpus != null && onCpu) {
       onCpu = false;
       cpus.tell(new WorkerYields(self));
     } else {
@@ -154,8 +160,13 @@ final class ShrinkWorker {
     }
   }
 
-  /** Its entry could not be written back. */
-  void failed() {
+  /**
+   * Its entry could not be written back. Reclaim for a page that it did not get took time and may
+   * have woken it again, so others get their turn then ({@code cond_resched}).
+   *
+   * @param cached whether because the page is in the swap cache, and not for want of memory
+   */
+  void failed(boolean cached) {
     LruWalk walk = Objects.requireNonNull(step);
     if (writesNext(walk)) {
       return;
@@ -164,7 +175,11 @@ final class ShrinkWorker {
       endStep();
     } else {
       failures++;
-      goOn();
+      if (cached) {
+        goOn();
+      } else {
+        goOnInTurn();
+      }
     }
   }
 

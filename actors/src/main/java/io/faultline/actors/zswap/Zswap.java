@@ -275,7 +275,7 @@ public final class Zswap extends MachineActor<ZswapMessage> {
     } else if (shrinking != null) {
       goOn(shrinking);
     } else {
-      worker.failed();
+      worker.failed(cached);
     }
   }
 }
