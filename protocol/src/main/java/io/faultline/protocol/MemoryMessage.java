@@ -241,8 +241,12 @@ public sealed interface MemoryMessage {
    */
   record KswapdRested(int rest) implements MemoryMessage {}
 
-  /** A charge whose reclaim met pages that are being read has waited for a tick. */
-  record TickPassed() implements MemoryMessage {}
+  /**
+   * Answers {@link SwapCacheMessage.AwaitReads}.
+   *
+   * @param any whether pages were being read, and the time has passed
+   */
+  record ReadsAwaited(boolean any) implements MemoryMessage {}
 
   /**
    * Who pushes memory out has been given a processor.

@@ -25,6 +25,7 @@ public sealed interface SwapCacheMessage
         SwapCacheMessage.Evict,
         SwapCacheMessage.WhoMaps,
         SwapCacheMessage.Drop,
+        SwapCacheMessage.AwaitReads,
         SwapCacheMessage.SwapFull,
         SwapCacheMessage.ReclaimSlots,
         SwapCacheMessage.Exchange,
@@ -284,4 +285,12 @@ public sealed interface SwapCacheMessage
       long[] read,
       ActorRef<? super VmaMessage.Exchanged> replyTo)
       implements SwapCacheMessage {}
+
+  /**
+   * Memory has nothing to reclaim, unless pages are being read. Answered with {@link
+   * MemoryMessage.ReadsAwaited}: at once if none is, else after a time.
+   *
+   * @param group whose pages count; -1 for those of all
+   */
+  record AwaitReads(int group, long nanos) implements SwapCacheMessage {}
 }

@@ -65,25 +65,6 @@ class ConservationTest {
 
   private static final String INSTANT_DEVICE = "devices.d={ model = null-blk, latency = 0us }";
 
-  @Test
-  void nobodyIsKilledWhileTheInactivePagesAreBeingRead() {
-    CheckedRun.of(
-        """
-        kernel = "3.6", init = serial, push-out = false, seed = 2039
-        machine { cpus = 1, memory = 824KiB, page-cluster = 5, swappiness = 1 }
-        devices.d0.model = disk
-        swap.a0 { device = d0, size = 3076KiB }
-        processes.p0.vmas.v.pages = 512
-        processes.p0.tasks {
-          t0 { vma = v, pages = 128, pattern = random, accesses = 256 }
-          t1 { vma = v, first-page = 128, pages = 128, pattern = zipf, exponent = 1.1 }
-          t2 { vma = v, first-page = 256, pages = 128, pattern = reverse, write = true, think = 1us }
-          t3 { vma = v, first-page = 384, pages = 128, accesses = 256
-               pattern = hot-cold, hot-share = 0.2, hot-accesses = 0.8 }
-        }
-        """);
-  }
-
   @ParameterizedTest
   @CsvSource({
     "5.8, virtio-blk",

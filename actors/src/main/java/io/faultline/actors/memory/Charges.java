@@ -325,9 +325,15 @@ final class Charges {
 
   /** Serves all stalled charges; those that find no room reclaim again. */
   void serveStalled() {
-    for (int waiting = stalled.size(); waiting > 0; waiting--) {
+    // a reclaim that ends at once serves the others itself
+    for (int waiting = stalled.size(); waiting > 0 && !stalled.isEmpty(); waiting--) {
       serve(stalled.remove());
     }
+  }
+
+  void readsAwaited(boolean any) {
+    stalled.forEach(charge -> charge.nothingIsRead = !any);
+    serveStalled();
   }
 
   /**
@@ -369,9 +375,7 @@ final class Charges {
       swapoffsGiveUp();
     } else {
       stalled.add(charge);
-      if (job.metReads && !job.noSlots && !job.refused && stallsInVain < MOST_STALLS_IN_VAIN) {
-        shortage.throttle();
-      } else {
+      if (stallsInVain >= MOST_STALLS_IN_VAIN || !shortage.awaitsReads(job, charge)) {
         shortage.declare(job, charge);
       }
     }

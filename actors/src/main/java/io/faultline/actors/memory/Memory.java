@@ -42,6 +42,7 @@ import io.faultline.protocol.MemoryMessage.MappedRun;
 import io.faultline.protocol.MemoryMessage.OomHandled;
 import io.faultline.protocol.MemoryMessage.PushOut;
 import io.faultline.protocol.MemoryMessage.PushOutRuns;
+import io.faultline.protocol.MemoryMessage.ReadsAwaited;
 import io.faultline.protocol.MemoryMessage.Release;
 import io.faultline.protocol.MemoryMessage.Replace;
 import io.faultline.protocol.MemoryMessage.ShrinkAll;
@@ -51,7 +52,6 @@ import io.faultline.protocol.MemoryMessage.SlotsAllocated;
 import io.faultline.protocol.MemoryMessage.SwapUses;
 import io.faultline.protocol.MemoryMessage.SwapoffBegan;
 import io.faultline.protocol.MemoryMessage.SwapoffOver;
-import io.faultline.protocol.MemoryMessage.TickPassed;
 import io.faultline.protocol.MemoryMessage.Unmapped;
 import io.faultline.protocol.MemoryMessage.Walked;
 import io.faultline.protocol.MemoryMessage.WritebackBegan;
@@ -135,7 +135,7 @@ public final class Memory extends MachineActor<MemoryMessage> {
     proactive = new ProactiveReclaim(state, jobs, reclaim, neighbours, outside, self);
     shrinkAll = new ShrinkAllMemory(frames, jobs, reclaim, KernelRule.LIMIT_RETRIES.in(kernel));
     writeback = new PageWriteback(state, outside.dirty(), neighbours);
-    shortage = new Shortage(state, outside, pool, self);
+    shortage = new Shortage(state, outside, pool, neighbours);
     charges =
         new Charges(
             state, lru, adds, batches, jobs, reclaim, kswapd, proactive, writeback, shortage,
@@ -232,8 +232,8 @@ public final class Memory extends MachineActor<MemoryMessage> {
       cleaned(cleaned);
     } else if (message instanceof SwapUses uses) {
       groups.get(uses.group()).swapUsed(uses.slots());
-    } else if (message instanceof TickPassed) {
-      charges.serveStalled();
+    } else if (message instanceof ReadsAwaited awaited) {
+      charges.readsAwaited(awaited.any());
     } else if (message instanceof KswapdRested rested) {
       kswapd.rested(rested.rest());
     } else if (message instanceof PushOutRuns runs) {

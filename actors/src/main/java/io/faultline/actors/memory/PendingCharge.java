@@ -39,6 +39,9 @@ final class PendingCharge {
    */
   boolean drainsAll;
 
+  /** Whether the swap cache has said so, since the last frame or kill. */
+  boolean nothingIsRead;
+
   private final int unpaid;
   private final boolean windowPays;
   private final boolean someSuffice;
@@ -161,12 +164,13 @@ final class PendingCharge {
 
   void add(int frame) {
     frames[count++] = frame;
-    fruitlessReclaims = 0;
+    tryAfresh();
   }
 
   /** Reclaim may find what it has not found before: it gets all its attempts again. */
   void tryAfresh() {
     fruitlessReclaims = 0;
+    nothingIsRead = false;
   }
 
   /**

@@ -64,8 +64,8 @@ final class ReclaimJob {
 
   boolean refused;
 
-  /** Whether it met pages of the swap cache that are being read. */
-  boolean metReads;
+  /** Whether it met pages that nobody maps and that are busy all the same. */
+  boolean metBusy;
 
   int slotsReserved;
   int walksAwaited;

@@ -5,6 +5,7 @@ import io.faultline.config.Sizes;
 import io.faultline.protocol.MemoryMessage;
 import io.faultline.protocol.OomMessage;
 import io.faultline.protocol.OomMessage.Invoke;
+import io.faultline.protocol.SwapCacheMessage.AwaitReads;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.Objects;
@@ -16,20 +17,16 @@ final class Shortage {
   private final MemoryState state;
   private final Memory.Surroundings outside;
   private final PoolFrames pool;
-  private final ActorRef<MemoryMessage> self;
+  private final Neighbours neighbours;
   private @Nullable ActorRef<OomMessage> killer;
   private @Nullable PendingCharge caller;
   private String why = "";
 
-  Shortage(
-      MemoryState state,
-      Memory.Surroundings outside,
-      PoolFrames pool,
-      ActorRef<MemoryMessage> self) {
+  Shortage(MemoryState state, Memory.Surroundings outside, PoolFrames pool, Neighbours neighbours) {
     this.state = state;
     this.outside = outside;
     this.pool = pool;
-    this.self = self;
+    this.neighbours = neighbours;
   }
 
   void killer(ActorRef<OomMessage> added) {
@@ -42,12 +39,19 @@ final class Shortage {
   }
 
   /**
-   * Pages that are being read can be reclaimed soon, so charges try again after a tick ({@code
+   * Pages that are being read can be reclaimed soon, so a charge tries again after a tick ({@code
    * reclaim_throttle} with {@code VMSCAN_THROTTLE_NOPROGRESS} in mm/vmscan.c; here for all
    * kernels).
+   *
+   * @return whether it waits for the swap cache's answer
    */
-  void throttle() {
-    outside.clock().tellAfter(PendingCharge.TICK_NANOS, self, new MemoryMessage.TickPassed());
+  boolean awaitsReads(ReclaimJob job, PendingCharge charge) {
+    if (!job.metBusy || job.noSlots || job.refused || charge.nothingIsRead) {
+      return false;
+    }
+    int group = job.isGlobal(state.groups()) ? -1 : charge.nextGroup();
+    neighbours.swapCache().tell(new AwaitReads(group, PendingCharge.TICK_NANOS));
+    return true;
   }
 
   /** {@code out_of_memory}. */

@@ -308,7 +308,7 @@ final class ShrinkFolioList {
         frames.unmapped(frame);
         job.batch.settle(frames.batchIndex(frame), Outcome.FREED);
       } else if (fates[i] == Fate.BUSY) {
-        job.metReads |= frames.vma(frame) == Frames.NONE;
+        job.metBusy |= frames.vma(frame) == Frames.NONE;
         keep(job, frames.batchIndex(frame));
       } else {
         job.batch.settle(frames.batchIndex(frame), written(job, frame, fates[i]));

@@ -1,6 +1,7 @@
 package io.faultline.actors.swap;
 
 import java.util.Arrays;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /** The plugs that are under way, each under a number that is used again once it is done. */
@@ -50,6 +51,12 @@ public final class PlugTable {
       plugs[number] = null;
       unused[unusedCount++] = number;
     }
+  }
+
+  /** The slots of all. */
+  LongStream entries() {
+    return Arrays.stream(plugs)
+        .flatMapToLong(plug -> plug == null ? LongStream.empty() : Arrays.stream(plug.entries()));
   }
 
   /** Whether a page that zswap writes back waits for its frame. */

@@ -21,6 +21,7 @@ import io.faultline.protocol.ReadaheadMessage.SetHitsToLastWindow;
 import io.faultline.protocol.SwapAreasMessage;
 import io.faultline.protocol.SwapAreasMessage.WatchFull;
 import io.faultline.protocol.SwapCacheMessage;
+import io.faultline.protocol.SwapCacheMessage.AwaitReads;
 import io.faultline.protocol.SwapCacheMessage.Drop;
 import io.faultline.protocol.SwapCacheMessage.Duplicate;
 import io.faultline.protocol.SwapCacheMessage.Evict;
@@ -247,6 +248,8 @@ public final class SwapCache extends MachineActor<SwapCacheMessage> {
       folios.map(asked);
     } else if (message instanceof Unplugged unplugged) {
       swapin.unplugged(unplugged.fault());
+    } else if (message instanceof AwaitReads asked) {
+      swapin.awaitReads(asked);
     }
     charges.tell(memory);
   }

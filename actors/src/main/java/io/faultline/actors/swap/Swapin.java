@@ -14,7 +14,9 @@ import io.faultline.protocol.CpusMessage.Sleep;
 import io.faultline.protocol.CpusMessage.Wake;
 import io.faultline.protocol.MemoryMessage;
 import io.faultline.protocol.MemoryMessage.Charge;
+import io.faultline.protocol.MemoryMessage.ReadsAwaited;
 import io.faultline.protocol.SwapCacheMessage;
+import io.faultline.protocol.SwapCacheMessage.AwaitReads;
 import io.faultline.protocol.SwapCacheMessage.ReadWindow;
 import io.faultline.protocol.SwapCacheMessage.Unplugged;
 import io.faultline.protocol.SwapEntry;
@@ -347,6 +349,15 @@ final class Swapin {
     } else {
       clock.tellAfter(cpuNanos, fault.replyTo(), lock.ready(fault, true));
     }
+  }
+
+  void awaitReads(AwaitReads asked) {
+    boolean any =
+        plugs
+            .entries()
+            .filter(entry -> slots.locked(entry) && slots.frame(entry) >= 0)
+            .anyMatch(entry -> asked.group() < 0 || slots.group(entry) == asked.group());
+    clock.tellAfter(any ? asked.nanos() : 0, memory, new ReadsAwaited(any));
   }
 
   /** Pages have been read. */
