@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 import io.faultline.actors.readahead.ReadaheadHeuristic;
 import io.faultline.app.DocumentedPage.Command;
 import io.faultline.app.DocumentedPage.Kind;
+import io.faultline.app.DocumentedPage.Shown;
+import io.faultline.app.DocumentedPage.Step;
 import java.io.IOException;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
@@ -31,7 +33,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Types the commands of each {@link DocumentedPage} into a shell, in a folder that looks like a
- * built checkout. {@code -Dfaultline.test.long=true} adds those that take minutes, and {@code
+ * built checkout, and compares their output with the {@link Excerpt}s that the page shows. {@code
+ * -Dfaultline.test.update=true} first refreshes the excerpts in place. {@code
+ * -Dfaultline.test.long=true} adds the commands that take minutes, and {@code
  * -Dfaultline.test.pages=REGEX} chooses pages by their paths. Needs valgrind and gcc.
  */
 @Tag("campaign")
@@ -39,6 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
 class DocumentedCommandsCampaignTest {
 
   private static final boolean LONG = Boolean.getBoolean("faultline.test.long");
+  private static final boolean UPDATE = Boolean.getBoolean("faultline.test.update");
   private static final String PAGES = System.getProperty("faultline.test.pages", ".*");
 
   private static final String LAUNCHER =
@@ -70,12 +75,12 @@ class DocumentedCommandsCampaignTest {
   List<DynamicTest> everyCommandRunsAsItIsWritten() throws IOException {
     List<DynamicTest> tests = new ArrayList<>();
     for (DocumentedPage page : DocumentedPage.all()) {
-      if (page.name().matches(PAGES) && !chosen(page).isEmpty()) {
-        Future<Typed> shell = shells.submit(() -> typed(page));
+      if (page.name().matches(PAGES) && page.commands().stream().anyMatch(this::isChosen)) {
+        Future<List<String>> problems = shells.submit(() -> problems(page, UPDATE));
         tests.add(
             dynamicTest(
                 page.name(),
-                () -> assertThat(shell.get().exitCode()).as("%s", shell.get().err()).isZero()));
+                () -> assertThat(String.join("\n", problems.get())).as(page.name()).isEmpty()));
       }
     }
     assertThat(tests).isNotEmpty();
@@ -84,29 +89,100 @@ class DocumentedCommandsCampaignTest {
 
   @Test
   void aCommandThatFailsFailsItsPage() throws Exception {
-    Typed typed = typed(DocumentedPage.of("wrong", "```sh\n./faultline run --no\ntrue\n```\n"));
-
-    assertThat(typed.exitCode()).isEqualTo(2);
-    assertThat(typed.err()).contains("+ ./faultline run --no");
+    assertThat(problems("```sh\nsh -c 'exit 2'\ntrue\n```\n"))
+        .singleElement()
+        .asString()
+        .contains("status 2", "sh -c 'exit 2'");
   }
 
-  private static List<String> chosen(DocumentedPage page) {
-    return page.commands().stream()
-        .filter(command -> command.kind() == Kind.QUICK || (LONG && command.kind() == Kind.LONG))
-        .map(Command::line)
-        .toList();
+  @Test
+  void aCommandMustExitWithTheStatusThatItAnnounces() throws Exception {
+    assertThat(problems("```sh\nfalse # exits with status 1\n```\n")).isEmpty();
+    assertThat(problems("```sh\ntrue # exits with status 1\n```\n")).isNotEmpty();
   }
 
-  private Typed typed(DocumentedPage page) throws Exception {
+  @Test
+  void outputThatIsShownMustBePrintedByTheBlockBeforeIt() throws Exception {
+    String page = "```sh\necho a; echo b >&2\n```\n\n```text\na\nb\n```\n```sh\necho c\n```\n";
+
+    assertThat(problems(page)).isEmpty();
+    assertThat(problems(page + "```text\na\n```\n")).contains("not printed: a");
+  }
+
+  private boolean isChosen(Command command) {
+    return command.kind() == Kind.QUICK || (LONG && command.kind() == Kind.LONG);
+  }
+
+  private List<String> problems(String text) throws Exception {
+    return problems(DocumentedPage.of("page", text), false);
+  }
+
+  private List<String> problems(DocumentedPage page, boolean update) throws Exception {
     Path folder = checkout(page);
-    Path script = Files.write(folder.resolve(".typed"), chosen(page));
-    Path out = folder.resolve(".out");
-    Path err = folder.resolve(".err");
+    List<Step> steps = page.steps();
+    List<String> script = new ArrayList<>();
+    for (int step = 0; step < steps.size(); step++) {
+      script.add("exec > '%s' 2>&1".formatted(output(folder, step)));
+      steps.get(step).commands().stream()
+          .filter(this::isChosen)
+          .map(Command::script)
+          .forEach(script::add);
+    }
+    int status = run(Files.write(folder.resolve(".typed"), script));
+
+    List<String> problems = new ArrayList<>();
+    // From the end, so that a refreshed excerpt does not move those that are still to come.
+    for (int index = steps.size() - 1; index >= 0; index--) {
+      if (!Files.exists(output(folder, index))) {
+        continue;
+      }
+      Step step = steps.get(index);
+      String printed = Files.readString(output(folder, index));
+      String typed = String.join("\n", step.commands().stream().map(Command::line).toList());
+      if (status != 0) {
+        problems.add("status %d from%n%s%n%s".formatted(status, typed, printed));
+        status = 0;
+      } else if (step.shown().isPresent() && step.commands().stream().allMatch(this::isChosen)) {
+        Shown shown = step.shown().get();
+        Excerpt excerpt = update ? refresh(page, shown, printed) : shown.excerpt();
+        List<String> mismatches = excerpt.mismatches(printed);
+        if (!mismatches.isEmpty()) {
+          problems.add(
+              "after %s (its output is in %s)".formatted(typed, keep(page, index, printed)));
+          problems.addAll(mismatches);
+        }
+      }
+    }
+    return problems;
+  }
+
+  private static Path output(Path folder, int step) {
+    return folder.resolve(".output-" + step);
+  }
+
+  private static Path keep(DocumentedPage page, int step, String printed) throws IOException {
+    Path folder = Files.createDirectories(CHECKOUT.resolve("src-test/target/documented"));
+    return Files.writeString(
+        folder.resolve(Path.of(page.name()).getFileName() + "." + step + ".txt"), printed);
+  }
+
+  private static Excerpt refresh(DocumentedPage page, Shown shown, String printed)
+      throws IOException {
+    Excerpt fresh = shown.excerpt().refreshed(printed);
+    Path file = CHECKOUT.resolve(page.name());
+    StringBuilder text = new StringBuilder(Files.readString(file));
+    int end = shown.offset() + shown.excerpt().text().length();
+    assertThat(text.substring(shown.offset(), end))
+        .as("%s was not edited while its commands ran", page)
+        .isEqualTo(shown.excerpt().text());
+    Files.writeString(file, text.replace(shown.offset(), end, fresh.text()));
+    return fresh;
+  }
+
+  private static int run(Path script) throws Exception {
     ProcessBuilder builder =
-        new ProcessBuilder("sh", "-eux", script.toString())
-            .directory(folder.toFile())
-            .redirectOutput(out.toFile())
-            .redirectError(err.toFile());
+        new ProcessBuilder("sh", "-eu", script.toString())
+            .directory(script.resolveSibling(".").toFile());
     Map<String, String> environment = builder.environment();
     environment.put("PATH", System.getProperty("java.home") + "/bin:" + System.getenv("PATH"));
     environment.put("TESTED_CLASSES", System.getProperty("java.class.path", ""));
@@ -115,8 +191,8 @@ class DocumentedCommandsCampaignTest {
     Process shell = builder.start();
     try {
       shell.getOutputStream().close();
-      assertThat(shell.waitFor(LONG ? 360 : 30, TimeUnit.MINUTES)).as("%s ends", page).isTrue();
-      return new Typed(shell.exitValue(), Files.readString(out), Files.readString(err));
+      assertThat(shell.waitFor(LONG ? 360 : 30, TimeUnit.MINUTES)).as("%s ends", script).isTrue();
+      return shell.exitValue();
     } finally {
       shell.descendants().forEach(ProcessHandle::destroyForcibly);
       shell.destroyForcibly();
@@ -124,7 +200,7 @@ class DocumentedCommandsCampaignTest {
   }
 
   private Path checkout(DocumentedPage page) throws IOException, URISyntaxException {
-    Path folder = Files.createDirectories(directory.resolve(page.name()));
+    Path folder = Files.createTempDirectory(directory, "checkout");
     for (String linked : List.of("docs", "src-test", "tools")) {
       Files.createSymbolicLink(folder.resolve(linked), CHECKOUT.resolve(linked));
     }

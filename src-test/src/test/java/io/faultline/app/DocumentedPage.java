@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -14,12 +15,12 @@ import java.util.stream.Stream;
 /**
  * What README.md or a page of docs/ has its reader type.
  *
- * @param commands in order: the lines of blocks fenced as {@code sh}, and code in the text that
- *     calls {@code ./faultline} or a script of {@code tools/} with arguments
+ * @param steps in order: the blocks fenced as {@code sh}, and code in the text that calls {@code
+ *     ./faultline} or a script of {@code tools/} with arguments
  * @param files by name: blocks whose fence has a file's name behind the language
  * @param rest all that is no command
  */
-record DocumentedPage(String name, List<Command> commands, Map<String, String> files, String rest) {
+record DocumentedPage(String name, List<Step> steps, Map<String, String> files, String rest) {
 
   static final Path CHECKOUT = Path.of("..").toAbsolutePath().normalize();
 
@@ -27,6 +28,11 @@ record DocumentedPage(String name, List<Command> commands, Map<String, String> f
       Pattern.compile(
           "(?ms)^```(?<language>\\w*) ?(?<file>\\S*)\n(?<block>.*?)^```$"
               + "|`(?<inline>(?:\\./faultline|tools/[\\w/-]+)\\s[^`]+)`");
+
+  private static final Pattern OUTPUT =
+      Pattern.compile("(?ms)\\s*^```text(?<varies> varies)?\n(?<block>.*?)^```$");
+
+  private static final Pattern STATUS = Pattern.compile(" # exits with status (\\d+)");
 
   /** When a command is run; its trailing comment tells the reader and the tests. */
   enum Kind {
@@ -50,11 +56,29 @@ record DocumentedPage(String name, List<Command> commands, Map<String, String> f
       if (line.matches("(mvn |git clone |packaging/).*")) {
         return Kind.BUILD;
       }
-      if (line.matches(".* # (needs (root|a guest|a drive|several hosts)|runs until Ctrl-C).*")) {
+      if (line.matches(".* # (needs |runs until Ctrl-C).*")) {
         return Kind.NEEDS_MORE;
       }
       return line.contains(" # takes minutes") ? Kind.LONG : Kind.QUICK;
     }
+
+    /** The line, made to succeed only with the exit status that its comment announces. */
+    String script() {
+      Matcher status = STATUS.matcher(line);
+      return status.find()
+          ? "status=0; { %s\n} || status=$?; [ $status = %s ]".formatted(line, status.group(1))
+          : line;
+    }
+  }
+
+  /** Commands that are typed together, and the {@code text} block directly after them, if any. */
+  record Step(List<Command> commands, Optional<Shown> shown) {}
+
+  /** An excerpt of output, and its offset in the text of the page. */
+  record Shown(Excerpt excerpt, int offset) {}
+
+  List<Command> commands() {
+    return steps.stream().flatMap(step -> step.commands().stream()).toList();
   }
 
   static List<DocumentedPage> all() throws IOException {
@@ -69,22 +93,36 @@ record DocumentedPage(String name, List<Command> commands, Map<String, String> f
   }
 
   static DocumentedPage of(String name, String text) {
-    List<Command> commands = new ArrayList<>();
+    List<Step> steps = new ArrayList<>();
     Map<String, String> files = new TreeMap<>();
     StringBuilder rest = new StringBuilder();
     Matcher code = CODE.matcher(text);
     while (code.find()) {
       if (code.group("inline") != null) {
-        commands.add(new Command(code.group("inline").replace('\n', ' ')));
+        Command command = new Command(code.group("inline").replace('\n', ' '));
+        steps.add(new Step(List.of(command), Optional.empty()));
         code.appendReplacement(rest, "");
       } else if (code.group("language").equals("sh")) {
-        code.group("block").replace("\\\n", "").lines().map(Command::new).forEach(commands::add);
+        List<Command> commands =
+            code.group("block").replace("\\\n", "").lines().map(Command::new).toList();
+        steps.add(new Step(commands, shownAt(text, code.end())));
         code.appendReplacement(rest, "");
+      } else if (shownAt(text, code.start()).isPresent()) {
+        code.appendReplacement(rest, ""); // output may quote a command
       } else if (!code.group("file").isEmpty()) {
         files.put(code.group("file"), code.group("block"));
       }
     }
-    return new DocumentedPage(name, commands, files, code.appendTail(rest).toString());
+    return new DocumentedPage(name, steps, files, code.appendTail(rest).toString());
+  }
+
+  private static Optional<Shown> shownAt(String text, int offset) {
+    Matcher output = OUTPUT.matcher(text).region(offset, text.length());
+    if (!output.lookingAt()) {
+      return Optional.empty();
+    }
+    Excerpt excerpt = new Excerpt(output.group("block"), output.group("varies") != null);
+    return Optional.of(new Shown(excerpt, output.start("block")));
   }
 
   @Override
