@@ -271,6 +271,11 @@ public final class ExperimentReader {
     return layered().root().render(ConfigRenderOptions.concise());
   }
 
+  /** As {@link #flat}, laid out for people. Defaults are left out, so later ones will apply. */
+  public String stated() {
+    return layered().root().render(ConfigRenderOptions.concise().setFormatted(true).setJson(false));
+  }
+
   private Config layered() {
     return Layers.over(input, settings);
   }

@@ -71,6 +71,7 @@ class ArchitectureTest {
                 "run",
                 "emulate",
                 "laboratory",
+                "record",
                 "advise",
                 "recorded",
                 "reproduce",
