@@ -146,7 +146,7 @@ class HeuristicsTest {
         .containsExactly("khlebnikov-2012");
     assertThat(Path.of("../config/src/main/resources/io/faultline/config/reference.conf"))
         .content()
-        .containsPattern("khlebnikov-2012 .*reconstruction");
+        .containsPattern("`khlebnikov-2012` .*reconstruction");
   }
 
   @Test
