@@ -104,13 +104,13 @@ class ReadableOutputTest {
     String same = COMPARE + "vm.watermark_scale_factor=10,11";
 
     assertThat(printed(0, same))
-        .startsWith("Nothing differs from vm.watermark_scale_factor=10")
+        .startsWith("No metric differs significantly from vm.watermark_scale_factor=10")
         .doesNotContain("\npgmajfault\n");
     assertThat(printed(0, same, "--all")).contains("\npgmajfault\n");
     assertThat(printed(0, same, "--metric", "slowest", "--metric", "pgmajfault"))
         .contains("\npgmajfault\n");
     assertThat(printed(0, COMPARE + "processes.p.tasks.seq.think=1ms,10ms"))
-        .containsPattern("^.* more than chance:\nWith .*=10ms, slowest is [0-9.]+ % higher");
+        .containsPattern("^.*=10ms differs significantly from .*:\n  slowest is [0-9.]+ % higher");
   }
 
   @Test

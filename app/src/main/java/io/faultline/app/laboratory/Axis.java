@@ -55,12 +55,13 @@ public record Axis(String name, String unit, boolean logarithmic, List<Point> po
   public Axis {
     points = List.copyOf(points);
     if (points.size() < 2) {
-      throw new ConfigError("a curve has at least 2 points, " + name + " has " + points.size());
+      throw new ConfigError(
+          "a curve needs at least 2 points, but " + name + " has " + points.size());
     }
     for (int i = 1; i < points.size(); i++) {
       if (!(points.get(i - 1).x() < points.get(i).x())) {
         throw new ConfigError(
-            "the points of a curve ascend: "
+            "the points of a curve must be in ascending order, but "
                 + name
                 + " has "
                 + points.get(i).label()
@@ -79,7 +80,7 @@ public record Axis(String name, String unit, boolean logarithmic, List<Point> po
   public static Axis parse(String option, String typed) {
     int equals = typed.indexOf('=');
     if (equals < 1) {
-      throw wrong(option, typed, "it is KEY=v1,v2,... or KEY=from..to/points");
+      throw wrong(option, typed, "expected KEY=v1,v2,... or KEY=from..to/points");
     }
     List<String> keys = List.of(typed.substring(0, equals).strip().split("\\s*\\+\\s*", -1));
     String last = keys.get(0).substring(keys.get(0).lastIndexOf('.') + 1);
@@ -129,8 +130,7 @@ public record Axis(String name, String unit, boolean logarithmic, List<Point> po
   private static Matcher quantity(String option, String value) {
     Matcher parts = QUANTITY.matcher(value);
     if (!parts.matches()) {
-      throw wrong(
-          option, value, "is no number; a curve is drawn over v1,v2,... or from..to/points");
+      throw wrong(option, value, "not a number; expected v1,v2,... or from..to/points");
     }
     return parts;
   }
@@ -143,13 +143,13 @@ public record Axis(String name, String unit, boolean logarithmic, List<Point> po
     double low = Double.parseDouble(from.group(1));
     double high = Double.parseDouble(to.group(1));
     if (count < 2 || count > MOST_POINTS) {
-      throw wrong(option, range.group(), "a range has 2 to " + MOST_POINTS + " points");
+      throw wrong(option, range.group(), "a range must have 2 to " + MOST_POINTS + " points");
     }
     if (!from.group(2).equals(to.group(2)) && low != 0) {
-      throw wrong(option, range.group(), "both ends of a range have the same unit");
+      throw wrong(option, range.group(), "both ends of a range must have the same unit");
     }
     if (logarithmic && low <= 0) {
-      throw wrong(option, range.group(), "a logarithmic range begins above 0");
+      throw wrong(option, range.group(), "a logarithmic range must start above 0");
     }
     boolean whole = low == Math.rint(low) && high == Math.rint(high) && high - low >= count - 1;
     List<String> values = new ArrayList<>();

@@ -20,22 +20,26 @@ final class ClaimsText {
             .right("adjacency")
             .right("global/slots")
             .right("vma/slots")
-            .right("vma/addresses");
+            .right("change")
+            .right("vma/addresses")
+            .right("change");
     for (Claims.Layout layout : claims.layouts()) {
       table.row(
           layout.name(),
           Figures.percent(layout.adjacency()),
           faults(layout.globalSlots()),
-          faults(layout.vmaSlots()) + change(layout.globalSlots(), layout.vmaSlots()),
-          faults(layout.vmaAddresses()) + change(layout.vmaSlots(), layout.vmaAddresses()));
+          faults(layout.vmaSlots()),
+          change(layout.globalSlots(), layout.vmaSlots()),
+          faults(layout.vmaAddresses()),
+          change(layout.vmaSlots(), layout.vmaAddresses()));
     }
-    return "\nclaims: major faults of "
+    return "\nTwo claims from 2012, tested on the major faults of "
         + String.join(" and ", claims.tasks())
-        + ", in brackets the difference from the policy before\n"
+        + ".\nEach change is relative to the policy on its left.\n"
         + table.render(terminal)
-        + "Li's claim, that a counter for each VMA does better than one for all, "
+        + "Shaohua Li: a hit counter per VMA does better than a global one. "
         + where(claims.layouts(), Claims.Layout::li)
-        + "; Dickins's, that placement on swap matters more than whose counter it is, "
+        + ".\nHugh Dickins: placement on swap matters more than the counter's scope. "
         + where(claims.layouts(), Claims.Layout::dickins)
         + ".\n";
   }
@@ -45,17 +49,17 @@ final class ClaimsText {
   }
 
   private static String change(double from, double to) {
-    return from == 0 ? "" : String.format(Locale.ROOT, " (%+.1f %%)", 100 * (to / from - 1));
+    return from == 0 ? "-" : String.format(Locale.ROOT, "%+.1f %%", 100 * (to / from - 1));
   }
 
   private static String where(List<Claims.Layout> layouts, Predicate<Claims.Layout> holds) {
     List<String> where = layouts.stream().filter(holds).map(Claims.Layout::name).toList();
     List<String> not = layouts.stream().filter(holds.negate()).map(Claims.Layout::name).toList();
     if (where.isEmpty()) {
-      return "is shown nowhere";
+      return "This is not confirmed for any layout";
     }
-    return "holds with "
+    return "This is confirmed with "
         + String.join(" and ", where)
-        + (not.isEmpty() ? "" : " and is not shown with " + String.join(" or ", not));
+        + (not.isEmpty() ? "" : ", but not with " + String.join(" or ", not));
   }
 }

@@ -44,12 +44,15 @@ public record Combination(Map<String, String> values, Experiment experiment) {
       count = Math.min(Integer.MAX_VALUE, count * variation.values().size());
       if (!keys.add(SysctlNames.key(variation.key()))) {
         throw new ConfigError(
-            option + ": " + variation.key() + " is varied twice; state all values once");
+            option
+                + ": "
+                + variation.key()
+                + " is varied twice; list all its values in one option");
       }
     }
     if (count > MOST) {
       throw new ConfigError(
-          option + ": " + count + " combinations are too many; at most " + MOST + " are compared");
+          option + ": " + count + " combinations are too many; the limit is " + MOST);
     }
     List<Map<String, String>> all = List.of(Map.of());
     for (Variation variation : variations) {
@@ -85,9 +88,9 @@ public record Combination(Map<String, String> values, Experiment experiment) {
     }
     if (experiment.interleaving() instanceof Interleaving.Parallel) {
       throw new ConfigError(
-          "interleaving is fifo or shuffled where runs are compared, not "
+          "interleaving must be fifo or shuffled to compare runs, not "
               + experiment.interleaving()
-              + ": such a run cannot be repeated");
+              + ", which is not reproducible");
     }
     return new Combination(values, experiment);
   }
@@ -104,8 +107,8 @@ public record Combination(Map<String, String> values, Experiment experiment) {
     return values.isEmpty() ? message : message + " (with " + Variation.printable(assigned) + ")";
   }
 
-  /** The values alone, joined by slashes; {@code as it is} if nothing is varied. */
+  /** The values alone, joined by slashes; {@code unchanged} if nothing is varied. */
   public String label() {
-    return values.isEmpty() ? "as it is" : String.join("/", values.values());
+    return values.isEmpty() ? "unchanged" : String.join("/", values.values());
   }
 }

@@ -34,22 +34,28 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** Sets variants of an experiment side by side and says which differences are more than chance. */
+/** Runs variants of an experiment and tests which differences are statistically significant. */
 @Command(
     name = "compare",
     description = {
-      "Sets variants of an experiment side by side and says which differences are more than chance.",
-      "Every combination of the values is run with the same seeds, all runs side by side on all"
-          + " cores."
+      "Compare settings and test the differences.",
+      "Runs every combination of the --vary values with the same seeds, in parallel"
+          + " on all cores, and reports which differences are statistically significant.",
+      "Seeds vary the workload and the device and CPU times. Interleavings vary the"
+          + " order of events that occur at the same virtual time."
     },
     sortOptions = false,
+    footerHeading = "%nExamples:%n",
     footer = {
-      "",
-      "Seeds vary the workload, device and CPU times; interleavings the order of actors within an"
-          + " instant.",
-      "",
-      "Ends with 0, with 1 if a run failed or an invariant does not hold, with 2 if the input is"
-          + " wrong, with 130 if it was stopped."
+      "  faultline compare mixed --vary readahead.scope=global,vma --seeds 5",
+      "  faultline compare mixed --vary vm.page-cluster=0,3 --metric pswpin"
+    },
+    exitCodeListHeading = "%nExit codes:%n",
+    exitCodeList = {
+      "0:Success.",
+      "1:A run failed or violated an invariant.",
+      "2:The input is invalid.",
+      "130:The command was interrupted."
     })
 public final class CompareCommand implements Callable<Integer> {
 
@@ -65,23 +71,25 @@ public final class CompareCommand implements Callable<Integer> {
       names = VARY,
       paramLabel = "KEY=A,B",
       description =
-          "Give a key these values in turn. May be repeated: then every combination is run.")
+          "Try each of these values for a key. Repeat the option to run every"
+              + " combination of several keys.")
   private List<String> variations = new ArrayList<>();
 
   @Option(
       names = "--seeds",
       paramLabel = "N",
       description =
-          "Workloads of each combination, at least 2. Default: 20; of a trace, in which nothing is"
-              + " left to chance, 2.")
+          "Number of random seeds per combination, at least 2. Default: 20, or 2 for a"
+              + " trace without jitter, which has no randomness.")
   private @Nullable Integer seeds;
 
   @Option(
       names = "--interleavings",
       paramLabel = "N",
       description = {
-        "Shuffled orders of each workload, to tell their spread from that of the workloads.",
-        "Default: the order that the experiment has."
+        "Number of shuffled event orders per seed. Use it to separate variation caused"
+            + " by event order from variation caused by the seed.",
+        "Default: only the experiment's own order."
       })
   private int interleavings = 1;
 
@@ -89,41 +97,41 @@ public final class CompareCommand implements Callable<Integer> {
       names = BASELINE,
       paramLabel = "KEY=A,...",
       description =
-          "What the others are held against; a key that is left out has its first value. Default:"
-              + " the first combination.")
+          "The combination to compare the others with. An omitted key takes its first"
+              + " value. Default: the first combination.")
   private @Nullable String baseline;
 
   @Option(
       names = "--metric",
       paramLabel = "NAME",
       description =
-          "What is compared, any number in summary.json by its path, for instance"
-              + " tasks.p1.seq.pgmajfault; * stands for any text. May be repeated.")
+          "Metric to compare: any number in summary.json, named by its path, such as"
+              + " tasks.p1.seq.pgmajfault. * is a wildcard. May be repeated.")
   private List<String> metrics = new ArrayList<>();
 
   @Option(
       names = "--distribution",
       paramLabel = "NAME",
       description =
-          "Print the distribution of a metric over all runs, and where it falls into two groups. May"
-              + " be repeated.")
+          "Print a histogram of a metric over all runs, and split it into two clusters."
+              + " May be repeated.")
   private List<String> distributions = new ArrayList<>();
 
   @Option(
       names = "--out",
       paramLabel = "DIR",
       description = {
-        "Write " + JSON + ", the tables as " + TABLE + ", every run's figures as " + RUNS,
-        "and distributions also as distribution.svg, or numbered if there are several.",
-        "If it exists, they replace what Faultline wrote there; other files are never replaced."
+        "Write " + JSON + ", " + TABLE + " (the tables) and " + RUNS + " (one row per run) to DIR.",
+        "Histograms are saved as distribution.svg, numbered if there are several.",
+        "Earlier Faultline results in DIR are replaced. Other files are never overwritten."
       })
   private @Nullable String out;
 
   @Option(
       names = "--all",
       description =
-          "Print also the metrics that do not differ, those of each of many tasks, and the interval"
-              + " and spread of every mean.")
+          "Also print metrics that do not differ, all per-task metrics, and the"
+              + " confidence interval and coefficient of variation of each mean.")
   private boolean all;
 
   @Mixin private final Printing printing = new Printing();
@@ -225,7 +233,7 @@ public final class CompareCommand implements Callable<Integer> {
                 + Failures.oneLine(typed)
                 + ": "
                 + (equals < 0
-                    ? "a baseline is KEY=VALUE,..."
+                    ? "expected KEY=VALUE,..."
                     : key + " is not varied; " + varied(combinations)));
       }
       wanted.put(key, part.substring(equals + 1).strip());
@@ -239,12 +247,14 @@ public final class CompareCommand implements Callable<Integer> {
         BASELINE
             + " "
             + Failures.oneLine(typed)
-            + ": no combination has these values; take them from --vary as they stand there");
+            + ": no combination has these values; spell them exactly as in --vary");
   }
 
   private static String varied(List<Combination> combinations) {
     Set<String> keys = new LinkedHashSet<>(combinations.get(0).values().keySet());
-    return keys.isEmpty() ? "nothing is" : "what is: " + String.join(", ", keys);
+    return keys.isEmpty()
+        ? "there is no --vary option"
+        : "the varied keys are " + String.join(", ", keys);
   }
 
   /** A distribution as text, and as a chart if there are runs and fonts enough. */

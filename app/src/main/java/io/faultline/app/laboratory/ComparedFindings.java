@@ -30,7 +30,7 @@ final class ComparedFindings {
   /** Each line with its end. */
   String render() {
     if (metrics.isEmpty()) {
-      return "No run gave a figure.\n";
+      return "No run produced a result.\n";
     }
     Compared.Metric first = metrics.get(0);
     List<Compared.Column> columns = first.combinations();
@@ -53,38 +53,43 @@ final class ComparedFindings {
             .toList();
     String baseline = named(compared.baseline(), Map.of());
     if (differing.isEmpty()) {
-      return "Nothing differs from "
+      return "No metric differs significantly from "
           + baseline
-          + " by more than chance, as far as "
+          + " with "
           + compared.seeds()
-          + " seeds tell.\n";
+          + " seeds.\n";
+    }
+    if (columns.size() == 2) {
+      int other = differing.get(0);
+      return named(columns.get(other).values(), compared.baseline())
+          + " differs significantly from "
+          + baseline
+          + ":\n"
+          + changes(other);
     }
     StringBuilder text = new StringBuilder();
-    text.append(
-        columns.size() == 2
-            ? "This differs"
-            : differing.size()
-                + " of "
-                + (columns.size() - 1)
-                + " combinations "
-                + (differing.size() == 1 ? "differs" : "differ"));
-    text.append(" from ").append(baseline).append(" by more than chance");
+    text.append(differing.size())
+        .append(" of ")
+        .append(columns.size() - 1)
+        .append(differing.size() == 1 ? " combinations differs" : " combinations differ")
+        .append(" significantly from ")
+        .append(baseline);
     if (differing.size() > MOST_TOLD) {
       Comparator<Integer> byFirst =
           Comparator.comparingDouble(
               i -> Objects.requireNonNullElse(columns.get(i).average(), 0.0));
       List<Integer> sorted = differing.stream().sorted(byFirst).toList();
       differing = List.of(sorted.get(0), sorted.get(sorted.size() - 1));
-      text.append("; the lowest and the highest of them in ").append(first.name());
+      text.append(".\nThese two have the lowest and the highest value of the metric ")
+          .append(first.name());
     }
-    text.append(":\n");
+    text.append(".\n");
     for (int i : differing) {
 
       text.append("With ")
           .append(named(columns.get(i).values(), compared.baseline()))
-          .append(", ")
-          .append(changes(i))
-          .append(".\n");
+          .append(":\n")
+          .append(changes(i));
     }
     return text.toString();
   }
@@ -122,13 +127,16 @@ final class ComparedFindings {
     }
     List<String> told = new ArrayList<>(parts.subList(0, Math.min(MOST_NAMED, parts.size())));
     if (parts.size() > MOST_NAMED) {
-      told.add((parts.size() - MOST_NAMED) + " more below");
+      told.add(metricCount(parts.size() - MOST_NAMED) + " too (see the tables)");
     }
     if (small > 0) {
-      told.add(small + (small == 1 ? " metric moves" : " metrics move") + " by less than 1 %");
+      told.add(metricCount(small) + " by less than 1 %");
     }
-    String last = told.remove(told.size() - 1);
-    return told.isEmpty() ? last : String.join(", ", told) + ", and " + last;
+    return told.stream().map(line -> "  " + line + "\n").collect(Collectors.joining());
+  }
+
+  private static String metricCount(int count) {
+    return count + (count == 1 ? " metric differs" : " metrics differ");
   }
 
   private static String change(

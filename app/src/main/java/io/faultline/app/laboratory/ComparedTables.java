@@ -55,17 +55,15 @@ public final class ComparedTables {
     StringBuilder text = new StringBuilder(new ComparedFindings(compared, metrics).render());
     if (!compared.failures().isEmpty()) {
       text.append(compared.failures().size())
-          .append(" runs failed and are left out of the figures\n");
+          .append(" runs failed and are excluded from the results.\n");
     }
     if (!silent.isEmpty()) {
-      text.append("Left out without --all, since 0 or alike within 1 %: ")
+      text.append("Not shown because they are 0 or differ by less than 1 % (use --all): ")
           .append(String.join(", ", silent))
           .append(".\n");
     }
     if (withoutTasks) {
-      text.append("The figures of ")
-          .append(tasks)
-          .append(" single tasks are looked at with --all.\n");
+      text.append("Use --all to see ").append(tasks).append(" per-task metrics.\n");
     }
     boolean orders = compared.interleavings() > 1;
     for (Compared.Metric metric : shown) {
@@ -79,8 +77,57 @@ public final class ComparedTables {
         + " seeds"
         + (orders ? ", each in " + compared.interleavings() + " interleavings" : "")
         + "\n"
-        + compared.statement()
-        + "\n";
+        + method(shown);
+  }
+
+  /** Explains the columns and names the tests, one line each. */
+  private String method(List<Compared.Metric> shown) {
+    List<Compared.Column> columns =
+        compared.metrics().stream().flatMap(metric -> metric.combinations().stream()).toList();
+    List<String> tests =
+        columns.stream()
+            .flatMap(column -> Stream.ofNullable(column.difference()))
+            .map(Compared.Change::test)
+            .toList();
+    int others = shown.isEmpty() ? 0 : shown.get(0).combinations().size() - 1;
+    StringBuilder text =
+        new StringBuilder(legend(all || compared.interleavings() > 1 || others == 0));
+    if (tests.contains("paired")) {
+      text.append("Runs with the same seed are compared with a paired t-test.\n");
+    }
+    if (tests.contains("welch")) {
+      text.append("Runs with different seeds are compared with Welch's t-test.\n");
+    }
+    text.append(marker(others));
+    if (!columns.isEmpty()
+        && columns.stream()
+            .allMatch(column -> Objects.requireNonNullElse(column.spreadOfSeeds(), 0.0) == 0)) {
+      text.append(
+          "All seeds gave the same results, so * only means that two values differ, and"
+              + " --seeds 2 is enough.\nTo vary the times, add --set"
+              + " jitter.distribution=lognormal --set jitter.share=0.1.\n");
+    }
+    return text.toString();
+  }
+
+  /** Defines the averages and the abbreviations in the headings, one line each. */
+  public static String legend(boolean withVariation) {
+    return "Means are taken over seeds. Rates use the harmonic mean.\nCI is the"
+        + " confidence interval.\n"
+        + (withVariation
+            ? "CV is the coefficient of variation (standard deviation / mean).\n"
+            : "");
+  }
+
+  /** The line that defines the significance marker; empty if there are no comparisons. */
+  public static String marker(int comparisons) {
+    return comparisons == 0
+        ? ""
+        : "* marks a significant difference (p < 0.05"
+            + (comparisons > 1
+                ? ", Holm-corrected for " + comparisons + " comparisons per metric"
+                : "")
+            + ").\n";
   }
 
   private static boolean isOfTask(Compared.Metric metric) {
@@ -126,13 +173,13 @@ public final class ComparedTables {
     boolean spreads = all || orders || !several;
     table.right(metric.average());
     if (spreads) {
-      table.right("95 % interval").right(orders ? "between seeds" : "spread");
+      table.right("95 % CI").right(orders ? "CV between seeds" : "CV");
     }
     if (orders) {
-      table.right("between interleavings");
+      table.right("CV between interleavings");
     }
     if (several) {
-      table.right("difference").right("95 % interval").left("").bars();
+      table.right("difference").right("95 % CI").left("").bars();
     }
     List<Double> averages = averages(metric);
     DoubleFunction<String> printed = metric.unit().column(averages);

@@ -57,7 +57,7 @@ public final class CurveChart {
     Scale scale = Scale.of(curve.unit(), most);
     YIntervalSeriesCollection lines = new YIntervalSeriesCollection();
     for (Curve.Line line : curve.lines()) {
-      YIntervalSeries series = new YIntervalSeries(line.name());
+      YIntervalSeries series = new YIntervalSeries(CurveTables.label(line));
       for (Curve.Point point : line.points()) {
         Double average = point.average();
         if (average != null && !(logarithmic && point.x() <= 0)) {

@@ -33,24 +33,32 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** Draws what policies do as one quantity of an experiment grows, and where they cross. */
+/** Plots a metric against one setting for several policies, and finds where they cross. */
 @Command(
     name = "curve",
     description = {
-      "Draws what policies do as one quantity of an experiment grows, and where they cross.",
-      "Of a curve that comes with the program (faultline list names them), of a file with one, or of"
-          + " any experiment with --x and --line.",
-      "Of a trace without --x: its program's time and major faults over memory, and how much it"
-          + " needs."
+      "Plot a metric against one setting.",
+      "Takes a bundled curve (see 'faultline list'), a curve file, or any experiment"
+          + " with --x. Each --line adds a policy to compare.",
+      "For a trace without --x, plots run time and major faults against the memory"
+          + " limit and reports how much memory the program needs.",
+      "Each value is a mean over seeds with its 95 %% confidence interval. A"
+          + " crossover is reported if the intervals of the two lines separate on both"
+          + " sides of it."
     },
     sortOptions = false,
+    footerHeading = "%nExamples:%n",
     footer = {
-      "",
-      "A band is the 95 %% interval of the average over seeds. Two lines cross where their averages do"
-          + " between points; printed are those whose bands part on both sides.",
-      "",
-      "Ends with 0, with 1 if a run failed or an invariant does not hold, with 2 if the input is"
-          + " wrong, with 130 if it was stopped."
+      "  faultline curve random-share --out share",
+      "  faultline curve mixed --x vm.page-cluster=0..5/6 --metric pswpin",
+      "  faultline curve sort.trace"
+    },
+    exitCodeListHeading = "%nExit codes:%n",
+    exitCodeList = {
+      "0:Success.",
+      "1:A run failed or violated an invariant.",
+      "2:The input is invalid.",
+      "130:The command was interrupted."
     })
 public final class CurveCommand implements Callable<Integer> {
 
@@ -70,32 +78,35 @@ public final class CurveCommand implements Callable<Integer> {
       names = X,
       paramLabel = "KEY=VALUES",
       description =
-          "What the curve is drawn over: v1,v2,... or from..to/points, with log behind it for equal"
-              + " ratios; KEY+KEY gives several keys the same value.")
+          "The key on the x axis and its values: v1,v2,... or from..to/points. Append"
+              + " log to a range for logarithmic spacing. KEY+KEY sets several keys to the"
+              + " same value.")
   private @Nullable String x;
 
   @Option(
       names = LINE,
       paramLabel = "NAME:KEY=V,...",
-      description = "A line and what it sets. May be repeated. Default: one line, as it is.")
+      description =
+          "Add a line with this name and these settings. May be repeated. Default: one"
+              + " line for the unchanged experiment.")
   private List<String> lines = new ArrayList<>();
 
   @Option(
       names = "--metric",
       paramLabel = "NAME",
       description =
-          "What is drawn, any number in summary.json by its path. Default: "
+          "Metric to plot: any number in summary.json, named by its path. Default: "
               + USUAL_METRIC
-              + ", the virtual time of the slowest task.")
+              + ", the elapsed virtual time of the slowest task.")
   private @Nullable String metric;
 
   @Option(
       names = "--seeds",
       paramLabel = "N",
       description =
-          "Workloads of each point, at least 2. Default: "
+          "Number of random seeds per value, at least 2. Default: "
               + USUAL_SEEDS
-              + "; of a trace over memory 1, which chance has no part in.")
+              + ", or 1 for a trace without --x, which has no randomness.")
   private @Nullable Integer seeds;
 
   @Option(
@@ -106,12 +117,12 @@ public final class CurveCommand implements Callable<Integer> {
             + JSON
             + ", "
             + CSV
-            + ", the table as "
+            + ", "
             + TABLE
-            + " and the chart as "
+            + " (the table) and "
             + CHART
-            + ".",
-        "If it exists, they replace what Faultline wrote there; other files are never replaced."
+            + " (the chart) to DIR.",
+        "Earlier Faultline results in DIR are replaced. Other files are never overwritten."
       })
   private @Nullable String out;
 
@@ -181,7 +192,7 @@ public final class CurveCommand implements Callable<Integer> {
       chart.ifPresent(svg -> files.put(CHART, svg));
       directory.write(files);
       if (chart.isEmpty()) {
-        err.println("faultline: no " + CHART + ": the system has no fonts for Java");
+        err.println("faultline: " + CHART + " was not written because Java found no fonts");
       }
     }
     return FailedRuns.told(measurement, err)
@@ -207,9 +218,9 @@ public final class CurveCommand implements Callable<Integer> {
     } else if (written.isEmpty() && typedX == null) {
       throw new ConfigError(
           Failures.oneLine(choice.typed())
-              + " is no curve, so "
+              + " is not a curve; use "
               + X
-              + " must say what one is drawn over; the curves are "
+              + " KEY=VALUES to choose the x axis, or name a bundled curve: "
               + String.join(", ", CurvePlan.names()));
     }
     int usual = program.isPresent() ? 1 : USUAL_SEEDS;
@@ -221,7 +232,7 @@ public final class CurveCommand implements Callable<Integer> {
             : Axis.parse(X, typedX);
     List<Policy> drawn =
         policies.isEmpty()
-            ? written.map(CurvePlan::policies).orElse(List.of(new Policy("as it is", Map.of())))
+            ? written.map(CurvePlan::policies).orElse(List.of(Policy.UNCHANGED))
             : policies;
     String experiment = written.map(CurvePlan::experiment).orElse(choice.typed());
     String title =

@@ -148,7 +148,7 @@ public record CurvePlan(
                 + key
                 + " in "
                 + where
-                + "; the keys there are "
+                + "; valid keys are "
                 + String.join(", ", new TreeSet<>(keys)));
       }
     }

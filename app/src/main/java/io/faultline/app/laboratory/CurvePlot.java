@@ -51,11 +51,11 @@ final class CurvePlot {
     text.append(" ".repeat(margin + 2)).append(first);
     text.append(" ".repeat(Math.max(1, width - first.length() - last.length()))).append(last);
     return text
-        + "\nover "
+        + "\nx axis: "
         + curve.x()
-        + (logarithmic ? ", logarithmic: " : ": ")
+        + (logarithmic ? " (logarithmic)\n" : "\n")
         + String.join("; ", key)
-        + "; *=several\n\n";
+        + "; *=several lines\n\n";
   }
 
   private static void draw(

@@ -36,7 +36,7 @@ final class CurveTables {
         .forEach(
             line ->
                 text.append(
-                    course(line, several ? "With \"" + line.name() + "\" it" : curve.metric())));
+                    course(line, several ? "With \"" + line.name() + "\", it" : curve.metric())));
     text.append('\n');
     text.append(curve.title())
         .append("\n")
@@ -45,17 +45,23 @@ final class CurveTables {
         .append(curve.average())
         .append(" of ")
         .append(curve.seeds())
-        .append(curve.seeds() == 1 ? " seed\n\n" : " seeds and its 95 % interval\n\n");
+        .append(
+            curve.seeds() == 1 ? " seed\n\n" : " seeds; +- is the 95 % confidence interval\n\n");
     text.append(several ? CurvePlot.of(curve, logarithmic, terminal) : "")
         .append(points(several).render(terminal));
     text.append(several ? "\n" + crossovers(terminal) : "");
     if (curve.failedRuns() > 0) {
-      text.append(curve.failedRuns()).append(" runs failed and are left out of the figures\n");
+      text.append(curve.failedRuns()).append(" runs failed and are excluded from the results.\n");
     }
     return text.toString();
   }
 
-  /** All figures that a curve has. */
+  /** The name of a line as it is shown. */
+  static String label(Curve.Line line) {
+    return line.name().equals(Policy.UNCHANGED.name()) ? "unchanged" : line.name();
+  }
+
+  /** All values that a curve has. */
   static List<Double> averages(Curve curve) {
     return curve.lines().stream()
         .flatMap(line -> line.points().stream())
@@ -74,24 +80,26 @@ final class CurveTables {
       if (i + 1 == points.size() || !leader.equals(leader(i + 1, highest))) {
         if (!leader.isEmpty()) {
           stretches.add(
-              "with \""
+              curve.metric()
+                  + (highest ? " is highest" : " is lowest")
+                  + " with \""
                   + leader
                   + "\" at "
-                  + (stretches.isEmpty() ? curve.x() + " " : "")
+                  + curve.x()
+                  + " "
                   + points.get(from).label()
-                  + (from == i ? "" : " to " + points.get(i).label()));
+                  + (from == i ? "" : " to " + points.get(i).label())
+                  + ".\n");
         }
         from = i + 1;
       }
     }
     return stretches.isEmpty()
-        ? "No one line leads in " + curve.metric() + " by more than chance.\n"
-        : curve.metric()
-            + (highest ? " is highest " : " is lowest ")
-            + String.join("; ", stretches)
+        ? "No line is significantly ahead in " + curve.metric() + ".\n"
+        : String.join("", stretches)
             + (IntStream.range(0, points.size()).anyMatch(i -> leader(i, highest).isEmpty())
-                ? "; elsewhere no one line leads by more than chance.\n"
-                : ".\n");
+                ? "Elsewhere, no line is significantly ahead.\n"
+                : "");
   }
 
   /** The first line at a point; empty if another's band overlaps its own. */
@@ -125,7 +133,7 @@ final class CurveTables {
     List<Curve.Point> points =
         line.points().stream().filter(point -> point.average() != null).toList();
     if (points.isEmpty()) {
-      return subject + " has no figure.\n";
+      return subject + " has no values.\n";
     }
     Curve.Point first = points.get(0);
     Curve.Point last = points.get(points.size() - 1);
@@ -141,11 +149,9 @@ final class CurveTables {
         + told(last, "")
         + (reaches(least, first) || reaches(least, last)
             ? ""
-            : ", down to " + told(least, "") + " between")
-        + (reaches(first, most) || reaches(last, most)
-            ? ""
-            : ", up to " + told(most, "") + " between")
-        + (reaches(least, most) ? ", which may be chance.\n" : ".\n");
+            : ". Its minimum is " + told(least, ""))
+        + (reaches(first, most) || reaches(last, most) ? "" : ". Its maximum is " + told(most, ""))
+        + (reaches(least, most) ? ". The change is not significant.\n" : ".\n");
   }
 
   private String told(Curve.Point point, String axis) {
@@ -158,7 +164,7 @@ final class CurveTables {
 
   private TextTable points(boolean several) {
     TextTable table = new TextTable().right(curve.x());
-    curve.lines().forEach(line -> table.right(line.name()));
+    curve.lines().forEach(line -> table.right(label(line)));
     if (!several) {
       table.bars();
     }
@@ -194,7 +200,11 @@ final class CurveTables {
 
   private String crossovers(Terminal terminal) {
     TextTable table =
-        new TextTable().left("lower before").left("lower after").right("at").right("bands overlap");
+        new TextTable()
+            .left("lower before")
+            .left("lower after")
+            .right("at")
+            .right("intervals overlap");
     for (Curve.Crossover crossover : curve.crossovers()) {
       table.row(
           crossover.lowerBefore(),
@@ -205,13 +215,12 @@ final class CurveTables {
     String others =
         curve.passings() == 0
             ? ""
-            : "lines pass each other "
+            : "Lines also cross "
                 + curve.passings()
                 + (curve.passings() == 1 ? " time" : " times")
-                + (curve.crossovers().isEmpty() ? "" : " more")
-                + " where their bands do not part on both sides: that may be chance\n";
+                + " where the confidence intervals overlap. This may be noise.\n";
     return (table.isEmpty()
-            ? "no two lines cross beyond their bands\n"
+            ? "There is no significant crossover.\n"
             : "crossovers\n" + table.render(terminal))
         + others;
   }

@@ -20,9 +20,9 @@ final class FailedRuns {
                   + (combination.values().isEmpty() ? "" : combination.values() + " ")
                   + "with seed "
                   + run.seed()
-                  + ", "
+                  + " and interleaving "
                   + run.interleaving()
-                  + ", failed: "
+                  + " failed: "
                   + run.failure());
         }
       }

@@ -27,28 +27,28 @@ final class GroupsText {
       int count = groups.counts()[bin];
       bars.row(printed.apply(bins.get(bin)), count, (double) count / most);
     }
-    String hollow =
-        groups.hollowCount() == 0
-            ? "no run lies"
-            : "fewest runs (" + groups.hollowCount() + " in a row of bars) lie";
+    String gap =
+        Metrics.printed(groups.hollowFrom(), unit)
+            + " to "
+            + Metrics.printed(groups.hollowTo(), unit);
     return title
         + "\n"
         + bars.render(terminal)
+        + "The values range from "
         + Metrics.printed(groups.lowest(), unit)
         + " to "
         + Metrics.printed(groups.highest(), unit)
-        + "; between the two groups "
-        + hollow
-        + " from "
-        + Metrics.printed(groups.hollowFrom(), unit)
-        + " to "
-        + Metrics.printed(groups.hollowTo(), unit)
-        + "; above it are "
+        + ".\nThe best split into two clusters is at "
+        + gap
+        + (groups.hollowCount() == 0
+            ? ", where there are no runs"
+            : ", where the count per bin is " + groups.hollowCount())
+        + ".\nThe upper cluster has "
         + groups.above()
         + " of "
         + groups.total()
-        + ", "
+        + " runs ("
         + Figures.percent(groups.shareAbove())
-        + "\n";
+        + ").\n";
   }
 }

@@ -147,7 +147,13 @@ public record MemoryCurve(
     }
     Amounts amounts = Amounts.of((long) slowest, (long) enough);
     TextTable table =
-        new TextTable().right("memory").right("").right("time").bars().right("major faults").bars();
+        new TextTable()
+            .right("memory")
+            .right("of peak")
+            .right("time")
+            .bars()
+            .right("major faults")
+            .bars();
     DoubleFunction<String> sizes =
         Figures.sizes(points.stream().map(point -> (double) pages(point) * KIB_PER_PAGE).toList());
     for (int i = 0; i < points.size(); i++) {
@@ -194,7 +200,7 @@ public record MemoryCurve(
     return need()
         + " Below "
         + Sizes.inWords(doublesBelow.memoryPages())
-        + " it takes more than twice as long.";
+        + ", it takes more than twice as long.";
   }
 
   private Curve.Point first() {
@@ -211,9 +217,9 @@ public record MemoryCurve(
     String time = amounts.inWords(amounts.steps((long) needs.nanos()));
     if (pages >= peakPages) {
       return program
-          + " needs all of the "
+          + " needs its full peak memory of "
           + peak
-          + " that it uses at most: with less it takes over 10 % longer than "
+          + ". With less, it takes over 10 % longer than "
           + time
           + ".";
     }
@@ -221,14 +227,14 @@ public record MemoryCurve(
     return program
         + " needs "
         + Sizes.inWords(pages)
-        + ", "
+        + ", which is "
         + Math.round(100.0 * pages / peakPages)
-        + " % of the "
+        + " % of its "
         + peak
-        + " that it uses at most: with that it takes "
+        + " peak. With that limit it takes "
         + time
         + ", "
         + (Math.abs(times - 1) < 0.0005 ? "as long as" : AnswerText.longer(times) + " than")
-        + " with enough memory.";
+        + " with no memory pressure.";
   }
 }

@@ -192,13 +192,13 @@ public final class Metrics {
         throw new ConfigError(
             "--metric "
                 + typed
-                + ": no run has such a metric"
+                + ": unknown metric"
                 + NearestName.similar(typed, new ArrayList<>(names))
                     .map(near -> "; did you mean " + near + "?")
                     .orElse("")
-                + "\nmetrics are "
+                + "\nvalid metrics are "
                 + String.join(", ", USUAL)
-                + " and every number of summary.json by its path");
+                + " and the path of any number in summary.json");
       }
     }
   }

@@ -13,6 +13,9 @@ import java.util.Map;
  */
 public record Policy(String name, Map<String, String> values) {
 
+  /** The only line of a curve without policies. Its name is a value in curve.json and curve.csv. */
+  static final Policy UNCHANGED = new Policy("as it is", Map.of());
+
   /** Copies the map, in its order. */
   public Policy {
     values = java.util.Collections.unmodifiableMap(new LinkedHashMap<>(values));
@@ -27,7 +30,7 @@ public record Policy(String name, Map<String, String> values) {
     int colon = typed.indexOf(':');
     if (colon < 1 || typed.substring(0, colon).contains("=")) {
       throw new ConfigError(
-          option + " " + Variation.printable(typed) + ": a line is NAME:KEY=VALUE,KEY=VALUE,...");
+          option + " " + Variation.printable(typed) + ": expected NAME:KEY=VALUE,KEY=VALUE,...");
     }
     return of(
         option, typed.substring(0, colon).strip(), Variation.list(typed.substring(colon + 1)));
@@ -49,8 +52,7 @@ public record Policy(String name, Map<String, String> values) {
     for (String setting : settings) {
       int equals = setting.indexOf('=');
       if (equals < 1) {
-        throw new ConfigError(
-            option + " " + Variation.printable(setting) + ": what is set is KEY=VALUE");
+        throw new ConfigError(option + " " + Variation.printable(setting) + ": expected KEY=VALUE");
       }
       values.put(setting.substring(0, equals).strip(), setting.substring(equals + 1).strip());
     }

@@ -26,14 +26,14 @@ public record Sampling(int seeds, int interleavings) {
    */
   public static Sampling of(int seeds, int interleavings, int combinations) {
     if (seeds < 1) {
-      throw new ConfigError("--seeds is at least 2, not " + seeds);
+      throw new ConfigError("--seeds must be at least 2, not " + seeds);
     }
     if (seeds == 1) {
       throw new ConfigError(
-          "--seeds 1 gives no interval and tells no difference from chance; state 2 or more");
+          "--seeds 1 gives no confidence interval or significance test; use 2 or more");
     }
     if (interleavings < 1) {
-      throw new ConfigError("--interleavings is at least 1, not " + interleavings);
+      throw new ConfigError("--interleavings must be at least 1, not " + interleavings);
     }
     long runs = (long) seeds * interleavings;
     if (runs > MOST_RUNS || runs * combinations > MOST_RUNS) {
@@ -44,9 +44,8 @@ public record Sampling(int seeds, int interleavings) {
               + seeds
               + " seeds and "
               + interleavings
-              + " interleavings are too many runs; at most "
-              + MOST_RUNS
-              + " are made");
+              + " interleavings are too many runs; the limit is "
+              + MOST_RUNS);
     }
     return new Sampling(seeds, interleavings);
   }

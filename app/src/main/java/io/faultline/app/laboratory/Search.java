@@ -49,14 +49,14 @@ public final class Search {
      * @throws ConfigError if one is out of bounds
      */
     public Settings {
-      check("--mixtures", mixtures, 1);
+      check("--workloads", mixtures, 1);
       check("--refinements", refinements, 0);
       check("--seeds", seeds, 1);
     }
 
     private static void check(String option, int value, int least) {
       if (value < least || value > MOST) {
-        throw new ConfigError(option + " is " + least + " to " + MOST + ", not " + value);
+        throw new ConfigError(option + " must be from " + least + " to " + MOST + ", not " + value);
       }
     }
 

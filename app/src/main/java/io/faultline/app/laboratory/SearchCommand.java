@@ -21,23 +21,30 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** Looks for mixtures that go amazingly faster with one way to read ahead than with the other. */
+/** Finds the workloads on which VMA readahead and cluster readahead differ most. */
 @Command(
     name = "search",
     description = {
-      "Looks for mixtures that go amazingly faster with one counter per VMA than with one for all, and"
-          + " for the opposite.",
-      "Draws mixtures of 1 to 8 tasks (sequential, strided, random, think times up to 1 ms, own and"
-          + " merged VMAs, memory 10 to 90 %% of the pages, page-cluster 0 to 5, parallel and serial"
-          + " init), goes on from the best, and confirms the best of all with many seeds."
+      "Find where VMA and cluster readahead differ most.",
+      "Generates random workloads of 1 to 8 tasks, mutates those with the largest"
+          + " difference in either direction, and confirms the best with more seeds.",
+      "The workloads vary in access pattern (sequential, strided or random), think"
+          + " time (up to 1 ms), VMAs (separate or merged), memory (10 to 90 %% of the"
+          + " pages), page-cluster (0 to 5) and setup phase (serial or parallel).",
+      "With --out, an interrupted search resumes and produces identical results."
     },
     sortOptions = false,
+    footerHeading = "%nExamples:%n",
     footer = {
-      "",
-      "With --out an interrupted search goes on where it was, and ends with the same bytes.",
-      "",
-      "Ends with 0, with 1 if no run went well, with 2 if the input is wrong, with 130"
-          + " if it was stopped."
+      "  faultline search --out found",
+      "  faultline search --workloads 50 --refinements 20 --seeds 5"
+    },
+    exitCodeListHeading = "%nExit codes:%n",
+    exitCodeList = {
+      "0:Success.",
+      "1:Every workload failed.",
+      "2:The input is invalid.",
+      "130:The command was interrupted."
     })
 public final class SearchCommand implements Callable<Integer> {
 
@@ -46,40 +53,38 @@ public final class SearchCommand implements Callable<Integer> {
   private static final int BEST = 10;
 
   @Option(
-      names = "--mixtures",
+      names = {"--workloads", "--mixtures"},
       paramLabel = "N",
-      description = "Mixtures to draw. Default: ${DEFAULT-VALUE}.")
+      description = "Number of random workloads to generate. Default: ${DEFAULT-VALUE}.")
   private int mixtures = 500;
 
   @Option(
       names = "--refinements",
       paramLabel = "N",
-      description = "Mixtures to make of the best ones. Default: ${DEFAULT-VALUE}.")
+      description = "Number of mutations of the best workloads to try. Default: ${DEFAULT-VALUE}.")
   private int refinements = 200;
 
   @Option(
       names = "--seeds",
       paramLabel = "N",
       description =
-          "Workloads of each of the best; their median is printed. Default: ${DEFAULT-VALUE}.")
+          "Number of seeds for confirming each of the best workloads. The median is"
+              + " printed. Default: ${DEFAULT-VALUE}.")
   private int seeds = 10;
 
   @Option(
       names = "--seed",
       paramLabel = "N",
-      description = "What the search draws from. Default: ${DEFAULT-VALUE}.")
+      description = "Random seed of the search itself. Default: ${DEFAULT-VALUE}.")
   private long seed = 1;
 
   @Option(
       names = "--out",
       paramLabel = "DIR",
       description = {
-        "Write what was tried as "
-            + LOG
-            + ", the tables as "
-            + TABLE
-            + ", and the best as files to"
-            + " run: vma-faster-1.conf, global-faster-1.conf and so on.",
+        "Write " + LOG + " (every workload tried) and " + TABLE + " (the tables) to DIR.",
+        "The best workloads are saved as experiments: vma-faster-1.conf,"
+            + " global-faster-1.conf and so on."
       })
   private @Nullable String out;
 
@@ -126,34 +131,37 @@ public final class SearchCommand implements Callable<Integer> {
       Search.Settings settings, List<Search.Entry> tried, Terminal terminal) {
     long failed = tried.stream().filter(entry -> entry.failure() != null).count();
     StringBuilder text = new StringBuilder();
-    text.append(settings.mixtures())
-        .append(" mixtures drawn, ")
+    text.append("Tried ")
+        .append(settings.mixtures())
+        .append(" random workloads and ")
         .append(settings.refinements())
-        .append(" made of the best, the best confirmed with ")
+        .append(" mutations of the best ones.\n");
+    text.append(failed == 0 ? "" : "Failed workloads: " + failed + ".\n");
+    text.append("Times are the elapsed time of the slowest task, as the median of ")
         .append(settings.seeds())
-        .append(settings.seeds() == 1 ? " seed" : " seeds");
-    text.append(failed == 0 ? "\n" : "; " + failed + " failed\n");
-    text.append("virtual time of the slowest task, median; each task has ")
+        .append(settings.seeds() == 1 ? " seed" : " seeds")
+        .append(".\nEach task has ")
         .append(Mixture.PAGES)
-        .append(" pages\n\nfaster with one counter per VMA\n");
-    text.append(table(tried, true, terminal)).append("\nfaster with one counter for all\n");
+        .append(" pages.\n\nFaster with VMA readahead (one hit counter per VMA)\n");
+    text.append(table(tried, true, terminal))
+        .append("\nFaster with cluster readahead (one global hit counter)\n");
     return text.append(table(tried, false, terminal)).toString();
   }
 
   private static String table(List<Search.Entry> tried, boolean globalSlower, Terminal terminal) {
     TextTable table =
         new TextTable()
-            .right("ratio")
-            .times("for all")
-            .times("per VMA")
+            .right("speedup")
+            .times("cluster")
+            .times("VMA")
             .right("memory")
-            .right("cluster")
+            .right("page-cluster")
             .right("cpus")
             .right("passes")
             .left("init")
             .left("VMAs")
             .left("device")
-            .left("tasks (w- write; think time)");
+            .left("tasks and think time (w- = writes)");
     for (Search.Entry entry : Search.confirmed(tried, globalSlower, BEST)) {
       Mixture mixture = entry.mixture();
       table.row(
@@ -189,21 +197,21 @@ public final class SearchCommand implements Callable<Integer> {
               List.of(
                   "The slowest task is "
                       + ratio(entry, globalSlower)
-                      + " times as fast with one counter "
+                      + " times as fast with "
                       + (globalSlower
-                          ? "per VMA as with one for all."
-                          : "for all as with one per VMA."),
+                          ? "VMA readahead as with cluster readahead."
+                          : "cluster readahead as with VMA readahead."),
                   "",
                   "Median of "
                       + entry.seeds()
                       + " seeds: "
                       + Figures.duration(entry.globalNanos())
-                      + " with one for all, "
+                      + " with cluster readahead, "
                       + Figures.duration(entry.vmaNanos())
-                      + " per VMA.",
+                      + " with VMA readahead.",
                   "Memory is "
                       + mixture.memoryPercent()
-                      + " % of the pages; the tasks are "
+                      + " % of the pages. The tasks are "
                       + mixture.tasks()
                       + ".",
                   "",

@@ -50,7 +50,7 @@ final class SearchLog {
       String whole = text.substring(0, text.lastIndexOf('\n') + 1);
       if (whole.isEmpty()) {
         if (!header.startsWith(text)) {
-          throw new ConfigError(file + " is not the log of a search; name another directory");
+          throw new ConfigError(file + " is not a search log; choose another directory");
         }
         Files.writeString(file, header);
         return new SearchLog(file, List.of());
@@ -59,9 +59,9 @@ final class SearchLog {
       if (!hasSettings(lines.get(0), settings)) {
         throw new ConfigError(
             file
-                + " is of another search: "
+                + " belongs to a search with different settings: "
                 + Failures.oneLine(lines.get(0))
-                + "\nuse its settings, or another directory");
+                + "\nuse those settings or choose another directory");
       }
       List<Search.Entry> entries = new ArrayList<>();
       for (int i = 1; i < lines.size(); i++) {
@@ -93,10 +93,11 @@ final class SearchLog {
       }
     } catch (JsonProcessingException e) {
       throw new ConfigError(
-          file + ":" + (number + 1) + ": is no line of a search; name another directory", e);
+          file + ":" + (number + 1) + ": not a valid search log entry; choose another directory",
+          e);
     }
     throw new ConfigError(
-        file + ":" + (number + 1) + ": a line is missing before it; name another directory");
+        file + ":" + (number + 1) + ": the previous entry is missing; choose another directory");
   }
 
   /** What was tried before. */

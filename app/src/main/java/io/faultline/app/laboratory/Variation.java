@@ -29,10 +29,10 @@ public record Variation(String key, List<String> values) {
     String key = equals < 0 ? "" : typed.substring(0, equals).strip();
     List<String> values = equals < 0 ? List.of() : list(typed.substring(equals + 1));
     if (key.isEmpty() || values.isEmpty() || values.contains("")) {
-      throw new ConfigError(option + " " + printable(typed) + ": what is varied is KEY=A,B,...");
+      throw new ConfigError(option + " " + printable(typed) + ": expected KEY=A,B,...");
     }
     if (new HashSet<>(values).size() < values.size()) {
-      throw new ConfigError(option + " " + printable(typed) + ": states a value twice");
+      throw new ConfigError(option + " " + printable(typed) + ": a value is listed twice");
     }
     return new Variation(key, values);
   }

@@ -57,7 +57,7 @@ class CompareCommandTest {
   void whereChanceHasNoPartTheStarsAreExplained() {
     Typed typed = compare("--set", "processes.p2.tasks.rnd.pattern=sequential", "--seeds", "2");
 
-    assertThat(typed.out()).contains("\nAll seeds gave the same figures, ");
+    assertThat(typed.out()).contains("\nAll seeds gave the same results, ");
   }
 
   @Test
@@ -76,9 +76,10 @@ class CompareCommandTest {
 
     assertThat(typed.exitCode()).as(typed.err()).isZero();
     assertThat(typed.out())
-        .contains("claims: major faults of p1.seq", " init = serial ", " init = parallel ")
+        .contains("tested on the major faults of p1.seq", " init = serial ", " init = parallel ")
         .contains(
-            "than whose counter it is, holds with init = parallel and is not shown with init = serial.");
+            "than the counter's scope. This is confirmed with init = parallel, but not"
+                + " with init = serial.");
   }
 
   @Test
@@ -110,9 +111,9 @@ class CompareCommandTest {
 
     assertThat(typed.exitCode()).as(typed.err()).isZero();
     assertThat(typed.out())
-        .startsWith("3 of 3 combinations differ from ")
+        .startsWith("3 of 3 combinations differ significantly from ")
         .contains("\ntiny: 4 seeds\n")
-        .contains("equal seeds are pairs", "Holm", "harmonic mean", "tasks.p1.seq.pgmajfault");
+        .contains("paired t-test", "Holm", "harmonic mean", "tasks.p1.seq.pgmajfault");
     assertThat(out.resolve("compare.txt")).hasContent(typed.out());
     assertThat(Files.readAllLines(out.resolve("runs.csv"))).hasSize(1 + 4 * 4);
     JsonNode json =
@@ -179,7 +180,7 @@ class CompareCommandTest {
     Typed typed = compare("--vary", "seed=1,1001", "--seeds", "5", "--metric", "slowest");
 
     assertThat(typed.exitCode()).as(typed.err()).isZero();
-    assertThat(typed.out()).contains("Welch").doesNotContain("pairs");
+    assertThat(typed.out()).contains("Welch").doesNotContain("paired");
   }
 
   @Test

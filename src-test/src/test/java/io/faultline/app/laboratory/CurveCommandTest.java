@@ -46,7 +46,7 @@ class CurveCommandTest {
     Typed typed = curve(question);
 
     assertThat(typed.exitCode()).as(typed.err()).isZero();
-    assertThat(typed.out()).contains("page-cluster", "hits", "none", "95 % interval");
+    assertThat(typed.out()).contains("page-cluster", "hits", "none", "95 % confidence interval");
     assertThat(out.resolve("curve.txt")).hasContent(typed.out());
     assertThat(Files.readAllLines(out.resolve("curve.csv"))).hasSize(1 + 2 * 3);
     assertThat(Files.readAllLines(out.resolve("curve.csv")).get(6))

@@ -42,7 +42,7 @@ class SearchCommandTest {
 
     assertThat(typed.exitCode()).as(typed.err()).isZero();
     assertThat(typed.out())
-        .contains("5 mixtures drawn", "faster with one counter per VMA")
+        .contains("Tried 5 random workloads", "Faster with VMA readahead")
         .isEqualTo(Files.readString(whole.resolve("search.txt")));
     String log = Files.readString(whole.resolve("search.jsonl"));
     for (int kept : new int[] {10, log.length() / 3, log.length() - 20}) {
@@ -88,7 +88,7 @@ class SearchCommandTest {
     Typed typed = search(out);
 
     assertThat(typed.exitCode()).isEqualTo(2);
-    assertThat(typed.err()).contains("is of another search").hasLineCount(2);
+    assertThat(typed.err()).contains("belongs to a search with different settings").hasLineCount(2);
     assertThat(out.resolve("search.txt")).doesNotExist();
     Files.writeString(out.resolve("search.jsonl"), "anything else\n");
     assertThat(search(out).exitCode()).isEqualTo(2);
@@ -98,12 +98,12 @@ class SearchCommandTest {
   @Test
   void whatMakesNoSenseIsRefused() {
     for (String[] wrong :
-        new String[][] {{"--mixtures", "0"}, {"--refinements", "-1"}, {"--seeds", "0"}}) {
+        new String[][] {{"--workloads", "0"}, {"--refinements", "-1"}, {"--seeds", "0"}}) {
       Typed typed =
           typed("search", "--out", directory.resolve("nothing").toString(), wrong[0], wrong[1]);
 
       assertThat(typed.exitCode()).isEqualTo(2);
-      assertThat(typed.err()).startsWith("faultline: " + wrong[0] + " is ");
+      assertThat(typed.err()).startsWith("faultline: " + wrong[0] + " must be ");
       assertThat(directory.resolve("nothing")).doesNotExist();
     }
   }
