@@ -112,14 +112,14 @@ public enum Kernel {
   public static Optional<String> taken(String release) {
     return of(release)
         .filter(kernel -> !kernel.release().equals(release))
-        .map(kernel -> "kernel " + release + " is taken for " + kernel + kernel.unlike(release));
+        .map(kernel -> "kernel " + release + " is emulated as " + kernel + kernel.unlike(release));
   }
 
   private String unlike(String release) {
     int asked = position(release);
     int own = position(major, minor);
     if (asked > own && ordinal() == values().length - 1) {
-      return ", the newest whose rules are known";
+      return ", the newest version that Faultline knows";
     }
     List<String> rules =
         KernelRule.all().stream()
@@ -127,8 +127,8 @@ public enum Kernel {
             .map(KernelRule::name)
             .toList();
     return rules.isEmpty()
-        ? ", which has the same rules"
-        : ", which has the same rules but for " + String.join("; ", rules);
+        ? ", which has no known differences"
+        : ", which differs in: " + String.join("; ", rules);
   }
 
   /**
@@ -142,9 +142,9 @@ public enum Kernel {
             () ->
                 new ConfigError(
                     (release.isBlank()
-                            ? "the kernel's release is missing"
-                            : "no kernel generation is called " + release)
-                        + "\nthe kernel generations are "
+                            ? "the kernel version is missing"
+                            : "unknown kernel version " + release)
+                        + "\nthe emulated kernel versions are "
                         + releases()));
   }
 

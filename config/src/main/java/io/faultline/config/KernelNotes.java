@@ -46,24 +46,26 @@ final class KernelNotes {
       notes.add(
           "kernel "
               + kernel
-              + " has no watermark_scale_factor, so it has no effect; machine.watermark-gap = "
+              + " has no watermark_scale_factor, so the setting is ignored; use machine.watermark-gap = "
               + factor
-              + " sets that distance on any kernel");
+              + " to get that distance on any kernel");
     }
     if (!KernelRule.SWAPS_IN_LARGE_FOLIOS.in(kernel)
         && machine.get("hugepages") instanceof ConfigObject sizes
         && new TreeSet<>(sizes.keySet())
             .stream().anyMatch(size -> ON.contains(word(sizes, size)))) {
       notes.add(
-          "kernel " + kernel + " swaps no large folios in, so machine.hugepages has no effect");
+          "kernel "
+              + kernel
+              + " does not swap in large folios, so machine.hugepages has no effect");
     }
   }
 
   private static void ofZswap(ConfigObject zswap, Kernel kernel, List<String> notes) {
     if (!KernelRule.ZSWAP.in(kernel)) {
-      notes.add("kernel " + kernel + " has no zswap, so there is none");
+      notes.add("kernel " + kernel + " has no zswap, so the zswap settings are ignored");
     } else if (word(zswap, "zpool").equals("zbud") && !KernelRule.ZBUD.in(kernel)) {
-      notes.add("kernel " + kernel + " has no zbud, so zswap.zpool is zsmalloc");
+      notes.add("kernel " + kernel + " has no zbud, so zswap uses zsmalloc");
     }
   }
 

@@ -29,34 +29,34 @@ public final class KernelRule<V> {
 
   public static final KernelRule<Marking> READAHEAD_MARKING =
       rule("pages marked for readahead", Marking.NONE, "none")
-          .since(3, 14, Marking.ALL, "all of a window but the faulted one")
-          .since(4, 14, Marking.NEW, "newly read ones")
+          .since(3, 14, Marking.ALL, "all but the faulting page")
+          .since(4, 14, Marking.NEW, "newly read pages")
           .from("mm/swap_state.c 3.10, 4.9, 4.14 [V]");
 
   public static final KernelRule<Boolean> VMA_READAHEAD =
       rule("VMA readahead", false, "no")
-          .since(4, 14, true, "if enabled and no swap area rotates")
+          .since(4, 14, true, "if enabled and no swap area is rotational")
           .from("swap_vma_readahead, swap_use_vma_readahead 4.14, 5.3, 6.8 [V]");
 
   public static final KernelRule<Boolean> CHARGES_WINDOW_WHEN_ALLOCATED =
-      rule("page of a window is charged", false, "when mapped; read in vain, never")
+      rule("readahead page is charged", false, "when mapped, so never if unused")
           .since(5, 8, true, "when allocated")
           .from("do_swap_page 4.15, __read_swap_cache_async 5.19 [V]");
 
   public static final KernelRule<Boolean> SWAPS_IN_LARGE_FOLIOS =
       rule("a fault on zram reads", false, "one page")
-          .since(6, 12, true, "a large folio, of a size that is enabled")
+          .since(6, 12, true, "a large folio of an enabled size")
           .from("thp_swapin_suitable_orders 7.3.4 [V]; in 6.12 [M]");
 
   public static final KernelRule<Boolean> BUSY_FOLIO_COUNTS_AS_FALLBACK =
-      rule("a large folio with a slot in the swap cache", false, "is not tried")
+      rule("large folio with a slot in the swap cache", false, "is not tried")
           .since(7, 2, true, "counts as swpin_fallback")
           .from("swap_cache_alloc_folio 7.3.4 [V]; in 7.2 [R]");
 
   // --- swapoff ---
 
   public static final KernelRule<SwapoffSpec.Order> SWAPOFF_ORDER =
-      rule("swapoff visits", SwapoffSpec.Order.SLOTS, "slots")
+      rule("swapoff walks", SwapoffSpec.Order.SLOTS, "swap slots")
           .since(5, 1, SwapoffSpec.Order.PAGE_TABLES, "page tables")
           .from("try_to_unuse 3.10 (loop head [M]), 5.8 [V]");
 
@@ -82,101 +82,107 @@ public final class KernelRule<V> {
   // --- the life of an anonymous page ---
 
   public static final KernelRule<Boolean> ANON_PAGES_START_ACTIVE =
-      rule("new anonymous page", true, "active list")
-          .since(5, 9, false, "inactive list")
+      rule("new anonymous page starts on", true, "the active list")
+          .since(5, 9, false, "the inactive list")
           .from("mm/vmscan.c 5.9 [V]");
 
   public static final KernelRule<Boolean> FAULT_ACTIVATES =
-      rule("page that a swap fault maps", false, "stays inactive")
-          .since(4, 7, true, "activated")
-          .since(5, 9, false, "stays inactive unless a near refault")
+      rule("page mapped by a swap fault", false, "stays inactive")
+          .since(4, 7, true, "is activated")
+          .since(5, 9, false, "stays inactive unless it was evicted recently")
           .from("do_swap_page 3.10, 3.14, 4.15, mm/vmscan.c 5.9 [V]; since 4.7 [M]");
 
   public static final KernelRule<Boolean> RECLAIM_ACTIVATES_WRITEBACK =
-      rule("page under writeback that reclaim finds", false, "stays inactive")
-          .since(4, 11, true, "activated")
+      rule("page that reclaim finds under writeback", false, "stays inactive")
+          .since(4, 11, true, "is activated")
           .from("shrink_page_list 3.6, 6.1.176, patch of February 2017 [V]");
 
   /** The mark of readahead and {@code PG_reclaim} are one bit, which the lookup clears. */
   public static final KernelRule<Boolean> FAULT_TAKES_RECLAIM_MARK =
-      rule("written page that a fault found meanwhile", false, "goes to the end of its list")
+      rule("page faulted on during its writeback", false, "moves to the tail of its LRU list")
           .since(3, 14, true, "stays where it is")
           .from("lookup_swap_cache 3.10, patch of 31 January 2014 [V]");
 
   public static final KernelRule<Boolean> REFERENCED_ANON_ACTIVATES_AT_ONCE =
-      rule("referenced anonymous page", true, "activated at the first young pte")
-          .since(5, 9, false, "activated at the second sign of use")
+      rule("referenced anonymous page is activated", true, "at the first reference")
+          .since(5, 9, false, "at the second reference")
           .from("page_check_references 2.6.36, 5.9 [V]");
 
   /** Eviction leaves a shadow, and a near refault activates the page. */
   public static final KernelRule<Boolean> ANON_REFAULTS_ARE_TRACKED =
-      rule("anonymous refaults tracked", false, "no")
+      rule("anonymous refaults are tracked", false, "no")
           .since(5, 9, true, "yes")
           .from("mm/vmscan.c 5.9 [V]");
 
   public static final KernelRule<Boolean> WRITE_FAULT_FREES_SLOT_BEFORE_MAPPING =
-      rule("slot of an exclusive page after a write fault", false, "freed unless under writeback")
-          .since(5, 18, true, "freed before mapping")
+      rule(
+              "slot of an exclusive page after a write fault",
+              false,
+              "is freed unless under writeback")
+          .since(5, 18, true, "is freed before mapping")
           .from("reuse_swap_page 4.15, should_try_to_free_swap 6.3 [V]");
 
   /** A store that finds its page read-only is served as before; swap that is half full has none. */
   public static final KernelRule<Boolean> SWAPPED_IN_STORE_KEEPS_SLOT =
-      rule("slot of a page that a store swaps in", false, "freed")
-          .since(7, 0, true, "kept while swap is less than half full")
-          .since(7, 3, false, "freed")
+      rule("slot of a page swapped in by a write", false, "is freed")
+          .since(7, 0, true, "is kept while swap is less than half full")
+          .since(7, 3, false, "is freed")
           .from("should_try_to_free_swap, do_swap_page 6.19.10, 7.0.0, 7.1.5, 7.3.4 [V]");
 
   /** Only where one pte refers to the slot. */
   public static final KernelRule<Boolean> SYNCHRONOUS_READS_SKIP_SWAP_CACHE =
-      rule("page on zram", false, "enters the swap cache")
-          .since(4, 15, true, "read past the swap cache if one pte refers to it")
+      rule("page read from zram", false, "enters the swap cache")
+          .since(4, 15, true, "bypasses the swap cache if only one PTE refers to it")
           .since(7, 0, false, "enters the swap cache")
-          .from("do_swap_page 4.15, 6.19.10, 7.0.0 [V]; the count of ptes [M]");
+          .from("do_swap_page 4.15, 6.19.10, 7.0.0 [V]; the PTE count [M]");
 
   public static final KernelRule<Boolean> SYNCHRONOUS_READS_ARE_ALONE =
       rule("readahead on zram", false, "as on any device")
-          .since(7, 0, true, "none; the slot is free when the last pte has its page")
+          .since(7, 0, true, "none; the slot is freed when the last PTE is mapped")
           .from("do_swap_page, swapin_sync 6.19.10, 7.0.0 [V]");
 
   public static final KernelRule<Boolean> OBJECTS_SKIP_SWAP_CACHE_TOO =
-      rule("page of tmpfs on zram", false, "read ahead")
-          .since(6, 14, true, "read as any other")
+      rule("tmpfs page on zram", false, "is read with readahead")
+          .since(6, 14, true, "is read like any other page")
           .from("shmem_swapin_folio 6.13.7, 6.14.0 [V]");
 
   // --- slots ---
 
   public static final KernelRule<Integer> FIRST_AUTOMATIC_PRIORITY =
-      rule("priority of the first area without one", -1)
+      rule("first automatic swap priority", -1)
           .since(4, 14, -2)
           .since(6, 19, -1)
           .from("swapon in mm/swapfile.c 6.18.4, 6.19.10 [V]; before [M]");
 
   public static final KernelRule<Boolean> AUTOMATIC_PRIORITIES_DESCEND =
-      rule("further areas without a priority", true, "each has a lower one")
-          .since(6, 19, false, "all have the same, and take turns")
+      rule("further automatic swap priorities", true, "each is lower than the last")
+          .since(6, 19, false, "all are equal, so the areas take turns")
           .from("swapon in mm/swapfile.c 6.18.4, 6.19.10 [V]");
 
   public static final KernelRule<Boolean> SLOT_CACHE_PER_CPU =
-      rule("slot cache of each CPU", false, "no")
+      rule("per-CPU slot cache", false, "no")
           .since(4, 11, true, "64 slots")
           .since(6, 15, false, "no")
           .from("mm/swap_slots.c 4.14 to 6.14 [V]");
 
   public static final KernelRule<Boolean> FREED_SLOTS_GATHER_PER_CPU =
-      rule("freed slots", false, "free at once")
-          .since(4, 11, true, "gather, 64 a CPU")
-          .since(6, 14, false, "free at once")
+      rule("freed slots are released", false, "immediately")
+          .since(4, 11, true, "in batches of 64 per CPU")
+          .since(6, 14, false, "immediately")
           .from("mm/swap_slots.c 4.14, 6.8, 6.12.0, 6.13.7, 6.14.0 [V]");
 
   public static final KernelRule<Boolean> SSD_CLUSTERS_PER_CPU =
-      rule("slots of a device that does not rotate", false, "scan")
-          .since(3, 12, true, "a cluster of each CPU")
+      rule("slot allocation on a non-rotational device", false, "linear scan")
+          .since(3, 12, true, "one cluster per CPU")
           .from("scan_swap_map_try_ssd_cluster 4.14, 5.8 [V]; since 3.12 [M]");
 
   /** The scan goes on after an allocated slot and counts what a search scanned. */
   public static final KernelRule<Boolean> HDD_SCAN_SINCE_5_8 =
-      rule("slots of a rotational device", false, "scan; a batch ends at a used slot")
-          .since(5, 8, true, "scan; a batch goes on behind it")
+      rule(
+              "slot allocation on a rotational device",
+              false,
+              "linear scan; a used slot ends the batch")
+          .since(5, 8, true, "linear scan; the batch skips used slots")
           .from("scan_swap_map_slots 3.10, 5.8 [V]; layouts recorded from 6.1, 6.12");
 
   public static final KernelRule<Boolean> CLUSTER_LISTS =
@@ -185,74 +191,74 @@ public final class KernelRule<V> {
           .from("cluster_alloc_swap_entry 6.12.0, 6.15.4 [V]");
 
   public static final KernelRule<Boolean> ROTATIONAL_AREAS_HAVE_CLUSTER_LISTS =
-      rule("such lists on a rotational device", false, "no")
+      rule("cluster lists on a rotational device", false, "no")
           .since(6, 14, true, "yes, with one cluster for all CPUs")
           .from("mm/swapfile.c 6.13.7, 6.14.0 [V]");
 
   /** Fresh clusters are listed in columns, 16384 slots apart, as long as free ones are first. */
   public static final KernelRule<Boolean> CLUSTERS_WITH_ROOM_FIRST =
-      rule("next cluster", false, "a free one")
-          .since(6, 18, true, "one with holes, before a free one")
+      rule("next cluster to allocate from", false, "a free one")
+          .since(6, 18, true, "a partly used one, then a free one")
           .from("cluster_alloc_swap_entry, setup_clusters 6.15.4, 6.18.4 [V]");
 
   /** Distributions build x86-64 with {@code CONFIG_THP_SWAP}. */
   public static final KernelRule<Integer> SLOT_CLUSTER_PAGES =
-      rule("slots of a cluster", 256)
+      rule("slots per cluster", 256)
           .since(4, 13, 512)
           .from("SWAPFILE_CLUSTER 4.14, 5.8 [V]; since 4.13 [M]");
 
   public static final KernelRule<Boolean> FREE_CLUSTERS_IN_COLUMNS =
-      rule("free clusters after swapon", false, "one behind the other")
+      rule("order of free clusters after swapon", false, "consecutive")
           .since(4, 11, true, "16384 slots apart")
-          .since(6, 18, false, "one behind the other")
-          .from("patch that brought the columns, mm/swapfile.c 5.8, 6.18.4 [V]; since 4.11 [M]");
+          .since(6, 18, false, "consecutive")
+          .from("patch that added the columns, mm/swapfile.c 5.8, 6.18.4 [V]; since 4.11 [M]");
 
   public static final KernelRule<Boolean> SWAPON_DRAWS_FIRST_SLOT =
-      rule("first slot of a device that does not rotate", true, "drawn by swapon")
+      rule("first slot on a non-rotational device", true, "chosen at random by swapon")
           .since(5, 8, false, "in the first cluster")
           .from("swapon 3.10, 5.8 [V]; layouts recorded from 6.1, 6.12");
 
   // --- reclaim ---
 
   public static final KernelRule<Boolean> SCAN_SHARES_FOLLOW_COST =
-      rule("shares of anonymous and file pages", false, "by rotated of scanned")
+      rule(
+              "balance of anonymous and file scanning",
+              false,
+              "by the ratio of rotated to scanned pages")
           .since(5, 8, true, "by the cost of reclaim")
           .from("get_scan_count 2.6.36, 5.9 [V]");
 
   public static final KernelRule<Boolean> KSWAPD_RESTS_IN_WRITEBACK =
-      rule("kswapd among pages that it wrote", false, "goes on")
-          .since(3, 11, true, "rests up to 100 ms, but not among generations")
+      rule("kswapd that meets its own writeback", false, "continues")
+          .since(3, 11, true, "waits up to 100 ms, except with MGLRU")
           .from("shrink_page_list, shrink_node 5.9, 6.1, 6.6, 6.12 [V]; since 3.11 [M]");
 
   public static final KernelRule<Boolean> MULTI_GENERATION_LRU =
-      rule("multi-generational LRU", false, "no")
+      rule("multi-generational LRU (MGLRU)", false, "no")
           .since(6, 1, true, "yes")
           .from("the kernel's documentation [V]; since 6.1 [M]");
 
   /** Else a group whose pages are all young or dirty at first is left far below its limit. */
   public static final KernelRule<Boolean> GROUP_RECLAIM_OF_GENERATIONS_GOES_ON =
-      rule("group reclaim of generations", false, "ends when enough is reclaimed")
-          .since(6, 3, true, "scans all that its priority says")
+      rule("MGLRU cgroup reclaim", false, "stops when enough is reclaimed")
+          .since(6, 3, true, "scans the full amount for its priority")
           .from("should_abort_scan 6.1.192, 6.12.117 [V]; since 6.3 [M]");
 
   public static final KernelRule<Boolean> GENERATIONS_STOP_AT_GOAL =
-      rule(
-              "scan of generations that has reached its goal",
-              false,
-              "ends unless a group's limit asks")
-          .since(7, 1, true, "ends")
+      rule("MGLRU scan that has reached its target", false, "stops, except at a cgroup limit")
+          .since(7, 1, true, "stops")
           .from("should_abort_scan 7.0.0, 7.1.5 [V]");
 
   /** As long as the generation that the page was evicted from is the oldest. */
   public static final KernelRule<Boolean> GENERATIONS_SPARE_REFAULTS =
-      rule("page that came back soon, among generations", true, "is spared once more")
-          .since(6, 12, false, "is like any other")
+      rule("MGLRU page that refaults soon", true, "is protected once more")
+          .since(6, 12, false, "is treated like any other")
           .from("lru_gen_add_folio 6.1.192, 6.12.117 [V]");
 
   public static final KernelRule<Boolean> GENERATIONS_PASS_WRITEBACK_ON =
-      rule("page under writeback in the oldest generation", true, "goes to the next one")
+      rule("oldest MGLRU page under writeback", true, "moves to the next generation")
           .since(6, 12, false, "is isolated, and activated if it is still being written")
-          .since(6, 14, true, "goes to the next one")
+          .since(6, 14, true, "moves to the next generation")
           .since(7, 2, false, "is isolated, and activated if it is still being written")
           .from("sort_folio 6.1.192, 6.12.117, 6.18.4, 7.1.5, 7.2.12 [V]");
 
@@ -261,65 +267,65 @@ public final class KernelRule<V> {
    * the next one makes it young, and part of the working set.
    */
   public static final KernelRule<Boolean> GENERATIONS_COUNT_SIGHTINGS =
-      rule("page among generations that is found young", false, "joins the youngest")
-          .since(6, 14, true, "joins the youngest when it is found young again")
+      rule("MGLRU page joins the youngest generation", false, "when first found accessed")
+          .since(6, 14, true, "when found accessed a second time")
           .from("lru_gen_folio_seq, lru_gen_set_refs, folio_update_gen 6.14.0, 6.18.4 [V]");
 
   public static final KernelRule<Boolean> GENERATIONS_LOOK_AT_SHARE_ALONE =
-      rule("pages looked at for a batch of reclaim of generations", false, "up to 4096")
-          .since(6, 18, true, "no more than the scan's share")
+      rule("pages scanned per MGLRU reclaim batch", false, "up to 4096")
+          .since(6, 18, true, "up to the scan target")
           .from("scan_folios 6.14.0, 6.18.4 [V]");
 
   public static final KernelRule<Boolean> GENERATIONS_PROTECT_IN_PROPORTION =
-      rule("generations of a group above memory.low or memory.min", false, "are scanned as any")
-          .since(6, 18, true, "are scanned by what is above")
+      rule("MGLRU scan above memory.low or memory.min", false, "is not reduced")
+          .since(6, 18, true, "is proportional to the excess")
           .from("apply_proportional_protection, get_nr_to_scan 6.18.4, 7.3.4 [V]");
 
   public static final KernelRule<Boolean> BALANCE_IS_OF_THE_NODE =
-      rule("pages that global reclaim weighs", false, "those of each group")
-          .since(5, 5, true, "those of the whole node")
+      rule("scan balance in global reclaim", false, "per cgroup")
+          .since(5, 5, true, "for the whole node")
           .from("prepare_scan_count 6.1 [V]; in 5.5 [M]");
 
   public static final KernelRule<Boolean> LISTS_PROTECT_IN_PROPORTION =
-      rule("lists of a group above memory.low or memory.min", false, "are scanned as any")
-          .since(5, 4, true, "are scanned by what is above")
+      rule("classic LRU scan above memory.low or memory.min", false, "is not reduced")
+          .since(5, 4, true, "is proportional to the excess")
           .from("get_scan_count 6.1 [V]; in 5.4 [M]");
 
   /** So that what is read ahead in vain leaves soon; the first sighting makes it young. */
   public static final KernelRule<Boolean> GENERATIONS_START_LOW =
-      rule("page from swap among generations", false, "begins in the second youngest")
-          .since(7, 2, true, "begins below it")
+      rule("swapped-in MGLRU page starts", false, "in the second youngest generation")
+          .since(7, 2, true, "in an older generation than the second youngest")
           .from("lru_gen_folio_seq, folio_add_lru 7.1.5, 7.2.12, 7.3.4 [V]");
 
   public static final KernelRule<Boolean> GENERATIONS_SCAN_ONE_SHARE =
-      rule("scan of generations", false, "takes its share anew for each batch")
-          .since(7, 2, true, "has one share, and ages on its way")
+      rule("MGLRU scan target", false, "is recomputed for each batch")
+          .since(7, 2, true, "is computed once; aging runs during the scan")
           .from("try_to_shrink_lruvec 7.1.5, 7.2.12, 7.3.4 [V]");
 
   public static final KernelRule<Boolean> LIMIT_RECLAIM_COUNTS_AS_DIRECT =
-      rule("reclaim at a group's limit in pgscan_direct", false, "no")
+      rule("cgroup limit reclaim counts in pgscan_direct", false, "no")
           .since(7, 1, true, "yes")
           .from("shrink_inactive_list, scan_folios 7.0.0, 7.1.5 [V]");
 
   /** A page that was written or read again weighs as much as 32 of them. */
   public static final KernelRule<Boolean> ROTATIONS_COST =
-      rule("page that reclaim isolates in vain", false, "costs nothing")
-          .since(7, 3, true, "adds to the cost of its type")
+      rule("page that is isolated but not reclaimed", false, "costs nothing")
+          .since(7, 3, true, "adds to the reclaim cost of its type")
           .from("prepare_scan_control 7.3.4 [V]");
 
   public static final KernelRule<Integer> LIMIT_RETRIES =
-      rule("attempts of limit reclaim", 5)
+      rule("reclaim retries at a cgroup limit", 5)
           .since(5, 9, 16)
           .from("MAX_RECLAIM_RETRIES in mm/memcontrol.c [M]");
 
   public static final KernelRule<Integer> PAGEVEC_SIZE =
-      rule("pages that wait together for their list", 15)
+      rule("pages per LRU batch (pagevec)", 15)
           .since(6, 9, 31)
           .from("PAGEVEC_SIZE in include/linux/pagevec.h [M]");
 
   public static final KernelRule<Boolean> WINDOW_DRAINS_BATCH =
-      rule("pages that wait for their list, after a window", true, "go there")
-          .since(7, 3, false, "wait on, out of reach of reclaim on other CPUs")
+      rule("LRU batch after swap readahead", true, "is drained")
+          .since(7, 3, false, "is not drained, so other CPUs cannot reclaim its pages")
           .from("swap_cluster_readahead 7.2.12, 7.3.4 [V]");
 
   public static final KernelRule<Integer> MIN_FREE_CAP_KIB =
@@ -328,7 +334,7 @@ public final class KernelRule<V> {
           .from("mm/page_alloc.c 5.8 [V]");
 
   public static final KernelRule<Boolean> WATERMARKS_SCALE =
-      rule("low and high watermark", false, "min and a quarter, min and a half")
+      rule("low and high watermarks", false, "1.25 and 1.5 times min")
           .since(4, 6, true, "at least watermark_scale_factor apart")
           .from("__setup_per_zone_wmarks, patch of March 2016, 5.8 [V]; in 4.6 [R]");
 
@@ -342,20 +348,20 @@ public final class KernelRule<V> {
 
   /** A share of what was deferred is added, and at most twice what is freeable is deferred. */
   public static final KernelRule<Boolean> SHRINKER_DEFERS_BY_PRIORITY =
-      rule("work that a shrinker put off", false, "all of it is added")
-          .since(5, 13, true, "a share is added, by priority")
+      rule("deferred shrinker work", false, "is added in full")
+          .since(5, 13, true, "is added in part, by priority")
           .from("do_shrink_slab 5.8 [V]; since 5.13 [M]");
 
   // --- zswap and devices ---
 
   public static final KernelRule<Integer> PLUG_REQUESTS =
-      rule("requests of a plug", 16)
+      rule("requests per block plug", 16)
           .since(5, 16, 32)
           .from("BLK_MAX_REQUEST_COUNT [V]; 32 since 5.16 [M]");
 
   public static final KernelRule<Boolean> ZERO_MAP =
-      rule("page of zeros", false, "is written as any other")
-          .since(6, 12, true, "takes a slot, and is neither written nor compressed")
+      rule("zero-filled page", false, "is written like any other")
+          .since(6, 12, true, "takes a slot, but is neither written nor compressed")
           .from("swap_writeout, swap_read_folio 6.12.0, 7.3.4 [V]");
 
   public static final KernelRule<Boolean> ZSWAP =
@@ -364,23 +370,23 @@ public final class KernelRule<V> {
           .from("the kernel's documentation [V]");
 
   public static final KernelRule<Boolean> ZBUD =
-      rule("zbud", true, "if chosen").since(6, 15, false, "none").from("mm/Kconfig 6.12, 6.15 [V]");
+      rule("zbud", true, "available").since(6, 15, false, "none").from("mm/Kconfig 6.12, 6.15 [V]");
 
   public static final KernelRule<ZswapSpec.ZpoolKind> ZSWAP_ZPOOL =
-      rule("pool of zswap", ZswapSpec.ZpoolKind.ZBUD, ZswapSpec.ZpoolKind.ZBUD.word())
+      rule("default zswap allocator", ZswapSpec.ZpoolKind.ZBUD, ZswapSpec.ZpoolKind.ZBUD.word())
           .since(6, 8, ZswapSpec.ZpoolKind.ZSMALLOC, ZswapSpec.ZpoolKind.ZSMALLOC.word())
           .from("mm/Kconfig 5.7, 6.1, 6.8, 6.12 [V]");
 
   public static final KernelRule<Boolean> ZSWAP_KNOWS_SAME_FILLED =
-      rule("same-filled page in zswap", false, "is compressed as any other")
-          .since(4, 16, true, "takes no room in the pool")
-          .since(6, 12, false, "is compressed as any other")
+      rule("same-filled page in zswap", false, "is compressed like any other")
+          .since(4, 16, true, "uses no pool memory")
+          .since(6, 12, false, "is compressed like any other")
           .from("zswap_store 5.7, 6.8, 6.12 [V]; since 4.16 [M]");
 
   public static final KernelRule<Boolean> ZSWAP_LOADS_EXCLUSIVELY =
-      rule("zswap load", false, "leaves the entry")
-          .since(6, 5, false, "leaves the entry, the youngest from now on")
-          .since(6, 9, true, "gives the entry up")
+      rule("zswap load", false, "keeps the entry")
+          .since(6, 5, false, "keeps the entry and makes it the youngest")
+          .since(6, 9, true, "removes the entry")
           .from("zswap_load, mm/Kconfig 6.8.1, zswap_load 6.9, 6.12 [V]; since 6.5 [M]");
 
   public static final KernelRule<Boolean> ZSWAP_SHRINKER =
@@ -390,7 +396,7 @@ public final class KernelRule<V> {
 
   public static final KernelRule<ZswapSpec.Protection> ZSWAP_PROTECTION =
       rule(
-              "zswap's entries are protected by",
+              "protection from the zswap shrinker",
               ZswapSpec.Protection.COUNTER,
               ZswapSpec.Protection.COUNTER.word())
           .since(
@@ -401,39 +407,39 @@ public final class KernelRule<V> {
           .from("mm/zswap.c 6.8, 6.12 [V]");
 
   public static final KernelRule<Boolean> ZSWAP_STORES_EVICT =
-      rule("store that meets a full zswap", true, "writes back the oldest page of zbud itself")
-          .since(5, 6, false, "is refused until the pool has shrunk to a threshold")
-          .from("zswap_frontswap_store 3.14, 4.14, 5.7 [V]; since 5.6 by the tag of a fix [R]");
+      rule("store into a full zswap pool", true, "writes back the oldest zbud page itself")
+          .since(5, 6, false, "is rejected until the pool has shrunk to a threshold")
+          .from("zswap_frontswap_store 3.14, 4.14, 5.7 [V]; since 5.6 from a Fixes tag [R]");
 
   /** It opens again below its threshold. */
   public static final KernelRule<Boolean> ZSWAP_FULL_AT_LIMIT =
-      rule("zswap refuses", false, "beyond its limit")
+      rule("zswap rejects stores", false, "above its limit")
           .since(6, 10, true, "at its limit")
           .from("zswap_check_limits 6.12 [V]; since 6.10 [M]");
 
   public static final KernelRule<Boolean> ZSWAP_SHRINKS_TO_THRESHOLD =
-      rule("full zswap writes back", false, "a page for each store, of zbud alone")
-          .since(6, 5, true, "to its threshold")
+      rule("full zswap pool writes back", false, "one page per store, with zbud only")
+          .since(6, 5, true, "down to its threshold")
           .from("shrink_worker 6.7 [V], recordings of 6.1; since 6.5 [M]");
 
   /** A step is a walk for a store that meets its group's limit, or one of a full pool's worker. */
   public static final KernelRule<Integer> ZSWAP_WALK =
-      rule("entries that a step of zswap's writeback looks at", 1)
+      rule("entries scanned per zswap writeback step", 1)
           .since(7, 3, 32)
           .from("shrink_memcg 7.1.5, 7.3.4 [V]");
 
   public static final KernelRule<Boolean> ZSWAP_KEEPS_INCOMPRESSIBLE =
-      rule("incompressible page in zswap", false, "is refused")
-          .since(6, 18, true, "is stored as it is, if its group may write back")
+      rule("incompressible page in zswap", false, "is rejected")
+          .since(6, 18, true, "is stored uncompressed if its cgroup may write back")
           .from("zswap_compress 6.15.4, 6.18.4 [V]");
 
   public static final KernelRule<Boolean> ZSWAP_IS_CHARGED =
-      rule("zswap is charged to groups", false, "no")
+      rule("zswap is charged to cgroups", false, "no")
           .since(5, 19, true, "yes")
           .from("mm/zswap.c [M], recordings of 6.1");
 
   public static final KernelRule<Integer> ZSMALLOC_CHAIN =
-      rule("most pages of a block of zsmalloc", 4)
+      rule("maximum pages per zsmalloc zspage", 4)
           .since(6, 3, 8)
           .from("CONFIG_ZSMALLOC_CHAIN_SIZE [M]; pools recorded from 6.1, 6.12");
 

@@ -19,7 +19,7 @@ class KernelNotesTest {
     "6.1, machine.hugepages.64kB=on, machine.hugepages has no effect",
     "3.6, zswap.enabled=Y, has no zswap",
     "6.15, zswap.zpool=zbud, has no zbud",
-    "6.10, seed=1, 6.10 is taken for 6.8"
+    "6.10, seed=1, 6.10 is emulated as 6.8"
   })
   void whatItLacksIsSaidInOneLine(String kernel, String setting, String said) {
     assertThat(notes(kernel, setting)).singleElement().asString().contains(said);

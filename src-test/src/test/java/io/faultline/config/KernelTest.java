@@ -175,13 +175,13 @@ class KernelTest {
   void whatAReleaseIsTakenForIsSaidWithTheRulesThatItHasOtherwise() {
     assertThat(Kernel.taken("6.1")).isEmpty();
     assertThat(Kernel.taken("5.4").orElseThrow())
-        .endsWith("but for pages that global reclaim weighs; store that meets a full zswap");
+        .endsWith("differs in: scan balance in global reclaim; store into a full zswap pool");
     assertThat(Kernel.taken("5.15").orElseThrow())
-        .startsWith("kernel 5.15 is taken for 6.1, which has the same rules but for ")
-        .contains("requests of a plug")
+        .startsWith("kernel 5.15 is emulated as 6.1, which differs in: ")
+        .contains("requests per block plug")
         .doesNotContain("new anonymous page");
     assertThat(Kernel.taken("7.4"))
-        .contains("kernel 7.4 is taken for 7.3, the newest whose rules are known");
+        .contains("kernel 7.4 is emulated as 7.3, the newest version that Faultline knows");
   }
 
   @Test
@@ -189,15 +189,15 @@ class KernelTest {
     assertThatThrownBy(() -> Kernel.named("2.6"))
         .isInstanceOf(ConfigError.class)
         .hasMessage(
-            "no kernel generation is called 2.6\n"
-                + "the kernel generations are 3.6, 3.14, 4.14, 5.6, 5.8, 6.1, 6.8, 6.12, 6.15,"
+            "unknown kernel version 2.6\n"
+                + "the emulated kernel versions are 3.6, 3.14, 4.14, 5.6, 5.8, 6.1, 6.8, 6.12, 6.15,"
                 + " 6.18, 6.19, 7.0, 7.1, 7.2, 7.3");
   }
 
   @Test
   void noReleaseAtAllIsSaidToBeMissing() {
     assertThatThrownBy(() -> Kernel.named(""))
-        .hasMessageStartingWith("the kernel's release is missing");
+        .hasMessageStartingWith("the kernel version is missing");
   }
 
   private static void changesOnceIn(Kernel first, Function<Kernel, Boolean> rule) {

@@ -383,7 +383,7 @@ class RunCommandTest {
     assertThat(typed.out())
         .containsPattern(
             "(?m)^ swapoff for each page +reads ahead without lookup \\(vanilla-5\\.6\\) +unuse_pte_range")
-        .containsPattern("(?m)^ slots of a cluster +512 +");
+        .containsPattern("(?m)^ slots per cluster +512 +");
   }
 
   private static ObjectNode summary(Path directory) throws IOException {
