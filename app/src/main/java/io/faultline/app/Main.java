@@ -6,6 +6,7 @@ import io.faultline.app.catalogue.ExplainTermCommand;
 import io.faultline.app.catalogue.ListCommand;
 import io.faultline.app.catalogue.ShowCommand;
 import io.faultline.app.console.Failures;
+import io.faultline.app.console.Help;
 import io.faultline.app.console.OwnClasses;
 import io.faultline.app.console.StandardOutput;
 import io.faultline.app.console.Verbosity;
@@ -20,6 +21,7 @@ import io.faultline.app.recorded.ValidateCommand;
 import io.faultline.app.reproduce.CalibrateCommand;
 import io.faultline.app.reproduce.ReproduceCommand;
 import io.faultline.app.run.RunCommand;
+import io.faultline.app.run.TraceCommand;
 import io.faultline.app.serve.ServeCommand;
 import io.faultline.app.sweeps.NodeCommand;
 import io.faultline.app.sweeps.SweepCommand;
@@ -46,34 +48,44 @@ import picocli.CommandLine.UnmatchedArgumentException;
 /** The program: dispatches what was typed to a command. */
 @Command(
     name = "faultline",
-    description = "Emulates the Linux swap subsystem with actors in virtual time.",
+    description = "Emulate the Linux swap subsystem in virtual time.",
     scope = ScopeType.INHERIT,
     mixinStandardHelpOptions = true,
     versionProvider = Version.class)
 public final class Main implements Callable<Integer> {
 
-  private static final List<Class<?>> COMMANDS =
+  /** Every command, under the heading that {@code --help} gives it. */
+  private static final List<Help.Group> GROUPS =
       List.of(
-          RunCommand.class,
-          AdviseCommand.class,
-          ServeCommand.class,
-          ListCommand.class,
-          ShowCommand.class,
-          ValidateCommand.class,
-          CompareCommand.class,
-          CurveCommand.class,
-          SearchCommand.class,
-          SweepCommand.class,
-          SweepStatusCommand.class,
-          SweepReportCommand.class,
-          NodeCommand.class,
-          ReproduceCommand.class,
-          CalibrateCommand.class,
-          FitDeviceCommand.class,
-          ExplainCommand.class,
-          ExplainTermCommand.class,
-          DiffCommand.class,
-          BenchCommand.class);
+          new Help.Group(
+              "Run experiments",
+              List.of(RunCommand.class, ServeCommand.class, ListCommand.class, ShowCommand.class)),
+          new Help.Group(
+              "Tune a machine or a program",
+              List.of(AdviseCommand.class, TraceCommand.class, FitDeviceCommand.class)),
+          new Help.Group(
+              "Compare settings",
+              List.of(CompareCommand.class, CurveCommand.class, SearchCommand.class)),
+          new Help.Group(
+              "Run parameter sweeps",
+              List.of(
+                  SweepCommand.class,
+                  SweepStatusCommand.class,
+                  SweepReportCommand.class,
+                  NodeCommand.class)),
+          new Help.Group(
+              "Understand a result",
+              List.of(ExplainCommand.class, DiffCommand.class, ExplainTermCommand.class)),
+          new Help.Group(
+              "Check the emulator",
+              List.of(
+                  ValidateCommand.class,
+                  ReproduceCommand.class,
+                  CalibrateCommand.class,
+                  BenchCommand.class)));
+
+  private static final List<Class<?>> COMMANDS =
+      GROUPS.stream().flatMap(group -> group.commands().stream()).toList();
 
   @SuppressWarnings("UnusedVariable") // picocli finds the options in it
   @Mixin
@@ -117,6 +129,8 @@ public final class Main implements Callable<Integer> {
   private static CommandLine commandLine(List<Class<?>> commands) {
     CommandLine program = new CommandLine(new Main());
     commands.forEach(program::addSubcommand);
+    Help.complete(program, GROUPS);
+    TraceCommand.passOptionsToProgram(program);
     return program
         .setExecutionStrategy(
             parsed -> {
@@ -137,11 +151,11 @@ public final class Main implements Callable<Integer> {
   private static long whole(String typed, long most) {
     if (!typed.strip().matches("[+-]?[0-9]+")) {
       throw new TypeConversionException(
-          "it is a whole number in digits alone such as 1000, not " + typed);
+          "expected a whole number without separators, such as 1000, but got " + typed);
     }
     BigInteger number = new BigInteger(typed.strip());
     if (number.abs().compareTo(BigInteger.valueOf(most)) > 0) {
-      throw new TypeConversionException("it is at most " + most + ", not " + typed);
+      throw new TypeConversionException("expected at most " + most + ", but got " + typed);
     }
     return number.longValue();
   }
@@ -164,7 +178,7 @@ public final class Main implements Callable<Integer> {
       if (StandardOutput.isPiped()) {
         return StandardOutput.READER_HAS_LEFT;
       }
-      commandLine.getErr().println("faultline: standard output cannot be written to");
+      commandLine.getErr().println("faultline: cannot write to standard output");
       commandLine.getErr().flush();
       return CommandLine.ExitCode.SOFTWARE;
     }
@@ -195,8 +209,8 @@ public final class Main implements Callable<Integer> {
         e instanceof UnmatchedArgumentException unmatched ? unmatched.getSuggestions() : List.of();
     err.println(
         near.isEmpty()
-            ? "see " + command + " --help"
-            : "did you mean " + String.join(" or ", near) + "? see " + command + " --help");
+            ? "See '" + command + " --help'."
+            : "Did you mean " + String.join(" or ", near) + "? See '" + command + " --help'.");
     err.flush();
     return CommandLine.ExitCode.USAGE;
   }

@@ -119,8 +119,9 @@ class FormatsTest {
 
     assertThat(type("run RELEASED/small.conf --events OUT/events.jsonl").exitCode()).isZero();
 
-    assertThat(type("explain " + stored + " --task p.rnd").out()).startsWith("p.rnd decided 10 ");
-    assertThat(type("diff " + stored + " " + today).out()).matches("(?s)after [1-9].*");
+    assertThat(type("explain " + stored + " --task p.rnd").out()).startsWith("p.rnd made 10 ");
+    assertThat(type("diff " + stored + " " + today).out())
+        .matches("(?s)The runs differ after [1-9].*");
     Shape now = Shape.of(today);
     assertThat(now.names()).contains("hit", "decision");
     assertThat(Shape.of(stored).missingFrom(now))

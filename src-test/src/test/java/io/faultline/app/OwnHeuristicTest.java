@@ -73,7 +73,7 @@ class OwnHeuristicTest {
         .allMatch(line -> line.endsWith(" accesses") || line.endsWith(" left"));
     assertThat(run.exitCode()).isZero();
     assertThat(run.out())
-        .contains("Readahead by algorithm, scope and placement: example.Doubling, process, slots.")
+        .contains("Readahead algorithm, scope and placement: example.Doubling, process, slots.")
         .containsPattern("p1\\.seq \\(sequential\\) chose a window of 8 pages in 9[0-9.]+ %");
   }
 

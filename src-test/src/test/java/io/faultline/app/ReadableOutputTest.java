@@ -93,8 +93,8 @@ class ReadableOutputTest {
     String all = printed(0, run, "--all");
 
     assertThat(brief)
-        .contains("8 tasks p-*.seq (sequential) chose", "invariants hold.")
-        .doesNotContain(" holds ");
+        .contains("8 tasks p-*.seq (sequential) chose", "invariant checks passed.")
+        .doesNotContain("\n passed ");
     assertThat(brief.lines().filter(line -> line.contains("  sequential  "))).hasSize(3);
     assertThat(all.lines().filter(line -> line.contains("  sequential  "))).hasSize(8);
   }

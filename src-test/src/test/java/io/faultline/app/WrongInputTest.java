@@ -103,9 +103,10 @@ class WrongInputTest {
   @Test
   void aNumberWithSeparatorsIsAnsweredWithHowOneIsWritten() {
     assertThat(typed("run", "mixed", "--seed", "1,000").err())
-        .contains("'--seed': it is a whole number in digits alone such as 1000, not 1,000");
+        .contains(
+            "'--seed': expected a whole number without separators, such as 1000, but got 1,000");
     assertThat(typed("compare", "mixed", "--seeds", "3000000000").err())
-        .contains("it is at most 2147483647");
+        .contains("expected at most 2147483647");
   }
 
   @Test

@@ -299,6 +299,9 @@ public final class Machine {
           state.noteDecisions(decisions);
         }
         measurement.begin(runtime.now(), runtime.deliveries());
+        if (eventLog != null) {
+          eventLog.measuring(runtime.now());
+        }
         if (!turns.isEmpty()) {
           cpus.tell(new CpusMessage.TakeTurns());
         }

@@ -63,6 +63,12 @@ public final class EventLog implements DeliveryListener {
     end();
   }
 
+  /** Marks the start of the measured phase, from which results count their times. */
+  public synchronized void measuring(long nanos) {
+    begin(nanos, "machine", "measuring");
+    end();
+  }
+
   /** What hears of one counter. */
   public LedgerListener counter(String actor, LedgerRows rows) {
     return new LedgerListener() {

@@ -16,13 +16,19 @@ import picocli.CommandLine.Spec;
 /** Explains a word of the output. */
 @Command(
     name = "explain-term",
-    description = "Explains a word that the output uses, such as readahead-window or pswpin.",
-    footer = {"", "Ends with 0, with 2 if the input is wrong."})
+    description = {
+      "Look up a term in the glossary.",
+      "",
+      "The glossary defines the terms, table headings and counters in Faultline's output."
+    },
+    footerHeading = "%nExamples:%n",
+    footer = {"  faultline explain-term readahead window", "  faultline explain-term pswpin"})
 public final class ExplainTermCommand implements Callable<Integer> {
 
   @Parameters(
-      paramLabel = "WORD",
-      description = "In any letter case, with spaces, hyphens or underscores. Default: all words.")
+      paramLabel = "TERM",
+      description =
+          "The term. Case, spaces, hyphens and underscores are ignored. Default: all terms.")
   private List<String> words = new ArrayList<>();
 
   @Spec private @Nullable CommandSpec spec;

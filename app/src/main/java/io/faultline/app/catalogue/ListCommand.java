@@ -19,11 +19,13 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "list",
     description = {
-      "Lists the questions and the presets that come with the program, the reproductions, the"
-          + " published measurements that it is held against, and the curves and the"
-          + " sweeps."
+      "List the bundled presets, scenarios and sweeps.",
+      "",
+      "Also lists the bundled curves and the published benchmarks that Faultline can"
+          + " reproduce. Use 'faultline show NAME' to print a definition."
     },
-    footer = {"", "Ends with 0, with 2 if the input is wrong."})
+    footerHeading = "%nExamples:%n",
+    footer = "  faultline list")
 public final class ListCommand implements Callable<Integer> {
 
   @Spec private @Nullable CommandSpec spec;
@@ -49,9 +51,9 @@ public final class ListCommand implements Callable<Integer> {
       sweeps.row(name, SweepPresets.description(name));
     }
     PrintWriter out = Objects.requireNonNull(spec).commandLine().getOut();
-    out.print("Questions, for faultline advise:\n" + questions.render());
+    out.print("Scenarios, for faultline advise:\n" + questions.render());
     out.print("\nPresets, for faultline run:\n" + table.render());
-    out.print("\nPublished, for faultline reproduce:\n" + published.render());
+    out.print("\nPublished benchmarks, for faultline reproduce:\n" + published.render());
     out.print("\nCurves, for faultline curve:\n" + curves.render());
     out.print("\nSweeps, for faultline sweep:\n" + sweeps.render());
     return CommandLine.ExitCode.OK;

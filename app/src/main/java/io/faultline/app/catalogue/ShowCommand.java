@@ -21,18 +21,28 @@ import picocli.CommandLine.Spec;
 /** Shows an experiment or a kernel generation as text. */
 @Command(
     name = "show",
-    description =
-        "Shows a preset as it is written, or any experiment with every key resolved; kernel:5.6"
-            + " shows the rules of that kernel generation, random-share that curve,"
-            + " page-cluster-sweep that sweep, reference every key with its default and meaning.",
-    footer = {"", "Ends with 0, with 2 if the input is wrong."})
+    description = {
+      "Print a preset, curve or sweep definition.",
+      "",
+      "'show reference' lists every configuration key with its default and meaning."
+          + " 'show kernel:5.6' lists what is emulated for that kernel version. For a"
+          + " trace, it prints the experiment that 'run' would use."
+    },
+    footerHeading = "%nExamples:%n",
+    footer = {
+      "  faultline show mixed > mine.conf",
+      "  faultline show reference",
+      "  faultline show kernel:6.12"
+    })
 public final class ShowCommand implements Callable<Integer> {
 
   @Mixin private final ExperimentChoice choice = new ExperimentChoice();
 
   @Option(
       names = "--resolved",
-      description = "Every key with its value and no comments; also what a file or --set shows.")
+      description =
+          "Print every key with its final value, without comments. Implied for an"
+              + " experiment file and by --set.")
   private boolean resolved;
 
   @Spec private @Nullable CommandSpec spec;
@@ -58,12 +68,14 @@ public final class ShowCommand implements Callable<Integer> {
 
   private static String rules(Kernel kernel) {
     TextTable table =
-        new TextTable().left("rules of kernel " + kernel.release()).left("").left("source");
+        new TextTable().left("behaviour of kernel " + kernel.release()).left("").left("source");
     for (KernelRule<?> rule : KernelRule.all()) {
       table.row(rule.name(), rule.words(kernel), rule.source());
     }
     return table.render()
-        + Terminal.here().wrap("\n[V] read there, [M] known and not read again, [R] inferred\n");
+        + Terminal.here()
+            .wrap(
+                "\n[V] verified in that source, [M] from memory and not verified, [R] inferred\n");
   }
 
   private String experiment() {

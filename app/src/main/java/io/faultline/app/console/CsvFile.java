@@ -141,12 +141,12 @@ public final class CsvFile {
     if (missing.size() == columns.size()) {
       throw new ConfigError(
           path
-              + ": its first line names none of the columns "
+              + ": the first line must be the header, but it has none of the expected columns ("
               + String.join(", ", columns.subList(0, Math.min(4, columns.size())))
-              + " and so on; the names stand above the rows, and nothing above them");
+              + ", ...)");
     }
     if (!missing.isEmpty()) {
-      throw new ConfigError(path + " lacks the column " + String.join(", ", missing));
+      throw new ConfigError(path + " is missing the column " + String.join(", ", missing));
     }
   }
 
@@ -156,7 +156,13 @@ public final class CsvFile {
     boolean more = line.stream().skip(columns).anyMatch(cell -> !cell.isBlank());
     if (line.size() < columns || more) {
       throw new ConfigError(
-          path + ":" + number + ": has " + line.size() + " cells, its header has " + columns);
+          path
+              + ":"
+              + number
+              + ": the row has "
+              + line.size()
+              + " cells, but the header has "
+              + columns);
     }
     return new Row(path, number, line);
   }
@@ -178,7 +184,8 @@ public final class CsvFile {
     public long number(String column) {
       String text = withoutPoint(text(column));
       if (text.matches("[0-9][.,][0-9]+E\\+[0-9]{1,2}")) {
-        throw wrong(column, "a whole number with all its digits, which a spreadsheet cut off");
+        throw wrong(
+            column, "a whole number with all its digits (a spreadsheet may have rounded it)");
       }
       if (!text.matches("[0-9]{1,15}")) {
         throw wrong(column, "a whole number of at most 15 digits");
@@ -232,7 +239,7 @@ public final class CsvFile {
     /** Says that a cell is not what it should be. */
     public ConfigError wrong(String column, String right) {
       return new ConfigError(
-          path + ":" + line + ": " + column + " is " + right + ", not '" + text(column) + "'");
+          path + ":" + line + ": " + column + " must be " + right + ", not '" + text(column) + "'");
     }
   }
 }

@@ -32,28 +32,28 @@ public final class ExperimentChoice {
   @Parameters(
       paramLabel = "PRESET|FILE",
       description =
-          "Name of a preset, a file in HOCON, or a trace of a program; - is a trace on standard"
-              + " input.")
+          "A preset name, an experiment file (HOCON) or a program trace. Use - to read a"
+              + " trace from standard input.")
   private String experiment = "";
 
   @Option(
       names = "--set",
       paramLabel = "KEY=VALUE",
-      description = "Override a key, for instance machine.page-cluster=5. May be repeated.")
+      description = "Override a configuration key, for example vm.page-cluster=5. May be repeated.")
   private List<String> settings = new ArrayList<>();
 
   @Option(
       names = MEMORY,
       paramLabel = "SIZE|PERCENT",
       description =
-          "Of a trace: how much memory its program may have, such as 256MiB, or 75%% of what it uses"
-              + " at most. Default: 50%%.")
+          "For a trace: the program's memory limit, as a size (256MiB) or a share of its"
+              + " peak usage (75%%). Default: 50%%.")
   private @Nullable String memory;
 
   @Option(
       names = FROM,
       paramLabel = "FORMAT",
-      description = "Of a trace: its format, where its content does not tell.")
+      description = "For a trace: the file format, if it cannot be detected. See docs/traces.md.")
   private @Nullable String format;
 
   @Spec(Spec.Target.MIXEE)
@@ -99,10 +99,12 @@ public final class ExperimentChoice {
     if (memory != null || format != null) {
       throw new ConfigError(
           (memory == null ? FROM : MEMORY)
-              + " is for traces, and "
+              + " applies only to traces, and "
               + Failures.oneLine(named)
-              + " is none"
-              + (memory == null ? "" : "; --set groups.NAME.memory-max=... limits a group"));
+              + " is not a trace"
+              + (memory == null
+                  ? ""
+                  : ". To limit a cgroup, use --set groups.NAME.memory-max=SIZE."));
     }
     return Optional.empty();
   }
@@ -115,7 +117,9 @@ public final class ExperimentChoice {
   public void refuseMemory() {
     if (memory != null) {
       throw new ConfigError(
-          MEMORY + ": a curve over memory has all limits; leave it out, or say --x");
+          MEMORY
+              + " cannot be used here, because this curve varies the memory limit. Remove it,"
+              + " or choose another axis with --x.");
     }
   }
 
@@ -147,11 +151,11 @@ public final class ExperimentChoice {
    */
   public void refuseOverrides() {
     if (!settings.isEmpty()) {
-      throw new ConfigError(experiment + " is no experiment, and --set sets a key of one");
+      throw new ConfigError(experiment + " is not an experiment, so --set does not apply");
     }
     if (memory != null || format != null) {
       throw new ConfigError(
-          experiment + " is no trace, which " + MEMORY + " and " + FROM + " need");
+          experiment + " is not a trace, so " + MEMORY + " and " + FROM + " do not apply");
     }
   }
 

@@ -55,7 +55,8 @@ public final class Failures {
   public static String describe(Throwable failure) {
     Throwable root = root(failure);
     if (root instanceof OutOfMemoryError) {
-      return "the heap is too small for this machine: give the JVM more with FAULTLINE_JAVA_OPTS=-Xmx...";
+      return "the Java heap is too small for this experiment. Raise it, for example with"
+          + " FAULTLINE_JAVA_OPTS=-Xmx8g.";
     }
     if (root instanceof OutOfMemory) {
       return oneLine(root.getMessage()); // which actor found out does not matter
@@ -88,11 +89,11 @@ public final class Failures {
     } else if (Files.isDirectory(path)) {
       why = "it is a directory";
     } else if (!Files.isReadable(path)) {
-      why = "no permission";
+      why = "permission denied";
     } else if (e instanceof CharacterCodingException) {
       why = "it is not text in UTF-8";
     } else if (e instanceof EOFException) {
-      why = "it ends too early";
+      why = "it is truncated";
     }
     return new ConfigError("cannot read " + path + ": " + oneLine(why), failure);
   }

@@ -4,11 +4,15 @@ import java.io.File;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.ScopeType;
 import picocli.CommandLine.Spec;
 
@@ -20,15 +24,17 @@ import picocli.CommandLine.Spec;
  */
 public final class OwnClasses {
 
+  private static final String OPTION = "--class-path";
+
   @Spec private @Nullable CommandSpec spec;
 
   @Option(
-      names = {"-cp", "--class-path"},
+      names = {"-cp", OPTION},
       scope = ScopeType.INHERIT,
       paramLabel = "PATH",
       description =
-          "Jars and directories with classes of your own, separated by colons. Default: the variable"
-              + " FAULTLINE_CLASSPATH.")
+          "Load your own classes from these jars and directories, separated by colons."
+              + " Default: $FAULTLINE_CLASSPATH.")
   @SuppressWarnings("UnusedMethod") // picocli calls it
   void check(String path) {
     Set<String> present =
@@ -39,11 +45,24 @@ public final class OwnClasses {
       if (!entry.isEmpty() && !pattern && !present.contains(entry)) {
         throw new ParameterException(
             Objects.requireNonNull(spec).commandLine(),
-            "--class-path is an option of the launcher ./faultline, and "
-                + entry
-                + " is not on the"
-                + " class path: give java itself -cp");
+            entry
+                + " is not on the class path. Only the faultline launcher handles --class-path."
+                + " If you start java yourself, use its -cp option.");
       }
     }
+  }
+
+  /** The user's class path: from the option, before or after the command, or the environment. */
+  public static Optional<String> inUse(ParseResult command) {
+    for (CommandLine level = command.commandSpec().commandLine();
+        level != null;
+        level = level.getParent()) {
+      OptionSpec option = level.getParseResult().matchedOption(OPTION);
+      if (option != null) {
+        return Optional.of(String.join(File.pathSeparator, option.originalStringValues()));
+      }
+    }
+    return Optional.ofNullable(System.getenv("FAULTLINE_CLASSPATH"))
+        .filter(path -> !path.isEmpty());
   }
 }

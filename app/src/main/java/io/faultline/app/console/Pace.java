@@ -52,7 +52,7 @@ final class Pace {
     return done
         + ", "
         + Figures.rate(count - before, elapsedNanos)
-        + " a second, "
+        + " per second, "
         + Figures.duration(Math.max(0, total - count) / rate)
         + " left";
   }

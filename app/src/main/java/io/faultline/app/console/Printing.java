@@ -13,7 +13,7 @@ public final class Printing {
   @Option(
       names = "--format",
       paramLabel = "FORMAT",
-      description = "What to print: ${COMPLETION-CANDIDATES}. Default: ${DEFAULT-VALUE}.")
+      description = "Output format: ${COMPLETION-CANDIDATES}. Default: ${DEFAULT-VALUE}.")
   private Format format = Format.TABLE;
 
   @Spec(Spec.Target.MIXEE)

@@ -59,17 +59,21 @@ public final class ResultDirectory {
       }
       if (read.stream().anyMatch(input -> isSame(input, file))) {
         throw new ConfigError(
-            "--out " + name + " would replace " + file + ", which is read: name another directory");
+            "--out "
+                + name
+                + " would replace "
+                + file
+                + ", which is an input of this command. Choose another directory.");
       }
       if (!kind.mayReplace(file)) {
-        throw new ConfigError("--out " + name + notOurs(file) + ": name another directory");
+        throw new ConfigError("--out " + name + notOurs(file) + ". Choose another directory.");
       }
     }
     return new ResultDirectory(plain.directory, plain.parent, kind);
   }
 
   private static String notOurs(Path file) {
-    return " would replace " + file + ", which Faultline did not write, or which was edited since";
+    return " would replace " + file + ", which Faultline did not write or which has been edited";
   }
 
   private List<Path> namesakes(ResultFiles files) {
@@ -114,15 +118,16 @@ public final class ResultDirectory {
     while (!Files.exists(existing)) {
       Path above = existing.getParent();
       if (above == null) {
-        throw new UnwritableOutput("cannot write to " + name + ": there is no such place");
+        throw new UnwritableOutput("cannot write to " + name + ": no such directory");
       }
       existing = above;
     }
     if (!Files.isDirectory(existing)) {
-      throw new UnwritableOutput("cannot write to " + name + ": " + existing + " is no directory");
+      throw new UnwritableOutput(
+          "cannot write to " + name + ": " + existing + " is not a directory");
     }
     if (!Files.isWritable(existing)) {
-      throw new UnwritableOutput("cannot write to " + name + ": no permission");
+      throw new UnwritableOutput("cannot write to " + name + ": permission denied");
     }
     Path parent = directory.getParent();
     return new ResultDirectory(directory, parent == null ? directory : parent, null);
@@ -131,12 +136,12 @@ public final class ResultDirectory {
   /** A path that the user typed. */
   public static Path path(String name) {
     if (name.isBlank()) {
-      throw new ConfigError("an empty text is no name for a file"); // it would be where we are
+      throw new ConfigError("the file name is empty"); // it would be where we are
     }
     try {
       return Path.of(name).toAbsolutePath().normalize();
     } catch (InvalidPathException e) {
-      throw new ConfigError(name + " is no name for a file", e);
+      throw new ConfigError(name + " is not a valid file name", e);
     }
   }
 
@@ -181,7 +186,7 @@ public final class ResultDirectory {
           && Files.exists(file)
           && !holds(file, written.getValue())
           && !kind.mayReplace(file)) {
-        throw new UnwritableOutput("nothing is written: it" + notOurs(file));
+        throw new UnwritableOutput("nothing was written, because the result" + notOurs(file));
       }
     }
   }
@@ -210,9 +215,7 @@ public final class ResultDirectory {
           option
               + " would replace "
               + file
-              + ", which is none that "
-              + option
-              + " of this command wrote: name another file");
+              + ", which is not an earlier output of this command. Choose another file.");
     }
   }
 
@@ -228,7 +231,7 @@ public final class ResultDirectory {
     }
     if (isSpecial(file)) {
       if (!Files.isWritable(file)) {
-        throw new UnwritableOutput("cannot write to " + file + ": no permission");
+        throw new UnwritableOutput("cannot write to " + file + ": permission denied");
       }
       return;
     }
@@ -278,9 +281,9 @@ public final class ResultDirectory {
   public static UnwritableOutput unwritable(Path target, IOException e) {
     String why =
         e instanceof AccessDeniedException
-            ? "no permission"
+            ? "permission denied"
             : e instanceof NoSuchFileException
-                ? "there is no such place"
+                ? "no such directory"
                 : e instanceof FileSystemException system && system.getReason() != null
                     ? system.getReason()
                     : String.valueOf(e.getMessage());

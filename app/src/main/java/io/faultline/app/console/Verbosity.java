@@ -18,7 +18,8 @@ public final class Verbosity {
   @Option(
       names = "-v",
       scope = ScopeType.INHERIT,
-      description = "Log the milestones of a run; -vv also every decision of the kernel.")
+      description =
+          "Log the phases of a run. Use -vv to also log every decision of the emulated kernel.")
   @SuppressWarnings("UnusedMethod") // picocli calls it
   void log(boolean[] times) {
     if (LoggerFactory.getLogger(PROJECT) instanceof Logger logger) {

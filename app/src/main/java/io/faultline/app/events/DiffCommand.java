@@ -17,12 +17,21 @@ import picocli.CommandLine.Spec;
 /** Names the first event in which two runs differ. */
 @Command(
     name = "diff",
-    description = "Names the first event in which two runs differ, and the last that they share.",
-    footer = {
+    description = {
+      "Find the first event in which two runs differ.",
       "",
-      "Ends with 0 if they are the same, with 1 if not, with 2 if an input cannot"
-          + " be read or is wrong."
-    })
+      "Compares two event logs from 'faultline run --events'. Prints the last common"
+          + " event and the first one that differs."
+    },
+    exitCodeListHeading = "%nExit codes:%n",
+    exitCodeList = {
+      "0:The runs are identical.",
+      "1:The runs differ.",
+      "2:An input is invalid or cannot be read.",
+      "130:Interrupted by Ctrl-C."
+    },
+    footerHeading = "%nExamples:%n",
+    footer = "  faultline diff before.jsonl after.jsonl")
 public final class DiffCommand implements Callable<Integer> {
 
   private static final int LONGEST = 1000;
@@ -34,10 +43,10 @@ public final class DiffCommand implements Callable<Integer> {
   @Parameters(
       index = "0",
       paramLabel = "A",
-      description = "Events of a run, or a directory with events.jsonl.")
+      description = "An event log, or a directory that contains events.jsonl.")
   private String first = "";
 
-  @Parameters(index = "1", paramLabel = "B", description = "The other's.")
+  @Parameters(index = "1", paramLabel = "B", description = "The event log to compare it with.")
   private String second = "";
 
   @Spec private @Nullable CommandSpec spec;
@@ -53,11 +62,11 @@ public final class DiffCommand implements Callable<Integer> {
         String inFirst = checked(EventsFile.line(a, first), first, same);
         String inSecond = checked(EventsFile.line(b, second), second, same);
         if (inFirst == null && inSecond == null) {
-          out.println("the same " + same + " events");
+          out.println("The runs are identical (" + same + " events).");
           return CommandLine.ExitCode.OK;
         }
         if (!Objects.equals(inFirst, inSecond)) {
-          out.println("after " + same + " events that are the same they differ in the next");
+          out.println("The runs differ after " + same + " identical events.");
           out.println("  both   " + shown(before));
           out.println("  first  " + shown(inFirst));
           out.println("  second " + shown(inSecond));
@@ -67,21 +76,21 @@ public final class DiffCommand implements Callable<Integer> {
         same++;
       }
     } catch (IOException e) {
-      throw new ConfigError("events cannot be read: " + e.getMessage(), e);
+      throw new ConfigError("cannot read the events: " + e.getMessage(), e);
     }
   }
 
   private static @Nullable String checked(@Nullable String line, String name, long before) {
     if (line != null && !line.startsWith("{\"ns\":")) {
       throw new ConfigError(
-          name + ": line " + (before + 1) + " is no event, as faultline run --events writes them");
+          name + ": line " + (before + 1) + " is not an event from 'faultline run --events'");
     }
     return line == null || before > 0 ? line : ORIGIN.matcher(line).replaceFirst("}");
   }
 
   private static String shown(@Nullable String line) {
     if (line == null) {
-      return "nothing: the beginning or the end";
+      return "(no event: start or end of the log)";
     }
     return line.length() <= LONGEST ? line : line.substring(0, LONGEST) + "...";
   }

@@ -152,9 +152,9 @@ public final class EventsFile {
       if (!Files.exists(path)) {
         throw new ConfigError(
             name
-                + ": there is no "
+                + ": the directory contains no "
                 + NAME
-                + " in it; it comes from faultline run ... --events "
+                + ". Create it with: faultline run ... --events "
                 + name
                 + "/"
                 + NAME);
@@ -167,7 +167,7 @@ public final class EventsFile {
       reader.mark(1);
       if (reader.read() < 0) {
         reader.close();
-        throw new ConfigError(name + ": is empty; no run leaves it without events");
+        throw new ConfigError(name + ": the event log is empty");
       }
       reader.reset();
       return reader;

@@ -22,44 +22,53 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "explain",
     description = {
-      "Tells the life of a task's windows: which hits, earned by whom, raised each or let it"
-          + " collapse.",
-      "Reads what faultline run --events wrote."
+      "Explain why a task's readahead window grew or shrank.",
+      "",
+      "Reads an event log from 'faultline run --events'. Times count from the start"
+          + " of the measured phase, as in report.html."
     },
     sortOptions = false,
-    footer = {"", "Ends with 0, with 2 if the input is wrong, with 130 if it was stopped."})
+    footerHeading = "%nExamples:%n",
+    footer = {
+      "  faultline run mixed --events mixed.jsonl",
+      "  faultline explain mixed.jsonl --task p1.seq"
+    })
 public final class ExplainCommand implements Callable<Integer> {
 
   @Parameters(
       paramLabel = "DIR|FILE",
-      description = "Events of a run, or a directory with events.jsonl.")
+      description = "An event log, or a directory that contains events.jsonl.")
   private String events = "";
 
   @Option(
       names = "--task",
-      paramLabel = "T",
+      paramLabel = "TASK",
       description =
-          "Whose windows: a task such as p1.seq, a swapoff or a build. Without it, those that there"
-              + " are are named.")
+          "The task (such as p1.seq), swapoff or build to explain. Omit it to see the"
+              + " available names.")
   private @Nullable String task;
 
-  @Option(names = "--all", description = "Tell every decision, not only episodes.")
+  @Option(names = "--all", description = "Print every readahead decision instead of a summary.")
   private boolean all;
 
   @Spec private @Nullable CommandSpec spec;
 
   private final ObjectMapper mapper = new ObjectMapper();
+  private WindowStory story = new WindowStory("");
+
+  /** When the measured phase began; null until the log has said so. */
+  private @Nullable Long originNanos;
 
   @Override
   public Integer call() {
-    WindowStory story = new WindowStory(Objects.requireNonNullElse(task, ""));
+    story = new WindowStory(Objects.requireNonNullElse(task, ""));
     try (BufferedReader reader = EventsFile.open(events)) {
       long number = 0;
       for (String line = EventsFile.line(reader, events);
           line != null;
           line = EventsFile.line(reader, events)) {
         number++;
-        read(story, line, number);
+        read(line, number);
       }
     } catch (IOException e) {
       throw new ConfigError(events + ": cannot be read: " + e.getMessage(), e);
@@ -67,33 +76,47 @@ public final class ExplainCommand implements Callable<Integer> {
     if (story.isEmpty()) {
       throw new ConfigError(
           (task == null
-                  ? "--task says whose windows are told"
-                  : "no window was decided for " + task)
-              + "; there are decisions for "
-              + (story.tasks().isEmpty() ? "nobody" : String.join(", ", story.tasks())));
+                  ? "choose a task with --task"
+                  : "there is no readahead decision for " + task)
+              + (story.tasks().isEmpty()
+                  ? ". No task in this log made one."
+                  : ". Available tasks: " + String.join(", ", story.tasks())));
     }
-    var out = Objects.requireNonNull(spec).commandLine().getOut();
+    CommandLine commandLine = Objects.requireNonNull(spec).commandLine();
+    if (originNanos == null) {
+      commandLine
+          .getErr()
+          .println(
+              "faultline: this log does not mark the start of the measured phase, so times"
+                  + " count from boot. Run the experiment again to get the times of report.html.");
+      commandLine.getErr().flush();
+    }
+    var out = commandLine.getOut();
     out.print(all ? story.all() : story.summary());
     out.flush();
     return CommandLine.ExitCode.OK;
   }
 
-  private void read(WindowStory story, String line, long number) {
+  private void read(String line, long number) {
     if (!line.startsWith("{\"ns\":")) {
       throw new ConfigError(broken(number));
     }
     boolean decision = line.contains("\"event\":\"decision\"");
-    if (!decision && !line.contains("\"event\":\"hit\"")) {
+    boolean measuring = line.contains("\"event\":\"measuring\"");
+    if (!decision && !measuring && !line.contains("\"event\":\"hit\"")) {
       return;
     }
     try {
       JsonNode event = mapper.readTree(line);
-      if (decision) {
+      if (measuring) { // the report leaves out the setup phase, too
+        originNanos = event.path("ns").asLong();
+        story = new WindowStory(Objects.requireNonNullElse(task, ""));
+      } else if (decision) {
         Map<String, Integer> taken = new TreeMap<>();
         event.path("taken").properties().forEach(e -> taken.put(e.getKey(), e.getValue().asInt()));
         story.decided(
             new WindowStory.Decision(
-                event.path("ns").asLong(),
+                event.path("ns").asLong() - Objects.requireNonNullElse(originNanos, 0L),
                 event.path("actor").asText(),
                 event.path("task").asText(),
                 event.path("window").asInt(),
@@ -107,6 +130,6 @@ public final class ExplainCommand implements Callable<Integer> {
   }
 
   private String broken(long number) {
-    return events + ": line " + number + " is no event, as faultline run --events writes them";
+    return events + ": line " + number + " is not an event from 'faultline run --events'";
   }
 }

@@ -173,9 +173,7 @@ public final class WindowStory {
         step.window(),
         step.own() == 0 || step.own() == step.window()
             ? ""
-            : step.own() < step.window()
-                ? ", raised from " + step.own()
-                : ", down from " + step.own(),
+            : step.own() < step.window() ? ", up from " + step.own() : ", down from " + step.own(),
         why(step));
   }
 
@@ -187,30 +185,34 @@ public final class WindowStory {
       text.append("no hits");
       Decision before = step.before();
       if (before != null && step.window() > 1 && step.window() == before.window() / 2) {
-        text.append(", half of the ").append(before.window()).append(" pages before, ");
-        text.append(before.task().equals(task) ? "its own" : before.task() + "'s");
+        text.append(", so half of the previous window (")
+            .append(before.window())
+            .append(" pages, chosen by ")
+            .append(before.task())
+            .append(")");
       } else if (step.window() == 2) {
-        text.append(", next to the last miss without any").append(whose(step));
+        text.append(", and the page is adjacent to the last miss without hits").append(whose(step));
       } else if (step.window() == 1 && step.miss() != null) {
-        text.append(", not next to the last miss without any").append(whose(step));
+        text.append(", and the page is not adjacent to the last miss without hits")
+            .append(whose(step));
       }
     } else {
-      text.append("it took ");
+      text.append("it spent ");
       String separator = "";
       for (Map.Entry<String, Integer> hits : taken.entrySet()) {
         boolean one = hits.getValue() == 1;
-        text.append(separator).append(hits.getValue()).append(one ? " hit of " : " hits of ");
-        text.append(hits.getKey().equals(task) ? "its own" : hits.getKey());
+        text.append(separator).append(hits.getValue()).append(one ? " hit " : " hits ");
+        text.append(hits.getKey().equals(task) ? "of its own" : "earned by " + hits.getKey());
         separator = " and ";
       }
     }
     if (!step.lost().isEmpty()) {
-      text.append("; before that ");
+      text.append(". Before that, ");
       text.append(
           step.lost().entrySet().stream()
-              .map(thief -> thief.getKey() + " had taken " + thief.getValue())
+              .map(thief -> thief.getKey() + " had spent " + thief.getValue())
               .collect(Collectors.joining(" and ")));
-      text.append(" that it had earned");
+      text.append(" of this task's hits");
     }
     return text.toString();
   }
@@ -220,7 +222,7 @@ public final class WindowStory {
     if (miss == null) {
       return "";
     }
-    return miss.task().equals(step.decision().task()) ? ", its own" : ", " + miss.task() + "'s";
+    return " (by " + miss.task() + ")";
   }
 
   /** The whole in a few lines, then in episodes of wide and narrow windows. */
@@ -235,15 +237,15 @@ public final class WindowStory {
     text.append(
         String.format(
             Locale.ROOT,
-            "%s decided %d windows, of %.2f pages on average. It earned %d hits and spent %d of"
-                + " them itself",
+            "%s made %d readahead decisions, with a mean window of %.2f pages.\nIt earned"
+                + " %d hits and spent %d of them itself.\n",
             task,
             steps.size(),
             steps.stream().mapToInt(Step::window).average().orElse(0),
             earned,
             ownSpent));
-    lost.forEach((thief, hits) -> text.append("; ").append(thief).append(" spent ").append(hits));
-    text.append(". Of others it spent ").append(others).append(" hits.\n");
+    lost.forEach((thief, hits) -> text.append("%s spent %s of them.\n".formatted(thief, hits)));
+    text.append("%s spent %s hits that other tasks earned.\n".formatted(task, others));
     return text.toString();
   }
 
@@ -279,9 +281,9 @@ public final class WindowStory {
     }
     return String.format(
         Locale.ROOT,
-        "Raised %d times: by its own hits %d, by others' %d, by both %d, without hits of tasks"
-            + " %d.%nLowered %d times: %d of them after others had taken hits that it had"
-            + " earned.%n",
+        "The window grew %d times: %d from its own hits, %d from other tasks' hits, %d"
+            + " from both, and %d without any task's hits.%nThe window shrank %d times. In %d"
+            + " of these cases, another task had spent its hits.%n",
         Arrays.stream(raised).sum(),
         raised[0],
         raised[1],
@@ -306,8 +308,8 @@ public final class WindowStory {
       text.append(
           String.format(
               Locale.ROOT,
-              "%10.3f to %.3f ms: %s, %d windows of %.2f pages; spent %d hits of its own, %d of"
-                  + " others, who took %d of its%n",
+              "%10.3f to %.3f ms: %s windows (%d decisions, mean %.2f pages). It spent %d of"
+                  + " its own hits and %d of other tasks'. Other tasks spent %d of its hits.%n",
               part.get(0).decision().nanos() / 1e6,
               part.get(part.size() - 1).decision().nanos() / 1e6,
               mean >= half ? "wide" : "narrow",
@@ -321,7 +323,7 @@ public final class WindowStory {
           .ifPresent(step -> text.append("           began at").append(told(step)).append('\n'));
       if (!wide && to < steps.size()) {
         freed(to, half)
-            .ifPresent(step -> text.append("           freed at").append(told(step)).append('\n'));
+            .ifPresent(step -> text.append("           ended at").append(told(step)).append('\n'));
       }
     }
     return text.toString();

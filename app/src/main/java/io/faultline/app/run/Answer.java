@@ -98,20 +98,20 @@ public record Answer(
     causes.add(
         new Cause(
             "swap-cache",
-            "taking pages that were read ahead or on their way: "
+            "mapping pages that were read ahead or still in flight: "
                 + counted(found, "swap cache hit"),
             slow.swapCacheNanos() - fast.swapCacheNanos(),
             found));
     causes.add(
         new Cause(
             "reclaim",
-            "making room in memory: direct reclaim, writing to swap included",
+            "freeing memory by direct reclaim, including writes to swap",
             slow.memoryNanos() - fast.memoryNanos(),
             0));
     causes.add(
         new Cause(
             "other-faults",
-            "in the kernel for other page faults",
+            "handling other page faults",
             slow.minorNanos() - fast.minorNanos(),
             0));
     long difference = end(now) - enoughNanos;
@@ -120,7 +120,7 @@ public record Answer(
     causes.add(
         new Cause(
             "waiting",
-            (waiting < 0 ? "waiting less" : "waiting") + " for other threads or a processor",
+            (waiting < 0 ? "waiting less" : "waiting") + " for other threads or a CPU",
             waiting,
             0));
     return new Answer(

@@ -27,23 +27,28 @@ public final class AnswerText {
 
   /** What the program takes, without the causes. */
   public String sentence() {
-    String use = answer.program() + " uses " + Sizes.inWords(answer.peakPages()) + " at most. ";
+    String use = answer.program() + " uses " + Sizes.inWords(answer.peakPages()) + " at its peak. ";
     String memory = Sizes.inWords(answer.memoryPages());
     if (now == enough) {
       Amounts alone = Amounts.of(answer.nanos(), answer.nanos());
       String time = alone.inWords(alone.steps(answer.nanos()));
-      return use + "With " + memory + " it takes " + time + ", as with any more.";
+      return use
+          + "With "
+          + memory
+          + " it takes "
+          + time
+          + ". More memory would not make it faster.";
     }
     return use
         + "With enough memory it takes "
         + amounts.inWords(enough)
-        + ", with "
+        + ". With "
         + memory
         + " it takes "
         + amounts.inWords(now)
-        + ": "
+        + " ("
         + longer((double) answer.nanos() / Math.max(1, answer.enoughNanos()))
-        + ".";
+        + ").";
   }
 
   /** How much longer something takes, given how many times as long. */
@@ -90,7 +95,7 @@ public final class AnswerText {
       text.append(table.render(terminal));
     }
     if (!answer.assumed().isEmpty()) {
-      text.append("\nThe trace does not say everything. ")
+      text.append("\nAssumptions about the trace: ")
           .append(String.join(" ", answer.assumed()))
           .append('\n');
     }

@@ -15,7 +15,10 @@ public final class Findings {
   /** Patterns in which one access says nothing of the next. */
   private static final Set<String> SCATTERED = Set.of("random", "zipf", "hot-cold");
 
-  /** Below this share of its calls a random task is as good as undisturbed: alone it has 0.3 %. */
+  /**
+   * Below this share of its readahead decisions a random task is as good as undisturbed: alone it
+   * has 0.3 %.
+   */
   private static final double UNDISTURBED = 0.01;
 
   /** What the kernels' swapoffs do that earn no hits: from 5.1 to 5.7, and since 6.18. */
@@ -38,14 +41,14 @@ public final class Findings {
       sentences.add(ended(swapoff));
     }
     if (summary.windows().isEmpty()) {
-      sentences.add("No window was chosen: nothing was read ahead.");
+      sentences.add("No readahead window was chosen, so nothing was read ahead.");
       return sentences;
     }
     sentences.add(
         switch (summary.readahead()) {
-          case "cluster" -> "Readahead by cluster: one hit counter decides for all tasks.";
-          case "vma" -> "Readahead by VMA: each VMA has a hit counter of its own.";
-          default -> "Readahead by algorithm, scope and placement: " + summary.readahead() + ".";
+          case "cluster" -> "Cluster readahead: all tasks share one hit counter.";
+          case "vma" -> "VMA readahead: each VMA has its own hit counter.";
+          default -> "Readahead algorithm, scope and placement: " + summary.readahead() + ".";
         });
     List<AlikeTasks> scattered =
         tasks.stream().filter(task -> SCATTERED.contains(task.pattern())).toList();
@@ -62,13 +65,13 @@ public final class Findings {
     if (!summary.countsHits()) {
       sentences.add(
           summary.counter(VmstatItem.SWAP_RA)
-              + " pages were read ahead; how many were used is not counted, since this readahead marks"
-              + " none.");
+              + " pages were read ahead. This readahead does not mark pages, so hits are not counted.");
       return sentences;
     }
     if (summary.swapoffs().stream().anyMatch(off -> WITHOUT_HITS.contains(off.variant()))) {
       sentences.add(
-          "Of %s pages read ahead %s counted as hits. This swapoff uses those it finds, and counts none."
+          ("Of %s pages read ahead, %s counted as hits. This swapoff uses such pages"
+                  + " without counting a hit.")
               .formatted(
                   summary.counter(VmstatItem.SWAP_RA), summary.counter(VmstatItem.SWAP_RA_HIT)));
       return sentences;
@@ -76,9 +79,9 @@ public final class Findings {
     sentences.add(
         "Of "
             + summary.counter(VmstatItem.SWAP_RA)
-            + " pages read ahead "
+            + " pages read ahead, "
             + summary.counter(VmstatItem.SWAP_RA_HIT)
-            + " were used: a hit ratio of "
+            + " were used. The hit ratio is "
             + Figures.percent(
                 summary.counter(VmstatItem.SWAP_RA_HIT), summary.counter(VmstatItem.SWAP_RA))
             + ".");
@@ -89,10 +92,10 @@ public final class Findings {
     if (swapoff.interrupted()) {
       return "Swapoff of "
           + swapoff.area()
-          + " was interrupted: it would go on for ever, since pages that processes share go back to"
-          + " their slots before all have them; "
+          + " was interrupted because it would never finish. Shared pages were swapped out"
+          + " again before every process had mapped them. "
           + swapoff.slotsLeft()
-          + " slots were left, and the area is in use again.";
+          + " slots were still in use, and the area is enabled again.";
     }
     return swapoff.emptied()
         ? "Swapoff emptied area "
@@ -102,11 +105,11 @@ public final class Findings {
             + " of virtual time."
         : "Swapoff of "
             + swapoff.area()
-            + " failed with ENOMEM: memory was too small after "
+            + " failed with ENOMEM: memory ran out after "
             + swapoff.pages()
-            + " pages; "
+            + " pages. "
             + swapoff.slotsLeft()
-            + " slots were left, and the area is in use again.";
+            + " slots were still in use, and the area is enabled again.";
   }
 
   private boolean isGlobal() {
@@ -123,7 +126,7 @@ public final class Findings {
         + pages(usual.getKey())
         + " in "
         + Figures.percent(usual.getValue(), calls(task.windows()))
-        + (task.many() ? " of their calls." : " of its calls.");
+        + (task.many() ? " of their readahead decisions." : " of its readahead decisions.");
   }
 
   private String scattered(AlikeTasks task) {
@@ -135,22 +138,24 @@ public final class Findings {
             + task.pattern()
             + ") chose a window of 2 pages or more in "
             + Figures.percent(share)
-            + (task.many() ? " of their calls" : " of its calls");
+            + (task.many() ? " of their readahead decisions" : " of its readahead decisions");
     String partners =
         tasks.stream()
             .filter(other -> !SCATTERED.contains(other.pattern()) && shareCounter(task, other))
             .map(AlikeTasks::name)
             .collect(Collectors.joining(" and "));
     if (share < UNDISTURBED) {
-      return said + ": one page at a time, as if " + (task.many() ? "each" : "it") + " were alone.";
+      return said
+          + (task.many() ? ". Each reads" : ". It reads")
+          + " one page at a time, as if it were alone.";
     }
     return partners.isEmpty() || !summary.countsHits()
         ? said + "."
         : said
-            + (task.many() ? ": each" : ": it")
-            + " inherits windows that it never earned; "
+            + (task.many() ? ". They spend" : ". It spends")
+            + " hits that "
             + partners
-            + " did.";
+            + " earned.";
   }
 
   private boolean shareCounter(AlikeTasks some, AlikeTasks others) {

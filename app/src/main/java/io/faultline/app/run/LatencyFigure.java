@@ -13,8 +13,8 @@ import org.HdrHistogram.HistogramIterationValue;
 final class LatencyFigure {
 
   private static final String COLUMNS =
-      "for each task and build how many faults took at least from_ns and less than to_ns"
-          + " nanoseconds; bounds are exact to three digits.";
+      "the number of faults of each task or build that took at least from_ns and less"
+          + " than to_ns nanoseconds. The bounds have three significant digits.";
 
   private static final int PER_DECADE = 10;
   private static final int FINE_PER_DECADE = 40;
@@ -65,30 +65,30 @@ final class LatencyFigure {
         "latency",
         "Fault latency",
         nothing
-            ? "No fault found a swap entry: there is no latency to show."
-            : "To the left are hits in the swap cache, to the right faults that waited for the device:"
-                + " a line that rises early is a task whose pages were there before it asked for"
-                + " them.",
+            ? "There were no swap faults, so there is no latency to show."
+            : "Swap cache hits are on the left, and faults that waited for the device are on"
+                + " the right. A line that rises early belongs to a task whose pages were usually"
+                + " in memory before it needed them.",
         nothing ? List.of() : keys(cast),
         nothing
             ? List.of()
             : List.of(
                 Sheet.drawn(
                     "faults",
-                    "Faults of all tasks by their latency",
+                    "Latency histogram of all swap faults",
                     220,
                     narrow ->
                         io.faultline.app.chart.Histogram.ofDurations(
                             all.bars(), "latency", "faults")),
                 Sheet.drawn(
                     "latency",
-                    "Share of each task's faults that took at most so long",
+                    "Cumulative latency distribution of each task",
                     320,
                     narrow ->
                         LineChart.of(
                             lines(cast),
                             Scale.durations("latency", all.from(), all.to()),
-                            Scale.percentages("% of its faults")))),
+                            Scale.percentages("% of the task's faults")))),
         new Figure.Source("latency.csv", COLUMNS, csv()));
   }
 

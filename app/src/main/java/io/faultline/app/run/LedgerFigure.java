@@ -11,9 +11,10 @@ import java.util.List;
 final class LedgerFigure {
 
   private static final String COLUMNS =
-      "for each matrix, earned or provided, how many hits came from whom and were spent by whom;"
-          + " pending are those left at the end, forgotten those that nobody spent, and boot is"
-          + " nobody. Cells of 0 are left out.";
+      "the number of hits that each task earned or provided, by the task that spent"
+          + " them. Pending hits were still in a counter at the end. Forgotten hits were"
+          + " lost without being spent. Hits from boot were in the counter initially. Zero"
+          + " cells are omitted.";
 
   private static final String PENDING = "pending";
   private static final String FORGOTTEN = "forgotten";
@@ -44,9 +45,11 @@ final class LedgerFigure {
         "ledger",
         "Hit ledger",
         hits == 0
-            ? "Nobody earned a hit: there is nothing to spend."
-            : "On the diagonal are hits that a task earned and spent itself; what lies beside it is"
-                + " cross-talk, hits that one earned and another spent.",
+            ? "No task earned a readahead hit."
+            : "A task earns a hit when it accesses a page that was read ahead. The next"
+                + " readahead decision spends that hit. The diagonal shows hits that a task"
+                + " earned and spent itself. The other task cells show cross-talk: one task"
+                + " earned the hit and another spent it.",
         List.of(),
         hits == 0 ? List.of() : List.of(drawn(cast, false), drawn(cast, true)),
         new Figure.Source("ledger.csv", COLUMNS, csv()));
@@ -76,8 +79,8 @@ final class LedgerFigure {
     return Sheet.drawn(
         providers ? "provided" : "earned",
         providers
-            ? "Hits by the task whose miss read the page and the task that spent them"
-            : "Hits by the task that found the page and the task that spent them",
+            ? "Which task read the page ahead, and which task spent the hit"
+            : "Which task accessed the page, and which task spent the hit",
         MARGIN + ROW * shown.size(),
         narrow ->
             HeatMap.of(

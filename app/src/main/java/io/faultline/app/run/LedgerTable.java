@@ -10,7 +10,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** The hit ledger as a run prints it, with the placement that it is to be read beside. */
 final class LedgerTable {
@@ -109,51 +108,48 @@ final class LedgerTable {
             .limit(MOST_NAMED)
             .toList();
     StringBuilder text = new StringBuilder();
-    text.append("cross-talk: ")
-        .append(Figures.percent(ledger.crossTalk()))
-        .append(" of the hits spent were another's");
-    String parts =
-        directions.stream()
-            .map(
-                one ->
-                    String.format(
-                        Locale.ROOT,
-                        "%s of %s %s (%d)",
-                        one.spender(),
-                        one.earner(),
-                        Figures.percent(one.share()),
-                        one.hits()))
-            .collect(Collectors.joining(", "));
-    text.append(parts.isEmpty() ? "" : ": by " + parts).append('\n');
-    text.append("stolen windows: ").append(ledger.stolenWindowPages()).append(" pages");
-    text.append(named(LedgerSummary.Row::stolenWindowPages)).append('\n');
-    text.append("wasted readahead: ")
-        .append(ledger.wastedReadahead())
-        .append(" of ")
-        .append(readAhead)
-        .append(" pages")
-        .append(named(LedgerSummary.Row::wastedReadahead))
-        .append('\n');
-    return text.append(placed()).toString();
+    text.append(
+        "Cross-talk: %s of the spent hits were earned by another task.\n"
+            .formatted(Figures.percent(ledger.crossTalk())));
+    for (LedgerSummary.Direction one : directions) {
+      text.append(
+          "%s spent %s %s that %s earned (%s of all spent hits).\n"
+              .formatted(
+                  one.spender(),
+                  one.hits(),
+                  one.hits() == 1 ? "hit" : "hits",
+                  one.earner(),
+                  Figures.percent(one.share())));
+    }
+    text.append(
+        "Stolen windows: %s pages were read only because of other tasks' hits%s.\n"
+            .formatted(ledger.stolenWindowPages(), named(LedgerSummary.Row::stolenWindowPages)));
+    text.append(
+        "Unused readahead: %s of %s pages were never accessed%s.\n"
+            .formatted(
+                ledger.wastedReadahead(), readAhead, named(LedgerSummary.Row::wastedReadahead)));
+    return text.append(
+            placed("start", placement.pages(), placement.adjacency(), placement.meanRun()))
+        .append(
+            placed(
+                "end",
+                placement.end().pages(),
+                placement.end().adjacency(),
+                placement.end().meanRun()))
+        .toString();
   }
 
-  /** Nothing of a moment at which nothing is on swap. */
-  private String placed() {
-    String hold = " of adjacent slots hold adjacent pages, in runs of ";
-    String start =
-        Figures.percent(placement.adjacency())
-            + String.format(Locale.ROOT, "%s%.1f", hold, placement.meanRun());
-    boolean begun = placement.pages() > 0;
-    String end =
-        "at the end "
-            + Figures.percent(placement.end().adjacency())
-            + String.format(
-                Locale.ROOT, "%s%.1f", begun ? ", in runs of " : hold, placement.end().meanRun());
-    String both =
-        Stream.of(begun ? start : "", placement.end().pages() > 0 ? end : "")
-            .filter(part -> !part.isEmpty())
-            .collect(Collectors.joining("; "));
-    return both.isEmpty() ? "" : "placement: " + both + "\n";
+  /** Describes the swap layout at one moment; empty if no page is in swap. */
+  private static String placed(String moment, long pages, double adjacency, double meanRun) {
+    return pages == 0
+        ? ""
+        : String.format(
+            Locale.ROOT,
+            "Swap layout at the %s: %s of adjacent slots contain adjacent pages. The mean"
+                + " contiguous run is %.1f pages.\n",
+            moment,
+            Figures.percent(adjacency),
+            meanRun);
   }
 
   private String named(ToLongFunction<LedgerSummary.Row> pages) {
@@ -162,7 +158,7 @@ final class LedgerTable {
             .filter(row -> pages.applyAsLong(row) > 0)
             .sorted((a, b) -> Long.compare(pages.applyAsLong(b), pages.applyAsLong(a)))
             .limit(MOST_NAMED)
-            .map(row -> row.name() + " " + pages.applyAsLong(row))
+            .map(row -> row.name() + ": " + pages.applyAsLong(row))
             .collect(Collectors.joining(", "));
     return parts.isEmpty() ? "" : " (" + parts + ")";
   }

@@ -55,7 +55,8 @@ public record MemorySummary(
   public static Optional<String> firstKill(MachineReport report) {
     return report.killed().stream()
         .findFirst()
-        .map(victim -> "out of memory: " + victim.process() + " was killed, since " + victim.why());
+        .map(
+            victim -> "out of memory: " + victim.process() + " was killed because " + victim.why());
   }
 
   /** Who was killed or slowed down, and how much is free if kswapd had to work. */
@@ -63,7 +64,8 @@ public record MemorySummary(
     List<String> sentences = new ArrayList<>();
     for (OomKiller.Victim victim : killed) {
       sentences.add(
-          "Out of memory: the OOM killer killed %s %s, with %s mapped and %s in swap entries, since %s."
+          ("Out of memory: the OOM killer killed %s %s. It had %s resident and %s in swap."
+                  + " Cause: %s.")
               .formatted(
                   victim.process(),
                   victim.atNanos() < 0
@@ -76,13 +78,13 @@ public record MemorySummary(
     for (MachineReport.GroupReport group : groups) {
       if (group.throttledNanos() > 0) {
         sentences.add(
-            "Group %s stayed above memory.high: its tasks were made to sleep for %s since boot."
+            "Cgroup %s exceeded memory.high. Its tasks were throttled for %s since boot."
                 .formatted(group.name(), Figures.duration(group.throttledNanos())));
       }
     }
     if (wasShort) {
       sentences.add(
-          "At the end %s pages are free; the watermarks are min %s, low %s and high %s."
+          "At the end, %s pages are free. The watermarks are min %s, low %s and high %s."
               .formatted(freePages, watermarks.min(), watermarks.low(), watermarks.high()));
     }
     return sentences;

@@ -11,9 +11,8 @@ import java.util.List;
 final class QueueFigure {
 
   private static final String COLUMNS =
-      "for each device and each stretch of virtual time the mean number of requests that it held,"
-          + " waiting or in service. Times are in nanoseconds from the beginning of the measured"
-          + " phase.";
+      "the mean number of queued or in-flight requests for each device and time"
+          + " range. Times are in nanoseconds from the start of the measured phase.";
 
   private QueueFigure() {}
 
@@ -28,9 +27,10 @@ final class QueueFigure {
         "queue",
         "Device queue",
         nothing
-            ? "No device had a request: nothing was read and nothing was written."
-            : "Where a line stays near 0 the device waits for the tasks; where it lies above what"
-                + " the device serves at once the tasks wait for it.",
+            ? "No device received a read or write request."
+            : "A line near 0 means that the device is mostly idle. A line above the number of"
+                + " requests that the device can serve in parallel means that requests are"
+                + " queueing.",
         nothing ? List.of() : cast.keys(),
         nothing
             ? List.of()
@@ -43,7 +43,7 @@ final class QueueFigure {
                         LineChart.of(
                             lines(devices, cast),
                             Scale.time("virtual time", report.virtualNanos()),
-                            Scale.figures("requests held, mean")))),
+                            Scale.figures("mean outstanding requests")))),
         new Figure.Source("queue.csv", COLUMNS, csv(devices)));
   }
 

@@ -95,15 +95,15 @@ public final class ReportPage {
     for (Figure figure : figures) {
       page.open("li").element("a", figure.title(), "href", "#" + figure.id()).close();
     }
-    page.open("li").element("a", "What was run", "href", "#run").close();
+    page.open("li").element("a", "Configuration", "href", "#run").close();
     page.close().close().line().close().line();
   }
 
   private void whatWasRun() {
-    page.open("section", "id", "run").element("h2", "What was run").line();
+    page.open("section", "id", "run").element("h2", "Configuration").line();
     limits(pin()).addTo(page);
     page.open("details")
-        .element("summary", "Every setting")
+        .element("summary", "All settings")
         .element("pre", experiment.render(), "class", "command")
         .close()
         .close()
@@ -112,12 +112,13 @@ public final class ReportPage {
 
   private TextTable limits(TextTable table) {
     MachineSpec machine = experiment.machine();
-    table.row("processors", machine.cpus()).row("memory", Sizes.inWords(machine.memoryPages()));
+    table.row("CPUs", machine.cpus()).row("memory", Sizes.inWords(machine.memoryPages()));
     experiment
         .groups()
         .forEach(
             group ->
-                table.row("limit of group " + group.name(), Sizes.inWords(group.memoryMaxPages())));
+                table.row(
+                    "limit of cgroup " + group.name(), Sizes.inWords(group.memoryMaxPages())));
     experiment
         .swapAreas()
         .forEach(
@@ -150,7 +151,7 @@ public final class ReportPage {
         .pin(summary.experimentSha256())
         .row("virtual time", Figures.duration(summary.virtualNanos()))
         .row("messages", summary.messages())
-        .row("swap faults", summary.swapFaults() + " (major and swap-cache hits)");
+        .row("swap faults", summary.swapFaults() + " (major faults and swap cache hits)");
   }
 
   private boolean isCharted(RunTables.Section section) {
@@ -223,7 +224,7 @@ public final class ReportPage {
     }
     String label = figure.title() + (drawing.caption().isEmpty() ? "" : ": " + drawing.caption());
     if (drawing.wide().isEmpty()) {
-      page.element("p", "No chart: the system has no fonts for Java.");
+      page.element("p", "This chart is missing because Java found no fonts on the system.");
     }
     svg("wide", label, drawing.wide());
     svg("narrow", label, drawing.narrow());

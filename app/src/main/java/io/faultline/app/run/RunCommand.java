@@ -4,6 +4,7 @@ import io.faultline.actors.machine.Machine;
 import io.faultline.actors.machine.MachineReport;
 import io.faultline.app.console.ExperimentChoice;
 import io.faultline.app.console.Json;
+import io.faultline.app.console.OwnClasses;
 import io.faultline.app.console.Printing;
 import io.faultline.app.console.Progress;
 import io.faultline.app.console.ResultDirectory;
@@ -33,12 +34,18 @@ import picocli.CommandLine.Spec;
 /** Runs an experiment and prints what came of it. */
 @Command(
     name = "run",
-    description = "Runs a preset or an experiment of your own and prints what came of it.",
-    sortOptions = false,
-    footer = {
+    description = {
+      "Run an experiment or a trace and print the results.",
       "",
-      "Ends with 0, with 1 if the run failed or an invariant does not hold, with 2 if the input is"
-          + " wrong, with 130 if it was stopped."
+      "An experiment describes a machine and a workload. Use 'faultline list' to see"
+          + " the bundled ones, which are called presets."
+    },
+    sortOptions = false,
+    footerHeading = "%nExamples:%n",
+    footer = {
+      "  faultline run mixed",
+      "  faultline run mixed --set vm.page-cluster=0 --out results",
+      "  faultline run sort.trace --memory 75%%"
     })
 public final class RunCommand implements Callable<Integer> {
 
@@ -46,30 +53,34 @@ public final class RunCommand implements Callable<Integer> {
 
   @Mixin private final ExperimentChoice choice = new ExperimentChoice();
 
-  @Option(names = "--seed", paramLabel = "N", description = "Override the key seed.")
+  @Option(
+      names = "--seed",
+      paramLabel = "N",
+      description = "Set the random seed, overriding the experiment's.")
   private @Nullable Long seed;
 
   @Option(
       names = "--interleaving",
       paramLabel = "ORDER",
       description =
-          "Override the key interleaving: fifo, shuffled, shuffled:SEED, parallel or parallel:N.")
+          "Set the order of actors that run at the same virtual time: fifo, shuffled,"
+              + " shuffled:SEED, parallel or parallel:N.")
   private @Nullable String interleaving;
 
   @Option(
       names = "--event-hash",
       description =
-          "Hash every delivery, so that two runs can be compared event by event. Always on with"
-              + " --out; a run takes about 40 %% longer.")
+          "Print a hash of all messages, to check that two runs are identical. The run"
+              + " takes about 40 %% longer. Implied by --out.")
   private boolean eventHash;
 
   @Option(
       names = "--out",
       paramLabel = "DIR",
       description = {
-        "Write summary.json, vmstat, swaps, experiment.conf and report.html, a page with charts"
-            + " and their data in CSV, to a directory.",
-        "If it exists, they replace what Faultline wrote there; other files are never replaced."
+        "Write the results to DIR: summary.json, vmstat, swaps, experiment.conf,"
+            + " report.html and the data of its charts as CSV. Earlier results in DIR are"
+            + " replaced. Your own files are never overwritten."
       })
   private @Nullable String out;
 
@@ -77,14 +88,16 @@ public final class RunCommand implements Callable<Integer> {
       names = "--events",
       paramLabel = "FILE",
       description =
-          "Write every event, a line of JSON each (see docs/formats.md): some 100 MB for a second of"
-              + " mixed, of a trace gigabytes. For explain and diff.")
+          "Write every event to FILE as JSON Lines, for 'explain' and 'diff'. The preset"
+              + " mixed writes about 70 MB, and a trace can write gigabytes. See"
+              + " docs/formats.md.")
   private @Nullable String events;
 
   @Option(
       names = "--all",
       description =
-          "Print also what is left out: rows of zeros, invariants that hold, each of many alike tasks.")
+          "Also print counters that are zero, invariant checks that passed, and every"
+              + " task of a large set of similar tasks.")
   private boolean all;
 
   @Mixin private final Printing printing = new Printing();
@@ -156,7 +169,7 @@ public final class RunCommand implements Callable<Integer> {
     return exitCode;
   }
 
-  /** What was typed, as far as it decides the run. */
+  /** The command that repeats this run: every option that affects the result, and no other. */
   private static String typed(CommandLine commandLine) {
     CommandLine.ParseResult parsed = commandLine.getParseResult();
     List<String> words =
@@ -169,6 +182,7 @@ public final class RunCommand implements Callable<Integer> {
             .forEach(value -> Collections.addAll(words, option, value));
       }
     }
+    OwnClasses.inUse(parsed).ifPresent(path -> Collections.addAll(words, "--class-path", path));
     return ShellWords.line(words);
   }
 
@@ -208,7 +222,7 @@ public final class RunCommand implements Callable<Integer> {
         commandLine
             .getErr()
             .println(
-                "faultline: an invariant does not hold: "
+                "faultline: an invariant check failed, which is a bug in Faultline: "
                     + invariant.name()
                     + ": "
                     + invariant.detail());

@@ -32,7 +32,7 @@ final class RunTables {
 
   /** The title of what {@link KernelText#windows} makes. */
   static final String WINDOWS =
-      "windows of all tasks: calls, and pages that they asked for ($retval)";
+      "readahead decisions of all tasks, by window size in pages ($retval)";
 
   private static final int SHORT_HASH = 16;
 
@@ -94,18 +94,18 @@ final class RunTables {
 
   /** What came of the run, without what pins it and how fast it was. */
   List<Section> results() {
-    section("after the hibernation", placement());
+    section("swap layout after hibernation", placement());
     section(tasksTitle(), tasks());
     section("swapoffs", swapoffs());
     section("builds", builds());
     section(
-        "latency of faults that found a swap entry"
+        "latency of swap faults"
             + (summary.counter(VmstatItem.PGPGIN) > 4 * summary.counter(VmstatItem.PSWPIN)
-                ? ", and of waits for files"
+                ? " and of waits for file reads"
                 : ""),
         latencies());
     section(WINDOWS, KernelText.windows(summary.windows()));
-    section("windows by task, in shares of its calls", windowsByTask());
+    section("window sizes in pages, as a share of each task's decisions", windowsByTask());
     section("hit ledger", ledger());
     section("vmstat", vmstat());
     section("zswap", zswap());
@@ -145,10 +145,12 @@ final class RunTables {
   private String leftOut() {
     boolean hold = summary.invariants().stream().allMatch(Summary.Held::holds);
     return (hold
-            ? "All " + summary.invariants().size() + " invariants hold. --all prints them"
-            : "--all prints the invariants that hold")
+            ? "All "
+                + summary.invariants().size()
+                + " invariant checks passed. Use --all to list them"
+            : "Use --all to list the invariant checks that passed")
         + (shown.size() < summary.tasks().size() ? ", every task" : "")
-        + " and the rows of zeros.\n";
+        + " and the counters that are zero.\n";
   }
 
   private String tasksTitle() {
@@ -156,10 +158,10 @@ final class RunTables {
         alike.stream()
             .filter(AlikeTasks::many)
             .map(AlikeTasks::name)
-            .collect(Collectors.joining(" and of "));
+            .collect(Collectors.joining(" and "));
     return many.isEmpty()
         ? "tasks"
-        : "tasks; of " + many + " the fastest, the median and the slowest";
+        : "tasks (showing the fastest, median and slowest of " + many + ")";
   }
 
   private String ledger() {
@@ -173,7 +175,7 @@ final class RunTables {
     return hibernated
         ? String.format(
             Locale.ROOT,
-            "%d pages on swap, in page-table order in runs of %.1f slots\n",
+            "%d pages are in swap. In page-table order, the mean contiguous run is %.1f slots.\n",
             summary.placement().pages(),
             summary.placement().meanRun())
         : "";
@@ -181,7 +183,9 @@ final class RunTables {
 
   private String interleaving() {
     String order = summary.interleaving();
-    return order.startsWith("parallel") ? order + " (threads race: not reproducible)" : order;
+    return order.startsWith("parallel")
+        ? order + " (not reproducible, because threads race)"
+        : order;
   }
 
   private TextTable tasks() {
@@ -266,7 +270,7 @@ final class RunTables {
   private TextTable windowsByTask() {
     Set<Integer> windows = new TreeSet<>();
     summary.windows().keySet().forEach(window -> windows.add(Integer.valueOf(window)));
-    TextTable table = new TextTable().left("task").right("calls");
+    TextTable table = new TextTable().left("task").right("decisions");
     windows.forEach(window -> table.right(String.valueOf(window)));
     table.right("hits spent");
     for (Summary.Task task : shown) {
@@ -368,7 +372,7 @@ final class RunTables {
         continue;
       }
       table.row(
-          invariant.holds() ? "holds" : "VIOLATED",
+          invariant.holds() ? "passed" : "VIOLATED",
           invariant.name() + (invariant.holds() ? "" : ": " + invariant.detail()));
     }
     return table;
@@ -380,20 +384,20 @@ final class RunTables {
         .left("")
         .left("")
         .row("virtual time", Figures.duration(summary.virtualNanos()))
+        .row("wall time", Figures.duration(wall))
         .row(
-            "wall time",
-            Figures.duration(wall)
-                + ", "
-                + Figures.duration(totalWallNanos)
-                + " with the machine's start and end")
+            "total wall time", Figures.duration(totalWallNanos) + " (including setup and shutdown)")
         .row(
             "messages",
-            summary.messages() + ", " + Figures.rate(summary.messages(), wall) + " a second")
+            summary.messages()
+                + " ("
+                + Figures.rate(summary.messages(), wall)
+                + " per second of wall time)")
         .row(
             "swap faults",
             summary.swapFaults()
-                + " (major and swap-cache hits), "
+                + " ("
                 + Figures.rate(summary.swapFaults(), wall)
-                + " a second");
+                + " per second of wall time)");
   }
 }

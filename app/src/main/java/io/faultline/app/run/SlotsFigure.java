@@ -13,8 +13,8 @@ import java.util.Locale;
 final class SlotsFigure {
 
   private static final String COLUMNS =
-      "for the start and the end of the measured phase the stretches of adjacent slots that hold"
-          + " pages of one VMA; slots in no stretch hold nobody's page.";
+      "the ranges of adjacent slots that contain pages of one VMA, at the start and"
+          + " the end of the measured phase. Slots outside these ranges contain no page.";
 
   private static final int MOST_AREAS = 4;
   private static final int WIDE_COLUMNS = 128;
@@ -51,10 +51,10 @@ final class SlotsFigure {
         "slots",
         "Swap area map",
         nothing
-            ? "No slot held a page, neither at the start nor at the end."
-            : "Even stretches of one colour are pages of one VMA side by side, as readahead by slots"
-                + " wants them; speckles and mixed cells are pages of several, where it reads what"
-                + " nobody asked for.",
+            ? "No page was in swap at the start or at the end."
+            : "A solid band of one colour is a range of slots that belongs to one VMA, which"
+                + " suits cluster readahead. In speckled ranges, pages of several VMAs are mixed,"
+                + " so cluster readahead reads unrelated pages.",
         nothing ? List.of() : keys,
         drawings,
         new Figure.Source("slots.csv", COLUMNS, csv(moments)));
@@ -87,12 +87,12 @@ final class SlotsFigure {
     String caption =
         String.format(
             Locale.ROOT,
-            "Area %s at %s of the measured phase: %d of its %d slots hold a page%s",
+            "Area %s at %s of the measured phase: %d of its %d slots contain a page%s",
             area.name(),
             moment,
             area.extents().stream().mapToInt(SlotOwners.Extent::slots).sum(),
             area.slots() - 1,
-            end < area.slots() ? ", none from " + end + " on" : "");
+            end < area.slots() ? " (all below slot " + end + ")" : "");
     return Sheet.drawn(id, caption, 240, phone -> (phone ? narrow : wide).chart());
   }
 

@@ -13,9 +13,9 @@ import org.jfree.chart.JFreeChart;
 final class WindowFigure {
 
   private static final String COLUMNS =
-      "for each task, swapoff and build and each stretch of virtual time in which it chose a"
-          + " window: how often, the pages of all its windows, and their mean. Times are in"
-          + " nanoseconds from the beginning of the measured phase.";
+      "the number of readahead decisions (calls), the total of their window sizes and"
+          + " the mean window size, for each task, swapoff or build and each time range."
+          + " Times are in nanoseconds from the start of the measured phase.";
 
   private static final String VIRTUAL_TIME = "virtual time";
   private static final String MEAN_WINDOW = "mean window in pages";
@@ -47,9 +47,10 @@ final class WindowFigure {
         "window",
         "Window size",
         nothing
-            ? "No window was chosen: nothing was read ahead."
-            : "A task with no order in its accesses that is granted more than one page reads ahead"
-                + " for nothing: look where its line leaves 1, and who is at work beside it.",
+            ? "No readahead window was chosen, so nothing was read ahead."
+            : "The readahead window is the number of pages that one swap cache miss requests."
+                + " A random task gains little from a window above 1 page. Where its line rises"
+                + " above 1, check which other tasks are running at that time.",
         nothing || cast.size() > MOST_IN_ONE ? List.of() : cast.keys(),
         nothing ? List.of() : drawings(cast),
         new Figure.Source("window.csv", COLUMNS, csv()));

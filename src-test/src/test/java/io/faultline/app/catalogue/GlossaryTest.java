@@ -73,7 +73,7 @@ class GlossaryTest {
       List<List<String>> rows =
           section
               .lines()
-              .filter(line -> line.matches(" +\\S.*  .*") && !line.matches(" holds .*|.*retval.*"))
+              .filter(line -> line.matches(" +\\S.*  .*") && !line.matches(" passed .*|.*retval.*"))
               .map(line -> List.of(line.strip().split(" {2,}", -1)))
               .toList();
       if (rows.stream().allMatch(row -> row.size() == 2)) {

@@ -28,7 +28,7 @@ class PaceTest {
       pace.after(second * SECOND, 80 + second / 3);
     }
 
-    assertThat(pace.after(30 * SECOND, 90)).endsWith(" a second, 26.7 s left");
+    assertThat(pace.after(30 * SECOND, 90)).endsWith(" per second, 26.7 s left");
   }
 
   @Test

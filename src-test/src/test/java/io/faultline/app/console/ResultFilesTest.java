@@ -51,7 +51,7 @@ class ResultFilesTest {
     assertThat(typed.exitCode()).isEqualTo(2);
     assertThat(typed.out()).isEmpty();
     assertThat(typed.err().lines()).hasSize(1);
-    assertThat(typed.err()).contains("experiment.conf, which is read");
+    assertThat(typed.err()).contains("experiment.conf, which is an input");
     assertThat(experiment).hasContent(EXPERIMENT);
     assertThat(directory).isDirectoryNotContaining("glob:**.{json,html,csv}");
   }
@@ -130,7 +130,7 @@ class ResultFilesTest {
     experiment = directory.resolve("other.conf");
     Files.writeString(experiment, "include \"out/experiment.conf\"\nseed = 2\n");
 
-    assertThat(type("run X --out OUT", out).err()).contains("which is read");
+    assertThat(type("run X --out OUT", out).err()).contains("which is an input");
   }
 
   /** By a link, so that a mistake here can remove no more than that. */

@@ -103,7 +103,8 @@ class ExplainCommandTest {
     Files.writeString(edited, "\uFEFF" + text.replace("\n", "\r\n") + "\r\n\r\n");
 
     for (Path form : List.of(packed, edited)) {
-      assertThat(typed("diff", plain.toString(), form.toString()).out()).startsWith("the same ");
+      assertThat(typed("diff", plain.toString(), form.toString()).out())
+          .startsWith("The runs are identical");
       assertThat(typed("explain", form.toString(), "--task", "p1.seq"))
           .isEqualTo(typed("explain", plain.toString(), "--task", "p1.seq"));
     }
@@ -117,13 +118,50 @@ class ExplainCommandTest {
 
     assertThat(told.exitCode()).isZero();
     assertThat(told.out())
-        .containsPattern("^p1.seq decided [0-9]+ windows, of [0-9.]+ pages on average")
+        .containsPattern("^p1.seq made [0-9]+ readahead decisions, with a mean window of [0-9.]+")
         .containsPattern("p2.rnd spent [0-9]+")
-        .containsPattern("(?m)^Raised [0-9]+ times: by its own hits [0-9]+")
-        .containsPattern("(?m): wide, [0-9]+ windows of [0-9.]+ pages; spent [0-9]+ hits");
+        .containsPattern("(?m)^The window grew [0-9]+ times: [0-9]+ from its own hits")
+        .containsPattern("(?m): wide windows \\([0-9]+ decisions, mean [0-9.]+ pages\\). It spent");
     assertThat(typed("explain", file, "--task", "p2.rnd", "--all").out())
-        .containsPattern("(?m) ms  window [0-9]+.*: it took [0-9]+ hits? of p1.seq")
+        .containsPattern("(?m) ms  window [0-9]+.*: it spent [0-9]+ hits? earned by p1.seq")
         .containsPattern("(?m) ms  window 1.*: no hits");
+  }
+
+  @Test
+  void timesCountFromTheStartOfTheMeasuredPhaseAsInTheReport() throws IOException {
+    String file = events("events.jsonl", "--out", directory.toString());
+    List<String[]> ranges =
+        Files.readAllLines(directory.resolve("window.csv")).stream()
+            .filter(row -> row.startsWith("p1.seq,"))
+            .map(row -> row.split(",", -1))
+            .toList();
+
+    Typed typed = typed("explain", file, "--task", "p1.seq", "--all");
+
+    List<Long> times =
+        typed
+            .out()
+            .lines()
+            .map(
+                line ->
+                    Math.round(1e6 * Double.parseDouble(line.substring(0, line.indexOf(" ms")))))
+            .toList();
+    assertThat(typed.err()).isEmpty();
+    assertThat(ranges).hasSizeGreaterThan(10);
+    for (String[] range : ranges) {
+      assertThat(times)
+          .filteredOn(ns -> ns >= Long.parseLong(range[1]) && ns < Long.parseLong(range[2]))
+          .hasSize(Integer.parseInt(range[3]));
+    }
+  }
+
+  @Test
+  void aLogOfAnEarlierVersionIsExplainedWithANoteOnItsTimes() {
+    Typed typed =
+        typed("explain", "src/test/resources/released/events.jsonl.gz", "--task", "p.rnd");
+
+    assertThat(typed.exitCode()).isZero();
+    assertThat(typed.err()).contains("times count from boot").hasLineCount(1);
   }
 
   @Test
@@ -136,17 +174,17 @@ class ExplainCommandTest {
         .satisfies(
             typed ->
                 assertThat(typed.err())
-                    .contains("no window was decided for p9.x", "p1.seq, p2.rnd")
+                    .contains("no readahead decision for p9.x", "p1.seq, p2.rnd")
                     .hasLineCount(1));
     assertThat(typed("explain", file))
         .satisfies(typed -> assertThat(typed.exitCode()).isEqualTo(2))
         .satisfies(
             typed ->
                 assertThat(typed.err())
-                    .contains("--task says whose", "p1.seq, p2.rnd")
+                    .contains("choose a task with --task", "p1.seq, p2.rnd")
                     .hasLineCount(1));
     assertThat(typed("explain", other.toString(), "--task", "p1.seq").err())
-        .contains("line 1 is no event")
+        .contains("line 1 is not an event")
         .hasLineCount(1);
     assertThat(typed("explain", directory.resolve("nowhere").toString(), "--task", "t").err())
         .contains("there is no such file");
@@ -159,9 +197,7 @@ class ExplainCommandTest {
     String empty = Files.createFile(directory.resolve("empty.jsonl")).toString();
 
     assertThat(typed("diff", empty, empty))
-        .isEqualTo(
-            new Typed(
-                2, "", "faultline: " + empty + ": is empty; no run leaves it without events\n"));
+        .isEqualTo(new Typed(2, "", "faultline: " + empty + ": the event log is empty\n"));
   }
 
   @Test
@@ -172,13 +208,13 @@ class ExplainCommandTest {
 
     assertThat(typed("diff", one, same))
         .satisfies(typed -> assertThat(typed.exitCode()).isZero())
-        .satisfies(typed -> assertThat(typed.out()).startsWith("the same "));
+        .satisfies(typed -> assertThat(typed.out()).startsWith("The runs are identical"));
     assertThat(typed("diff", one, other))
         .satisfies(typed -> assertThat(typed.exitCode()).isEqualTo(1))
         .satisfies(
             typed ->
                 assertThat(typed.out())
-                    .containsPattern("^after [0-9]+ events that are the same")
+                    .containsPattern("^The runs differ after [0-9]+ identical events")
                     .containsPattern("(?m)^  both +\\{\"ns\":.*")
                     .containsPattern("(?m)^  first +\\{\"ns\":.*")
                     .containsPattern("(?m)^  second +\\{\"ns\":.*"));

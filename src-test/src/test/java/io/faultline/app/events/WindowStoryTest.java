@@ -36,10 +36,11 @@ class WindowStoryTest {
 
     assertThat(story.summary())
         .contains(
-            "began at    23.000000 ms  window 1, down from 8: no hits, not next to the last miss"
-                + " without any, other's; before that rnd had taken 7 that it had earned\n",
-            "freed at    64.000000 ms  window 2, raised from 1: no hits, half of the 4 pages"
-                + " before, other's\n");
+            "began at    23.000000 ms  window 1, down from 8: no hits, and the page is not adjacent"
+                + " to the last miss without hits (by other). Before that, rnd had spent 7"
+                + " of this task's hits\n",
+            "ended at    64.000000 ms  window 2, up from 1: no hits, so half of the"
+                + " previous window (4 pages, chosen by other)\n");
   }
 
   @Test
@@ -52,8 +53,8 @@ class WindowStoryTest {
         .isEqualTo(
             """
                  1.000000 ms  window 1: no hits
-                 2.000000 ms  window 2, raised from 1: no hits, next to the last miss without any, its own
-                 3.000000 ms  window 1, down from 2: no hits, not next to the last miss without any, its own
+                 2.000000 ms  window 2, up from 1: no hits, and the page is adjacent to the last miss without hits (by seq)
+                 3.000000 ms  window 1, down from 2: no hits, and the page is not adjacent to the last miss without hits (by seq)
             """);
   }
 }

@@ -315,11 +315,12 @@ class ValidateCommandTest {
 
   @Test
   void aTableThatCannotBeUsedIsRefusedWholly() throws IOException {
-    refused("lacks the column d_swap_ra_hit", HEADER.replace("d_swap_ra_hit", "x") + SEQUENTIAL);
     refused(
-        ":3: d_pswpin is a whole number",
+        "is missing the column d_swap_ra_hit", HEADER.replace("d_swap_ra_hit", "x") + SEQUENTIAL);
+    refused(
+        ":3: d_pswpin must be a whole number",
         HEADER + ZSWAP + SEQUENTIAL.replace("1024,0,896", "-,0,896"));
-    refused(":2: has 3 cells", HEADER + "a,b,c\n");
+    refused(":2: the row has 3 cells", HEADER + "a,b,c\n");
     refused("has no rows", HEADER);
   }
 
@@ -333,13 +334,13 @@ class ValidateCommandTest {
   /** All of these passed: what made no sense was left out, or taken for something else. */
   @Test
   void aRowThatContradictsItselfIsRefused() throws IOException {
-    refusedRow("run_id is a name without blanks", "lab/s-seq-r-hot", "");
+    refusedRow("run_id must be a name without blanks", "lab/s-seq-r-hot", "");
     refusedRow("window_hist is window:calls of each", "8:128", "8:128 16");
     refusedRow("lru_gen is a number such as 0x0000", "0x0000", "");
     refusedRow("pages_per_actor is from 1 to 1048576", "\",1024,", "\",2147483647,");
     refusedRow("layout_a0 is of no more pages", "swapped=1024", "swapped=1025");
     refusedRow("memory_max is at least a page more than", "896,896,0,", "896,896,99999999,");
-    refused("run_id is a name that no row before has", HEADER + SEQUENTIAL + SEQUENTIAL);
+    refused("run_id must be a name that no row before has", HEADER + SEQUENTIAL + SEQUENTIAL);
   }
 
   private void refusedRow(String reason, String right, String wrong) throws IOException {
@@ -352,9 +353,9 @@ class ValidateCommandTest {
   void columnsThatContradictEachOtherAreRefused() throws IOException {
     String used = HEADER.strip() + ",swap_used_kb_a_1,swap_used_kb_b_1,n_actors\n";
     refused(
-        "swap_used_kb_b_1 is empty where swap_areas is 1",
+        "swap_used_kb_b_1 must be empty where swap_areas is 1",
         used + SEQUENTIAL.strip() + ",4096,4,1\n");
-    refused("n_actors is 1 by the column actors", used + SEQUENTIAL.strip() + ",4096,,2\n");
+    refused("n_actors must be 1 by the column actors", used + SEQUENTIAL.strip() + ",4096,,2\n");
   }
 
   @Test

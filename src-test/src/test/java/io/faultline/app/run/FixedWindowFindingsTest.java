@@ -11,6 +11,6 @@ class FixedWindowFindingsTest {
   void nobodyInheritsAFixedWindow() {
     assertThat(Typed.runMixed("--set", "kernel=3.6").out())
         .contains("p2.rnd")
-        .doesNotContain("inherits");
+        .doesNotContain("It spends hits");
   }
 }

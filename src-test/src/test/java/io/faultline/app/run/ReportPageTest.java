@@ -7,7 +7,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.faultline.app.Typed;
+import io.faultline.app.console.ShellWords;
 import java.io.ByteArrayInputStream;
+import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -121,6 +123,23 @@ class ReportPageTest {
   }
 
   @Test
+  void theCommandOnThePageHasTheClassPathWhereverItWasTyped() throws Exception {
+    String classes = System.getProperty("java.class.path").split(File.pathSeparator, -1)[0];
+    String small = "src/test/resources/released/small.conf";
+    String out = directory.toString();
+    for (String[] command :
+        List.of(
+            new String[] {"run", small, "--seed=3", "-cp", classes, "--out", out},
+            new String[] {"--class-path", classes, "run", small, "--seed=3", "--out", out})) {
+      assertThat(typed(command).exitCode()).isZero();
+      assertThat(texts(parsed(text("report.html")), "pre").get(0))
+          .isEqualTo(
+              ShellWords.line(
+                  List.of("faultline", "run", small, "--seed", "3", "--class-path", classes)));
+    }
+  }
+
+  @Test
   void aNameIsShownAsItIsWritten() throws Exception {
     Path experiment = directory.resolve("a <b> & \"c\".conf");
     Files.writeString(experiment, typed("show", "mixed").out());
@@ -154,9 +173,9 @@ class ReportPageTest {
     assertThat(page.getElementsByTagName("svg").getLength()).isZero();
     assertThat(texts(page, "p"))
         .contains(
-            "No window was chosen: nothing was read ahead.",
-            "No slot held a page, neither at the start nor at the end.",
-            "No device had a request: nothing was read and nothing was written.");
+            "No readahead window was chosen, so nothing was read ahead.",
+            "No page was in swap at the start or at the end.",
+            "No device received a read or write request.");
     assertThat(text("slots.csv")).hasLineCount(1);
     assertThat(text("window.csv")).hasLineCount(1);
   }

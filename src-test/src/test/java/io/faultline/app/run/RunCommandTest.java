@@ -28,15 +28,15 @@ class RunCommandTest {
     assertThat(typed.err()).isEmpty();
     assertThat(typed.out())
         .contains("p2.rnd (random) chose a window of 2 pages or more in")
-        .contains("it inherits windows that it never earned; p1.seq did.")
+        .contains("It spends hits that p1.seq earned.")
         .containsPattern("(?m)^ *[0-9]+  \\$retval = 1$")
         .containsPattern("(?m)^ *[0-9]+  \\$retval = 8$")
         .containsPattern("(?m)^ pgmajfault +[0-9]+$")
         .containsPattern("(?m)^ event hash +-$")
-        .containsPattern("(?m)^All [0-9]+ invariants hold")
+        .containsPattern("(?m)^All [0-9]+ invariant checks passed")
         .contains("wall time", "virtual time", "messages", "swap faults");
     assertThat(runMixed("--all").out())
-        .containsPattern("(?m)^ holds +hits earned = hits spent \\+ pending$");
+        .containsPattern("(?m)^ passed +hits earned = hits spent \\+ pending$");
   }
 
   @Test
@@ -45,8 +45,9 @@ class RunCommandTest {
         .containsPattern("(?m)^ hits +spent by p1.seq +spent by p2.rnd +pending +forgotten$")
         .containsPattern("(?m)^ earned by p1.seq +[0-9]+ +[0-9]+ +[0-9]+ +0$")
         .containsPattern("(?m)^ provided by p2.rnd +[0-9]+ +[0-9]+ +[0-9]+ +0$")
-        .containsPattern("(?m)^cross-talk: [0-9.]+ % .* p2.rnd of p1.seq [0-9.]+ %")
-        .containsPattern("(?m)^placement: (99.9|100.0) % of adjacent slots hold adjacent pages");
+        .containsPattern(
+            "(?m)^Cross-talk: [0-9.]+ % .*\np2.rnd spent [0-9]+ hits that p1.seq earned")
+        .containsPattern("(?m)^Swap layout at the start: (99.9|100.0) % of adjacent slots contain");
 
     JsonNode summary = runMixed("--format", "json").json();
     JsonNode ledger = summary.get("ledger");
@@ -93,7 +94,7 @@ class RunCommandTest {
     String[] fixed = {"--set", "kernel=3.6", "--set", "readahead=kernel"};
 
     assertThat(runMixed(fixed).out())
-        .contains("how many were used is not counted, since this readahead marks none.")
+        .contains("does not mark pages, so hits are not counted.")
         .doesNotContain("hit ratio");
   }
 
@@ -106,9 +107,9 @@ class RunCommandTest {
   @Test
   void withACounterPerVmaTheRandomTaskInheritsNothing() {
     assertThat(typed("run", "mixed-vma").out())
-        .contains("Readahead by VMA")
+        .contains("VMA readahead")
         .contains("one page at a time, as if it were alone")
-        .doesNotContain("inherits");
+        .doesNotContain("It spends hits");
   }
 
   @Test
@@ -306,7 +307,7 @@ class RunCommandTest {
   @Test
   void pagesThatASwapoffUsesWithoutAHitAreNotCalledUnused() {
     assertThat(typed("run", "swapoff-2025", "--set", "kernel=7.3").out())
-        .contains("0 counted as hits. This swapoff uses those it finds, and counts none.");
+        .contains("0 counted as hits. This swapoff uses such pages without counting a hit.");
   }
 
   @Test
@@ -353,7 +354,7 @@ class RunCommandTest {
     assertThat(typed.exitCode()).isZero();
     assertThat(typed.err()).isEmpty();
     assertThat(typed.out())
-        .containsPattern("Swapoff of a failed with ENOMEM: .* and the area is in use again\\.")
+        .containsPattern("Swapoff of a failed with ENOMEM: .* and the area is enabled again\\.")
         .containsPattern("(?m)^ s +a .* ENOMEM after [0-9]+ pages, [0-9]+ slots left$");
   }
 
@@ -362,7 +363,7 @@ class RunCommandTest {
     Typed typed = runMixed("--interleaving", "parallel:2", "--event-hash");
 
     assertThat(typed.exitCode()).isZero();
-    assertThat(typed.out()).contains("parallel:2 (threads race: not reproducible)");
+    assertThat(typed.out()).contains("parallel:2 (not reproducible, because threads race)");
     assertThat(typed.out()).containsPattern("(?m)^ event hash +-$");
   }
 
@@ -379,7 +380,7 @@ class RunCommandTest {
     Typed typed = typed("show", "kernel:5.6");
 
     assertThat(typed.exitCode()).isZero();
-    assertThat(typed.out()).startsWith(" rules of kernel 5.6 ");
+    assertThat(typed.out()).startsWith(" behaviour of kernel 5.6 ");
     assertThat(typed.out())
         .containsPattern(
             "(?m)^ swapoff for each page +reads ahead without lookup \\(vanilla-5\\.6\\) +unuse_pte_range")

@@ -49,8 +49,9 @@ class TraceAnswerTest {
     Typed typed = run();
 
     assertThat(typed.exitCode()).as(typed.err()).isZero();
-    assertThat(typed.out()).startsWith("loop uses 3.91 MiB at most. With enough memory it takes ");
-    assertThat(typed.out()).contains(", with 1.95 MiB it takes ", " times as long.\n");
+    assertThat(typed.out())
+        .startsWith("loop uses 3.91 MiB at its peak. With enough memory it takes ");
+    assertThat(typed.out()).contains(". With 1.95 MiB it takes ", " times as long).\n");
     assertThat(typed.out()).contains("waiting for pages to be read from swap: ", "major faults");
     assertThat(typed.out()).contains("Reads and writes are not told apart");
     assertThat(typed.out()).contains("\n faultline  ", "\ntasks\n");
@@ -90,16 +91,16 @@ class TraceAnswerTest {
     AnswerText text =
         new AnswerText(new Answer("it", 2, 1, 4_910_000, 18_415_000_000L, List.of(), List.of()));
 
-    assertThat(text.sentence()).contains("it takes 0.005 s, with ", " it takes 18.415 s: ");
+    assertThat(text.sentence()).contains("it takes 0.005 s. With ", " it takes 18.415 s (");
   }
 
   @Test
   void memoryIsASizeOrAShareOfWhatTheProgramUses() {
     assertThat(run("--memory", "100%").out())
-        .startsWith("loop uses 3.91 MiB at most. With 3.91 MiB it takes ")
-        .contains(", as with any more.\n");
-    assertThat(run("--memory", "100%").out()).containsPattern(" it takes [0-9.]{4} ms, as with");
-    assertThat(run("--memory", "3MiB").out()).contains(", with 3 MiB it takes ");
+        .startsWith("loop uses 3.91 MiB at its peak. With 3.91 MiB it takes ")
+        .contains(". More memory would not make it faster.\n");
+    assertThat(run("--memory", "100%").out()).containsPattern(" it takes [0-9.]{4} ms. More");
+    assertThat(run("--memory", "3MiB").out()).contains(". With 3 MiB it takes ");
     for (String wrong : new String[] {"much", "0%", "12", "-5MiB", "1KiB"}) {
       Typed typed = run("--memory", wrong);
       assertThat(typed.exitCode()).as(wrong).isEqualTo(2);
@@ -117,7 +118,7 @@ class TraceAnswerTest {
         .isEqualTo(typed("show", "--resolved", trace.toString(), "--memory", "75%").out());
     assertThat(typed("run", written.toString()).out())
         .as("whoever starts from it gets the answer as well")
-        .startsWith("loop uses 3.91 MiB at most.");
+        .startsWith("loop uses 3.91 MiB at its peak.");
   }
 
   @Test
@@ -152,8 +153,8 @@ class TraceAnswerTest {
   @Test
   void nothingIsSaidOfThePlacementWhereNothingIsOnSwap() {
     assertThat(typed("run", "compiler").out())
-        .contains("wasted readahead: ")
-        .doesNotContain("placement: ");
+        .contains("Unused readahead: ")
+        .doesNotContain("Swap layout at");
   }
 
   @Test

@@ -141,7 +141,7 @@ class ServerTest {
   @Test
   void aChosenCounterDecidesWhateverTheKernelWouldChoose() throws IOException {
     assertThat(answer("/api/run?source=mixture&kernel=3.14&counter=vma", OWN))
-        .contains("Readahead by VMA");
+        .contains("VMA readahead");
   }
 
   @Test
