@@ -193,6 +193,7 @@ final class CanonicalText {
     if (!swapCache.equals(Schema.defaults().getString("machine.cpu.costs.swap-cache"))) {
       each.put("swap-cache", swapCache);
     }
+    each.put("pageout", Quantity.ofNanos(costs.pageoutNanos()));
     if (costs.unplugNanos() > 0) {
       each.put("unplug", Quantity.ofNanos(costs.unplugNanos()));
     }

@@ -61,7 +61,7 @@ public record ContentSpec(Kind kind, double sameFilled, double incompressible, d
     /** Mean size of a compressed page, in bytes. */
     public int meanBytes(ZswapSpec.Compressor compressor) {
       return switch (compressor) {
-        case LZO -> lzoBytes;
+        case LZO, LZO_RLE -> lzoBytes;
         case LZ4 -> lz4Bytes;
         case ZSTD -> zstdBytes;
       };

@@ -18,6 +18,7 @@ package io.faultline.config;
  * @param swapoffLookupNanos swapoff looks one page up in the swap cache
  * @param swapCacheNanos the part of {@code allocateNanos} that a page saves which passes the swap
  *     cache by
+ * @param pageoutNanos reclaim gives one page a slot and submits its write
  */
 public record CpuCosts(
     long accessNanos,
@@ -31,9 +32,10 @@ public record CpuCosts(
     long windowSlotNanos,
     long pteScanNanos,
     long swapoffLookupNanos,
-    long swapCacheNanos) {
+    long swapCacheNanos,
+    long pageoutNanos) {
 
-  /** What it takes to allocate a page that is read past the swap cache. */
+  /** What it takes to allocate a page that does not enter the swap cache. */
   public long pastCacheNanos() {
     return Math.max(0, allocateNanos - swapCacheNanos);
   }

@@ -191,7 +191,8 @@ final class ExperimentAssembly {
             costs.nanos("window-slot", 0),
             costs.nanos("pte-scan", 0),
             costs.nanos("swapoff-lookup", 0),
-            costs.nanos("swap-cache", 0)),
+            costs.nanos("swap-cache", 0),
+            costs.nanos("pageout", 0)),
         section.flag("emulated"),
         section.flag("switches-in-aging"));
   }

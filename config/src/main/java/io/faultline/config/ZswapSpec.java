@@ -1,5 +1,8 @@
 package io.faultline.config;
 
+import io.faultline.device.Zram;
+import java.util.Arrays;
+
 /**
  * The compressed cache in front of swap ({@code mm/zswap.c}), switched on.
  *
@@ -30,29 +33,29 @@ public record ZswapSpec(
     long decompressNanos,
     long writebackNanos) {
 
-  /**
-   * An algorithm, with what a page costs a CPU unless an experiment says otherwise.
-   *
-   * <p>Source: the benchmark table in the README of zstd 1.5 (lzbench on a Core i7-9700K, Silesia):
-   * lzo1x 660 and 845 MB/s, lz4 740 and 4530 MB/s, zstd -1 510 and 1550 MB/s; level 3, which the
-   * kernel uses, is taken to compress at half the speed of level 1 and to decompress as fast.
-   */
+  /** A compression algorithm. By default it costs the same in zswap as in {@link Zram}. */
   public enum Compressor {
     /** {@code lzo}. */
-    LZO("lzo", 6_200, 4_850),
+    LZO("lzo"),
+    /** {@code lzo-rle}, the default of zram since Linux 5.1. */
+    LZO_RLE("lzo-rle"),
     /** {@code lz4}. */
-    LZ4("lz4", 5_550, 900),
+    LZ4("lz4"),
     /** {@code zstd} at level 3. */
-    ZSTD("zstd", 16_000, 2_650);
+    ZSTD("zstd");
 
     private final String word;
-    private final long compressNanos;
-    private final long decompressNanos;
 
-    Compressor(String word, long compressNanos, long decompressNanos) {
+    Compressor(String word) {
       this.word = word;
-      this.compressNanos = compressNanos;
-      this.decompressNanos = decompressNanos;
+    }
+
+    /** Returns the algorithm that an experiment calls by this name. */
+    public static Compressor named(String word) {
+      return Arrays.stream(values())
+          .filter(each -> each.word.equals(word))
+          .findFirst()
+          .orElseThrow();
     }
 
     /** The value as it is written in an experiment. */
@@ -62,12 +65,12 @@ public record ZswapSpec(
 
     /** CPU time to compress a page, in nanoseconds. */
     public long compressNanos() {
-      return compressNanos;
+      return Zram.withCompressor(word).compressNanos();
     }
 
     /** CPU time to decompress a page, in nanoseconds. */
     public long decompressNanos() {
-      return decompressNanos;
+      return Zram.withCompressor(word).decompressNanos();
     }
   }
 

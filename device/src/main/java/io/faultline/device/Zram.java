@@ -16,23 +16,27 @@ import java.util.List;
 public record Zram(long compressNanos, long decompressNanos, String compressor, long limitPages)
     implements DeviceFigures, ServiceTimeModel {
 
-  /**
-   * What each compressor takes unless an experiment says otherwise; reference.conf has the sources.
-   */
+  /** The default cost of each compressor, in zram and in zswap. reference.conf has the sources. */
   private static final List<Zram> USUAL =
       List.of(
-          new Zram(6_100, 4_800, "lzo", 0),
-          new Zram(5_300, 820, "lz4", 0),
-          new Zram(16_000, 2_650, "zstd", 0));
+          new Zram(6_500, 3_300, "lzo", 0),
+          new Zram(6_500, 3_000, "lzo-rle", 0),
+          new Zram(6_200, 2_300, "lz4", 0),
+          new Zram(23_800, 11_000, "zstd", 0));
 
   public Zram {
     Bounds.atLeast(0, compressNanos, "compress");
     Bounds.atLeast(0, decompressNanos, "decompress");
   }
 
+  /** A device without a limit that has the default costs of a compressor. */
+  public static Zram withCompressor(String name) {
+    return USUAL.stream().filter(each -> each.compressor.equals(name)).findFirst().orElseThrow();
+  }
+
   static Zram read(Reader from) {
     List<String> names = USUAL.stream().map(Zram::compressor).toList();
-    Zram usual = USUAL.get(names.indexOf(from.word("compressor", names)));
+    Zram usual = withCompressor(from.word("compressor", names));
     return new Zram(
         from.has("compress") ? from.nanos("compress") : usual.compressNanos,
         from.has("decompress") ? from.nanos("decompress") : usual.decompressNanos,

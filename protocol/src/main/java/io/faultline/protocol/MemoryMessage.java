@@ -40,7 +40,7 @@ public sealed interface MemoryMessage {
       ActorRef<? super Charged> replyTo)
       implements MemoryMessage {
 
-    /** For pages that take the whole time of an allocation. */
+    /** A charge for new pages or file pages, which do not enter the swap cache. */
     public Charge(
         int requestId,
         int[] groups,
@@ -48,7 +48,7 @@ public sealed interface MemoryMessage {
         int cpu,
         boolean mayFail,
         ActorRef<? super Charged> replyTo) {
-      this(requestId, groups, evictionAges, cpu, mayFail, false, replyTo);
+      this(requestId, groups, evictionAges, cpu, mayFail, true, replyTo);
     }
   }
 

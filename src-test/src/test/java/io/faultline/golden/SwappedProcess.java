@@ -65,7 +65,7 @@ abstract class SwappedProcess implements AutoCloseable {
   private static final long SLICE_NANOS = 3_000_000;
   private static final long QUANTUM_NANOS = 20_000;
   private static final CpuCosts COSTS =
-      new CpuCosts(20, 400, 350, 0, 250, 200, 60, 250, 0, 2, 0, 0);
+      new CpuCosts(20, 400, 350, 0, 250, 200, 60, 250, 0, 2, 0, 0, 0);
 
   final Scene scene = new Scene().watchedBy(this::note);
   private final List<List<Integer>> reads = new ArrayList<>();

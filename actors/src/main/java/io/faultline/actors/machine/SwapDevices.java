@@ -26,7 +26,6 @@ import io.faultline.protocol.BlockDeviceMessage;
 import io.faultline.protocol.SwapEntry;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -94,8 +93,7 @@ final class SwapDevices {
   }
 
   private ZramPool pool(String name, Zram stated, PageContents contents) {
-    ZswapSpec.Compressor compressor =
-        ZswapSpec.Compressor.valueOf(stated.compressor().toUpperCase(Locale.ROOT));
+    ZswapSpec.Compressor compressor = ZswapSpec.Compressor.named(stated.compressor());
     return new ZramPool(
         name,
         new Zsmalloc(KernelRule.ZSMALLOC_CHAIN.in(experiment.kernel())),

@@ -24,7 +24,7 @@ final class ChargesInARow {
     this.charges = charges;
     this.clock = outside.clock();
     this.jitter = outside.jitter();
-    this.allocateNanos = outside.costs().allocateNanos();
+    this.allocateNanos = outside.costs().pastCacheNanos();
   }
 
   void charge(ChargeRun run) {

@@ -333,6 +333,7 @@ final class ShrinkFolioList {
       return Outcome.ACTIVATE;
     }
     bill(job, frame);
+    job.unbilledNanos += costs.pageoutNanos();
     frames.unmapped(frame);
     lru.pagedOut(job.group());
     if (fate == Fate.WRITTEN) {

@@ -69,7 +69,7 @@ final class ZswapWriteback {
       memory.tell(new ChargeWriteback(request, group, self));
     } else {
       int[] ages = {slots.evictionAge(entry)};
-      Charge charge = new Charge(request, new int[] {group}, ages, 0, true, self);
+      Charge charge = new Charge(request, new int[] {group}, ages, 0, true, false, self);
       clock.tellAfter(0, memory, charge);
     }
   }

@@ -53,8 +53,8 @@ final class ReplayAlone {
     this.outside = outside;
     this.self = self;
     CpuCosts costs = outside.costs();
-    this.faultNanos = costs.faultEntryNanos() + costs.allocateNanos() + costs.mapNanos();
-    this.evictionNanos = costs.reclaimScanNanos() + costs.reclaimPageNanos();
+    this.faultNanos = costs.faultEntryNanos() + costs.pastCacheNanos() + costs.mapNanos();
+    this.evictionNanos = costs.reclaimScanNanos() + costs.reclaimPageNanos() + costs.pageoutNanos();
   }
 
   /** Finds the resident pages of a run, up to an access that depends on an earlier one. */
@@ -155,7 +155,7 @@ final class ReplayAlone {
       long nanos = faultNanos + (fault < roomFor ? 0 : evictionNanos);
       int frame = answer.frames()[fault];
       if (table.swapped(page)) {
-        nanos -= outside.costs().allocateNanos() - outside.costs().pastCacheNanos();
+
         table.mapSwappedIn(page, frame, false, exchanged.contents()[read++], store);
         faults[fault++] = Touched.packed(Served.MAJOR, nanos);
       } else {
