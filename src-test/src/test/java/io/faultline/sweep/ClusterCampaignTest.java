@@ -55,7 +55,7 @@ class ClusterCampaignTest {
       long thawAt = System.nanoTime() + TimeUnit.SECONDS.toNanos(FROZEN_SECONDS);
       frozen.until(() -> System.nanoTime() > thawAt);
       frozen.signal("CONT");
-      frozen.until(() -> frozen.said().contains("dropped here. It joins again"));
+      frozen.until(() -> frozen.said().contains("; rejoining"));
 
       assertThat(sweep.exitCode()).as(sweep.said()).isZero();
       SmallSweep.assertSame(out, nodes.reference(file));

@@ -99,7 +99,7 @@ class CutNetworkCampaignTest {
       int number = all.indexOf(coordinator);
 
       network.cut(Set.of(host(number), host((number + 1) % NODES)));
-      coordinator.until(() -> coordinator.said().contains("It joins again"));
+      coordinator.until(() -> coordinator.said().contains("; rejoining"));
       int before = SmallSweep.done(out);
       sweep.until(() -> SmallSweep.done(out) > before + 20);
       assertThat(joined(coordinator)).as("clusters it has been in").isEqualTo(1);

@@ -57,7 +57,7 @@ class KilledSweepTest {
       first.signal("INT");
       assertThat(first.exitCode()).as(first.said()).isIn(130, 0);
       assertThat(first.said())
-          .containsAnyOf("the same command goes on", POINTS + " points, 0 failed");
+          .containsAnyOf("repeat the command to resume", POINTS + " runs, 0 failed");
     }
     int before = SmallSweep.done(out);
     try (Program second = sweep(file, out)) {
@@ -111,9 +111,9 @@ class KilledSweepTest {
 
     try (Program last = sweep(file, out)) {
       assertThat(last.exitCode()).as(last.said()).isZero();
-      assertThat(last.said()).contains("the last snapshot could not be read: all ");
+      assertThat(last.said()).contains("the last snapshot could not be read; replayed all ");
       assertThat(last.said())
-          .contains(points - last.begun() + " of " + points + " points are done already");
+          .contains(points - last.begun() + " of " + points + " runs are already done");
     }
     SmallSweep.assertSame(out, reference(file));
   }

@@ -94,7 +94,7 @@ class SweepJournalTest {
   @Test
   void aRefusalShowsNoPassword() {
     assertThatThrownBy(() -> SweepJournal.at("jdbc:mysql://u:secret@db/x?password=secret", ""))
-        .hasMessageContaining("not at jdbc:mysql://db/x")
+        .hasMessageContaining("not jdbc:mysql://db/x")
         .hasMessageNotContaining("secret");
   }
 }

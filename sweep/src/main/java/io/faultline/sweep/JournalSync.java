@@ -47,7 +47,9 @@ final class JournalSync extends AbstractBehavior<JournalSync.Tick> {
     try {
       journal.sync();
     } catch (SQLException e) {
-      LOG.warn("a power cut would now cost what the journal was given last: {}", e.getMessage());
+      LOG.warn(
+          "cannot sync the journal, so a power failure could lose recent results: {}",
+          e.getMessage());
     }
     return this;
   }

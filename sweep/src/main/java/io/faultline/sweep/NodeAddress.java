@@ -27,7 +27,7 @@ public record NodeAddress(String host, int port) {
   public static NodeAddress parse(String text) {
     Matcher matcher = FORM.matcher(text.strip());
     if (!matcher.matches() || Integer.parseInt(matcher.group(2)) > 65_535) {
-      throw new IllegalArgumentException("a node is at HOST:PORT, not at " + text);
+      throw new IllegalArgumentException("expected HOST:PORT, not " + text);
     }
     return new NodeAddress(matcher.group(1), Integer.parseInt(matcher.group(2)));
   }

@@ -45,16 +45,16 @@ public final class SameProgram extends JoinConfigCompatChecker {
   public ConfigValidation check(Config theirs, Config own) {
     for (Map.Entry<String, ConfigValue> named : theirs.entrySet()) {
       if (!COMPARED.contains(named.getKey()) && !named.getKey().startsWith(CLUSTER)) {
-        return invalid("a node that would join asks for " + named.getKey() + ", and is not told");
+        return invalid("rejected a joining node that requested the setting " + named.getKey());
       }
     }
     if (described(theirs).equals(described(own))) {
       return Valid$.MODULE$;
     }
     return invalid(
-        "a node and the cluster that it would join are not the same program: there it is "
+        "the joining node and the cluster are incompatible: the other side runs "
             + described(theirs)
-            + ", here "
+            + ", and this side runs "
             + described(own));
   }
 
@@ -65,9 +65,9 @@ public final class SameProgram extends JoinConfigCompatChecker {
 
   private static String described(Config config) {
     return value(config, VERSION)
-        + " with experiments of schema "
+        + " with experiment schema "
         + value(config, SCHEMA)
-        + " and messages of form "
+        + " and message format "
         + value(config, MESSAGES);
   }
 

@@ -136,10 +136,10 @@ final class SweepCoordinator extends EventSourcedBehavior<SweepMessage, SweepEve
               open(state);
               if (!state.fromSnapshot() && state.replayed() > SNAPSHOT_EVERY + MARGIN) {
                 LOG.warn(
-                    "the last snapshot could not be read: all {} events were read again instead",
+                    "the last snapshot could not be read; replayed all {} events instead",
                     state.replayed());
               }
-              LOG.info("the journal has been read: {}", status(state));
+              LOG.info("recovered from the journal: {}", status(state));
             })
         .build();
   }
@@ -186,7 +186,7 @@ final class SweepCoordinator extends EventSourcedBehavior<SweepMessage, SweepEve
         .persist(new SweepSubmitted(plan))
         .thenRun(
             begun -> {
-              LOG.info("sweep {} with {} points is begun", plan.name(), plan.points());
+              LOG.info("started sweep {} with {} runs", plan.name(), plan.points());
               submit.replyTo().tell(new SubmitReply.Accepted(0, discardedName, discarded));
               open(begun);
             });
@@ -194,13 +194,13 @@ final class SweepCoordinator extends EventSourcedBehavior<SweepMessage, SweepEve
 
   private static String otherSweep(SweepState state, Sweep other, SweepPlan plan) {
     SweepPlan here = other.plan();
-    String done = state.doneCount() + " of " + here.points() + " points are done";
-    return "another sweep is here: "
+    String done = state.doneCount() + " of " + here.points() + " runs done";
+    return "already has a different sweep: "
         + here.name()
         + " ("
         + here.id().substring(0, SHOWN_ID)
-        + (here.name().equals(plan.name()) ? ", as it was before it was changed" : "")
-        + "), of which "
+        + (here.name().equals(plan.name()) ? ", an earlier definition with the same name" : "")
+        + "), with "
         + done;
   }
 
@@ -276,14 +276,14 @@ final class SweepCoordinator extends EventSourcedBehavior<SweepMessage, SweepEve
       if (written) { // the worker only missed the answer
         written = point != last;
       } else if (entries.isDone(point)) {
-        LOG.warn("a late result is dropped: point {} of {}, which is done already", point, worker);
+        LOG.warn("dropped a duplicate result for run {} from {}", point, worker);
         entries.drop(point, result.run());
       } else if (!result.mayRetry()
           || (wasGiven && dispatch.attempts(point) + 1 == Dispatch.MOST_ATTEMPTS)) {
         entries.add(result.row(), result.run());
         dispatch.took(result.run().wallNanos());
       } else if (wasGiven) {
-        LOG.warn("point {} failed on {}: {}", point, worker, result.row().error());
+        LOG.warn("run {} failed on {}: {}", point, worker, result.row().error());
         dispatch.repeat(point, true);
       }
     }
@@ -308,7 +308,7 @@ final class SweepCoordinator extends EventSourcedBehavior<SweepMessage, SweepEve
       if (!wasBegun || attempt < Dispatch.MOST_ATTEMPTS) {
         dispatch.repeat(point, wasBegun);
       } else if (!state.isDone(point)) {
-        LOG.warn("point {} has been begun {} times and never ended; given up", point, attempt);
+        LOG.warn("giving up on run {}: it was started {} times and never finished", point, attempt);
         String error = "it was begun " + attempt + " times and each time its node was lost";
         entries.add(
             PointRow.failed(point, "", "", error),
@@ -333,7 +333,7 @@ final class SweepCoordinator extends EventSourcedBehavior<SweepMessage, SweepEve
   private Effect<SweepEvent, SweepState> onFetchRows(SweepState state, FetchRows fetch) {
     Optional<Sweep> sweep = state.sweep(fetch.sweep());
     if (sweep.isEmpty()) {
-      fetch.replyTo().tell(RowsPage.none(fetch.from(), "there is no such sweep any more"));
+      fetch.replyTo().tell(RowsPage.none(fetch.from(), "the sweep no longer exists"));
       return Effect().none();
     }
     rows.tell(

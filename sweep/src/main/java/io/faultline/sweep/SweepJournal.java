@@ -128,7 +128,7 @@ public final class SweepJournal {
   public static SweepJournal at(String url, String password) {
     if (!url.startsWith(POSTGRESQL)) {
       throw new IllegalArgumentException(
-          "a journal is at " + POSTGRESQL + "//HOST/DATABASE, not at " + shown(url));
+          "expected " + POSTGRESQL + "//HOST/DATABASE, not " + shown(url));
     }
     int question = url.indexOf('?');
     Map<String, String> login = new HashMap<>(Map.of("user", "", "password", ""));

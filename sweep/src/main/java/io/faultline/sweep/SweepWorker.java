@@ -127,7 +127,7 @@ public final class SweepWorker extends AbstractBehavior<WorkerMessage> {
   }
 
   private PointResult run(SweepPlan known, int attempt, int point) {
-    LOG.info("point {} is begun", point);
+    LOG.info("started run {}", point);
     long startedAt = System.nanoTime();
     PointRunner.Outcome outcome;
     try {

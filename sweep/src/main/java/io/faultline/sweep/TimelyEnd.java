@@ -47,7 +47,7 @@ final class TimelyEnd {
 
   private static void cutOffWhatIsLeft(ActorSystem<?> system) {
     if (!system.getWhenTerminated().toCompletableFuture().isDone()) {
-      LOG.info("this node cannot end yet: connections that are still open are cut off");
+      LOG.info("closing the open connections that delay this node's shutdown");
       cutOffConnections(system);
     }
   }

@@ -30,19 +30,27 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** Makes this process a node that runs points of sweeps. */
+/** Starts a cluster node that executes the runs of sweeps. */
 @Command(
     name = "node",
     description = {
-      "Makes this process a node of a cluster, which runs the points of sweeps until it is stopped.",
-      "Without --join it is a cluster by itself; otherwise one begins when most of the nodes that"
-          + " --join names are there. faultline sweep --join submits a sweep to any node."
+      "Start a cluster node that runs sweeps.",
+      "The node runs until it is stopped. Without --join, it forms a cluster by"
+          + " itself. With --join, the cluster starts once more than half of the listed"
+          + " nodes are up.",
+      "Submit work to any node with 'faultline sweep --join'."
     },
     sortOptions = false,
+    footerHeading = "%nExamples:%n",
     footer = {
-      "",
-      "Ends with 1 if it could not go on, with 2 if the input is wrong or the cluster is of another"
-          + " program, with 130 if it was interrupted."
+      "  faultline node --listen 10.0.0.1:2551",
+      "  faultline node --listen 10.0.0.2:2551 --join 10.0.0.1:2551"
+    },
+    exitCodeListHeading = "%nExit codes:%n",
+    exitCodeList = {
+      "1:The node could not continue.",
+      "2:The input is invalid, or the cluster runs an incompatible version.",
+      "130:The node was interrupted."
     })
 public final class NodeCommand implements Callable<Integer> {
 
@@ -67,23 +75,26 @@ public final class NodeCommand implements Callable<Integer> {
       paramLabel = "ROLE,...",
       split = ",",
       description = {
-        "worker: runs points. coordinator: the coordinator may be here, with its journal.",
-        "Default: worker, and coordinator with --journal or if it begins the cluster."
+        "A worker executes runs. A coordinator assigns runs and records the results in"
+            + " the journal.",
+        "Default: worker. A node is also a coordinator if it has --journal, has no"
+            + " --join, or is first in the --join list."
       })
   private @Nullable List<String> roles;
 
   @Option(
       names = "--cores",
       paramLabel = "N",
-      description = "Points to run at the same time. Default: one a core.")
+      description = "Number of runs to execute in parallel. Default: one per core.")
   private @Nullable Integer cores;
 
   @Option(
       names = "--journal",
       paramLabel = "jdbc:postgresql://HOST/DATABASE",
       description = {
-        "The coordinator's journal, which every node with that role names. Its tables are made.",
-        "Default: files in --dir; then one node alone can have that role."
+        "PostgreSQL database for the journal. Give every coordinator the same one."
+            + " Missing tables are created.",
+        "Default: files in --dir, which allows only one coordinator."
       })
   private @Nullable String journal;
 
@@ -91,15 +102,18 @@ public final class NodeCommand implements Callable<Integer> {
       names = "--journal-password-file",
       paramLabel = "FILE",
       description = {
-        "Has the password of the journal's user in its first line. Default: the environment's",
-        PASSWORD + ". In --journal everybody on this host can read it."
+        "Read the database password from the first line of FILE. Default: the"
+            + " environment variable "
+            + PASSWORD
+            + ".",
+        "A password in the --journal URL is visible to every user of this host."
       })
   private @Nullable String passwordFile;
 
   @Option(
       names = "--dir",
       paramLabel = "DIR",
-      description = "Where the journal's files are. Default: ${DEFAULT-VALUE}.")
+      description = "Directory for the journal files. Default: ${DEFAULT-VALUE}.")
   private String dir = "faultline-node";
 
   @Spec private @Nullable CommandSpec spec;
@@ -119,7 +133,7 @@ public final class NodeCommand implements Callable<Integer> {
       while (true) {
         try (SweepSystem system = NodeOptions.start(settings, emulation)) {
           if (first) {
-            tell(err, "node " + system.address() + ", " + String.join(" and ", chosen));
+            tell(err, "node " + system.address() + " started as " + String.join(" and ", chosen));
           }
           Ending ending = serve(system, interruption, err);
           if (ending == Ending.INTERRUPTED) {
@@ -131,11 +145,11 @@ public final class NodeCommand implements Callable<Integer> {
         if (first) {
           tell(
               err,
-              "the others took this node for lost; what "
+              "the cluster removed this node as unreachable and reassigned its runs"
                   + (emulation.running() == 0
-                      ? "it had at hand"
-                      : emulation.running() + " cores are still at")
-                  + " is done elsewhere, and dropped here. It joins again");
+                      ? ""
+                      : " (" + emulation.running() + " still in progress here)")
+                  + "; rejoining");
         }
       }
     }
@@ -161,15 +175,15 @@ public final class NodeCommand implements Callable<Integer> {
     while (!system.ended().toCompletableFuture().isDone()) {
       if (!joined && system.hasJoined()) {
         joined = true;
-        tell(err, "joined");
+        tell(err, "joined the cluster");
       }
       if (!joined && system.awaitsOthers() && ++waits > MOST_WAITS) {
         return Ending.TOO_FEW; // the others may have a cluster meanwhile
       }
       if (system.isEnding() && ++ending > MOST_ENDING) {
         throw new UnwritableOutput(
-            "this node was told to end and join again, and two minutes later it has not ended; start"
-                + " it anew");
+            "this node had to shut down in order to rejoin, but did not finish within two"
+                + " minutes; restart it");
       }
       if (interruption.await(EVERY_MILLIS, TimeUnit.MILLISECONDS)) {
         return Ending.INTERRUPTED;
@@ -177,8 +191,8 @@ public final class NodeCommand implements Callable<Integer> {
     }
     if (system.isRefused()) {
       throw new ConfigError(
-          "this node is refused: the cluster runs another version of the program, or one that"
-              + " means something else by an experiment\nrun "
+          "the cluster rejected this node: it runs a different Faultline version or"
+              + " experiment schema\nrun version "
               + Version.number()
               + " on every node");
     }
@@ -197,13 +211,14 @@ public final class NodeCommand implements Callable<Integer> {
     Set<String> chosen = new LinkedHashSet<>(typed.stream().map(String::strip).toList());
     for (String role : chosen) {
       if (!role.equals(COORDINATOR) && !role.equals(WORKER)) {
-        throw new ConfigError("--roles are coordinator and worker, not " + Failures.oneLine(role));
+        throw new ConfigError(
+            "--roles must be coordinator or worker, not " + Failures.oneLine(role));
       }
     }
     if (chosen.contains(COORDINATOR) && journal == null && !begins) {
       throw new ConfigError(
-          "--roles coordinator on a node that joins others needs a journal that all of them reach:"
-              + " --journal jdbc:postgresql://HOST/DATABASE");
+          "--roles coordinator on a joining node needs a shared journal: add --journal"
+              + " jdbc:postgresql://HOST/DATABASE");
     }
     return chosen;
   }
@@ -211,7 +226,7 @@ public final class NodeCommand implements Callable<Integer> {
   private int workers() {
     int workers = cores == null ? Runtime.getRuntime().availableProcessors() : cores;
     if (workers < 1) {
-      throw new ConfigError("--cores is at least 1, not " + workers);
+      throw new ConfigError("--cores must be at least 1, not " + workers);
     }
     return workers;
   }

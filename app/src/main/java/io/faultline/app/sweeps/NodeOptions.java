@@ -27,26 +27,31 @@ final class NodeOptions {
       names = "--join",
       paramLabel = "HOST:PORT,...",
       description =
-          "Nodes of the cluster to join. Best the same list everywhere, the node itself included.")
+          "Cluster nodes to join. Use the same list on every node, including the node itself.")
   private @Nullable String join;
 
   @Option(
       names = "--listen",
       paramLabel = "HOST:PORT",
       description =
-          "Where other nodes reach this one. Default: this host alone (127.0.0.1), any free port.")
+          "Address at which other nodes reach this one. Default: a free port on"
+              + " 127.0.0.1, reachable only from this host.")
   private @Nullable String listen;
 
   @Option(
       names = "--bind",
       paramLabel = "HOST:PORT",
-      description = "Where to listen, if others reach it by another address. Default: as --listen.")
+      description =
+          "Local address to bind, if it differs from --listen (for example behind NAT)."
+              + " Default: the --listen address.")
   private @Nullable String bind;
 
   @Option(
       names = "--akka-config",
       paramLabel = "FILE",
-      description = "Settings of Akka's in HOCON, over Faultline's; for TLS, see docs/cluster.md.")
+      description =
+          "HOCON file with Akka settings that override Faultline's, for example to"
+              + " enable TLS (see docs/cluster.md).")
   private @Nullable String more;
 
   /** Nodes to join; empty if none was named. */
@@ -67,7 +72,8 @@ final class NodeOptions {
         throw new ConfigError(
             "--join "
                 + other
-                + " is on another host: say with --listen HOST:PORT where it reaches this one");
+                + " is on another host; add --listen HOST:PORT with an address at which it can"
+                + " reach this one");
       }
     }
     return address;

@@ -35,12 +35,13 @@ final class StatusFile implements AutoCloseable {
   static SweepStatus read(Path path) throws IOException {
     Path file = path.resolve(SweepDirectory.STATUS);
     if (!Files.isRegularFile(file)) {
-      throw new ConfigError("there is no sweep in " + path + ": it lacks " + SweepDirectory.STATUS);
+      throw new ConfigError(
+          "there is no sweep in " + path + ": " + SweepDirectory.STATUS + " is missing");
     }
     try {
       return MAPPER.readValue(Files.readString(file), SweepStatus.class);
     } catch (JsonProcessingException e) {
-      throw new ConfigError(file + " is not the status of a sweep", e);
+      throw new ConfigError(file + " is not a sweep status file", e);
     }
   }
 

@@ -31,26 +31,36 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Runs all points of a sweep, and goes on where it was stopped. */
+/** Executes all runs of a sweep, and resumes one that was stopped. */
 @Command(
     name = "sweep",
     description = {
-      "Runs an experiment with every combination of values, seeds and interleavings that a sweep"
-          + " names.",
-      "Every result is kept in a journal as soon as it is there: a sweep that was stopped, in"
-          + " whatever way, goes on with the same command and ends with the same bytes."
+      "Run an experiment over a grid of settings.",
+      "Runs every combination of the values, seeds and interleavings in a sweep"
+          + " file, on this machine or on a cluster.",
+      "Each result is recorded in a journal immediately. If the sweep is stopped or"
+          + " killed, the same command resumes it and produces identical results."
     },
     sortOptions = false,
+    footerHeading = "%nExamples:%n",
     footer = {
-      "",
-      "Ends with 0, with 1 if a point failed, with 2 if the input is wrong, with 130 if it was"
-          + " interrupted."
+      "  faultline sweep page-cluster-sweep --out results",
+      "  faultline sweep my-sweep.conf --join 127.0.0.1:2551 --out results"
+    },
+    exitCodeListHeading = "%nExit codes:%n",
+    exitCodeList = {
+      "0:Success.",
+      "1:A run failed, or the results could not be written.",
+      "2:The input is invalid.",
+      "130:The command was interrupted."
     })
 public final class SweepCommand implements Callable<Integer> {
 
   private static final long EVERY_MILLIS = 200;
 
-  @Parameters(paramLabel = "PRESET|FILE", description = "Name of a sweep, or a file in HOCON.")
+  @Parameters(
+      paramLabel = "PRESET|FILE",
+      description = "A bundled sweep (see 'faultline list') or a sweep file.")
   private String sweep = "";
 
   @Option(
@@ -58,22 +68,29 @@ public final class SweepCommand implements Callable<Integer> {
       paramLabel = "DIR",
       required = true,
       description = {
-        "Write " + SweepDirectory.CSV + " and " + SweepDirectory.PARQUET + ", a row a point, and",
-        SweepDirectory.RUNS + " with who ran each and for how long. The journal is here as well."
+        "Write "
+            + SweepDirectory.CSV
+            + " and "
+            + SweepDirectory.PARQUET
+            + " (one row per run) and "
+            + SweepDirectory.RUNS
+            + " (the worker and duration of each run) to DIR.",
+        "A local sweep also keeps its journal there."
       })
   private String out = "";
 
   @Option(
       names = "--cores",
       paramLabel = "N",
-      description = "Points to run at the same time. Default: one a core.")
+      description = "Number of runs to execute in parallel. Default: one per core.")
   private @Nullable Integer cores;
 
   @Mixin private final NodeOptions node = new NodeOptions();
 
   @Option(
       names = "--fresh",
-      description = "Discard what the directory has of a sweep, and say how much that was.")
+      description =
+          "Discard the existing sweep and start again. Prints how many runs were discarded.")
   private boolean fresh;
 
   @Spec private @Nullable CommandSpec spec;
@@ -86,7 +103,7 @@ public final class SweepCommand implements Callable<Integer> {
     PrintWriter err = commandLine.getErr();
     int workers = cores == null ? Runtime.getRuntime().availableProcessors() : cores;
     if (workers < 1) {
-      throw new ConfigError("--cores is at least 1, not " + workers);
+      throw new ConfigError("--cores must be at least 1, not " + workers);
     }
     SweepPlan asked = plan();
     ResultDirectory.at(out, ResultFiles.SWEEP); // says what is wrong with it
@@ -106,23 +123,23 @@ public final class SweepCommand implements Callable<Integer> {
       if (lost > 0) {
         tell(
             err,
-            "the journal lacks "
+            "the journal is missing "
                 + lost
-                + " points that were done (was its file cut or removed?): they are run again");
+                + " completed runs (was it truncated or deleted?); repeating them");
       }
       begin(submitted.accepted(), plan, directory, err);
       if (!plan.id().equals(asked.id())) {
         tell(
             err,
-            "this sweep was begun by another build ("
+            "this sweep was started by another version ("
                 + plan.version()
-                + "), whose figures may differ: its rows are kept; --fresh runs all points anew");
+                + ") whose results may differ; keeping its rows (use --fresh to repeat all runs)");
       }
       try (StatusFile file = new StatusFile(directory.file(SweepDirectory.STATUS));
           Progress progress =
               Progress.of(
                   err,
-                  "points",
+                  "runs",
                   plan.points(),
                   () -> Math.max(before, status.done()),
                   this::failures)) {
@@ -144,8 +161,7 @@ public final class SweepCommand implements Callable<Integer> {
   private static SweepDirectory take(Path path) {
     try {
       return SweepDirectory.take(path)
-          .orElseThrow(
-              () -> new ConfigError("another process runs a sweep in " + path + " just now"));
+          .orElseThrow(() -> new ConfigError("another process is running a sweep in " + path));
     } catch (IOException e) {
       throw ResultDirectory.unwritable(path, e);
     }
@@ -169,23 +185,21 @@ public final class SweepCommand implements Callable<Integer> {
       throws IOException {
     if (!accepted.discardedName().isEmpty()) {
       directory.discardResults();
-      tell(
-          err,
-          "discarded: " + accepted.discardedPoints() + " points of " + accepted.discardedName());
+      tell(err, "discarded " + accepted.discardedPoints() + " runs of " + accepted.discardedName());
     }
     if (accepted.done() > 0) {
-      tell(err, accepted.done() + " of " + plan.points() + " points are done already");
+      tell(err, accepted.done() + " of " + plan.points() + " runs are already done");
     }
   }
 
   private String stopped(SweepPlan plan, boolean remote) {
-    return (remote ? "left with " : "stopped with ")
+    return (remote ? "disconnected with " : "stopped with ")
         + status.done()
         + " of "
         + plan.points()
         + (remote
-            ? " points done; the cluster goes on, and the same command waits for it again"
-            : " points done; the same command goes on");
+            ? " runs done; the cluster continues, so repeat the command to collect the results"
+            : " runs done; repeat the command to resume");
   }
 
   private String failures() {
@@ -200,23 +214,25 @@ public final class SweepCommand implements Callable<Integer> {
             + plan.name()
             + ": "
             + plan.points()
-            + (plan.points() == 1 ? " point, " : " points, ")
+            + (plan.points() == 1 ? " run, " : " runs, ")
             + failed
             + " failed");
     text.println(
-        "rows in "
+        "Wrote "
             + directory.resolve(SweepDirectory.CSV)
-            + " and "
+            + ", "
             + SweepDirectory.PARQUET
-            + ", who ran them in "
-            + SweepDirectory.RUNS);
+            + " and "
+            + SweepDirectory.RUNS
+            + ".");
     text.flush();
     if (status.dropped() > 0) {
       tell(
           commandLine.getErr(),
-          status.dropped()
-              + (status.dropped() == 1 ? " result" : " results")
-              + " came late, when the point was done already, and was dropped");
+          "dropped "
+              + status.dropped()
+              + (status.dropped() == 1 ? " duplicate result" : " duplicate results")
+              + " that arrived late");
     }
     return failed == 0 ? CommandLine.ExitCode.OK : CommandLine.ExitCode.SOFTWARE;
   }

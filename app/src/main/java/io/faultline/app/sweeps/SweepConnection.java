@@ -61,7 +61,7 @@ final class SweepConnection implements AutoCloseable {
     return new SweepConnection(
         SweepSystem.local(journal, workers, new PointEmulation()),
         () -> {
-          throw new UnwritableOutput("the actors of the sweep have ended");
+          throw new UnwritableOutput("the sweep's actor system stopped unexpectedly");
         },
         false,
         directory.path().toString());
@@ -91,14 +91,14 @@ final class SweepConnection implements AutoCloseable {
         system.close();
         throw new ConfigError(
             refused
-                ? "refused: the cluster at "
+                ? "the cluster at "
                     + nodes
-                    + " runs another version of the program, or one that means something else by an"
-                    + " experiment\nthis one is "
+                    + " rejected this process: it runs a different Faultline version or experiment"
+                    + " schema\nthis is version "
                     + Version.number()
                 : "no cluster answers at "
                     + nodes
-                    + "; one begins when most of its nodes are there");
+                    + "; a cluster starts once more than half of its nodes are up");
       }
     }
     return system;
@@ -123,8 +123,8 @@ final class SweepConnection implements AutoCloseable {
   Submitted submit(SweepPlan plan, boolean fresh) {
     if (!system.canSubmit(plan)) {
       throw new ConfigError(
-          "the sweep names so many values that nodes cannot tell it each other at once\nsplit it, or"
-              + " run it without --join");
+          "the sweep has too many values to send between nodes\nsplit it, or run it"
+              + " without --join");
     }
     SubmitReply reply;
     try {
@@ -132,7 +132,7 @@ final class SweepConnection implements AutoCloseable {
     } catch (CompletionException e) {
       throw new UnwritableOutput(
           remote
-              ? "the cluster has no coordinator that answers; is there a node with that role?"
+              ? "no coordinator answers; check that a node has the coordinator role"
               : "the journal in " + place + " cannot be read",
           e);
     }
@@ -146,11 +146,11 @@ final class SweepConnection implements AutoCloseable {
     String reason = reply instanceof SubmitReply.Refused refused ? refused.reason() : "";
     throw new ConfigError(
         place
-            + ": "
+            + " "
             + reason
             + (remote
-                ? "\nwait until it is done, or say --fresh to discard that"
-                : "\nname another directory, or say --fresh to discard that"));
+                ? "\nwait until it finishes, or use --fresh to discard it"
+                : "\nchoose another directory, or use --fresh to discard it"));
   }
 
   /**
@@ -185,7 +185,8 @@ final class SweepConnection implements AutoCloseable {
               0,
               latest.workers()));
     }
-    throw new UnwritableOutput("somebody has discarded the sweep, by submitting " + latest.name());
+    throw new UnwritableOutput(
+        "this sweep was discarded when another process submitted " + latest.name());
   }
 
   private boolean hasRows(SweepPlan plan) {

@@ -63,25 +63,30 @@ final class SweepReport {
   String render(List<String> chosen) {
     StringBuilder text = new StringBuilder();
     text.append(points)
-        .append(" points: ")
+        .append(" runs: ")
         .append(combinations.size())
         .append(" combinations, ")
         .append(seeds.size())
         .append(" seeds, ")
         .append(interleavings.size())
         .append(interleavings.size() == 1 ? " interleaving" : " interleavings")
-        .append(
-            "\n95 % intervals; means are over seeds, of rates harmonic. Differences by Student's t test of"
-                + " pairs: equal seeds are pairs. * where p < 0.05, after Holm's correction.\n");
+        .append('\n')
+        .append(ComparedTables.legend(true));
+    if (combinations.size() > 1) {
+      text.append("Each combination is compared with the first one by a paired t-test.\n")
+          .append(ComparedTables.marker(combinations.size() - 1));
+    }
     if (combinations.size() > 1 && seeds.size() < FEW_SEEDS) {
       text.append(
-          "So few seeds tell large differences alone from chance; seeds = 10 tells more.\n");
+          "With so few seeds, only large differences can be significant. Try seeds = 10.\n");
     }
     chosen.forEach(metric -> text.append('\n').append(table(metric)));
     if (!errors.isEmpty()) {
-      TextTable failures = new TextTable().right("points").left("failed with");
+      TextTable failures = new TextTable().right("runs").left("error");
       errors.forEach((error, count) -> failures.row(count, error));
-      text.append("\nfailures; a seed is left out of a figure where one of its runs failed\n")
+      text.append(
+              "\nFailed runs. A seed with a failed run is excluded from that combination's"
+                  + " mean.\n")
           .append(failures.render());
     }
     return text.toString();

@@ -20,28 +20,33 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Says what came of a sweep. */
+/** Summarises the results of a sweep. */
 @Command(
     name = "report",
     description = {
-      "Prints what came of the sweep in a directory: a table for each metric, with a row for each"
-          + " combination of the values swept and its average over seeds.",
-      "Interleavings of one seed share its workload and are averaged first."
+      "Summarise the results of a finished sweep.",
+      "Prints one table per metric. Each row is a combination of the swept values"
+          + " with its mean over seeds. The interleavings of a seed share one workload, so"
+          + " they are averaged first."
     },
     sortOptions = false,
-    footer = {"", "Ends with 0, with 1 if something went wrong, with 2 if the input is wrong."})
+    footerHeading = "%nExamples:%n",
+    footer = {
+      "  faultline report results",
+      "  faultline report results --metric slowest --metric 'tasks.*'"
+    })
 public final class SweepReportCommand implements Callable<Integer> {
 
-  @Parameters(paramLabel = "DIR", description = "Directory of a sweep that has ended.")
+  @Parameters(paramLabel = "DIR", description = "Output directory of a finished sweep.")
   private String directory = "";
 
   @Option(
       names = "--metric",
       paramLabel = "NAME",
       description =
-          "Which columns of "
+          "Column of "
               + SweepDirectory.CSV
-              + "; * stands for any text. May be repeated. Default: all.")
+              + " to report. * is a wildcard. May be repeated. Default: all.")
   private List<String> metrics = new ArrayList<>();
 
   @Spec private @Nullable CommandSpec spec;
@@ -53,8 +58,9 @@ public final class SweepReportCommand implements Callable<Integer> {
     if (!Files.isRegularFile(csv)) {
       throw new ConfigError(
           Files.exists(path.resolve(SweepDirectory.STATUS))
-              ? directory + ": the sweep has not ended; faultline sweep goes on with it"
-              : directory + ": there is no sweep in it");
+              ? directory
+                  + ": the sweep is not finished; repeat its 'faultline sweep' command to resume it"
+              : directory + ": there is no sweep in this directory");
     }
     SweepReport report = new SweepReport();
     new CsvFile(csv).forEach(SweepReport.COLUMNS, report::add);
@@ -73,7 +79,7 @@ public final class SweepReportCommand implements Callable<Integer> {
       throw new ConfigError(
           "--metric "
               + String.join(", ", metrics)
-              + ": there is no such column; there are "
+              + ": no such column; the metrics are "
               + String.join(", ", report.metrics()));
     }
     return chosen;

@@ -60,7 +60,7 @@ final class SweepResults {
         do {
           page = system.rows(plan.id(), next).toCompletableFuture().join();
           if (!page.error().isEmpty()) {
-            throw new UnwritableOutput("the rows cannot be read: " + page.error());
+            throw new UnwritableOutput("cannot read the results: " + page.error());
           }
           for (RowsPage.Entry entry : page.entries()) {
             RunLine line = RunLine.of(entry);
@@ -76,7 +76,7 @@ final class SweepResults {
       }
       if (table.size() != plan.points()) {
         throw new UnwritableOutput(
-            "the journal has " + table.size() + " of " + plan.points() + " rows");
+            "the journal has only " + table.size() + " of " + plan.points() + " rows");
       }
       table.write(
           directory.incomplete(SweepDirectory.CSV), directory.incomplete(SweepDirectory.PARQUET));

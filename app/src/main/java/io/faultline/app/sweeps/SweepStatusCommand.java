@@ -19,16 +19,23 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** Says how far a sweep is. */
+/** Shows the progress of a sweep. */
 @Command(
     name = "sweep-status",
-    description =
-        "Says how far the sweep in a directory is, also while it is being run, or that of a cluster.",
+    description = {
+      "Show the progress of a sweep.",
+      "Reads the sweep's output directory, also while the sweep is running. With"
+          + " --join, asks a cluster instead."
+    },
     sortOptions = false,
-    footer = {"", "Ends with 0, with 1 if something went wrong, with 2 if the input is wrong."})
+    footerHeading = "%nExamples:%n",
+    footer = {
+      "  faultline sweep-status results",
+      "  faultline sweep-status --join 127.0.0.1:2551 --format json"
+    })
 public final class SweepStatusCommand implements Callable<Integer> {
 
-  @Parameters(paramLabel = "DIR", arity = "0..1", description = "Directory of a sweep.")
+  @Parameters(paramLabel = "DIR", arity = "0..1", description = "Output directory of a sweep.")
   private @Nullable String directory;
 
   @Mixin private final NodeOptions node = new NodeOptions();
@@ -40,7 +47,7 @@ public final class SweepStatusCommand implements Callable<Integer> {
     String typed = directory;
     boolean remote = !node.joined().isEmpty();
     if ((typed == null) != remote) {
-      throw new ConfigError("name either the directory of a sweep or, with --join, a cluster");
+      throw new ConfigError("give either a sweep directory or --join HOST:PORT");
     }
     SweepStatus status;
     boolean inUse = true;
@@ -70,24 +77,26 @@ public final class SweepStatusCommand implements Callable<Integer> {
             SweepConnection.joined(node.settings(0, Optional.empty()), interruption)) {
       return connection.system().status().toCompletableFuture().join();
     } catch (CompletionException e) {
-      throw new UnwritableOutput("the cluster has no coordinator that answers", e);
+      throw new UnwritableOutput(
+          "no coordinator answers; check that a node has the coordinator role", e);
     }
   }
 
   private static String table(SweepStatus status, boolean inUse) {
     if (status.phase() == SweepStatus.Phase.IDLE) {
-      return "no sweep\n";
+      return "No sweep has been submitted.\n";
     }
     if (status.phase() == SweepStatus.Phase.RECOVERING) {
-      return "the coordinator reads its journal\n";
+      return "The coordinator is reading its journal.\n";
     }
     boolean complete = status.phase() == SweepStatus.Phase.COMPLETE;
     TextTable table = new TextTable().left("sweep").left(status.name());
     table.row(
-        "state", complete ? "complete" : inUse ? "running" : "stopped; sweep goes on with it");
+        "state",
+        complete ? "complete" : inUse ? "running" : "stopped (repeat the sweep command to resume)");
     table.row("done", status.done() + " of " + status.points());
     table.row("failed", status.failed());
-    table.row("dropped, late", status.dropped());
+    table.row("duplicates dropped", status.dropped());
     if (inUse) {
       table.row("running", status.running());
       table.row("workers", status.workers());

@@ -73,7 +73,7 @@ class SweepCommandTest {
     Typed typed = run(file, out);
 
     assertThat(typed.exitCode()).as(typed.err()).isZero();
-    assertThat(typed.err()).contains("1 of 20 points are done already", "figures may differ");
+    assertThat(typed.err()).contains("1 of 20 runs are already done", "results may differ");
     assertThat(csv(out)).hasSize(21);
   }
 
@@ -84,7 +84,7 @@ class SweepCommandTest {
     run(file, out);
     Files.write(out.resolve("journal/journal.mv.db"), new byte[0]);
 
-    assertThat(run(file, out).err()).contains("the journal lacks 2 points that were done");
+    assertThat(run(file, out).err()).contains("the journal is missing 2 completed runs");
     assertThat(csv(out)).hasSize(3);
   }
 
@@ -110,7 +110,7 @@ class SweepCommandTest {
     Typed typed = run(file, one, "--cores", "1");
 
     assertThat(typed.exitCode()).as(typed.err()).isZero();
-    assertThat(typed.out()).contains("sweep s: 8 points, 0 failed");
+    assertThat(typed.out()).contains("sweep s: 8 runs, 0 failed");
     assertThat(csv(one)).hasSize(9);
     assertThat(csv(one).get(0))
         .startsWith(
@@ -150,17 +150,17 @@ class SweepCommandTest {
     Typed again = run(file, out);
     Typed refused = run(other, out);
 
-    assertThat(again.err()).contains("2 of 2 points are done already");
+    assertThat(again.err()).contains("2 of 2 runs are already done");
     assertThat(csv(out)).isEqualTo(first);
     assertThat(Files.readAllLines(out.resolve("runs.jsonl"))).hasSize(2);
     assertThat(refused.exitCode()).isEqualTo(2);
     assertThat(refused.err())
-        .contains("another sweep is here: s (", "2 of 2 points are done", "--fresh")
+        .contains("already has a different sweep: s (", "2 of 2 runs done", "--fresh")
         .hasLineCount(2);
     assertThat(csv(out)).isEqualTo(first);
     Typed fresh = run(other, out, "--fresh");
     assertThat(fresh.exitCode()).as(fresh.err()).isZero();
-    assertThat(fresh.err()).contains("discarded: 2 points of s");
+    assertThat(fresh.err()).contains("discarded 2 runs of s");
     assertThat(csv(out)).hasSize(3).isNotEqualTo(first);
   }
 
@@ -196,7 +196,7 @@ class SweepCommandTest {
       assertThat(taken.path()).isEqualTo(out);
       Typed refused = run(file, out);
       assertThat(refused.exitCode()).isEqualTo(2);
-      assertThat(refused.err()).contains("another process runs a sweep in");
+      assertThat(refused.err()).contains("another process is running a sweep in");
     }
   }
 
@@ -225,7 +225,7 @@ class SweepCommandTest {
     assertThat(typed.exitCode()).as(typed.err()).isZero();
     assertThat(csv(out)).hasSize(3);
     assertThat(out.resolve("journal").resolve("journal.mv.db")).isRegularFile();
-    assertThat(run(file, out).err()).contains("2 of 2 points are done already");
+    assertThat(run(file, out).err()).contains("2 of 2 runs are already done");
     try (Stream<Path> files = Files.list(out)) {
       assertThat(files.map(path -> path.getFileName().toString()))
           .containsExactlyInAnyOrder(
@@ -279,7 +279,7 @@ class SweepCommandTest {
     assertThat(typed.exitCode()).isEqualTo(2);
     assertThat(typed.err()).contains("metrics: pgmajfautl", "did you mean pgmajfault?");
     assertThat(out).doesNotExist();
-    assertThat(run(sweep("t"), out, "--cores", "0").err()).contains("--cores is at least 1");
+    assertThat(run(sweep("t"), out, "--cores", "0").err()).contains("--cores must be at least 1");
   }
 
   @Test

@@ -75,7 +75,7 @@ class SweepReportTest {
             typed ->
                 assertThat(typed.err())
                     .isEqualToIgnoringNewLines(
-                        "faultline: --metric x: there is no such column; there are pgmajfault,"
+                        "faultline: --metric x: no such column; the metrics are pgmajfault,"
                             + " slowest"));
   }
 
@@ -85,7 +85,7 @@ class SweepReportTest {
 
     assertThat(typed("report", none.toString()))
         .satisfies(typed -> assertThat(typed.exitCode()).isEqualTo(2))
-        .satisfies(typed -> assertThat(typed.err()).contains("there is no sweep in it"))
+        .satisfies(typed -> assertThat(typed.err()).contains("there is no sweep in this directory"))
         .satisfies(typed -> assertThat(typed.err()).hasLineCount(1));
   }
 }
