@@ -60,7 +60,7 @@ const TRIES = 8;
 
 async function ask(what: string, parameters: Parameters, signal?: AbortSignal, tries = TRIES): Promise<Response> {
   const response = await fetch(`/api/${what}?${new URLSearchParams(parameters)}`, { signal }).catch(() => {
-    throw new Error("faultline serve does not answer: is it still running?");
+    throw new Error("The server is not responding. Check that faultline serve is still running.");
   });
   if (response.ok) return response;
   const why = await response.text();
@@ -93,7 +93,7 @@ export async function job<T>(
       if (name === "progress") progress?.(JSON.parse(data));
     }
   }
-  throw new Error("The run was ended: it took more than ten minutes, or the server has stopped.");
+  throw new Error("The run was cancelled because it exceeded ten minutes or the server stopped.");
 }
 
 /** Work of which only the newest counts: beginning it anew ends what was under way, on the server too. */

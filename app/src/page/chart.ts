@@ -91,7 +91,7 @@ export class Chart {
       cursor: { y: false, points: { show: false }, drag: { x: false, setScale: false } },
       legend: { markers: { stroke: "transparent", fill: (_, i) => `var(${lines[i - 1]?.colour})` } },
       series: [
-        { label: this.across, value: legend(this.x, "point at the chart") },
+        { label: this.across, value: legend(this.x, "hover over the chart") },
         ...lines.map((line) => ({
           label: line.name,
           value: legend(this.y),

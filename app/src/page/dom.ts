@@ -36,19 +36,21 @@ export function slider(
   value: string,
   chosen: (value: string) => void,
 ): HTMLElement {
-  const shown = h("b", {}, value);
+  // "as stated" is the value that links contain
+  const text = (each: string) => (each === "as stated" ? "default" : each);
+  const shown = h("b", {}, text(value));
   const input = h("input", {
     type: "range",
     max: `${values.length - 1}`,
     value: `${values.indexOf(value)}`,
     "aria-label": label.textContent ?? "",
-    "aria-valuetext": value,
+    "aria-valuetext": text(value),
   });
   const now = () => values[input.valueAsNumber] ?? value;
   input.disabled = values.length < 2;
   input.addEventListener("input", () => {
-    shown.textContent = now();
-    input.ariaValueText = now();
+    shown.textContent = text(now());
+    input.ariaValueText = text(now());
   });
   input.addEventListener("change", () => chosen(now()));
   return h("div", {}, label, " ", shown, input);

@@ -5,7 +5,7 @@ import { duration, number } from "./figures";
 
 function told(episode: Episode): string {
   const lost = Object.entries(episode.lost).map(([task, hits]) => `${hits} to ${task}`);
-  return `${episode.task}, ${duration(episode.fromNanos)} to ${duration(episode.toNanos)}: ${episode.windows} ${episode.wide ? "wide" : "narrow"} windows of ${number(episode.meanPages)} pages. Of its hits it lost ${lost.join(", ") || "none"}.`;
+  return `${episode.task}, ${duration(episode.fromNanos)} to ${duration(episode.toNanos)}: ${episode.windows} ${episode.wide ? "wide" : "narrow"} windows, ${number(episode.meanPages)} pages on average. Hits lost to other tasks: ${lost.join(", ") || "none"}.`;
 }
 
 /** The episodes of `explain` as marks along the clock's stretch, a row for each task. */
@@ -26,8 +26,8 @@ export class Episodes {
     const text = h(
       "p",
       { class: "hint told" },
-      "A bar for each task: strong in episodes of wide windows, faint in those of narrow ones. Point at one, or use the arrow keys, to see who took its hits; click to zoom.",
-      toldAll ? "" : " They end after 200 000 decisions.",
+      "Each bar shows one task: dark in phases with wide windows, light in phases with narrow ones. Hover over a phase or use the arrow keys to see which tasks spent its hits. Click to zoom in.",
+      toldAll ? "" : " Only the first 200 000 readahead decisions are shown.",
     );
     const rows = tasks.map(() => h("div", { class: "episodes" }));
     this.marks = episodes.map((episode) => {

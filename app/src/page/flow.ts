@@ -27,7 +27,7 @@ export function flow(tasks: string[], from: Frame, to: Frame, end: Frame): HTMLE
       ribbon.style.fill = `var(${series(earner)})`;
       ribbon.style.opacity = earner === spender ? "0.35" : "1";
       ribbon.appendChild(document.createElementNS(SVG, "title")).textContent =
-        `${tasks[spender]} spent ${count} hits of ${tasks[earner]}`;
+        `${tasks[spender]} spent ${count} hits earned by ${tasks[earner]}`;
       left[earner] = a + width;
       right[spender] = b + width;
     }

@@ -19,7 +19,7 @@ export class Panel {
   readonly link: Link;
   readonly screen: Screen;
   finished?: Finished;
-  private readonly picker = h("select", { "aria-label": "What to open" });
+  private readonly picker = h("select", { "aria-label": "Experiment or results" });
   private readonly title = h("h2");
   private readonly about = h("p", { class: "hint" });
   private readonly sliders = h("div", { class: "sliders" });
@@ -42,7 +42,7 @@ export class Panel {
     this.screen = new Screen(clock);
     for (const kind of new Set(entries.map((entry) => entry.kind))) {
       const options = entries.filter((entry) => entry.kind === kind).map(({ source }) => new Option(source, source));
-      this.picker.append(h("optgroup", { label: `${kind}s` }, ...options));
+      this.picker.append(h("optgroup", { label: kind === "question" ? "scenarios" : `${kind}s` }, ...options));
     }
     this.picker.addEventListener("change", () => {
       this.link.replace({ source: this.picker.value });
@@ -83,13 +83,13 @@ export class Panel {
     this.clear();
     if (source === undefined) return;
     this.picker.value = source;
-    this.title.textContent = this.isStill ? `Finished ${this.entry?.kind}` : `Run ${this.name}`;
+    this.title.textContent = this.isStill ? `Saved ${this.entry?.kind}` : `Run ${this.name}`;
     this.about.textContent = this.entry?.description ?? "";
     if (this.entry?.kind === "question")
       this.about.append(
-        " This is the machine in question; ",
+        " This view shows the scenario before any tuning. Run ",
         h("code", {}, `faultline advise ${source}`),
-        " gives the answer.",
+        " for a recommendation.",
       );
     this.status.say("Opening ...");
     this.running.begin(async (signal) => {
@@ -97,7 +97,7 @@ export class Panel {
         const work = await get<Work>("work", { source }, signal);
         this.look(work);
         if (work.kind !== "run") return;
-        this.stored = { [`stored by ${work.content.version}`]: work.content };
+        this.stored = { [`saved by ${work.content.version}`]: work.content };
       }
       this.sliders.replaceChildren(
         ...(await get<Slider[]>("sliders", { source }, signal)).map((each) => this.slider(each)),
@@ -110,10 +110,10 @@ export class Panel {
     const place = h("div", { class: "cards whole" });
     this.showBelow(place);
     try {
-      if (work.kind === "run") place.append(results([], { stored: work.content }));
+      if (work.kind === "run") place.append(results([], { saved: work.content }));
       else showWork(work, place, this.link);
     } catch {
-      throw new Error(`${this.link.all().source} holds no ${work.kind} as Faultline writes one.`);
+      throw new Error(`${this.link.all().source} does not contain a valid Faultline ${work.kind}.`);
     }
     this.status.say("");
   }

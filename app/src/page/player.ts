@@ -102,11 +102,12 @@ export class Player {
     this.fetching.begin(async (signal) => {
       if (this.ahead.run !== run || this.ahead.nanos !== clock.at || this.ahead.decisions.length === 0) {
         const nanos = clock.at === clock.to ? clock.from - 1 : clock.at;
-        this.status.say("Running up to here ...");
+        this.status.say("Replaying to this time ...");
         this.ahead = { run, nanos, decisions: await job("decisions", { ...this.run(), after: `${nanos}` }, signal) };
       }
       const next = this.ahead.decisions.shift();
-      if (!next || next.nanos > clock.to) return this.status.say("No more windows are decided in this stretch.");
+      if (!next || next.nanos > clock.to)
+        return this.status.say("There are no more readahead decisions in this time range.");
       this.ahead.nanos = next.nanos;
       clock.moveTo(next.nanos);
       clock.remember();

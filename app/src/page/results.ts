@@ -31,7 +31,7 @@ export function figuresOf(runs: Record<string, Summary>): HTMLElement {
   const names = new Set(columns.flatMap((column) => [...column.keys()]));
   return table(
     "Results",
-    ["figure", ...Object.keys(runs)],
+    ["metric", ...Object.keys(runs)],
     [...names].map((name) => [term(name), ...columns.map((column) => column.get(name) ?? "-")]),
   );
 }
@@ -40,7 +40,7 @@ export function results(findings: string[], runs: Record<string, Summary>): HTML
   const more = Object.values(runs).some((run) => run.tasks.length > MOST_TASKS);
   const element = card(
     "Results",
-    `Of the whole run, with one seed.${more ? ` The first ${MOST_TASKS} tasks are listed; report.html has more.` : ""}`,
+    `These results cover the whole run and use one seed.${more ? ` Only the first ${MOST_TASKS} tasks are listed. See report.html for more.` : ""}`,
     h("ul", { class: "findings" }, ...findings.map((sentence) => h("li", {}, ...explained(sentence)))),
     figuresOf(runs),
   );
@@ -60,20 +60,20 @@ export function wayBack(run: Finished, parameters: Parameters, exporting: Latest
     button(`Copy ${what}`, async () => {
       try {
         await navigator.clipboard.writeText(text());
-        status.say(`The ${what} is copied.`);
+        status.say(`Copied the ${what}.`);
       } catch {
-        status.say("The browser does not let this page copy: select the text instead.", true);
+        status.say("The browser blocked access to the clipboard. Select and copy the text instead.", true);
       }
     });
   const report = button("Save report.html", () =>
     exporting.begin(async (signal) => {
-      status.say("Drawing the report ...");
+      status.say("Creating the report ...");
       save("report.html", await job<string>("report", parameters, signal).finally(() => status.say("")));
     }),
   );
   return card(
-    "Repeat it",
-    "This command gives exactly this run, in the folder where the server was started.",
+    "Reproduce this run",
+    "Run this command in the directory where the server was started to get exactly the same results.",
     h("pre", { class: "command" }, run.command),
     h(
       "p",
@@ -84,6 +84,6 @@ export function wayBack(run: Finished, parameters: Parameters, exporting: Latest
       report,
     ),
     status.element,
-    h("details", {}, h("summary", {}, "The experiment file"), h("pre", { class: "command" }, run.experiment)),
+    h("details", {}, h("summary", {}, "Experiment file"), h("pre", { class: "command" }, run.experiment)),
   );
 }

@@ -14,7 +14,7 @@ const NO_FILM: Film = { tasks: [], owners: [], devices: [], areas: [], frames: [
 const BESIDE_OWNERS = [
   { name: "files", colour: "--several", dashed: true },
   { name: "zswap and zram", colour: "--ink", dashed: true },
-  { name: "swap cache alone", colour: "--quiet", dashed: true },
+  { name: "swap cache only", colour: "--quiet", dashed: true },
 ];
 
 /** An owner has the colour of its first task, or one that no task has. */
@@ -33,8 +33,8 @@ export class Screen {
   private readonly episodes: Episodes;
   private readonly hits = h("div");
   private readonly areas = h("div");
-  private readonly noWindows = h("p", {}, "No window is decided in this run: nothing is read ahead.");
-  private readonly noZswap = h("p", {}, "No page is in zswap in this run.");
+  private readonly noWindows = h("p", {}, "This run makes no readahead decisions.");
+  private readonly noZswap = h("p", {}, "This run stores no pages in zswap.");
   private maps: SwapMap[] = [];
   private film = NO_FILM;
   private shown = "";
@@ -50,34 +50,34 @@ export class Screen {
     this.cards = [
       card(
         "Windows",
-        "The mean window of each task: pages that one fault may read; a gap where it chose none. Drag across any chart to select a stretch.",
+        "The chart shows each task's mean window, the number of pages that one fault may read. A gap means that the task made no readahead decision. Drag across any chart to select a time range.",
         this.noWindows,
         this.charts.windows.element,
         this.episodes.element,
       ),
       card(
         "Hits, earned and spent",
-        "Using a page of readahead earns a hit; the next fault spends the hits on its window. Ribbons that cross are cross-talk.",
+        "A task earns a hit when it uses a page that was read ahead. The next major fault spends the hits to size its window. Crossing ribbons show cross-talk: hits earned by one task and spent by another.",
         this.hits,
       ),
       card(
         "Swap area",
-        "Whose pages the slots hold. The fainter a cell, the more of it is free or back in memory.",
+        "Colours show which process owns the slots. In a lighter cell, more slots are free or their pages are back in memory.",
         this.areas,
       ),
       card(
         "Device queue",
-        "Requests that each device holds on average, waiting or in service.",
+        "The chart shows the mean number of requests queued or in flight on each device.",
         this.charts.queue.element,
       ),
       card(
-        "Memory by owner",
-        "What each process has in memory. Pages in the swap cache alone were read ahead, or are on their way out.",
+        "Memory by process",
+        "The chart shows each process's resident memory. Pages that are only in the swap cache were read ahead or are being swapped out.",
         this.charts.memory.element,
       ),
       card(
-        "zswap by owner",
-        "What each process's pages take in zswap, compressed, without the room that the pool wastes.",
+        "zswap by process",
+        "The chart shows the compressed size of each process's pages in zswap, excluding pool overhead.",
         this.noZswap,
         this.charts.zswap.element,
       ),
@@ -160,7 +160,7 @@ export class Screen {
             ...flow(film.tasks, from, at, to),
             h("p", { class: "hint" }, `From ${duration(from.nanos)} to ${duration(at.nanos)}.`),
           ]
-        : ["No hit is spent in this run: none is earned, or its windows do not depend on hits."]),
+        : ["No hits are spent in this run. Either none are earned, or the window size does not depend on hits."]),
     );
     for (const [i, map] of at.where.areas.entries()) this.maps[i]?.show(map);
   }

@@ -22,7 +22,7 @@ export class SwapMap {
   ) {
     this.owners = Array.from(
       { length: SEVERAL + 1 },
-      (_, i) => owners[i] ?? { name: "several owners", colour: "--several" },
+      (_, i) => owners[i] ?? { name: "several processes", colour: "--several" },
     );
     const keys = this.owners
       .filter((_, i) => i < owners.length || (i === SEVERAL && owners.length > 1))
@@ -56,8 +56,8 @@ export class SwapMap {
       context.globalAlpha = 0.2 * (cell.quarters + 1);
       context.fillRect(i % COLUMNS, Math.floor(i / COLUMNS), 1, 1);
     }
-    this.caption.textContent = `Area ${this.area}, slots 1 to ${map.slotsPerCell * map.cells.length}, ${map.slotsPerCell} a cell${used ? "" : ": empty at this moment"}`;
-    this.canvas.ariaLabel = `${used} of ${map.cells.length} cells are in use, ${shared} by several owners`;
+    this.caption.textContent = `Area ${this.area}, slots 1 to ${map.slotsPerCell * map.cells.length}, ${map.slotsPerCell} per cell${used ? "" : " (empty at this time)"}`;
+    this.canvas.ariaLabel = `${used} of ${map.cells.length} cells are in use, ${shared} by several processes`;
   }
 
   private cell(index: number) {
@@ -71,7 +71,7 @@ export class SwapMap {
     const index =
       place(offsetY, this.canvas.clientHeight, ROWS) * COLUMNS + place(offsetX, this.canvas.clientWidth, COLUMNS);
     const cell = this.cell(index);
-    const where = cell?.quarters ? `up to ${25 * cell.quarters} % on swap alone` : "all in memory too";
+    const where = cell?.quarters ? `up to ${25 * cell.quarters} % only on swap` : "all pages also in memory";
     this.caption.textContent = `From slot ${1 + index * this.map.slotsPerCell}: ${cell ? `${this.owners[cell.owner]?.name}, ${where}` : "free"}`;
   }
 }

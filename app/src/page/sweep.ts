@@ -54,7 +54,7 @@ export function showSweep({ axes, metrics, units, rows }: Sweep, place: HTMLElem
       place.append(
         card(
           title,
-          "The other axes are where their sliders stand. The band reaches from the least to the most of the seeds.",
+          "The other axes are fixed at their slider values. The shaded area spans the minimum to the maximum over all seeds.",
           chart.element,
         ),
       );
@@ -64,11 +64,11 @@ export function showSweep({ axes, metrics, units, rows }: Sweep, place: HTMLElem
     const failed = runs.filter((row) => row.slice(axes.length).every((each) => each === null)).length;
     place.append(
       card(
-        "At the sliders",
+        "Selected combination",
         `Runs: ${runs.length}; failed: ${failed}.`,
         table(
           "Results",
-          ["figure", "mean", "least", "most"],
+          ["metric", "mean", "min", "max"],
           metrics.map((each, i) => [term(each), ...spread(runs, i).map((value) => figure(value, units[i] ?? "COUNT"))]),
         ),
       ),
@@ -86,7 +86,7 @@ export function showSweep({ axes, metrics, units, rows }: Sweep, place: HTMLElem
     "div",
     { class: "card controls whole" },
     h("div", { class: "sliders" }, ...sliders),
-    h("p", {}, select("Figure", metrics, linked("metric", metrics), change("metric"))),
+    h("p", {}, select("Metric", metrics, linked("metric", metrics), change("metric"))),
   );
   place.append(controls);
   draw();

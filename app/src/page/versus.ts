@@ -4,17 +4,17 @@ import { figure, signed } from "./figures";
 import type { Panel } from "./panel";
 import { card, term } from "./terms";
 
-const CHANCE =
-  "Yes, if chance alone gives so large a difference less than once in 20 times. Otherwise these seeds cannot tell: there may be none, or more seeds may show one.";
+const SIGNIFICANT =
+  "A difference is significant if random variation alone would produce one this large less than 5 % of the time (p < 0.05). If it is not, either there is no difference or more seeds are needed to detect it.";
 
-export const changeHeads = () => [term("difference"), term("more than chance?", CHANCE), term("95 % interval")];
+export const changeHeads = () => [term("difference"), term("significant?", SIGNIFICANT), term("95 % CI")];
 
 export function changeCells(change: Change | null | undefined): string[] {
   const share = (value: number | null) => (value === null ? "-" : signed(value));
   return change
     ? [
         share(change.relative),
-        change.significant ? "yes" : change.low === 0 && change.high === 0 ? "equal" : "cannot tell",
+        change.significant ? "yes" : change.low === 0 && change.high === 0 ? "equal" : "no",
         change.low === null ? "-" : `${share(change.low)} to ${share(change.high)}`,
       ]
     : ["-", "-", "-"];
@@ -43,8 +43,8 @@ export class Versus {
   private readonly status = new Status();
   private readonly seeds = new Latest((why) => this.status.say(why, true));
   readonly element = card(
-    "A against B",
-    "What differs in their settings, and in the means of five seeds, which run in the background.",
+    "A compared with B",
+    "The tables show the settings that differ and each metric's mean over five seeds. The seeds run in the background.",
     this.tables,
     this.status.element,
   );
@@ -56,12 +56,14 @@ export class Versus {
     const settings = a.finished && b.finished && differences(a.finished, b.finished);
     if (!settings?.length) {
       this.status.say(
-        settings ? "Both have the same settings: move a slider." : "They are compared when both have finished.",
+        settings
+          ? "Both runs have the same settings. Move a slider to compare them."
+          : "The comparison starts when both runs have finished.",
       );
       return;
     }
     this.tables.append(table("Settings that differ", ["setting", "A", "B"], settings));
-    this.status.say("Running five seeds of each ...");
+    this.status.say("Running five seeds for A and B ...");
     this.seeds.begin(async (signal) => {
       const other = Object.entries(b.link.all()).map(([key, value]) => [`b.${key}`, value]);
       const metrics = await job<Metric[]>("chance", { ...a.link.all(), ...Object.fromEntries(other) }, signal);
@@ -70,7 +72,7 @@ export class Versus {
         ...combinations.map((run) => figure(run.average, unit)),
         ...changeCells(combinations[1]?.difference),
       ]);
-      this.tables.append(table("Means of five seeds", ["figure", "A", "B", ...changeHeads()], rows));
+      this.tables.append(table("Means of five seeds", ["metric", "A", "B", ...changeHeads()], rows));
       this.status.say("");
     });
   }

@@ -47,7 +47,13 @@ function showCurve(curve: Curve, place: HTMLElement): void {
   const lines = curve.lines.map(({ name, points }, i) => {
     const values = (key: "average" | "low" | "high") =>
       xs.map((x) => points.find((point) => point.x === x)?.[key] ?? null);
-    return { name, colour: series(i), values: values("average"), low: values("low"), high: values("high") };
+    return {
+      name: name === "as it is" ? "unchanged" : name,
+      colour: series(i),
+      values: values("average"),
+      low: values("low"),
+      high: values("high"),
+    };
   });
   const chart = new Chart(
     curve.title,
@@ -58,19 +64,19 @@ function showCurve(curve: Curve, place: HTMLElement): void {
   place.append(
     card(
       curve.title,
-      `${curve.metric}: the mean of ${curve.seeds} seeds, and its 95 % interval as a band.`,
+      `Each line shows the mean of ${curve.metric} over ${curve.seeds} seeds. The shaded area is its 95 % confidence interval.`,
       chart.element,
       ...curve.crossovers.map((each) =>
         h(
           "p",
           {},
-          `The lines cross where ${across} is ${number(each.x)}: before that “${each.lowerBefore}” is lower, after it “${each.lowerAfter}”.`,
+          `The lines cross where ${across} is ${number(each.x)}. Below that, “${each.lowerBefore}” is lower. Above it, “${each.lowerAfter}” is lower.`,
         ),
       ),
     ),
     card(
       term(curve.metric),
-      "The points of the chart.",
+      "The table lists the values plotted in the chart.",
       table(
         "Points",
         [across, ...lines.map((line) => line.name)],
@@ -87,7 +93,7 @@ function showCurve(curve: Curve, place: HTMLElement): void {
 function showComparison({ experiment, seeds, metrics, failures }: Comparison, place: HTMLElement): void {
   place.append(
     lead(
-      `The experiment “${experiment}”, with ${seeds} seeds for each setting; ${failures.length ? "some runs" : "no run"} failed. Differences are from the baseline, the row with dashes.`,
+      `The experiment “${experiment}” ran with ${seeds} seeds per setting. ${failures.length ? "Some runs" : "No runs"} failed. Differences are relative to the baseline, which is the row with dashes.`,
     ),
   );
   for (const { name, unit, combinations } of metrics) {
@@ -116,7 +122,7 @@ function showReproduction(
 ): void {
   place.append(
     lead(
-      `${description ?? name}. Emulated at ${scale === 1 ? "full size" : `1/${scale} of its size`}.${typeof medianPredictedError === "number" ? ` The median error of the predicted cells is ${percent(medianPredictedError)}.` : ""} To calibrated cells a parameter was fitted.`,
+      `${description ?? name}. Emulated at ${scale === 1 ? "full size" : `1/${scale} of its size`}.${typeof medianPredictedError === "number" ? ` The median error of the predicted cells is ${percent(medianPredictedError)}.` : ""} A cell is marked calibrated if a parameter was fitted to it.`,
     ),
   );
   for (const column of new Set(cells.map((cell) => cell.column))) {
@@ -133,7 +139,7 @@ function showReproduction(
     place.append(
       card(
         `${style?.title ?? "Column"}: ${column}`,
-        `The column “${column}” of the published table${style ? `: ${style.values} by ${style.rows}` : ""}.`,
+        `This is the column “${column}” of the published table${style ? `: ${style.values} by ${style.rows}` : ""}.`,
         chart.element,
         table(
           column,

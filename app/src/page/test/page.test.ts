@@ -81,7 +81,7 @@ async function cells(name: string, within: Locator = a): Promise<Record<string, 
 
 async function copied(what: string): Promise<string> {
   await press(`Copy ${what}`);
-  await page.getByText(`The ${what} is copied.`).waitFor();
+  await page.getByText(`Copied the ${what}.`).waitFor();
   return page.evaluate(() => navigator.clipboard.readText());
 }
 
@@ -137,7 +137,7 @@ const framesASecond = () =>
 test("what the page shows is the summary of the copied command, of the copied experiment, and of the report", async (t) => {
   await open("random");
   await finished();
-  await a.getByLabel("What to open").selectOption("mixed");
+  await a.getByLabel("Experiment or results").selectOption("mixed");
   await finished();
   for (const [name, key] of Object.entries({
     "page-cluster": "ArrowRight",
@@ -184,7 +184,7 @@ test("what the page shows is the summary of the copied command, of the copied ex
 test("one plays, steps and selects, and a link brings it back", async (t) => {
   await open("mixed");
   await finished();
-  assert.ok(await a.getByText("zswap by owner").isHidden());
+  assert.ok(await a.getByText("zswap by process").isHidden());
   await inspect("run");
   const all = await cells("Hits");
   await press("Play");
@@ -218,7 +218,7 @@ test("one plays, steps and selects, and a link brings it back", async (t) => {
     .getByRole("button", { name: /^p1.seq.*wide/ })
     .first()
     .focus();
-  assert.match(await a.locator(".told").innerText(), /it lost \d+ to p2.rnd/);
+  assert.match(await a.locator(".told").innerText(), /lost to other tasks: \d+ to p2.rnd/);
   await press("cross-talk");
   assert.match(await page.locator(".meaning").innerText(), /hits/);
 });
@@ -227,8 +227,8 @@ test("two runs stand side by side, with what differs and whether that is chance"
   await open("mixed");
   await finished();
   await press("Compare with a second run");
-  await page.getByText("Both have the same settings").waitFor();
-  await b.getByRole("slider", { name: "whose counter decides" }).press("End");
+  await page.getByText("Both runs have the same settings").waitFor();
+  await b.getByRole("slider", { name: "hit counter scope" }).press("End");
   const means = await cells("Means of five seeds", page.locator(".versus"));
   assert.deepEqual([means["hit-ratio"]?.[3], means.pswpout?.[3]], ["yes", "equal"]);
   assert.deepEqual((await cells("Settings that differ", page.locator(".versus")))["readahead.scope"], [
@@ -260,7 +260,7 @@ test("a curve, a comparison and a reproduction of version 0.1 open", async () =>
   await inspect("curve");
   await open("work/compare");
   assert.equal((await cells("slowest")).vma?.[0], "564 µs");
-  assert.equal((await cells("pgmajfault")).vma?.[2], "cannot tell");
+  assert.equal((await cells("pgmajfault")).vma?.[2], "no");
   await inspect("comparison");
   await open("work/reproduce");
   assert.deepEqual((await cells("1"))["1. vanilla-5.6"]?.slice(0, 2), ["49290", "80640"]);
@@ -271,14 +271,14 @@ test("a curve, a comparison and a reproduction of version 0.1 open", async () =>
 test("a trace and a file run, a name stays text, and a refusal is shown", async () => {
   await open("work/sort.trace");
   await finished();
-  await a.getByLabel("What to open").selectOption(`work/${HOSTILE}.conf`);
+  await a.getByLabel("Experiment or results").selectOption(`work/${HOSTILE}.conf`);
   await finished();
   assert.equal(await copied("command"), `faultline run 'work/${HOSTILE}.conf'`);
   assert.equal(await page.locator("img").count(), 0);
-  assert.ok(await a.getByText("zswap by owner").isVisible());
+  assert.ok(await a.getByText("zswap by process").isVisible());
   await inspect("zswap");
-  await a.getByLabel("What to open").selectOption("tebibyte");
-  assert.match(await a.locator(".failed").innerText(), /a run here has at most/);
+  await a.getByLabel("Experiment or results").selectOption("tebibyte");
+  assert.match(await a.locator(".failed").innerText(), /the web UI allows at most/);
 });
 
 test("the keyboard reaches the player first, keeps its focus, and passes a row of episodes in one step", async () => {
@@ -301,7 +301,7 @@ test("sliders that are moved in quick succession end in the runs of their last v
     await panel.getByRole("slider", { name: "kernel" }).press("End");
     for (let step = 0; step < 20; step++) await page.keyboard.press("ArrowLeft", { delay: panel === a ? 20 : 130 });
   }
-  await page.getByText("Both have the same settings").waitFor();
+  await page.getByText("Both runs have the same settings").waitFor();
   assert.equal(await copied("command"), "faultline run mixed --set kernel=3.6");
 });
 
@@ -312,7 +312,7 @@ test("an odd link leaves the player, and a damaged run is named", async () => {
   mkdirSync(join(folder, "work/damaged"));
   writeFileSync(join(folder, "work/damaged/summary.json"), "{}");
   await open("work/damaged");
-  assert.equal(await a.locator(".failed").innerText(), "work/damaged holds no run as Faultline writes one.");
+  assert.equal(await a.locator(".failed").innerText(), "work/damaged does not contain a valid Faultline run.");
 });
 
 test("a run of two million faults is seen while it goes on", async (t) => {

@@ -89,7 +89,7 @@ public final class Program implements AutoCloseable {
 
   /** How often it has begun a point, which it says with {@code -v}. */
   public int begun() {
-    return (int) said().lines().filter(line -> line.matches(".* point \\d+ is begun")).count();
+    return (int) said().lines().filter(line -> line.matches(".* started run \\d+")).count();
   }
 
   /** Waits until it has ended. */

@@ -42,7 +42,7 @@ class CutNetworkCampaignTest {
   }
 
   private static long joined(Program node) {
-    return node.said().lines().filter("faultline: joined"::equals).count();
+    return node.said().lines().filter("faultline: joined the cluster"::equals).count();
   }
 
   /** Settings with which a process calls others from its own host, as relays have to know. */

@@ -15,24 +15,31 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** Measures how fast the program is here. */
+/** Measures the speed of the emulator on this machine. */
 @Command(
     name = "bench",
     description = {
-      "Measures how fast Faultline is on this machine, on one core: the time is that of the one"
-          + " thread that emulates, and of the collector that it waits for.",
-      "Each figure is the median of several rounds. See docs/performance.md.",
+      "Measure the emulator's speed on this machine.",
+      "Each result is the median of several rounds on one core. The time is the CPU"
+          + " time of the emulation thread plus garbage collection pauses. See"
+          + " docs/performance.md.",
       "",
-      "Major faults: random reads of 256 MiB under a limit of 64 MiB, window 1.",
-      "Pages swapped in, swap-cache hits: the same in sequence, windows of 8 and 32.",
-      "Resident touches: the same with all pages in memory.",
-      "Messages: one goes round eight actors. PHOLD: 1024 actors, an event each.",
-      "Plain loop: the same PHOLD on a priority queue, without actors.",
-      "By the wall clock: Akka's dispatcher, starts of machines with two tasks, and",
-      "points of a sweep that take no time, for 64 workers."
+      "Major faults: random reads of 256 MiB with a 64 MiB limit and no readahead.",
+      "Swapped-in pages: sequential reads of the same memory, with a window of 8.",
+      "Swap cache hits: the same sequential reads, with a window of 32.",
+      "Resident touches: sequential reads with all pages in memory.",
+      "Messages: one message circulates in a ring of eight actors.",
+      "PHOLD: a standard simulator benchmark with 1024 actors and one event each.",
+      "Plain loop: PHOLD on a priority queue, without actors.",
+      "",
+      "Three results use wall-clock time instead:",
+      "Akka dispatcher: the message ring on Akka's default dispatcher.",
+      "Machine starts: starting and stopping a machine with two tasks.",
+      "Sweep points: empty sweep runs, distributed to 64 workers."
     },
     sortOptions = false,
-    footer = {"", "Ends with 0, with 1 if something went wrong, with 2 if the input is wrong."})
+    footerHeading = "%nExamples:%n",
+    footer = {"  faultline bench --quick", "  faultline bench --format json > bench.json"})
 public final class BenchCommand implements Callable<Integer> {
 
   /**
@@ -45,7 +52,7 @@ public final class BenchCommand implements Callable<Integer> {
 
   @Option(
       names = "--quick",
-      description = "Rough figures in about a quarter of the time, two minutes otherwise.")
+      description = "Take a rough measurement in about a quarter of the usual two minutes.")
   private boolean quick;
 
   @Mixin private final Printing printing = new Printing();
@@ -76,7 +83,7 @@ public final class BenchCommand implements Callable<Integer> {
             .formatted(
                 machine.cpu(), machine.cores(), machine.os(), machine.jdk(), machine.collector()));
     TextTable table =
-        new TextTable().left("figure").right("median").left("unit").right("least").right("most");
+        new TextTable().left("benchmark").right("median").left("unit").right("min").right("max");
     StringBuilder absent = new StringBuilder();
     for (Figure figure : outcome.figures()) {
       table.row(
@@ -86,7 +93,7 @@ public final class BenchCommand implements Callable<Integer> {
           shown(figure.least()),
           shown(figure.greatest()));
       if (figure.absent() != null) {
-        absent.append("%n%s is absent: %s%n".formatted(figure.name(), figure.absent()));
+        absent.append("%n%s was not measured: %s%n".formatted(figure.name(), figure.absent()));
       }
     }
     return text.append(table.render()).append(absent).toString();

@@ -59,7 +59,7 @@ public final class SweepPoints implements Workload {
       Thread.currentThread().interrupt();
       throw new IllegalStateException("interrupted", e);
     } catch (SQLException e) {
-      throw new UncheckedIOException(new IOException("no journal can be made", e));
+      throw new UncheckedIOException(new IOException("cannot create the journal", e));
     }
   }
 

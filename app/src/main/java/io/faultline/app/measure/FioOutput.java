@@ -54,7 +54,7 @@ final class FioOutput {
     try (InputStream in = Files.newInputStream(file)) {
       byte[] bytes = in.readNBytes(MOST_BYTES + 1);
       if (bytes.length > MOST_BYTES) {
-        throw new ConfigError(file + " is too large for output of fio: at most 64MiB are read");
+        throw new ConfigError(file + " is too large; the limit for fio output is 64 MiB");
       }
       boolean wide = bytes.length > 0 && (bytes[0] & 0xfe) == 0xfe;
       return new String(bytes, wide ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8)
@@ -73,7 +73,7 @@ final class FioOutput {
       throw new ConfigError(file + " has no JSON; run fio with --output-format=json");
     }
     if (text.indexOf("\"fio version\"") != text.lastIndexOf("\"fio version\"")) {
-      throw new ConfigError(file + " has several reports of fio; give each a file of its own");
+      throw new ConfigError(file + " contains several fio reports; save each in a separate file");
     }
     try {
       return new ObjectMapper().readTree(text.substring(start.start()));
@@ -84,7 +84,7 @@ final class FioOutput {
       boolean cut =
           e.getOriginalMessage().contains("end-of-input")
               || (line >= text.lines().count() && !text.endsWith("}"));
-      String cause = cut ? "ends too early" : "is damaged";
+      String cause = cut ? "is truncated" : "is invalid";
       throw new ConfigError(file + ":" + line + ": the JSON " + cause, e);
     }
   }
@@ -100,11 +100,11 @@ final class FioOutput {
       }
       groups.put(group, job);
       if ((double) job.streams() * job.depth() * job.pages() > MOST_PAGES_UNDER_WAY) {
-        throw refused(job.name(), "has more than 1GiB under way; lower bs, iodepth or numjobs");
+        throw refused(job.name(), "has more than 1 GiB in flight; lower bs, iodepth or numjobs");
       }
     }
     if (groups.isEmpty()) {
-      throw new ConfigError(file + " has no jobs; it should be output of fio --output-format=json");
+      throw new ConfigError(file + " has no jobs; expected the output of fio --output-format=json");
     }
     return new ArrayList<>(groups.values());
   }
@@ -121,7 +121,8 @@ final class FioOutput {
     if (one.random() != other.random()
         || one.pages() != other.pages()
         || one.depth() != other.depth()) {
-      throw refused(other.name(), "ran beside " + one.name() + "; part them with stonewall");
+      throw refused(
+          other.name(), "ran concurrently with " + one.name() + "; separate them with stonewall");
     }
     return new FioJob(
         one.name(),
@@ -142,23 +143,23 @@ final class FioOutput {
     double reads = entry.at("/read/iops").asDouble();
     double writes = entry.at("/write/iops").asDouble();
     if (!(reads >= 0 && writes >= 0 && reads + writes > 0 && Double.isFinite(reads + writes))) {
-      throw refused(name, "has neither read nor written");
+      throw refused(name, "did no reads or writes");
     }
     if (option(entry, "direct", "0").equals("0") && !option(entry, "buffered", "1").equals("0")) {
-      throw refused(name, "has measured the page cache; run fio with --direct=1");
+      throw refused(name, "measured the page cache; run fio with --direct=1");
     }
     if (option(entry, "ioengine", "").equals("null")) {
-      throw refused(name, "has ioengine=null, which touches no drive; run fio with libaio");
+      throw refused(name, "has ioengine=null, which does no real I/O; run fio with libaio");
     }
     for (String option : NOT_REPLAYED) {
       if (!option(entry, option, "0").equals("0")) {
-        throw refused(name, "has " + option + ", which is not emulated; run it without");
+        throw refused(name, "has " + option + ", which is not emulated; remove that option");
       }
     }
     double kibPerSecond = entry.at("/read/bw").asDouble() + entry.at("/write/bw").asDouble();
     double pages = kibPerSecond / 4 / (reads + writes);
     if (pages < 0.9) {
-      throw refused(name, "has requests of less than a page; bs is at least 4k");
+      throw refused(name, "has requests smaller than a page; use bs=4k or more");
     }
     return new FioJob(
         name,
@@ -177,7 +178,11 @@ final class FioOutput {
     if (!text.matches("[1-9][0-9]{0,5}")) {
       throw refused(
           name,
-          "has " + option + "=" + Failures.oneLine(text) + ", not a whole number from 1 to 999999");
+          "has "
+              + option
+              + "="
+              + Failures.oneLine(text)
+              + "; expected a whole number from 1 to 999999");
     }
     return Integer.parseInt(text);
   }

@@ -20,11 +20,19 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Prints a device that does what fio has measured. */
+/** Fits a device model to fio measurements. */
 @Command(
     name = "fit-device",
-    description = "Fits a device to output of fio, and prints it with the residuals.",
-    footer = {"", "Ends with 0, with 2 if the input is wrong."})
+    description = {
+      "Fit a device model to fio measurements.",
+      "Prints a device definition to include in an experiment. A comment lists each"
+          + " job's residual, the relative error of the emulated IOPS."
+    },
+    footerHeading = "%nExamples:%n",
+    footer = {
+      "  faultline fit-device fio.json > mine.conf",
+      "  faultline fit-device --name hdd --model hard-disk reads.json writes.json"
+    })
 public final class FitDeviceCommand implements Callable<Integer> {
 
   @Parameters(
@@ -36,13 +44,14 @@ public final class FitDeviceCommand implements Callable<Integer> {
   @Option(
       names = "--name",
       paramLabel = "NAME",
-      description = "What the device is called; d if left out.")
+      description = "Name of the device in the experiment. Default: d.")
   private String name = "d";
 
   @Option(
       names = "--model",
       paramLabel = "MODEL",
-      description = "Where the fit starts, such as hard-disk; the nearest if left out.")
+      description =
+          "Device model to start the fit from, such as hard-disk. Default: the closest model.")
   private @Nullable String model;
 
   @Spec private @Nullable CommandSpec spec;
@@ -51,7 +60,7 @@ public final class FitDeviceCommand implements Callable<Integer> {
   public Integer call() {
     if (!name.matches("[A-Za-z][A-Za-z0-9_-]{0,63}")) {
       throw new ConfigError(
-          "--name is a letter and then letters, digits, _ or -, at most 64 in all, not "
+          "--name must be a letter followed by up to 63 letters, digits, _ or -, not "
               + Failures.oneLine(name));
     }
     List<FioJob> jobs = files.stream().flatMap(file -> FioOutput.read(file).stream()).toList();
@@ -67,7 +76,7 @@ public final class FitDeviceCommand implements Callable<Integer> {
     List<String> words = DeviceFit.MODELS.stream().map(DeviceModel::word).toList();
     if (!words.contains(word)) {
       throw new ConfigError(
-          "--model is one of " + String.join(", ", words) + ", not " + Failures.oneLine(word));
+          "--model must be one of " + String.join(", ", words) + ", not " + Failures.oneLine(word));
     }
     return DeviceFit.MODELS.get(words.indexOf(word));
   }
@@ -77,9 +86,9 @@ public final class FitDeviceCommand implements Callable<Integer> {
         new TextTable()
             .left("job")
             .right("KiB")
-            .right("under way")
+            .right("in flight")
             .right("measured IOPS")
-            .right("emulated")
+            .right("emulated IOPS")
             .right("residual");
     for (FioJob job : jobs) {
       double emulated = job.iopsOn(device);
@@ -101,7 +110,7 @@ public final class FitDeviceCommand implements Callable<Integer> {
     text.append("  model = ").append(device.model().word()).append('\n');
     for (String key : DeviceFit.keys(device)) {
       text.append("  ").append(key).append(" = ").append(fitted.text(key));
-      text.append(fitted.text(key).equals(stated.text(key)) ? "  # the model's own\n" : "\n");
+      text.append(fitted.text(key).equals(stated.text(key)) ? "  # model default\n" : "\n");
     }
     return text.append("}\n").toString();
   }

@@ -35,7 +35,7 @@ record Choice(Experiment experiment, String command) {
       String value = parameters.apply(slider.key()).orElse(shown.stated());
       if (!shown.values().contains(value)) {
         throw new Refusal(
-            Refusal.WRONG, slider.key() + " is one of " + String.join(", ", shown.values()));
+            Refusal.WRONG, slider.key() + " must be one of " + String.join(", ", shown.values()));
       }
       if (!value.equals(shown.stated())) {
         for (String setting : slider.settings(value, reader)) {

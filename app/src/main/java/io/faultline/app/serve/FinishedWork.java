@@ -48,17 +48,16 @@ record FinishedWork(String kind, Object content) {
             .orElseThrow(
                 () ->
                     new Refusal(
-                        Refusal.UNKNOWN, Failures.oneLine(source) + " holds no finished work"));
+                        Refusal.UNKNOWN, Failures.oneLine(source) + " contains no saved results"));
     Path file = folders.checked(directory.resolve(work.file));
     try {
       if (Files.size(file) > MOST_BYTES) {
-        throw new Refusal(
-            Refusal.TOO_LARGE, file + " has more than the 64 MiB that the page opens");
+        throw new Refusal(Refusal.TOO_LARGE, file + " is larger than the web UI's limit of 64 MiB");
       }
       return new FinishedWork(
           work.word(), work == Folders.Work.SWEEP ? table(file) : json(file, work));
     } catch (JsonProcessingException e) {
-      throw new ConfigError(file + " is not whole JSON", e);
+      throw new ConfigError(file + " is not valid JSON", e);
     } catch (IOException e) {
       throw Failures.unreadable(file, e);
     }
@@ -67,7 +66,7 @@ record FinishedWork(String kind, Object content) {
   /** The file of a reproduction does not say what its figures are, so that is added. */
   private static ObjectNode json(Path file, Folders.Work work) throws IOException {
     if (!(new ObjectMapper().readTree(file.toFile()) instanceof ObjectNode content)) {
-      throw new ConfigError(file + " holds no JSON object");
+      throw new ConfigError(file + " does not contain a JSON object");
     }
     if (work == Folders.Work.REPRODUCTION) {
       for (Reproduction known : Reproductions.all()) {
@@ -104,7 +103,7 @@ record FinishedWork(String kind, Object content) {
               rows.add(cells);
             });
     if (metrics.isEmpty()) {
-      throw new ConfigError(file + " has no row with figures");
+      throw new ConfigError(file + " has no rows with metrics");
     }
     return new Table(axes, metrics, metrics.stream().map(Metrics::unit).toList(), rows);
   }

@@ -64,7 +64,7 @@ final class Folders {
       if (!Files.isDirectory(folder)) {
         throw new ConfigError(
             Failures.oneLine(folder.toString())
-                + " is no folder; name folders with experiments, traces or results");
+                + " is not a directory; give directories that contain experiments, traces or results");
       }
       try {
         Path real = folder.toRealPath();
@@ -83,7 +83,7 @@ final class Folders {
   /** The file or directory that a request names. */
   Path path(String source) {
     if (source.indexOf('\0') >= 0 || climbs(Path.of(source))) {
-      throw new Refusal(Refusal.FORBIDDEN, "a path with .. or a null character is not followed");
+      throw new Refusal(Refusal.FORBIDDEN, "a path with .. or a null character is not allowed");
     }
     return checked(Path.of(source));
   }
@@ -94,7 +94,7 @@ final class Folders {
       throw new Refusal(
           Refusal.FORBIDDEN,
           Failures.oneLine(path.toString())
-              + " does not exist, or is in none of the folders that faultline serve was started with");
+              + " does not exist, or is outside the directories given to faultline serve");
     }
     return path;
   }

@@ -21,9 +21,7 @@ record Gate(String host) {
   void check(HttpRequest request) {
     String called = header(request, "host").orElse("").toLowerCase(Locale.ROOT);
     if (!isOwn(called.replaceFirst(":[0-9]+$", ""))) {
-      throw new Refusal(
-          Refusal.FORBIDDEN,
-          "this server answers to " + host + " and localhost, and to no other Host");
+      throw new Refusal(Refusal.FORBIDDEN, "the Host header must be " + host + " or localhost");
     }
     boolean otherOrigin =
         header(request, "origin")
@@ -38,10 +36,10 @@ record Gate(String host) {
         request.getUri().path().equals("/")
             && header(request, "sec-fetch-dest").equals(Optional.of("document"));
     if (otherOrigin || (otherSite && !followsLink)) {
-      throw new Refusal(Refusal.FORBIDDEN, "a page from another origin is not served");
+      throw new Refusal(Refusal.FORBIDDEN, "requests from another origin are not allowed");
     }
     if (!request.method().equals(HttpMethods.GET)) {
-      throw new Refusal(Refusal.WRONG, "only GET is served");
+      throw new Refusal(Refusal.WRONG, "only GET requests are supported");
     }
   }
 

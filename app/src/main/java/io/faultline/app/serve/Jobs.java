@@ -92,7 +92,8 @@ final class Jobs {
 
   private static Summary summary(MachineReport report) {
     if (!report.invariantsHold()) {
-      throw new IllegalStateException("an invariant does not hold; faultline run says which");
+      throw new IllegalStateException(
+          "an invariant was violated; use 'faultline run' to see which one");
     }
     Optional<MachineReport> enough =
         Answer.asksFor(report.experiment()).map(other -> new Machine(other).run());

@@ -30,7 +30,8 @@ record Limits(int runs, long accesses) {
     if (experiment.interleaving() instanceof Interleaving.Parallel) {
       throw new Refusal(
           Refusal.WRONG,
-          "a run with interleaving = parallel does not repeat, so it cannot be played here");
+          "a run with interleaving = parallel is not reproducible, so the web UI cannot"
+              + " play it");
     }
     long pages =
         experiment.swapAreas().stream().mapToLong(SwapAreaSpec::pages).sum()
@@ -48,7 +49,7 @@ record Limits(int runs, long accesses) {
       pages += (long) build.jobs() * build.mostPages();
       tasks += build.jobs();
     }
-    atMost(accesses, experiment.totalAccesses(), "accesses (--most-accesses)");
+    atMost(accesses, experiment.totalAccesses(), "accesses (--max-accesses)");
     atMost(PAGES, pages, "pages of VMAs, files and swap");
     atMost(TASKS, tasks, "tasks");
   }
@@ -57,13 +58,13 @@ record Limits(int runs, long accesses) {
     if (asked > most) {
       throw new Refusal(
           Refusal.TOO_LARGE,
-          "a run here has at most "
+          "the web UI allows at most "
               + most
               + " "
               + what
-              + ", and this one has "
+              + " per run, but this run has "
               + asked
-              + "; faultline run takes it");
+              + "; use 'faultline run' instead");
     }
   }
 }

@@ -90,7 +90,8 @@ record Routes(Gate gate, Folders folders, Limits limits, Streams streams) {
         .get("after")
         .filter(text -> text.matches("-?[0-9]{1,18}"))
         .map(Long::valueOf)
-        .orElseThrow(() -> new Refusal(Refusal.WRONG, "after is a whole number of nanoseconds"));
+        .orElseThrow(
+            () -> new Refusal(Refusal.WRONG, "after must be a whole number of nanoseconds"));
   }
 
   private Catalogue catalogue() {
@@ -116,7 +117,7 @@ record Routes(Gate gate, Folders folders, Limits limits, Streams streams) {
   private static HttpResponse file(String path) throws IOException {
     String resource = FILES.get(path);
     if (resource == null) {
-      throw new Refusal(Refusal.UNKNOWN, "there is no such page; it begins at /");
+      throw new Refusal(Refusal.UNKNOWN, "not found; the web UI is at /");
     }
     String kind = resource.substring(resource.lastIndexOf('.') + 1);
     ContentType type =

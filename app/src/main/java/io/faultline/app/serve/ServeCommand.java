@@ -16,43 +16,56 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Serves the page. */
+/** Serves the web UI. */
 @Command(
     name = "serve",
-    description =
-        "Serves a page on which you move sliders and watch the machine run; Ctrl-C ends it.",
+    description = {
+      "Explore experiments in a web UI.",
+      "Starts a local web server. Moving a slider reruns the experiment and redraws"
+          + " the charts. Press Ctrl-C to stop the server."
+    },
     sortOptions = false,
-    footer = {"", "Ends with 2 if the input is wrong, with 130 when it is stopped."})
+    footerHeading = "%nExamples:%n",
+    footer = {"  faultline serve", "  faultline serve results traces --port 0"},
+    exitCodeListHeading = "%nExit codes:%n",
+    exitCodeList = {
+      "2:The input is invalid, or the port cannot be opened.",
+      "130:The server was interrupted."
+    })
 public final class ServeCommand implements Callable<Integer> {
 
   @Parameters(
-      paramLabel = "FOLDER",
+      paramLabel = "DIR",
       description =
-          "Folders whose experiments, traces and results the page may open. No other file is read.")
+          "Directories with experiments, traces and results that the web UI may open. No"
+              + " other files are read.")
   private final List<Path> folders = new ArrayList<>();
 
   @Option(
       names = "--port",
       paramLabel = "N",
-      description = "0 takes a free one. Default: ${DEFAULT-VALUE}.")
+      description = "Port to listen on. 0 picks a free port. Default: ${DEFAULT-VALUE}.")
   private int port = 8642;
 
   @Option(
       names = "--host",
       paramLabel = "ADDRESS",
-      description = "Where to listen; whoever can reach it is served. Default: ${DEFAULT-VALUE}.")
+      description =
+          "Address to listen on. There is no authentication, so anyone who can reach it"
+              + " can use the server. Default: ${DEFAULT-VALUE}.")
   private String host = "127.0.0.1";
 
   @Option(
-      names = "--most-runs",
+      names = {"--max-runs", "--most-runs"},
       paramLabel = "N",
-      description = "Runs at a time, of all visitors. Default: ${DEFAULT-VALUE}.")
+      description =
+          "Maximum number of concurrent runs across all clients. Default: ${DEFAULT-VALUE}.")
   private int runs = 4;
 
   @Option(
-      names = "--most-accesses",
+      names = {"--max-accesses", "--most-accesses"},
       paramLabel = "N",
-      description = "Accesses of one run. Default: ${DEFAULT-VALUE}.")
+      description = "Maximum number of memory accesses per run. Default: ${DEFAULT-VALUE}.")
   private long accesses = 50_000_000;
 
   @Spec private @Nullable CommandSpec spec;
@@ -60,17 +73,17 @@ public final class ServeCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     if (port < 0 || port > 65_535) {
-      throw new ConfigError("--port is 0 to 65535, not " + port);
+      throw new ConfigError("--port must be from 0 to 65535, not " + port);
     }
     if (host.isBlank()) {
-      throw new ConfigError("--host is an address such as 127.0.0.1");
+      throw new ConfigError("--host must be an address such as 127.0.0.1");
     }
     if (runs < 1 || accesses < 1) {
-      throw new ConfigError("--most-runs and --most-accesses are at least 1");
+      throw new ConfigError("--max-runs and --max-accesses must be at least 1");
     }
     try (Server server = new Server(host, port, new Folders(folders), new Limits(runs, accesses))) {
       PrintWriter out = Objects.requireNonNull(spec).commandLine().getOut();
-      out.println("Open " + server.address() + " in a browser. Ctrl-C ends this.");
+      out.println("Open " + server.address() + " in a browser. Press Ctrl-C to stop the server.");
       out.flush();
       warmUp();
       server.awaitEnd();

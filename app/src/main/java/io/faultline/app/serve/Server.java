@@ -70,7 +70,7 @@ final class Server implements AutoCloseable {
               + Failures.oneLine(host)
               + ", port "
               + port
-              + ": it is taken, or not this machine's; --port 0 takes a free one",
+              + ": the port is in use or the address is not local; --port 0 picks a free port",
           e);
     }
   }

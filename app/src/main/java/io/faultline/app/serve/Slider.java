@@ -17,19 +17,24 @@ import java.util.stream.IntStream;
 enum Slider {
   PAGE_CLUSTER(
       "page-cluster",
-      "The largest window is 2 to the power of this many pages; 0 reads nothing ahead."),
+      "Sets vm.page-cluster. The maximum readahead window is 2^N pages, so 0"
+          + " disables readahead."),
   MEMORY(
       "memory",
-      "The limits of the groups, or without any the machine's memory, as a share of what the experiment states."),
+      "Scales the cgroup memory limits, or the machine's RAM if no cgroup has a"
+          + " limit. 100% is the experiment's own value."),
   RANDOM(
       "random tasks",
-      "Processes that access their pages at random: copies of the experiment's own, or new ones."),
-  THINK("think time", "How long each task computes after an access, or after a burst of them."),
+      "The number of processes that access their pages at random. The experiment's"
+          + " random processes are copied. If it has none, new ones are added."),
+  THINK("think time", "The CPU time that each task uses after an access or a burst of accesses."),
   COUNTER(
-      "whose counter decides",
-      "Whose hits open a window: everybody's (cluster readahead), the process's, or the VMA's (VMA readahead)."
-          + " As stated, the experiment and the kernel choose; Results says how."),
-  KERNEL("kernel", "The generation of Linux whose rules are followed.");
+      "hit counter scope",
+      "Selects the hit counter that sizes a window: one global counter (cluster"
+          + " readahead), one per process, or one per VMA (VMA readahead). With the"
+          + " default, the experiment and the kernel version decide, and Results shows"
+          + " their choice."),
+  KERNEL("kernel", "The Linux kernel version to emulate.");
 
   /**
    * A slider as the page draws it.

@@ -41,9 +41,7 @@ final class Streams {
     if (!places.tryAcquire(1, TimeUnit.SECONDS)) {
       throw new Refusal(
           Refusal.TOO_MANY,
-          "as many runs as may be are under way (--most-runs "
-              + most
-              + "); try again when one is over");
+          "too many concurrent runs (--max-runs " + most + "); try again when one has finished");
     }
     // each event says all that those before it said, so a slow reader loses nothing
     Pair<SourceQueueWithComplete<ByteString>, Source<ByteString, NotUsed>> ends =

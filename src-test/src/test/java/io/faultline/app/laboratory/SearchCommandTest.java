@@ -109,6 +109,12 @@ class SearchCommandTest {
   }
 
   @Test
+  void mixturesIsTheOldSpellingOfWorkloads() {
+    assertThat(typed("search", "--mixtures", "0").err())
+        .startsWith("faultline: --workloads must be from 1 to ");
+  }
+
+  @Test
   void aMixtureIsAnExperimentInEachLayout() {
     Mixture.Worker one = new Mixture.Worker("strided", 4, 20, true);
     Mixture.Worker other = new Mixture.Worker("random", 1, 0, false);

@@ -91,14 +91,14 @@ class FitDeviceTest {
   void whatCannotBeUsedGetsOneLineWithTheCause(@TempDir Path directory) throws IOException {
     String json = Files.readString(FIO);
     assertRefused(directory, "", "has no JSON");
-    assertRefused(directory, json.substring(0, 700), "ends too early");
-    assertRefused(directory, json.replace("[", "("), ":4: the JSON is damaged");
+    assertRefused(directory, json.substring(0, 700), "is truncated");
+    assertRefused(directory, json.replace("[", "("), ":4: the JSON is invalid");
     assertRefused(directory, "{\"jobs\": []}", "has no jobs");
-    assertRefused(directory, "{\"jobs\": [],}", ":1: the JSON is damaged");
-    assertRefused(directory, "{\"jobs\": [{}", "ends too early");
-    assertRefused(directory, json + json, "several reports");
+    assertRefused(directory, "{\"jobs\": [],}", ":1: the JSON is invalid");
+    assertRefused(directory, "{\"jobs\": [{}", "is truncated");
+    assertRefused(directory, json + json, "several fio reports");
     assertRefused(directory, json.replace("direct", "invalidate"), "page cache");
-    assertRefused(directory, json.replace("libaio", "null"), "touches no drive");
+    assertRefused(directory, json.replace("libaio", "null"), "does no real I/O");
     assertRefused(directory, json.replace("\"error\": 0", "\"error\": 5"), "error 5");
     assertRefused(directory, json.replace("\"groupid\": 1", "\"groupid\": 0"), "stonewall");
   }

@@ -51,10 +51,10 @@ class FoldersTest {
       delimiter = '|',
       value = {
         "results.csv | run.point;run.seed;pswpin/0;1;12,063 | a number with a decimal point",
-        "results.csv | run.point,run.seed,pswpin | has no row with figures",
-        "summary.json | null | holds no JSON object",
-        "curve.json | '' | holds no JSON object",
-        "compare.json | { | is not whole JSON"
+        "results.csv | run.point,run.seed,pswpin | has no rows with metrics",
+        "summary.json | null | does not contain a JSON object",
+        "curve.json | '' | does not contain a JSON object",
+        "compare.json | { | is not valid JSON"
       })
   void aDamagedFileIsNamed(String file, String lines, String why, @TempDir Path folder) {
     assertThatThrownBy(() -> work(folder, file, lines)).hasMessageContainingAll(file, why);

@@ -77,8 +77,8 @@ class ServerTest {
 
   @ParameterizedTest
   @CsvSource({
-    "Host: other.example, no other Host",
-    "Host: localhost.example, no other Host",
+    "Host: other.example, the Host header must be",
+    "Host: localhost.example, the Host header must be",
     "Host: localhost;Origin: http://other.example, another origin",
     "Host: localhost;Origin: http://localhost:1, another origin",
     "Host: localhost;Origin: null, another origin",
@@ -99,13 +99,13 @@ class ServerTest {
   @CsvSource({
     "../outside.conf, 403, a path with ..",
     "%2e%2e/outside.conf, 403, a path with ..",
-    "link.conf, 403, none of the folders",
-    "includes.conf, 403, none of the folders",
-    "includes-file.conf, 403, none of the folders",
-    "replays.conf, 403, none of the folders",
-    "piped.conf, 403, none of the folders",
+    "link.conf, 403, outside the directories",
+    "includes.conf, 403, outside the directories",
+    "includes-file.conf, 403, outside the directories",
+    "replays.conf, 403, outside the directories",
+    "piped.conf, 403, outside the directories",
     "too-long.conf, 413, at most 1000000000 accesses",
-    "endless.conf&kernel=6.1%0Aseed%3D2, 400, kernel is one of"
+    "endless.conf&kernel=6.1%0Aseed%3D2, 400, kernel must be one of"
   })
   void whatIsBeyondTheFoldersOrTheLimitsIsRefused(String source, int status, String why)
       throws IOException {
@@ -129,7 +129,7 @@ class ServerTest {
       assertThat(page.getInputStream().readNBytes(12))
           .asString(StandardCharsets.UTF_8)
           .endsWith("200");
-      assertThat(answer(next, OWN)).startsWith("HTTP/1.1 429").contains("--most-runs 1");
+      assertThat(answer(next, OWN)).startsWith("HTTP/1.1 429").contains("--max-runs 1");
     }
     String answer = answer(next, OWN);
     for (int second = 0; second < 30 && answer.startsWith("HTTP/1.1 429"); second++) {
@@ -144,11 +144,19 @@ class ServerTest {
         .contains("VMA readahead");
   }
 
+  @ParameterizedTest
+  @CsvSource({"--max-runs", "--most-runs", "--max-accesses", "--most-accesses"})
+  void bothSpellingsOfALimitAreRead(String option) {
+    Typed typed = Typed.typed("serve", "--port", "0", option, "0");
+    assertThat(typed.exitCode()).isEqualTo(2);
+    assertThat(typed.err()).contains("--max-runs and --max-accesses must be at least 1");
+  }
+
   @Test
   void aPortThatIsTakenIsNamed() {
     Typed second =
         Typed.typed("serve", "--port", String.valueOf(URI.create(server.address()).getPort()));
     assertThat(second.exitCode()).isEqualTo(2);
-    assertThat(second.err()).contains("it is taken").hasLineCount(1);
+    assertThat(second.err()).contains("the port is in use").hasLineCount(1);
   }
 }

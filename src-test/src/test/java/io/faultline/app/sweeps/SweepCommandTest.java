@@ -173,7 +173,7 @@ class SweepCommandTest {
     Typed typed = run(file, out);
 
     assertThat(typed.exitCode()).isEqualTo(1);
-    assertThat(typed.out()).contains("4 points, ");
+    assertThat(typed.out()).contains("4 runs, ");
     assertThat(csv(out)).hasSize(5);
     assertThat(csv(out).stream().filter(line -> line.contains("page-cluster=99")).count())
         .isEqualTo(2);

@@ -39,7 +39,7 @@ class SweepReportTest {
 
     assertThat(report.exitCode()).as(report.err()).isZero();
     assertThat(report.out())
-        .startsWith("8 points: 2 combinations, 2 seeds, 2 interleavings\n")
+        .startsWith("8 runs: 2 combinations, 2 seeds, 2 interleavings\n")
         .containsPattern("(?m)^ 1 +250 +0 to 885 .* baseline") // of 200 and 300
         .containsPattern("(?m)^ 2 +- +- +- ") // no seed has both interleavings
         .containsPattern("(?m)^ 1 +2\\.00 ms +0\\.00 to 14\\.71 ms")
