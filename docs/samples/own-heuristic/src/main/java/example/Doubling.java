@@ -3,6 +3,7 @@ package example;
 import io.faultline.actors.readahead.ReadaheadHeuristic;
 import io.faultline.actors.readahead.ReadaheadState;
 
+/** Doubles the window while a task moves forward, and otherwise reads one page. */
 public final class Doubling implements ReadaheadHeuristic {
   @Override
   public int window(ReadaheadState state, long position, int pageCluster) {

@@ -10,12 +10,12 @@ import io.faultline.testkit.Probe;
 import io.faultline.testkit.Scene;
 import org.junit.jupiter.api.Test;
 
-/** An actor of your own, in virtual time. */
+/** Tests a custom actor in virtual time. */
 class SlowDiskTest {
 
   record Read(int page, ActorRef<Integer> replyTo) {}
 
-  /** Serves one read at a time, each in 8 ms. */
+  /** A disk that serves one read at a time and takes 8 ms per read. */
   static Behavior<Read> disk(VirtualClock clock, long busyUntil) {
     return Behaviors.receiveMessage(
         read -> {

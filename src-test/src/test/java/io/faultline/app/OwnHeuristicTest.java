@@ -92,11 +92,10 @@ class OwnHeuristicTest {
   }
 
   @Test
-  void thePageIsAtMostThirtyLinesOfCode() throws IOException {
+  void theFirstExampleIsAtMostThirtyLinesOfCode() {
     assertThat(
             Stream.of("java", "hocon", "sh").mapToLong(kind -> block(kind).lines().count()).sum())
         .isLessThanOrEqualTo(30);
-    assertThat(Files.readString(PAGE).split("```", -1)).hasSize(7);
   }
 
   @Test

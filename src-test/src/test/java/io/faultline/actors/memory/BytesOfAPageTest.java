@@ -34,7 +34,7 @@ class BytesOfAPageTest {
   private static double documented(String kind) throws IOException {
     List<List<String>> rows =
         Files.readAllLines(Path.of("..", "docs", "performance.md")).stream()
-            .dropWhile(line -> !line.startsWith("| a page "))
+            .dropWhile(line -> !line.startsWith("| Per page "))
             .map(line -> List.of(line.split(" ?\\| ?", -1)))
             .toList();
     assertThat(rows.get(0)).containsOnlyOnce(kind);
