@@ -79,7 +79,7 @@ final class Companions {
         row -> {
           String key = key(row, "actor" + row.integer("actor"));
           if (majorFaults.put(key, row.number("majflt")) != null) {
-            throw row.wrong("actor", "one that the run has in no row before");
+            throw row.wrong("actor", "unique within its run");
           }
         });
     read(
@@ -161,7 +161,7 @@ final class Companions {
               try {
                 action.accept(row);
               } catch (ArithmeticException e) {
-                throw row.wrong("count", "what a kernel can have counted");
+                throw row.wrong("count", "small enough for the total to be a valid count");
               }
             });
   }

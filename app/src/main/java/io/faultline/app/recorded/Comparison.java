@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  *     ra_calls} and, as {@code window N}, the calls by window
  * @param windowDistance total variation distance of the shares of the windows, 0 to 1
  * @param holds with several seeds, whether the recorded run could be one of them
+ * @param hindsight what was taken from the recording
  */
 record Comparison(
     @JsonProperty("run_id") String runId,
@@ -34,7 +35,20 @@ record Comparison(
     Map<String, Counter> counters,
     @Nullable Double windowDistance,
     @Nullable Boolean holds,
-    List<Task> tasks) {
+    List<Task> tasks,
+    Hindsight hindsight) {
+
+  /**
+   * What the emulation knew of the recording beyond its settings and its swap layout.
+   *
+   * @param bestOfSeveralStarts several initial states were emulated, and the closest is shown
+   * @param fittedParameter a parameter was chosen by looking at the outcome of the recording
+   * @param recordedCharge the memory limit or the swap cache follows from {@code cg_current_0}
+   */
+  record Hindsight(boolean bestOfSeveralStarts, boolean fittedParameter, boolean recordedCharge) {
+
+    static final Hindsight NONE = new Hindsight(false, false, false);
+  }
 
   /**
    * What a row is a record of.
@@ -43,6 +57,28 @@ record Comparison(
    * @param pushOut whether all pages were on swap at the start
    */
   record Kind(int tasks, boolean pushOut, boolean zswap) {
+
+    private static final String ON_SWAP = "one task, all pages on swap";
+    private static final String SWAPOFF = "swapoff";
+    private static final String IN_MEMORY = "one task, some pages in memory";
+    private static final String ZSWAP = "one task, zswap";
+    private static final String SEVERAL = "several tasks";
+    private static final String SEVERAL_ZSWAP = "several tasks, zswap";
+
+    /** The kinds of workload that are summarized separately. */
+    static final List<String> WORKLOADS =
+        List.of(ON_SWAP, SWAPOFF, IN_MEMORY, ZSWAP, SEVERAL, SEVERAL_ZSWAP);
+
+    /** One of {@link #WORKLOADS}. */
+    String workload() {
+      if (tasks == 0) {
+        return SWAPOFF;
+      }
+      if (tasks > 1) {
+        return zswap ? SEVERAL_ZSWAP : SEVERAL;
+      }
+      return zswap ? ZSWAP : pushOut ? ON_SWAP : IN_MEMORY;
+    }
 
     /** One task whose pages were all on swap, and no zswap before it. */
     boolean plain() {
@@ -66,10 +102,19 @@ record Comparison(
    *
    * @param recorded null if it was not
    * @param emulated the median of all seeds
-   * @param error null if nothing was recorded or it is not to be compared
+   * @param error the scaled error; null if nothing was recorded or it is not to be compared
    */
   record Counter(
-      @Nullable Long recorded, long emulated, long min, long max, @Nullable Double error) {}
+      @Nullable Long recorded, long emulated, long min, long max, @Nullable Double error) {
+
+    /** The error relative to the recorded value alone; null where {@link #error} is. */
+    @JsonProperty
+    @Nullable Double relativeError() {
+      return error == null || recorded == null
+          ? null
+          : Errors.relative((double) recorded, emulated);
+    }
+  }
 
   /**
    * A task.
@@ -87,7 +132,17 @@ record Comparison(
   /** A row that was not emulated. */
   static Comparison skipped(String runId, String reason) {
     return new Comparison(
-        runId, "skipped", reason, List.of(), null, null, Map.of(), null, null, List.of());
+        runId,
+        "skipped",
+        reason,
+        List.of(),
+        null,
+        null,
+        Map.of(),
+        null,
+        null,
+        List.of(),
+        Hindsight.NONE);
   }
 
   /** A row that was. */
@@ -99,9 +154,20 @@ record Comparison(
       Map<String, Counter> counters,
       @Nullable Double windowDistance,
       @Nullable Boolean holds,
-      List<Task> tasks) {
+      List<Task> tasks,
+      Hindsight hindsight) {
     return new Comparison(
-        runId, EMULATED, null, notes, kind, start, counters, windowDistance, holds, tasks);
+        runId,
+        EMULATED,
+        null,
+        notes,
+        kind,
+        start,
+        counters,
+        windowDistance,
+        holds,
+        tasks,
+        hindsight);
   }
 
   /**
@@ -113,13 +179,18 @@ record Comparison(
     return kind != null && kind.plain();
   }
 
+  /** Whether it is a row of one of {@link Kind#WORKLOADS}. */
+  boolean isOf(String workload) {
+    return kind != null && kind.workload().equals(workload);
+  }
+
   /** Whether several tasks ran beside each other. */
   boolean isMixed() {
     return kind != null && kind.tasks() > 1;
   }
 
   /** Whether no counter that decides is off by more than 1 % and the windows' shares by 0.02. */
-  boolean isMet() {
+  boolean isWithinTolerance() {
     return worstError() <= 0.01 && (windowDistance == null || windowDistance <= 0.02);
   }
 
@@ -165,6 +236,19 @@ record Comparison(
     return used.getCount() > 1
         ? OptionalLong.of(used.getMax() - used.getMin())
         : OptionalLong.empty();
+  }
+
+  /** The largest relative error of the vmstat counters that decide. */
+  double worstRelativeError() {
+    return Recording.COUNTERS.stream()
+        .map(VmstatItem::kernelName)
+        .filter(name -> !WRITTEN.contains(name))
+        .map(counters::get)
+        .mapToDouble(
+            counter ->
+                counter == null ? 0 : Objects.requireNonNullElse(counter.relativeError(), 0.0))
+        .max()
+        .orElse(0);
   }
 
   /** The largest error of the counters that decide: all that are compared but those written. */

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param notes what one should know of the emulation
  * @param repeats how often it was recorded
  * @param counters by name; empty if it was skipped
+ * @param recordedParameters whether it used the recorded {@code kernel_peak} or {@code user_s}
  */
 record ProgramComparison(
     @JsonProperty("run_id") String runId,
@@ -22,7 +23,8 @@ record ProgramComparison(
     @Nullable String reason,
     List<String> notes,
     int repeats,
-    Map<String, Counter> counters) {
+    Map<String, Counter> counters,
+    boolean recordedParameters) {
 
   private static final String EMULATED = "emulated";
 
@@ -33,9 +35,18 @@ record ProgramComparison(
    * @param recordedMax largest of the repeats
    * @param emulated the median of all seeds
    * @param error how far that lies outside what was recorded, as a share
+   * @param recordedMean mean of the repeats
+   * @param relativeError the distance from that mean, as a share of it
    */
   record Counter(
-      long recordedMin, long recordedMax, long emulated, long min, long max, double error) {
+      long recordedMin,
+      long recordedMax,
+      long emulated,
+      long min,
+      long max,
+      double error,
+      double recordedMean,
+      double relativeError) {
 
     /** What was recorded, for a reader. */
     String recorded() {
@@ -47,13 +58,18 @@ record ProgramComparison(
 
   /** A run that was not emulated. */
   static ProgramComparison skipped(String runId, int repeats, String reason) {
-    return new ProgramComparison(runId, "skipped", reason, List.of(), repeats, Map.of());
+    return new ProgramComparison(runId, "skipped", reason, List.of(), repeats, Map.of(), false);
   }
 
   /** A run that was. */
   static ProgramComparison emulated(
-      String runId, int repeats, List<String> notes, Map<String, Counter> counters) {
-    return new ProgramComparison(runId, EMULATED, null, notes, repeats, counters);
+      String runId,
+      int repeats,
+      List<String> notes,
+      Map<String, Counter> counters,
+      boolean recordedParameters) {
+    return new ProgramComparison(
+        runId, EMULATED, null, notes, repeats, counters, recordedParameters);
   }
 
   /** Whether the run was emulated. */

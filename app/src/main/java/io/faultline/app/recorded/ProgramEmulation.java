@@ -4,6 +4,7 @@ import io.faultline.actors.machine.Invariant;
 import io.faultline.actors.machine.Machine;
 import io.faultline.actors.machine.MachineReport;
 import io.faultline.actors.observe.VmstatItem;
+import io.faultline.actors.virtualtime.SpareRuntimes;
 import io.faultline.app.console.Failures;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -15,7 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Emulates a recorded run of programs as often as asked and compares it with all its repeats. */
-final class ProgramEmulation {
+final class ProgramEmulation implements Emulation<ProgramComparison> {
 
   private final List<ProgramRecording> repeats;
   private final ProgramRecording first;
@@ -43,18 +44,18 @@ final class ProgramEmulation {
     }
   }
 
-  /** Runs the emulation; the run is skipped, with the reason, if a machine fails. */
-  ProgramComparison compareOrFail() {
+  @Override
+  public ProgramComparison compareOrFail(SpareRuntimes spares) {
     try {
-      return compare();
+      return compare(spares);
     } catch (RuntimeException | OutOfMemoryError e) {
       well = false;
       return skipped("the run failed: " + Failures.describe(e));
     }
   }
 
-  /** Whether no machine failed and all invariants held. */
-  boolean wentWell() {
+  @Override
+  public boolean wentWell() {
     return well;
   }
 
@@ -62,14 +63,14 @@ final class ProgramEmulation {
     return ProgramComparison.skipped(first.runId(), repeats.size(), reason);
   }
 
-  private ProgramComparison compare() {
+  private ProgramComparison compare(SpareRuntimes spares) {
     Optional<String> obstacle = machine.obstacle();
     if (obstacle.isPresent()) {
       return skipped(obstacle.get());
     }
     List<MachineReport> reports = new ArrayList<>();
     for (int seed = 1; seed <= settings.seeds(); seed++) {
-      reports.add(run(seed));
+      reports.add(run(seed, spares));
     }
     Map<String, ProgramComparison.Counter> counters = new LinkedHashMap<>();
     double faults = recorded(VmstatItem.PGMAJFAULT).getAverage();
@@ -77,11 +78,17 @@ final class ProgramEmulation {
       Spread emulated = Spread.of(reports, report -> report.vmstat().get(item));
       counters.put(item.kernelName(), counter(recorded(item), emulated, faults));
     }
-    return ProgramComparison.emulated(first.runId(), repeats.size(), List.copyOf(notes), counters);
+    return ProgramComparison.emulated(
+        first.runId(),
+        repeats.size(),
+        List.copyOf(notes),
+        counters,
+        machine.usesRecordedParameters());
   }
 
-  private MachineReport run(long seed) {
-    MachineReport report = new Machine(machine.experiment(seed, settings.interleaving())).run();
+  private MachineReport run(long seed, SpareRuntimes spares) {
+    MachineReport report =
+        new Machine(machine.experiment(seed, settings.interleaving())).run(spares);
     for (Invariant invariant : report.invariants()) {
       if (!invariant.holds()) {
         well = false;
@@ -110,6 +117,8 @@ final class ProgramEmulation {
         emulated.median(),
         emulated.min(),
         emulated.max(),
-        error);
+        error,
+        recorded.getAverage(),
+        Errors.relative(recorded.getAverage(), emulated.median()));
   }
 }

@@ -49,7 +49,7 @@ final class ProgramMachine {
       return Optional.of("its status is " + row.status());
     }
     if (row.guest().zswap()) {
-      return Optional.of("zswap was on, and no trace says how well its pages are compressed");
+      return Optional.of("zswap was on, and a trace does not record how well its pages compress");
     }
     Optional<String> ofGuest = row.guest().obstacle();
     if (ofGuest.isPresent()) {
@@ -58,7 +58,15 @@ final class ProgramMachine {
     return row.programs().stream()
         .filter(program -> !Files.exists(program.trace()))
         .findFirst()
-        .map(program -> "there is no trace " + program.trace().getFileName() + " beside the table");
+        .map(
+            program ->
+                "the trace " + program.trace().getFileName() + " is not in the table's directory");
+  }
+
+  /** Whether the limit or the speed of a program comes from the recording. */
+  boolean usesRecordedParameters() {
+    return row.kernelPeak() > 0
+        || row.programs().stream().anyMatch(program -> program.userSeconds() > 0);
   }
 
   /**
@@ -89,9 +97,9 @@ final class ProgramMachine {
     if (left < PAGE) {
       throw new ConfigError(
           row.runId()
-              + ": memory_max is at least a page more than kernel_peak, "
+              + ": memory_max must be at least one page more than kernel_peak ("
               + row.kernelPeak()
-              + " bytes, not "
+              + " bytes), not "
               + row.memoryMax());
     }
     return left / PAGE * PAGE;

@@ -80,7 +80,7 @@ record ProgramRecording(
             columns,
             row -> {
               if (!runs.add(Recording.runId(row))) {
-                throw row.wrong("run_id", "a name that no row before has");
+                throw row.wrong("run_id", "a unique name");
               }
               rows.add(of(row, file));
             });

@@ -1,11 +1,11 @@
 package io.faultline.app.recorded;
 
 import io.faultline.app.console.TextTable;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
-import org.apache.commons.math3.stat.descriptive.rank.Median;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +24,8 @@ record ProgramValidation(List<ProgramComparison> rows, Summary summary) {
    * @param within5Percent of these
    * @param within15Percent of these
    * @param medianError of these, as a share; null if there is none
+   * @param medianRelativeError the same against the mean of the repeats, and without scaling
+   * @param withRecordedParameters runs that use the recorded {@code kernel_peak} or {@code user_s}
    */
   record Summary(
       int rows,
@@ -31,50 +33,74 @@ record ProgramValidation(List<ProgramComparison> rows, Summary summary) {
       int counters,
       long within5Percent,
       long within15Percent,
-      @Nullable Double medianError) {
+      @Nullable Double medianError,
+      @Nullable Double medianRelativeError,
+      long relativeWithin5Percent,
+      long relativeWithin15Percent,
+      @Nullable Double largestRelativeError,
+      long withRecordedParameters) {
 
-    /** The last line of the table. */
-    String line() {
-      return String.format(
-          Locale.ROOT,
-          "runs %d, emulated %d; of %d counters within 5 %%: %d, within 15 %%: %d, median error %s"
-              + " %%",
-          rows,
-          emulated,
-          counters,
-          within5Percent,
-          within15Percent,
-          medianError == null ? "-" : String.format(Locale.ROOT, "%.2f", 100 * medianError));
+    /** The lines below the table. */
+    String lines() {
+      String runs = "Emulated " + emulated + " of " + rows + " runs.\n";
+      return counters == 0
+          ? runs
+          : runs
+              + String.format(
+                  Locale.ROOT,
+                  """
+                  The median relative error of %d counters, against the mean of the repeats, is %s.
+                  Counters by relative error: %d within 5 %%, %d within 15 %%.
+                  The median scaled error, against the range of the repeats, is %s.
+                  Counters by scaled error: %d within 5 %%, %d within 15 %%.
+                  Runs that take kernel_peak or user_s from the recording: %d.
+                  """,
+                  counters,
+                  Errors.percent(medianRelativeError),
+                  relativeWithin5Percent,
+                  relativeWithin15Percent,
+                  Errors.percent(medianError),
+                  within5Percent,
+                  within15Percent,
+                  withRecordedParameters);
     }
   }
 
   /** The runs and their summary. */
   static ProgramValidation of(List<ProgramComparison> rows) {
-    double[] errors =
-        rows.stream()
-            .flatMap(row -> row.counters().values().stream())
-            .mapToDouble(ProgramComparison.Counter::error)
-            .sorted()
-            .toArray();
+    List<ProgramComparison.Counter> counters =
+        rows.stream().flatMap(row -> row.counters().values().stream()).toList();
+    double[] scaled = counters.stream().mapToDouble(ProgramComparison.Counter::error).toArray();
+    double[] relative =
+        counters.stream().mapToDouble(ProgramComparison.Counter::relativeError).sorted().toArray();
     return new ProgramValidation(
         rows,
         new Summary(
             rows.size(),
             rows.stream().filter(ProgramComparison::wasEmulated).count(),
-            errors.length,
-            Arrays.stream(errors).filter(error -> error <= 0.05).count(),
-            Arrays.stream(errors).filter(error -> error <= 0.15).count(),
-            errors.length == 0 ? null : new Median().evaluate(errors)));
+            counters.size(),
+            within(scaled, 0.05),
+            within(scaled, 0.15),
+            Errors.median(Arrays.stream(scaled)),
+            Errors.median(Arrays.stream(relative)),
+            within(relative, 0.05),
+            within(relative, 0.15),
+            relative.length == 0 ? null : relative[relative.length - 1],
+            rows.stream().filter(ProgramComparison::recordedParameters).count()));
   }
 
-  /** The text; its last line is the summary. */
+  private static long within(double[] errors, double bound) {
+    return Arrays.stream(errors).filter(error -> error <= bound).count();
+  }
+
+  /** The text; it ends with the totals. */
   String render(boolean severalSeeds) {
-    TextTable figures = new TextTable().left("run").left("figure").right("recorded");
+    TextTable figures = new TextTable().left("run").left("counter").right("recorded");
     figures.right(severalSeeds ? "median" : "emulated");
     if (severalSeeds) {
       figures.right("min").right("max");
     }
-    figures.right("error").left("remarks");
+    figures.right("relative error").right("scaled error").left("notes");
     TextTable skipped = new TextTable().left("run").left("skipped because");
     for (ProgramComparison row : rows) {
       if (row.wasEmulated()) {
@@ -89,7 +115,7 @@ record ProgramValidation(List<ProgramComparison> rows, Summary summary) {
         text.append(table.render()).append('\n');
       }
     }
-    return text.append(summary.line()).append('\n').toString();
+    return text.append(summary.lines()).toString();
   }
 
   private static void add(TextTable table, ProgramComparison row, boolean severalSeeds) {
@@ -97,23 +123,17 @@ record ProgramValidation(List<ProgramComparison> rows, Summary summary) {
     if (!row.notes().isEmpty()) {
       remarks = String.join(", ", row.notes());
     }
-    for (var figure : row.counters().entrySet()) {
-      ProgramComparison.Counter counter = figure.getValue();
-      String error = String.format(Locale.ROOT, "%.2f %%", 100 * counter.error());
+    for (var named : row.counters().entrySet()) {
+      ProgramComparison.Counter counter = named.getValue();
+      List<Object> cells = new ArrayList<>();
+      cells.addAll(List.of(row.runId(), named.getKey(), counter.recorded(), counter.emulated()));
       if (severalSeeds) {
-        table.row(
-            row.runId(),
-            figure.getKey(),
-            counter.recorded(),
-            counter.emulated(),
-            counter.min(),
-            counter.max(),
-            error,
-            remarks);
-      } else {
-        table.row(
-            row.runId(), figure.getKey(), counter.recorded(), counter.emulated(), error, remarks);
+        cells.addAll(List.of(counter.min(), counter.max()));
       }
+      cells.add(Errors.percent(counter.relativeError()));
+      cells.add(Errors.percent(counter.error()));
+      cells.add(remarks);
+      table.row(cells.toArray());
       remarks = "";
     }
   }

@@ -105,7 +105,7 @@ record RecordedGuest(
   /** Why there is no such machine here; empty if there is. */
   Optional<String> obstacle() {
     if (areas < 1 || areas > AREAS.size()) {
-      return Optional.of(areas + " swap areas were never recorded, only one or two");
+      return Optional.of("it has " + areas + " swap areas, and only one or two are supported");
     }
     if (Kernel.of(release).isEmpty()) {
       return Optional.of("kernel " + release + " is not emulated");

@@ -186,17 +186,18 @@ final class RecordedLayout {
 
   private void place(Companions.Extent extent) {
     if (extent.actor() >= entriesByActor.length) {
-      throw wrong("has an extent of actor " + extent.actor() + ", which the run has not");
+      throw wrong("has an extent of actor " + extent.actor() + ", which does not exist in the run");
     }
     int area = extent.area();
     if (area < 0 || area >= slots.length) {
-      throw wrong("has an extent on area " + area + ", which the run has not");
+      throw wrong("has an extent on area " + area + ", which does not exist in the run");
     }
     for (int i = 0; i < extent.length(); i++) {
       int page = extent.firstPage() + i;
       int slot = extent.firstSlot() + i * extent.direction();
       if (page >= row.pages() || slot < 1 || slot >= slots[area]) {
-        throw wrong("puts page " + page + " in slot " + slot + ", and one of them does not exist");
+        throw wrong(
+            "puts page " + page + " in slot " + slot + ", but that page or slot does not exist");
       }
       if (taken[area].get(slot) || entriesByActor[extent.actor()][page] != SwapEntry.NONE) {
         throw wrong("has page " + page + " or slot " + slot + " twice");
@@ -243,7 +244,7 @@ final class RecordedLayout {
     int slot = taken[area].nextClearBit(from < slots[area] ? from : 1);
     slot = slot < slots[area] ? slot : taken[area].nextClearBit(1);
     if (slot >= slots[area]) {
-      throw wrong("has more pages on swap than area " + area + " has slots, " + slots[area]);
+      throw wrong("has more pages on area " + area + " than fit in its " + slots[area] + " slots");
     }
     return slot;
   }

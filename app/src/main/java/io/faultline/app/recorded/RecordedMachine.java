@@ -89,7 +89,7 @@ final class RecordedMachine {
       return Optional.of("its status is " + row.status());
     }
     if (guest.zswap() && row.zswapSettings().isEmpty()) {
-      return Optional.of("zswap was on, and how it was set is not in the row");
+      return Optional.of("zswap was on, but its settings are missing or not supported");
     }
     Optional<String> ofGuest = guest.obstacle();
     if (ofGuest.isPresent()) {
@@ -134,6 +134,11 @@ final class RecordedMachine {
         && row.extents() < row.pages() / 16;
   }
 
+  /** Whether the seeds differ in the cost of going to sleep; see {@link #UNPLUG_TIMES}. */
+  boolean variesUnplug() {
+    return QUICK_DISKS.contains(guest.kernel()) && row.actors().size() > 1;
+  }
+
   /** Tasks that come before those of the actors. */
   int primerTasks() {
     return primed ? 1 : 0;
@@ -158,7 +163,7 @@ final class RecordedMachine {
       primer(text);
     }
     injected(text);
-    if (QUICK_DISKS.contains(guest.kernel()) && row.actors().size() > 1) {
+    if (variesUnplug()) {
       int micros = Math.floorMod((seed - 1) * UNPLUG_STEP, UNPLUG_TIMES);
       text.append("machine.cpu.costs.unplug = ").append(micros).append("us\n");
     }
@@ -179,9 +184,9 @@ final class RecordedMachine {
     if (left < PAGE) {
       throw new ConfigError(
           row.runId()
-              + ": memory_max is at least a page more than what of cg_current_0 reclaim cannot take, "
+              + ": memory_max must be at least one page more than the unreclaimable part of cg_current_0 ("
               + besides
-              + " bytes, not "
+              + " bytes), not "
               + row.memoryMax());
     }
     return left / PAGE * PAGE;

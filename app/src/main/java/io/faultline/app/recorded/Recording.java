@@ -134,7 +134,7 @@ record Recording(
             COLUMNS,
             row -> {
               if (!runs.add(runId(row))) {
-                throw row.wrong("run_id", "a name that no row before has");
+                throw row.wrong("run_id", "a unique name");
               }
               rows.add(of(row));
             });
@@ -148,7 +148,7 @@ record Recording(
    */
   static String runId(CsvFile.Row row) {
     if (!row.text("run_id").matches("[^\\s\\p{Cntrl}]+")) {
-      throw row.wrong("run_id", "a name without blanks");
+      throw row.wrong("run_id", "a name without spaces");
     }
     return row.text("run_id");
   }
@@ -207,7 +207,7 @@ record Recording(
   /** Reads calls by window, such as {@code 1:3 8:1024}. */
   private static SortedMap<Integer, Long> windows(CsvFile.Row row) {
     if (!WINDOWS.matcher(row.text("window_hist")).matches()) {
-      throw row.wrong("window_hist", "window:calls of each window, such as 1:3 8:1024");
+      throw row.wrong("window_hist", "a list of window:count pairs, such as 1:3 8:1024");
     }
     SortedMap<Integer, Long> windows = new TreeMap<>();
     Matcher matcher = WINDOW.matcher(row.text("window_hist"));
@@ -265,10 +265,10 @@ record Recording(
         continue;
       }
       if (area >= row.integer("swap_areas")) {
-        throw row.wrong(column, "empty where swap_areas is " + row.text("swap_areas"));
+        throw row.wrong(column, "empty when swap_areas is " + row.text("swap_areas"));
       }
       if (used.size() < area) {
-        throw row.wrong(column, "empty as that of the area before is");
+        throw row.wrong(column, "empty when the column of the previous area is empty");
       }
       used.add(row.number(column));
     }
@@ -278,7 +278,8 @@ record Recording(
   private static int pages(CsvFile.Row row, int actors) {
     int pages = row.integer("pages_per_actor");
     if (pages < 1 || (long) pages * actors > MOST_PAGES) {
-      throw row.wrong("pages_per_actor", "from 1 to " + MOST_PAGES + " over the number of actors");
+      throw row.wrong(
+          "pages_per_actor", "from 1 to " + MOST_PAGES + " divided by the number of actors");
     }
     return pages;
   }
@@ -290,7 +291,7 @@ record Recording(
           Pattern.compile("([a-z]+[0-9]*),([rw]),([0-9]{1,18}),(-?[0-9]{1,20}),([0-9]{1,12})")
               .matcher(word);
       if (!matcher.matches()) {
-        throw row.wrong("actors", "pattern,r|w,accesses,seed,think_ns of each actor");
+        throw row.wrong("actors", "pattern,r|w,accesses,seed,think_ns for each actor");
       }
       actors.add(
           new Actor(
@@ -301,7 +302,7 @@ record Recording(
               Long.parseLong(matcher.group(5))));
     }
     if (!row.text("n_actors").isEmpty() && row.number("n_actors") != actors.size()) {
-      throw row.wrong("n_actors", actors.size() + " by the column actors");
+      throw row.wrong("n_actors", actors.size() + " to match the column actors");
     }
     return List.copyOf(actors);
   }
@@ -310,7 +311,7 @@ record Recording(
   private static long seed(CsvFile.Row row, String text) {
     BigInteger seed = new BigInteger(text);
     if (seed.bitLength() > Long.SIZE) {
-      throw row.wrong("actors", "of seeds with at most 64 bits");
+      throw row.wrong("actors", "a list whose seeds fit in 64 bits");
     }
     return seed.longValue();
   }
@@ -320,7 +321,7 @@ record Recording(
     for (int actor = 0; actor < actors; actor++) {
       long pages = ofLayout(row, actor, "swapped");
       if (pages > row.number("pages_per_actor")) {
-        throw row.wrong("layout_a" + actor, "of no more pages than pages_per_actor");
+        throw row.wrong("layout_a" + actor, "a layout of at most pages_per_actor pages");
       }
       swapped.add(pages);
     }

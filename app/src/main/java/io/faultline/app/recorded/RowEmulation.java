@@ -5,6 +5,7 @@ import io.faultline.actors.machine.Layout;
 import io.faultline.actors.machine.Machine;
 import io.faultline.actors.machine.MachineReport;
 import io.faultline.actors.observe.VmstatItem;
+import io.faultline.actors.virtualtime.SpareRuntimes;
 import io.faultline.app.console.Failures;
 import io.faultline.app.run.MemorySummary;
 import io.faultline.config.InitialReadahead;
@@ -17,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -34,7 +36,13 @@ import org.jspecify.annotations.Nullable;
  * hot start is hot by pages, not by hits: the primer's last window reaches into the region, so a
  * run begins by reading what the recording's driver read, uncounted.
  */
-final class RowEmulation {
+final class RowEmulation implements Emulation<Comparison> {
+
+  static final String CUT_LAYOUT = "layout incomplete: from init";
+  static final String NO_LAYOUT = "no layout recorded: from init";
+  static final String IN_MEMORY = "begins with pages in memory: from init";
+  static final String UNKNOWN_START = "start unknown";
+  static final String FRAGMENTED = "stored in pieces: switches-in-aging";
 
   /** Above this difference between a hot and a cold start it matters which one the run had. */
   private static final double START_MATTERS = 0.05;
@@ -61,6 +69,7 @@ final class RowEmulation {
   private final @Nullable Layout layout;
   private final @Nullable Layout otherOrder;
   private final Set<String> notes = new LinkedHashSet<>();
+  private @Nullable SpareRuntimes spares;
   private boolean well = true;
 
   /**
@@ -81,7 +90,7 @@ final class RowEmulation {
     RecordedLayout placed = extents.map(list -> new RecordedLayout(row, list)).orElse(null);
     // the order in which one task's pages went out is better emulated than guessed
     if (placed != null && placed.isIncomplete() && row.actors().size() == 1 && !row.swapoff()) {
-      notes.add("layout incomplete: from init");
+      notes.add(CUT_LAYOUT);
       placed = null;
     }
     machine = placed == null ? populated : new RecordedMachine(row, placed.hasPrimer());
@@ -94,22 +103,22 @@ final class RowEmulation {
         .filter(kernel -> !(row.guest().release() + ".").startsWith(kernel.release() + "."))
         .ifPresent(kernel -> notes.add("as " + kernel));
     if (extents.isEmpty() && !settings.fromInit()) {
-      notes.add(
-          inMemory ? "begins with pages in memory: from init" : "no layout recorded: from init");
+      notes.add(inMemory ? IN_MEMORY : NO_LAYOUT);
     }
     if (placed != null && placed.isIncomplete()) {
       notes.add("layout incomplete");
     }
     if (machine.obstacle().isEmpty()) {
       if (machine.switchedInAging()) {
-        notes.add("stored in pieces: switches-in-aging");
+        notes.add(FRAGMENTED);
       }
       machine.experiment(InitialReadahead.COLD, 1, settings.interleaving()); // or say what is wrong
     }
   }
 
-  /** Runs the emulation; the row is skipped, with the reason, if a machine fails. */
-  Comparison compareOrFail() {
+  @Override
+  public Comparison compareOrFail(SpareRuntimes runtimes) {
+    spares = runtimes;
     try {
       return compare();
     } catch (RuntimeException | OutOfMemoryError e) {
@@ -118,8 +127,8 @@ final class RowEmulation {
     }
   }
 
-  /** Whether no machine failed and all invariants held. */
-  boolean wentWell() {
+  @Override
+  public boolean wentWell() {
     return well;
   }
 
@@ -137,7 +146,7 @@ final class RowEmulation {
     if (row.statedStart().isEmpty() && !row.vmaReadahead()) {
       MachineReport hot = run(InitialReadahead.HOT, 1);
       if (differ(reports.get(0), hot)) {
-        notes.add("start unknown");
+        notes.add(UNKNOWN_START);
         List<MachineReport> hotReports = new ArrayList<>(List.of(hot));
         addFurtherSeeds(reports, InitialReadahead.COLD);
         addFurtherSeeds(hotReports, InitialReadahead.HOT);
@@ -158,7 +167,7 @@ final class RowEmulation {
    */
   private Comparison nearestOfAllStarts() {
     List<Comparison> comparisons = new ArrayList<>();
-    notes.add("start unknown");
+    notes.add(UNKNOWN_START);
     addAllStarts(comparisons, layout);
     if (otherOrder != null) {
       notes.add("processes in the order of their start");
@@ -189,7 +198,8 @@ final class RowEmulation {
 
   private MachineReport run(InitialReadahead start, long seed, @Nullable Layout from) {
     Machine emulated = machine.machine(start, seed, settings.interleaving());
-    MachineReport report = (from == null ? emulated : emulated.startingFrom(from)).run();
+    MachineReport report =
+        (from == null ? emulated : emulated.startingFrom(from)).run(Objects.requireNonNull(spares));
     MemorySummary.firstKill(report)
         .ifPresent(
             kill -> {
@@ -237,7 +247,16 @@ final class RowEmulation {
         counters,
         distance(row.windows(), all),
         settings.seeds() > 1 ? holds(counters) : null,
-        tasks);
+        tasks,
+        hindsight());
+  }
+
+  private Comparison.Hindsight hindsight() {
+    ChargedAtStart charged = new ChargedAtStart(row);
+    return new Comparison.Hindsight(
+        notes.contains(UNKNOWN_START),
+        machine.switchedInAging() || machine.variesUnplug() || row.guest().zswap(),
+        charged.unreclaimable() > 0 || (layout != null && charged.stillCached() > 0));
   }
 
   /** What went to swap, what zswap took and gave, and what of each area is in use at the end. */

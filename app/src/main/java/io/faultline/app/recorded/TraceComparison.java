@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param shareOfMissesAlone the share where nothing but the order of the misses is the trace's;
  *     null of traces in which one task misses alone, and of VMA readahead
  * @param firstDifference null if there is none
+ * @param bestOfTwoStarts whether it is the closer of two emulations
  */
 record TraceComparison(
     String trace,
@@ -39,7 +40,8 @@ record TraceComparison(
     int equal,
     @Nullable Double share,
     @Nullable Double shareOfMissesAlone,
-    @Nullable Difference firstDifference) {
+    @Nullable Difference firstDifference,
+    boolean bestOfTwoStarts) {
 
   private static final String EMULATED = "emulated";
 
@@ -75,7 +77,8 @@ record TraceComparison(
 
   /** A trace that was not emulated. */
   static TraceComparison skipped(String trace, String runId, String reason) {
-    return new TraceComparison(trace, runId, "skipped", reason, 0, 0, 0, 0, 0, null, null, null);
+    return new TraceComparison(
+        trace, runId, "skipped", reason, 0, 0, 0, 0, 0, null, null, null, false);
   }
 
   /** A trace that was. */
@@ -100,7 +103,8 @@ record TraceComparison(
         equal,
         most == 0 ? null : equal / (double) most,
         null,
-        firstDifference(recorded, emulated));
+        firstDifference(recorded, emulated),
+        false);
   }
 
   /** The same beside an emulation in which the order of the misses was prescribed and no more. */
@@ -117,12 +121,28 @@ record TraceComparison(
         equal,
         share,
         byMisses.share,
-        firstDifference);
+        firstDifference,
+        bestOfTwoStarts);
   }
 
   /** This one or another of the same trace, whichever has the larger share of equal decisions. */
   TraceComparison nearer(TraceComparison other) {
-    return share == null || other.share == null || other.share <= share ? this : other;
+    TraceComparison best =
+        share == null || other.share == null || other.share <= share ? this : other;
+    return new TraceComparison(
+        trace,
+        runId,
+        status,
+        reason,
+        tasks,
+        decisions,
+        best.emulated,
+        injected,
+        best.equal,
+        best.share,
+        best.shareOfMissesAlone,
+        best.firstDifference,
+        true);
   }
 
   /** Whether the trace was emulated. */

@@ -6,6 +6,7 @@ import io.faultline.actors.machine.Machine;
 import io.faultline.actors.machine.MachineReport;
 import io.faultline.actors.observe.DecisionLog;
 import io.faultline.actors.observe.VmstatItem;
+import io.faultline.actors.virtualtime.SpareRuntimes;
 import io.faultline.app.console.Failures;
 import io.faultline.config.AccessPattern;
 import io.faultline.config.ConfigError;
@@ -35,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * trace is emulated a second time, where others run on before a miss as long as its decision took
  * more hits than wait: as far as they find any.
  */
-final class TraceEmulation {
+final class TraceEmulation implements Emulation<TraceComparison> {
 
   private final TraceFile trace;
   private final Recording row;
@@ -67,15 +68,15 @@ final class TraceEmulation {
     machine = new RecordedMachine(row, false);
     obstacle = machine.obstacle().orElse(null);
     if (layout == null) {
-      obstacle = "its layout is not recorded";
+      obstacle = "its swap layout was not recorded";
     } else if (layout.isIncomplete()) {
-      obstacle = "the record of its layout breaks off";
+      obstacle = "its recorded swap layout is incomplete";
     } else if (row.swapoff() && row.actors().size() > 1) {
-      obstacle = "which of several processes a swapoff visited is not traced";
+      obstacle = "the trace does not say which process swapoff was visiting";
     } else if (trace.decisions().isEmpty()) {
       obstacle = "it has no decisions";
     } else if (beginsAboveTheLargest(trace.decisions().get(0))) {
-      obstacle = "it begins after a larger page-cluster, whose windows shrink by halves";
+      obstacle = "it starts with a window left over from a larger page-cluster";
     }
     if (obstacle == null) {
       prepare(Objects.requireNonNull(layout));
@@ -89,18 +90,18 @@ final class TraceEmulation {
         && first.lastWindow() / 2 > 1L << row.guest().pageCluster();
   }
 
-  /** Whether no machine failed, as one does whose invariants do not hold. */
-  boolean wentWell() {
+  @Override
+  public boolean wentWell() {
     return well;
   }
 
-  /** Runs the emulation; the trace is skipped, with the reason, if the machine fails. */
-  TraceComparison compareOrFail() {
+  @Override
+  public TraceComparison compareOrFail(SpareRuntimes spares) {
     if (obstacle != null) {
       return TraceComparison.skipped(trace.name(), row.runId(), obstacle);
     }
     try {
-      return compare();
+      return compare(spares);
     } catch (RuntimeException | OutOfMemoryError e) {
       well = false;
       return TraceComparison.skipped(
@@ -108,23 +109,23 @@ final class TraceEmulation {
     }
   }
 
-  private TraceComparison compare() {
-    TraceComparison byMisses = compare(turns);
+  private TraceComparison compare(SpareRuntimes spares) {
+    TraceComparison byMisses = compare(turns, spares);
     if (turnsByHits.isEmpty()) {
       return byMisses;
     }
-    return compare(turnsByHits).besides(byMisses);
+    return compare(turnsByHits, spares).besides(byMisses);
   }
 
   /**
    * Where there are generations, chance left an odd or an even number of them: the nearer counts.
    */
-  private TraceComparison compare(List<Turn> order) {
-    TraceComparison odd = compare(order, 1);
-    return row.guest().classicLru() || odd.isEqual() ? odd : odd.nearer(compare(order, 2));
+  private TraceComparison compare(List<Turn> order, SpareRuntimes spares) {
+    TraceComparison odd = compare(order, 1, spares);
+    return row.guest().classicLru() || odd.isEqual() ? odd : odd.nearer(compare(order, 2, spares));
   }
 
-  private TraceComparison compare(List<Turn> order, long seed) {
+  private TraceComparison compare(List<Turn> order, long seed, SpareRuntimes spares) {
     TraceFile.Decision first = trace.decisions().get(0);
     DecisionLog log = new DecisionLog();
     Machine emulated =
@@ -135,7 +136,7 @@ final class TraceEmulation {
                 (int) first.hits(), first.previousOffset(), (int) first.lastWindow())
             .takingTurns(order)
             .withDecisionLog(log);
-    MachineReport report = emulated.run();
+    MachineReport report = emulated.run(spares);
     for (Invariant invariant : report.invariants()) {
       if (!invariant.holds()) {
         throw new IllegalStateException(
@@ -215,7 +216,11 @@ final class TraceEmulation {
       if (stray == null) {
         if (!placed.free(entry) || !taken.add(entry)) {
           String slot = SwapEntry.toString(entry);
-          throw wrong(decision, "misses slot " + slot + ", which another page has or no area");
+          throw wrong(
+              decision,
+              "the fault is on slot "
+                  + slot
+                  + ", which belongs to another page or to no swap area");
         }
         stray = injected.size();
         strayTasks.put(key, stray);
@@ -323,7 +328,12 @@ final class TraceEmulation {
         long most = specs.get(task).accesses();
         do {
           if (made[task] == most) {
-            throw wrong(decision, "misses page " + page + ", and " + name(tasks[i]) + " does not");
+            throw wrong(
+                decision,
+                "the fault is on page "
+                    + page
+                    + ", which is not in the access pattern of "
+                    + name(tasks[i]));
           }
           made[task]++;
         } while (walks[tasks[i]].next() != page);
@@ -341,7 +351,7 @@ final class TraceEmulation {
     turns = List.copyOf(order.subList(0, lastNeeded + 1));
     turnsByHits = actors > 1 && !row.vmaReadahead() ? List.copyOf(byHits) : List.of();
     if (turns.stream().anyMatch(turn -> turn.task() == swapoffTask)) {
-      obstacle = "its swapoff is interrupted by faults of others";
+      obstacle = "faults of other processes interrupt its swapoff";
     }
   }
 

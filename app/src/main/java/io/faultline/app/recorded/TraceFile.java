@@ -117,7 +117,7 @@ record TraceFile(String name, List<Decision> decisions) {
       }
       Matcher event = EVENT.matcher(text);
       if (!event.matches()) {
-        throw wrong("is no event of the probes si, cE, cP, cQ, cR, vE and vP");
+        throw wrong("the line is not an event of the probes si, cE, cP, cQ, cR, vE or vP");
       }
       int pid;
       Map<String, Long> fields = new HashMap<>();
@@ -128,7 +128,7 @@ record TraceFile(String name, List<Decision> decisions) {
           fields.put(field.group(1), number(field.group(2)));
         }
       } catch (NumberFormatException e) {
-        throw wrong("has a number of more digits than a kernel's");
+        throw wrong("a number is too large");
       }
       if (event.group(2).equals("si")) {
         fields.put("line", (long) number);
@@ -137,7 +137,7 @@ record TraceFile(String name, List<Decision> decisions) {
       }
       Map<String, Long> miss = begun.get(pid);
       if (miss == null) {
-        throw wrong("has " + event.group(2) + " of a thread that has missed nothing: no si before");
+        throw wrong("the event " + event.group(2) + " has no earlier si event in its thread");
       } else if (event.group(2).endsWith("E")) {
         miss.putAll(fields);
       } else {
@@ -153,7 +153,9 @@ record TraceFile(String name, List<Decision> decisions) {
           || (entry & SLOT_MASK) > Integer.MAX_VALUE
           || entry >>> OFFSET_BITS >= SwapEntry.MAX_AREAS) {
         throw wrong(
-            "ends a decision for entry 0x" + Long.toHexString(entry) + ", which is no slot");
+            "the decision is for entry 0x"
+                + Long.toHexString(entry)
+                + ", which is not a swap slot");
       }
       return new Decision(
           (int) of(miss, "line"),
@@ -177,7 +179,7 @@ record TraceFile(String name, List<Decision> decisions) {
     private long of(Map<String, Long> fields, String name) {
       Long value = fields.get(name);
       if (value == null) {
-        throw wrong("ends a decision of which " + name + " was not traced");
+        throw wrong("the decision has no field " + name);
       }
       return value;
     }
@@ -186,7 +188,7 @@ record TraceFile(String name, List<Decision> decisions) {
     private long counted(Map<String, Long> fields, String name) {
       long value = of(fields, name);
       if (value < 0 || value > Integer.MAX_VALUE) {
-        throw wrong("ends a decision whose " + name + " is no int of a kernel");
+        throw wrong("the field " + name + " of the decision does not fit in an int");
       }
       return value;
     }

@@ -28,6 +28,7 @@ record TraceValidation(List<TraceComparison> traces, Summary summary) {
    * @param swapoffsEqual of these, traces that are equal in every decision
    * @param severalTasks emulated traces of several tasks
    * @param severalTasksWithin5Percent of these, traces with 95 % of the decisions equal
+   * @param bestOfTwoStarts traces that show the closer of two emulations
    */
   record Summary(
       int traces,
@@ -37,22 +38,29 @@ record TraceValidation(List<TraceComparison> traces, Summary summary) {
       long swapoffs,
       long swapoffsEqual,
       long severalTasks,
-      long severalTasksWithin5Percent) {
+      long severalTasksWithin5Percent,
+      long bestOfTwoStarts) {
 
-    /** The last line of the table. */
-    String line() {
+    /** The lines below the table. */
+    String lines() {
       return String.format(
           Locale.ROOT,
-          "traces %d, emulated %d; equal in every decision: %d of %d of one task, %d of %d of a"
-              + " swapoff; equal in 95 %% of the decisions: %d of %d of several tasks",
-          traces,
+          """
+          Emulated %d of %d traces.
+          Traces of one task in which every decision is equal: %d of %d.
+          Traces of swapoff in which every decision is equal: %d of %d.
+          Traces of several tasks in which at least 95 %% of the decisions are equal: %d of %d.
+          Traces that show the closer of two initial states: %d.
+          """,
           emulated,
+          traces,
           oneTaskEqual,
           oneTask,
           swapoffsEqual,
           swapoffs,
           severalTasksWithin5Percent,
-          severalTasks);
+          severalTasks,
+          bestOfTwoStarts);
     }
   }
 
@@ -73,7 +81,8 @@ record TraceValidation(List<TraceComparison> traces, Summary summary) {
             count(traces, swapoff),
             count(traces, swapoff.and(equal)),
             count(traces, several),
-            count(traces, several.and(TraceValidation::isWellMet))));
+            count(traces, several.and(TraceValidation::isWellMet)),
+            count(traces, TraceComparison::bestOfTwoStarts)));
   }
 
   private static boolean isWellMet(TraceComparison trace) {
@@ -89,7 +98,7 @@ record TraceValidation(List<TraceComparison> traces, Summary summary) {
     StringBuilder text = new StringBuilder();
     TextTable table = new TextTable().left("trace").right("tasks").right("decisions");
     table.right("emulated").right("injected").right("equal").right("share");
-    table.right("by misses alone");
+    table.right("share by fault order");
     TextTable skipped = new TextTable().left("trace").left("skipped because");
     for (TraceComparison trace : traces) {
       if (trace.wasEmulated()) {
@@ -112,7 +121,7 @@ record TraceValidation(List<TraceComparison> traces, Summary summary) {
       }
     }
     traces.forEach(trace -> appendDifference(text, trace));
-    return text.append(summary.line()).append('\n').toString();
+    return text.append(summary.lines()).toString();
   }
 
   /** Rounded down: a trace with one decision that differs is not 100 % equal. */
@@ -132,8 +141,8 @@ record TraceValidation(List<TraceComparison> traces, Summary summary) {
     text.append(trace.trace()).append(": first difference at decision ");
     text.append(difference.decision());
     text.append(recorded == null ? "" : " (line " + recorded.line() + ")");
-    text.append(": recorded ").append(recorded == null ? "nothing more" : recorded.text());
-    text.append("; emulated ").append(emulated == null ? "nothing more" : emulated.text());
+    text.append(": recorded ").append(recorded == null ? "no further decision" : recorded.text());
+    text.append("; emulated ").append(emulated == null ? "no further decision" : emulated.text());
     text.append('\n');
   }
 }

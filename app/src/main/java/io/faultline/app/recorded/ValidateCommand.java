@@ -1,5 +1,6 @@
 package io.faultline.app.recorded;
 
+import io.faultline.actors.virtualtime.SpareRuntimes;
 import io.faultline.app.console.ExperimentChoice;
 import io.faultline.app.console.Json;
 import io.faultline.app.console.Printing;
@@ -7,12 +8,16 @@ import io.faultline.app.console.Progress;
 import io.faultline.app.console.ResultDirectory;
 import io.faultline.app.console.ResultFiles;
 import io.faultline.app.emulate.Emulator;
+import io.faultline.app.record.TimedRecording;
 import io.faultline.config.ConfigError;
+import io.faultline.config.Experiment;
 import io.faultline.config.Interleaving;
+import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -36,139 +41,199 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "validate",
     description = {
-      "Emulates runs that were recorded on real kernels and prints both side by side.",
-      "windows.csv, hits.csv, per_thread.csv and layout.csv are looked for beside RUNS.csv, also packed"
-          + " as layout.csv.gz.",
-      "Of programs.csv, each program is emulated from its trace beside the table.",
-      "With --traces, recorded sequences of readahead decisions are compared one by one."
+      "Compare the emulator with recordings of real kernels.",
+      "",
+      "A RECORDING is one of the following.",
+      "",
+      "A directory written by 'faultline record'. Its elapsed times, OOM kills and counters are"
+          + " compared. The emulation uses the recorded experiment and kernel version, and nothing"
+          + " that was measured. Several such directories, or a directory that contains them, are"
+          + " summarized. The error of a time is (emulated - recorded) / recorded, where both are"
+          + " means over the runs.",
+      "",
+      "A runs.csv written by tools/record/record, or its directory. Its counters are compared."
+          + " windows.csv, hits.csv, per_thread.csv and layout.csv (or layout.csv.gz) are read from"
+          + " the same directory.",
+      "",
+      "A programs.csv. Each program is emulated from its trace in the same directory, and is"
+          + " compared with all repeats of its run.",
+      "",
+      "The relative error of a counter is |emulated - recorded| / max(recorded, 100). The scaled"
+          + " error is more lenient: it divides by the recorded major faults if they are more."
+          + " For programs, the relative error uses the mean of the repeats, and the scaled error"
+          + " is 0 anywhere within their range. The error of a run is the largest error of"
+          + " pgmajfault, pswpin, swap_ra and swap_ra_hit.",
+      "",
+      "The window distance is the total variation distance between the recorded and the emulated"
+          + " distribution of readahead window sizes. A run is within tolerance if its scaled error"
+          + " is at most 1 %% and its window distance is at most 2 %%.",
+      "",
+      "docs/fidelity.md describes the method in full."
     },
     sortOptions = false,
+    footerHeading = "%nExamples:%n",
     footer = {
-      "",
-      "An error is |emulated - recorded| / max(recorded, recorded d_pgmajfault, 100); the error of a"
-          + " row is the largest of pgmajfault, pswpin, swap_ra and swap_ra_hit. A window distance is"
-          + " the total variation distance of the shares of the windows.",
-      "",
-      "A recorded swapoff also has the errors of its calls and, as shares of all calls, of each"
-          + " window. The readahead state at its start was not recorded: the nearest of hot, cold"
-          + " and boot is shown. Nor was the order of the processes: the one started last comes"
-          + " first, or the one started first where they stored at the same time and that is"
-          + " nearer. Nor was where the 4 pages lay that each has besides its region: on the first"
-          + " free slots.",
-      "",
-      "With several seeds a row holds if, for each of pgmajfault, swap_ra and swap_ra_hit, what was"
-          + " recorded lies between min and max widened by 5 %% of m, and max - min is at most 40 %%"
-          + " of m, where m is the larger of the median and of pgmajfault's median.",
-      "",
-      "Of programs, all repeats of a run are one, and the error of each counter is how far the"
-          + " emulation lies outside what was recorded, over max(mean recorded, mean recorded"
-          + " d_pgmajfault, 100). They begin with empty memory, so --from-init changes nothing.",
-      "",
-      "A trace NAME.trace.gz belongs to the run whose run_id is NAME with /smpN/ for the first dash."
-          + " It begins from the recorded layout and from the readahead state of its first decision."
-          + " Faults outside the regions are injected where the trace has them. Of several tasks"
-          + " the order of the misses is the trace's, and a task's hits come right before its miss."
-          + " Where a decision took more hits than its task had, others run on before it; the"
-          + " column 'by misses alone' has the share without that. With generations of pages, whether"
-          + " the push-out began an odd or an even number of them is chance; the nearer is shown."
-          + " Equal are decisions with the same slot, hits and window, in the longest sequence that"
-          + " both have in common.",
-      "",
-      "Ends with 0, with 1 if a run failed or an invariant does not hold, with 2 if the input is"
-          + " wrong, with 130 if it was stopped."
+      "  faultline validate my-recording",
+      "  faultline validate --rows 6.1/smp1/a-cluster_hdd-pc3-seq-r",
+      "  faultline validate --rows /b- --seeds 50 --interleaving shuffled"
+    },
+    exitCodeListHeading = "%nExit codes:%n",
+    exitCodeList = {
+      "0:The comparison was made, however large the errors are.",
+      "1:A run failed, an invariant was violated, or the output could not be written.",
+      "2:The input is invalid or cannot be read.",
+      "130:The command was interrupted."
     })
 public final class ValidateCommand implements Callable<Integer> {
 
+  private static final int MOST_SEEDS = 10_000;
+
   @Parameters(
-      arity = "0..1",
-      paramLabel = "RUNS.csv",
-      description = "The recorded runs. Default: those that come with Faultline.")
-  private @Nullable String file;
+      arity = "0..*",
+      paramLabel = "RECORDING",
+      description = "What to compare with. Default: the bundled runs.csv.")
+  private List<String> recordings = List.of();
 
   @Option(
       names = "--rows",
       paramLabel = "REGEX",
-      description = "Only runs in whose run_id this is found, anywhere.")
+      description =
+          "Select the runs whose run_id contains a match. For timed recordings, the match is"
+              + " against DIRECTORY/SETTING.")
   private String rows = "";
 
   @Option(
       names = "--seeds",
       paramLabel = "N",
-      description = "Emulate with the seeds 1 to N and show median, min and max.")
-  private int seeds = 1;
+      description =
+          "Emulate with the seeds 1 to N. Default: 1, or the recorded seeds of a timed recording.")
+  private @Nullable Integer seeds;
 
   @Option(
       names = "--interleaving",
       paramLabel = "ORDER",
-      description = "fifo, shuffled, parallel or parallel:N. Default: ${DEFAULT-VALUE}.")
-  private String interleaving = "fifo";
+      description =
+          "The order of simultaneous events: fifo, shuffled, parallel or parallel:N. Default:"
+              + " fifo, or the order that a timed recording's experiment sets.")
+  private @Nullable String interleaving;
 
   @Option(
-      names = "--from-init",
+      names = {"--emulate-setup", "--from-init"},
       description =
-          "Populate memory and push it out, instead of starting from the layout recorded.")
+          "Emulate the setup phase that fills swap, instead of starting from the recorded swap"
+              + " layout. This affects only runs.csv.")
   private boolean fromInit;
 
   @Option(
       names = "--traces",
       paramLabel = "DIR",
-      description = {
-        "Compare the recorded traces in this directory decision by decision instead. RUNS.csv is"
-            + " then by default the one beside the directory, where there is one."
-      })
+      description =
+          "Compare the readahead decisions in this directory's *.trace.gz files one by one."
+              + " RECORDING then defaults to the runs.csv next to DIR, if there is one.")
   private @Nullable String traces;
 
   @Mixin private final Printing printing = new Printing();
 
-  @Option(names = "--out", paramLabel = "FILE", description = "Write the comparison as JSON.")
+  @Option(names = "--out", paramLabel = "FILE", description = "Also write the comparison as JSON.")
   private @Nullable String out;
 
   @Spec private @Nullable CommandSpec spec;
 
-  private final AtomicInteger done = new AtomicInteger();
-
   @Override
   public Integer call() throws InterruptedException {
-    CommandLine commandLine = Objects.requireNonNull(spec).commandLine();
-    if (seeds < 1) {
-      throw new ConfigError("--seeds is at least 1, not " + seeds);
+    if (seeds != null && (seeds < 1 || seeds > MOST_SEEDS)) {
+      throw new ConfigError("--seeds must be from 1 to " + MOST_SEEDS + ", not " + seeds);
     }
     RowEmulation.Settings settings =
-        new RowEmulation.Settings(seeds, ExperimentChoice.interleaving(interleaving), fromInit);
+        new RowEmulation.Settings(
+            Objects.requireNonNullElse(seeds, 1),
+            ExperimentChoice.interleaving(Objects.requireNonNullElse(interleaving, "fifo")),
+            fromInit);
+    List<Path> named = recordings.stream().map(ResultDirectory::path).toList();
     if (traces != null) {
-      return compareTraces(commandLine, ResultDirectory.path(traces), settings);
+      return compareTraces(ResultDirectory.path(traces), named, settings);
     }
-    Path named = file == null ? Checkout.recordedRuns() : ResultDirectory.path(file);
-    Path runs = Files.isRegularFile(named.resolve("runs.csv")) ? named.resolve("runs.csv") : named;
-    if (ProgramRecording.areIn(runs)) {
-      return comparePrograms(commandLine, runs, settings);
+    List<Path> timed = timedRecordings(named);
+    if (!timed.isEmpty()) {
+      return compareTimes(timed, settings);
     }
-    List<Recording> selected = select(Recording.read(runs), Recording::runId, runs);
+    Path runs = named.isEmpty() ? Checkout.recordedRuns() : table(named.get(0));
+    return ProgramRecording.areIn(runs)
+        ? comparePrograms(runs, settings)
+        : compareCounters(runs, settings);
+  }
+
+  private static List<Path> timedRecordings(List<Path> named) {
+    List<Path> all = new ArrayList<>();
+    for (Path path : named) {
+      List<Path> found = TimedSetting.directories(path);
+      if (found.isEmpty() && named.size() > 1) {
+        throw new ConfigError(
+            path + " has no timed.csv; only timed recordings can be validated together");
+      }
+      all.addAll(found);
+    }
+    return all;
+  }
+
+  private static Path table(Path named) {
+    if (!Files.isDirectory(named)) {
+      return named;
+    }
+    return Stream.of("runs.csv", "programs.csv")
+        .map(named::resolve)
+        .filter(Files::exists)
+        .findFirst()
+        .orElseThrow(
+            () ->
+                new ConfigError(
+                    named + " is not a recording: it has no timed.csv, runs.csv or programs.csv"));
+  }
+
+  private int compareTimes(List<Path> directories, RowEmulation.Settings settings)
+      throws InterruptedException {
+    String source = String.join(", ", recordings);
+    List<TimedSetting> selected = select(TimedSetting.read(directories), TimedSetting::id, source);
+    Interleaving order = interleaving == null ? null : settings.interleaving();
+    List<List<Experiment>> experiments =
+        selected.stream().map(setting -> setting.experiments(seeds, order)).toList();
+    checkOut(directories.get(0).resolve(TimedRecording.RUNS), List.of());
+    List<Experiment> all = experiments.stream().flatMap(List::stream).toList();
+    Emulator emulator = new Emulator();
+    Iterator<TimedOutcome> outcomes;
+    try (Progress progress = Progress.of(err(), "runs", all.size(), emulator::runsDone)) {
+      outcomes = emulator.run(all, TimedOutcome::emulated).iterator();
+    }
+    List<TimedComparison> compared = new ArrayList<>();
+    for (int i = 0; i < selected.size(); i++) {
+      List<TimedOutcome> own = new ArrayList<>();
+      experiments.get(i).forEach(experiment -> own.add(outcomes.next()));
+      compared.add(TimedComparison.of(selected.get(i).machine(), selected.get(i).runs(), own));
+    }
+    TimedValidation validation = TimedValidation.of(compared);
+    print(validation, new TimedTables(validation).render());
+    return exitCode(compared.stream().allMatch(TimedComparison::wasEmulated));
+  }
+
+  private int compareCounters(Path runs, RowEmulation.Settings settings)
+      throws InterruptedException {
+    List<Recording> selected = select(Recording.read(runs), Recording::runId, runs.toString());
     Companions companions = new Companions(runs);
     List<RowEmulation> emulations =
         selected.stream()
             .map(row -> of(runs, () -> new RowEmulation(row, companions, settings)))
             .toList();
     checkOut(runs, List.of());
-    List<Comparison> comparisons;
-    try (Progress progress =
-        Progress.of(commandLine.getErr(), "rows", emulations.size(), done::get)) {
-      comparisons =
-          emulate(
-              emulations.stream().map(e -> (Supplier<Comparison>) e::compareOrFail).toList(),
-              settings.interleaving());
-    }
-    Validation validation = Validation.of(comparisons, seeds > 1);
-    print(validation, new ValidationTables(validation, seeds > 1).render());
-    return emulations.stream().allMatch(RowEmulation::wentWell)
-        ? CommandLine.ExitCode.OK
-        : CommandLine.ExitCode.SOFTWARE;
+    boolean severalSeeds = settings.seeds() > 1;
+    Validation validation = Validation.of(emulate(emulations, "runs", settings), severalSeeds);
+    print(validation, new ValidationTables(validation, severalSeeds).render());
+    return exitCode(emulations.stream().allMatch(Emulation::wentWell));
   }
 
-  private int comparePrograms(CommandLine commandLine, Path table, RowEmulation.Settings settings)
+  private int comparePrograms(Path table, RowEmulation.Settings settings)
       throws InterruptedException {
     List<ProgramRecording> selected =
-        select(ProgramRecording.read(table), ProgramRecording::runId, table);
+        select(ProgramRecording.read(table), ProgramRecording::runId, table.toString());
     boolean emulatedCpu = RecordedGuest.hadEmulatedCpu(table);
     List<ProgramEmulation> emulations =
         ProgramRecording.repeats(selected).stream()
@@ -180,21 +245,17 @@ public final class ValidateCommand implements Callable<Integer> {
             .flatMap(row -> row.programs().stream())
             .map(ProgramRecording.Program::trace)
             .toList());
-    ProgramValidation validation;
-    try (Progress progress =
-        Progress.of(commandLine.getErr(), "runs", emulations.size(), done::get)) {
-      validation =
-          ProgramValidation.of(
-              emulate(
-                  emulations.stream()
-                      .map(e -> (Supplier<ProgramComparison>) e::compareOrFail)
-                      .toList(),
-                  settings.interleaving()));
-    }
-    print(validation, validation.render(seeds > 1));
-    return emulations.stream().allMatch(ProgramEmulation::wentWell)
-        ? CommandLine.ExitCode.OK
-        : CommandLine.ExitCode.SOFTWARE;
+    ProgramValidation validation = ProgramValidation.of(emulate(emulations, "runs", settings));
+    print(validation, validation.render(settings.seeds() > 1));
+    return exitCode(emulations.stream().allMatch(Emulation::wentWell));
+  }
+
+  private static int exitCode(boolean wentWell) {
+    return wentWell ? CommandLine.ExitCode.OK : CommandLine.ExitCode.SOFTWARE;
+  }
+
+  private PrintWriter err() {
+    return Objects.requireNonNull(spec).commandLine().getErr();
   }
 
   private void print(Object validation, String tables) {
@@ -204,35 +265,27 @@ public final class ValidateCommand implements Callable<Integer> {
     }
   }
 
-  private int compareTraces(CommandLine commandLine, Path directory, RowEmulation.Settings settings)
+  private int compareTraces(Path directory, List<Path> named, RowEmulation.Settings settings)
       throws InterruptedException {
-    if (seeds > 1 || fromInit || settings.interleaving() instanceof Interleaving.Parallel) {
+    if (settings.seeds() > 1
+        || fromInit
+        || settings.interleaving() instanceof Interleaving.Parallel) {
       throw new ConfigError(
-          "--traces compares one sequence from a recorded layout: without --seeds, --from-init and"
-              + " --interleaving parallel");
+          "--traces cannot be combined with --seeds, --emulate-setup or --interleaving parallel");
+    }
+    if (named.size() > 1) {
+      throw new ConfigError("--traces takes one runs.csv, not " + named.size());
     }
     Path beside = directory.resolveSibling("runs.csv");
     Path runs =
-        file != null
-            ? ResultDirectory.path(file)
+        !named.isEmpty()
+            ? table(named.get(0))
             : Files.exists(beside) ? beside : Checkout.recordedRuns();
     List<TraceEmulation> emulations = traceEmulations(directory, runs, settings.interleaving());
     checkOut(runs, TraceFile.in(directory));
-    TraceValidation validation;
-    try (Progress progress =
-        Progress.of(commandLine.getErr(), "traces", emulations.size(), done::get)) {
-      validation =
-          TraceValidation.of(
-              emulate(
-                  emulations.stream()
-                      .map(e -> (Supplier<TraceComparison>) e::compareOrFail)
-                      .toList(),
-                  settings.interleaving()));
-    }
+    TraceValidation validation = TraceValidation.of(emulate(emulations, "traces", settings));
     print(validation, validation.render());
-    return emulations.stream().allMatch(TraceEmulation::wentWell)
-        ? CommandLine.ExitCode.OK
-        : CommandLine.ExitCode.SOFTWARE;
+    return exitCode(emulations.stream().allMatch(Emulation::wentWell));
   }
 
   /** What is read is never replaced by what came of it. */
@@ -244,7 +297,7 @@ public final class ValidateCommand implements Callable<Integer> {
     Stream<Path> read =
         Stream.of(List.of(runs), Companions.beside(runs), traceFiles).flatMap(List::stream);
     if (read.anyMatch(input -> ResultDirectory.isSame(input, target))) {
-      throw new ConfigError("--out " + out + " would replace what is read: name another file");
+      throw new ConfigError("--out " + out + " would overwrite an input file; choose another name");
     }
     ResultDirectory.checkFile("--out", target, ResultFiles.VALIDATE);
   }
@@ -258,8 +311,8 @@ public final class ValidateCommand implements Callable<Integer> {
     if (files.isEmpty()) {
       throw new ConfigError(
           directory
-              + " has no files *.trace.gz or *.trace"
-              + (rows.isEmpty() ? "" : " in whose name --rows " + rows + " is found"));
+              + " has no *.trace.gz or *.trace files"
+              + (rows.isEmpty() ? "" : " whose names match --rows " + rows));
     }
     Map<String, Recording> byName = new HashMap<>();
     for (Recording row : Recording.read(runs)) {
@@ -267,13 +320,19 @@ public final class ValidateCommand implements Callable<Integer> {
       Recording other = byName.put(name, row);
       if (other != null && files.stream().anyMatch(trace -> TraceFile.name(trace).equals(name))) {
         throw new ConfigError(
-            runs + ": the trace " + name + " is of " + other.runId() + " or of " + row.runId());
+            runs
+                + ": the trace "
+                + name
+                + " matches two runs, "
+                + other.runId()
+                + " and "
+                + row.runId());
       }
     }
     for (Path trace : files) {
       if (!byName.containsKey(TraceFile.name(trace))) {
         throw new ConfigError(
-            trace + " belongs to no run of " + runs + ": its name is KERNEL-RUN.trace.gz");
+            trace + " matches no run of " + runs + "; a trace must be named KERNEL-RUN.trace.gz");
       }
     }
     Companions companions = new Companions(runs);
@@ -302,42 +361,41 @@ public final class ValidateCommand implements Callable<Integer> {
       return Pattern.compile(rows);
     } catch (PatternSyntaxException e) {
       throw new ConfigError(
-          "--rows " + rows + " is no regular expression: " + e.getDescription(), e);
+          "--rows " + rows + " is not a valid regular expression: " + e.getDescription(), e);
     }
   }
 
-  private <T> List<T> select(List<T> all, Function<T, String> runId, Path runs) {
+  private <T> List<T> select(List<T> all, Function<T, String> runId, String source) {
     Pattern wanted = wantedRows();
     List<T> selected = all.stream().filter(row -> wanted.matcher(runId.apply(row)).find()).toList();
     if (selected.isEmpty()) {
       throw new ConfigError(
           rows.isEmpty()
-              ? runs + " has no rows"
-              : "--rows "
-                  + rows
-                  + " is found in none of the "
-                  + all.size()
-                  + " run_ids of "
-                  + runs);
+              ? source + " has no rows"
+              : "--rows " + rows + " matches none of the " + all.size() + " rows of " + source);
     }
     return selected;
   }
 
-  /** One machine a thread; results in the order of the rows. */
-  private <T> List<T> emulate(List<Supplier<T>> emulations, Interleaving order)
+  /** One machine per thread; the results are in the order of the rows. */
+  private <T> List<T> emulate(
+      List<? extends Emulation<T>> emulations, String unit, RowEmulation.Settings settings)
       throws InterruptedException {
-    int carriers = order instanceof Interleaving.Parallel parallel ? parallel.carriers() : 1;
-    List<Callable<T>> counted = new ArrayList<>();
-    for (Supplier<T> emulation : emulations) {
-      counted.add(
-          () -> {
-            try {
-              return emulation.get();
-            } finally {
+    int carriers =
+        settings.interleaving() instanceof Interleaving.Parallel parallel ? parallel.carriers() : 1;
+    AtomicInteger done = new AtomicInteger();
+    try (SpareRuntimes spares = new SpareRuntimes();
+        Progress progress = Progress.of(err(), unit, emulations.size(), done::get)) {
+      List<Callable<T>> counted = new ArrayList<>();
+      for (Emulation<T> emulation : emulations) {
+        counted.add(
+            () -> {
+              T comparison = emulation.compareOrFail(spares);
               done.incrementAndGet();
-            }
-          });
+              return comparison;
+            });
+      }
+      return Emulator.sideBySide(counted, carriers);
     }
-    return Emulator.sideBySide(counted, carriers);
   }
 }

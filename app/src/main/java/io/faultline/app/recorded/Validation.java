@@ -2,38 +2,40 @@ package io.faultline.app.recorded;
 
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.OptionalLong;
 import java.util.function.Predicate;
-import org.apache.commons.math3.stat.descriptive.rank.Median;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All rows of a {@code validate}, as its JSON has them.
+ * All rows of a {@code validate} of {@code runs.csv}, as its JSON has them.
  *
  * @param rows in the order of the file
  */
 record Validation(List<Comparison> rows, Summary summary) {
 
   /**
-   * What it comes to. A row's error is the largest of {@code pgmajfault}, {@code pswpin}, {@code
-   * swap_ra} and {@code swap_ra_hit}, as a share.
+   * The totals. An error is a fraction, and is the scaled error unless it is called relative.
    *
    * @param rows selected
    * @param emulated of these
-   * @param holds with several seeds, how many hold; null with one
+   * @param holds with several seeds, the rows within the range of the seeds; null with one seed
    * @param writtenWithin10Percent rows whose {@code pswpout}, {@code zswpout} and {@code zswpin}
-   *     are
-   * @param twoAreas emulated rows of two areas, whose use at the end was recorded
-   * @param usedEqualWithin256Kib of these, rows whose areas are in use to the same extent
-   * @param usedRecorded emulated rows that say how much of each area was in use at the end
-   * @param usedWithin256Kib of these, rows where no area is off by more from what was recorded
+   *     are within 10 %
+   * @param twoAreas emulated rows with two swap areas whose final use was recorded
+   * @param usedEqualWithin256Kib of these, rows whose areas are used equally
+   * @param usedRecorded emulated rows that record the final use of each area
+   * @param usedWithin256Kib of these, rows where every area is within 256 KiB of the recording
    * @param plain emulated rows of one task whose pages were all on swap, without zswap
-   * @param plainMet of these, rows within 1 % whose window distance is at most 0.02
+   * @param plainMet of these, rows within tolerance
    * @param plainWithin5Percent of these, rows within 5 %
    * @param mixed emulated rows of several tasks
-   * @param mixedHold with several seeds, how many of these hold; null with one
+   * @param mixedHold of these, rows within the range of the seeds; null with one seed
    * @param medianError of the emulated rows; null if there is none
+   * @param medianRelativeError the same for the relative error
+   * @param bestOfSeveralStarts rows that show the closest of several initial states
+   * @param withFittedParameter rows with a parameter that was chosen by looking at their outcome
+   * @param withRecordedCharge rows whose limit or swap cache follows from the recorded charge
+   * @param workloads the emulated rows by kind of workload
    */
   record Summary(
       int rows,
@@ -52,58 +54,50 @@ record Validation(List<Comparison> rows, Summary summary) {
       long plainWithin5Percent,
       long mixed,
       @Nullable Long mixedHold,
-      @Nullable Double medianError) {
+      @Nullable Double medianError,
+      @Nullable Double medianRelativeError,
+      long bestOfSeveralStarts,
+      long withFittedParameter,
+      long withRecordedCharge,
+      List<Workload> workloads) {}
 
-    /** The line of what was written and of what is in use. */
-    String lineOfWritten() {
-      return String.format(
-          Locale.ROOT,
-          "pswpout, zswpout and zswpin within 10 %%: %d of %d; areas' use within 256 KiB of equal:"
-              + " %d of %d, of recorded: %d of %d",
-          writtenWithin10Percent,
-          emulated,
-          usedEqualWithin256Kib,
-          twoAreas,
-          usedWithin256Kib,
-          usedRecorded);
-    }
+  /**
+   * The totals of one kind of workload.
+   *
+   * @param relativeWithin5Percent runs with a relative error of at most 5 %
+   * @param within5Percent runs with a scaled error of at most 5 %
+   */
+  record Workload(
+      String workload,
+      int runs,
+      @Nullable Double medianRelativeError,
+      long relativeWithin5Percent,
+      long within5Percent,
+      long withinTolerance,
+      long bestOfSeveralStarts,
+      long withFittedParameter) {
 
-    /** The line of the rows of one plain task, and of those of several. */
-    String lineOfTasks() {
-      return String.format(
-          Locale.ROOT,
-          "one task, pushed out, no zswap: %d of %d within 1 %% and a window distance of 0.02,"
-              + " within 5 %%: %d; several tasks: %s",
-          plainMet,
-          plain,
-          plainWithin5Percent,
-          mixedHold == null
-              ? mixed + ", judged by several --seeds"
-              : mixedHold + " of " + mixed + " hold");
-    }
-
-    /** The last line of the table. */
-    String line() {
-      return String.format(
-          Locale.ROOT,
-          "rows %d, emulated %d, within 1 %%: %d, within 2 %%: %d, within 5 %%: %d, median error %s %%",
-          rows,
-          emulated,
-          within1Percent,
-          within2Percent,
-          within5Percent,
-          medianError == null ? "-" : String.format(Locale.ROOT, "%.2f", 100 * medianError));
+    private static Workload of(String workload, List<Comparison> all) {
+      List<Comparison> rows = all.stream().filter(row -> row.isOf(workload)).toList();
+      return new Workload(
+          workload,
+          rows.size(),
+          Errors.median(rows.stream().mapToDouble(Comparison::worstRelativeError)),
+          count(rows, row -> row.worstRelativeError() <= 0.05),
+          within(rows, 0.05),
+          count(rows, Comparison::isWithinTolerance),
+          count(rows, row -> row.hindsight().bestOfSeveralStarts()),
+          count(rows, row -> row.hindsight().fittedParameter()));
     }
   }
 
   /**
    * The rows and their summary.
    *
-   * @param severalSeeds whether the rows say if they hold
+   * @param severalSeeds whether the rows say if they are within the range of the seeds
    */
   static Validation of(List<Comparison> rows, boolean severalSeeds) {
     List<Comparison> emulated = rows.stream().filter(Comparison::wasEmulated).toList();
-    double[] errors = emulated.stream().mapToDouble(Comparison::worstError).sorted().toArray();
     long[] used =
         emulated.stream().map(Comparison::usedKibOff).flatMapToLong(OptionalLong::stream).toArray();
     long[] apart =
@@ -111,36 +105,44 @@ record Validation(List<Comparison> rows, Summary summary) {
             .map(Comparison::usedKibApart)
             .flatMapToLong(OptionalLong::stream)
             .toArray();
-    long held = rows.stream().filter(row -> Boolean.TRUE.equals(row.holds())).count();
+    long held = count(rows, row -> Boolean.TRUE.equals(row.holds()));
     return new Validation(
         rows,
         new Summary(
             rows.size(),
-            errors.length,
+            emulated.size(),
             severalSeeds ? Math.toIntExact(held) : null,
-            within(errors, 0.01),
-            within(errors, 0.02),
-            within(errors, 0.05),
-            emulated.stream().filter(row -> row.worstErrorOfWritten() <= 0.1).count(),
+            within(emulated, 0.01),
+            within(emulated, 0.02),
+            within(emulated, 0.05),
+            count(emulated, row -> row.worstErrorOfWritten() <= 0.1),
             apart.length,
             Arrays.stream(apart).filter(off -> off <= 256).count(),
             used.length,
             Arrays.stream(used).filter(off -> off <= 256).count(),
             count(emulated, Comparison::isPlain),
-            count(emulated, row -> row.isPlain() && row.isMet()),
+            count(emulated, row -> row.isPlain() && row.isWithinTolerance()),
             count(emulated, row -> row.isPlain() && row.worstError() <= 0.05),
             count(emulated, Comparison::isMixed),
             severalSeeds
                 ? count(emulated, row -> row.isMixed() && Boolean.TRUE.equals(row.holds()))
                 : null,
-            errors.length == 0 ? null : new Median().evaluate(errors)));
+            Errors.median(emulated.stream().mapToDouble(Comparison::worstError)),
+            Errors.median(emulated.stream().mapToDouble(Comparison::worstRelativeError)),
+            count(emulated, row -> row.hindsight().bestOfSeveralStarts()),
+            count(emulated, row -> row.hindsight().fittedParameter()),
+            count(emulated, row -> row.hindsight().recordedCharge()),
+            Comparison.Kind.WORKLOADS.stream()
+                .map(workload -> Workload.of(workload, emulated))
+                .filter(workload -> workload.runs() > 0)
+                .toList()));
   }
 
   private static long count(List<Comparison> rows, Predicate<Comparison> such) {
     return rows.stream().filter(such).count();
   }
 
-  private static long within(double[] errors, double bound) {
-    return Arrays.stream(errors).filter(error -> error <= bound).count();
+  private static long within(List<Comparison> rows, double bound) {
+    return count(rows, row -> row.worstError() <= bound);
   }
 }

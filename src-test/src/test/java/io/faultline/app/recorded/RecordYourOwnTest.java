@@ -60,7 +60,7 @@ class RecordYourOwnTest {
     Typed typed = typed("validate", RECORDED + kernel + "/runs.csv", "--rows", ONE_TASK);
 
     assertThat(typed.exitCode()).isZero();
-    assertThat(typed.out()).containsPattern("rows 7, emulated 7, .*within 2 %: 7,");
+    assertThat(typed.out()).contains("Emulated 7 of 7 runs", ", 7 within 2 %");
   }
 
   @Test
@@ -69,7 +69,7 @@ class RecordYourOwnTest {
         typed("validate", RECORDED + "6.1/runs.csv", "--from-init", "--rows", "zstd20|nopush");
 
     assertThat(typed.exitCode()).isZero();
-    assertThat(typed.out()).containsPattern("rows 2, emulated 2, .*within 5 %: 2,");
+    assertThat(typed.out()).contains("Emulated 2 of 2 runs", ", 2 within 5 %");
   }
 
   @Test

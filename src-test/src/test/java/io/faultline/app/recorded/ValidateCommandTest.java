@@ -70,9 +70,10 @@ class ValidateCommandTest {
 
     assertThat(typed.exitCode()).isZero();
     assertThat(typed.out())
-        .containsPattern("(?m)^ lab/s-seq-r-hot +pgmajfault +128 +[0-9]+ +[0-9.]+ % +hot start$")
+        .containsPattern(
+            "(?m)^ lab/s-seq-r-hot +pgmajfault +128 +[0-9]+ +[0-9.]+ % +[0-9.]+ % +hot start$")
         .containsPattern("(?m)^ lab/s-seq-r-hot +actor0 seq pgmajfault +128 +[0-9]+ ")
-        .containsPattern("(?m)^ lab/s-seq-r-hot +actor0 seq window calls +128 +[0-9]+ ")
+        .containsPattern("(?m)^ lab/s-seq-r-hot +actor0 seq readahead decisions +128 +[0-9]+ ")
         .containsPattern("(?m)^ lab/s-seq-r-hot +actor0 seq hits spent +896 +[0-9]+ ");
   }
 
@@ -82,9 +83,9 @@ class ValidateCommandTest {
 
     assertThat(typed.exitCode()).isZero();
     assertThat(typed.out())
-        .contains("no layout recorded: from init")
-        .containsPattern("(?m)^ lab/s-seq-r-hot +actor0 seq pgmajfault +- +[0-9]+ +-$")
-        .containsPattern("(?m)^ lab/s-seq-r-hot +actor0 seq hits spent +- +[0-9]+ +-$");
+        .contains("emulated setup (no layout was recorded)")
+        .containsPattern("(?m)^ lab/s-seq-r-hot +actor0 seq pgmajfault +- +[0-9]+ +- +-$")
+        .containsPattern("(?m)^ lab/s-seq-r-hot +actor0 seq hits spent +- +[0-9]+ +- +-$");
   }
 
   /** true in capitals, whole numbers with a point, and rows without content behind the last. */
@@ -121,8 +122,8 @@ class ValidateCommandTest {
     }
 
     assertThat(typed("validate", runs.toString(), "--rows", "seq").out())
-        .containsPattern("(?m)^ lab/s-seq-r-hot +actor0 seq window calls +- +[0-9]+ +-$")
-        .containsPattern("(?m)^ lab/s-seq-r-hot +actor0 seq hits spent +- +[0-9]+ +-$");
+        .containsPattern("(?m)^ lab/s-seq-r-hot +actor0 seq readahead decisions +- +[0-9]+ +- +-$")
+        .containsPattern("(?m)^ lab/s-seq-r-hot +actor0 seq hits spent +- +[0-9]+ +- +-$");
   }
 
   @Test
@@ -137,7 +138,7 @@ class ValidateCommandTest {
 
     assertThat(typed("validate", runs.toString()).out())
         .isEqualTo(expected)
-        .doesNotContain("no layout recorded");
+        .doesNotContain("no layout was recorded");
   }
 
   @Test
@@ -145,15 +146,15 @@ class ValidateCommandTest {
     Files.writeString(runs, HEADER + SEQUENTIAL.replace(",2097152,", ",2.1E+06,"));
 
     assertThat(typed("validate", runs.toString()).err())
-        .contains("runs.csv:2: memory_max is a whole number with all its digits");
+        .contains("runs.csv:2: memory_max must be a whole number with all its digits");
   }
 
   @Test
   void aRowThatCannotBeEmulatedIsListedWithItsReason() {
     assertThat(typed("validate", runs.toString(), "--rows", "zswap").out())
-        .containsPattern("(?m)^ lab/z-zswap +zswap was on, and how it was set is not in the row$")
-        .endsWith(
-            "rows 1, emulated 0, within 1 %: 0, within 2 %: 0, within 5 %: 0, median error - %\n");
+        .containsPattern(
+            "(?m)^ lab/z-zswap +zswap was on, but its settings are missing or not supported$")
+        .endsWith("Emulated 0 of 1 runs.\n");
   }
 
   @Test
@@ -166,12 +167,13 @@ class ValidateCommandTest {
 
     assertThat(typed.exitCode()).isZero();
     assertThat(typed.out())
-        .containsPattern("(?m)^ lab/h-swapoff +pgmajfault +1 +0 +- +boot start, start unknown$")
-        .containsPattern("(?m)^ lab/h-swapoff +pswpin +1028 +1028 +0.00 %$")
-        .containsPattern("(?m)^ lab/h-swapoff +ra_calls +130 +130 +0.00 %$")
-        .containsPattern("(?m)^ lab/h-swapoff +window 8 +129 +129 +0.00 %$")
+        .containsPattern(
+            "(?m)^ lab/h-swapoff +pgmajfault +1 +0 +- +- +boot start, closest of several .*$")
+        .containsPattern("(?m)^ lab/h-swapoff +pswpin +1028 +1028 +0.00 % +0.00 %$")
+        .containsPattern("(?m)^ lab/h-swapoff +ra_calls +130 +130 +0.00 % +0.00 %$")
+        .containsPattern("(?m)^ lab/h-swapoff +window 8 +129 +129 +0.00 % +0.00 %$")
         .doesNotContain("actor0")
-        .contains("within 1 %: 1,");
+        .contains(": 1 within 1 %,", "closest of several initial states: 1.");
   }
 
   /** Where the windows are large, so that there are few, and where each process's lie in pieces. */
@@ -180,7 +182,7 @@ class ValidateCommandTest {
     Typed typed =
         typed("validate", RECORDED, "--rows", "/c-.*(ssd-pc8|vma-pc6)|6.12.*/c-.*hdd-pc5-4proc");
 
-    assertThat(typed.out()).contains("rows 6, emulated 6,").contains("within 2 %: 6,");
+    assertThat(typed.out()).contains("Emulated 6 of 6 runs", ", 6 within 2 %");
     assertThat(typed.exitCode()).isZero();
   }
 
@@ -192,9 +194,8 @@ class ValidateCommandTest {
           typed(
               "validate", RECORDED, start, "--rows", "/d-(cluster_hdd-pc5|vma-pc5-seq|.*swapoff)");
 
-      assertThat(typed.out()).contains("rows 8, emulated 8,").contains("within 2 %: 8,");
-      assertThat(typed.out())
-          .contains("within 10 %: 8 of 8; areas' use within 256 KiB of equal: 6 of 6");
+      assertThat(typed.out()).contains("Emulated 8 of 8 runs", ", 8 within 2 %");
+      assertThat(typed.out()).contains("within 10 %: 8 of 8", "equally, within 256 KiB: 6 of 6");
       assertThat(typed.exitCode()).isZero();
     }
   }
@@ -203,7 +204,7 @@ class ValidateCommandTest {
   @Test
   void whatIsChargedBesidesTheUsualAreRegionsPagesThatAreCachedStill() {
     assertThat(typed("validate", RECORDED, "--rows", "6.1/.*/f-cluster_hdd-pc3-rnd-r-rep2").out())
-        .contains("rows 1, emulated 1, within 1 %: 1,");
+        .contains(": 1 within 1 %,", "initial charge from the recording: 1.");
   }
 
   /** A random reader touches none of the pages that the last window before it brought. */
@@ -213,21 +214,35 @@ class ValidateCommandTest {
       Typed typed =
           typed("validate", RECORDED, start, "--rows", "/s-(cluster_hdd-pc5|vma-pc3)-rnd-r-hot");
 
-      assertThat(typed.out()).contains("rows 4, emulated 4, within 1 %: 4,");
+      assertThat(typed.out()).contains("Emulated 4 of 4 runs", ": 4 within 1 %,");
       assertThat(typed.exitCode()).isZero();
     }
   }
 
   @Test
-  void theLastLineCountsTheRows() throws IOException {
+  void theTotalsGiveTheRelativeErrorFirst() throws IOException {
     writeCompanions();
 
-    assertThat(typed("validate", runs.toString()).out().lines())
-        .last()
-        .asString()
-        .matches(
-            "rows 2, emulated 1, within 1 %: [01], within 2 %: [01], within 5 %: 1,"
-                + " median error [0-9]+\\.[0-9]+ %");
+    assertThat(typed("validate", runs.toString()).out())
+        .containsSubsequence(
+            "Emulated 1 of 2 runs.", "median relative error is", "median scaled error is")
+        .contains(", 1 within 5 %.");
+  }
+
+  @Test
+  void theRelativeErrorIsNotScaledByTheMajorFaults() throws IOException {
+    Files.writeString(
+        runs, HEADER + SEQUENTIAL.replace("128,1024,0,896,896", "4480,1024,0,896,448"));
+    writeCompanions();
+
+    JsonNode hits =
+        typed("validate", runs.toString(), "--format=json")
+            .json()
+            .at("/rows/0/counters/swap_ra_hit");
+
+    double difference = hits.get("emulated").asLong() - 448;
+    assertThat(hits.get("relativeError").asDouble()).isEqualTo(difference / 448);
+    assertThat(hits.get("error").asDouble()).isEqualTo(difference / 4480);
   }
 
   @Test
@@ -238,8 +253,9 @@ class ValidateCommandTest {
         typed("validate", runs.toString(), "--seeds", "3", "--interleaving", "shuffled").out();
 
     assertThat(out)
-        .containsPattern("(?m)^ run +figure +recorded +median +min +max +error +remarks$")
-        .containsPattern("(?m)^holds: [01] of 1$");
+        .containsPattern(
+            "(?m)^ run +counter +recorded +median +min +max +relative error +scaled error +notes$")
+        .containsPattern("(?m)^Runs within the range of the seeds: [01] of 1.$");
   }
 
   @Test
@@ -309,7 +325,7 @@ class ValidateCommandTest {
   void fromInitMemoryIsPopulatedAndPushedOut() throws IOException {
     writeCompanions();
 
-    assertThat(typed("validate", runs.toString(), "--rows", "seq", "--from-init").out())
+    assertThat(typed("validate", runs.toString(), "--rows", "seq", "--emulate-setup").out())
         .containsPattern("(?m)^ lab/s-seq-r-hot +pgmajfault +128 +[0-9]+ ");
   }
 
@@ -334,13 +350,13 @@ class ValidateCommandTest {
   /** All of these passed: what made no sense was left out, or taken for something else. */
   @Test
   void aRowThatContradictsItselfIsRefused() throws IOException {
-    refusedRow("run_id must be a name without blanks", "lab/s-seq-r-hot", "");
-    refusedRow("window_hist is window:calls of each", "8:128", "8:128 16");
-    refusedRow("lru_gen is a number such as 0x0000", "0x0000", "");
-    refusedRow("pages_per_actor is from 1 to 1048576", "\",1024,", "\",2147483647,");
-    refusedRow("layout_a0 is of no more pages", "swapped=1024", "swapped=1025");
-    refusedRow("memory_max is at least a page more than", "896,896,0,", "896,896,99999999,");
-    refused("run_id must be a name that no row before has", HEADER + SEQUENTIAL + SEQUENTIAL);
+    refusedRow("run_id must be a name without spaces", "lab/s-seq-r-hot", "");
+    refusedRow("window_hist must be a list of window:count pairs", "8:128", "8:128 16");
+    refusedRow("lru_gen must be a number such as 0x0000", "0x0000", "");
+    refusedRow("pages_per_actor must be from 1 to 1048576", "\",1024,", "\",2147483647,");
+    refusedRow("layout_a0 must be a layout of at most", "swapped=1024", "swapped=1025");
+    refusedRow("memory_max must be at least one page more than", "896,896,0,", "896,896,99999999,");
+    refused("run_id must be a unique name", HEADER + SEQUENTIAL + SEQUENTIAL);
   }
 
   private void refusedRow(String reason, String right, String wrong) throws IOException {
@@ -353,9 +369,10 @@ class ValidateCommandTest {
   void columnsThatContradictEachOtherAreRefused() throws IOException {
     String used = HEADER.strip() + ",swap_used_kb_a_1,swap_used_kb_b_1,n_actors\n";
     refused(
-        "swap_used_kb_b_1 must be empty where swap_areas is 1",
+        "swap_used_kb_b_1 must be empty when swap_areas is 1",
         used + SEQUENTIAL.strip() + ",4096,4,1\n");
-    refused("n_actors must be 1 by the column actors", used + SEQUENTIAL.strip() + ",4096,,2\n");
+    refused(
+        "n_actors must be 1 to match the column actors", used + SEQUENTIAL.strip() + ",4096,,2\n");
   }
 
   @Test
@@ -368,7 +385,7 @@ class ValidateCommandTest {
     Typed typed = typed("validate", runs.toString());
 
     assertThat(typed.exitCode()).isEqualTo(2);
-    assertThat(typed.err()).contains("hits.csv:2: count is what a kernel can have counted");
+    assertThat(typed.err()).contains("hits.csv:2: count must be small enough");
   }
 
   /** Only the rows of the runs selected were looked at, so that a damaged name was no error. */
@@ -381,7 +398,7 @@ class ValidateCommandTest {
     Typed typed = typed("validate", runs.toString(), "--rows", "seq");
 
     assertThat(typed.exitCode()).isEqualTo(2);
-    assertThat(typed.err()).contains("per_thread.csv:2: majflt is a whole number");
+    assertThat(typed.err()).contains("per_thread.csv:2: majflt must be a whole number");
   }
 
   /** The recorder takes a seed as C does, and the row could not be read. */
@@ -403,7 +420,7 @@ class ValidateCommandTest {
       Typed typed = typed("validate", runs.toString(), "--out", out.toString());
 
       assertThat(typed.exitCode()).isEqualTo(2);
-      assertThat(typed.err()).contains("would replace what is read");
+      assertThat(typed.err()).contains("would overwrite an input file");
       assertThat(out).hasBinaryContent(before);
     }
   }
@@ -434,7 +451,7 @@ class ValidateCommandTest {
     writeLayout("lab/s-seq-r-hot,0,0,4,0,600,1\n");
 
     assertThat(typed("validate", runs.toString(), "--rows", "seq").out())
-        .contains("layout incomplete");
+        .contains("the recorded layout is incomplete");
   }
 
   @Test

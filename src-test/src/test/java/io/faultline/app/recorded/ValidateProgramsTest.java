@@ -82,6 +82,8 @@ class ValidateProgramsTest {
     assertThat(faults.get("recordedMax").asLong()).isEqualTo(1000);
     assertThat(faults.get("emulated").asLong()).isBetween(75L, 600L);
     assertThat(faults.get("error").asDouble()).isZero();
+    assertThat(faults.get("relativeError").asDouble())
+        .isEqualTo(Math.abs(faults.get("emulated").asLong() - 500) / 500.0);
     JsonNode written = row.get("counters").get("pswpout");
     assertThat(written.get("error").asDouble())
         .isEqualTo((100_000 - written.get("emulated").asLong()) / 100_000.0);
@@ -103,10 +105,10 @@ class ValidateProgramsTest {
     assertThat(typed.out())
         .containsPattern("(?m)^ lab/failed +its status is FAILED program ended$")
         .containsPattern("(?m)^ lab/new +kernel 2.6.32-amd64 is not emulated$")
-        .containsPattern("(?m)^ lab/untraced +there is no trace other.trace beside the table$")
+        .containsPattern(
+            "(?m)^ lab/untraced +the trace other.trace is not in the table's directory$")
         .containsPattern("(?m)^ lab/zswap +zswap was on, ")
-        .endsWith(
-            "runs 4, emulated 0; of 0 counters within 5 %: 0, within 15 %: 0, median error - %\n");
+        .endsWith("Emulated 0 of 4 runs.\n");
   }
 
   @Test
@@ -119,8 +121,8 @@ class ValidateProgramsTest {
                 "",
                 "faultline: "
                     + table
-                    + ": lab/twice: memory_max is at least a page more than kernel_peak, 8192"
-                    + " bytes, not 8192\n"));
+                    + ": lab/twice: memory_max must be at least one page more than kernel_peak (8192"
+                    + " bytes), not 8192\n"));
 
     Files.writeString(table, HEADER + TWICE);
     Files.writeString(directory.resolve("twice.trace"), "no trace at all\n");
@@ -136,7 +138,7 @@ class ValidateProgramsTest {
     Typed typed = typed("validate", table.toString(), "--out", trace.toString());
 
     assertThat(typed.exitCode()).isEqualTo(2);
-    assertThat(typed.err()).contains("would replace what is read");
+    assertThat(typed.err()).contains("would overwrite an input file");
   }
 
   private static double faults(JsonNode rows, String run) {

@@ -38,7 +38,7 @@ class ValidateTracesTest {
         .containsPattern("(?m)^ 6.1-h-vma-pc3-rev-r +1 +1025 +1025 +0 +1025 +100.00 % +-$")
         .containsPattern("(?m)^ 6.12-h-cluster_hdd-pc3-seq-r +1 +1027 +1027 +1 +1027 +100.00 % +-$")
         .doesNotContain("first difference")
-        .contains("equal in every decision: 3 of 3 of one task, 0 of 0 of a swapoff;");
+        .contains("one task in which every decision is equal: 3 of 3.");
   }
 
   @Test
@@ -95,7 +95,7 @@ class ValidateTracesTest {
     Typed typed = typed("validate", "--traces", directory.resolve("traces").toString());
 
     assertThat(typed.exitCode()).isEqualTo(2);
-    assertThat(typed.err()).contains("6.1-h-two.trace:4: is no event of the probes");
+    assertThat(typed.err()).contains("6.1-h-two.trace:4: the line is not an event of the probes");
   }
 
   private String refused(String events) throws IOException {
@@ -109,20 +109,21 @@ class ValidateTracesTest {
   @Test
   void aDecisionWhoseHitsWereNotTracedIsRefused() throws IOException {
     assertThat(refused(decision(7, 0x100, 1, 0, 4, 4).replace("hits=", "hit=")))
-        .contains("6.1-h-two.trace:3: ends a decision of which hits was not traced");
+        .contains("6.1-h-two.trace:3: the decision has no field hits");
   }
 
   @Test
   void anEntryThatIsNoSlotIsRefused() throws IOException {
     assertThat(refused(decision(7, 0x100, 1, 0, 4, 4).replace("entry=0x", "entry=0xf0000000")))
-        .contains("6.1-h-two.trace:3: ends a decision for entry 0xf0000000", "which is no slot");
+        .contains(
+            "6.1-h-two.trace:3: the decision is for entry 0xf0000000", "which is not a swap slot");
   }
 
   @Test
   void aNumberLongerThanAKernelsIsRefused() throws IOException {
     assertThat(
             refused(decision(7, 0x100, 1, 0, 4, 4).replace("hits=", "hits=99999999999999999999")))
-        .contains("6.1-h-two.trace:2: has a number of more digits than a kernel's");
+        .contains("6.1-h-two.trace:2: a number is too large");
   }
 
   /** They were cut to an int: a run failed, or went on from other hits. */
@@ -130,16 +131,18 @@ class ValidateTracesTest {
   void whatNoKernelKeepsInAnIntIsRefused() throws IOException {
     String good = decision(7, 0x100, 1, 0, 4, 4);
     assertThat(refused(good.replace("hits=0", "hits=4294967295")))
-        .contains("6.1-h-two.trace:3: ends a decision whose hits is no int of a kernel");
-    assertThat(refused(good.replace("pw=4", "pw=99999999999"))).contains("whose pw is no int");
-    assertThat(refused(good.replace("win=4", "win=99999999999"))).contains("whose win is no int");
+        .contains("6.1-h-two.trace:3: the field hits of the decision does not fit in an int");
+    assertThat(refused(good.replace("pw=4", "pw=99999999999"))).contains("field pw of");
+    assertThat(refused(good.replace("win=4", "win=99999999999"))).contains("field win of");
   }
 
   @Test
   void aSlotThatNoAreaHasIsRefused() throws IOException {
-    assertThat(refused(decision(7, 0x100, 0, 0, 4, 4))).contains("entry 0x0, which is no slot");
+    assertThat(refused(decision(7, 0x100, 0, 0, 4, 4)))
+        .contains("entry 0x0, which is not a swap slot");
     assertThat(refused(decision(7, 0x100, 2_000_000, 0, 4, 4)))
-        .contains("line 1: misses slot 0:2000000, which another page has or no area");
+        .contains(
+            "line 1: the fault is on slot 0:2000000, which belongs to another page or to no swap area");
   }
 
   @Test
@@ -150,7 +153,8 @@ class ValidateTracesTest {
     Typed typed = typed("validate", "--traces", directory.resolve("traces").toString());
 
     assertThat(typed.exitCode()).isEqualTo(2);
-    assertThat(typed.err()).contains("line 4: misses page 1, and actor0 does not");
+    assertThat(typed.err())
+        .contains("line 4: the fault is on page 1, which is not in the access pattern of actor0");
   }
 
   @Test
@@ -164,7 +168,7 @@ class ValidateTracesTest {
   void aTraceThatCanBeOfTwoRunsIsRefused() throws IOException {
     String row = TWO_TASKS.lines().skip(1).findFirst().orElseThrow();
     assertThat(refusedWith(TWO_TASKS + row.replace("smp1", "smp2") + "\n"))
-        .contains("the trace 6.1-h-two is of 6.1/smp1/h-two or of 6.1/smp2/h-two");
+        .contains("the trace 6.1-h-two matches two runs, 6.1/smp1/h-two and 6.1/smp2/h-two");
   }
 
   private String refusedWith(String runs) throws IOException {
@@ -185,7 +189,7 @@ class ValidateTracesTest {
     Typed typed = typed("validate", "--traces", directory.resolve("traces").toString());
 
     assertThat(typed.exitCode()).isZero();
-    assertThat(typed.out()).contains("it begins after a larger page-cluster");
+    assertThat(typed.out()).contains("left over from a larger page-cluster");
   }
 
   /** Such a page was laid over one of those that set the readahead state, and the run failed. */
@@ -200,7 +204,8 @@ class ValidateTracesTest {
     Typed typed = typed("validate", "--traces", directory.resolve("traces").toString());
 
     assertThat(typed.exitCode()).isEqualTo(2);
-    assertThat(typed.err()).contains("line 4: misses slot 0:200, which another page has");
+    assertThat(typed.err())
+        .contains("line 4: the fault is on slot 0:200, which belongs to another page");
   }
 
   @Test
@@ -213,7 +218,7 @@ class ValidateTracesTest {
     Typed typed = typed("validate", "--traces", directory.resolve("traces").toString());
 
     assertThat(typed.exitCode()).isEqualTo(2);
-    assertThat(typed.err()).contains("6.1-h-one.trace belongs to no run of");
+    assertThat(typed.err()).contains("6.1-h-one.trace matches no run of");
   }
 
   @Test
@@ -221,7 +226,7 @@ class ValidateTracesTest {
     Typed typed = typed("validate", "--traces", TRACES, "--from-init");
 
     assertThat(typed.exitCode()).isEqualTo(2);
-    assertThat(typed.err()).contains("--traces compares one sequence from a recorded layout");
+    assertThat(typed.err()).contains("--traces cannot be combined with");
   }
 
   private JsonNode traceAsJson() throws IOException {

@@ -1,0 +1,159 @@
+package io.faultline.app.recorded;
+
+import io.faultline.app.record.TimedRun;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.OptionalDouble;
+import java.util.TreeSet;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One setting of a timed recording and its emulation: an element of {@code rows} in the JSON.
+ *
+ * @param machine name of the recording
+ * @param setting what overrides its experiment; empty for the baseline
+ * @param kernel release of the recorded kernel
+ * @param status {@code emulated} or {@code skipped}
+ * @param reason why it was skipped; null if it was not
+ * @param caveats those of any of the recorded runs
+ * @param repeats recorded runs
+ * @param seeds emulated runs
+ * @param recordedScore geometric mean of all recorded times, in ns; null if any run has a kill
+ * @param emulatedScore the same for the emulation
+ * @param counters means by name
+ */
+record TimedComparison(
+    String machine,
+    String setting,
+    String kernel,
+    String status,
+    @Nullable String reason,
+    List<String> caveats,
+    int repeats,
+    int seeds,
+    @Nullable Double recordedScore,
+    @Nullable Double emulatedScore,
+    boolean killsAgree,
+    List<ProcessTime> processes,
+    Map<String, Counter> counters) {
+
+  /**
+   * One process. Its times are means over the runs in which it was not killed, or null.
+   *
+   * @param error (emulated - recorded) / recorded; null unless both exist
+   * @param recordedKills recorded runs in which it was killed
+   * @param emulatedKills emulated runs in which it was killed
+   */
+  record ProcessTime(
+      String name,
+      @Nullable Double recordedNanos,
+      @Nullable Double emulatedNanos,
+      @Nullable Double error,
+      long recordedKills,
+      long emulatedKills) {}
+
+  /** The means of a counter. */
+  record Counter(double recorded, double emulated) {}
+
+  /** Compares the recorded runs of one setting and one kernel with their emulations. */
+  static TimedComparison of(String machine, List<TimedRun> runs, List<TimedOutcome> emulated) {
+    List<TimedOutcome> recorded = runs.stream().map(TimedOutcome::recorded).toList();
+    String failure =
+        emulated.stream()
+            .map(TimedOutcome::failure)
+            .filter(Objects::nonNull)
+            .findFirst()
+            .orElse(null);
+    List<ProcessTime> processes = failure == null ? processes(recorded, emulated) : List.of();
+    return new TimedComparison(
+        machine,
+        runs.get(0).setting(),
+        runs.get(0).kernel(),
+        failure == null ? "emulated" : "skipped",
+        failure == null ? null : "the run failed: " + failure,
+        runs.stream().flatMap(run -> run.caveats().stream()).distinct().toList(),
+        recorded.size(),
+        emulated.size(),
+        score(recorded),
+        failure == null ? score(emulated) : null,
+        failure == null
+            && processes.stream()
+                .allMatch(
+                    process ->
+                        mostly(process.recordedKills(), recorded)
+                            == mostly(process.emulatedKills(), emulated)),
+        processes,
+        counters(recorded, emulated));
+  }
+
+  private static boolean mostly(long kills, List<TimedOutcome> runs) {
+    return 2 * kills >= runs.size();
+  }
+
+  private static @Nullable Double score(List<TimedOutcome> runs) {
+    double cost = runs.stream().mapToDouble(TimedOutcome::cost).average().orElseThrow();
+    return Double.isFinite(cost) ? Math.exp(cost) : null;
+  }
+
+  private static List<ProcessTime> processes(
+      List<TimedOutcome> recorded, List<TimedOutcome> emulated) {
+    TreeSet<String> names = new TreeSet<>();
+    for (List<TimedOutcome> side : List.of(recorded, emulated)) {
+      for (TimedOutcome run : side) {
+        names.addAll(run.nanos().keySet());
+        names.addAll(run.killed());
+      }
+    }
+    return names.stream().map(name -> process(name, recorded, emulated)).toList();
+  }
+
+  private static ProcessTime process(
+      String name, List<TimedOutcome> recorded, List<TimedOutcome> emulated) {
+    Double real = mean(recorded, run -> run.nanos().get(name));
+    Double ours = mean(emulated, run -> run.nanos().get(name));
+    return new ProcessTime(
+        name,
+        real,
+        ours,
+        real == null || ours == null || real == 0 ? null : (ours - real) / real,
+        recorded.stream().filter(run -> run.kills(name)).count(),
+        emulated.stream().filter(run -> run.kills(name)).count());
+  }
+
+  private static Map<String, Counter> counters(
+      List<TimedOutcome> recorded, List<TimedOutcome> emulated) {
+    Map<String, Counter> counters = new LinkedHashMap<>();
+    for (String name : TimedRun.VMSTAT) {
+      Double real = mean(recorded, run -> run.counters().get(name));
+      Double ours = mean(emulated, run -> run.counters().get(name));
+      if (real != null && ours != null) {
+        counters.put(name, new Counter(real, ours));
+      }
+    }
+    return counters;
+  }
+
+  private static @Nullable Double mean(
+      List<TimedOutcome> runs, Function<TimedOutcome, @Nullable Number> value) {
+    OptionalDouble mean =
+        runs.stream()
+            .map(value)
+            .filter(Objects::nonNull)
+            .mapToDouble(Number::doubleValue)
+            .average();
+    return mean.isPresent() ? mean.getAsDouble() : null;
+  }
+
+  /** Whether the setting was emulated. */
+  boolean wasEmulated() {
+    return reason == null;
+  }
+
+  /** The setting for a reader. */
+  String label() {
+    return setting.isEmpty() ? "baseline" : setting;
+  }
+}

@@ -1,0 +1,160 @@
+package io.faultline.app.recorded;
+
+import static io.faultline.app.Typed.typed;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.faultline.app.Typed;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Timed recordings, made up so that their errors and their ranking are known. */
+class ValidateTimesTest {
+
+  /** Thinks for 1 s and does almost nothing else. */
+  private static final String EXPERIMENT =
+      """
+      machine { cpus = 1, memory = 16MiB }
+      groups.g {}
+      devices.ssd.model = sata-ssd
+      swap.a { device = ssd, size = 1MiB }
+      processes.p {
+        group = g
+        vmas.v.pages = 100
+        tasks.t { vma = v, pattern = sequential, write = true, think = 10ms, start = 1us }
+      }
+      push-out = false
+      """;
+
+  private static final String QUICK = "processes.p.tasks.t.think=5ms";
+  private static final String TIGHT = "groups.g.memory-max=64KiB, groups.g.swap-max=0";
+
+  @TempDir private Path directory;
+
+  private record Run(String setting, long millis, boolean killed, String caveats) {
+
+    Run(String setting, long millis) {
+      this(setting, millis, false, "");
+    }
+  }
+
+  @Test
+  void theErrorIsAgainstTheMeanOfTheRepeats() throws IOException {
+    Path machine = record("m", new Run("", 1000), new Run("", 3000), new Run(QUICK, 500));
+
+    JsonNode json = json(machine.toString());
+
+    assertThat(json.at("/rows/0/repeats").asInt()).isEqualTo(2);
+    assertThat(json.at("/rows/0/processes/0/recordedNanos").asDouble()).isEqualTo(2e9);
+    assertThat(json.at("/rows/0/processes/0/error").asDouble()).isCloseTo(-0.5, within(0.02));
+    assertThat(json.at("/rows/0/counters/pgmajfault/recorded").asInt()).isEqualTo(7);
+    assertThat(json.at("/summary/medianError").asDouble()).isCloseTo(0.25, within(0.02));
+    assertThat(json.at("/summary/within25Percent").asInt()).isOne();
+    assertThat(typed("validate", machine.resolve("timed.csv").toString()).out())
+        .containsPattern("(?m)^ +1 +p +2.00 s +[0-9.]+ m?s +-[0-9.]+ %$")
+        .containsPattern("(?m)^ +1 +kernel +7$")
+        .contains("the emulator's first choice is the fastest setting.");
+  }
+
+  @Test
+  void severalMachinesAreRankedByWhatTheFirstChoiceLosesOnTheKernel() throws IOException {
+    record("close", new Run("", 1000), new Run(QUICK, 1040));
+    record("kills", new Run("", 1000), new Run(QUICK, 100, true, ""));
+    record("single", new Run("", 1000));
+    record("wrong", new Run("", 1000), new Run(QUICK, 2000));
+
+    JsonNode json = json(directory.toString());
+
+    assertThat(json.at("/machines/0/loss").asDouble()).isCloseTo(0.04, within(1e-6));
+    assertThat(json.at("/summary/ranked").asInt()).isEqualTo(3);
+    assertThat(json.at("/summary/choiceWithin5Percent").asInt()).isOne();
+    assertThat(json.at("/summary/killsAgree").asInt()).isEqualTo(6);
+    assertThat(typed("validate", path("wrong"), path("kills"), path("wrong")).out())
+        .containsPattern("(?m)^ wrong +2 .* 100.0 % slower than the fastest setting$")
+        .containsPattern("(?m)^ kills +2 .* a setting with an OOM kill$")
+        .containsPattern("Largest disagreements\n.*\n kills +p +killed ");
+  }
+
+  @Test
+  void aSettingWithAKillIsNeverTheFirstChoice() throws IOException {
+    JsonNode json = json(record("m", new Run("", 1000), new Run(TIGHT, 1, true, "")).toString());
+
+    assertThat(json.at("/rows/1/processes/0/emulatedKills").asInt()).isOne();
+    assertThat(json.at("/rows/1/killsAgree").asBoolean()).isTrue();
+    assertThat(json.at("/summary/times").asInt()).isOne();
+    assertThat(json.at("/machines/0/emulatorsChoice").textValue()).isEmpty();
+  }
+
+  @Test
+  void runsWithACaveatAreMarkedAndStillCount() throws IOException {
+    Path machine = record("m", new Run("", 1000), new Run(QUICK, 5000, false, "slow-cpu"));
+
+    assertThat(typed("validate", machine.toString()).out())
+        .contains("caveat: slow-cpu", "error of 2 elapsed times is 4", "included above: 1.");
+  }
+
+  @Test
+  void rowsSelectSettingsAndSeedsReplaceTheRecordedOnes() throws IOException {
+    Path machine = record("m", new Run("", 1000), new Run(QUICK, 500));
+
+    JsonNode rows = json(machine.toString(), "m/baseline", "3").get("rows");
+
+    assertThat(rows).hasSize(1);
+    assertThat(rows.at("/0/seeds").asInt()).isEqualTo(3);
+  }
+
+  @Test
+  void whatIsNoUsableRecordingIsRefusedInOneLine() throws IOException {
+    refused("has no timed.csv, runs.csv or programs.csv", directory.toString());
+    String machine = record("m", new Run("vm.swappiness=999", 1000)).toString();
+    refused("run 0: ", machine);
+    refused("only timed recordings can be validated together", machine, path("none"));
+    Files.delete(Path.of(machine, "processes.csv"));
+    refused("processes.csv", machine);
+  }
+
+  private static void refused(String reason, String... arguments) {
+    List<String> words = new ArrayList<>(List.of("validate"));
+    words.addAll(List.of(arguments));
+    Typed typed = typed(words.toArray(String[]::new));
+    assertThat(typed.exitCode()).isEqualTo(2);
+    assertThat(typed.err()).contains(reason).hasLineCount(1);
+  }
+
+  private String path(String name) {
+    return directory.resolve(name).toString();
+  }
+
+  private static JsonNode json(String recording) {
+    return json(recording, "", "1");
+  }
+
+  private static JsonNode json(String recording, String rows, String seeds) {
+    Typed typed = typed("validate", recording, "--rows", rows, "--seeds", seeds, "--format=json");
+    assertThat(typed.exitCode()).as(typed.err()).isZero();
+    return typed.json();
+  }
+
+  private Path record(String name, Run... runs) throws IOException {
+    Path machine = Files.createDirectory(directory.resolve(name));
+    StringBuilder timed =
+        new StringBuilder("format,run_id,setting,seed,kernel,mode,dilation,caveats,pgmajfault\n");
+    StringBuilder processes =
+        new StringBuilder("run_id,process,elapsed_ns,cpu_ns,major_faults,killed\n");
+    for (int id = 0; id < runs.length; id++) {
+      Run run = runs[id];
+      timed.append("1,%d,\"%s\",1,6.12.9,one,6,%s,7\n".formatted(id, run.setting(), run.caveats()));
+      processes.append("%d,p,%d,0,7,%b\n".formatted(id, run.millis() * 1_000_000, run.killed()));
+    }
+    Files.writeString(machine.resolve("experiment.conf"), EXPERIMENT);
+    Files.writeString(machine.resolve("timed.csv"), timed);
+    Files.writeString(machine.resolve("processes.csv"), processes);
+    return machine;
+  }
+}
