@@ -1,50 +1,125 @@
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
 import io.faultline.app.Main;
+import io.faultline.app.laboratory.CurvePlan;
+import io.faultline.app.reproduce.Reproduction;
+import io.faultline.app.reproduce.Reproductions;
+import io.faultline.config.ExperimentReader;
 import io.faultline.config.Presets;
+import io.faultline.config.SweepPresets;
+import io.faultline.config.SysctlNames;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.AutoComplete;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 import picocli.codegen.docgen.manpage.ManPageGenerator;
 
-/** Writes what picocli makes of the commands: completion for bash, and man pages as AsciiDoc. */
+/** Writes the completion for bash, and the man pages as AsciiDoc. */
 final class Manuals {
 
   private Manuals() {}
 
-  /** Takes the file for the completion and the folder for the pages. */
+  /** Takes the template of the key completion, the completion to write, and the pages' folder. */
   public static void main(String[] arguments) throws IOException {
-    Files.writeString(Path.of(arguments[0]), completion());
+    Files.writeString(Path.of(arguments[1]), completion(Files.readString(Path.of(arguments[0]))));
     System.exit(
         ManPageGenerator.generateManPage(
-            new File(arguments[1]),
+            new File(arguments[2]),
             null,
             new boolean[0],
             true,
             Main.commandLine().getCommandSpec()));
   }
 
-  private static String completion() {
+  private static String completion(String template) {
     CommandLine program = Main.commandLine();
+    Set<String> keyOptions = new TreeSet<>();
     for (CommandLine command : program.getSubcommands().values()) {
-      if (!command.getCommandName().equals("sweep")) { // its presets are no experiments
-        offerPresets(command.getCommandSpec());
-      }
+      offerPresets(command.getCommandSpec());
+      command.getCommandSpec().options().stream()
+          .filter(option -> option.paramLabel().startsWith("KEY"))
+          .forEach(option -> keyOptions.addAll(List.of(option.names())));
     }
-    return AutoComplete.bash(program.getCommandName(), program);
+    Set<String> common = commonKeys();
+    return AutoComplete.bash(program.getCommandName(), program)
+        + template
+            .replace("@KEY_OPTIONS@", String.join(" | ", keyOptions))
+            .replace("@KEYS@", String.join(" ", common))
+            .replace(
+                "@PRESET_KEYS@",
+                experiments()
+                    .map(name -> presetKeys(name, common))
+                    .collect(Collectors.joining("\n      ")));
   }
 
-  /** Where no preset matches, bash goes on to files. */
+  /** Where no preset matches, bash falls back to file names. */
   private static void offerPresets(CommandSpec command) {
     for (PositionalParamSpec parameter : List.copyOf(command.positionalParameters())) {
-      if (parameter.paramLabel().startsWith("PRESET")) {
+      List<String> names = names(command.name(), parameter.paramLabel()).distinct().toList();
+      if (!names.isEmpty()) {
         command.remove(parameter);
-        command.addPositional(parameter.toBuilder().completionCandidates(Presets.names()).build());
+        command.addPositional(parameter.toBuilder().completionCandidates(names).build());
       }
     }
+  }
+
+  private static Stream<String> names(String command, String label) {
+    return switch (command) {
+      case "sweep" -> SweepPresets.names().stream();
+      case "reproduce", "calibrate" -> Reproductions.all().stream().map(Reproduction::name);
+      case "curve" -> Stream.concat(CurvePlan.names().stream(), experiments());
+      case "show" ->
+          Stream.of(
+                  List.of("reference"),
+                  CurvePlan.names(),
+                  SweepPresets.names(),
+                  experiments().toList())
+              .flatMap(List::stream);
+      default -> label.contains("PRESET") ? experiments() : Stream.empty();
+    };
+  }
+
+  private static Stream<String> experiments() {
+    return Stream.concat(Presets.names().stream(), Presets.QUESTIONS.stream());
+  }
+
+  /** The keys that every experiment has, and the sysctl names for them. */
+  private static Set<String> commonKeys() {
+    Config reference = ConfigFactory.parseString(ExperimentReader.reference());
+    Set<String> keys = keys(reference.withoutPath("defaults"));
+    for (String key : keys(reference.getConfig("machine"))) {
+      String sysctl = "vm." + (key.equals("page-cluster") ? key : key.replace('-', '_'));
+      if (!SysctlNames.key(sysctl).equals(sysctl)) {
+        keys.add(sysctl);
+      }
+    }
+    for (String section : List.of("zswap", "readahead", "hibernation")) {
+      keys.addAll(keys(reference.getConfig("defaults").withOnlyPath(section)));
+    }
+    return keys;
+  }
+
+  /** A branch of a case statement that adds the keys of a preset's cgroups, devices and tasks. */
+  private static String presetKeys(String name, Set<String> common) {
+    Set<String> keys = keys(ConfigFactory.parseString(Presets.read(name).render()));
+    keys.removeAll(common);
+    keys.removeIf(key -> !key.matches("[\\w.-]+"));
+    return name + ") keys+=' " + String.join(" ", keys) + "' ;;";
+  }
+
+  private static Set<String> keys(Config config) {
+    return config.entrySet().stream()
+        .map(Map.Entry::getKey)
+        .collect(Collectors.toCollection(TreeSet::new));
   }
 }

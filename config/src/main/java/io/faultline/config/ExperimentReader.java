@@ -115,6 +115,7 @@ public final class ExperimentReader {
         TraceReader.located(
             parseFile(file, guard.andThen(files::add)),
             directory == null ? Path.of("/") : directory);
+    ForeignFile.refuseLookalike(file, text, located.root());
     TraceReader.files(located).forEach(guard);
     return new ExperimentReader(
         nameOf(file),

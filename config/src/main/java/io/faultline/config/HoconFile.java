@@ -1,5 +1,6 @@
 package io.faultline.config;
 
+import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigOrigin;
@@ -50,15 +51,14 @@ final class HoconFile implements ConfigParseable {
    */
   static String text(Path file) {
     try {
-      if (Files.isRegularFile(file) && Files.size(file) > InputLimits.MOST_BYTES) {
-        throw tooLarge(file);
-      }
+      boolean large = Files.isRegularFile(file) && Files.size(file) > InputLimits.MOST_BYTES;
       StringBuilder text = new StringBuilder();
       try (Reader reader = TextFile.open(file)) {
         char[] chunk = new char[CHUNK];
         for (int read = reader.read(chunk); read >= 0; read = reader.read(chunk)) {
           text.append(chunk, 0, read);
-          if (text.length() > InputLimits.MOST_BYTES) {
+          if (text.length() > (large ? ForeignFile.HEAD : InputLimits.MOST_BYTES)) {
+            ForeignFile.refuseUnlessHocon(file, text.toString());
             throw tooLarge(file);
           }
         }
@@ -67,6 +67,7 @@ final class HoconFile implements ConfigParseable {
     } catch (NoSuchFileException e) {
       throw new ConfigError("cannot read " + file + ": there is no such file", e);
     } catch (CharacterCodingException e) {
+      ForeignFile.refuseIfBinary(file);
       throw new ConfigError("cannot read " + file + ": it is not text in UTF-8", e);
     } catch (ColourCodes e) {
       throw new ConfigError(file + " line " + e.line() + ": " + ColourCodes.WHAT, e);
@@ -82,6 +83,7 @@ final class HoconFile implements ConfigParseable {
   /** Refuses what the parser would only call an unexpected character. */
   private static String checked(Path file, String text) {
     if (text.indexOf('\0') >= 0) { // UTF-16 without a mark, or no text at all
+      ForeignFile.refuseIfBinary(file);
       throw new ConfigError("cannot read " + file + ": it is not text in UTF-8");
     }
     return text;
@@ -106,13 +108,18 @@ final class HoconFile implements ConfigParseable {
     String text = text(path);
     InputLimits.checkText(path.toString(), text);
     @Nullable ConfigSyntax stated = changed.getSyntax();
-    return ConfigFactory.parseString(
-            text,
-            changed
-                .setSyntax(stated == null ? syntax() : stated)
-                .setOriginDescription(path.toString())
-                .setIncluder(new StrictIncluder(included, path)))
-        .root();
+    try {
+      return ConfigFactory.parseString(
+              text,
+              changed
+                  .setSyntax(stated == null ? syntax() : stated)
+                  .setOriginDescription(path.toString())
+                  .setIncluder(new StrictIncluder(included, path)))
+          .root();
+    } catch (ConfigException.Parse | ConfigException.BadPath | ConfigException.WrongType e) {
+      ForeignFile.refuseUnlessHocon(path, text);
+      throw e;
+    }
   }
 
   private ConfigSyntax syntax() {

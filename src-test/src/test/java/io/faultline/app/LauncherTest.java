@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -94,6 +95,15 @@ class LauncherTest {
   }
 
   @Test
+  void aShippedArchiveIsNotUsedWithTheUsersClassesBecauseTheJvmWouldRejectIt() throws Exception {
+    Path made = archive(INSTALLED);
+    Files.move(made, directory.resolve("a package/lib").resolve(made.getFileName()));
+    environment.put("FAULTLINE_CLASSPATH", "java");
+
+    assertThat(archive(INSTALLED)).startsWith(directory.resolve("my home"));
+  }
+
+  @Test
   void withoutAHomeItRunsWithoutAnArchiveAndSaysNothing() throws Exception {
     Files.delete(directory.resolve("my home"));
 
@@ -115,7 +125,7 @@ class LauncherTest {
 
     Typed first = launched(CLONED);
 
-    assertThat(first.err()).contains("[8/8] Faultline app\n", "50 files of libraries fetched");
+    assertThat(first.err()).contains("[8/8] Faultline app\n", "downloaded 50 library files");
     assertThat(first.out().lines()).contains("-Dfaultline.commit=");
     assertThat(launched(CLONED)).isEqualTo(new Typed(0, first.out(), ""));
   }
@@ -129,6 +139,24 @@ class LauncherTest {
     assertThat(run.exitCode()).isEqualTo(2);
     assertThat(run.err()).contains("[ERROR] Main.java", "build failed").doesNotContain("Scanning");
     assertThat(run.out()).isEmpty();
+  }
+
+  @Test
+  void traceHandsItsArgumentsAndTheEnvironmentToTheRecorderWithoutJava() throws Exception {
+    write("a package/tools/trace/trace", "printf '<%s>' \"${LC_ALL:-}\" \"$@\"; exit 7");
+    environment.put("JAVA_HOME", "nowhere");
+
+    assertThat(launched(INSTALLED, "trace", "--out", "a b", "java", "-cp", "x", "--help"))
+        .isEqualTo(new Typed(7, "<><--out><a b><java><-cp><x><--help>", ""));
+  }
+
+  @Test
+  void traceLeavesItsHelpAndItsUsageErrorsToTheProgram() throws Exception {
+    write("a package/tools/trace/trace", "exit 7");
+
+    for (String last : List.of("--help", "--out", "--", "--smal")) {
+      assertThat(launched(INSTALLED, "trace", last).out()).endsWith("Main\ntrace\n" + last + "\n");
+    }
   }
 
   private void sourcesBuiltBy(String maven) throws IOException {
@@ -166,11 +194,14 @@ class LauncherTest {
     return Path.of(options.get(0).substring(LOAD.length()));
   }
 
-  private Typed launched(String launcher) throws IOException, InterruptedException {
+  private Typed launched(String launcher, String... arguments)
+      throws IOException, InterruptedException {
+    List<String> command = new ArrayList<>(List.of("sh", launcher));
+    command.addAll(arguments.length == 0 ? List.of("--version") : List.of(arguments));
     Path out = directory.resolve("out");
     Path err = directory.resolve("err");
     ProcessBuilder builder =
-        new ProcessBuilder("sh", launcher, "--version")
+        new ProcessBuilder(command)
             .directory(directory.toFile())
             .redirectOutput(out.toFile())
             .redirectError(err.toFile());

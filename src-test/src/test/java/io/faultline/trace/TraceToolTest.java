@@ -249,7 +249,7 @@ class TraceToolTest {
     byte[] trace = Files.readAllBytes(directory.resolve("t"));
     Ended again = run(command);
     assertThat(again.status).isEqualTo(2);
-    assertThat(again.error).isEqualTo("trace: t is there already: name another --out\n");
+    assertThat(again.error).isEqualTo("trace: t already exists. Choose another file with --out.\n");
     assertThat(directory.resolve("t")).hasBinaryContent(trace);
     try (Stream<Path> files = Files.list(directory)) {
       assertThat(files.filter(file -> file.getFileName().toString().startsWith("t"))).hasSize(1);
@@ -262,7 +262,7 @@ class TraceToolTest {
 
     assertThat(ended.status).isEqualTo(2);
     assertThat(directory.resolve("t")).hasContent("mine");
-    String trace = ended.error.substring(ended.error.indexOf("this trace is ") + 14).strip();
+    String trace = ended.error.substring(ended.error.indexOf("was saved as ") + 13).strip();
     assertThat(Traces.read(directory.resolve(trace), null).accesses()).isPositive();
   }
 
@@ -288,11 +288,31 @@ class TraceToolTest {
   }
 
   @Test
+  void theLauncherNamesTheTraceAfterTheProgramAndForwardsAnInterrupt() throws Exception {
+    String launcher = TOOL.resolve("../../../faultline").normalize().toString();
+
+    Ended ended =
+        run(
+            "setsid",
+            "-w",
+            launcher,
+            "trace",
+            "--seconds=1",
+            "--",
+            "/bin/sh",
+            "-c",
+            "trap 'exit 9' INT; kill -INT $PPID; while :; do :; done");
+
+    assertThat(ended).isEqualTo(new Ended(9, "", "trace: wrote ./sh.trace\n"));
+    assertThat(directory.resolve("sh.trace")).isNotEmptyFile();
+  }
+
+  @Test
   void anOptionIsNotTakenForTheNameOfTheTrace() throws Exception {
     assertThat(run(TOOL.toString(), "--out", "--every", "true").error)
         .isEqualTo(
-            "trace: --out needs a file, and --every looks like an option; ./--every is a file of"
-                + " that name\n");
+            "trace: --out needs a file name, but --every looks like an option. For a file"
+                + " of that name, write ./--every\n");
   }
 
   // --- running ---
@@ -353,7 +373,7 @@ class TraceToolTest {
             .waitFor();
     String said =
         Files.readString(error)
-            .replace("trace: building the recorder, once for this version of Valgrind\n", "");
+            .replace("trace: compiling the recorder (once per Valgrind version)\n", "");
     return new Ended(status, Files.readString(out), said);
   }
 

@@ -18,6 +18,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HashMap;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -177,5 +178,10 @@ public final class Traces {
     } catch (IOException | TraceError e) {
       return false;
     }
+  }
+
+  /** The names of the formats that can be read, in alphabetical order. */
+  public static List<String> formats() {
+    return TraceFormats.ALL.stream().map(TraceFormat::name).sorted().toList();
   }
 }
