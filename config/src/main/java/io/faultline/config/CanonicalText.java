@@ -168,7 +168,7 @@ final class CanonicalText {
     node.put("run-quantum", Quantity.ofNanos(machine.runQuantumNanos()));
     node.put("tasks-per-instant", Long.toString(machine.tasksPerInstant()));
     Node cpu = node.child("cpu");
-    if (machine.cpu().scheduler() != CpuScheduler.ROUND_ROBIN) {
+    if (machine.cpu().scheduler() != CpuScheduler.KERNEL) {
       cpu.put("scheduler", machine.cpu().scheduler().word());
     }
     if (machine.cpu().switchesInAging()) {

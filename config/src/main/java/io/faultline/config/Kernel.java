@@ -84,16 +84,6 @@ public enum Kernel {
   }
 
   /**
-   * What is nearest to the release's own scheduler: the completely fair one up to 6.5; turns since,
-   * for EEVDF lets a task run its base slice undisturbed. An experiment says itself which it wants.
-   *
-   * <p>Source: kernel/sched/fair.c, EEVDF came with 6.6 [M].
-   */
-  public CpuScheduler cpuScheduler() {
-    return since(6, 6) ? CpuScheduler.ROUND_ROBIN : CpuScheduler.CFS;
-  }
-
-  /**
    * The generation that a release belongs to; empty if the text is none or older than all.
    *
    * @param release such as {@code 6.1}, {@code v5.10} or {@code 6.1.0-58-amd64}

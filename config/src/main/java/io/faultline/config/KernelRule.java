@@ -443,6 +443,52 @@ public final class KernelRule<V> {
           .since(6, 3, 8)
           .from("CONFIG_ZSMALLOC_CHAIN_SIZE [M]; pools recorded from 6.1, 6.12");
 
+  // --- CPU scheduling ---
+
+  public static final KernelRule<CpuScheduler> CPU_SCHEDULER =
+      rule("CPU scheduler", CpuScheduler.CFS, "CFS")
+          .since(6, 6, CpuScheduler.EEVDF, "EEVDF")
+          .from("kernel/sched/fair.c 6.1.195, 6.12.122 [V]; since 6.6 [M]");
+
+  /** The shorter slice came with 6.15 and was backported to the stable releases of 6.12. */
+  public static final KernelRule<Integer> BASE_SLICE_MICROS =
+      rule("EEVDF base slice on one CPU, in microseconds", 750)
+          .since(6, 12, 700)
+          .from("sysctl_sched_base_slice 6.12.122, 7.3 [V]; before [M]");
+
+  public static final KernelRule<Boolean> DELAYED_DEQUEUE =
+      rule("task that sleeps with negative lag", false, "keeps the lag")
+          .since(6, 12, true, "stays queued until the lag is gone")
+          .from("DELAY_DEQUEUE 6.12.122, 7.3 [V]; since 6.12 [M]");
+
+  /** x86-64 no longer offers voluntary preemption, and lazy preemption is the default. */
+  public static final KernelRule<Boolean> LAZY_PREEMPTION =
+      rule("preempted kernel code yields the CPU", false, "at the next cond_resched")
+          .since(7, 0, true, "at the next scheduler timer")
+          .from("kernel/Kconfig.preempt 7.3, Debian's configuration of 6.12 [V]; since 7.0 [M]");
+
+  public static final KernelRule<Boolean> HRTICK =
+      rule("expired EEVDF slice is noticed", false, "at the next tick or wakeup")
+          .since(7, 1, true, "at once, by a high-resolution timer")
+          .from("HRTICK in kernel/sched/features.h 6.12.122, 7.3 [V]; since 7.1 [M]");
+
+  // --- file pages ---
+
+  public static final KernelRule<Boolean> FAULT_AROUND =
+      rule("read fault on a file maps", false, "one page")
+          .since(3, 15, true, "the cached pages among 16")
+          .from("do_fault_around 6.1.195, 7.3 [V]; since 3.15 [M]");
+
+  public static final KernelRule<Boolean> MMAP_HITS_SKIP_WORKINGSET =
+      rule("refaulted working set page in mmap_miss", false, "counts as a hit")
+          .since(6, 10, true, "does not count")
+          .from("filemap_map_pages 6.1.195, 6.12.122 [V]; since 6.10 [M]");
+
+  public static final KernelRule<Boolean> MMAP_HITS_COUNT_NEIGHBOURS =
+      rule("hits in mmap_miss", true, "every page that fault-around finds")
+          .since(7, 2, false, "only the faulting page, and not on a retry")
+          .from("filemap_map_pages 6.12.122, 7.3 [V]; commit 0b9c0aeba938, in 7.2 [R]");
+
   private record Step<V>(V value, String words) {}
 
   private final String name;

@@ -117,7 +117,17 @@ public sealed interface CpusMessage {
   /** Who pushes memory out goes to sleep. */
   record PushOutSleeps() implements CpusMessage {}
 
-  /** kswapd goes to sleep or has used its batch. */
+  /**
+   * kswapd has reclaimed a batch and would go on ({@code cond_resched}).
+   *
+   * @param replyTo told {@link MemoryMessage.KswapdRuns} when it runs again
+   */
+  record KswapdYields(ActorRef<? super MemoryMessage.KswapdRuns> replyTo) implements CpusMessage {}
+
+  /** The high-resolution timer for the slice of a task expires. */
+  record HrTick(int task) implements CpusMessage {}
+
+  /** kswapd goes to sleep. */
   record KswapdSleeps() implements CpusMessage {}
 
   /**

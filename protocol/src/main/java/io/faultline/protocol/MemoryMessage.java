@@ -393,7 +393,13 @@ public sealed interface MemoryMessage {
    * @param mapped whether a fault wants them
    * @param reads whether they are read next: then {@link FileRead} follows
    */
-  record ChargeFile(Charge charge, int file, int[] pages, boolean mapped, boolean reads)
+  record ChargeFile(
+      Charge charge,
+      int file,
+      int[] pages,
+      boolean mapped,
+      boolean reads,
+      ActorRef<? super VmaMessage.Restored> cache)
       implements MemoryMessage {}
 
   /** Pages of a file have been read. */

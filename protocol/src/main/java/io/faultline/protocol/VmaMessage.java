@@ -21,6 +21,8 @@ public sealed interface VmaMessage
         VmaMessage.Locked,
         VmaMessage.PageReady,
         VmaMessage.OnCpu,
+        VmaMessage.EndRun,
+        VmaMessage.Restored,
         VmaMessage.Unuse,
         VmaMessage.UnuseSlot,
         VmaMessage.NoMemory,
@@ -179,6 +181,16 @@ public sealed interface VmaMessage
    * @param resumed what it slept for
    */
   record OnCpu(int cpu, long sliceEnd, PageReady resumed) implements VmaMessage {}
+
+  /**
+   * A task has been preempted, so its run ends with the fault that it is in.
+   *
+   * @param sliceEnd end of the time slice that is cut short
+   */
+  record EndRun(int task, long sliceEnd) implements VmaMessage {}
+
+  /** A file page that is being charged has refaulted as part of the working set. */
+  record Restored(int page) implements VmaMessage {}
 
   /**
    * Brings in and maps every page of the VMA that is on a given area, in ascending order, and frees

@@ -107,6 +107,7 @@ abstract class SwappedProcess implements AutoCloseable {
             Cpus.create(
                 scene.clock(),
                 CpuScheduler.ROUND_ROBIN,
+                Kernel.V6_1,
                 1,
                 1,
                 SLICE_NANOS,

@@ -48,6 +48,35 @@ class FilesAndPhasesTest {
     assertThat(counted.get(VmstatItem.PGPGIN) / 4).as("the cold accesses").isLessThan(40_000);
   }
 
+  @ParameterizedTest
+  @CsvSource({"6.1,90,100", "7.0,90,100", "7.3,10,50"})
+  void sparseFaultsTurnReadAroundOffOnlyWhereMappedNeighboursAreNoHits(
+      String kernel, int least, int most) {
+    MachineReport report =
+        run(
+            "t { file = f, access = map, pattern = random, accesses = 2000 }",
+            "kernel=" + kernel,
+            "machine.memory=128MiB",
+            "files.f.size=96MiB",
+            "files.f.read-ahead=192KiB");
+    assertThat(100 * report.vmstat().get(VmstatItem.PGPGIN) / (96 * 1024))
+        .isBetween((long) least, (long) most);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"3.14,64", "6.1,4"})
+  void aReadFaultMapsSixteenCachedPagesWhereTheKernelHasFaultAround(String kernel, int faults) {
+    MachineReport report =
+        run(
+            """
+            t { phases = [
+              { file = f, pattern = sequential, pages = 256 }
+              { file = f, access = map, pattern = sequential, pages = 64 } ] }
+            """,
+            "kernel=" + kernel);
+    assertThat(report.vmstat().get(VmstatItem.PGFAULT)).isEqualTo(faults);
+  }
+
   @Test
   void aWriterKeepsToTheDirtyRatio() {
     Vmstat counted =

@@ -7,6 +7,7 @@ import io.faultline.actors.cpu.CpuTime;
 import io.faultline.actors.cpu.Cpus;
 import io.faultline.actors.cpu.Turn;
 import io.faultline.config.CpuScheduler;
+import io.faultline.config.Kernel;
 import io.faultline.protocol.CpusMessage;
 import io.faultline.protocol.CpusMessage.CountHitsAt;
 import io.faultline.protocol.CpusMessage.HitsCounted;
@@ -76,7 +77,14 @@ class CpusTest {
       CpuScheduler scheduler, int number, long timeSlice, Turn... turns) {
     return scene.spawn(
         Cpus.create(
-            scene.clock(), scheduler, number, TASKS, timeSlice, new CpuTime(), List.of(turns)),
+            scene.clock(),
+            scheduler,
+            Kernel.V6_1,
+            number,
+            TASKS,
+            timeSlice,
+            new CpuTime(),
+            List.of(turns)),
         "cpus");
   }
 

@@ -25,6 +25,7 @@ import io.faultline.protocol.TaskMessage.Served;
 import io.faultline.protocol.TaskMessage.Stop;
 import io.faultline.protocol.TaskMessage.Touched;
 import io.faultline.protocol.VmaMessage;
+import io.faultline.protocol.VmaMessage.EndRun;
 import io.faultline.protocol.VmaMessage.Touch;
 import io.faultline.testkit.Probe;
 import io.faultline.testkit.Scene;
@@ -65,7 +66,6 @@ class TaskTest {
             new Task.Surroundings(
                 scene.clock(),
                 QUANTUM,
-                false,
                 noTurns,
                 List.of(new Mapping(vma.ref(), 0, 0)),
                 name -> {
@@ -134,6 +134,7 @@ class TaskTest {
     ActorRef<TaskMessage> task = running(10, 0);
     vma.next(Touch.class);
     scene.tell(task, new Preempted(SLICE_END));
+    assertThat(vma.next(EndRun.class)).isEqualTo(new EndRun(3, SLICE_END));
 
     scene.tell(task, touched(4, 700, Served.SWAP_CACHE));
     scene.runUntilIdle();
@@ -143,8 +144,26 @@ class TaskTest {
     scene.tell(task, new Dispatched(1, 2 * SLICE_END));
     vma.next(Touch.class);
     scene.tell(task, new Preempted(SLICE_END)); // told too late
+    vma.next(EndRun.class);
     scene.tell(task, new Touched(1, 0, Served.SWAP_CACHE, 0, 1, 2 * SLICE_END, Touched.NO_FAULTS));
     vma.next(Touch.class);
+  }
+
+  @Test
+  void aPreemptedTaskStopsThinkingAndThinksTheRestInItsNextSlice() {
+    ActorRef<TaskMessage> task = running(10, 500_000);
+    vma.next(Touch.class);
+    scene.tell(task, touched(1, 0, Served.RESIDENT));
+    scene.advance(200_000);
+
+    scene.tell(task, new Preempted(SLICE_END));
+    cpus.next(Yield.class);
+    scene.advance(1_000_000);
+    scene.tell(task, new Dispatched(1, 4 * SLICE_END));
+    scene.runUntilIdle();
+
+    vma.next(Touch.class);
+    assertThat(vma.heardAt()).isEqualTo(1_500_000);
   }
 
   @Test

@@ -54,7 +54,6 @@ class TracedTaskTest {
         new TracedTask.Surroundings(
             scene.clock(),
             QUANTUM,
-            true,
             false,
             Arrays.asList(heap.ref(), null),
             List.of(other.ref()),

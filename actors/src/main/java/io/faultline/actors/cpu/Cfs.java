@@ -1,22 +1,26 @@
 package io.faultline.actors.cpu;
 
+import java.util.function.IntToLongFunction;
+
 /**
  * What the completely fair scheduler of 2.6.23 to 6.5 ({@code kernel/sched/fair.c}) knows of its
  * tasks: whoever has run least is next, and whoever wakes takes the processor from a task that has
  * run clearly more. All weights are equal, and all processors share one queue.
  */
-final class Cfs {
+final class Cfs implements SchedClass {
 
   private static final long SCHED_LATENCY = 6_000_000;
   private static final long SCHED_WAKEUP_GRANULARITY = 1_000_000;
   private static final int MOST_CPUS_THAT_COUNT = 8;
 
+  private final long timeSliceNanos;
   private final long sleeperCredit;
   private final long wakeupGranularity;
   private final long[] vruntime;
   private final long[] runsSince;
   private final boolean[] runs;
   private final boolean[] queued;
+  private final boolean[] needResched;
   private long minVruntime;
 
   /**
@@ -26,52 +30,73 @@ final class Cfs {
    *     log2 ({@code SCHED_TUNABLESCALING_LOG})
    * @param tasks number of tasks
    */
-  Cfs(int cpus, int tasks) {
-    int counted = Math.min(cpus, MOST_CPUS_THAT_COUNT);
-    int factor = Integer.SIZE - Integer.numberOfLeadingZeros(counted);
+  Cfs(int cpus, int tasks, long timeSliceNanos) {
+    int factor = scaling(cpus);
+    this.timeSliceNanos = timeSliceNanos;
     sleeperCredit = factor * SCHED_LATENCY / 2; // GENTLE_FAIR_SLEEPERS
     wakeupGranularity = factor * SCHED_WAKEUP_GRANULARITY;
     vruntime = new long[tasks];
     runsSince = new long[tasks];
     runs = new boolean[tasks];
     queued = new boolean[tasks];
+    needResched = new boolean[tasks];
+  }
+
+  /** The factor by which the number of CPUs lengthens the scheduler's tunables. */
+  static int scaling(int cpus) {
+    return Integer.SIZE - Integer.numberOfLeadingZeros(Math.min(cpus, MOST_CPUS_THAT_COUNT));
   }
 
   /**
    * A task that slept wants to run: what it has not used is owed to it, but not without end ({@code
    * place_entity}).
    */
-  void wakes(int task, long now) {
+  @Override
+  public void wakes(int task, int cpu, long now) {
     updateMinVruntime(now);
     vruntime[task] = Math.max(vruntime[task], minVruntime - sleeperCredit);
     queued[task] = true;
   }
 
-  /** A task gets a processor. */
-  void begins(int task, long now) {
+  @Override
+  public void begins(int task, int cpu, long now) {
+    needResched[task] = false;
     runs[task] = true;
     runsSince[task] = now;
   }
 
-  /**
-   * A task gives its processor up.
-   *
-   * @param goesOn whether it waits for its next turn, and does not sleep
-   */
-  void ends(int task, long now, boolean goesOn) {
+  @Override
+  public void ends(int task, long now, boolean goesOn) {
     updateMinVruntime(now);
     vruntime[task] = vruntime(task, now);
     runs[task] = false;
     queued[task] = goesOn;
   }
 
-  /** Whether a task that wakes takes the processor from one that runs. */
-  boolean preempts(int woken, int running, long now) {
-    return vruntime(running, now) - vruntime(woken, now) > wakeupGranularity;
+  @Override
+  public boolean preempts(int woken, int running, long now) {
+    boolean behind = vruntime(running, now) - vruntime(woken, now) > wakeupGranularity;
+    needResched[running] |= behind;
+    return behind;
+  }
+
+  @Override
+  public long sliceEnd(int task, long now) {
+    return now + timeSliceNanos;
+  }
+
+  @Override
+  public boolean givesWay(int task, long now, boolean inKernel) {
+    return !inKernel || needResched[task] || now - runsSince[task] >= timeSliceNanos;
+  }
+
+  @Override
+  public IntToLongFunction order(int cpu, long now) {
+    return task -> vruntime(task, now);
   }
 
   /** How long a task has run, in nanoseconds, or is taken to have run. */
-  long vruntime(int task, long now) {
+  private long vruntime(int task, long now) {
     return vruntime[task] + (runs[task] ? now - runsSince[task] : 0);
   }
 

@@ -40,13 +40,23 @@ final class CpuQueue {
 
   /** Puts a task on an idle processor and returns that, or {@link #NONE} if none is idle. */
   int place(int task) {
-    int cpu = running[lastCpu[task]] == NONE ? lastCpu[task] : firstIdle();
+    int cpu = idleFor(task);
     if (cpu != NONE) {
       running[cpu] = task;
       cpuOf[task] = cpu;
       lastCpu[task] = cpu;
     }
     return cpu;
+  }
+
+  /** The CPU on which a task wakes: an idle one, or else the one that it last ran on. */
+  int wakesOn(int task) {
+    int cpu = idleFor(task);
+    return cpu == NONE ? lastCpu[task] : cpu;
+  }
+
+  private int idleFor(int task) {
+    return running[lastCpu[task]] == NONE ? lastCpu[task] : firstIdle();
   }
 
   /** Who runs on a processor, or {@link #NONE}. */
@@ -76,11 +86,6 @@ final class CpuQueue {
     }
     running[cpu] = NONE;
     cpuOf[task] = NONE;
-  }
-
-  /** The longest waiting, or null if nobody waits. */
-  @Nullable CpusMessage next() {
-    return waiting.poll();
   }
 
   /**

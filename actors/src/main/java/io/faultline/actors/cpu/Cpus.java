@@ -4,11 +4,14 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Behaviors;
 import io.faultline.config.CpuScheduler;
+import io.faultline.config.Kernel;
 import io.faultline.protocol.CpusMessage;
 import io.faultline.protocol.CpusMessage.CountHitsAt;
 import io.faultline.protocol.CpusMessage.HitsCounted;
+import io.faultline.protocol.CpusMessage.HrTick;
 import io.faultline.protocol.CpusMessage.KswapdReady;
 import io.faultline.protocol.CpusMessage.KswapdSleeps;
+import io.faultline.protocol.CpusMessage.KswapdYields;
 import io.faultline.protocol.CpusMessage.LastOfTurn;
 import io.faultline.protocol.CpusMessage.PushOutReady;
 import io.faultline.protocol.CpusMessage.PushOutSleeps;
@@ -39,6 +42,7 @@ import io.faultline.protocol.ZswapMessage.WorkerRuns;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.IntToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,17 +56,17 @@ public final class Cpus extends MachineActor<CpusMessage> {
 
   private final VirtualClock clock;
   private final ActorRef<CpusMessage> self;
-  private final long timeSliceNanos;
   private final int tasks;
   private final int kswapd;
   private final int worker;
   private final int pushOut;
   private final CpuQueue queue;
   private final CpuTime time;
-  private final @Nullable Cfs cfs;
+  private final SchedClass policy;
   private final Turns turns;
-  private final Kworker kworker;
+  private final @Nullable Kworker kworker; // null under EEVDF, which knows its lag
   private final long[] sliceEnds;
+  private final long[] hrTicks;
   private final long[] penalties;
   private final @Nullable ActorRef<? super TaskMessage>[] taskRefs;
   private final BitSet exhausted = new BitSet();
@@ -73,6 +77,7 @@ public final class Cpus extends MachineActor<CpusMessage> {
   private Cpus(
       VirtualClock clock,
       CpuScheduler scheduler,
+      Kernel kernel,
       int cpus,
       int tasks,
       long timeSliceNanos,
@@ -82,17 +87,22 @@ public final class Cpus extends MachineActor<CpusMessage> {
     int all = tasks + KERNEL_THREADS;
     this.clock = clock;
     this.self = self;
-    this.timeSliceNanos = timeSliceNanos;
     this.tasks = tasks;
     this.kswapd = tasks;
     this.worker = tasks + 1;
     this.pushOut = tasks + 2;
     this.queue = new CpuQueue(cpus, all);
     this.time = time;
-    this.cfs = scheduler == CpuScheduler.CFS ? new Cfs(cpus, all) : null;
+    this.policy =
+        switch (scheduler.in(kernel)) {
+          case ROUND_ROBIN -> new RoundRobin(timeSliceNanos);
+          case CFS -> new Cfs(cpus, all, timeSliceNanos);
+          case EEVDF, KERNEL -> new Eevdf(kernel, cpus, all, timeSliceNanos);
+        };
     this.turns = new Turns(turns);
-    this.kworker = new Kworker(timeSliceNanos);
+    this.kworker = policy instanceof Eevdf ? null : new Kworker(timeSliceNanos);
     this.sliceEnds = new long[all];
+    this.hrTicks = new long[all];
     this.penalties = new long[all];
     this.taskRefs = new ActorRef[tasks];
   }
@@ -101,6 +111,7 @@ public final class Cpus extends MachineActor<CpusMessage> {
    * Idle processors.
    *
    * @param scheduler decides who runs next when more want to run than there are processors
+   * @param kernel the version whose scheduler rules apply
    * @param cpus number of processors, at least 1
    * @param tasks number of tasks and swapoffs that share them; the kernel's threads come on top
    * @param timeSliceNanos virtual nanoseconds that a task may run while others wait
@@ -111,6 +122,7 @@ public final class Cpus extends MachineActor<CpusMessage> {
   public static Behavior<CpusMessage> create(
       VirtualClock clock,
       CpuScheduler scheduler,
+      Kernel kernel,
       int cpus,
       int tasks,
       long timeSliceNanos,
@@ -121,6 +133,7 @@ public final class Cpus extends MachineActor<CpusMessage> {
             new Cpus(
                 clock,
                 scheduler,
+                kernel,
                 cpus,
                 tasks,
                 timeSliceNanos,
@@ -140,6 +153,10 @@ public final class Cpus extends MachineActor<CpusMessage> {
         || message instanceof WorkerYields
         || message instanceof PushOutYields) {
       yields(message);
+    } else if (message instanceof KswapdYields) {
+      kswapdYields(message);
+    } else if (message instanceof HrTick tick) {
+      hrTick(tick.task());
     } else if (message instanceof KswapdSleeps) {
       leave(kswapd, false);
     } else if (message instanceof WorkerSleeps) {
@@ -186,15 +203,13 @@ public final class Cpus extends MachineActor<CpusMessage> {
     if (sleepsFirst(task, waiter)) {
       return;
     }
-    if (cfs != null) {
-      cfs.wakes(task, clock.now());
-    }
+    policy.wakes(task, queue.wakesOn(task), clock.now());
     if (!run(waiter)) {
       enqueue(waiter);
       if (ending != null) {
         lendIfIdle();
-      } else if (cfs != null) {
-        preemptFor(task, cfs);
+      } else {
+        preemptFor(task);
       }
     }
   }
@@ -206,7 +221,7 @@ public final class Cpus extends MachineActor<CpusMessage> {
       return false;
     }
     begins(task);
-    dispatch(waiter, cpu, clock.now() + timeSliceNanos, false);
+    dispatch(waiter, cpu, policy.sliceEnd(task, clock.now()), false);
     return true;
   }
 
@@ -261,9 +276,7 @@ public final class Cpus extends MachineActor<CpusMessage> {
 
   private void begins(int task) {
     time.begins(clock.now());
-    if (cfs != null) {
-      cfs.begins(task, clock.now());
-    }
+    policy.begins(task, queue.cpuOf(task), clock.now());
   }
 
   private boolean othersRun() {
@@ -310,16 +323,32 @@ public final class Cpus extends MachineActor<CpusMessage> {
     last.replyTo().tell(new EndTurn());
   }
 
-  /** Only tasks are preempted: the kernel's threads here give way often enough by themselves. */
-  private void preemptFor(int woken, Cfs fair) {
+  /** Only tasks are told of a preemption. The kernel's threads ask after each piece of work. */
+  private void preemptFor(int woken) {
     int running = queue.runsInPlaceOf(woken);
-    if (running != CpuQueue.NONE && running < tasks && fair.preempts(woken, running, clock.now())) {
+    if (running == CpuQueue.NONE) {
+      return;
+    }
+    if (policy.preempts(woken, running, clock.now())) {
       preempt(running);
+      return;
+    }
+    long end = policy.sliceEnd(running, clock.now());
+    if (running < tasks && end < sliceEnds[running] && end != hrTicks[running]) {
+      hrTicks[running] = end;
+      clock.tellAfter(Math.max(0, end - clock.now()), self, new HrTick(running));
+    }
+  }
+
+  /** A slice ends earlier than its task was told, because another task has begun to wait. */
+  private void hrTick(int task) {
+    if (queue.cpuOf(task) != CpuQueue.NONE && clock.now() >= policy.sliceEnd(task, clock.now())) {
+      preempt(task);
     }
   }
 
   private void preempt(int task) {
-    ActorRef<? super TaskMessage> preempted = taskRefs[task];
+    ActorRef<? super TaskMessage> preempted = task < tasks ? taskRefs[task] : null;
     if (preempted != null) {
       preempted.tell(new Preempted(sliceEnds[task]));
     }
@@ -327,7 +356,7 @@ public final class Cpus extends MachineActor<CpusMessage> {
 
   private void enqueue(CpusMessage waiter) {
     queue.enqueue(waiter);
-    if (taskOf(waiter) == worker) {
+    if (kworker != null && taskOf(waiter) == worker) {
       kworker.waits(clock.now());
     }
   }
@@ -335,60 +364,69 @@ public final class Cpus extends MachineActor<CpusMessage> {
   private void ends(int task, boolean goesOn) {
     queue.leave(task);
     time.ends(clock.now());
-    if (cfs != null) {
-      cfs.ends(task, clock.now(), goesOn);
-    }
+    policy.ends(task, clock.now(), goesOn);
   }
 
   /** Takes a task off its processor and runs the next one. */
   private void leave(int task, boolean goesOn) {
+    int cpu = queue.cpuOf(task);
     ends(task, goesOn);
     turns.leaves(task);
     if (ending != null) { // the task ran in another task's turn
       Objects.requireNonNull(statistics).tell(new CountHits(self));
       return;
     }
-    CpusMessage next = next();
+    CpusMessage next = next(cpu);
     if (next != null && !run(next)) {
       enqueue(next);
     }
   }
 
-  private @Nullable CpusMessage next() {
+  private @Nullable CpusMessage next(int cpu) {
     if (turns.inForce()) {
       return queue.least(waiter -> mayRun(taskOf(waiter)) ? 0 : 1);
     }
-    if (cfs == null) {
-      return queue.next();
-    }
-    Cfs fair = cfs;
-    return queue.least(waiter -> fair.vruntime(taskOf(waiter), clock.now()));
+    IntToLongFunction order = policy.order(cpu, clock.now());
+    return queue.contended() ? queue.least(waiter -> order.applyAsLong(taskOf(waiter))) : null;
   }
 
   /** A time slice is over: the next task runs, if any waits. */
   private void yields(CpusMessage waiter) {
     int task = taskOf(waiter);
-    boolean contended = ending != null || turns.over(task) || queue.contended();
     if (penalties[task] > 0) {
       leave(task, false);
       wake(new Ready(task, Objects.requireNonNull(taskRefs[task])));
-    } else if (task == worker ? kworkerGivesWay() : contended) {
+    } else if (givesWay(task)) {
       enqueue(waiter);
       leave(task, true);
     } else {
-      dispatch(waiter, queue.cpuOf(task), clock.now() + timeSliceNanos, true);
+      dispatch(waiter, queue.cpuOf(task), policy.sliceEnd(task, clock.now()), true);
     }
   }
 
-  private boolean kworkerGivesWay() {
-    boolean slept = queue.anyWaiting(waiter -> waiter instanceof Wake);
-    return kworker.givesWay(clock.now(), queue.contended(), slept);
+  /** kswapd does not wait for a task that is ending its turn, since that task may need memory. */
+  private void kswapdYields(CpusMessage waiter) {
+    if (ending == null) {
+      yields(waiter);
+    } else {
+      leave(kswapd, false);
+      wake(waiter);
+    }
+  }
+
+  private boolean givesWay(int task) {
+    if (kworker != null && task == worker) {
+      boolean slept = queue.anyWaiting(waiter -> waiter instanceof Wake);
+      return kworker.givesWay(clock.now(), queue.contended(), slept);
+    }
+    boolean due = policy.givesWay(task, clock.now(), task == kswapd || task == worker);
+    return ending != null || turns.over(task) || (due && queue.contended());
   }
 
   private void dispatch(CpusMessage waiter, int cpu, long sliceEnd, boolean ranBefore) {
     int task = taskOf(waiter);
     sliceEnds[task] = sliceEnd;
-    if (task == worker) {
+    if (kworker != null && task == worker) {
       kworker.runs(clock.now(), sliceEnd, ranBefore);
     }
     if (waiter instanceof LastOfTurn last) {
@@ -401,6 +439,8 @@ public final class Cpus extends MachineActor<CpusMessage> {
       tellDispatched(yield.replyTo(), cpu, sliceEnd);
     } else if (waiter instanceof KswapdReady ready) {
       ready.replyTo().tell(new KswapdRuns(cpu));
+    } else if (waiter instanceof KswapdYields yield) {
+      yield.replyTo().tell(new KswapdRuns(cpu));
     } else if (waiter instanceof SwapoffReady ready) {
       ready.replyTo().tell(new SwapoffMessage.Dispatched(cpu, sliceEnd));
     } else if (waiter instanceof SwapoffYields yield) {

@@ -24,8 +24,11 @@ public final class FilePages {
 
   static final int DIRTY = 64;
 
-  private static final int FRAME = 128;
-  private static final int SHADOW = 256;
+  /** It refaulted as part of the working set ({@code PG_workingset}). */
+  static final int WORKINGSET = 128;
+
+  private static final int FRAME = 256;
+  private static final int SHADOW = 512;
   private static final int CHUNK = 128;
 
   /** Flags, and frame or shadow, in chunks that are there once a page of theirs was read. */

@@ -29,12 +29,15 @@ final class FileReadahead {
     this.largest = largest;
   }
 
-  void wasRead(int page) {
+  /** A {@code read()}. It marks its page as accessed only if the one before read another page. */
+  boolean movesTo(int page) {
+    boolean moves = page != previous;
     previous = page;
+    return moves;
   }
 
-  void faultHit() {
-    misses = Math.max(0, misses - 1);
+  void faultHits(int hits) {
+    misses = Math.max(0, misses - hits);
   }
 
   /**
@@ -79,8 +82,12 @@ final class FileReadahead {
     return last;
   }
 
-  /** The next window, from a marked page on; that of another's stream begins at the first hole. */
-  Window goOn(int page, IntPredicate cached) {
+  /**
+   * The next window, from a marked page on; that of another's stream begins at the first hole.
+   *
+   * @param fault whether a fault found the mark; it asks for the largest window, a read for a page
+   */
+  Window goOn(int page, boolean fault, IntPredicate cached) {
     int start = last.start + last.size;
     int size = last.size;
     if (page != last.marked) {
@@ -91,7 +98,7 @@ final class FileReadahead {
       if (start - page > largest) {
         return Window.alone(page);
       }
-      size = start - page + 1;
+      size = start - page + (fault ? largest : 1);
     }
     last = new Window(start, grown(size), start);
     return last;

@@ -7,6 +7,7 @@ import io.faultline.actors.filemap.FileReadahead.Window;
 import io.faultline.actors.observe.VmstatItem;
 import io.faultline.config.CpuCosts;
 import io.faultline.config.JitterSource;
+import io.faultline.config.Kernel;
 import io.faultline.protocol.BlockDeviceMessage;
 import io.faultline.protocol.BlockDeviceMessage.Read;
 import io.faultline.protocol.Charged;
@@ -33,6 +34,7 @@ import io.faultline.protocol.VmaMessage.DirtyLevel;
 import io.faultline.protocol.VmaMessage.FaultEntered;
 import io.faultline.protocol.VmaMessage.OnCpu;
 import io.faultline.protocol.VmaMessage.PageReady;
+import io.faultline.protocol.VmaMessage.Restored;
 import io.faultline.protocol.VmaMessage.Sync;
 import io.faultline.protocol.VmaMessage.Touch;
 import io.faultline.protocol.VmaMessage.Unmap;
@@ -52,9 +54,6 @@ import java.util.TreeMap;
  */
 public final class PageCache extends MachineActor<VmaMessage> {
 
-  /** {@code fault_around_bytes}: a fault maps what is in memory of so many pages. */
-  private static final int FAULT_AROUND = 16;
-
   /**
    * Where a file lies, and whom it talks to.
    *
@@ -66,6 +65,7 @@ public final class PageCache extends MachineActor<VmaMessage> {
       int file,
       int firstPage,
       List<Integer> groups,
+      Kernel kernel,
       VirtualClock clock,
       CpuCosts costs,
       JitterSource jitter,
@@ -85,6 +85,7 @@ public final class PageCache extends MachineActor<VmaMessage> {
     int[] charging = {};
     boolean missed;
     boolean waited;
+    boolean readAhead;
     boolean made;
 
     Access(Touch run, int index, long since) {
@@ -107,6 +108,7 @@ public final class PageCache extends MachineActor<VmaMessage> {
   private final ActorRef<VmaMessage> self;
   private final Flusher flusher;
   private final FileRmap rmap;
+  private final FaultAround around;
   private final Map<Integer, FileReadahead> readaheads = new TreeMap<>();
   private final Map<Integer, Access> underWay = new TreeMap<>();
   private final List<Access> sleeping = new ArrayList<>();
@@ -118,6 +120,7 @@ public final class PageCache extends MachineActor<VmaMessage> {
     this.self = self;
     flusher = new Flusher(pages, outside, self);
     rmap = new FileRmap(pages, flusher, outside);
+    around = new FaultAround(pages, rmap, outside.kernel());
     outside.memory().tell(new AddFile(outside.file(), self));
   }
 
@@ -132,7 +135,7 @@ public final class PageCache extends MachineActor<VmaMessage> {
     if (message instanceof Touch touch) {
       touch(touch);
     } else if (message instanceof FaultEntered entered) {
-      resolve(of(entered.task()));
+      enter(of(entered.task()));
     } else if (message instanceof Charged charged) {
       charged(of(charged.requestId()), charged.frames());
     } else if (message instanceof ReadCompleted read) {
@@ -142,6 +145,8 @@ public final class PageCache extends MachineActor<VmaMessage> {
       access.cpu = onCpu.cpu();
       access.sliceEnd = onCpu.sliceEnd();
       resolve(access);
+    } else if (message instanceof Restored restored) {
+      pages.set(restored.page(), FilePages.WORKINGSET);
     } else if (message instanceof Age age) {
       rmap.age(age);
     } else if (message instanceof Unmap unmap) {
@@ -211,31 +216,40 @@ public final class PageCache extends MachineActor<VmaMessage> {
   /** Makes accesses to pages that are up to date. */
   private void make(Touch run, int from, int to) {
     int[] frames = new int[to - from];
+    int marked = 0;
     for (int i = from; i < to; i++) {
       int page = run.pages()[i];
-      frames[i - from] = pages.frame(page);
       if (run.write()) {
         flusher.dirty(page);
       }
       if (!run.file()) {
         rmap.touched(page);
+      } else if (!run.write() && readahead(run).movesTo(page)) {
+        frames[marked++] = pages.frame(page);
       }
     }
-    if (from < to && run.file() && !run.write()) {
-      readahead(run).wasRead(run.pages()[to - 1]);
-      outside.memory().tell(new Accessed(frames));
+    if (marked > 0) {
+      outside.memory().tell(new Accessed(Arrays.copyOf(frames, marked)));
     }
   }
 
   private void make(Access access) {
     make(access.run, access.index, access.index + 1);
     access.made = true;
-    int first = access.page & -FAULT_AROUND;
-    for (int page = first; !access.run.file() && page < first + FAULT_AROUND; page++) {
-      if (pages.has(page, FilePages.UPTODATE) && (page == access.page || !access.run.write())) {
-        pages.set(page, FilePages.MAPPED);
-      }
+    if (!access.run.file()) {
+      pages.set(access.page, FilePages.MAPPED);
     }
+  }
+
+  /** An access enters the kernel. A fault that finds its page cached counts against its misses. */
+  private void enter(Access access) {
+    Touch run = access.run;
+    if (!run.file() && !pages.has(access.page, FilePages.MAPPED)) {
+      boolean servedAround = !run.write() && around.maps(access.page);
+      int hits = run.write() ? 0 : around.map(access.page, false);
+      readahead(run).faultHits(hits + (!servedAround && isCached(access.page) ? 1 : 0));
+    }
+    resolve(access);
   }
 
   /** Does what an access needs next. */
@@ -246,8 +260,12 @@ public final class PageCache extends MachineActor<VmaMessage> {
       answer(access);
     } else if (pages.has(page, FilePages.READAHEAD)) {
       pages.clear(page, FilePages.READAHEAD);
+      access.readAhead = true;
       charge(
-          access, access.overwrites() ? Window.alone(page) : readahead.goOn(page, this::isCached));
+          access,
+          access.overwrites()
+              ? Window.alone(page)
+              : readahead.goOn(page, !access.run.file(), this::isCached));
     } else if (mustWait(access)) {
       access.waited = true;
       sleeping.add(access);
@@ -306,7 +324,12 @@ public final class PageCache extends MachineActor<VmaMessage> {
         .memory()
         .tell(
             new ChargeFile(
-                charge, outside.file(), access.charging, !access.run.file(), !access.overwrites()));
+                charge,
+                outside.file(),
+                access.charging,
+                !access.run.file(),
+                !access.overwrites(),
+                self));
   }
 
   private void charged(Access access, int[] frames) {
@@ -382,8 +405,9 @@ public final class PageCache extends MachineActor<VmaMessage> {
       pages.vmstat().count(VmstatItem.PGFAULT);
       if (access.missed) {
         pages.vmstat().count(VmstatItem.PGMAJFAULT);
-      } else {
-        readahead(run).faultHit();
+      }
+      if (!run.write() && (access.missed || access.waited || access.readAhead)) {
+        readahead(run).faultHits(around.map(access.page, true));
       }
     }
     run.replyTo()

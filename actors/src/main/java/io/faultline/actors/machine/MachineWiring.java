@@ -63,6 +63,7 @@ record MachineWiring(
             Cpus.create(
                 runtime,
                 machine.cpu().scheduler(),
+                experiment.kernel(),
                 machine.cpus(),
                 state.runnables(),
                 machine.cpu().timeSliceNanos(),
@@ -143,6 +144,7 @@ record MachineWiring(
               vmas.size(),
               file.firstPage(),
               groupsOfTasks(),
+              experiment.kernel(),
               runtime,
               machine.cpu().costs(),
               jitter(name),

@@ -7,7 +7,6 @@ import io.faultline.actors.cpu.Turns;
 import io.faultline.actors.workload.OomKiller;
 import io.faultline.actors.workload.Process;
 import io.faultline.actors.workload.Task;
-import io.faultline.config.CpuScheduler;
 import io.faultline.config.Experiment;
 import io.faultline.config.ProcessSpec;
 import io.faultline.config.TaskLife;
@@ -82,7 +81,6 @@ record ProcessWiring(
             new Task.Surroundings(
                 clock,
                 experiment.machine().runQuantumNanos(),
-                experiment.machine().cpu().scheduler() == CpuScheduler.ROUND_ROBIN,
                 Turns.ends(turns, index),
                 mappings(task.places()),
                 name -> all.get(state.ledgerRows.names().indexOf(name)),

@@ -3,7 +3,6 @@ package io.faultline.actors.machine;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.javadsl.ActorContext;
 import io.faultline.actors.workload.TracedTask;
-import io.faultline.config.CpuScheduler;
 import io.faultline.config.Experiment;
 import io.faultline.config.TraceSpec;
 import io.faultline.protocol.CpusMessage;
@@ -35,7 +34,6 @@ record TraceWiring(
         new TracedTask.Surroundings(
             clock,
             experiment.machine().runQuantumNanos(),
-            experiment.machine().cpu().scheduler() == CpuScheduler.ROUND_ROBIN,
             experiment.machine().cpu().emulated(),
             mappings(process, recorded),
             Collections.unmodifiableList(threads),

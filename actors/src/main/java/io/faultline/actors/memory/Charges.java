@@ -14,6 +14,7 @@ import io.faultline.protocol.MemoryMessage.ChargeFile;
 import io.faultline.protocol.MemoryMessage.ChargeMapped;
 import io.faultline.protocol.MemoryMessage.ChargeWriteback;
 import io.faultline.protocol.SwapoffMessage.GiveUp;
+import io.faultline.protocol.VmaMessage.Restored;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -247,8 +248,10 @@ final class Charges {
     stallsInVain = 0;
     for (int i = 0; i < charged.length; i++) {
       frames.holdsFile(charged[i], asked.file(), asked.pages()[i]);
-      lru.fileRead(
-          state.group(charged[i]), charged[i], asked.charge().evictionAges()[i], asked.mapped());
+      int shadow = asked.charge().evictionAges()[i];
+      if (lru.fileRead(state.group(charged[i]), charged[i], shadow, asked.mapped())) {
+        asked.cache().tell(new Restored(asked.pages()[i]));
+      }
     }
     batches.add(asked.charge().cpu(), charged);
     writeback.reading(charged, asked.reads() ? 1 : 0);

@@ -89,7 +89,7 @@ final class ClassicLru implements LruPolicy {
   }
 
   @Override
-  public void fileRead(Group group, int frame, int evictionAge, boolean inFault) {
+  public boolean fileRead(Group group, int frame, int evictionAge, boolean inFault) {
     group.file().noteScanned(1);
     if (evictionAge != MemoryMessage.NEVER_EVICTED) {
       vmstat.count(VmstatItem.WORKINGSET_REFAULT_FILE);
@@ -100,10 +100,11 @@ final class ClassicLru implements LruPolicy {
         group.noteFileCost(ioCost);
         group.file().noteRotated(1);
         group.file().active().addHead(frame);
-        return;
+        return false;
       }
     }
     group.file().inactive().addHead(frame);
+    return false;
   }
 
   private ListPair lists(Group group, int frame) {

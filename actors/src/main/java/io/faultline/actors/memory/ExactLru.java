@@ -23,7 +23,7 @@ final class ExactLru implements LruPolicy {
   }
 
   @Override
-  public void fileRead(Group group, int frame, int evictionAge, boolean inFault) {
+  public boolean fileRead(Group group, int frame, int evictionAge, boolean inFault) {
     throw new IllegalStateException("file pages are kept by the kernel's lists alone");
   }
 

@@ -7,6 +7,7 @@ import io.faultline.actors.observe.VmstatItem;
 import io.faultline.protocol.CpusMessage;
 import io.faultline.protocol.CpusMessage.KswapdReady;
 import io.faultline.protocol.CpusMessage.KswapdSleeps;
+import io.faultline.protocol.CpusMessage.KswapdYields;
 import io.faultline.protocol.MemoryMessage;
 import io.faultline.protocol.MemoryMessage.KswapdRested;
 import io.faultline.protocol.VirtualClock;
@@ -78,11 +79,11 @@ final class Kswapd {
   }
 
   void batchEnded(ReclaimJob job) {
-    sleep();
     if (frames.free() < watermarks.high()) {
-      cpus.tell(new KswapdReady(self));
+      onCpu = false;
+      cpus.tell(new KswapdYields(self));
     } else {
-      end(job);
+      finished(job);
     }
   }
 

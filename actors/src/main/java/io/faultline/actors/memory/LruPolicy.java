@@ -33,8 +33,9 @@ interface LruPolicy {
    * A page of a file has been read into memory.
    *
    * @param evictionAge as of an anonymous page
+   * @return whether it has refaulted as part of the working set ({@code PG_workingset})
    */
-  void fileRead(Group group, int frame, int evictionAge, boolean inFault);
+  boolean fileRead(Group group, int frame, int evictionAge, boolean inFault);
 
   /**
    * A page has been mapped.

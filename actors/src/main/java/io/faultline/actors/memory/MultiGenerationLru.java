@@ -127,8 +127,11 @@ final class MultiGenerationLru implements LruPolicy {
   }
 
   @Override
-  public void fileRead(Group group, int frame, int evictionAge, boolean inFault) {
+  public boolean fileRead(Group group, int frame, int evictionAge, boolean inFault) {
     charged(group, frame, evictionAge, inFault);
+    return countsSightings
+        ? frames.marked(frame, Mark.WORKINGSET)
+        : inFault && evictionAge >= 0 && group.generations(true).recent(evictionAge & AGE, false);
   }
 
   /** Where {@code lru_gen_add_folio} puts what is neither hot nor under writeback. */

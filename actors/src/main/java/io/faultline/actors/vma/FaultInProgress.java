@@ -340,6 +340,13 @@ final class FaultInProgress {
     return cpu;
   }
 
+  /** Cuts a time slice short, unless another one has begun since. */
+  void preempt(long endOfSlice, long now) {
+    if (sliceEnd == endOfSlice) {
+      sliceEnd = Math.min(sliceEnd, now);
+    }
+  }
+
   long sliceEnd() {
     return sliceEnd;
   }

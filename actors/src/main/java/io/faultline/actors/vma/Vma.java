@@ -21,6 +21,7 @@ import io.faultline.protocol.VmaMessage;
 import io.faultline.protocol.VmaMessage.Age;
 import io.faultline.protocol.VmaMessage.AgeAndUnmap;
 import io.faultline.protocol.VmaMessage.CountPages;
+import io.faultline.protocol.VmaMessage.EndRun;
 import io.faultline.protocol.VmaMessage.Exchanged;
 import io.faultline.protocol.VmaMessage.FaultEntered;
 import io.faultline.protocol.VmaMessage.FolioMapped;
@@ -153,6 +154,8 @@ public final class Vma extends MachineActor<VmaMessage> {
     } else if (message instanceof Found found) {
       readahead.noteHit(found.fault(), found.readahead(), found.provider());
       faults.found(found);
+    } else if (message instanceof EndRun end) {
+      state.fault(end.task()).preempt(end.sliceEnd(), clock.now());
     } else if (message instanceof OnCpu onCpu) {
       PageReady resumed = onCpu.resumed();
       state.fault(resumed.fault().task()).runsOn(onCpu.cpu(), onCpu.sliceEnd());

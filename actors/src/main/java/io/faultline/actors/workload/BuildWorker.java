@@ -83,9 +83,8 @@ public final class BuildWorker extends MachineActor<TaskMessage> {
   private int next;
   private int cpu;
   private long sliceEnd;
-  private long revokedSliceEnd;
-  private boolean computes;
-  private long computesUntil;
+  private long revokedSliceEnd = -1;
+  private final Computation computation;
   private long owedNanos;
 
   private BuildWorker(
@@ -94,6 +93,7 @@ public final class BuildWorker extends MachineActor<TaskMessage> {
     this.outside = outside;
     this.record = record;
     this.self = self;
+    this.computation = new Computation(outside.clock(), self);
     this.mortality = new Mortality(record);
   }
 
@@ -118,6 +118,7 @@ public final class BuildWorker extends MachineActor<TaskMessage> {
     } else if (message instanceof Dispatched dispatched) {
       cpu = dispatched.cpu();
       sliceEnd = dispatched.sliceEnd();
+      revokedSliceEnd = -1;
       goOn();
     } else if (message instanceof Preempted preempted) {
       preempted(preempted.sliceEnd());
@@ -150,7 +151,7 @@ public final class BuildWorker extends MachineActor<TaskMessage> {
       exit(Objects.requireNonNull(unit));
       return;
     }
-    long left = sliceEnd - outside.clock().now();
+    long left = sliceEnd == revokedSliceEnd ? 0 : sliceEnd - outside.clock().now();
     while (owedNanos < outside.runQuantumNanos() && owedNanos < left) {
       if (!nextStepComputes()) {
         return;
@@ -158,26 +159,22 @@ public final class BuildWorker extends MachineActor<TaskMessage> {
     }
     long passing = Math.max(0, Math.min(owedNanos, left));
     owedNanos -= passing;
-    computesUntil = outside.clock().now() + passing;
-    computes = true;
-    outside.clock().tellAfter(passing, self, new Resume());
+    computation.begin(passing);
   }
 
   /** Gives up the processor to another task, unless the time slice is over. */
   private void preempted(long endOfSlice) {
     revokedSliceEnd = endOfSlice;
-    if (computes && sliceEnd == revokedSliceEnd) {
-      computes = false;
-      owedNanos += computesUntil - outside.clock().now();
+    if (computation.underWay() && sliceEnd == revokedSliceEnd) {
+      owedNanos += computation.interrupt();
       outside.cpus().tell(new Yield(task, self));
     }
   }
 
   private void resume() {
-    if (!computes || outside.clock().now() < computesUntil) {
+    if (!computation.ends()) {
       return; // from a time slice that was cut short
     }
-    computes = false;
     if (outside.clock().now() >= sliceEnd || sliceEnd == revokedSliceEnd) {
       outside.cpus().tell(new Yield(task, self));
     } else {

@@ -31,6 +31,7 @@ import io.faultline.protocol.TaskMessage.Stop;
 import io.faultline.protocol.TaskMessage.Touched;
 import io.faultline.protocol.VirtualClock;
 import io.faultline.protocol.VmaMessage;
+import io.faultline.protocol.VmaMessage.EndRun;
 import io.faultline.protocol.VmaMessage.Touch;
 import io.faultline.protocol.VmaMessage.Zap;
 import io.faultline.protocol.Zapped;
@@ -56,9 +57,6 @@ public final class Task extends MachineActor<TaskMessage> {
    *
    * @param runQuantumNanos how far the accesses of a run may lie before the clock, in virtual
    *     nanoseconds
-   * @param pastFaults whether its runs may go on past faults; false where it can be preempted
-   *     within its time slice. Runs of a background task never do, since it may be stopped at any
-   *     time.
    * @param turnEnds numbers of the accesses that end its turns, ascending, from 0; empty if tasks
    *     take no turns
    * @param places what each phase works on, of which its region is a part
@@ -67,7 +65,6 @@ public final class Task extends MachineActor<TaskMessage> {
   public record Surroundings(
       VirtualClock clock,
       long runQuantumNanos,
-      boolean pastFaults,
       long[] turnEnds,
       List<Process.Mapping> places,
       Function<String, ActorRef<TaskMessage>> tasks,
@@ -91,6 +88,7 @@ public final class Task extends MachineActor<TaskMessage> {
   private final List<Phase> phases;
   private final List<AccessPattern> patterns;
   private final Mortality mortality;
+  private final Computation computation;
   private final List<Await> waiters = new ArrayList<>();
   private @Nullable ActorRef<? super TaskFinished> employer;
 
@@ -110,7 +108,8 @@ public final class Task extends MachineActor<TaskMessage> {
   private int next;
   private int cpu;
   private long sliceEnd;
-  private long revokedSliceEnd;
+  private long revokedSliceEnd = -1;
+  private boolean inRun;
   private long owedNanos;
   private int burstLeft;
   private int turn;
@@ -133,6 +132,7 @@ public final class Task extends MachineActor<TaskMessage> {
     this.cpus = outside.cpus();
     phases = spec.phases();
     patterns = phases.stream().map(each -> each.work().startPattern()).toList();
+    computation = new Computation(clock, self);
     mortality = new Mortality(record);
     phase = phases.get(0);
     place = outside.places().get(0);
@@ -157,14 +157,16 @@ public final class Task extends MachineActor<TaskMessage> {
     if (message instanceof Touched touched) {
       touched(touched);
     } else if (message instanceof Resume) {
-      resume();
+      if (computation.ends()) {
+        resume();
+      }
     } else if (message instanceof Dispatched dispatched) {
       dispatched(dispatched);
     } else if (message instanceof EndTurn) {
       endsTurn = true;
       access();
     } else if (message instanceof Preempted preempted) {
-      revokedSliceEnd = preempted.sliceEnd();
+      preempted(preempted.sliceEnd());
     } else if (message instanceof Slept) {
       wakeUp();
     } else if (message instanceof Zapped zapped) {
@@ -268,7 +270,10 @@ public final class Task extends MachineActor<TaskMessage> {
   private void dispatched(Dispatched dispatched) {
     cpu = dispatched.cpu();
     sliceEnd = dispatched.sliceEnd();
-    if (isThrough()) {
+    revokedSliceEnd = -1;
+    if (owesTime()) {
+      compute();
+    } else if (isThrough()) {
       endPhase();
     } else {
       access();
@@ -291,7 +296,8 @@ public final class Task extends MachineActor<TaskMessage> {
       to = (int) Math.min(to, next + Math.max(1, before));
     }
     boolean file = phase.work().target().byCalls();
-    boolean pastFaults = outside.pastFaults() && !spec.background();
+    boolean pastFaults = !spec.background(); // which may be stopped at any time
+    inRun = true;
     place
         .vma()
         .tell(
@@ -314,6 +320,7 @@ public final class Task extends MachineActor<TaskMessage> {
   }
 
   private void touched(Touched touched) {
+    inRun = false;
     next += touched.accesses();
     done += touched.accesses();
     cpu = touched.cpu();
@@ -337,18 +344,41 @@ public final class Task extends MachineActor<TaskMessage> {
       record.touched(touched.accesses(), touched.served(), touched.latencyNanos());
     }
     if (isThrough() || owedNanos >= outside.runQuantumNanos() || thinks || sliceIsOver(owedNanos)) {
-      long delay = owedNanos;
-      owedNanos = 0;
-      clock.tellAfter(delay, self, new Resume());
+      compute();
     } else {
       access();
     }
   }
 
+  /** Lets the owed time pass. What goes far beyond the time slice is left for the next one. */
+  private void compute() {
+    long left = sliceEnd == revokedSliceEnd ? 0 : sliceEnd - clock.now();
+    long passes = owedNanos - left > outside.runQuantumNanos() ? Math.max(0, left) : owedNanos;
+    passes = turnIsOver ? owedNanos : passes;
+    owedNanos -= passes;
+    computation.begin(passes);
+  }
+
+  private void preempted(long endOfSlice) {
+    revokedSliceEnd = endOfSlice;
+    if (inRun) {
+      place.vma().tell(new EndRun(task, endOfSlice));
+    } else if (computation.underWay() && sliceEnd == endOfSlice && !turnIsOver) {
+      owedNanos += computation.interrupt();
+      resume();
+    }
+  }
+
+  private boolean owesTime() {
+    return owedNanos > 0 && !stopped && !mortality.killed();
+  }
+
+  /** A preempted task yields even after its last access: it may have to sleep for memory.high. */
   private void resume() {
-    if (isThrough()) {
+    boolean preempted = sliceEnd == revokedSliceEnd && !stopped && !mortality.killed();
+    if (isThrough() && !owesTime() && !preempted) {
       endPhase();
-    } else if (sliceIsOver(0)) {
+    } else if (sliceIsOver(0) || owesTime()) {
       turnIsOver = false;
       cpus.tell(new Yield(task, self));
     } else {

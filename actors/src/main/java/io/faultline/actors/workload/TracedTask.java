@@ -21,6 +21,7 @@ import io.faultline.protocol.TaskMessage.Served;
 import io.faultline.protocol.TaskMessage.Touched;
 import io.faultline.protocol.VirtualClock;
 import io.faultline.protocol.VmaMessage;
+import io.faultline.protocol.VmaMessage.EndRun;
 import io.faultline.protocol.VmaMessage.GiveBack;
 import io.faultline.protocol.VmaMessage.Replay;
 import io.faultline.protocol.VmaMessage.Touch;
@@ -44,7 +45,6 @@ public final class TracedTask extends MachineActor<TaskMessage> {
    * What a recorded thread is made of and talks to.
    *
    * @param runQuantumNanos how far accesses may lie before the clock, in virtual nanoseconds
-   * @param pastFaults whether its runs may go on past faults
    * @param readsFirst whether an instruction that reads and writes a place asks for it to be
    *     written only once it has read it
    * @param vmas what its trace's mappings are here; null for one of a file, whose pages stay in the
@@ -54,7 +54,6 @@ public final class TracedTask extends MachineActor<TaskMessage> {
   public record Surroundings(
       VirtualClock clock,
       long runQuantumNanos,
-      boolean pastFaults,
       boolean readsFirst,
       List<@Nullable ActorRef<VmaMessage>> vmas,
       List<ActorRef<TaskMessage>> threads,
@@ -79,7 +78,9 @@ public final class TracedTask extends MachineActor<TaskMessage> {
   private boolean finished;
   private int cpu;
   private long sliceEnd;
-  private long revokedSliceEnd;
+  private long revokedSliceEnd = -1;
+  private boolean inRun;
+  private final Computation computation;
   private long owedNanos;
   private long askedAt;
 
@@ -98,6 +99,7 @@ public final class TracedTask extends MachineActor<TaskMessage> {
     this.record = record;
     this.outside = outside;
     this.self = self;
+    this.computation = new Computation(outside.clock(), self);
     this.mortality = new Mortality(record);
   }
 
@@ -134,15 +136,18 @@ public final class TracedTask extends MachineActor<TaskMessage> {
     if (message instanceof Touched touched) {
       onTouched(touched);
     } else if (message instanceof Resume) {
-      onResume();
+      if (computation.ends()) {
+        onResume();
+      }
     } else if (message instanceof Dispatched dispatched) {
       cpu = dispatched.cpu();
       sliceEnd = dispatched.sliceEnd();
+      revokedSliceEnd = -1;
       goOn();
     } else if (message instanceof Zapped zapped) {
       onZapped(zapped);
     } else if (message instanceof Preempted preempted) {
-      revokedSliceEnd = preempted.sliceEnd();
+      onPreempted(preempted.sliceEnd());
     } else if (message instanceof Await await) {
       onAwait(await);
     } else if (message instanceof CameSoFar) {
@@ -254,21 +259,10 @@ public final class TracedTask extends MachineActor<TaskMessage> {
       to++;
     }
     Touch run =
-        new Touch(
-            task,
-            cpu,
-            sliceEnd,
-            pages,
-            next,
-            to,
-            false,
-            false,
-            1,
-            outside.pastFaults(),
-            owedNanos,
-            self);
+        new Touch(task, cpu, sliceEnd, pages, next, to, false, false, 1, true, owedNanos, self);
     askedAt = outside.clock().now() + owedNanos;
     owedNanos = 0;
+    inRun = true;
     Objects.requireNonNull(vma).tell(new Replay(run, costs));
   }
 
@@ -281,6 +275,7 @@ public final class TracedTask extends MachineActor<TaskMessage> {
   }
 
   private void onTouched(Touched touched) {
+    inRun = false;
     long spent = nanos(costs, next, next + touched.accesses());
     long faults = outside.clock().now() + touched.owedNanos() - askedAt - spent;
     record.computed(spent);
@@ -304,10 +299,20 @@ public final class TracedTask extends MachineActor<TaskMessage> {
 
   /** Lets the time pass that the thread owes, to the end of its time slice at most. */
   private void compute() {
-    long left = Math.max(0, sliceEnd - outside.clock().now());
+    long left = sliceEnd == revokedSliceEnd ? 0 : Math.max(0, sliceEnd - outside.clock().now());
     long passes = Math.min(owedNanos, left);
     owedNanos -= passes;
-    outside.clock().tellAfter(passes, self, new Resume());
+    computation.begin(passes);
+  }
+
+  private void onPreempted(long endOfSlice) {
+    revokedSliceEnd = endOfSlice;
+    if (inRun) {
+      Objects.requireNonNull(vma).tell(new EndRun(task, endOfSlice));
+    } else if (computation.underWay() && sliceEnd == endOfSlice) {
+      owedNanos += computation.interrupt();
+      onResume();
+    }
   }
 
   private void onResume() {

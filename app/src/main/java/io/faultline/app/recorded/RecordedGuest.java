@@ -137,7 +137,7 @@ record RecordedGuest(
 
   /** All processors share one queue here, so that preemption on several would be a guess. */
   private CpuScheduler scheduler() {
-    return cpus == 1 ? kernel().cpuScheduler() : CpuScheduler.ROUND_ROBIN;
+    return cpus == 1 ? CpuScheduler.KERNEL : CpuScheduler.ROUND_ROBIN;
   }
 
   private void devices(StringBuilder text) {

@@ -1,0 +1,136 @@
+package io.faultline.scenario;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import akka.actor.typed.ActorRef;
+import io.faultline.actors.cpu.CpuTime;
+import io.faultline.actors.cpu.Cpus;
+import io.faultline.config.CpuScheduler;
+import io.faultline.config.Kernel;
+import io.faultline.protocol.CpusMessage;
+import io.faultline.protocol.CpusMessage.KswapdReady;
+import io.faultline.protocol.CpusMessage.KswapdYields;
+import io.faultline.protocol.CpusMessage.Ready;
+import io.faultline.protocol.CpusMessage.Sleep;
+import io.faultline.protocol.CpusMessage.Yield;
+import io.faultline.protocol.MemoryMessage;
+import io.faultline.protocol.MemoryMessage.KswapdRuns;
+import io.faultline.protocol.TaskMessage;
+import io.faultline.protocol.TaskMessage.Dispatched;
+import io.faultline.protocol.TaskMessage.Preempted;
+import io.faultline.testkit.Probe;
+import io.faultline.testkit.Scene;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The scheduler of Linux 6.6 and later. On one CPU the slice is 0.7 ms, and a tick is 4 ms. */
+class EevdfTest {
+
+  private static final long US = 1000;
+  private static final long TICK = 4000 * US;
+
+  private final Scene scene = new Scene();
+  private final Probe<TaskMessage> a = scene.probe("task-a");
+  private final Probe<TaskMessage> b = scene.probe("task-b");
+  private final Probe<MemoryMessage> memory = scene.probe("memory");
+
+  @AfterEach
+  void close() {
+    scene.close();
+  }
+
+  private ActorRef<CpusMessage> cpus(Kernel kernel, int number) {
+    return scene.spawn(
+        Cpus.create(
+            scene.clock(),
+            CpuScheduler.KERNEL,
+            kernel,
+            number,
+            16,
+            3000 * US,
+            new CpuTime(),
+            List.of()),
+        "cpus");
+  }
+
+  /** Task a has run alone for so long when task b wakes. */
+  private ActorRef<CpusMessage> wakesAfter(Kernel kernel, long nanos) {
+    ActorRef<CpusMessage> cpus = cpus(kernel, 1);
+    scene.tell(cpus, new Ready(0, a.ref()));
+    assertThat(a.next(Dispatched.class).sliceEnd()).isEqualTo(TICK);
+    scene.advance(nanos);
+    scene.tell(cpus, new Ready(1, b.ref()));
+    return cpus;
+  }
+
+  @Test
+  void aTaskWithinItsSliceIsNotPreemptedAndRunsUntilTheTick() {
+    ActorRef<CpusMessage> cpus = wakesAfter(Kernel.V6_12, 699 * US);
+    scene.advance(TICK - 699 * US);
+    assertThat(a.unread()).isEmpty();
+
+    scene.tell(cpus, new Yield(0, a.ref()));
+    assertThat(b.next(Dispatched.class).sliceEnd()).isEqualTo(2 * TICK);
+  }
+
+  @Test
+  void aWakeupPreemptsATaskThatHasUsedItsSlice() {
+    ActorRef<CpusMessage> cpus = wakesAfter(Kernel.V6_12, 700 * US);
+    a.next(Preempted.class);
+    scene.tell(cpus, new Yield(0, a.ref()));
+    b.next(Dispatched.class);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1,700", "2,1400", "4,2100", "8,2800", "15,2800"})
+  void theHighResolutionTimerEndsASliceWhoseLengthGrowsWithTheCpus(int number, long micros) {
+    ActorRef<CpusMessage> cpus = cpus(Kernel.V7_3, number);
+    scene.tell(cpus, new Ready(0, a.ref()));
+    a.next(Dispatched.class);
+    for (int task = 1; task <= number; task++) {
+      scene.tell(cpus, new Ready(task, b.ref()));
+    }
+    scene.runUntilIdle();
+
+    a.next(Preempted.class);
+    assertThat(a.heardAt()).isEqualTo(micros * US);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"V6_8,false", "V6_12,true"})
+  void aSleeperLosesItsNegativeLagOnlyWithDelayedDequeue(Kernel kernel, boolean preempts) {
+    ActorRef<CpusMessage> cpus = wakesAfter(kernel, 1000 * US);
+    a.next(Preempted.class);
+    scene.tell(cpus, new Yield(0, a.ref()));
+    b.next(Dispatched.class);
+    scene.advance(600 * US);
+    scene.tell(cpus, new Sleep(1)); // 300 us ahead of the average
+    a.next(Dispatched.class);
+
+    scene.advance(800 * US);
+    scene.tell(cpus, new Ready(1, b.ref()));
+    assertThat(a.unread()).hasSize(preempts ? 1 : 0);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"V6_12,true", "V7_0,false"})
+  void kswapdYieldsAfterABatchOnlyIfPreemptedAndPreemptionIsVoluntary(
+      Kernel kernel, boolean yields) {
+    ActorRef<CpusMessage> cpus = cpus(kernel, 1);
+    scene.tell(cpus, new KswapdReady(memory.ref()));
+    memory.next(KswapdRuns.class);
+    scene.advance(100 * US);
+    scene.tell(cpus, new Ready(0, a.ref()));
+    scene.tell(cpus, new KswapdYields(memory.ref()));
+    memory.next(KswapdRuns.class);
+
+    scene.advance(900 * US);
+    scene.tell(cpus, new Ready(1, b.ref()));
+    scene.tell(cpus, new KswapdYields(memory.ref()));
+    assertThat(a.unread()).hasSize(yields ? 1 : 0);
+    assertThat(memory.unread()).hasSize(yields ? 0 : 1);
+  }
+}
