@@ -29,7 +29,7 @@ class TlsCampaignTest {
   /** A fenced block of the section on TLS. */
   private static String block(int number) throws IOException {
     String page = Files.readString(Path.of("..", "docs", "cluster.md"));
-    String section = page.substring(page.indexOf("## TLS"));
+    String section = page.substring(page.indexOf("## Enable TLS"));
     String[] parts = section.split(FENCE, -1);
     String block = parts[2 * number + 1];
     return block.substring(block.indexOf('\n') + 1);
