@@ -26,7 +26,7 @@ export class Episodes {
     const text = h(
       "p",
       { class: "hint told" },
-      "Each bar shows one task: dark in phases with wide windows, light in phases with narrow ones. Hover over a phase or use the arrow keys to see which tasks spent its hits. Click to zoom in.",
+      "Each bar shows one task: solid in phases with wide windows, faint in phases with narrow ones. Hover over a phase or use the arrow keys to see which tasks spent its hits. Click to zoom in.",
       toldAll ? "" : " Only the first 200 000 readahead decisions are shown.",
     );
     const rows = tasks.map(() => h("div", { class: "episodes" }));

@@ -62,7 +62,7 @@ export class Screen {
       ),
       card(
         "Swap area",
-        "Colours show which process owns the slots. In a lighter cell, more slots are free or their pages are back in memory.",
+        "Colours show which process owns the slots. In a fainter cell, more slots are free or their pages are back in memory.",
         this.areas,
       ),
       card(
