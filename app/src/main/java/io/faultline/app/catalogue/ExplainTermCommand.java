@@ -40,7 +40,7 @@ public final class ExplainTermCommand implements Callable<Integer> {
         words.isEmpty() ? glossary.terms() : glossary.explain(String.join(" ", words));
     String text =
         terms.stream()
-            .map(term -> String.join(", ", term.words()) + ":\n" + term.meaning() + "\n")
+            .map(term -> term.words().get(0) + ":\n" + term.meaning() + "\n")
             .collect(Collectors.joining("\n"));
     Objects.requireNonNull(spec).commandLine().getOut().print(Terminal.here().wrap(text));
     return CommandLine.ExitCode.OK;

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 /** The words of the output: the table of docs/glossary.md, which the build puts into the jar. */
 public record Glossary(List<Glossary.Term> terms) {
 
-  /** Words that are explained together. */
+  /** An entry: its term, followed by the other names that find it. */
   public record Term(List<String> words, String meaning) {}
 
   public static Glossary read() {
@@ -31,11 +31,18 @@ public record Glossary(List<Glossary.Term> terms) {
               .filter(line -> line.startsWith("|"))
               .skip(2)
               .map(line -> line.replace("`", "").split("\\|", -1))
-              .map(cells -> new Term(List.of(cells[1].strip().split(", ", -1)), cells[2].strip()))
+              .map(cells -> term(cells[1].strip(), cells[2]))
               .toList());
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  /** The meaning may end in an HTML comment that lists other names. */
+  private static Term term(String name, String cell) {
+    String[] parts = cell.split("<!--|-->", -1);
+    String names = parts.length > 1 ? name + ", " + parts[1].strip() : name;
+    return new Term(List.of(names.split(", ", -1)), parts[0].strip());
   }
 
   /**
@@ -61,22 +68,23 @@ public record Glossary(List<Glossary.Term> terms) {
       return found;
     }
     Map<String, String> words = new LinkedHashMap<>();
-    terms.forEach(term -> term.words().forEach(word -> words.put(plain(word), word)));
+    terms.forEach(
+        term -> term.words().forEach(word -> words.put(plain(word), term.words().get(0))));
     String near =
         Stream.concat(
                 NearestName.similar(wanted, words.keySet()).stream(),
                 words.keySet().stream()
                     .filter(word -> wanted.length() > 2 && word.contains(wanted)))
+            .map(word -> words.getOrDefault(word, word))
             .distinct()
             .limit(4)
-            .map(word -> words.getOrDefault(word, word))
             .collect(Collectors.joining(" or "));
     throw new ConfigError(
-        "the glossary has no "
+        "the glossary has no entry for "
             + Failures.oneLine(typed)
             + (near.isEmpty()
-                ? "; faultline explain-term lists all words"
-                : "; did you mean " + near + "?"));
+                ? ". Run 'faultline explain-term' to list all terms."
+                : ". Did you mean " + near + "?"));
   }
 
   private static String plain(String word) {

@@ -6,11 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import io.faultline.app.Typed;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a reader can look up. */
@@ -20,12 +22,37 @@ class GlossaryTest {
   private static final String SMALL = RELEASED + "small.conf";
 
   @ParameterizedTest
-  @ValueSource(
-      strings = {"readahead-window", "Readahead Windows", "READAHEAD_WINDOW", "vm.page_cluster"})
+  @ValueSource(strings = {"readahead-window", "Readahead Windows", "READAHEAD_WINDOW", "$retval"})
   void aWordIsFoundHoweverItIsSpelt(String word) {
     assertThat(Typed.typed(("explain-term " + word).split(" ", -1)).out())
-        .startsWith("readahead window, ")
+        .startsWith("readahead window:")
         .hasLineCount(2);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "vm.page_cluster, page-cluster",
+    "group, cgroup",
+    "met, within tolerance",
+    "95 % interval, confidence interval",
+    "calls, readahead decision",
+    "spread, coefficient of variation",
+    "mixture, multi-task workload"
+  })
+  void aTermOfAnEarlierVersionFindsTheStandardOne(String earlier, String standard) {
+    assertThat(Typed.typed("explain-term", earlier).out())
+        .startsWith(standard + ":\n")
+        .doesNotContain("<!--");
+  }
+
+  @Test
+  void theEntriesAreInAlphabeticalOrderAndEachIsThereOnce() {
+    assertThat(
+            Glossary.read().terms().stream()
+                .map(term -> term.words().get(0).toLowerCase(Locale.ROOT).replaceAll("[ _.-]", ""))
+                .toList())
+        .isSorted()
+        .doesNotHaveDuplicates();
   }
 
   @Test
@@ -33,7 +60,7 @@ class GlossaryTest {
     Typed typed = Typed.typed("explain-term", "swapiness");
 
     assertThat(typed.exitCode()).isEqualTo(2);
-    assertThat(typed.err()).contains("did you mean swappiness?");
+    assertThat(typed.err()).contains("Did you mean swappiness?");
   }
 
   @Test
