@@ -45,7 +45,7 @@ final class ExperimentAssembly {
       root.named("builds")
           .forEach((key, build) -> builds.add(BuildReader.read(key, build, groupNames, objects)));
     }
-    List<FileSpec> files = FileSpec.read(root, machine, devices, areas);
+    List<FileSpec> files = FileSpec.read(root, kernel, machine, devices, areas);
     List<ProcessSpec> processes =
         new ProcessReader(root, groupNames, new TaskReader(objects, files, seed)).read(builds);
     return new Experiment(

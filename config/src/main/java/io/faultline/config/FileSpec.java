@@ -16,7 +16,11 @@ public record FileSpec(String name, String device, int pages, int readAheadPages
 
   /** The files of an experiment, in the order of their names. */
   static List<FileSpec> read(
-      Section root, MachineSpec machine, List<DeviceSpec> devices, List<SwapAreaSpec> areas) {
+      Section root,
+      Kernel kernel,
+      MachineSpec machine,
+      List<DeviceSpec> devices,
+      List<SwapAreaSpec> areas) {
     if (!root.has("files")) {
       return List.of();
     }
@@ -38,10 +42,20 @@ public record FileSpec(String name, String device, int pages, int readAheadPages
       if (used.merge(device, pages, Long::sum) > Integer.MAX_VALUE) {
         throw file.error("size", "is too large: all that lies on one device is less than 8TiB");
       }
-      files.add(
-          new FileSpec(
-              named.getKey(), device, (int) pages, (int) file.pages("read-ahead", 0, 4096)));
+      boolean rotational =
+          devices.stream().anyMatch(each -> each.name().equals(device) && each.rotational());
+      int readAhead =
+          file.has("read-ahead")
+              ? (int) file.pages("read-ahead", 0, 4096)
+              : defaultReadAhead(kernel, rotational);
+      files.add(new FileSpec(named.getKey(), device, (int) pages, readAhead));
     }
     return files;
+  }
+
+  /** {@code blk_apply_bdi_limits} for a device that reports no optimal I/O size, in pages. */
+  private static int defaultReadAhead(Kernel kernel, boolean rotational) {
+    boolean large = rotational && KernelRule.ROTATIONAL_READAHEAD_FOLLOWS_REQUESTS.in(kernel);
+    return (large ? 2 * KernelRule.LARGEST_REQUEST_KIB.in(kernel) : 128) / 4;
   }
 }

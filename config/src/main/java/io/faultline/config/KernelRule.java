@@ -489,6 +489,18 @@ public final class KernelRule<V> {
           .since(7, 2, false, "only the faulting page, and not on a retry")
           .from("filemap_map_pages 6.12.122, 7.3 [V]; commit 0b9c0aeba938, in 7.2 [R]");
 
+  public static final KernelRule<Boolean> ROTATIONAL_READAHEAD_FOLLOWS_REQUESTS =
+      rule("default file readahead on a rotational device", false, "128 KiB")
+          .since(6, 17, true, "twice the largest request")
+          .from("blk_apply_bdi_limits 6.12.122, 7.3 [V]; commit 459779d04ae8, in 6.17 [R]");
+
+  /** The default of {@code max_sectors_kb}. No emulated device has a lower limit of its own. */
+  public static final KernelRule<Integer> LARGEST_REQUEST_KIB =
+      rule("largest merged block request, in KiB", 512)
+          .since(4, 3, 1280)
+          .since(6, 17, 4096)
+          .from("BLK_DEF_MAX_SECTORS_CAP 6.12.122, 7.3, commit 9b8b84879d4a [V]; before [M]");
+
   private record Step<V>(V value, String words) {}
 
   private final String name;

@@ -60,19 +60,24 @@ public final class DeviceQueue<P> {
    *     once a request in order of their start
    * @param plugRequests requests that a plug gathers before it is flushed, at least 1: {@code
    *     BLK_MAX_REQUEST_COUNT}
+   * @param largestPages the size up to which the scheduler merges requests: {@code max_sectors_kb}
    */
   public DeviceQueue(
-      ServiceTimeModel model, LongBinaryOperator jitter, int plugRequests, IoScheduler scheduler) {
+      ServiceTimeModel model,
+      LongBinaryOperator jitter,
+      int plugRequests,
+      IoScheduler scheduler,
+      int largestPages) {
     this.model = model;
     this.jitter = jitter;
     this.merging = new PlugMerging(plugRequests);
-    this.deadline = scheduler == IoScheduler.MQ_DEADLINE ? new MqDeadline<>() : null;
+    this.deadline = scheduler == IoScheduler.MQ_DEADLINE ? new MqDeadline<>(largestPages) : null;
     freeTags = new int[inService.length];
   }
 
   /** The same without a scheduler. */
   public DeviceQueue(ServiceTimeModel model, LongBinaryOperator jitter, int plugRequests) {
-    this(model, jitter, plugRequests, IoScheduler.NONE);
+    this(model, jitter, plugRequests, IoScheduler.NONE, 0);
   }
 
   /** What this device has done so far. */

@@ -23,14 +23,17 @@ final class MqDeadline<P> {
   private static final int FIFO_BATCH = 16;
   private static final int WRITES_STARVED = 2;
 
-  /** A {@code max_sectors_kb} of 1280, assumed of every device. */
-  private static final int MOST_MERGED_PAGES = 320;
-
+  private final int largestPages;
   private final Direction<P> reads = new Direction<>(READ_EXPIRE_NANOS);
   private final Direction<P> writes = new Direction<>(WRITE_EXPIRE_NANOS);
   private Direction<P> last = writes;
   private int batching;
   private int starved;
+
+  /** Requests merge up to so many pages ({@code max_sectors_kb}). */
+  MqDeadline(int largestPages) {
+    this.largestPages = largestPages;
+  }
 
   /** How many requests wait here; those that merged count as one. */
   int size() {
@@ -39,7 +42,7 @@ final class MqDeadline<P> {
 
   /** Takes a request, and merges it with the one that ends before it and the one behind it. */
   void insert(DeviceRequest<P> request) {
-    (request.write() ? writes : reads).insert(request);
+    (request.write() ? writes : reads).insert(request, largestPages);
   }
 
   /** Gives up the request whose turn it is, as {@code __dd_dispatch_request}; one must wait. */
@@ -81,9 +84,9 @@ final class MqDeadline<P> {
       return new Position(request.firstPage, arrival);
     }
 
-    boolean mayTake(Waiting<P> behind) {
+    boolean mayTake(Waiting<P> behind, int largestPages) {
       return request.firstPage + request.mergedPages == behind.request.firstPage
-          && request.mergedPages + behind.request.mergedPages <= MOST_MERGED_PAGES;
+          && request.mergedPages + behind.request.mergedPages <= largestPages;
     }
 
     /** Both as one request, which is due when the older was. */
@@ -108,15 +111,15 @@ final class MqDeadline<P> {
       this.expireNanos = expireNanos;
     }
 
-    void insert(DeviceRequest<P> request) {
+    void insert(DeviceRequest<P> request, int largestPages) {
       Waiting<P> whole = new Waiting<>(request, request, arrivals++);
       Waiting<P> before = before(request.firstPage);
-      if (before != null && before.mayTake(whole)) {
+      if (before != null && before.mayTake(whole, largestPages)) {
         remove(before);
         whole = before.take(whole);
       }
       Waiting<P> behind = from(request.firstPage + request.pages);
-      if (behind != null && whole.mayTake(behind)) {
+      if (behind != null && whole.mayTake(behind, largestPages)) {
         remove(behind);
         whole = whole.take(behind);
       }

@@ -27,6 +27,10 @@ final class DeviceBench {
   }
 
   DeviceBench(ServiceTimeModel model, IoScheduler scheduler) {
+    this(model, scheduler, 320);
+  }
+
+  DeviceBench(ServiceTimeModel model, IoScheduler scheduler, int largestPages) {
     this.queue =
         new DeviceQueue<>(
             model,
@@ -35,7 +39,8 @@ final class DeviceBench {
               return nanos;
             },
             16,
-            scheduler);
+            scheduler,
+            largestPages);
   }
 
   /** What the device has done up to now. */

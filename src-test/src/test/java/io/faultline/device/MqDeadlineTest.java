@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * The scheduler in front of a device that holds one request, and is busy with a read of page 100.
@@ -59,9 +61,13 @@ class MqDeadlineTest {
     assertThat(device.queue.contents(new int[] {1, 2, 3})).containsExactly(11, 22, 33);
   }
 
-  @Test
-  void aMergedRequestHasAtMost320Pages() {
-    assertThat(busy(10).read("long", IntStream.range(0, 641).toArray()).untilIdle()).isEqualTo(40);
+  @ParameterizedTest
+  @CsvSource({"320,40", "1024,20"})
+  void aMergedRequestIsNoLargerThanTheLimit(int largestPages, long nanos) {
+    DeviceBench device =
+        new DeviceBench(new VirtioBlk(10, 0, 1, 1), IoScheduler.MQ_DEADLINE, largestPages)
+            .read("first", 100);
+    assertThat(device.read("long", IntStream.range(0, 641).toArray()).untilIdle()).isEqualTo(nanos);
   }
 
   @Test

@@ -77,6 +77,17 @@ class FilesAndPhasesTest {
     assertThat(report.vmstat().get(VmstatItem.PGFAULT)).isEqualTo(faults);
   }
 
+  @ParameterizedTest
+  @CsvSource({"6.15,hard-disk,128", "6.18,hard-disk,8192", "6.18,nvme,128"})
+  void readAroundIsLargeOnRotationalDevicesOfNewKernels(String kernel, String model, int kib) {
+    MachineReport report =
+        run(
+            "t { file = f, access = map, pattern = sequential, first-page = 8000, accesses = 1 }",
+            "kernel=" + kernel,
+            "devices.d.model=" + model);
+    assertThat(report.vmstat().get(VmstatItem.PGPGIN)).isEqualTo(kib);
+  }
+
   @Test
   void aWriterKeepsToTheDirtyRatio() {
     Vmstat counted =

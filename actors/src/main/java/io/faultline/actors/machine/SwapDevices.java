@@ -72,7 +72,8 @@ final class SwapDevices {
                   model,
                   jitter::apply,
                   KernelRule.PLUG_REQUESTS.in(experiment.kernel()),
-                  spec.scheduler())));
+                  spec.scheduler(),
+                  KernelRule.LARGEST_REQUEST_KIB.in(experiment.kernel()) / 4)));
     }
   }
 

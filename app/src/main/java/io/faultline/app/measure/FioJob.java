@@ -1,6 +1,8 @@
 package io.faultline.app.measure;
 
 import io.faultline.config.DeviceSpec;
+import io.faultline.config.Kernel;
+import io.faultline.config.KernelRule;
 import io.faultline.device.DeviceQueue;
 import io.faultline.device.DeviceRequest;
 import java.util.Arrays;
@@ -70,7 +72,8 @@ record FioJob(
               device.figures().serviceTimes(AREA_PAGES),
               (at, nanos) -> nanos,
               32,
-              device.scheduler());
+              device.scheduler(),
+              KernelRule.LARGEST_REQUEST_KIB.in(Kernel.V6_12) / 4);
       Arrays.setAll(nextPage, stream -> (long) stream * AREA_PAGES / streams);
     }
 
