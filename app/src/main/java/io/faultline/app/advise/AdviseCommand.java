@@ -1,10 +1,13 @@
 package io.faultline.app.advise;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.faultline.app.console.ExperimentChoice;
 import io.faultline.app.console.Failures;
 import io.faultline.app.console.Printing;
 import io.faultline.app.console.Progress;
 import io.faultline.app.emulate.Emulator;
+import io.faultline.app.record.Recorder;
+import io.faultline.app.record.TimedRun;
 import io.faultline.config.BuildSpec;
 import io.faultline.config.ConfigError;
 import io.faultline.config.Experiment;
@@ -19,10 +22,14 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -32,42 +39,72 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** Says what to set. */
+/** Recommends swap settings. */
 @Command(
     name = "advise",
-    description =
-        "Tries what an administrator can set, and says what to type and what it brings to whom.",
+    description = {
+      "Recommend swap settings for a workload.",
+      "Emulates the workload with zram, zswap, both LRUs and the vm tunables. Prints the best"
+          + " settings, the model error, and the commands that try, persist and undo the change."
+          + " It does not run these commands.",
+      "'faultline list' shows the bundled scenarios. If zstd compresses your pages 4 to 1, add"
+          + " --set machine.compression-ratio=4. The ratios of the other compressors follow from it."
+    },
     sortOptions = false,
+    footerHeading = "%nExamples:%n",
     footer = {
-      "",
-      "faultline list names ready questions, such as zram-or-zswap. If zstd makes your pages four"
-          + " times smaller, add --set machine.compression-ratio=4; lz4 and lzo follow from it.",
-      "",
-      "Ends with 0, with 1 if a run failed, with 2 if the input is wrong."
+      "  faultline advise zram-or-zswap",
+      "  faultline advise sort.trace --this-machine --memory 75%%",
+      "  faultline advise database-and-batch --for database --verify"
     })
 public final class AdviseCommand implements Callable<Integer> {
 
-  /** About what a search takes, for the line of progress. */
-  private static final int USUAL_RUNS = 120;
+  /** An estimate for the progress line. */
+  private static final int USUAL_RUNS = 150;
+
+  /** Seeds per setting on the real kernel, where a run takes tens of seconds. */
+  private static final int RECORDED_SEEDS = 3;
+
+  /** The JSON output. */
+  record Advice(@JsonUnwrapped Verdict verdict, @Nullable Verification verification) {}
 
   @Mixin private final ExperimentChoice choice = new ExperimentChoice();
 
   @Option(
       names = "--this-machine",
-      description = "Take memory, swap and settings from /proc and /sys; writes this-machine.conf.")
+      description =
+          "Read the kernel version, memory, swap areas and settings from /proc and /sys. Writes"
+              + " the resulting experiment to this-machine.conf.")
   private boolean thisMachine;
 
   @Option(
       names = "--for",
       paramLabel = "PROCESS",
-      description = "Whose time counts. Default: that of all alike.")
+      description = "Optimize the elapsed time of this process. Default: all processes equally.")
   private @Nullable String favoured;
 
   @Option(
       names = "--seeds",
       paramLabel = "N",
-      description = "Fresh seeds that check the verdict, 2 to 1000. Default: ${DEFAULT-VALUE}.")
+      description =
+          "Number of new random seeds on which the result is checked, 2 to 1000. Default:"
+              + " ${DEFAULT-VALUE}.")
   private int seeds = 8;
+
+  @Option(
+      names = "--verify",
+      description =
+          "Also run the current and the recommended settings on a real kernel in QEMU, and say"
+              + " whether it agrees. Takes minutes, and needs what 'faultline record' needs.")
+  private boolean verify;
+
+  @Option(
+      names = "--kernel",
+      paramLabel = "KERNEL",
+      description =
+          "The kernel that --verify boots, as for 'faultline record'. Default: the experiment's"
+              + " version.")
+  private @Nullable String kernel;
 
   @Mixin private final Printing printing = new Printing();
 
@@ -75,35 +112,99 @@ public final class AdviseCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
-    PrintWriter err = Objects.requireNonNull(spec).commandLine().getErr();
     if (seeds < 2 || seeds > 1000) {
-      throw new ConfigError("--seeds is 2 to 1000, not " + seeds);
+      throw new ConfigError("--seeds must be between 2 and 1000, not " + seeds);
+    }
+    if (kernel != null && !verify) {
+      throw new ConfigError(
+          "--kernel needs --verify. To emulate another version, use --set kernel=VERSION");
     }
     ExperimentReader reader = choice.reader();
     Predicate<String> counts = counts(reader.read());
+    Host host = Host.UNKNOWN;
     if (thisMachine) {
-      for (String setting : new ThisMachine(Path.of("/")).settings(reader.read())) {
+      SystemFiles files = new SystemFiles(Path.of("/"));
+      for (String setting : new ThisMachine(files).settings(reader.read())) {
         reader = reader.set(setting);
       }
       reader = choice.overridden(reader);
-      err.println(
-          "faultline: what this machine was taken for stands in "
-              + written(reader.read().render()));
-      err.flush();
+      host = Host.of(files);
+      tell("wrote the detected machine configuration to " + written(reader.read().render()));
     }
-    Emulator emulator = new Emulator();
-    Verdict verdict;
-    try (Progress progress =
-        Progress.of(err, "runs", USUAL_RUNS, () -> Math.min(USUAL_RUNS - 1, emulator.runsDone()))) {
-      verdict = Verdict.of(new Trials(reader, emulator, counts), List.of(Knob.values()), seeds);
+    Verdict verdict = search(reader, counts, host);
+    Verification verification;
+    try {
+      verification = verify ? verified(reader, verdict, counts).orElse(null) : null;
+    } catch (ConfigError notRecorded) {
+      print(verdict, null); // the search need not be repeated
+      throw notRecorded;
     }
-    printing.print(
-        verdict,
-        verdict.text(),
-        verdict.lines().isEmpty()
-            ? ""
-            : "\nAs root:\n" + String.join("\n", verdict.lines()) + "\n");
+    print(verdict, verification);
     return CommandLine.ExitCode.OK;
+  }
+
+  private Verdict search(ExperimentReader reader, Predicate<String> counts, Host host)
+      throws InterruptedException {
+    Emulator emulator = new Emulator();
+    try (Progress progress =
+        Progress.of(
+            err(),
+            "runs",
+            USUAL_RUNS,
+            () -> Math.min(USUAL_RUNS - 1, emulator.runsDone()),
+            () ->
+                emulator.runsDone() < USUAL_RUNS
+                    ? " (the total is an estimate)"
+                    : " (past the estimate: " + emulator.runsDone() + " runs so far)")) {
+      Trials trials = new Trials(reader, emulator, counts, host);
+      return new Adviser(trials, List.of(Knob.values()), ModelError.MEASURED, seeds).verdict();
+    }
+  }
+
+  private Optional<Verification> verified(
+      ExperimentReader reader, Verdict verdict, Predicate<String> counts) {
+    Optional<Verdict.Alternative> subject = Verification.subject(verdict);
+    if (subject.isEmpty()) {
+      tell("there is nothing to verify, because no setting can be changed");
+      return Optional.empty();
+    }
+    long first = reader.read().seed() + Descent.SEEDS;
+    Map<Boolean, List<TimedRun>> unchanged =
+        new Recorder(kernel, Recorder.TIMEOUT, this::tell)
+                .record(
+                    reader,
+                    List.of("", String.join(", ", subject.get().settings())),
+                    LongStream.range(0, Math.min(seeds, RECORDED_SEEDS))
+                        .mapToObj(seed -> first + seed)
+                        .toList())
+                .runs()
+                .stream()
+                .collect(Collectors.partitioningBy(run -> run.setting().isEmpty()));
+    return Optional.of(
+        Verification.of(
+            verdict,
+            Objects.requireNonNull(unchanged.get(true)),
+            Objects.requireNonNull(unchanged.get(false)),
+            counts));
+  }
+
+  private void print(Verdict verdict, @Nullable Verification verification) {
+    Commands commands = verdict.commands();
+    printing.print(
+        new Advice(verdict, verification),
+        new VerdictText(verdict).render()
+            + (verification == null ? "" : "\n" + verification.text())
+            + (commands == null ? "" : "\n" + commands.introduction()),
+        commands == null ? "" : commands.steps());
+  }
+
+  private PrintWriter err() {
+    return Objects.requireNonNull(spec).commandLine().getErr();
+  }
+
+  private void tell(String note) {
+    err().println("faultline: " + note);
+    err().flush();
   }
 
   private Predicate<String> counts(Experiment experiment) {
@@ -122,12 +223,15 @@ public final class AdviseCommand implements Callable<Integer> {
             .toList();
     if (names.stream().noneMatch(meant)) {
       throw new ConfigError(
-          "--for " + Failures.oneLine(wanted) + ": there is " + String.join(", ", names));
+          "--for "
+              + Failures.oneLine(wanted)
+              + ": no such process; choose from "
+              + String.join(", ", names));
     }
     return meant;
   }
 
-  /** Under the first name that is free, or that has this text already. */
+  /** Writes to the first name that is free, unless a file already has this text. */
   private static Path written(String experiment) {
     byte[] bytes = experiment.getBytes(StandardCharsets.UTF_8);
     for (int number = 1; ; number++) {
@@ -140,7 +244,8 @@ public final class AdviseCommand implements Callable<Integer> {
           return file;
         }
       } catch (IOException e) {
-        throw new ConfigError("--this-machine: cannot write " + file + " here", e);
+        throw new ConfigError(
+            "--this-machine: cannot write " + file + " in the current directory", e);
       }
     }
   }

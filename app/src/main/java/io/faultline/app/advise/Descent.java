@@ -14,22 +14,23 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /**
- * Looks for the best setting, a knob at a time and round again. Each value is run with one seed;
- * only the best gets more, and is taken if they agree. Where that ends, each kind of compression is
- * tried once more as a beginning of its own, since what is best for a drive is not for zram. Its
- * size and the LRU are tried together there: a small zram in front of a drive may beat both, under
- * one LRU alone. A small experiment, whose runs are cheap and whose times jump, is searched
- * further.
+ * Searches for the fastest setting by coordinate descent: one knob at a time, for up to three
+ * rounds. Each value runs with one seed. The best value gets more seeds, and is taken if they
+ * agree. Each kind of compressed swap is then tried as a new starting point, because what suits a
+ * drive does not suit zram. Size and LRU are varied together there, since a small zram in front of
+ * a drive may win under only one LRU. Finally every compressor is tried at every size. A small
+ * experiment, whose runs are cheap and whose times jump, is searched further.
  */
 final class Descent {
 
-  /** Less of a gain is not worth a change. */
+  /** The search ignores smaller gains. */
   static final double WORTH = 0.02;
 
   /** Seeds that the search uses. */
   static final int SEEDS = 3;
 
   private static final int MOST_ROUNDS = 3;
+  private static final int LEADERS = 3;
 
   /** Another beginning is followed if it takes at most half as long again. */
   private static final double PROMISING = Math.log(1.5);
@@ -52,13 +53,14 @@ final class Descent {
 
   /** What to change; empty if nothing. */
   Map<Knob, String> best() throws InterruptedException {
-    Map<Knob, String> best = descend(Map.of(), knobs);
+    Map<Knob, String> best = descend(Map.of());
     for (String kind : List.of("none", "zram", "zswap")) {
       Optional<Map<Knob, String>> start = start(kind, best);
       if (start.isPresent() && gain(start.get(), best, 1) < PROMISING) {
-        best = better(best, descend(start.get(), knobs));
+        best = better(best, descend(start.get()));
       }
     }
+    best = better(best, cheapest(compressors(best)));
     Map<Knob, String> leader = cheapest(List.of(best, explore()), SEEDS);
     return simplified(gain(best, leader, SEEDS) > WORTH ? leader : best, leader);
   }
@@ -68,11 +70,7 @@ final class Descent {
       throws InterruptedException {
     Map<Knob, String> kept = setting;
     for (Knob knob : setting.keySet()) {
-      Map<Knob, String> without = new TreeMap<>(kept);
-      without.remove(knob);
-      if (knob == Knob.COMPRESSION) {
-        without.remove(Knob.SIZE);
-      }
+      Map<Knob, String> without = knob.removedFrom(kept);
       if (gain(without, leader, SEEDS) <= WORTH) {
         kept = without;
       }
@@ -97,14 +95,54 @@ final class Descent {
     return cheapest(seen.values().stream().limit(Math.max(1, explored.size())).toList(), SEEDS);
   }
 
-  /** The best that is found with zswap if a setting has zram, and the other way round. */
-  Optional<Map<Knob, String>> rival(Map<Knob, String> advised) throws InterruptedException {
-    Optional<Map<Knob, String>> start =
-        isOf("none", advised)
-            ? Optional.empty()
-            : start(isOf("zram", advised) ? "zswap" : "zram", advised);
-    List<Knob> others = knobs.stream().filter(knob -> knob != Knob.COMPRESSION).toList();
-    return start.isEmpty() ? start : Optional.of(descend(start.get(), others));
+  /**
+   * The best alternative to a setting. If the setting chooses a compressor, that is the best other
+   * compressor at its best size. Otherwise it is the best setting that lacks one of its changes.
+   */
+  Optional<Map<Knob, String>> runnerUp(Map<Knob, String> setting) throws InterruptedException {
+    List<Map<Knob, String>> others = new ArrayList<>();
+    if (setting.containsKey(Knob.COMPRESSION)) {
+      others.addAll(compressors(setting));
+      others.removeIf(
+          other -> Objects.equals(other.get(Knob.COMPRESSION), setting.get(Knob.COMPRESSION)));
+    } else {
+      others.addAll(compressors(Map.of()));
+      others.addAll(seen.values());
+      others.removeIf(other -> other.entrySet().containsAll(setting.entrySet()));
+    }
+    return others.isEmpty() ? Optional.empty() : Optional.of(cheapestOfLeaders(others));
+  }
+
+  /** The fastest setting that changes anything, even if it is slower than changing nothing. */
+  Map<Knob, String> bestChange() throws InterruptedException {
+    List<Map<Knob, String>> changes =
+        knobs.stream()
+            .flatMap(knob -> around(Map.of(), knob).stream())
+            .filter(setting -> !setting.isEmpty())
+            .toList();
+    return changes.isEmpty() ? Map.of() : cheapestOfLeaders(changes);
+  }
+
+  /** Ranks settings with one seed, and decides between the first few with all seeds. */
+  private Map<Knob, String> cheapestOfLeaders(List<Map<Knob, String>> settings)
+      throws InterruptedException {
+    double[] costs = trials.costs(settings, 1);
+    SortedMap<Double, Map<Knob, String>> ranked = new TreeMap<>();
+    for (int i = 0; i < costs.length; i++) {
+      ranked.putIfAbsent(costs[i], settings.get(i));
+    }
+    return cheapest(ranked.values().stream().limit(LEADERS).toList(), SEEDS);
+  }
+
+  /** A setting with every compressor, each at every size. */
+  private List<Map<Knob, String>> compressors(Map<Knob, String> setting) {
+    List<Map<Knob, String>> all = List.of(setting);
+    for (Knob knob : List.of(Knob.COMPRESSION, Knob.SIZE)) {
+      if (knobs.contains(knob)) {
+        all = all.stream().flatMap(each -> around(each, knob).stream()).distinct().toList();
+      }
+    }
+    return all;
   }
 
   /**
@@ -131,12 +169,11 @@ final class Descent {
     return Knob.COMPRESSION.in(trials.experiment(turned)).startsWith(kind);
   }
 
-  private Map<Knob, String> descend(Map<Knob, String> start, List<Knob> free)
-      throws InterruptedException {
+  private Map<Knob, String> descend(Map<Knob, String> start) throws InterruptedException {
     Map<Knob, String> now = start;
     for (int round = 0; round < MOST_ROUNDS; round++) {
       Map<Knob, String> before = now;
-      for (Knob knob : free) {
+      for (Knob knob : knobs) {
         now = better(now, cheapest(around(now, knob)));
       }
       if (now.equals(before)) {
@@ -149,7 +186,7 @@ final class Descent {
   /** A setting, and those that differ from it in one knob. */
   private List<Map<Knob, String>> around(Map<Knob, String> now, Knob knob) {
     List<Map<Knob, String>> all = new ArrayList<>(List.of(now));
-    for (String value : knob.values(trials.stated, trials.experiment(now))) {
+    for (String value : trials.values(knob, now)) {
       Map<Knob, String> other = new TreeMap<>(now);
       other.remove(knob);
       if (knob == Knob.COMPRESSION && !isOf(value.replaceFirst(" .*", ""), now)) {

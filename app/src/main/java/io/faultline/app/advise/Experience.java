@@ -43,7 +43,7 @@ record Experience(
     MachineReport report = trial.report();
     if (report == null && trial.ranOutOfMemory()) {
       return new Experience(
-          Map.of(), Map.of(), true, 0, List.of("the machine"), "nobody was left to kill");
+          Map.of(), Map.of(), true, 0, List.of("the machine"), "no process was left to kill");
     }
     if (report == null || !report.invariantsHold()) {
       throw new IllegalStateException(

@@ -9,11 +9,11 @@ import io.faultline.config.SwapAreaSpec;
 import io.faultline.device.Zram;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.LongStream;
 
-/**
- * What an administrator can set: its values, the keys of an experiment for them, and what to type.
- */
+/** A setting that an administrator can change: its values, and their keys in an experiment. */
 enum Knob {
   COMPRESSION("compressed swap"),
   SIZE("the percent of memory for compressed swap"),
@@ -24,10 +24,10 @@ enum Knob {
   SCALE_FACTOR("vm.watermark_scale_factor"),
   MIN_FREE("vm.min_free_kbytes");
 
-  private static final String NONE = "none";
+  static final String NONE = "none";
   private static final String ADDED = "advised-zram";
-  private static final String ZSWAP = "/sys/module/zswap/parameters/";
 
+  /** Its name in the JSON output. */
   final String word;
 
   Knob(String word) {
@@ -77,15 +77,18 @@ enum Knob {
       return List.of();
     }
     return switch (this) {
-      case COMPRESSION ->
-          List.of(
-              NONE,
-              "zram with lz4",
-              "zram with zstd",
-              "zram with lzo",
-              "zswap with lz4",
-              "zswap with zstd",
-              "zswap with lzo");
+      case COMPRESSION -> {
+        // lzo-rle replaced lzo as zram's default in 5.1 [M].
+        String lzo = stated.kernel().since(5, 1) ? "lzo-rle" : "lzo";
+        yield List.of(
+            NONE,
+            "zram with lz4",
+            "zram with zstd",
+            "zram with " + lzo,
+            "zswap with lz4",
+            "zswap with zstd",
+            "zswap with " + lzo);
+      }
       case SIZE ->
           now.zswap().isPresent()
               ? List.of("10", "20", "35", "50")
@@ -133,7 +136,11 @@ enum Knob {
               zram.isEmpty()
                   ? before.machine().memoryPages()
                   : zram.stream().mapToLong(SwapAreaSpec::pages).sum();
-          settings.add("devices." + ADDED + "={ model = zram, compressor = " + compressor + " }");
+          long limit = zramLimitPages(before);
+          settings.add(
+              "devices.%s={ model = zram, compressor = %s%s }"
+                  .formatted(
+                      ADDED, compressor, limit == 0 ? "" : ", mem-limit = " + 4 * limit + "KiB"));
           settings.add(
               "swap.%s={ device = %1$s, priority = 32767, size = %2$sKiB }"
                   .formatted(ADDED, 4 * pages));
@@ -156,41 +163,29 @@ enum Knob {
     return settings;
   }
 
-  /** What root types to get from one machine to the other. */
-  List<String> lines(Experiment stated, Experiment advised) {
-    return switch (this) {
-      case COMPRESSION, SIZE -> compressionLines(stated, advised);
-      case LRU ->
-          List.of(
-              "echo "
-                  + (in(advised).equals("mglru") ? "y" : "n")
-                  + " > /sys/kernel/mm/lru_gen/enabled");
-      case VMA_READAHEAD ->
-          List.of("echo " + in(advised) + " > /sys/kernel/mm/swap/vma_ra_enabled");
-      default -> List.of("sysctl -w " + word + "=" + in(advised));
-    };
+  /** A setting without this knob. A size means nothing without its kind of compressed swap. */
+  Map<Knob, String> removedFrom(Map<Knob, String> setting) {
+    Map<Knob, String> without = new TreeMap<>(setting);
+    without.remove(this);
+    if (this == COMPRESSION) {
+      without.remove(SIZE);
+    }
+    return without;
   }
 
-  private static List<String> compressionLines(Experiment stated, Experiment advised) {
-    List<String> lines = new ArrayList<>();
-    String compressor = COMPRESSION.in(advised).replaceFirst(".* ", "");
-    String size = SIZE.in(advised);
-    if (advised.zswap().isPresent()) {
-      lines.add("echo " + compressor + " > " + ZSWAP + "compressor");
-      lines.add("echo " + size + " > " + ZSWAP + "max_pool_percent");
-      lines.add("echo Y > " + ZSWAP + "enabled");
-    } else if (stated.zswap().isPresent()) {
-      lines.add("echo N > " + ZSWAP + "enabled");
-    }
-    if (COMPRESSION.in(advised).startsWith("zram")) {
-      lines.add(
-          "# needs systemd-zram-generator, and replaces its settings\ncat > /etc/systemd/zram-generator.conf <<END\n[zram0]\nzram-size = %s\ncompression-algorithm = %s\nswap-priority = 32767\nEND"
-              .formatted(size.equals("100") ? "ram" : "ram * " + size + " / 100", compressor));
-      lines.add("systemctl daemon-reload\nsystemctl restart systemd-zram-setup@zram0");
-    } else if (!onZram(stated).isEmpty() && onZram(advised).isEmpty()) {
-      lines.add("swapoff /dev/zram*");
-    }
-    return lines;
+  static String compressor(Experiment experiment) {
+    return COMPRESSION.in(experiment).replaceFirst(".* ", "");
+  }
+
+  /** The memory that all swap on zram may use together; 0 if there is no limit. */
+  static long zramLimitPages(Experiment experiment) {
+    long[] limits =
+        onZram(experiment).stream()
+            .map(SwapAreaSpec::device)
+            .distinct()
+            .mapToLong(name -> ((Zram) experiment.device(name).figures()).limitPages())
+            .toArray();
+    return LongStream.of(limits).anyMatch(limit -> limit == 0) ? 0 : LongStream.of(limits).sum();
   }
 
   static List<SwapAreaSpec> onZram(Experiment experiment) {

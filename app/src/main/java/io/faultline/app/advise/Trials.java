@@ -1,5 +1,6 @@
 package io.faultline.app.advise;
 
+import io.faultline.app.advise.Verdict.Change;
 import io.faultline.app.emulate.Emulator;
 import io.faultline.config.ConfigError;
 import io.faultline.config.Experiment;
@@ -26,13 +27,15 @@ final class Trials {
   private static final long SPARE_SLOTS = 65_536;
 
   final Experiment stated;
+  final Host host;
   private final ExperimentReader reader;
   private final Emulator emulator;
   private final Predicate<String> counts;
   private final Map<String, Experience> known = new HashMap<>();
 
   /** Trials in which the time of some processes counts. */
-  Trials(ExperimentReader reader, Emulator emulator, Predicate<String> counts) {
+  Trials(ExperimentReader reader, Emulator emulator, Predicate<String> counts, Host host) {
+    this.host = host;
     this.reader = reader;
     this.emulator = emulator;
     this.counts = counts;
@@ -48,6 +51,13 @@ final class Trials {
     return known.values().stream().mapToLong(Experience::messages).sum();
   }
 
+  /** The values of a knob that the kernel and the host allow, given the other knobs. */
+  List<String> values(Knob knob, Map<Knob, String> turned) {
+    return knob.values(stated, experiment(turned)).stream()
+        .filter(value -> host.allows(knob, value, stated))
+        .toList();
+  }
+
   /** What to give to {@code --set}. */
   List<String> settings(Map<Knob, String> turned) {
     List<String> settings = new ArrayList<>();
@@ -56,6 +66,14 @@ final class Trials {
             (knob, value) ->
                 settings.addAll(knob.settings(value, knob == Knob.SIZE ? read(settings) : stated)));
     return settings;
+  }
+
+  List<Change> changes(Map<Knob, String> turned) {
+    Experiment changed = experiment(turned);
+    return turned.keySet().stream()
+        .sorted()
+        .map(knob -> new Change(knob.word, knob.in(stated), knob.in(changed)))
+        .toList();
   }
 
   private Experiment read(List<String> settings) {
@@ -71,9 +89,10 @@ final class Trials {
   }
 
   /** Slots cost time though nobody uses them: zram is cut to what its pages can never half fill. */
-  private Experiment trimmed(Map<Knob, String> turned) {
+  private Experiment trimmed(Map<Knob, String> turned, CpuCostScale scale) {
     List<String> settings = settings(turned);
     Experiment whole = read(settings);
+    settings.addAll(scale.settings(whole));
     long pages =
         whole.objects().stream().mapToLong(ObjectSpec::pages).sum()
             + whole.builds().stream()
@@ -107,10 +126,16 @@ final class Trials {
   /** Each setting with so many seeds, counted from the experiment's own; all side by side. */
   List<List<Experience>> run(List<Map<Knob, String>> settings, int firstSeed, int seeds)
       throws InterruptedException {
+    return run(settings, firstSeed, seeds, CpuCostScale.AS_SET);
+  }
+
+  List<List<Experience>> run(
+      List<Map<Knob, String>> settings, int firstSeed, int seeds, CpuCostScale scale)
+      throws InterruptedException {
     Map<String, Experiment> wanted = new LinkedHashMap<>();
     List<List<String>> keys = new ArrayList<>();
     for (Map<Knob, String> turned : settings) {
-      Experiment experiment = trimmed(turned);
+      Experiment experiment = trimmed(turned, scale);
       List<Experiment> runs =
           IntStream.range(firstSeed, firstSeed + seeds)
               .mapToObj(seed -> experiment.reseeded(stated.seed() + seed))
@@ -133,7 +158,12 @@ final class Trials {
 
   /** The mean cost of each setting over the first seeds. */
   double[] costs(List<Map<Knob, String>> settings, int seeds) throws InterruptedException {
-    return run(settings, 0, seeds).stream()
+    return costs(settings, seeds, CpuCostScale.AS_SET);
+  }
+
+  double[] costs(List<Map<Knob, String>> settings, int seeds, CpuCostScale scale)
+      throws InterruptedException {
+    return run(settings, 0, seeds, scale).stream()
         .mapToDouble(runs -> StatUtils.mean(costs(runs)))
         .toArray();
   }

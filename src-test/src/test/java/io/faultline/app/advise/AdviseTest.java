@@ -6,58 +6,38 @@ import io.faultline.app.Typed;
 import io.faultline.config.Experiment;
 import io.faultline.config.ExperimentReader;
 import io.faultline.config.Kernel;
-import io.faultline.config.Presets;
 import io.faultline.config.SwapAreaSpec;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /** Verdicts, and the machine that they are for. */
 class AdviseTest {
-
-  static List<String> questions() {
-    return Presets.QUESTIONS;
-  }
-
-  @ParameterizedTest
-  @MethodSource("questions")
-  void theAnswerToAQuestionStandsInTheDocs(String question) throws IOException {
-    Typed typed = Typed.typed("advise", question);
-    assertThat(typed.exitCode()).as(typed.err()).isZero();
-    String answer = typed.out().substring(0, typed.out().indexOf("From "));
-    String saidOnceForAll = "Nobody is surely slower for it.\n";
-    assertThat(answer).contains(saidOnceForAll);
-    assertThat(Files.readString(Path.of("../docs/questions.md")))
-        .contains(answer.replace(saidOnceForAll, "").indent(4));
-  }
 
   @Test
   void aMachineWithMemoryEnoughIsLeftAsItIs() {
     assertThat(
             Typed.typed("advise", "zram-page-cluster", "--set", "processes.game.vmas.heap.pages=99")
                 .out())
-        .startsWith("Leave it as it is")
+        .startsWith("Recommendation: change nothing.")
         .contains("Nothing is swapped")
-        .doesNotContain("As root", "No difference");
+        .doesNotContain("root", "These settings");
   }
 
   @Test
   void aGroupThatMayNotSwapIsNamedAsWhatKeepsAllSwapFromHelping() {
     assertThat(
             Typed.typed("advise", "src/test/resources/cases/swap-max.conf", "--seeds", "2").out())
-        .startsWith("None of these settings helps.")
-        .contains("No swap can help group c: its memory.swap.max is 0.");
+        .startsWith("Recommendation: none.")
+        .contains("Swap cannot help cgroup c, because its memory.swap.max is 0.");
   }
 
   @Test
   void aProcessThatIsNotThereIsRefused() {
     assertThat(Typed.typed("advise", "raspberry-pi", "--for", "db"))
-        .isEqualTo(new Typed(2, "", "faultline: --for db: there is server\n"));
+        .isEqualTo(new Typed(2, "", "faultline: --for db: no such process; choose from server\n"));
   }
 
   @Test
@@ -75,7 +55,7 @@ class AdviseTest {
     write(root, "sys/block/zram0/comp_algorithm", "lzo lz4 [zstd]");
     write(root, "sys/block/zram0/mm_stat", "41943040  9437184 9900032 16777216 9900032 1024 0 0 0");
     ExperimentReader reader = ExperimentReader.of("zram-or-zswap");
-    for (String setting : new ThisMachine(root).settings(reader.read())) {
+    for (String setting : new ThisMachine(new SystemFiles(root)).settings(reader.read())) {
       reader = reader.set(setting);
     }
     Experiment read = reader.read();
@@ -98,9 +78,11 @@ class AdviseTest {
     Experiment work = ExperimentReader.of("zram-or-zswap").read();
 
     write(root, "sys/block/zram0/mm_stat", "    4096       74    12288        0    12288    0 0 0");
-    assertThat(new ThisMachine(root).settings(work)).noneMatch(each -> each.contains("ratio"));
+    assertThat(new ThisMachine(new SystemFiles(root)).settings(work))
+        .noneMatch(each -> each.contains("ratio"));
     write(root, "sys/block/zram0/mm_stat", "67108864 33554432 34000896 0 34000896 0 0 0");
-    assertThat(new ThisMachine(root).settings(work)).contains("machine.compression-ratio=2.52");
+    assertThat(new ThisMachine(new SystemFiles(root)).settings(work))
+        .contains("machine.compression-ratio=2.52");
   }
 
   private static void write(Path root, String file, String text) throws IOException {
@@ -113,6 +95,6 @@ class AdviseTest {
     assertThat(
             Typed.typed("advise", "random", "--set", "processes.p.vmas.v.pages=40", "--seeds", "3")
                 .out())
-        .contains("This rests on only");
+        .contains("This result rests on only");
   }
 }

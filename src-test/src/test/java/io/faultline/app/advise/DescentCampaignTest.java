@@ -84,7 +84,8 @@ class DescentCampaignTest {
 
   /** The search has trials of its own: how far it goes depends on what they have cost. */
   private static Trials trials(String text) {
-    return new Trials(ExperimentReader.text("known", text), new Emulator(), name -> true);
+    return new Trials(
+        ExperimentReader.text("known", text), new Emulator(), name -> true, Host.UNKNOWN);
   }
 
   private static List<Map<Knob, String>> all(Trials trials) {
@@ -92,7 +93,7 @@ class DescentCampaignTest {
     for (Knob knob : KNOBS) {
       List<Map<Knob, String>> more = new ArrayList<>();
       for (Map<Knob, String> each : all) {
-        List<String> values = knob.values(trials.stated, trials.experiment(each));
+        List<String> values = trials.values(knob, each);
         if (values.isEmpty()) {
           more.add(each);
         }

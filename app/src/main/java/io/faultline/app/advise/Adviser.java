@@ -1,0 +1,137 @@
+package io.faultline.app.advise;
+
+import io.faultline.app.advise.Verdict.Alternative;
+import io.faultline.app.advise.Verdict.Effect;
+import io.faultline.app.advise.Verdict.Sensitivity;
+import io.faultline.config.Experiment;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Searches for a setting, decides whether to recommend it, and collects the evidence. */
+final class Adviser {
+
+  private static final int FEW_FAULTS = 100;
+
+  private final Trials trials;
+  private final Descent descent;
+  private final Selection selection;
+  private final int seeds;
+
+  /** An adviser that checks its result on so many new seeds, at least 2. */
+  Adviser(Trials trials, List<Knob> knobs, ModelError error, int seeds) {
+    this.trials = trials;
+    this.descent = new Descent(trials, knobs);
+    this.selection = new Selection(trials, descent, error);
+    this.seeds = seeds;
+  }
+
+  Verdict verdict() throws InterruptedException {
+    Map<Knob, String> fastest = descent.best();
+    Map<Knob, String> selected = selection.from(fastest);
+    Map<Knob, String> best =
+        Contrast.of(trials, Map.of(), selected, seeds).confirms(selection.error())
+            ? selected
+            : Map.of();
+    Contrast contrast = Contrast.of(trials, Map.of(), best, seeds);
+    Experiment advised = trials.experiment(best);
+    boolean pressed =
+        contrast.before().stream().anyMatch(run -> run.paged() || !run.killed().isEmpty());
+    boolean timed = !best.isEmpty() && contrast.isTimed();
+    List<Effect> effects = timed ? contrast.effects() : List.of();
+    Sensitivity cpuCosts = timed ? sensitivity(Map.of(), best) : null;
+    Optional<Map<Knob, String>> second = best.isEmpty() ? Optional.empty() : descent.runnerUp(best);
+    Alternative runnerUp = second.isEmpty() ? null : alternative(best, second.get());
+    Map<Knob, String> candidate = fastest.isEmpty() ? descent.bestChange() : fastest;
+    Alternative rejected =
+        candidate.equals(best) || second.equals(Optional.of(candidate))
+            ? null
+            : alternative(best, candidate);
+    List<Knob> indifferent = pressed ? descent.indifferent(best) : List.of();
+    Commands commands =
+        best.isEmpty() ? null : Commands.of(best, trials.stated, advised, trials.host);
+    return new Verdict(
+        trials.stated.name(),
+        trials.changes(best),
+        effects,
+        Contrast.killed(contrast.before()),
+        Contrast.killed(contrast.after()),
+        contrast.causes(),
+        indifferent.stream().map(knob -> knob.word).toList(),
+        notes(best, advised, contrast, pressed),
+        trials.settings(best),
+        commands == null ? List.of() : commands.tryNow(),
+        trials.runs(),
+        seeds,
+        Assumptions.of(trials.stated),
+        selection.error(),
+        timed ? contrast.overall().orElseThrow() : null,
+        cpuCosts,
+        effects.stream().filter(effect -> effect.low() > 0).map(Effect::name).toList(),
+        runnerUp,
+        rejected,
+        commands);
+  }
+
+  private Alternative alternative(Map<Knob, String> reference, Map<Knob, String> setting)
+      throws InterruptedException {
+    Contrast contrast = Contrast.of(trials, reference, setting, seeds);
+    return new Alternative(
+        trials.changes(setting),
+        trials.settings(setting),
+        contrast.overall().orElse(null),
+        contrast.effects(),
+        Contrast.killed(contrast.after()),
+        contrast.confirms(selection.error()) ? selection.pruned(setting).objections() : List.of());
+  }
+
+  private Sensitivity sensitivity(Map<Knob, String> from, Map<Knob, String> to)
+      throws InterruptedException {
+    return new Sensitivity(
+        scaled(from, to, CpuCostScale.HALVED), scaled(from, to, CpuCostScale.DOUBLED));
+  }
+
+  private @Nullable Double scaled(Map<Knob, String> from, Map<Knob, String> to, CpuCostScale scale)
+      throws InterruptedException {
+    return selection.isTimed(from, to, scale) ? selection.change(from, to, scale) : null;
+  }
+
+  private List<String> notes(
+      Map<Knob, String> best, Experiment advised, Contrast contrast, boolean pressed) {
+    List<String> notes = new ArrayList<>();
+    long faults = Math.round(Contrast.counter(contrast.before(), Experience.MAJOR_FAULTS));
+    if (Contrast.killed(contrast.before()).isEmpty() && faults > 0 && faults < FEW_FAULTS) {
+      notes.add(
+          "This result rests on only " + faults + " major faults. A longer run may give another.");
+    }
+    contrast.after().stream()
+        .filter(run -> !run.killed().isEmpty())
+        .findFirst()
+        .ifPresent(run -> notes.add("The OOM killer ran because " + run.why() + "."));
+    if (!Contrast.killed(contrast.after()).isEmpty()) {
+      advised.groups().stream()
+          .filter(group -> group.limits().swapMaxPages() == 0)
+          .forEach(
+              group ->
+                  notes.add(
+                      "Swap cannot help cgroup "
+                          + group.name()
+                          + ", because its memory.swap.max is 0."));
+    }
+    if (best.containsKey(Knob.COMPRESSION)
+        && !Knob.onZram(advised).isEmpty()
+        && advised.groups().stream()
+            .anyMatch(group -> group.memoryMaxPages() < advised.machine().memoryPages())) {
+      notes.add("Memory used by zram is not charged to a cgroup, so it comes on top of the limit.");
+    }
+    if (!pressed) {
+      notes.add(
+          "Nothing is swapped, because the workload fits into memory. Make its processes larger,"
+              + " or trace a program of your own (docs/traces.md).");
+    }
+    notes.addAll(trials.host.notes(trials.stated));
+    return notes;
+  }
+}

@@ -1,0 +1,137 @@
+package io.faultline.app.advise;
+
+import io.faultline.app.console.ShellWords;
+import io.faultline.config.Experiment;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/**
+ * The POSIX shell commands with which root applies a recommendation. They create only files that
+ * have "faultline" in their path, and they read previous values on the machine where they run.
+ *
+ * @param audience which machines they are for
+ * @param tryNow applies the change until the next reboot
+ * @param persist applies it from the next reboot on
+ * @param undo reverts both
+ */
+record Commands(
+    String audience,
+    List<String> warnings,
+    List<String> tryNow,
+    List<String> persist,
+    List<String> undo) {
+
+  static Commands of(Map<Knob, String> turned, Experiment stated, Experiment advised, Host host) {
+    List<Tunable> tunables = tunables(turned, advised, host);
+    Optional<ZramChange> zram = ZramChange.of(turned, stated, advised, host);
+
+    List<String> tryNow = new ArrayList<>(List.of("mkdir -p " + Tunable.SAVED));
+    zram.ifPresent(change -> tryNow.addAll(change.tryNow()));
+    tunables.forEach(tunable -> tryNow.addAll(tunable.set()));
+
+    Map<String, List<String>> files = new LinkedHashMap<>();
+    zram.ifPresent(change -> files.put(ZramChange.DROP_IN, change.dropIn()));
+    for (Tunable tunable : tunables) {
+      files.computeIfAbsent(tunable.dropIn(), file -> new ArrayList<>()).add(tunable.line());
+    }
+    List<String> persist = writing(files);
+
+    List<String> undo = new ArrayList<>();
+    files.keySet().forEach(file -> undo.add("rm -f " + file));
+    for (int i = tunables.size() - 1; i >= 0; i--) {
+      undo.add(tunables.get(i).restore());
+    }
+    zram.ifPresent(change -> undo.addAll(change.undo()));
+
+    List<String> warnings = new ArrayList<>();
+    zram.ifPresent(change -> warnings.addAll(change.warnings(stated)));
+    if (!host.examined() && advised.zswap().isPresent() && changesCompression(turned)) {
+      warnings.add(
+          "zswap needs a swap area on a drive. If swapon --show lists none, or lists zram, these"
+              + " commands do not fit your machine.");
+    }
+    return new Commands(
+        host.examined()
+            ? "The commands below are for root on this machine."
+            : "The commands below are for root on a machine that resembles the assumed one."
+                + " Faultline has not looked at your machine; add --this-machine to make it do so.",
+        warnings,
+        tryNow,
+        zram.map(change -> List.of(change.guarded(persist))).orElse(persist),
+        undo);
+  }
+
+  private static boolean changesCompression(Map<Knob, String> turned) {
+    return turned.containsKey(Knob.COMPRESSION) || turned.containsKey(Knob.SIZE);
+  }
+
+  private static List<Tunable> tunables(Map<Knob, String> turned, Experiment advised, Host host) {
+    List<Tunable> tunables = new ArrayList<>();
+    if (changesCompression(turned) && advised.zswap().isPresent()) {
+      String compressor = Knob.compressor(advised);
+      tunables.add(
+          Tunable.zswap(
+              "compressor",
+              turned.containsKey(Knob.COMPRESSION)
+                  ? compressor
+                  : host.zswapCompressor().orElse(compressor)));
+      tunables.add(Tunable.zswap("max_pool_percent", Knob.SIZE.in(advised)));
+      tunables.add(Tunable.zswap("enabled", "Y"));
+    } else if (changesCompression(turned)) { // some distributions turn zswap on by default
+      tunables.add(Tunable.zswap("enabled", "N"));
+    }
+    for (Knob knob : new TreeSet<>(turned.keySet())) {
+      String value = knob.in(advised);
+      switch (knob) {
+        case COMPRESSION, SIZE -> {}
+        case LRU ->
+            tunables.add(Tunable.sysfs("lru_gen", Host.LRU_GEN, value.equals("mglru") ? "y" : "n"));
+        case VMA_READAHEAD -> tunables.add(Tunable.sysfs(knob.word, Host.VMA_RA, value));
+        default -> tunables.add(Tunable.sysctl(knob.word, value));
+      }
+    }
+    return tunables;
+  }
+
+  private static List<String> writing(Map<String, List<String>> files) {
+    List<String> commands = new ArrayList<>();
+    commands.add(
+        files.keySet().stream()
+            .map(file -> file.substring(0, file.lastIndexOf('/')))
+            .distinct()
+            .collect(Collectors.joining(" ", "mkdir -p ", "")));
+    files.forEach(
+        (file, lines) -> {
+          String print = lines.size() == 1 ? "echo " : "printf '%s\\n' \\\n  ";
+          commands.add(
+              lines.stream()
+                  .map(line -> ShellWords.line(List.of(line)))
+                  .collect(Collectors.joining(" \\\n  ", print, " > " + file)));
+        });
+    return commands;
+  }
+
+  String introduction() {
+    return warnings.stream()
+        .map(warning -> "Warning: " + warning + "\n")
+        .collect(Collectors.joining("", audience + "\n", ""));
+  }
+
+  /** The three steps under their headings; these lines must not be wrapped. */
+  String steps() {
+    return step("Step 1: try it now. This lasts until the next reboot.", tryNow)
+        + step("Step 2: make it persistent. This takes effect at the next reboot.", persist)
+        + step(
+            "To undo both steps (if you have rebooted since step 2, reboot again afterwards):",
+            undo);
+  }
+
+  private static String step(String heading, List<String> commands) {
+    return "\n" + heading + "\n" + String.join("\n", commands).indent(2);
+  }
+}

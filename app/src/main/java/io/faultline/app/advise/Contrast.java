@@ -1,0 +1,97 @@
+package io.faultline.app.advise;
+
+import io.faultline.app.advise.Verdict.Cause;
+import io.faultline.app.advise.Verdict.Effect;
+import io.faultline.app.advise.Verdict.Shift;
+import io.faultline.app.laboratory.Statistics;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.ToDoubleFunction;
+
+/** Two settings, compared on the same seeds. The search has not used these seeds. */
+record Contrast(Trials trials, List<Experience> before, List<Experience> after) {
+
+  static Contrast of(Trials trials, Map<Knob, String> from, Map<Knob, String> to, int seeds)
+      throws InterruptedException {
+    List<List<Experience>> runs = trials.run(List.of(from, to), Descent.SEEDS, seeds);
+    return new Contrast(trials, runs.get(0), runs.get(1));
+  }
+
+  /** Times are comparable only if no process is killed. */
+  boolean isTimed() {
+    return killed(before).isEmpty() && killed(after).isEmpty();
+  }
+
+  /** Whether fewer processes are killed, or the gain is significant and exceeds the error. */
+  boolean confirms(ModelError error) {
+    Shift shift = shift(trials.costs(before), trials.costs(after));
+    return killed(after).size() < killed(before).size()
+        || (shift.high() < 0 && !error.covers(shift.change()));
+  }
+
+  /** The change of the geometric mean of the times that count. */
+  Optional<Shift> overall() {
+    return isTimed()
+        ? Optional.of(shift(trials.costs(before), trials.costs(after)))
+        : Optional.empty();
+  }
+
+  /** The change of each process, the largest gain first. */
+  List<Effect> effects() {
+    return isTimed()
+        ? before.get(0).nanos().keySet().stream()
+            .map(this::effect)
+            .sorted(Comparator.comparingDouble(Effect::change))
+            .toList()
+        : List.of();
+  }
+
+  private Effect effect(String name) {
+    ToDoubleFunction<Experience> log = run -> Math.log1p(run.nanos().getOrDefault(name, 0.0));
+    Shift shift =
+        shift(
+            before.stream().mapToDouble(log).toArray(), after.stream().mapToDouble(log).toArray());
+    return new Effect(
+        name,
+        Math.expm1(mean(before, log)),
+        Math.expm1(mean(after, log)),
+        shift.change(),
+        shift.low(),
+        shift.high());
+  }
+
+  private static Shift shift(double[] logsBefore, double[] logsAfter) {
+    Statistics.Difference change = Statistics.paired(logsBefore, logsAfter);
+    return new Shift(
+        Math.expm1(change.mean()),
+        Math.expm1(change.interval().low()),
+        Math.expm1(change.interval().high()));
+  }
+
+  /** The counters that change by more than a tenth. */
+  List<Cause> causes() {
+    List<Cause> causes = new ArrayList<>();
+    for (String name : isTimed() ? before.get(0).causes().keySet() : List.<String>of()) {
+      Cause cause = new Cause(name, counter(before, name), counter(after, name));
+      if (Math.abs(cause.advised() - cause.now()) > 1 + cause.now() / 10) {
+        causes.add(cause);
+      }
+    }
+    return causes;
+  }
+
+  static double counter(List<Experience> runs, String name) {
+    return mean(runs, run -> run.causes().getOrDefault(name, 0.0));
+  }
+
+  static List<String> killed(List<Experience> runs) {
+    return runs.stream().flatMap(run -> run.killed().stream()).distinct().toList();
+  }
+
+  private static double mean(List<Experience> runs, ToDoubleFunction<Experience> value) {
+    return runs.stream().mapToDouble(value).average().orElse(0);
+  }
+}

@@ -1,0 +1,142 @@
+package io.faultline.app.advise;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+import io.faultline.app.advise.Verdict.Alternative;
+import io.faultline.app.advise.Verdict.Change;
+import io.faultline.app.emulate.Emulator;
+import io.faultline.app.record.Setting;
+import io.faultline.config.ExperimentReader;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+
+/** What is recommended and what is said about it, on machines of 4 MiB. */
+class AdviserTest {
+
+  private static final ModelError ERROR = new ModelError(0.10, 0.25);
+  private static final List<Knob> KNOBS = List.of(Knob.COMPRESSION, Knob.SIZE);
+  private static final Map<Knob, String> ZRAM = Map.of(Knob.COMPRESSION, "zram with lz4");
+
+  static final String SMALL =
+      """
+      kernel = "6.12", machine.memory = 4MiB, push-out = false
+      devices.d.model = sata-ssd
+      swap.a { device = d, size = 8MiB }
+      processes.p.vmas.v.pages = 1200
+      processes.p.tasks.t { vma = v, passes = 2, think = 80us, burst = 16, pattern = random, write = true }
+      """;
+
+  private final Emulator emulator = new Emulator();
+
+  private Trials trials(String more) {
+    return new Trials(
+        ExperimentReader.text("small", SMALL + more), emulator, name -> true, Host.UNKNOWN);
+  }
+
+  private static Selection selection(Trials trials, ModelError error) {
+    return new Selection(trials, new Descent(trials, KNOBS), error);
+  }
+
+  @Test
+  void theRunnerUpIsTheBestOtherCompressorAtItsBestSize() throws InterruptedException {
+    Trials trials = trials("");
+    Verdict verdict = new Adviser(trials, KNOBS, ERROR, 2).verdict();
+    assertThat(verdict.runs()).isEqualTo(emulator.runsDone());
+    Alternative runnerUp = Objects.requireNonNull(verdict.runnerUp());
+    Map<Knob, String> named = new TreeMap<>();
+    for (Change change : runnerUp.set()) {
+      named.put(
+          change.name().equals(Knob.SIZE.word) ? Knob.SIZE : Knob.COMPRESSION, change.advised());
+    }
+    double cost = trials.costs(List.of(named), Descent.SEEDS)[0];
+
+    List<String> others = new ArrayList<>(trials.values(Knob.COMPRESSION, Map.of()));
+    assertThat(others.remove(verdict.set().get(0).advised())).isTrue();
+    assertThat(others).contains(named.get(Knob.COMPRESSION));
+    for (String other : others) {
+      for (String size : trials.values(Knob.SIZE, Map.of(Knob.COMPRESSION, other))) {
+        Map<Knob, String> setting = Map.of(Knob.COMPRESSION, other, Knob.SIZE, size);
+        assertThat(trials.costs(List.of(setting), Descent.SEEDS)[0])
+            .as("%s", setting)
+            .isGreaterThan(cost - Descent.WORTH);
+      }
+    }
+    assertThat(new VerdictText(verdict).render())
+        .containsPattern("Runner-up: .* % (more|less) time than the recommendation")
+        .contains(
+            "Assumed machine: Linux 6.12, 2 CPUs, 4 MiB of memory, 8 MiB of swap on sata-ssd",
+            "Assumed workload: p (4.69 MiB of anonymous memory, random writes).",
+            "within 10 % of a real kernel's",
+            "With twice the CPU costs");
+    // --verify hands the settings to the recorder on one line.
+    assertThat(
+            Setting.apply(
+                    ExperimentReader.text("small", SMALL), String.join(", ", runnerUp.settings()))
+                .read())
+        .isEqualTo(trials.experiment(named));
+  }
+
+  @Test
+  void aGainWithinTheModelErrorIsNotRecommended() throws InterruptedException {
+    Trials trials = trials("");
+    assertThat(selection(trials, ERROR).pruned(ZRAM).kept()).isEqualTo(ZRAM);
+    assertThat(selection(trials, new ModelError(0.99, 0.99)).from(ZRAM)).isEmpty();
+  }
+
+  @Test
+  void aPartThatAddsLittleIsDropped() throws InterruptedException {
+    Selection.Pruned pruned =
+        selection(trials(""), ERROR)
+            .pruned(Map.of(Knob.COMPRESSION, "zram with lz4", Knob.SWAPPINESS, "180"));
+    assertThat(pruned.kept()).isEqualTo(ZRAM);
+    assertThat(pruned.objections().get(0).part())
+        .containsExactly(new Change("vm.swappiness", "60", "180"));
+  }
+
+  @Test
+  void aGainThatVanishesOnASlowerCpuIsNotRecommended() throws InterruptedException {
+    Trials trials =
+        trials(
+            "devices.d.model = nvme-pcie4, devices.advised-zram { model = zram, decompress = 12us }");
+    Selection selection = selection(trials, ERROR);
+    assertThat(selection.change(Map.of(), ZRAM, CpuCostScale.AS_SET)).isLessThan(-0.1);
+    Selection.Pruned pruned = selection.pruned(ZRAM);
+    assertThat(pruned.kept()).isEmpty();
+    assertThat(pruned.objections().get(0).cpuCostFactor()).isEqualTo(2);
+  }
+
+  @Test
+  void doublingTheCpuCostsDoublesTheTimeOfAWorkloadThatOnlyComputes() throws InterruptedException {
+    Trials trials = trials("processes.p.tasks.t.think = 0us");
+    for (String kind : List.of("zram with zstd", "zswap with zstd")) {
+      List<Map<Knob, String>> setting = List.of(Map.of(Knob.COMPRESSION, kind, Knob.SIZE, "100"));
+      double usual = trials.costs(setting, 1)[0];
+      assertThat(Math.exp(trials.costs(setting, 1, CpuCostScale.DOUBLED)[0] - usual))
+          .as(kind)
+          .isCloseTo(2, within(0.1));
+      assertThat(Math.exp(trials.costs(setting, 1, CpuCostScale.HALVED)[0] - usual))
+          .isCloseTo(0.5, within(0.025));
+    }
+  }
+
+  @Test
+  void aProcessThatPaysForAnothersGainIsNamed() throws InterruptedException {
+    String neighbour =
+        """
+        machine.cpus = 1
+        processes.q.vmas.v.pages = 1
+        processes.q.tasks.t { vma = v, pattern = sequential, accesses = 1000, think = 40us }
+        """;
+    Trials trials =
+        new Trials(
+            ExperimentReader.text("small", SMALL + neighbour), emulator, "p"::equals, Host.UNKNOWN);
+    Verdict verdict = new Adviser(trials, List.of(Knob.COMPRESSION), ERROR, 4).verdict();
+    assertThat(verdict.slower()).containsExactly("q");
+    assertThat(new VerdictText(verdict).render()).contains("Slower with this change: q.");
+  }
+}

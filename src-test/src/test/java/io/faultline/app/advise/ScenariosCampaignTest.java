@@ -1,0 +1,60 @@
+package io.faultline.app.advise;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.faultline.app.emulate.Emulator;
+import io.faultline.app.record.TimedRecording;
+import io.faultline.app.record.TimedRun;
+import io.faultline.config.Experiment;
+import io.faultline.config.ExperimentReader;
+import io.faultline.config.Presets;
+import java.util.Arrays;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** The advice for each bundled scenario, against stored recordings of a real kernel. */
+@Tag("campaign")
+class ScenariosCampaignTest {
+
+  static List<String> scenarios() {
+    return Presets.QUESTIONS;
+  }
+
+  @ParameterizedTest
+  @MethodSource("scenarios")
+  void theKernelAgreesInVerdictAndInTheDirectionOfEachProcess(String scenario)
+      throws InterruptedException {
+    ExperimentReader reader = ExperimentReader.of(scenario);
+    Trials trials = new Trials(reader, new Emulator(), name -> true, Host.UNKNOWN);
+    Verdict verdict = new Adviser(trials, List.of(Knob.values()), ModelError.MEASURED, 8).verdict();
+    String advice = new VerdictText(verdict).render();
+    List<String> settings = Verification.subject(verdict).orElseThrow().settings();
+    for (String setting : settings) {
+      reader = reader.set(setting);
+    }
+    TimedRecording recording = TimedRecording.read(VerificationTest.SCENARIOS.resolve(scenario));
+    List<TimedRun> after = runsOf(recording, reader.read());
+    assertThat(after).as("recorded runs of %s%n%s", settings, advice).isNotEmpty();
+
+    Verification verified =
+        Verification.of(verdict, runsOf(recording, trials.stated), after, name -> true);
+    assertThat(verified.processes()).hasSameSizeAs(trials.stated.processes());
+    assertThat(verified.agrees()).as("%s%n%s", advice, verified.text()).isTrue();
+  }
+
+  private static List<TimedRun> runsOf(TimedRecording recording, Experiment wanted) {
+    return recording.runs().stream()
+        .filter(run -> signature(recording.experiment(run)).equals(signature(wanted)))
+        .toList();
+  }
+
+  /** What has to match; a recording may give its zram device another name. */
+  private static List<Object> signature(Experiment experiment) {
+    return List.of(
+        Arrays.stream(Knob.values()).map(knob -> knob.in(experiment)).toList(),
+        Assumptions.of(experiment).workload(),
+        experiment.processes().stream().map(process -> process.group()).toList());
+  }
+}
