@@ -44,6 +44,9 @@ final class Adviser {
     Sensitivity cpuCosts = timed ? sensitivity(Map.of(), best) : null;
     Optional<Map<Knob, String>> second = best.isEmpty() ? Optional.empty() : descent.runnerUp(best);
     Alternative runnerUp = second.isEmpty() ? null : alternative(best, second.get());
+    Optional<Map<Knob, String>> other = descent.otherKind(best);
+    Alternative otherKind =
+        other.isEmpty() || other.equals(second) ? null : alternative(best, other.get());
     Map<Knob, String> candidate = fastest.isEmpty() ? descent.bestChange() : fastest;
     Alternative rejected =
         candidate.equals(best) || second.equals(Optional.of(candidate))
@@ -71,6 +74,7 @@ final class Adviser {
         cpuCosts,
         effects.stream().filter(effect -> effect.low() > 0).map(Effect::name).toList(),
         runnerUp,
+        otherKind,
         rejected,
         commands);
   }

@@ -113,6 +113,17 @@ final class Descent {
     return others.isEmpty() ? Optional.empty() : Optional.of(cheapestOfLeaders(others));
   }
 
+  /** The best zswap for a setting that chooses zram, and the other way round. */
+  Optional<Map<Knob, String>> otherKind(Map<Knob, String> setting) throws InterruptedException {
+    if (!setting.containsKey(Knob.COMPRESSION) || isOf(Knob.NONE, setting)) {
+      return Optional.empty();
+    }
+    String kind = isOf("zram", setting) ? "zswap" : "zram";
+    List<Map<Knob, String>> others =
+        compressors(setting).stream().filter(other -> isOf(kind, other)).toList();
+    return others.isEmpty() ? Optional.empty() : Optional.of(cheapestOfLeaders(others));
+  }
+
   /** The fastest setting that changes anything, even if it is slower than changing nothing. */
   Map<Knob, String> bestChange() throws InterruptedException {
     List<Map<Knob, String>> changes =

@@ -15,6 +15,8 @@ import org.jspecify.annotations.Nullable;
  * @param overall the change of the geometric mean of the times that count
  * @param slower the processes that take significantly longer
  * @param runnerUp the best alternative, compared with the recommendation
+ * @param otherKind the best zswap if zram is recommended, and the other way round; null if that is
+ *     the runner-up
  * @param rejected the fastest candidate if it is not recommended, compared with the recommendation
  *     or, without one, with the current settings
  */
@@ -37,6 +39,7 @@ record Verdict(
     @Nullable Sensitivity cpuCosts,
     List<String> slower,
     @Nullable Alternative runnerUp,
+    @Nullable Alternative otherKind,
     @Nullable Alternative rejected,
     @Nullable Commands commands) {
 

@@ -91,6 +91,14 @@ record VerdictText(Verdict verdict) {
     if (runnerUp != null) {
       said.add("Runner-up: " + settings(runnerUp.set(), false) + "." + comparison(runnerUp));
     }
+    Alternative otherKind = verdict.otherKind();
+    if (otherKind != null) {
+      said.add(
+          "Best with the other kind of compressed swap: "
+              + settings(otherKind.set(), false)
+              + "."
+              + comparison(otherKind));
+    }
     Alternative rejected = verdict.rejected();
     if (rejected != null && (verdict.killedNow().isEmpty() || rejected.killed().isEmpty())) {
       said.add(

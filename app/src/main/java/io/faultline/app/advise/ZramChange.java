@@ -32,8 +32,10 @@ record ZramChange(Optional<Device> wanted, List<String> existing, Host host) {
       }""";
 
   private static final String SWAPOFF_WARNING =
-      "# Warning: swapoff moves every page of the zram device back into memory. This can stall the\n"
-          + "# machine, so it is done only if the pages fit into half of the available memory.\n";
+      """
+      # Warning: swapoff moves every page of the zram device back into memory. This can stall the
+      # machine, so it is done only if the pages fit into half of the available memory.
+      """;
 
   private static final String ADDED = Tunable.SAVED + "/zram-added";
   private static final String REMOVED = Tunable.SAVED + "/zram-removed";

@@ -47,6 +47,7 @@ class VerificationTest {
             null,
             List.of(),
             null,
+            null,
             recommended ? null : rejected,
             null);
     Map<String, List<TimedRun>> runs = TimedRecording.read(SCENARIOS.resolve(scenario)).bySetting();
