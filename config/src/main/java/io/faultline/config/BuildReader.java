@@ -18,7 +18,7 @@ final class BuildReader {
     Section section = stated.over(Schema.template("build"));
     double hotShare = section.real("hot-share", 0, true, 1);
     if (hotShare == 1) {
-      throw section.error("hot-share", "is a number above 0 and below 1, not 1");
+      throw section.error("hot-share", "must be a number above 0 and below 1, not 1");
     }
     BuildSpec build =
         new BuildSpec(
@@ -47,7 +47,7 @@ final class BuildReader {
     if (accesses > MOST_ACCESSES_IN_A_BURST) {
       throw section.error(
           "revisits",
-          "and run are at most "
+          "and run must give at most "
               + MOST_ACCESSES_IN_A_BURST
               + " accesses in one of the "
               + build.bursts()

@@ -78,9 +78,9 @@ final class ExperimentAssembly {
       if (init == Init.NONE && object.populate()) {
         throw root.error(
             "init",
-            "is serial or parallel where something is populated, as objects."
+            "must be serial or parallel because objects."
                 + object.name()
-                + " is; with none memory is empty");
+                + " is populated; init = none leaves memory empty");
       }
     }
     for (ProcessSpec process : processes) {
@@ -88,11 +88,11 @@ final class ExperimentAssembly {
         if (init == Init.NONE && vma.populate()) {
           throw root.error(
               "init",
-              "is serial or parallel where something is populated, as processes."
+              "must be serial or parallel because processes."
                   + process.name()
                   + ".vmas."
                   + vma.name()
-                  + " is; with none memory is empty");
+                  + " is populated; init = none leaves memory empty");
         }
       }
     }
@@ -111,7 +111,7 @@ final class ExperimentAssembly {
   }
 
   private String release() {
-    return root.text("kernel", "a kernel generation in quotes");
+    return root.text("kernel", "a kernel version in quotes");
   }
 
   private Kernel kernel() {
@@ -119,7 +119,8 @@ final class ExperimentAssembly {
         .orElseThrow(
             () ->
                 root.error(
-                    "kernel", "is one of " + Kernel.releases() + ", not " + root.shown("kernel")));
+                    "kernel",
+                    "must be one of " + Kernel.releases() + ", not " + root.shown("kernel")));
   }
 
   private static MachineSpec machine(Section section, Kernel kernel, String release) {
@@ -127,13 +128,13 @@ final class ExperimentAssembly {
     // by the release itself: 5.10 and 5.15 are taken for 6.1
     if (lru == Lru.MULTI_GENERATION && Kernel.position(release) < Kernel.position(6, 1)) {
       throw section.error(
-          "lru", "is classic with kernel " + release + "; there is mglru since 6.1");
+          "lru", "must be classic with kernel " + release + "; mglru needs 6.1 or later");
     }
     int swappiness = section.count("swappiness", 0, 200);
     if (swappiness > KernelRule.LARGEST_SWAPPINESS.in(kernel)) {
       throw section.error(
           "swappiness",
-          "is at most "
+          "must be at most "
               + KernelRule.LARGEST_SWAPPINESS.in(kernel)
               + " with kernel "
               + kernel
@@ -204,7 +205,7 @@ final class ExperimentAssembly {
     if (pages > machine.memoryPages()) {
       throw section.error(
           "memory-max",
-          "is at most machine.memory, "
+          "must be at most machine.memory, "
               + Quantity.ofPages(machine.memoryPages())
               + ", not "
               + section.shown("memory-max"));
@@ -262,7 +263,7 @@ final class ExperimentAssembly {
         areas.remove(areas.size() - 1);
       }
       if (areas.size() > MOST_AREAS) {
-        throw area.error("is one swap area too many: there are at most " + MOST_AREAS);
+        throw area.error("is one swap area too many; the maximum is " + MOST_AREAS);
       }
     }
 
@@ -297,7 +298,12 @@ final class ExperimentAssembly {
               for (SwapoffSpec other : swapoffs) {
                 if (other.area().equals(swapoff.area())) {
                   throw stated.error(
-                      "area", "is switched off by " + other.name() + " already: " + other.area());
+                      "area",
+                      "names "
+                          + other.area()
+                          + ", which swapoff "
+                          + other.name()
+                          + " already disables");
                 }
               }
               swapoffs.add(swapoff);
@@ -323,8 +329,7 @@ final class ExperimentAssembly {
     if (order == SwapoffSpec.Order.SLOTS && variant != SwapoffSpec.Variant.KERNEL) {
       throw section.error(
           "variant",
-          "changes the walk over page tables, but the order is slots; variant is kernel, or order"
-              + " = page-tables");
+          "applies only to the page table walk, but the order is slots; set variant = kernel or order = page-tables");
     }
     if (order == SwapoffSpec.Order.PAGE_TABLES && variant == SwapoffSpec.Variant.KERNEL) {
       variant = KernelRule.SWAPOFF_VARIANT.in(kernel);
@@ -333,7 +338,7 @@ final class ExperimentAssembly {
         name,
         section.reference("area", "swap area", areas),
         section.has("after")
-            ? Optional.of(section.reference("after", "swapoff before it", before))
+            ? Optional.of(section.reference("after", "preceding swapoff", before))
             : Optional.empty(),
         section.nanos("start", 0),
         variant,
@@ -346,13 +351,13 @@ final class ExperimentAssembly {
     }
     Section section = root.section("hibernation").over(Schema.template("hibernation"));
     if (root.flag("push-out")) {
-      throw section.error("takes the place of the push-out; state push-out = false with it");
+      throw section.error("needs push-out = false, because it does the swapping out itself");
     }
     long image = section.pages("image", 1, MOST_PAGES);
     if (image > machine.memoryPages()) {
       throw section.error(
           "image",
-          "is at most machine.memory, "
+          "must be at most machine.memory, "
               + Quantity.ofPages(machine.memoryPages())
               + ", not "
               + section.shown("image"));
@@ -360,7 +365,8 @@ final class ExperimentAssembly {
     int cpus = section.count("cpus", 1, 1024);
     if (cpus > machine.cpus()) {
       throw section.error(
-          "cpus", "is at most machine.cpus, " + machine.cpus() + ", not " + section.shown("cpus"));
+          "cpus",
+          "must be at most machine.cpus, " + machine.cpus() + ", not " + section.shown("cpus"));
     }
     return Optional.of(new HibernationSpec(image, cpus));
   }
@@ -373,7 +379,7 @@ final class ExperimentAssembly {
     } catch (IllegalArgumentException e) {
       throw root.error(
           "interleaving",
-          "is fifo, shuffled, \"shuffled:SEED\", parallel or \"parallel:N\", not "
+          "must be fifo, shuffled, \"shuffled:SEED\", parallel or \"parallel:N\", not "
               + root.shown("interleaving"));
     }
   }
@@ -400,7 +406,7 @@ final class ExperimentAssembly {
     double drift = section.real("drift", 0, false, largest);
     long period = section.nanos("period", 0);
     if (drift > 0 && period == 0) {
-      throw section.error("period", "is above 0us where there is drift");
+      throw section.error("period", "must be above 0us when drift is set");
     }
     return none ? JitterSpec.NONE : new JitterSpec(distribution, share, drift, period);
   }

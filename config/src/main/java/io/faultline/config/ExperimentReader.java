@@ -135,10 +135,10 @@ public final class ExperimentReader {
     try {
       path = Path.of(typed);
     } catch (InvalidPathException e) {
-      throw new ConfigError("no preset and no file is called " + typed, e);
+      throw new ConfigError("there is no preset or file named " + typed, e);
     }
     if (typed.isBlank()) {
-      throw new ConfigError("an empty text is no preset and no file");
+      throw new ConfigError("the name of the preset or file is empty");
     }
     return path;
   }
@@ -308,23 +308,24 @@ public final class ExperimentReader {
     String key = equals < 0 ? "" : assignment.substring(0, equals).strip();
     String value = assignment.substring(equals + 1).strip();
     if (key.isEmpty() || value.isEmpty()) {
-      throw new ConfigError(source + ": a setting is a.b=value");
+      throw new ConfigError(source + ": a setting must have the form a.b=value");
     }
     List<String> path;
     try {
       path = ConfigUtil.splitPath(key);
     } catch (ConfigException e) {
       throw new ConfigError(
-          source + ": " + key + " is no key; keys are words with dots between", e);
+          source + ": " + key + " is not a valid key; a key consists of words separated by dots",
+          e);
     }
     Config config;
     try {
       config = ConfigFactory.parseString(key + "=" + value, options(source)).resolve(resolution());
     } catch (ConfigException.UnresolvedSubstitution e) {
-      throw new ConfigError(source + ": nothing to put in for " + unresolved(e), e);
+      throw new ConfigError(source + ": undefined substitution " + unresolved(e), e);
     } catch (ConfigException.Parse e) {
       if (value.matches("[0-9]+,[0-9]+ ?[A-Za-z]*")) {
-        throw new ConfigError(source + ": a number has no comma: write 4.5, or 1000", e);
+        throw new ConfigError(source + ": a number must not contain a comma; write 4.5 or 1000", e);
       }
       // parallel:2 is no bare text in HOCON; on a command line the quotes would be a nuisance
       if (!value.matches("[\\w.:+-]+")) {
@@ -380,7 +381,7 @@ public final class ExperimentReader {
               + (reason(e).contains("not found") ? "there is no such file" : reason(e)),
           e);
     } catch (ConfigException.UnresolvedSubstitution e) {
-      throw new ConfigError(placeOf(e, source) + ": nothing to put in for " + unresolved(e), e);
+      throw new ConfigError(placeOf(e, source) + ": undefined substitution " + unresolved(e), e);
     } catch (ConfigException e) {
       throw new ConfigError(placeOf(e, source) + ": not HOCON: " + reason(e), e);
     } catch (StackOverflowError e) {
@@ -411,7 +412,7 @@ public final class ExperimentReader {
             .replaceFirst("(?s) \\(if you .*", "")
             .replaceFirst(
                 "expecting a close parentheses '\\)' here, not: end of file",
-                "the file ends within a { that is never closed")
+                "the file ends inside a { that is never closed")
             .replaceAll("\\s+", " ")
             .replaceAll("\\p{Cntrl}+", "?");
     return plain.length() <= 200 ? plain : plain.substring(0, 197) + "...";

@@ -40,7 +40,9 @@ public record FileSpec(String name, String device, int pages, int readAheadPages
       String device = file.reference("device", "device other than zram", drives);
       long pages = file.pages("size", 1, VmaSpec.MOST_PAGES);
       if (used.merge(device, pages, Long::sum) > Integer.MAX_VALUE) {
-        throw file.error("size", "is too large: all that lies on one device is less than 8TiB");
+        throw file.error(
+            "size",
+            "is too large: the files and swap areas on one device must total less than 8TiB");
       }
       boolean rotational =
           devices.stream().anyMatch(each -> each.name().equals(device) && each.rotational());

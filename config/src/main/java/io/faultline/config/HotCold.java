@@ -16,11 +16,11 @@ record HotCold(double hotShare, double hotAccesses) implements PatternSpec {
 
   static HotCold read(Section task, int pages) {
     if (pages < 2) {
-      throw task.error("pattern", "hot-cold needs at least 2 pages, the region has " + pages);
+      throw task.error("pattern", "hot-cold needs at least 2 pages, but the region has " + pages);
     }
     double share = task.real("hot-share", 0, true, 1);
     if (share == 1) {
-      throw task.error("hot-share", "is a number above 0 and below 1, not 1");
+      throw task.error("hot-share", "must be a number above 0 and below 1, not 1");
     }
     return new HotCold(share, task.real("hot-accesses", 0, false, 1));
   }

@@ -56,7 +56,7 @@ final class InputLimits {
           source
               + ": has more than "
               + MOST_DOTTED
-              + " keys of the form a.b = ...; write a { b = ... }, or copies = N for equal processes");
+              + " keys of the form a.b = ...; write a { b = ... }, or copies = N for identical processes");
     }
   }
 
@@ -68,7 +68,7 @@ final class InputLimits {
   static Config checked(String source, Config parsed) {
     if (!parsed.isResolved() && new InputLimits(parsed.root()).size(parsed.root()) > MOST_VALUES) {
       throw new ConfigError(
-          source + ": its substitutions ${...} make more than " + MOST_VALUES + " values");
+          source + ": its substitutions ${...} expand to more than " + MOST_VALUES + " values");
     }
     return parsed;
   }

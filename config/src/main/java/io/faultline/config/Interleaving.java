@@ -47,7 +47,7 @@ public sealed interface Interleaving {
   record Parallel(int carriers) implements Interleaving {
     public Parallel {
       if (carriers < 1) {
-        throw new IllegalArgumentException("parallel needs at least one carrier, got " + carriers);
+        throw new IllegalArgumentException("parallel needs at least one thread, not " + carriers);
       }
     }
 
@@ -87,7 +87,8 @@ public sealed interface Interleaving {
           yield new Shuffled(Long.parseLong(text.substring("shuffled:".length())));
         }
         throw new IllegalArgumentException(
-            "interleaving is fifo, shuffled, shuffled:SEED, parallel or parallel:N, not " + text);
+            "interleaving must be fifo, shuffled, shuffled:SEED, parallel or parallel:N, not "
+                + text);
       }
     };
   }

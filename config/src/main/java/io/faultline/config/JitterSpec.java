@@ -55,7 +55,7 @@ public record JitterSpec(Distribution distribution, double share, double drift, 
     checkSpread("drift", distribution, drift);
     if (periodNanos < 0 || (periodNanos == 0 && drift > 0)) {
       throw new IllegalArgumentException(
-          "period is at least 0, and above 0 where there is drift, not " + periodNanos);
+          "period must be at least 0, and above 0 when drift is set, not " + periodNanos);
     }
   }
 
@@ -65,7 +65,7 @@ public record JitterSpec(Distribution distribution, double share, double drift, 
           key
               + " of "
               + distribution.word()
-              + " is 0 to "
+              + " must be 0 to "
               + distribution.largestShare()
               + ", not "
               + spread);

@@ -39,7 +39,8 @@ enum PatternKind {
       for (String key : other.keys) {
         if (other != chosen && task.has(key)) {
           throw task.error(
-              key, "belongs to pattern = " + other.word + ", but the pattern is " + chosen.word);
+              key,
+              "applies only to pattern = " + other.word + ", but the pattern is " + chosen.word);
         }
       }
     }

@@ -92,7 +92,7 @@ public final class Presets {
       String nearest =
           NearestName.similar(name, NAMES).map(near -> "; did you mean " + near + "?").orElse("");
       throw new ConfigError(
-          "no preset and no file is called "
+          "there is no preset or file named "
               + name
               + nearest
               + "\nthe presets are "

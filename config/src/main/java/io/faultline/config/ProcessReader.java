@@ -12,7 +12,7 @@ import java.util.TreeMap;
 final class ProcessReader {
 
   private static final String SOMETHING_TO_STORE =
-      "a process has at least one task or a VMA with populate = true";
+      "a process needs at least one task or a VMA with populate = true";
   private static final int MOST_COPIES = 1024;
 
   private final Section root;
@@ -59,7 +59,7 @@ final class ProcessReader {
           }
         });
     if (processes.isEmpty() && builds.isEmpty()) {
-      throw root.error("processes", "is empty; an experiment has at least one process or build");
+      throw root.error("processes", "is empty; an experiment needs at least one process or build");
     }
     taskReader.checkWaits(processes.values());
     return List.copyOf(processes.values());
@@ -78,7 +78,7 @@ final class ProcessReader {
     for (int copy = 0; copy < copies; copy++) {
       String called = name + "-" + (copy + 1);
       if (sections.containsKey(called) || processes.containsKey(called)) {
-        throw section.error("copies", "makes a process " + called + ", which there is already");
+        throw section.error("copies", "creates a process " + called + ", which already exists");
       }
       processes.put(called, process(called, section, copy));
     }
@@ -88,15 +88,12 @@ final class ProcessReader {
   private ProcessSpec fork(String name, Section section, List<ProcessSpec> parents) {
     for (String inherited : List.of("group", "vmas")) {
       if (section.has(inherited)) {
-        throw section.error(
-            inherited, "comes from the process that this is a fork of; leave it out");
+        throw section.error(inherited, "is inherited from the parent of this fork; remove it");
       }
     }
     String parentName =
         section.reference(
-            "fork-of",
-            "process that is no fork itself",
-            parents.stream().map(ProcessSpec::name).toList());
+            "fork-of", "parent process", parents.stream().map(ProcessSpec::name).toList());
     ProcessSpec parent =
         parents.stream().filter(p -> p.name().equals(parentName)).findFirst().orElseThrow();
     int processes = forks.merge(parentName, 1, Integer::sum) + 1;
@@ -104,11 +101,11 @@ final class ProcessReader {
       if ((long) vma.pages() * processes > VmaSpec.MOST_PAGES) {
         throw section.error(
             "fork-of",
-            "makes "
+            "gives "
                 + processes
                 + " processes with a VMA of "
                 + vma.pages()
-                + " pages; all of them together have at most "
+                + " pages; the maximum for all of them together is "
                 + VmaSpec.MOST_PAGES);
       }
     }
@@ -130,7 +127,8 @@ final class ProcessReader {
   private static boolean exits(Section section, List<TaskSpec> tasks) {
     boolean exits = section.has("exits") && section.flag("exits");
     if (exits && tasks.stream().anyMatch(TaskSpec::background)) {
-      throw section.error("exits", "is false where a task is a background task, which never ends");
+      throw section.error(
+          "exits", "must be false for a process with a background task, which never finishes");
     }
     return exits;
   }
@@ -144,7 +142,8 @@ final class ProcessReader {
       return TraceReader.process(name, section, group);
     }
     if (section.has("start")) {
-      throw section.error("start", "is a key of each task here: tasks.NAME.start");
+      throw section.error(
+          "start", "applies only to a process with a trace; set tasks.NAME.start instead");
     }
     List<VmaSpec> vmas = new ArrayList<>();
     vmas(section)
@@ -164,7 +163,7 @@ final class ProcessReader {
     }
     List<TaskSpec> tasks = tasks(name, section, vmas, copy);
     if (vmas.isEmpty() && tasks.isEmpty()) {
-      throw section.error("vmas", "is empty; a process has at least one VMA");
+      throw section.error("vmas", "is empty; a process needs at least one VMA");
     }
     if (tasks.isEmpty() && !populated) {
       throw section.error("tasks", "is empty; " + SOMETHING_TO_STORE);

@@ -101,9 +101,9 @@ final class ReadaheadChoice {
     }
     throw section.error(
         ALGORITHM,
-        "is "
+        "must be "
             + String.join(", ", names)
-            + " or the name of a class with its package, not "
+            + " or a fully qualified class name, not "
             + section.shown(ALGORITHM)
             + Section.meant(text, names));
   }
@@ -132,7 +132,7 @@ final class ReadaheadChoice {
     }
     throw section.error(
         key,
-        "is "
+        "must be "
             + Section.listed(allowed.stream().map(word).toList())
             + " with algorithm "
             + algorithm

@@ -110,11 +110,11 @@ final class RepeatedBlocks {
             source
                 + ": "
                 + ConfigUtil.joinPath(path)
-                + " is described in line "
+                + " is defined on line "
                 + first
-                + " and again in line "
+                + " and again on line "
                 + line
-                + ", and both are taken together as one; if two are meant, give each its own name");
+                + ", so the two are merged; if you meant two, give each its own name");
       }
     }
     open.push(new Open(path, false));

@@ -77,7 +77,9 @@ final class Schema {
                 "; the nearest known key is "
                     + prefix
                     + near
-                    + (known.size() == 1 ? "" : "\nthe keys there are " + String.join(", ", known)))
+                    + (known.size() == 1
+                        ? ""
+                        : "\nthe valid keys here are " + String.join(", ", known)))
         .orElse("");
   }
 

@@ -136,7 +136,8 @@ final class Section {
     ConfigObject object = words.get(text);
     if (object == null) {
       throw error(
-          key, "is " + what + ", not " + shown(key) + meant(text, List.copyOf(words.keySet())));
+          key,
+          "must be " + what + ", not " + shown(key) + meant(text, List.copyOf(words.keySet())));
     }
     return opened(object, key);
   }
@@ -155,7 +156,7 @@ final class Section {
                 + parent.path
                 + " has the name \""
                 + printable(name)
-                + "\"; a name is a letter and then letters, digits, _ or -, at most 64 in all");
+                + "\"; a name must be a letter followed by letters, digits, _ or -, with at most 64 characters");
       }
       sections.put(name, parent.asSection(name, entry.getValue()));
     }
@@ -164,14 +165,14 @@ final class Section {
 
   /** The objects of a list, at least one. */
   List<Section> list(String key) {
-    String what = "a list [ { ... }, { ... } ] of at least one";
+    String what = "a non-empty list [ { ... }, { ... } ]";
     if (!(value(key, what) instanceof ConfigList list) || list.isEmpty()) {
-      throw error(key, "is " + what + ", not " + shown(key));
+      throw error(key, "must be " + what + ", not " + shown(key));
     }
     List<Section> sections = new ArrayList<>();
     for (ConfigValue each : list) {
       if (!(each instanceof ConfigObject child)) {
-        throw error(key, "is " + what + ", each in braces");
+        throw error(key, "must be " + what + ", with each element in braces");
       }
       String at = pathOf(key) + "[" + (sections.size() + 1) + "]";
       sections.add(
@@ -213,7 +214,7 @@ final class Section {
               .min(BigInteger.valueOf(max));
       throw error(
           key,
-          "is a whole number of pages of 4KiB, not "
+          "must be a whole number of 4KiB pages, not "
               + shown(key)
               + "; the nearest is "
               + Quantity.ofPages(nearest.longValue()));
@@ -240,7 +241,7 @@ final class Section {
     BigDecimal number = Quantity.real(scalar(key, what));
     double value = number == null ? Double.NaN : number.doubleValue();
     if (!(value >= min && value <= max) || (above && value == min)) {
-      throw error(key, "is " + what + ", not " + shown(key));
+      throw error(key, "must be " + what + ", not " + shown(key));
     }
     return value;
   }
@@ -249,7 +250,7 @@ final class Section {
     return switch (scalar(key, "true or false")) {
       case "true", "yes", "on" -> true;
       case "false", "no", "off" -> false;
-      default -> throw error(key, "is true or false, not " + shown(key));
+      default -> throw error(key, "must be true or false, not " + shown(key));
     };
   }
 
@@ -266,7 +267,7 @@ final class Section {
         return value;
       }
     }
-    throw error(key, "is " + listed(words) + ", not " + shown(key) + meant(text, words));
+    throw error(key, "must be " + listed(words) + ", not " + shown(key) + meant(text, words));
   }
 
   /** The name of one of the things that there are. */
@@ -277,8 +278,8 @@ final class Section {
     }
     String there =
         names.isEmpty()
-            ? "there is none"
-            : "there is " + String.join(", ", names) + meant(text, names);
+            ? "none is defined"
+            : "the choices are " + String.join(", ", names) + meant(text, names);
     throw error(key, "names the " + what + " " + printable(text) + ", but " + there);
   }
 
@@ -306,7 +307,7 @@ final class Section {
       case NULL -> "null";
       case STRING, NUMBER, BOOLEAN -> {
         String text = printable(written(value));
-        yield text.isEmpty() ? "an empty text" : text;
+        yield text.isEmpty() ? "an empty string" : text;
       }
     };
   }
@@ -328,7 +329,7 @@ final class Section {
     if (number == null
         || number.compareTo(BigInteger.valueOf(min)) < 0
         || number.compareTo(BigInteger.valueOf(max)) > 0) {
-      throw error(key, "is " + what + ", not " + shown(key));
+      throw error(key, "must be " + what + ", not " + shown(key));
     }
     return number.longValueExact();
   }
@@ -337,7 +338,7 @@ final class Section {
     ConfigValue value = value(key, what);
     return switch (value.valueType()) {
       case STRING, NUMBER, BOOLEAN -> written(value);
-      default -> throw error(key, "is " + what + ", not " + shown(key));
+      default -> throw error(key, "must be " + what + ", not " + shown(key));
     };
   }
 
@@ -349,7 +350,7 @@ final class Section {
           place(value == null ? object : value)
               + ": "
               + pathOf(key)
-              + " is missing; it is "
+              + " is missing; it must be "
               + what
               + (value == null ? misspelt(key) : ""));
     }
@@ -360,7 +361,7 @@ final class Section {
     if (value instanceof ConfigObject child) {
       return opened(child, key);
     }
-    throw error(key, "is an object { ... }, not " + shown(key));
+    throw error(key, "must be an object { ... }, not " + shown(key));
   }
 
   private Section opened(ConfigObject child, String key) {
@@ -381,7 +382,7 @@ final class Section {
     return inOrder().keySet().stream()
         .filter(key -> !asked.contains(key) && NearestName.unlikeness(missing, key) == 1)
         .findFirst()
-        .map(near -> "; is it " + near + "?")
+        .map(near -> "; is " + near + " a misspelling of it?")
         .orElse("");
   }
 

@@ -92,7 +92,7 @@ final class StrictIncluder
 
   private static ConfigError refused(String what) {
     return new ConfigError(
-        "include of " + what + ": an experiment includes files and resources of the jar alone");
+        "cannot include " + what + ": an experiment can include only files and bundled resources");
   }
 
   private record Required(ConfigIncludeContext context, Consumer<Path> files, @Nullable Path from)

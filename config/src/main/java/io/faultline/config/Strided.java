@@ -17,7 +17,7 @@ record Strided(int stride) implements PatternSpec {
     if (pages % stride != 0) {
       throw task.error(
           "stride",
-          "divides the " + pages + " pages of the task's region, " + stride + " does not");
+          "must divide the " + pages + " pages of the task's region, but " + stride + " does not");
     }
     return new Strided(stride);
   }

@@ -27,7 +27,7 @@ public final class SweepPresets {
   public static String text(String name) {
     if (!NAMES.contains(name)) {
       throw new ConfigError(
-          "no sweep is called " + name + "\nthe sweeps are " + String.join(", ", NAMES));
+          "there is no sweep named " + name + "\nthe sweeps are " + String.join(", ", NAMES));
     }
     return Presets.resource("sweeps/" + name + ".conf");
   }

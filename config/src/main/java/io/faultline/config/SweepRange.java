@@ -42,7 +42,7 @@ final class SweepRange {
     strange.removeAll(KEYS);
     if (!strange.isEmpty() || range.containsKey(STEP) == range.containsKey(FACTOR)) {
       throw new ConfigError(
-          place + " is a range { from, to, step } or { from, to, factor }" + unknown(strange));
+          place + " must be a range { from, to, step } or { from, to, factor }" + unknown(strange));
     }
     Matcher from = quantity(place, FROM, range);
     Matcher to = quantity(place, TO, range);
@@ -54,19 +54,20 @@ final class SweepRange {
     BigDecimal growth = number(by);
     if (!unit.equals(group(to, 2)) || !group(by, 2).equals(logarithmic ? "" : unit)) {
       throw new ConfigError(
-          place + ": both ends of a range have the same unit, a step too and a factor none");
+          place + ": from, to and step must have the same unit, and factor must have none");
     }
     if (value.compareTo(end) > 0
         || (logarithmic
             ? value.signum() <= 0 || growth.compareTo(BigDecimal.ONE) <= 0
             : growth.signum() <= 0)) {
       throw new ConfigError(
-          place + ": a range ascends, by a step above 0 or, from above 0, by a factor above 1");
+          place
+              + ": a range must ascend; step must be above 0, or factor above 1 with from above 0");
     }
     List<String> values = new ArrayList<>();
     while (value.compareTo(end) <= 0) {
       if (values.size() == most) {
-        throw new ConfigError(place + ": a range has at most " + most + " values");
+        throw new ConfigError(place + ": a range can have at most " + most + " values");
       }
       String plain = value.signum() == 0 ? "0" : value.stripTrailingZeros().toPlainString();
       values.add(plain + unit);
@@ -76,7 +77,7 @@ final class SweepRange {
   }
 
   private static String unknown(Set<String> strange) {
-    return strange.isEmpty() ? "" : "; it has no " + String.join(", ", strange);
+    return strange.isEmpty() ? "" : "; unknown keys: " + String.join(", ", strange);
   }
 
   private static Matcher quantity(String place, String key, ConfigObject range) {
@@ -85,7 +86,7 @@ final class SweepRange {
     Matcher matcher = QUANTITY.matcher(text.strip());
     if (!matcher.matches()) {
       throw new ConfigError(
-          place + "." + key + " is a number, with a unit if the key has one, not " + text);
+          place + "." + key + " must be a number, with a unit if the key has one, not " + text);
     }
     return matcher;
   }

@@ -56,12 +56,12 @@ public final class SweepReader {
     Path file = ExperimentReader.pathOf(presetOrFile);
     if (!presetOrFile.contains("/") && !presetOrFile.contains(".") && !file.toFile().exists()) {
       throw new ConfigError(
-          "no preset and no file is called "
+          "there is no preset or file named "
               + presetOrFile
               + NearestName.similar(presetOrFile, SweepPresets.names())
                   .map(near -> "; did you mean " + near + "?")
                   .orElse("")
-              + "\nthe sweeps that come with the program are "
+              + "\nthe bundled sweeps are "
               + String.join(", ", SweepPresets.names()));
     }
     Path parent = file.getParent();
@@ -85,9 +85,9 @@ public final class SweepReader {
     if (points > SweepSpec.MOST_POINTS) {
       throw new ConfigError(
           source
-              + ": the product of axes, seeds and interleavings is too large; at most "
+              + ": the product of axes, seeds and interleavings is too large; a sweep can have at most "
               + SweepSpec.MOST_POINTS
-              + " points are run");
+              + " runs");
     }
     SweepSpec spec = new SweepSpec(name, base, axes, seeds, interleavings, metrics());
     checkKeys(base, axes);
@@ -113,14 +113,14 @@ public final class SweepReader {
     if (value instanceof ConfigObject object) {
       collect(key, List.of(), object, many, found);
     } else if (value != null) {
-      throw top.error(key, "is an object { ... }, not " + top.shown(key));
+      throw top.error(key, "must be an object { ... }, not " + top.shown(key));
     }
     Set<String> seen = new LinkedHashSet<>();
     for (SweepAxis axis : found) {
       String first = ConfigUtil.splitPath(axis.key()).get(0);
       if (many && (first.equals("seed") || first.equals("interleaving"))) {
         throw new ConfigError(
-            source + ": " + key + " has " + axis.key() + "; that is what " + first + "s is for");
+            source + ": " + key + " has " + axis.key() + "; use the key " + first + "s instead");
       }
       if (!seen.add(SysctlNames.key(axis.key()))) {
         throw new ConfigError(source + ": " + key + " has " + axis.key() + " twice");
@@ -157,11 +157,17 @@ public final class SweepReader {
           source
               + ": "
               + shown
-              + " is a list [a, b, ...] or a range { from, to, step } or { from, to, factor }");
+              + " must be a list [a, b, ...] or a range { from, to, step } or { from, to, factor }");
     }
     if (values.isEmpty() || values.size() > MOST_VALUES) {
       throw new ConfigError(
-          source + ": " + shown + " has 1 to " + MOST_VALUES + " values, not " + values.size());
+          source
+              + ": "
+              + shown
+              + " must have 1 to "
+              + MOST_VALUES
+              + " values, not "
+              + values.size());
     }
     if (new LinkedHashSet<>(values).size() < values.size()) {
       throw new ConfigError(source + ": " + shown + " has the same value twice");
@@ -180,7 +186,7 @@ public final class SweepReader {
         try {
           seeds.add(Long.parseLong(text));
         } catch (NumberFormatException e) {
-          throw new ConfigError(source + ": " + SEEDS + " are whole numbers, not " + text, e);
+          throw new ConfigError(source + ": " + SEEDS + " must be whole numbers, not " + text, e);
         }
       }
       return seeds;
@@ -213,9 +219,9 @@ public final class SweepReader {
       if (order instanceof Interleaving.Parallel) {
         throw new ConfigError(
             source
-                + ": interleaving is fifo or shuffled in a sweep, not "
+                + ": interleaving must be fifo or shuffled in a sweep, not "
                 + order
-                + ": such a run cannot be repeated");
+                + ", because such a run is not reproducible");
       }
     }
     return orders;
@@ -229,7 +235,7 @@ public final class SweepReader {
     if (!(value instanceof ConfigList list)
         || list.isEmpty()
         || list.stream().anyMatch(one -> one.valueType() != ConfigValueType.STRING)) {
-      throw top.error(METRICS, "is a list of names, in which * stands for any text");
+      throw top.error(METRICS, "must be a list of names, in which * matches any text");
     }
     return list.stream().map(one -> String.valueOf(one.unwrapped())).toList();
   }

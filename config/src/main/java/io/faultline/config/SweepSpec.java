@@ -71,7 +71,7 @@ public final class SweepSpec {
           sweep.getStringList("interleavings").stream().map(Interleaving::parse).toList(),
           sweep.getStringList("metrics"));
     } catch (ConfigException | IllegalArgumentException e) {
-      throw new ConfigError("this is no sweep: " + e.getMessage(), e);
+      throw new ConfigError("not a valid sweep: " + e.getMessage(), e);
     }
   }
 

@@ -90,9 +90,9 @@ public final class SysctlNames {
           place(source, one)
               + ": "
               + name
-              + " is "
+              + " is another name for "
               + key(name)
-              + ", which is stated too; keep one");
+              + ", which is also set; remove one of them");
     }
     return order > 0 ? one : other;
   }
@@ -109,7 +109,7 @@ public final class SysctlNames {
     return NearestName.of(name, SYSCTLS)
         .filter(near -> NearestName.unlikeness(name, near) <= 2)
         .map(near -> "; the nearest known key is " + near)
-        .orElse("; emulated are " + String.join(", ", SYSCTLS));
+        .orElse("; the emulated sysctls are " + String.join(", ", SYSCTLS));
   }
 
   private static String last(String key) {

@@ -80,14 +80,14 @@ final class TaskReader {
           if (!ending.containsKey(other)) {
             throw task.error(
                 "after",
-                "is process.task, of a task that is not in the background, not "
+                "must name a foreground task as process.task, not "
                     + task.shown("after")
                     + Section.meant(other, List.copyOf(ending.keySet())));
           }
           if (Stream.iterate(other, each -> after.getOrDefault(each, ""))
               .limit(after.size())
               .anyMatch(name::equals)) {
-            throw task.error("after", "has " + name + " wait for its own end");
+            throw task.error("after", "makes " + name + " wait for itself");
           }
         });
   }
@@ -95,7 +95,7 @@ final class TaskReader {
   private static GiveBack giveBack(Section phase, TaskSpec work) {
     GiveBack how = phase.choice("give-back", GiveBack::word, List.of(GiveBack.values()));
     if (how != GiveBack.NOTHING && work.target() != Target.VMA) {
-      throw phase.error("give-back", "belongs to a task with vma = ..., which this has not");
+      throw phase.error("give-back", "applies only to a task with vma = ...");
     }
     return how;
   }
@@ -115,14 +115,19 @@ final class TaskReader {
     int firstPage = section.count("first-page", 0, MOST_PAGES);
     if (firstPage >= size) {
       throw section.error(
-          "first-page", "lies outside its " + kind + " of " + size + " pages: " + firstPage);
+          "first-page", "is outside its " + kind + " of " + size + " pages: " + firstPage);
     }
     int left = size - firstPage;
     int pages = section.has("pages") ? section.count("pages", 1, MOST_PAGES) : left;
     if (pages > left) {
       throw section.error(
           "pages",
-          "is at most " + left + ", what its " + kind + " has from first-page on, not " + pages);
+          "must be at most "
+              + left
+              + " (the rest of its "
+              + kind
+              + " from first-page), not "
+              + pages);
     }
     return new TaskSpec(
         name,
@@ -144,12 +149,12 @@ final class TaskReader {
     List<String> stated = Stream.of("object", "file", "vma").filter(section::has).toList();
     if (stated.size() > 1) {
       throw section.error(
-          stated.get(0), "and " + stated.get(1) + " are two places to work on; state one of them");
+          stated.get(0),
+          "and " + stated.get(1) + " are both set; a task works on only one of them");
     }
     if (stated.isEmpty() || section.has("vma")) {
       if (section.has("access")) {
-        throw section.error(
-            "access", "belongs to a task with object = ... or file = ..., which this has not");
+        throw section.error("access", "applies only to a task with object = ... or file = ...");
       }
       return Target.VMA;
     }
@@ -165,7 +170,7 @@ final class TaskReader {
   private static long accesses(Section section, int pages) {
     if (section.has("accesses")) {
       if (section.has("passes")) {
-        throw section.error("accesses", "and passes say the same thing; state one of them");
+        throw section.error("accesses", "and passes are both set; use only one of them");
       }
       return section.whole("accesses", 1, MOST_ACCESSES);
     }

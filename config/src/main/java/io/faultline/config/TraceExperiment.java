@@ -132,8 +132,7 @@ public final class TraceExperiment {
       throw new ConfigError(
           "--memory "
               + memory.replaceAll("\\p{Cntrl}", "?")
-              + ": it is a size such as 256MiB or a share of what the program uses such as 75%, at"
-              + " least a page of 4KiB");
+              + ": expected a size such as 256MiB, or a percentage of the program's peak usage such as 75%; the minimum is one 4KiB page");
     }
     return pages.setScale(0, RoundingMode.HALF_UP).longValueExact();
   }
@@ -158,10 +157,10 @@ public final class TraceExperiment {
     return String.format(
         Locale.ROOT,
         """
-        # %s uses %s at most and has %s, %.0f %% of that; what is missing goes to swap on an NVMe drive.
+        # %s has a peak usage of %s and is limited to %s (%.0f %%). It swaps to an NVMe drive.
         #
-        # Recorded: %d accesses by %s, format %s. Beside what stands here all has its default
-        # (faultline show mixed --resolved lists the keys), and other processes can run beside this one.
+        # The trace has %d accesses by %s, in format %s. Keys that are not set here have their defaults
+        # (see faultline show reference). You can add other processes to run alongside this one.
 
         machine { cpus = %d, memory = %s }
         groups { %s { memory-max = %s } }

@@ -40,14 +40,15 @@ final class TraceReader {
 
   /** The process, whose mappings and threads are those of the trace. */
   static ProcessSpec process(String name, Section section, Optional<String> group) {
-    String file = section.text(KEY, "a file with a trace");
+    String file = section.text(KEY, "the path of a trace file");
     Optional<String> format =
         section.has("format")
             ? Optional.of(section.text("format", "the name of a format"))
             : Optional.empty();
     Trace trace = read(section, file, format);
-    if (section.has("sha256") && !section.text("sha256", "64 digits").equals(trace.sha256())) {
-      throw section.error("sha256", "is that of another trace than " + file + " is now");
+    if (section.has("sha256")
+        && !section.text("sha256", "64 hexadecimal digits").equals(trace.sha256())) {
+      throw section.error("sha256", "does not match the current content of " + file);
     }
     long accesses =
         section.has("accesses") ? section.whole("accesses", 1, Long.MAX_VALUE) : Long.MAX_VALUE;
@@ -60,16 +61,13 @@ final class TraceReader {
         vmas.add(new VmaSpec(mapping.name(), mapping.pages()));
         if (mapping.pages() > VmaSpec.MOST_PAGES - pages) {
           throw section.error(
-              KEY,
-              "has a program with more than the "
-                  + VmaSpec.MOST_PAGES
-                  + " pages that one can have");
+              KEY, "exceeds the limit of " + VmaSpec.MOST_PAGES + " pages per program");
         }
         pages += mapping.pages();
       }
     }
     if (vmas.isEmpty()) {
-      throw section.error(KEY, "has no memory of its program's own, which alone goes to swap");
+      throw section.error(KEY, "has no anonymous memory, so nothing can be swapped");
     }
     List<TaskSpec> tasks = new ArrayList<>();
     for (TraceThread thread : trace.threads()) {
@@ -120,7 +118,9 @@ final class TraceReader {
     if (!EXAMPLES.contains(name)) {
       throw section.error(
           KEY,
-          "is none of those that come along: " + EXAMPLE + String.join(", " + EXAMPLE, EXAMPLES));
+          "is not a bundled trace; the bundled traces are "
+              + EXAMPLE
+              + String.join(", " + EXAMPLE, EXAMPLES));
     }
     URL resource = TraceReader.class.getResource("traces/" + name + ".trace");
     if (resource == null) {

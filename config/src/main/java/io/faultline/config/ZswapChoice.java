@@ -24,7 +24,8 @@ final class ZswapChoice {
     boolean shrinker = section.flag("shrinker-enabled");
     if (shrinker && !KernelRule.ZSWAP_SHRINKER.in(kernel)) {
       throw section.error(
-          "shrinker-enabled", "is false with kernel " + kernel + "; the shrinker came with 6.8");
+          "shrinker-enabled",
+          "must be false with kernel " + kernel + "; the shrinker needs 6.8 or later");
     }
     ZswapSpec.Compressor compressor =
         section.choice(
@@ -86,10 +87,10 @@ final class ZswapChoice {
             vma.real("incompressible", 0, false, 1),
             vma.real("zero-filled", 0, false, 1));
     if (content.sameFilled() + content.incompressible() > 1) {
-      throw vma.error("incompressible", "and same-filled are at most 1 together");
+      throw vma.error("incompressible", "and same-filled must add up to at most 1");
     }
     if (content.sameFilled() + content.incompressible() + content.zeroFilled() > 1 + ROUNDING) {
-      throw vma.error("zero-filled", "is at most what same-filled and incompressible leave of 1");
+      throw vma.error("zero-filled", "plus same-filled and incompressible must be at most 1");
     }
     return content;
   }

@@ -12,7 +12,7 @@ final class Bounds {
    */
   static void atLeast(long least, long value, String name) {
     if (value < least) {
-      throw new IllegalArgumentException(name + " is at least " + least + ", got " + value);
+      throw new IllegalArgumentException(name + " must be at least " + least + ", got " + value);
     }
   }
 }

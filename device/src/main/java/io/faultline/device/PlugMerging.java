@@ -38,7 +38,7 @@ final class PlugMerging {
     for (int i = 0; i < pages.length; i++) {
       int page = pages[i];
       if (page < 0) {
-        throw new IllegalArgumentException("a page's address is at least 0, got " + page);
+        throw new IllegalArgumentException("a page's address must be at least 0, got " + page);
       }
       int run = adjoining(page, plugged, runs);
       if (run < 0) {

@@ -51,11 +51,11 @@ public final class RotationalDisk implements ServiceTimeModel {
       int queueDepth,
       int capacityPages) {
     if (!(rpm >= 1 && rpm <= 1e6)) {
-      throw new IllegalArgumentException("rpm is 1 to 1 000 000, got " + rpm);
+      throw new IllegalArgumentException("rpm must be 1 to 1 000 000, got " + rpm);
     }
     if (!(megabytesPerSecond >= 0.001 && megabytesPerSecond <= 1e6)) {
       throw new IllegalArgumentException(
-          "megabytes per second are 0.001 to 1 000 000, got " + megabytesPerSecond);
+          "megabytes per second must be 0.001 to 1 000 000, got " + megabytesPerSecond);
     }
     Bounds.atLeast(0, minSeekNanos, "min seek");
     Bounds.atLeast(minSeekNanos, avgSeekNanos, "average seek");

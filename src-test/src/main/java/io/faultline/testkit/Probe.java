@@ -54,11 +54,11 @@ public final class Probe<T> {
   public <M extends T> M next(Class<M> kind) {
     Heard<T> next = heard.poll();
     if (next == null) {
-      throw new AssertionError(ref.path().name() + " heard no " + kind.getSimpleName());
+      throw new AssertionError(ref.path().name() + " received no " + kind.getSimpleName());
     }
     if (!kind.isInstance(next.message)) {
       throw new AssertionError(
-          ref.path().name() + " heard " + next.message + ", not a " + kind.getSimpleName());
+          ref.path().name() + " received " + next.message + ", not a " + kind.getSimpleName());
     }
     lastAtNanos = next.atNanos;
     return kind.cast(next.message);

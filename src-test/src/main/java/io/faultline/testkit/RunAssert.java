@@ -112,7 +112,7 @@ public final class RunAssert {
   private static int place(String name, List<String> among) {
     if (!among.contains(name)) {
       throw new IllegalArgumentException(
-          "there is no " + name + ", but " + String.join(", ", among));
+          "there is no " + name + "; the choices are " + String.join(", ", among));
     }
     return among.indexOf(name);
   }

@@ -119,7 +119,7 @@ class WrongInputTest {
     assertThat(typed).isEqualTo(typed("run", file.toString()));
     assertThat(typed.exitCode()).isEqualTo(2);
     assertThat(typed.err())
-        .contains("mine.conf line 5: not HOCON: the file ends within a { that is never closed");
+        .contains("mine.conf line 5: not HOCON: the file ends inside a { that is never closed");
   }
 
   @Test

@@ -45,7 +45,7 @@ class ConfigErrorTest {
           machine.cpus=[1]                     | machine.cpus is a whole number from 1 to 1024, not a list
           machine.cpus=0                       | machine.cpus is a whole number from 1 to 1024, not 0
           machine.cpus=99999999999999999999999 | machine.cpus is a whole number from 1 to 1024, not 99999999999999999999999
-          machine.cpus=null                    | machine.cpus is missing; it is a whole number from 1 to 1024
+          machine.cpus=null                    | machine.cpus is missing; it must be a whole number from 1 to 1024
           machine=3                            | machine is an object { ... }, not 3
           machine.page-cluster=32              | machine.page-cluster is a whole number from 0 to 31, not 32
           machine.page-cluster=-1              | machine.page-cluster is a whole number from 0 to 31, not -1
@@ -67,7 +67,7 @@ class ConfigErrorTest {
           machine.cpu.time-slice=2h            | machine.cpu.time-slice is a duration from 1ns to 3600s such as 50us, not 2h
           machine.cpu.costs.map=-1us           | machine.cpu.costs.map is a duration from 0us to 3600s such as 50us, not -1us
           kernel=3.2                           | kernel is one of 3.6, 3.14, 4.14, 5.6, 5.8, 6.1, 6.8, 6.12, 6.15, 6.18, 6.19, 7.0, 7.1, 7.2, 7.3, not 3.2
-          machine.compression-ratio=4,5        | a number has no comma: write 4.5, or 1000
+          machine.compression-ratio=4,5        | a number must not contain a comma; write 4.5 or 1000
           kernel=new                           | kernel is one of 3.6, 3.14, 4.14, 5.6, 5.8, 6.1, 6.8, 6.12, 6.15, 6.18, 6.19, 7.0, 7.1, 7.2, 7.3, not new
           groups.t.memory-max=2GiB             | groups.t.memory-max is at most machine.memory, 1GiB, not 2GiB
           devices.d.model=nvm                  | devices.d.model is null-blk, nvme, virtio-blk, disk, nvme-pcie4, sata-ssd, cloud-disk, sd-card, hard-disk or zram, not nvm; did you mean nvme?
@@ -81,20 +81,20 @@ class ConfigErrorTest {
           processes.p.vmas.v.pages=0           | processes.p.vmas.v.pages is a whole number from 1 to 1073741823, not 0
           processes.p.vmas.v.pages=1073741824  | processes.p.vmas.v.pages is a whole number from 1 to 1073741823, not 1073741824
           processes.p.tasks.s.vma=heap         | processes.p.tasks.s.vma names the VMA heap, but there is v
-          processes.p.tasks.s.first-page=1024  | processes.p.tasks.s.first-page lies outside its VMA of 1024 pages: 1024
+          processes.p.tasks.s.first-page=1024  | processes.p.tasks.s.first-page is outside its VMA of 1024 pages: 1024
           processes.p.tasks.s.pages=1025       | processes.p.tasks.s.pages is at most 1024, what its VMA has from first-page on, not 1025
           processes.p.tasks.s.pattern=seq      | processes.p.tasks.s.pattern is sequential, reverse, strided, random, zipf, hot-cold or partly-random, not seq; did you mean sequential?
-          processes.p.tasks.s.pattern=strided  | processes.p.tasks.s.stride is missing; it is a whole number from 1 to 2147483647
-          processes.p.tasks.s.stride=2         | processes.p.tasks.s.stride belongs to pattern = strided, but the pattern is sequential
+          processes.p.tasks.s.pattern=strided  | processes.p.tasks.s.stride is missing; it must be a whole number from 1 to 2147483647
+          processes.p.tasks.s.stride=2         | processes.p.tasks.s.stride applies only to pattern = strided, but the pattern is sequential
           processes.p.tasks.s.accesses=0       | processes.p.tasks.s.accesses is a whole number from 1 to 1000000000000000000, not 0
           processes.p.tasks.s.passes=0         | processes.p.tasks.s.passes is a whole number from 1 to 100000000, not 0
           processes.p.tasks.s.seed=1.5         | processes.p.tasks.s.seed is a whole number from -9223372036854775808 to 9223372036854775807, not 1.5
           processes.p.tasks.s.think=1m         | processes.p.tasks.s.think is a duration from 0us to 3600s such as 50us, not 1m
-          processes.q.vmas.v.pages=1           | processes.q.tasks is missing; a process has at least one task or a VMA with populate = true
+          processes.q.vmas.v.pages=1           | processes.q.tasks is missing; a process needs at least one task or a VMA with populate = true
           seed=9223372036854775808             | seed is a whole number from -9223372036854775808 to 9223372036854775807, not 9223372036854775808
           init=parralel                        | init is serial, parallel or none, not parralel; did you mean parallel?
-          interleaving=parallel:0              | interleaving is fifo, shuffled, "shuffled:SEED", parallel or "parallel:N", not parallel:0
-          interleaving=lifo                    | interleaving is fifo, shuffled, "shuffled:SEED", parallel or "parallel:N", not lifo
+          interleaving=parallel:0              | interleaving must be fifo, shuffled, "shuffled:SEED", parallel or "parallel:N", not parallel:0
+          interleaving=lifo                    | interleaving must be fifo, shuffled, "shuffled:SEED", parallel or "parallel:N", not lifo
           jitter.distribution=normal           | jitter.distribution is none, uniform, exponential or lognormal, not normal; did you mean lognormal?
           jitter.share=-0.1                    | jitter.share is a number from 0 to 3, not -0.1
           jitter.period=1                      | jitter.period is a duration from 0us to 3600s such as 50us, not 1
@@ -115,7 +115,7 @@ class ConfigErrorTest {
     }
     assertThatThrownBy(() -> ExperimentReader.text("laughs", laughs.toString()))
         .isInstanceOf(ConfigError.class)
-        .hasMessage("laughs: its substitutions ${...} make more than 500000 values");
+        .hasMessage("laughs: its substitutions ${...} expand to more than 500000 values");
 
     Path file = Files.writeString(large.resolve("a.conf"), "a.b = 1\n".repeat(10_001));
     assertThatThrownBy(() -> ExperimentReader.file(file))
@@ -133,7 +133,7 @@ class ConfigErrorTest {
             () -> ExperimentReader.text("small", SMALL).set("devices.d.latency=1ms").read())
         .hasMessage(
             "--set devices.d.latency=1ms: unknown key devices.d.latency; the nearest known key is"
-                + " devices.d.model\nthe keys there are model, rotational, channels, read, write,"
+                + " devices.d.model\nthe valid keys here are model, rotational, channels, read, write,"
                 + " per-page, queue-depth, scheduler");
   }
 
@@ -147,7 +147,7 @@ class ConfigErrorTest {
           pattern = partly-random, random-share = 1.5               | processes.p.tasks.s.random-share is a number from 0 to 1, not 1.5
           pattern = hot-cold, hot-share = 1, hot-accesses = 1        | processes.p.tasks.s.hot-share is a number above 0 and below 1, not 1
           pattern = hot-cold, hot-share = 0.5, hot-accesses = 1.01   | processes.p.tasks.s.hot-accesses is a number from 0 to 1, not 1.01
-          passes = 2, accesses = 5                                   | processes.p.tasks.s.accesses and passes say the same thing; state one of them
+          passes = 2, accesses = 5                                   | processes.p.tasks.s.accesses and passes are both set; use only one of them
           """)
   void aTaskThatContradictsItselfIsRefused(String keys, String message) {
     assertThatThrownBy(
@@ -163,7 +163,7 @@ class ConfigErrorTest {
     String misspelt = SMALL + "processes.p.tasks.s { pattern = strided, strid = 2 }";
     assertThatThrownBy(() -> ExperimentReader.text("small", misspelt).read())
         .hasMessageEndingWith(
-            "s.stride is missing; it is a whole number from 1 to 2147483647; is it strid?");
+            "s.stride is missing; it must be a whole number from 1 to 2147483647; is it strid?");
   }
 
   @ParameterizedTest
@@ -247,15 +247,14 @@ class ConfigErrorTest {
     assertThatThrownBy(() -> ExperimentReader.text("small", "include " + what))
         .isInstanceOf(ConfigError.class)
         .hasMessage(
-            "include of http://example.org/a.conf: an experiment includes files and resources of"
-                + " the jar alone");
+            "include of http://example.org/a.conf: an experiment can include only files and bundled resources");
   }
 
   @Test
   void theEnvironmentIsNoPartOfAnExperiment() {
     assertThatThrownBy(() -> ExperimentReader.text("small", SMALL + "seed = ${PATH}"))
         .isInstanceOf(ConfigError.class)
-        .hasMessageStartingWith("small line 7: nothing to put in for ");
+        .hasMessageStartingWith("small line 7: undefined substitution ");
   }
 
   @Test
@@ -270,7 +269,7 @@ class ConfigErrorTest {
           .hasMessage(
               "small line 7: groups has the name \""
                   + name
-                  + "\"; a name is a letter and then letters, digits, _ or -, at most 64 in all");
+                  + "\"; a name must be a letter followed by letters, digits, _ or -, with at most 64 characters");
     }
   }
 
@@ -281,11 +280,11 @@ class ConfigErrorTest {
                 ExperimentReader.text(
                         "it", "devices.d.model = nvme\nswap.a { device = d, size = 1MiB }")
                     .read())
-        .hasMessage("it: processes is empty; an experiment has at least one process or build");
+        .hasMessage("it: processes is empty; an experiment needs at least one process or build");
 
     assertThatThrownBy(
             () -> ExperimentReader.text("it", SMALL + "processes.q { vmas {}, tasks {} }").read())
-        .hasMessage("it line 7: processes.q.vmas is empty; a process has at least one VMA");
+        .hasMessage("it line 7: processes.q.vmas is empty; a process needs at least one VMA");
   }
 
   @Test
@@ -295,7 +294,7 @@ class ConfigErrorTest {
     assertThatThrownBy(() -> ExperimentReader.text("it", SMALL + build).read())
         .isInstanceOf(ConfigError.class)
         .hasMessage(
-            "it line 7: builds.b.revisits and run are at most 100000000 accesses in one of the"
+            "it line 7: builds.b.revisits and run must give at most 100000000 accesses in one of the"
                 + " 10 bursts, not 409600000");
   }
 
@@ -306,7 +305,7 @@ class ConfigErrorTest {
       areas.append(String.format("swap.b%02d { device = d, size = 1MiB }%n", i));
     }
     assertThatThrownBy(() -> ExperimentReader.text("it", areas.toString()).read())
-        .hasMessage("it line 29: swap.b23 is one swap area too many: there are at most 23");
+        .hasMessage("it line 29: swap.b23 is one swap area too many; the maximum is 23");
   }
 
   @ParameterizedTest
@@ -314,9 +313,9 @@ class ConfigErrorTest {
       delimiter = '|',
       textBlock =
           """
-          machine.cpus           | --set machine.cpus: a setting is a.b=value
-          machine.cpus=          | --set machine.cpus=: a setting is a.b=value
-          =3                     | --set =3: a setting is a.b=value
+          machine.cpus           | --set machine.cpus: a setting must have the form a.b=value
+          machine.cpus=          | --set machine.cpus=: a setting must have the form a.b=value
+          =3                     | --set =3: a setting must have the form a.b=value
           seed=1, machine.cpus=3 | --set seed=1, machine.cpus=3: sets more than one key; give each its own --set
           """)
   void aSettingIsOneKeyAndOneValue(String setting, String message) {

@@ -48,7 +48,7 @@ class HibernationSpecTest {
           """
           hibernation.image=17MiB  | hibernation.image is at most machine.memory, 16MiB, not 17MiB
           hibernation.image=0      | hibernation.image is a size from 4KiB to below 8TiB such as 64MiB, not 0
-          hibernation.image=null   | hibernation.image is missing; it is a size from 4KiB to below 8TiB such as 64MiB
+          hibernation.image=null   | hibernation.image is missing; it must be a size from 4KiB to below 8TiB such as 64MiB
           hibernation.cpus=0       | hibernation.cpus is a whole number from 1 to 1024, not 0
           hibernation.cpus=3       | hibernation.cpus is at most machine.cpus, 2, not 3
           hibernation.cpu=1        | unknown key hibernation.cpu; the nearest known key is hibernation.cpus
@@ -65,8 +65,7 @@ class HibernationSpecTest {
     assertThatThrownBy(
             () -> ExperimentReader.text("small", SMALL.replace("push-out = false", "")).read())
         .hasMessage(
-            "small line 6: hibernation takes the place of the push-out; state push-out = false with"
-                + " it");
+            "small line 6: hibernation needs push-out = false, because it does the swapping out itself");
   }
 
   private static ExperimentReader small() {

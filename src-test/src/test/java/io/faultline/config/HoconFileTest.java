@@ -68,7 +68,7 @@ class HoconFileTest {
     assertRefused(save("unmarked.conf", SMALL, UTF_16LE), ": it is not text in UTF-8");
     assertRefused(
         save("coloured.conf", "seed = 1\n\u001b[32mseed\u001b[0m = 2\n", UTF_8),
-        " line 2: has a terminal's colour codes; save the text without them");
+        " line 2: contains terminal colour codes; save the text without them");
     assertRefused(save("empty.conf", "\n", UTF_8), " is empty");
   }
 

@@ -138,7 +138,7 @@ class PresetsTest {
     assertThatThrownBy(() -> ExperimentReader.of("mixd"))
         .isInstanceOf(ConfigError.class)
         .hasMessage(
-            "no preset and no file is called mixd; did you mean mixed?\n"
+            "there is no preset or file named mixd; did you mean mixed?\n"
                 + "the presets are mixed, mixed-vma, mixed-threads, mixed-merged-vma, mixed-large,"
                 + " mixture, metastable, sequential, random, two-programs, sort, database, compiler, python, huang-2017, huang-2017-table, dickins-2012, li-2012,"
                 + " li-2012-mix, striping, swapoff-2025, swapoff-under-load, tebibyte, righi,"

@@ -25,8 +25,7 @@ class RepeatedBlocksTest {
                 }
                 """))
         .containsExactly(
-            "mine.conf: processes.p1 is described in line 3 and again in line 5, and both are taken"
-                + " together as one; if two are meant, give each its own name");
+            "mine.conf: processes.p1 is defined on line 3 and again on line 5, so the two are merged; if you meant two, give each its own name");
   }
 
   @Test
@@ -34,7 +33,7 @@ class RepeatedBlocksTest {
     assertThat(RepeatedBlocks.in("a", "{ swap.a { size = 1MiB }\n swap { a {\n} } }"))
         .singleElement()
         .asString()
-        .contains("swap.a is described in line 1 and again in line 2");
+        .contains("swap.a is defined on line 1 and again on line 2");
   }
 
   @ParameterizedTest

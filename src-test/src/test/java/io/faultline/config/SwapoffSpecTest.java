@@ -134,10 +134,10 @@ class SwapoffSpecTest {
           swapoff.s.variant=lookup                 | swapoff.s.variant is kernel, vanilla-5.6, fixed, lookup-and-always-readahead, hits-plus-plus, hits-equal-last, lookup-with-hits-equal-last, lookup-correct or lookup-without-hits, not lookup; did you mean lookup-and-always-readahead?
           swapoff.s.order=slot                     | swapoff.s.order is kernel, slots or page-tables, not slot; did you mean slots?
           swapoff.s.oder=slots                     | unknown key swapoff.s.oder; the nearest known key is swapoff.s.order
-          swapoff.s={ area = a, order = slots, variant = fixed } | swapoff.s.variant changes the walk over page tables, but the order is slots; variant is kernel, or order = page-tables
+          swapoff.s={ area = a, order = slots, variant = fixed } | swapoff.s.variant applies only to the page table walk, but the order is slots; set variant = kernel or order = page-tables
           swapoff.t.area=a                         | swapoff.t.area is switched off by s already: a
-          swapoff.s.after=s                        | swapoff.s.after names the swapoff before it s, but there is none
-          init=none                                | init is serial or parallel where something is populated, as processes.p.vmas.v is; with none memory is empty
+          swapoff.s.after=s                        | swapoff.s.after names the preceding swapoff s, but there is none
+          init=none                                | init must be serial or parallel because processes.p.vmas.v is populated; init = none leaves memory empty
           processes.p.vmas.v.populate=maybe        | processes.p.vmas.v.populate is true or false, not maybe
           groups.t.unlimited-when-measuring=2      | groups.t.unlimited-when-measuring is true or false, not 2
           """)
@@ -154,7 +154,7 @@ class SwapoffSpecTest {
                 ExperimentReader.text("small", SMALL + "processes.q { vmas.v.pages = 1, tasks {} }")
                     .read())
         .hasMessage(
-            "small line 7: processes.q.tasks is empty; a process has at least one task or a VMA"
+            "small line 7: processes.q.tasks is empty; a process needs at least one task or a VMA"
                 + " with populate = true");
   }
 

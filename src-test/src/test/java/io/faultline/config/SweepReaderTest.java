@@ -124,9 +124,9 @@ class SweepReaderTest {
           axes { machine.page-cluster { from = 3, to = 1, step = 1 } } | a range ascends
           axes { machine.page-cluster { from = 3, to = 4 } } | is a range { from, to, step }
           seeds = 0                                  | seeds is a whole number from 1
-          seeds = [a]                                | seeds are whole numbers
+          seeds = [a]                                | seeds must be whole numbers
           interleavings = ["parallel:2"]             | such a run cannot be repeated
-          interleavings = [random]                   | interleaving is fifo, shuffled
+          interleavings = [random]                   | interleaving must be fifo, shuffled
           metrics = []                               | metrics is a list of names
           exes { }                                   | the nearest known key is axes
           axes { machine { memory { from = 1, to = 1000000, step = 1 } } } | at most 100000 values

@@ -88,8 +88,7 @@ class ZswapSpecTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "zswap.shrinker-enabled=true | shrinker-enabled is false with kernel 6.1; the shrinker came"
-            + " with 6.8",
+        "zswap.shrinker-enabled=true | shrinker-enabled must be false with kernel 6.1; the shrinker needs 6.8 or later",
         "zswap.compressor=lzma | zswap.compressor is lzo, lz4 or zstd, not lzma",
         "zswap.max-pool-percent=101 | zswap.max-pool-percent is a whole number from 0 to 100, not"
             + " 101",
@@ -127,7 +126,7 @@ class ZswapSpecTest {
                     .set("processes.p.vmas.v.same-filled=0.6")
                     .set("processes.p.vmas.v.incompressible=0.5")
                     .read())
-        .hasMessageContaining("and same-filled are at most 1 together");
+        .hasMessageContaining("and same-filled must add up to at most 1");
   }
 
   @Test

@@ -187,9 +187,10 @@ class HeuristicChoiceTest {
         arguments(
             ThreePages.class, "a window of 3 pages, but it must be a power of two from 1 to 8"),
         arguments(
-            FarStride.class, "a stride of -9223372036854775808 pages, and it is at most 2^62"),
+            FarStride.class, "a stride of -9223372036854775808 pages, but it must be at most 2^62"),
         arguments(
-            AllBehind.class, "3 pages of a window of 3 behind the missed one, and it is 0 to 2"));
+            AllBehind.class,
+            "3 pages of a window of 3 behind the faulting page, but that must be 0 to 2"));
   }
 
   @ParameterizedTest

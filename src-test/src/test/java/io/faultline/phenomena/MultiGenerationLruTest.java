@@ -96,6 +96,6 @@ class MultiGenerationLruTest {
   void aKernelBefore6_1HasTwoListsOnly() {
     assertThatThrownBy(() -> run("5.8", "mglru", "sequential"))
         .isInstanceOf(ConfigError.class)
-        .hasMessageContaining("lru is classic with kernel 5.8; there is mglru since 6.1");
+        .hasMessageContaining("lru must be classic with kernel 5.8; mglru needs 6.1 or later");
   }
 }

@@ -180,6 +180,6 @@ class LeapTest {
   void aHistoryThatCantBeSplitIsRefused() {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> new LeapHeuristic(4, 5))
-        .withMessage("history is at least 1 and split 1 to history, got 4 and 5");
+        .withMessage("history must be at least 1 and split must be 1 to history, got 4 and 5");
   }
 }

@@ -63,9 +63,9 @@ class CsvFormatTest {
   @Test
   void aTerminalsColoursAreNamedAndNotPrinted() {
     assertWrong(csv, "page,op\n\u001b[32m16\u001b[0m,r\n")
-        .hasMessage("trace:2: has a terminal's colour codes; save the text without them");
+        .hasMessage("trace:2: contains terminal colour codes; save the text without them");
     assertWrong(new PageListFormat(), "16\n\u001b[32m17\u001b[0m\n")
-        .hasMessage("trace:2: has a terminal's colour codes; save the text without them");
+        .hasMessage("trace:2: contains terminal colour codes; save the text without them");
   }
 
   @ParameterizedTest
@@ -120,7 +120,7 @@ class CsvFormatTest {
   void aTimeWithoutUnitIsRefused() {
     assertWrong(csv, "time,page\n1,1\n")
         .hasMessage(
-            "trace:1: a column of times needs its unit: time_ns, time_us, time_ms or time_s");
+            "trace:1: the name of the time column must include a unit: time_ns, time_us, time_ms or time_s");
   }
 
   @Test

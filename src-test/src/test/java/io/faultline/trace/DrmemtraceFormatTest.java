@@ -72,7 +72,7 @@ class DrmemtraceFormatTest {
   @Test
   void aTraceWithoutItsFooterWasCut() {
     assertWrong(drmemtrace, begun().drmemtrace(READ, 8, 0x1000).bytes())
-        .hasMessage("trace, byte 47: the file ends without a footer: it was cut");
+        .hasMessage("trace, byte 47: the file is truncated: its footer is missing");
   }
 
   @Test
@@ -85,6 +85,6 @@ class DrmemtraceFormatTest {
   @Test
   void anUnknownRecordIsAnErrorWithItsOffset() {
     assertWrong(drmemtrace, begun().drmemtrace(50, 8, 0x1000).drmemtrace(FOOTER, 0, 0).bytes())
-        .hasMessage("trace, byte 36: no record of a file has type 50");
+        .hasMessage("trace, byte 36: unknown record type 50");
   }
 }

@@ -49,7 +49,7 @@ class LackeyFormatTest {
   @Test
   void linesOfASecondProcessAreRefused() {
     assertWrong(lackey, "==42== Lackey\n L 00001000,8\n==43== Exit code: 0\n")
-        .hasMessageStartingWith("trace:3: all must be of process 42")
+        .hasMessageStartingWith("trace:3: expected only lines of process 42")
         .hasMessageContaining("--log-file=NAME.%p");
   }
 
@@ -68,7 +68,7 @@ class LackeyFormatTest {
       })
   void anythingElseIsAnErrorWithItsLine(String line) {
     assertWrong(lackey, " L 00001000,8\n\n" + line + "\n L 00001000,8\n")
-        .hasMessageStartingWith("trace:3: an access is written as ' L 1ffeffe7e8,8'")
+        .hasMessageStartingWith("trace:3: expected an access such as ' L 1ffeffe7e8,8'")
         .hasMessageEndingWith("not '" + line.strip() + "'");
   }
 
@@ -76,6 +76,6 @@ class LackeyFormatTest {
   void aLineThatBreaksOffIsSaidToBeCut() {
     assertWrong(lackey, " L 00001000,8\n L 0000")
         .hasMessageStartingWith("trace:2: ")
-        .hasMessageEndingWith("not 'L 0000'; the file ends in this line, was it cut?");
+        .hasMessageEndingWith("not 'L 0000'; the file ends in this line and may be truncated");
   }
 }

@@ -32,7 +32,7 @@ class OracleGeneralFormatTest {
   void aHashIsNoPage() {
     assertWrong(oracleGeneral, new Records().oracleGeneral(5, -2, 4096, -1).bytes())
         .hasMessage(
-            "trace, byte 0: object 18446744073709551614 is no page, whose numbers end at 2^44");
+            "trace, byte 0: object 18446744073709551614 is too large for a page number, which must be below 2^44");
   }
 
   @Test

@@ -26,7 +26,7 @@ class PlainListFormatTest {
   void otherLinesOfACourseTraceAreErrors(String line) {
     assertWrong(course, "0041f7a0 R\n" + line + "\n0041f7a0 R\n")
         .hasMessage(
-            "trace:2: a line is an address and R or W, as '31348900 W', not '" + line + "'");
+            "trace:2: expected an address and R or W, such as '31348900 W', not '" + line + "'");
   }
 
   @Test

@@ -167,8 +167,8 @@ class TraceReadingTest {
     byte[] table = "time_us,op,address\n0,W,4096\n".getBytes(StandardCharsets.UTF_8);
     assertThat(Traces.read(save(table), null).lacks())
         .containsExactly(
-            "All time between two accesses of a thread counts as processor time.",
-            "Without a column tid all accesses are those of one thread.",
+            "All time between two accesses of a thread counts as CPU time.",
+            "There is no tid column, so all accesses count as one thread.",
             "Mappings are not recorded: all is memory of the program's own.");
   }
 
@@ -190,7 +190,7 @@ class TraceReadingTest {
 
   @Test
   void anErrorSaysWhereItIs() throws IOException {
-    isRefused(new TraceWriter().event(77).bytes(), "byte 79: no event has the code 77");
+    isRefused(new TraceWriter().event(77).bytes(), "byte 79: unknown event code 77");
   }
 
   @Test
@@ -202,14 +202,14 @@ class TraceReadingTest {
         "text that begins with \"Dear diary,\"",
         "faultline");
     isRefused("PERFILE2\0\0".getBytes(StandardCharsets.US_ASCII), "perf script");
-    isRefused(new byte[] {1, 2, 3}, "binary data that begin with 01 02 03");
+    isRefused(new byte[] {1, 2, 3}, "binary data that begins with 01 02 03");
   }
 
   @Test
   void whatCannotBeReadIsSaid() {
     assertThatExceptionOfType(TraceError.class)
         .isThrownBy(() -> Traces.read(folder, null))
-        .withMessage(folder + ": this is a folder, not a trace");
+        .withMessage(folder + ": this is a directory, not a trace");
     assertThatExceptionOfType(TraceError.class)
         .isThrownBy(() -> Traces.read(folder.resolve("none"), null))
         .withMessage(folder.resolve("none") + ": there is no such file");
@@ -221,7 +221,7 @@ class TraceReadingTest {
     assertThat(Traces.read(file, "Faultline").format()).isEqualTo("faultline");
     assertThatExceptionOfType(TraceError.class)
         .isThrownBy(() -> Traces.read(file, "fautline"))
-        .withMessageContaining("no format is called 'fautline'; formats are");
+        .withMessageContaining("unknown trace format 'fautline'; formats are");
   }
 
   @Test

@@ -110,7 +110,8 @@ final class AddressSpaces implements Recording {
 
   private TracedThread begin(TracedProcess process, long number) {
     if (threads.size() == MOST_THREADS) {
-      throw new TraceLimit("more than " + MOST_THREADS + " threads: trace a part of the program");
+      throw new TraceLimit(
+          "more than " + MOST_THREADS + " threads; trace only a part of the program");
     }
     TracedThread thread = new TracedThread(threads.size(), process, file);
     threads.add(thread);
@@ -208,7 +209,7 @@ final class AddressSpaces implements Recording {
   /** Takes a page for mapped of which the trace says nothing, as of those that the kernel maps. */
   private Area assume(long page) {
     if (page < 0 || page >= PAGES) {
-      throw new TraceLimit("page " + Long.toUnsignedString(page) + " is beyond all addresses");
+      throw new TraceLimit("page " + Long.toUnsignedString(page) + " is outside the address space");
     }
     return map(image(), Kind.ANONYMOUS, page, page + 1, 0, "", true);
   }

@@ -4,7 +4,7 @@ package io.faultline.trace;
 final class Addresses {
 
   /** What is right, for errors. */
-  static final String RIGHT = "addresses end at 2^56 and sizes begin at 1";
+  static final String RIGHT = "an address must be below 2^56 and a size at least 1";
 
   private static final int PAGE_SHIFT = 12;
 

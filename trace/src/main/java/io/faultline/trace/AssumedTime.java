@@ -5,11 +5,11 @@ final class AssumedTime {
 
   /** For {@link Recording#lacks}: of formats with all instructions. */
   static final String OF_INSTRUCTIONS =
-      "Processor time is not recorded: four instructions count as one nanosecond.";
+      "CPU time is not recorded, so it is estimated at 4 instructions per nanosecond.";
 
   /** For {@link Recording#lacks}: of formats with accesses alone. */
   static final String OF_ACCESSES =
-      "Processor time is not recorded: each access counts as one nanosecond.";
+      "CPU time is not recorded, so it is estimated at one nanosecond per access.";
 
   private static final int INSTRUCTIONS_A_NANOSECOND = 4;
 

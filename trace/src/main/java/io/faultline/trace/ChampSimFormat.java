@@ -19,7 +19,7 @@ final class ChampSimFormat implements TraceFormat {
   private static final int LONGEST = 15;
 
   private static final String RIGHT =
-      "no instruction of ChampSim, whose branches are 0 or 1 and addresses below 2^56";
+      "not a ChampSim instruction; branch flags must be 0 or 1, and addresses below 2^56";
 
   @Override
   public String name() {
@@ -56,10 +56,9 @@ final class ChampSimFormat implements TraceFormat {
   public void read(TraceInput in, Recording to) throws IOException {
     to.lacks(
         AssumedTime.OF_INSTRUCTIONS,
-        "Threads are not told apart: all accesses are those of one.",
-        "Sizes are not recorded: no access crosses into the next page.",
-        "Mappings are not recorded: code is memory of the program's own, and each instruction reads"
-            + " its page.");
+        "Threads are not recorded, so all accesses count as one thread.",
+        "Access sizes are not recorded, so no access crosses into the next page.",
+        "Mappings are not recorded, so code counts as anonymous memory. Each instruction reads its code page.");
     Instruction instruction = new Instruction(in);
     AssumedTime time = new AssumedTime(to);
     to.thread(1, 1);

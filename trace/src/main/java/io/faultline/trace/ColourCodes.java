@@ -13,7 +13,7 @@ public final class ColourCodes extends IOException {
   static final char ESCAPE = 0x1b;
 
   /** What is said of such a line. */
-  public static final String WHAT = "has a terminal's colour codes; save the text without them";
+  public static final String WHAT = "contains terminal colour codes; save the text without them";
 
   private final long line;
 

@@ -26,8 +26,8 @@ final class CourseFormat implements TraceFormat {
   public void read(TraceInput in, Recording to) throws IOException {
     to.lacks(
         AssumedTime.OF_ACCESSES,
-        "Threads and mappings are not recorded: all is one thread's, in memory of its own.",
-        "Sizes are not recorded: no access crosses into the next page.");
+        "Threads and mappings are not recorded, so all accesses count as one thread in anonymous memory.",
+        "Access sizes are not recorded, so no access crosses into the next page.");
     TraceLines line = new TraceLines(in);
     to.thread(1, 1);
     while (line.next()) {
@@ -35,7 +35,7 @@ final class CourseFormat implements TraceFormat {
       int write = line.blanks() ? line.readOrWrite() : -1;
       to.time(1);
       if (write < 0 || !line.ended() || !Addresses.access(to, address, 1, 1, write == 1)) {
-        throw line.wrong("a line is an address and R or W, as '31348900 W'");
+        throw line.wrong("expected an address and R or W, such as '31348900 W'");
       }
     }
   }

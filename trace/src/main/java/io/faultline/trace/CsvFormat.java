@@ -27,8 +27,7 @@ import org.jspecify.annotations.Nullable;
 final class CsvFormat implements TraceFormat {
 
   private static final String RIGHT =
-      "a first line such as 'time_us,tid,op,address,size' names the columns; address or page must"
-          + " be among them";
+      "the first line must name the columns, such as 'time_us,tid,op,address,size', and include address or page";
 
   /** Above any copy that counts as one access. */
   private static final long MOST = 1 << 30;
@@ -126,8 +125,7 @@ final class CsvFormat implements TraceFormat {
     public int read(byte[] into, int first, int length) throws IOException {
       if (read > LONGEST) {
         trace.atLine(line);
-        throw trace.wrongLine(
-            "a row of more than 1 MiB is none of a trace; is a quote not closed?");
+        throw trace.wrongLine("the row is longer than 1 MiB; check for an unclosed quote");
       }
       int more = super.read(into, first, length);
       read += Math.max(0, more);
@@ -233,19 +231,18 @@ final class CsvFormat implements TraceFormat {
       Clock clock = clock();
       to.lacks(
           clock.place < 0
-              ? "Without a column time_ns, time_us, time_ms or time_s each access counts as one"
-                  + " nanosecond."
-              : "All time between two accesses of a thread counts as processor time.");
+              ? "There is no column time_ns, time_us, time_ms or time_s, so each access counts as one nanosecond."
+              : "All time between two accesses of a thread counts as CPU time.");
       if (operation < 0) {
-        to.lacks("Without a column op all accesses are reads.");
+        to.lacks("There is no op column, so all accesses count as reads.");
       }
       if (thread < 0 && process < 0) {
-        to.lacks("Without a column tid all accesses are those of one thread.");
+        to.lacks("There is no tid column, so all accesses count as one thread.");
       }
       if (address < 0) {
-        to.lacks("Pages and objects are one page each, whatever their size.");
+        to.lacks("Each page or object counts as one page, regardless of its size.");
       }
-      to.lacks("Mappings are not recorded: all is memory of the program's own.");
+      to.lacks("Mappings are not recorded, so all memory counts as anonymous.");
       ClockedThreads threads = new ClockedThreads(to);
       for (CSVRecord row = next(); row != null; row = next()) {
         threads.thread(
@@ -253,7 +250,7 @@ final class CsvFormat implements TraceFormat {
         if (clock.place < 0) {
           to.time(1);
         } else if (!threads.at(nanos(row, clock))) {
-          throw wrong("the time of a thread goes back, as if these were two traces");
+          throw wrong("a thread's time goes backwards; the file may contain two traces");
         }
         boolean write = operation >= 0 && write(row.get(operation));
         if (address >= 0) {
@@ -264,7 +261,7 @@ final class CsvFormat implements TraceFormat {
         } else {
           long number = number(row, page);
           if (number < 0 || number > Addresses.LAST_PAGE) {
-            throw wrong("pages are numbers from 0 to below 2^44, not " + row.get(page));
+            throw wrong("a page number must be from 0 to below 2^44, not " + row.get(page));
           }
           to.access(number, write);
         }
@@ -288,7 +285,8 @@ final class CsvFormat implements TraceFormat {
         }
       }
       if (place(names, TIME) >= 0) {
-        throw in.wrongLine("a column of times needs its unit: time_ns, time_us, time_ms or time_s");
+        throw in.wrongLine(
+            "the name of the time column must include a unit: time_ns, time_us, time_ms or time_s");
       }
       return new Clock(-1, 0);
     }
@@ -311,13 +309,13 @@ final class CsvFormat implements TraceFormat {
             if (row.size() == names.size()) {
               return row;
             }
-            throw wrong(row.size() + " fields, where the first line names " + names.size());
+            throw wrong(row.size() + " fields, but the first line names " + names.size());
           }
         }
         return null;
       } catch (UncheckedIOException e) {
         if (e.getCause() instanceof CSVException) {
-          throw wrong("a quote is not closed, or something follows it");
+          throw wrong("a quote is not closed, or text follows the closing quote");
         }
         throw e.getCause();
       }
@@ -331,7 +329,7 @@ final class CsvFormat implements TraceFormat {
             ? Long.parseUnsignedLong(text, 2, text.length(), 16)
             : Long.parseLong(text);
       } catch (NumberFormatException e) {
-        throw wrong(names.get(place) + " is decimal or begins with 0x, not '" + field + "'");
+        throw wrong(names.get(place) + " must be decimal or start with 0x, not '" + field + "'");
       }
     }
 
@@ -349,7 +347,7 @@ final class CsvFormat implements TraceFormat {
       } catch (ArithmeticException | NumberFormatException e) {
         // said below
       }
-      throw wrong(names.get(clock.place) + " is a number, not '" + text + "'");
+      throw wrong(names.get(clock.place) + " must be a number, not '" + text + "'");
     }
 
     private boolean write(String operation) {
@@ -360,7 +358,8 @@ final class CsvFormat implements TraceFormat {
       if (READS.contains(name)) {
         return false;
       }
-      throw wrong("an operation is R or W, read or write, load or store, not '" + operation + "'");
+      throw wrong(
+          "an operation must be R or W, read or write, load or store, not '" + operation + "'");
     }
 
     private TraceError wrong(String what) {

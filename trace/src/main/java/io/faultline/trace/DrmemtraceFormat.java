@@ -53,9 +53,8 @@ final class DrmemtraceFormat implements TraceFormat {
   public void read(TraceInput in, Recording to) throws IOException {
     to.lacks(
         AssumedTime.OF_INSTRUCTIONS,
-        "Threads of the program that lie in other files are not part of it.",
-        "Mappings are not recorded: code is memory of the program's own, and each instruction reads"
-            + " its page.");
+        "Threads that were recorded in other files are not included.",
+        "Mappings are not recorded, so code counts as anonymous memory. Each instruction reads its code page.");
     AssumedTime time = new AssumedTime(to);
     Map<Long, Long> processes = new HashMap<>();
     long process = 1;
@@ -89,11 +88,11 @@ final class DrmemtraceFormat implements TraceFormat {
         to.threadEnded();
         told = false;
       } else if (type > UNTAKEN_JUMP || type == BUNDLE) {
-        throw in.wrongRecord(RECORD, "no record of a file has type " + type);
+        throw in.wrongRecord(RECORD, "unknown record type " + type);
       }
     }
     if (type != FOOTER) {
-      throw in.wrongByte("the file ends without a footer: it was cut");
+      throw in.wrongByte("the file is truncated: its footer is missing");
     }
   }
 

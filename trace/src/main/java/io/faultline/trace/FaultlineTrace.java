@@ -70,7 +70,7 @@ final class FaultlineTrace implements TraceFormat {
       in.endLines();
       while (true) {
         if (!in.has(2 * Integer.BYTES)) {
-          throw in.wrongByte("the trace is cut off here: its end mark is missing");
+          throw in.wrongByte("the trace is truncated: its end marker is missing");
         }
         long length = in.readInt() & 0xffffffffL;
         long pid = in.readInt() & 0xffffffffL;
@@ -84,20 +84,20 @@ final class FaultlineTrace implements TraceFormat {
 
     private void end(long length) throws IOException {
       if (length != 0) {
-        throw in.wrongByte("a block of process 0");
+        throw in.wrongByte("a block has the invalid process ID 0");
       }
       if (in.has(1)) {
-        throw in.wrongByte(in.offset(), "the trace goes on after its end mark");
+        throw in.wrongByte(in.offset(), "there is data after the end marker of the trace");
       }
       if (processes.isEmpty()) {
-        throw in.wrongByte("the trace is of no process");
+        throw in.wrongByte("the trace contains no process");
       }
     }
 
     private void readHeader() throws IOException {
       String version = header();
       if (!version.equals(MAGIC + "1")) {
-        throw in.wrongLine("version 1 is read here, not \"" + version + "\"");
+        throw in.wrongLine("the format version must be 1, not \"" + version + "\"");
       }
       for (String line = header(); !line.isEmpty(); line = header()) {
         if (line.startsWith(SPEED)) {
@@ -105,20 +105,19 @@ final class FaultlineTrace implements TraceFormat {
           nanosAnInstruction = 1e9 / speed;
           if (speed == USUAL_SPEED) {
             to.lacks(
-                "Processor time is counted in instructions, 5 a nanosecond: a program that waits for"
-                    + " memory takes more, which 'tools/trace/trace --seconds' can be told.");
+                "CPU time is estimated at 5 instructions per nanosecond, which is too low for memory-bound programs. To correct it, record again with --seconds and the program's user plus system time.");
           }
         }
       }
       if (nanosAnInstruction == 0) {
-        throw in.wrongLine("the header lacks instructions-per-second");
+        throw in.wrongLine("the header has no instructions-per-second");
       }
     }
 
     private String header() throws IOException {
       String line = in.readLine();
       if (line == null) {
-        throw in.wrongLine("the header is cut off: an empty line ends it");
+        throw in.wrongLine("the header is truncated: it must end with an empty line");
       }
       return line;
     }
@@ -132,7 +131,7 @@ final class FaultlineTrace implements TraceFormat {
       } catch (NumberFormatException e) {
         // said below
       }
-      throw in.wrongLine("instructions-per-second is a number above 0, not \"" + value + "\"");
+      throw in.wrongLine("instructions-per-second must be a number above 0, not \"" + value + "\"");
     }
 
     private void readBlock(long pid, long end) throws IOException {
@@ -151,13 +150,13 @@ final class FaultlineTrace implements TraceFormat {
         }
       }
       if (in.offset() > end) {
-        throw in.wrongByte("a record goes beyond the end of its block");
+        throw in.wrongByte("a record extends past the end of its block");
       }
     }
 
     private Progress begin(long pid, long head) throws IOException {
       if (head != 1 && head != 3) {
-        throw in.wrongByte("process " + pid + " does not begin with its start or a fork");
+        throw in.wrongByte("process " + pid + " does not begin with a start or fork event");
       }
       Progress begun = new Progress(pid);
       long parent = head == 3 ? in.readVarint() : 0;
@@ -178,7 +177,7 @@ final class FaultlineTrace implements TraceFormat {
       long distance = what >>> 1;
       process.page += (distance >>> 1) ^ -(distance & 1);
       if (process.page >>> 52 != 0) {
-        throw in.wrongByte("an access beyond the end of memory");
+        throw in.wrongByte("an access is outside the address space");
       }
       time(process, in.readVarint());
       to.access(process.page, (what & 1) != 0);
@@ -187,7 +186,7 @@ final class FaultlineTrace implements TraceFormat {
     private void time(Progress process, long instructions) {
       process.instructions += instructions;
       if (instructions < 0 || process.instructions < 0) {
-        throw in.wrongByte("a process with more than 2^63 instructions");
+        throw in.wrongByte("a process has more than 2^63 instructions");
       }
       long nanos = (long) (process.instructions * nanosAnInstruction);
       to.time(nanos - process.nanos);
@@ -229,14 +228,14 @@ final class FaultlineTrace implements TraceFormat {
         case 9 -> to.waitedFor(in.readVarint());
         case 10 -> to.exited();
         case 11 -> time(process, in.readVarint());
-        default -> throw in.wrongByte("no event has the code " + Long.toUnsignedString(code));
+        default -> throw in.wrongByte("unknown event code " + Long.toUnsignedString(code));
       }
     }
 
     private void map() throws IOException {
       long kind = in.readVarint();
       if (kind < 0 || kind >= Recording.Kind.values().length) {
-        throw in.wrongByte("no mapping is of the kind " + Long.toUnsignedString(kind));
+        throw in.wrongByte("unknown mapping kind " + Long.toUnsignedString(kind));
       }
       long first = in.readVarint();
       long pages = pagesFrom(first);
@@ -244,7 +243,7 @@ final class FaultlineTrace implements TraceFormat {
       check(offset, pages);
       long length = in.readVarint();
       if (length < 0 || length > LONGEST_NAME || !in.has((int) length)) {
-        throw in.wrongByte("the name of a mapping is cut off");
+        throw in.wrongByte("the name of a mapping is truncated");
       }
       to.mapped(
           Recording.Kind.values()[(int) kind], first, pages, offset, in.readText((int) length));
@@ -259,7 +258,10 @@ final class FaultlineTrace implements TraceFormat {
     private void check(long first, long pages) {
       if (first < 0 || first > PAGES || pages < 1 || pages > PAGES - first) {
         throw in.wrongByte(
-            Long.toUnsignedString(pages) + " pages from " + Long.toUnsignedString(first));
+            "invalid range of "
+                + Long.toUnsignedString(pages)
+                + " pages from "
+                + Long.toUnsignedString(first));
       }
     }
   }

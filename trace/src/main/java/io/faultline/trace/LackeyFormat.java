@@ -36,9 +36,8 @@ final class LackeyFormat implements TraceFormat {
   public void read(TraceInput in, Recording to) throws IOException {
     to.lacks(
         AssumedTime.OF_INSTRUCTIONS,
-        "Threads are not told apart: all accesses are those of one.",
-        "Mappings are not recorded: code is memory of the program's own, and each instruction reads"
-            + " its page.");
+        "Threads are not recorded, so all accesses count as one thread.",
+        "Mappings are not recorded, so code counts as anonymous memory. Each instruction reads its code page.");
     TraceLines line = new TraceLines(in);
     AssumedTime time = new AssumedTime(to);
     long process = -1;
@@ -67,17 +66,17 @@ final class LackeyFormat implements TraceFormat {
     long process = line.decimal();
     if (before >= 0 && process >= 0 && process != before) {
       throw line.wrong(
-          "all must be of process "
+          "expected only lines of process "
               + before
-              + " (--log-file=NAME.%p gives each process a file of its own)");
+              + " (--log-file=NAME.%p writes one file per process)");
     }
     return Math.max(before, process);
   }
 
   private static TraceError wrong(TraceLines line) {
     return line.wrong(
-        "an access is written as ' L 1ffeffe7e8,8' ("
+        "expected an access such as ' L 1ffeffe7e8,8' ("
             + Addresses.RIGHT
-            + "; --log-file keeps the program's own output apart)");
+            + "; --log-file keeps the program's own output out of the trace)");
   }
 }

@@ -90,7 +90,7 @@ final class MappingLayout {
     }
     if (count > MOST_MAPPINGS) {
       throw new TraceLimit(
-          count + " files and shared mappings: at most " + MOST_MAPPINGS + " can be emulated");
+          count + " files and shared mappings, but at most " + MOST_MAPPINGS + " can be emulated");
     }
   }
 

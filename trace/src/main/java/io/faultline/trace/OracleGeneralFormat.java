@@ -42,9 +42,9 @@ final class OracleGeneralFormat implements TraceFormat {
   public void read(TraceInput in, Recording to) throws IOException {
     to.lacks(
         AssumedTime.OF_ACCESSES,
-        "Objects are taken for pages, whatever their size.",
-        "Threads and mappings are not recorded: all is one thread's, in memory of its own.",
-        "Reads and writes are not told apart: all are reads.");
+        "Each object counts as one page, regardless of its size.",
+        "Threads and mappings are not recorded, so all accesses count as one thread in anonymous memory.",
+        "Reads and writes are not distinguished, so all accesses count as reads.");
     Requests requests = new Requests(in);
     to.thread(1, 1);
     while (in.hasRecord(RECORD)) {
@@ -53,15 +53,14 @@ final class OracleGeneralFormat implements TraceFormat {
             RECORD,
             "request "
                 + requests.count
-                + " is none of oracleGeneral: its clock goes back, or the next for its object does"
-                + " not come later");
+                + " is not valid oracleGeneral: its time goes backwards, or the next request for its object is not later");
       }
       if (requests.object < 0 || requests.object > Addresses.LAST_PAGE) {
         throw in.wrongRecord(
             RECORD,
             "object "
                 + Long.toUnsignedString(requests.object)
-                + " is no page, whose numbers end at 2^44");
+                + " is too large for a page number, which must be below 2^44");
       }
       to.time(1);
       to.access(requests.object, false);

@@ -52,11 +52,11 @@ final class PackedFile {
 
     Full(IOException reason) {
       super(
-          "it cannot be packed into "
+          "cannot write a temporary file in "
               + System.getProperty("java.io.tmpdir")
               + " ("
               + reason.getMessage()
-              + "); -Djava.io.tmpdir=FOLDER chooses another folder",
+              + "); choose another directory with -Djava.io.tmpdir=DIR",
           reason);
     }
   }

@@ -22,8 +22,8 @@ final class PageListFormat implements TraceFormat {
   public void read(TraceInput in, Recording to) throws IOException {
     to.lacks(
         AssumedTime.OF_ACCESSES,
-        "Threads and mappings are not recorded: all is one thread's, in memory of its own.",
-        "Reads and writes are not told apart: all are reads.");
+        "Threads and mappings are not recorded, so all accesses count as one thread in anonymous memory.",
+        "Reads and writes are not distinguished, so all accesses count as reads.");
     TraceLines line = new TraceLines(in);
     to.thread(1, 1);
     for (long page = nextPage(line); page >= 0; page = nextPage(line)) {
@@ -39,8 +39,7 @@ final class PageListFormat implements TraceFormat {
       page = line.decimal();
       if (!line.ended() || page < 0 || page > Addresses.LAST_PAGE) {
         throw line.wrong(
-            "a line is a decimal page number (for addresses, put 'address' above them: that is"
-                + " csv)");
+            "expected a decimal page number (for addresses, add the first line 'address' to make the file CSV)");
       }
     }
     return page;

@@ -14,9 +14,7 @@ import java.io.IOException;
 final class PerfFormat implements TraceFormat {
 
   private static final String RIGHT =
-      "'perf script -F comm,pid,tid,time,event,addr' prints a fault as"
-          + " 'sort 12/12 10966.398011: page-faults:u: 7fda3ea48290' (exceptions:page_fault_user needs"
-          + " 'trace' in place of 'addr')";
+      "expected a fault such as 'sort 12/12 10966.398011: page-faults:u: 7fda3ea48290' from 'perf script -F comm,pid,tid,time,event,addr' (for exceptions:page_fault_user, use 'trace' instead of 'addr')";
 
   private static final int ADDRESS_COLUMNS = 16;
   private static final int NANO_DIGITS = 9;
@@ -36,11 +34,10 @@ final class PerfFormat implements TraceFormat {
   @Override
   public void read(TraceInput in, Recording to) throws IOException {
     to.lacks(
-        "It has page faults only: accesses to pages that were in memory are missing.",
-        "Processor time is not recorded: all time between two faults of a thread counts, also if it"
-            + " slept.",
-        "Reads and writes are told apart by exceptions:page_fault_user alone: others are reads.",
-        "Mappings are not recorded: all is memory of the program's own.");
+        "The trace has page faults only, so accesses to resident pages are missing.",
+        "CPU time is not recorded, so all time between two faults of a thread counts as CPU time, even if the thread slept.",
+        "Only exceptions:page_fault_user distinguishes reads from writes. Other events count as reads.",
+        "Mappings are not recorded, so all memory counts as anonymous.");
     TraceLines line = new TraceLines(in);
     Fault fault = new Fault(line);
     ClockedThreads threads = new ClockedThreads(to);
@@ -52,7 +49,7 @@ final class PerfFormat implements TraceFormat {
         to.program(line.text(0, fault.programEnd).strip());
       }
       if (!threads.at(fault.nanos)) {
-        throw line.wrong("the time of a thread goes on (this may be two traces in one file)");
+        throw line.wrong("expected a thread's time to increase (the file may contain two traces)");
       }
       if (fault.address >= 0 && !Addresses.access(to, fault.address, 1, 1, fault.write)) {
         throw line.wrong(Addresses.RIGHT);

@@ -27,9 +27,9 @@ final class PinatraceFormat implements TraceFormat {
   public void read(TraceInput in, Recording to) throws IOException {
     to.lacks(
         AssumedTime.OF_ACCESSES,
-        "Threads and mappings are not recorded: all is one thread's, in memory of its own.",
-        "Sizes are not recorded: no access crosses into the next page.",
-        "Instructions that access nothing are missing: reading code is no access.");
+        "Threads and mappings are not recorded, so all accesses count as one thread in anonymous memory.",
+        "Access sizes are not recorded, so no access crosses into the next page.",
+        "Instruction fetches are not recorded, so code pages are never accessed.");
     TraceLines line = new TraceLines(in);
     to.thread(1, 1);
     while (line.next()) {
@@ -37,7 +37,7 @@ final class PinatraceFormat implements TraceFormat {
       long address = line.blanks() ? line.hexadecimal() : -1;
       to.time(1);
       if (write < 0 || !line.ended() || !Addresses.access(to, address, 1, 1, write == 1)) {
-        throw line.wrong("an access is written as '0x401136: R 0x7ffd5e8f1c20'");
+        throw line.wrong("expected an access such as '0x401136: R 0x7ffd5e8f1c20'");
       }
     }
   }

@@ -40,7 +40,7 @@ final class TraceFormats {
         return format;
       }
     }
-    throw new TraceLimit("no format is called '" + name + "'; " + names());
+    throw new TraceLimit("unknown trace format '" + name + "'; " + names());
   }
 
   /**
@@ -58,20 +58,20 @@ final class TraceFormats {
   }
 
   private static String names() {
-    return "formats are "
+    return "the trace formats are "
         + ALL.stream().map(TraceFormat::name).sorted().collect(Collectors.joining(", "));
   }
 
   private static String look(byte[] head) {
     String text = new String(head, 0, Math.min(head.length, QUOTED), StandardCharsets.UTF_8);
     if (text.startsWith("PERFILE2")) {
-      return "the file that 'perf record' writes ('perf script' makes a text of it)";
+      return "the file that 'perf record' writes (convert it to text with 'perf script')";
     }
     if (text.startsWith("\177ELF")) {
-      return "a program ('tools/trace/trace --out FILE -- PROGRAM' records one)";
+      return "a program (record it with 'faultline trace --out FILE -- PROGRAM')";
     }
     if (Unpacked.isPacked(head)) {
-      return "a file that was packed twice (unpack it once)";
+      return "a file that was compressed twice (decompress it once)";
     }
     String line = text.lines().findFirst().orElse("").strip();
     boolean printable = line.chars().noneMatch(c -> Character.isISOControl(c) && c != '\t');
@@ -79,6 +79,6 @@ final class TraceFormats {
       return "text that begins with \"" + line + "\"";
     }
     int shown = Math.min(head.length, 8);
-    return "binary data that begin with " + HexFormat.ofDelimiter(" ").formatHex(head, 0, shown);
+    return "binary data that begins with " + HexFormat.ofDelimiter(" ").formatHex(head, 0, shown);
   }
 }

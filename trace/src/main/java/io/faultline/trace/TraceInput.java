@@ -41,7 +41,8 @@ final class TraceInput {
 
   /** The same of a file that may be packed: lines and bytes are then those of its content. */
   static TraceInput of(String name, Unpacked file) {
-    String where = file.packing().isEmpty() ? "" : " of what " + file.packing() + " unpacks";
+    String where =
+        file.packing().isEmpty() ? "" : " of the decompressed " + file.packing() + " data";
     return new TraceInput(name, where, file.content());
   }
 
@@ -102,7 +103,7 @@ final class TraceInput {
       return true;
     }
     if (next < end) {
-      throw wrongByte(offset(), "the file ends within a record of " + bytes + " bytes: it was cut");
+      throw wrongByte(offset(), "the file is truncated inside a record of " + bytes + " bytes");
     }
     return false;
   }
@@ -148,14 +149,14 @@ final class TraceInput {
     for (int shift = 0; shift < Long.SIZE; shift += 7) {
       int part = read();
       if (part < 0) {
-        throw wrongByte("the trace was cut off here");
+        throw wrongByte("the trace is truncated here");
       }
       value |= (long) (part & 0x7f) << shift;
       if (part < 0x80) {
         return value;
       }
     }
-    throw wrongByte("a number of more than 64 bits");
+    throw wrongByte("a number has more than 64 bits");
   }
 
   private boolean fill() throws IOException {
@@ -222,7 +223,7 @@ final class TraceInput {
     StringBuilder text = new StringBuilder(32);
     for (int c = first; c >= 0 && c != '\n'; c = read()) {
       if (text.length() == LONGEST_LINE) {
-        throw wrongLine("a line of more than 16 MiB is none of a trace");
+        throw wrongLine("the line is longer than 16 MiB, which is too long for a trace");
       }
       text.append((char) c);
     }

@@ -109,7 +109,8 @@ final class TraceLines {
       }
       if (filled - next > LONGEST) {
         in.atLine(line + 1);
-        throw in.wrongLine("a line of more than " + LONGEST + " bytes is none of a trace");
+        throw in.wrongLine(
+            "the line is longer than " + LONGEST + " bytes, which is too long for a trace");
       }
       from = filled - next;
       System.arraycopy(text, next, text, 0, from);
@@ -302,7 +303,7 @@ final class TraceLines {
   TraceError wrong(String what) {
     String quoted =
         text(0, Math.min(end - first, QUOTED)).replaceAll("[\\p{Cntrl}&&[^\\x1b]]", "?");
-    String cut = open() ? "; the file ends in this line, was it cut?" : "";
+    String cut = open() ? "; the file ends in this line and may be truncated" : "";
     return in.wrongLine(what + ", not '" + quoted + "'" + cut);
   }
 }

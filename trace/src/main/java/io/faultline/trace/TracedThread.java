@@ -48,7 +48,7 @@ final class TracedThread {
 
   void time(long passed) {
     if (passed < 0 || passed > MOST_NANOS - nanos) {
-      throw new TraceLimit("a thread takes more than 13 days of processor time");
+      throw new TraceLimit("a thread takes more than 13 days of CPU time");
     }
     nanos += passed;
     nanosOfNext += passed;

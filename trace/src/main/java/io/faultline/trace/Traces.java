@@ -56,9 +56,9 @@ public final class Traces {
     } catch (NoSuchFileException e) {
       throw new TraceError(file + ": there is no such file");
     } catch (AccessDeniedException e) {
-      throw new TraceError(file + ": it may not be read by this user");
+      throw new TraceError(file + ": permission denied");
     } catch (IOException e) {
-      throw new TraceError(file + ": it cannot be read: " + reason(e));
+      throw new TraceError(file + ": cannot be read: " + reason(e));
     }
   }
 
@@ -75,7 +75,7 @@ public final class Traces {
       try (InputStream from = resource.openStream()) {
         trace = read(name, from, null);
       } catch (IOException e) {
-        throw new TraceError(name + ": it cannot be read: " + e.getMessage());
+        throw new TraceError(name + ": cannot be read: " + e.getMessage());
       }
       ALREADY.put(version, trace);
     }
@@ -88,7 +88,7 @@ public final class Traces {
     }
     BasicFileAttributes attributes = Files.readAttributes(file, BasicFileAttributes.class);
     if (attributes.isDirectory()) {
-      throw new TraceError(file + ": this is a folder, not a trace");
+      throw new TraceError(file + ": this is a directory, not a trace");
     }
     if (attributes.isOther()) { // a pipe, which gives what it has only once
       return new Version(file.toString(), 0, null, format);
@@ -118,11 +118,11 @@ public final class Traces {
       AddressSpaces recording = new AddressSpaces(packed);
       chosen.read(in, recording);
       if (in.has(1)) {
-        throw in.wrong("the trace has ended, but the file goes on");
+        throw in.wrong("there is data after the end of the trace");
       }
       PackedTrace.Packed steps = recording.finish();
       if (steps.threads().isEmpty()) {
-        throw in.wrong("the trace has no access in it");
+        throw in.wrong("the trace contains no accesses");
       }
       packed.seal();
       file.transferTo(OutputStream.nullOutputStream());
@@ -135,7 +135,7 @@ public final class Traces {
       throw new TraceError(name + ": " + e.getMessage());
     } catch (IOException e) {
       String what = unpacked.packing().isEmpty() ? "the file" : unpacked.packing();
-      throw in.wrong(what + " breaks off or is damaged: " + reason(e));
+      throw in.wrong(what + " is truncated or damaged: " + reason(e));
     } finally {
       if (!whole) {
         packed.discard();
@@ -145,7 +145,7 @@ public final class Traces {
 
   /** An end that comes too soon often has no message. */
   private static String reason(IOException e) {
-    return e.getMessage() == null ? "it ends too soon" : e.getMessage();
+    return e.getMessage() == null ? "unexpected end of file" : e.getMessage();
   }
 
   private static TraceFormat choose(TraceInput in, String name, @Nullable String format)
@@ -153,7 +153,7 @@ public final class Traces {
     byte[] head = in.head();
     if (head.length < TraceFormats.HEAD
         && new String(head, StandardCharsets.ISO_8859_1).isBlank()) {
-      throw new TraceError(name + ": it is empty");
+      throw new TraceError(name + ": the file is empty");
     }
     try {
       return format == null ? TraceFormats.of(in.head()) : TraceFormats.named(format);

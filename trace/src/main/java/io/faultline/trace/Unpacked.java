@@ -101,7 +101,7 @@ record Unpacked(String packing, InputStream content) {
       try {
         return getNextEntry();
       } catch (IllegalArgumentException e) {
-        throw new IOException("the name of a member is not in the encoding that it claims", e);
+        throw new IOException("the name of an archive member is not in its declared encoding", e);
       }
     }
 
@@ -112,7 +112,7 @@ record Unpacked(String packing, InputStream content) {
         // a file that was cut between two members looks as if it had no more of them
         String directory = new String(in.readAllBytes(), StandardCharsets.ISO_8859_1);
         if (!directory.contains("PK\5\6")) {
-          throw new EOFException("the directory at its end is missing");
+          throw new EOFException("the archive's central directory is missing");
         }
       }
       return inside;

@@ -28,7 +28,7 @@ record WhoWaits(MachineState state) {
     }
     for (Group group : state.memory.groups()) {
       if (group.usage() >= group.limit()) {
-        text.append("; group ").append(group.name()).append(" is at its limit");
+        text.append("; cgroup ").append(group.name()).append(" is at its limit");
       }
     }
     return text.isEmpty() ? "no task waits for a page" : text.toString();
@@ -41,6 +41,6 @@ record WhoWaits(MachineState state) {
     }
     return state.swapCache.slots().cached(entry)
         ? ", which swap-cache has locked in slot " + SwapEntry.toString(entry)
-        : ", which is in slot " + SwapEntry.toString(entry) + " and nobody reads";
+        : ", which is in slot " + SwapEntry.toString(entry) + " and is not being read";
   }
 }

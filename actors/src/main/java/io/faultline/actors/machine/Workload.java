@@ -196,7 +196,7 @@ final class Workload extends MachineActor<WorkloadMessage> {
 
   private void populated() {
     if (plan.pushOut()) {
-      LOG.info("pushing out");
+      LOG.info("swapping everything out");
       memory.tell(new PushOut(self));
     } else if (plan.hibernation().isPresent()) {
       LOG.info("hibernating");

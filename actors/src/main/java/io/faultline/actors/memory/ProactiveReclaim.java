@@ -183,7 +183,7 @@ final class ProactiveReclaim {
 
   /** With zswap, the answer comes after a pause in which zswap's worker finishes. */
   private void end(ReclaimJob job, ActorRef<? super PushedOut> replyTo) {
-    LOG.info("pushed out {} pages", job.reclaimed);
+    LOG.info("swapped out {} pages", job.reclaimed);
     jobs.end(job);
     if (hasZswap()) {
       cpus.tell(new PushOutSleeps());

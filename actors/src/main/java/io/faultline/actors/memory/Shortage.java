@@ -60,8 +60,10 @@ final class Shortage {
     boolean atLimit = group.full() && !job.isGlobal(state.groups());
     why =
         (atLimit
-                ? "group " + group.name() + " was at its limit of " + Sizes.inWords(group.limit())
-                : "the machine's " + Sizes.inWords(state.frames().total()) + " were used up")
+                ? "cgroup " + group.name() + " was at its limit of " + Sizes.inWords(group.limit())
+                : "all "
+                    + Sizes.inWords(state.frames().total())
+                    + " of the machine's memory was in use")
             + ", and "
             + cause(job, atLimit);
     if (killer == null || charge.forced) {
@@ -76,9 +78,9 @@ final class Shortage {
     if (state.groups().get(0).swapMax() == 0) {
       return "there is no swap";
     } else if (!atLimit && pool.ofZram() > largest.listed() && !job.noSlots && !job.refused) {
-      return "zram held " + Sizes.inWords(pool.ofZram()) + " of them";
+      return "zram used " + Sizes.inWords(pool.ofZram()) + " of it";
     } else if (largest.swapLeft() == 0) {
-      return "memory.swap.max of group "
+      return "memory.swap.max of cgroup "
           + largest.name()
           + (largest.swapMax() == 0 ? " is 0" : " was reached");
     } else if (job.noSlots) {
@@ -86,11 +88,11 @@ final class Shortage {
     } else if (job.refused) {
       return "zram or zswap was at its limit";
     } else if (!atLimit && largest.protection().minPages() > 0) {
-      return "memory.min protects group " + largest.name();
+      return "memory.min protects cgroup " + largest.name();
     }
     return outside.swappiness() == 0
-        ? "with swappiness 0 nothing was swapped"
-        : "all pages were in use";
+        ? "nothing was swapped because swappiness is 0"
+        : "no page could be reclaimed";
   }
 
   /** Who is dying may have the reserves; where nobody can be killed, the kernel panics. */
@@ -104,6 +106,6 @@ final class Shortage {
 
   private OutOfMemory fatal() {
     return new OutOfMemory(
-        "out of memory, with no process to kill: " + why + "; give it more memory or more swap");
+        "out of memory, with no process to kill: " + why + "; add memory or swap");
   }
 }

@@ -95,12 +95,12 @@ final class ShrinkAllMemory {
     }
     if (!shrinking.fits()) {
       throw new OutOfMemory(
-          "hibernation: of what is in memory "
+          "hibernation: "
               + shrinking.excess()
-              + " pages do not fit into the image and cannot be reclaimed"
+              + " resident pages do not fit into the image and cannot be reclaimed"
               + (shrinking.outOfSlots()
-                  ? ", since swap is full; give it more swap or a larger image"
-                  : "; give it a larger image"));
+                  ? ", because swap is full; add swap or increase hibernation.image"
+                  : "; increase hibernation.image"));
     }
     underWay = null;
     shrinking.wake().forEach(jobs::end);

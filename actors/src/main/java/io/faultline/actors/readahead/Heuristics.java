@@ -60,9 +60,9 @@ public final class Heuristics {
             + name
             + ", did you mean "
             + nearest(name)
-            + "? There are "
+            + "? The bundled heuristics are "
             + String.join(", ", NAMES)
-            + ", and any class by its full name");
+            + "; you can also give a fully qualified class name");
   }
 
   private static ReadaheadHeuristic instanceOf(String className) {
@@ -79,9 +79,9 @@ public final class Heuristics {
     } catch (InstantiationException e) {
       throw unusable(className, "is abstract", e);
     } catch (InvocationTargetException e) {
-      throw unusable(className, "can't be made: " + why(e), e);
+      throw unusable(className, "cannot be instantiated: " + why(e), e);
     } catch (LinkageError e) {
-      throw unusable(className, "can't be made: " + why(e), e);
+      throw unusable(className, "cannot be instantiated: " + why(e), e);
     }
   }
 
@@ -91,7 +91,7 @@ public final class Heuristics {
     } catch (ClassNotFoundException e) {
       throw unusable(className, "is not on the class path", e);
     } catch (LinkageError e) {
-      throw unusable(className, "can't be loaded: " + why(e), e);
+      throw unusable(className, "cannot be loaded: " + why(e), e);
     }
   }
 

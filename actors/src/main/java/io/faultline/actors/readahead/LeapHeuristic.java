@@ -39,7 +39,10 @@ public final class LeapHeuristic implements ReadaheadHeuristic {
   public LeapHeuristic(int history, int split) {
     if (history < 1 || split < 1 || split > history) {
       throw new IllegalArgumentException(
-          "history is at least 1 and split 1 to history, got " + history + " and " + split);
+          "history must be at least 1 and split must be 1 to history, got "
+              + history
+              + " and "
+              + split);
     }
     this.history = history;
     this.split = split;

@@ -72,7 +72,7 @@ public class ReadaheadState {
   public final void set(int hits, long previousPosition, int lastWindow) {
     if (hits < 0 || lastWindow < 0) {
       throw new IllegalArgumentException(
-          "hits and last window are at least 0, got " + hits + " and " + lastWindow);
+          "hits and last window must be at least 0, got " + hits + " and " + lastWindow);
     }
     this.hits = hits;
     this.previousPosition = previousPosition;

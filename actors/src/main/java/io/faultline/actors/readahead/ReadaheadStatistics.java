@@ -142,12 +142,12 @@ public final class ReadaheadStatistics extends MachineActor<ReadaheadMessage> {
               + behind
               + " pages of a window of "
               + window
-              + " behind the missed one, and it is 0 to "
+              + " behind the faulting page, but that must be 0 to "
               + (window - 1));
     }
     if (stride < -ReadaheadHeuristic.LARGEST_STRIDE || stride > ReadaheadHeuristic.LARGEST_STRIDE) {
       throw new IllegalStateException(
-          "the heuristic chose a stride of " + stride + " pages, and it is at most 2^62");
+          "the heuristic chose a stride of " + stride + " pages, but it must be at most 2^62");
     }
   }
 

@@ -160,7 +160,7 @@ abstract sealed class Carriers permits SingleCarrier, ParallelCarriers {
             + tasksPerInstant
             + " turns at virtual time "
             + now
-            + " ns, the clock would stand still for ever; running: "
+            + " ns, so the clock would never advance; running: "
             + names,
         null);
   }

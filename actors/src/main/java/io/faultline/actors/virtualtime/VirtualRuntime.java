@@ -39,7 +39,7 @@ public final class VirtualRuntime implements VirtualClock, AutoCloseable {
    */
   public static final long DEFAULT_TASKS_PER_INSTANT = 1_000_000;
 
-  private static final String NOBODY_KNOWS = "nobody can say who waits for whom";
+  private static final String NOBODY_KNOWS = "it is unknown which task waits for what";
 
   private final Carriers carriers;
   private final Foundation foundation;
@@ -312,7 +312,7 @@ public final class VirtualRuntime implements VirtualClock, AutoCloseable {
     } else if (delayNanos == 0) {
       receiver.tell(message);
     } else {
-      throw new IllegalArgumentException("a delay is at least 0, not " + delayNanos);
+      throw new IllegalArgumentException("a delay must be at least 0, not " + delayNanos);
     }
   }
 

@@ -24,6 +24,6 @@ class CsvFileTest {
         .hasMessage(
             "cannot read "
                 + runs
-                + ": line 2 has a terminal's colour codes; save the text without them");
+                + ": line 2 contains terminal colour codes; save the text without them");
   }
 }

@@ -146,7 +146,7 @@ class RecordYourOwnTest {
     assertThat(ended(program, "split", "name=x seq,r,0,1,0\r").out())
         .isEqualTo("name=x seq,r,0,1,0\n");
     assertThat(ended(program, "split", "\u001b[01;32mname\u001b[0m=x seq,r,0,1,0").err())
-        .isEqualTo("swapload: has a terminal's colour codes; save the text without them\n");
+        .isEqualTo("swapload: contains terminal colour codes; save the text without them\n");
     assertThat(ended(program, "check", "name=x", "seq,r,0,18446744073709551615,0").exitCode())
         .isZero();
     for (String actor :

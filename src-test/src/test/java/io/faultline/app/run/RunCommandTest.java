@@ -284,7 +284,7 @@ class RunCommandTest {
     Typed typed = runMixed("--set", "machine.swappiness=0");
 
     assertThat(typed.exitCode()).isZero();
-    assertThat(typed.out()).contains("OOM killer", "with swappiness 0 nothing was swapped");
+    assertThat(typed.out()).contains("OOM killer", "nothing was swapped because swappiness is 0");
   }
 
   /** The smallest machine that shows it: 2048 pages on swap, and two tasks beside the swapoff. */
@@ -315,7 +315,8 @@ class RunCommandTest {
     Typed typed = typed("run", "mixed", "--set", "kernel=5.15.0", "--set", "machine.lru=mglru");
 
     assertThat(typed.exitCode()).isEqualTo(2);
-    assertThat(typed.err()).contains("is classic with kernel 5.15.0; there is mglru since 6.1");
+    assertThat(typed.err())
+        .contains("must be classic with kernel 5.15.0; mglru needs 6.1 or later");
   }
 
   @Test

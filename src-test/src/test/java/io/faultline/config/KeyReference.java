@@ -1,0 +1,159 @@
+package io.faultline.config;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** Parses the comments of reference.conf, whose header describes them, and renders docs/keys.md. */
+final class KeyReference {
+
+  private static final String PREAMBLE =
+      """
+      # Key reference
+
+      <!-- Generated from reference.conf. Edit that file, then run KeyReferenceTest with -Dfaultline.test.update=true. -->
+
+      This page lists every key of an experiment. `faultline show reference` prints the same information as a HOCON file.
+      [Writing an experiment](experiments.md) shows how the keys fit together.
+      """;
+
+  private static final Pattern HEADING = Pattern.compile("## ([^:]+)(?:: (\\S+))?");
+  private static final Pattern WITH_DEFAULT = Pattern.compile("([\\w.-]+) = (.+)");
+  private static final Pattern WITHOUT_DEFAULT = Pattern.compile("# ([\\w.-]+) = <(.+)>");
+  private static final Pattern FIELD = Pattern.compile("(Type|Linux|Source): (.*)");
+
+  /** What a comment says about the keys below it. A field that it does not have is empty. */
+  record Description(String meaning, String type, String linux, String source) {}
+
+  /** A key, named relative to its chapter. */
+  record Key(String name, String byDefault, Description description) {}
+
+  /** A section of the file. Its keys are written under the path, which is empty at the top. */
+  record Chapter(String title, String path, List<String> introduction, List<Key> keys) {
+
+    String pathOf(Key key) {
+      return path.isEmpty() ? key.name() : path + "." + key.name();
+    }
+  }
+
+  private final List<Chapter> chapters = new ArrayList<>();
+
+  /** Device models share keys, and only the first model that has a key explains it. */
+  private final Map<String, Description> explained = new HashMap<>();
+
+  KeyReference(String reference) {
+    List<String> comment = new ArrayList<>();
+    List<String> target = comment;
+    for (String line : reference.lines().map(String::strip).toList()) {
+      Matcher heading = HEADING.matcher(line);
+      Matcher withDefault = WITH_DEFAULT.matcher(line);
+      Matcher withoutDefault = WITHOUT_DEFAULT.matcher(line);
+      if (heading.matches()) {
+        String path = heading.group(2) == null ? "" : heading.group(2);
+        target = new ArrayList<>();
+        chapters.add(new Chapter(heading.group(1), path, target, new ArrayList<>()));
+      } else if (withDefault.matches()) {
+        add(withDefault.group(1), "`" + withDefault.group(2) + "`", comment);
+      } else if (withoutDefault.matches()) {
+        String value = withoutDefault.group(2);
+        boolean literal = value.matches("true|false|-?[0-9]+(us)?");
+        add(withoutDefault.group(1), literal ? "`" + value + "`" : value, comment);
+      } else if (line.startsWith("#")) {
+        target.add(line.replaceFirst("^# ?", ""));
+      } else {
+        comment.clear();
+        target = comment;
+      }
+    }
+  }
+
+  List<Chapter> chapters() {
+    return chapters;
+  }
+
+  private void add(String name, String byDefault, List<String> comment) {
+    Chapter chapter = chapters.get(chapters.size() - 1);
+    Description own = description(comment);
+    String path = chapter.path() + "." + name;
+    Description first = explained.get(path);
+    if (own.type().isEmpty() && first != null) {
+      String firstSentence = first.meaning().replaceFirst("(?<=\\.)( |<br>).*", "");
+      own = new Description(firstSentence, first.type(), first.linux(), own.source());
+    }
+    explained.putIfAbsent(path, own);
+    chapter.keys().add(new Key(name, byDefault, own));
+  }
+
+  private static Description description(List<String> comment) {
+    Map<String, String> fields = new HashMap<>();
+    String current = "Meaning";
+    for (String line : comment) {
+      Matcher field = FIELD.matcher(line);
+      if (field.matches()) {
+        current = field.group(1);
+        fields.put(current, field.group(2));
+      } else if (line.startsWith("- ")) {
+        fields.merge(current, "<br>• " + line.substring(2), String::concat);
+      } else {
+        fields.merge(current, line.strip(), (before, next) -> before + " " + next);
+      }
+    }
+    return new Description(
+        fields.getOrDefault("Meaning", ""),
+        fields.getOrDefault("Type", ""),
+        fields.getOrDefault("Linux", ""),
+        fields.getOrDefault("Source", ""));
+  }
+
+  String markdown() {
+    StringBuilder page = new StringBuilder(PREAMBLE).append("\n| Section | Path |\n|---|---|\n");
+    for (Chapter chapter : chapters) {
+      String anchor = chapter.title().toLowerCase(Locale.ROOT).replace(' ', '-');
+      String path = chapter.path().isEmpty() ? "" : "`" + chapter.path() + "`";
+      page.append(row(List.of("[" + chapter.title() + "](#" + anchor + ")", path)));
+    }
+    for (Chapter chapter : chapters) {
+      page.append("\n## ").append(chapter.title()).append('\n');
+      if (!chapter.introduction().isEmpty()) {
+        page.append('\n').append(String.join("\n", chapter.introduction())).append('\n');
+      }
+      if (!chapter.path().isEmpty()) {
+        page.append("\nWrite these keys under `").append(chapter.path()).append("`.\n");
+      }
+      if (!chapter.keys().isEmpty()) {
+        page.append('\n').append(table(chapter.keys()));
+      }
+    }
+    return page.toString();
+  }
+
+  private static String table(List<Key> keys) {
+    boolean linux = keys.stream().anyMatch(key -> !key.description().linux().isEmpty());
+    List<List<String>> rows = new ArrayList<>();
+    rows.add(List.of("Key", "Type", "Default", "Linux equivalent", "Meaning"));
+    rows.add(List.of("---", "---", "---", "---", "---"));
+    for (Key key : keys) {
+      Description said = key.description();
+      String source = said.source().isEmpty() ? "" : "<br>*Source:* " + said.source();
+      String name = "`" + key.name() + "`";
+      rows.add(List.of(name, said.type(), key.byDefault(), said.linux(), said.meaning() + source));
+    }
+    return rows.stream()
+        .map(
+            cells ->
+                linux ? cells : List.of(cells.get(0), cells.get(1), cells.get(2), cells.get(4)))
+        .map(KeyReference::row)
+        .collect(Collectors.joining());
+  }
+
+  private static String row(List<String> cells) {
+    return cells.stream()
+        .map(cell -> cell.replace("|", "\\|"))
+        .collect(Collectors.joining(" | ", "| ", " |\n"));
+  }
+}
