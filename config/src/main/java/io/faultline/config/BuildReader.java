@@ -24,7 +24,7 @@ final class BuildReader {
         new BuildSpec(
             name,
             section.has("group")
-                ? Optional.of(section.reference("group", "group", groups))
+                ? Optional.of(section.reference("group", "cgroup", groups))
                 : Optional.empty(),
             section.nanos("start", 0),
             section.count("jobs", 1, 4096),

@@ -104,7 +104,7 @@ final class ExperimentAssembly {
     return new ObjectSpec(
         name,
         section.has("group")
-            ? Optional.of(section.reference("group", "group", groups))
+            ? Optional.of(section.reference("group", "cgroup", groups))
             : Optional.empty(),
         section.count("pages", 1, VmaSpec.MOST_PAGES),
         section.flag("populate"));

@@ -136,7 +136,7 @@ final class ProcessReader {
   private ProcessSpec process(String name, Section section, int copy) {
     Optional<String> group =
         section.has("group")
-            ? Optional.of(section.reference("group", "group", groups))
+            ? Optional.of(section.reference("group", "cgroup", groups))
             : Optional.empty();
     if (TraceReader.isTrace(section)) {
       return TraceReader.process(name, section, group);

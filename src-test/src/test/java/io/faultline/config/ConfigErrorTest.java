@@ -40,64 +40,64 @@ class ConfigErrorTest {
           processes.p.vmas.v.page=1            | unknown key processes.p.vmas.v.page; the nearest known key is processes.p.vmas.v.pages
           processes.p.tasks.s.pass=1           | unknown key processes.p.tasks.s.pass; the nearest known key is processes.p.tasks.s.passes
           jitter.shape=1                       | unknown key jitter.shape; the nearest known key is jitter.share
-          machine.cpus=two                     | machine.cpus is a whole number from 1 to 1024, not two
-          machine.cpus=1.5                     | machine.cpus is a whole number from 1 to 1024, not 1.5
-          machine.cpus=[1]                     | machine.cpus is a whole number from 1 to 1024, not a list
-          machine.cpus=0                       | machine.cpus is a whole number from 1 to 1024, not 0
-          machine.cpus=99999999999999999999999 | machine.cpus is a whole number from 1 to 1024, not 99999999999999999999999
+          machine.cpus=two                     | machine.cpus must be a whole number from 1 to 1024, not two
+          machine.cpus=1.5                     | machine.cpus must be a whole number from 1 to 1024, not 1.5
+          machine.cpus=[1]                     | machine.cpus must be a whole number from 1 to 1024, not a list
+          machine.cpus=0                       | machine.cpus must be a whole number from 1 to 1024, not 0
+          machine.cpus=99999999999999999999999 | machine.cpus must be a whole number from 1 to 1024, not 99999999999999999999999
           machine.cpus=null                    | machine.cpus is missing; it must be a whole number from 1 to 1024
-          machine=3                            | machine is an object { ... }, not 3
-          machine.page-cluster=32              | machine.page-cluster is a whole number from 0 to 31, not 32
-          machine.page-cluster=-1              | machine.page-cluster is a whole number from 0 to 31, not -1
-          machine.swappiness=201               | machine.swappiness is a whole number from 0 to 200, not 201
-          machine.watermark-scale-factor=0     | machine.watermark-scale-factor is a whole number from 1 to 3000, not 0
-          machine.vma-ra-enabled=maybe         | machine.vma-ra-enabled is true or false, not maybe
-          machine.lru=clasic                   | machine.lru is classic, mglru or exact, not clasic; did you mean classic?
-          machine.initial-readahead=warm       | machine.initial-readahead is boot, hot or cold, not warm
-          machine.memory=0                     | machine.memory is a size from 4KiB to below 8TiB such as 64MiB, not 0
-          machine.memory=-1MiB                 | machine.memory is a size from 4KiB to below 8TiB such as 64MiB, not -1MiB
-          machine.memory=8TiB                  | machine.memory is a size from 4KiB to below 8TiB such as 64MiB, not 8TiB
-          machine.memory=9999999999999999999GiB | machine.memory is a size from 4KiB to below 8TiB such as 64MiB, not 9999999999999999999GiB
-          machine.memory=1GIB                  | machine.memory is a size from 4KiB to below 8TiB such as 64MiB, not 1GIB
-          machine.memory=5000B                 | machine.memory is a whole number of pages of 4KiB, not 5000B; the nearest is 4KiB
-          machine.memory=5MB                   | machine.memory is a whole number of pages of 4KiB, not 5MB; the nearest is 4884KiB
-          machine.run-quantum=0us              | machine.run-quantum is a duration from 1ns to 3600s such as 50us, not 0us
-          machine.run-quantum=20               | machine.run-quantum is a duration from 1ns to 3600s such as 50us, not 20
-          machine.run-quantum=0.5ns            | machine.run-quantum is a duration from 1ns to 3600s such as 50us, not 0.5ns
-          machine.cpu.time-slice=2h            | machine.cpu.time-slice is a duration from 1ns to 3600s such as 50us, not 2h
-          machine.cpu.costs.map=-1us           | machine.cpu.costs.map is a duration from 0us to 3600s such as 50us, not -1us
-          kernel=3.2                           | kernel is one of 3.6, 3.14, 4.14, 5.6, 5.8, 6.1, 6.8, 6.12, 6.15, 6.18, 6.19, 7.0, 7.1, 7.2, 7.3, not 3.2
+          machine=3                            | machine must be an object { ... }, not 3
+          machine.page-cluster=32              | machine.page-cluster must be a whole number from 0 to 31, not 32
+          machine.page-cluster=-1              | machine.page-cluster must be a whole number from 0 to 31, not -1
+          machine.swappiness=201               | machine.swappiness must be a whole number from 0 to 200, not 201
+          machine.watermark-scale-factor=0     | machine.watermark-scale-factor must be a whole number from 1 to 3000, not 0
+          machine.vma-ra-enabled=maybe         | machine.vma-ra-enabled must be true or false, not maybe
+          machine.lru=clasic                   | machine.lru must be classic, mglru or exact, not clasic; did you mean classic?
+          machine.initial-readahead=warm       | machine.initial-readahead must be boot, hot or cold, not warm
+          machine.memory=0                     | machine.memory must be a size from 4KiB to below 8TiB such as 64MiB, not 0
+          machine.memory=-1MiB                 | machine.memory must be a size from 4KiB to below 8TiB such as 64MiB, not -1MiB
+          machine.memory=8TiB                  | machine.memory must be a size from 4KiB to below 8TiB such as 64MiB, not 8TiB
+          machine.memory=9999999999999999999GiB | machine.memory must be a size from 4KiB to below 8TiB such as 64MiB, not 9999999999999999999GiB
+          machine.memory=1GIB                  | machine.memory must be a size from 4KiB to below 8TiB such as 64MiB, not 1GIB
+          machine.memory=5000B                 | machine.memory must be a whole number of 4KiB pages, not 5000B; the nearest is 4KiB
+          machine.memory=5MB                   | machine.memory must be a whole number of 4KiB pages, not 5MB; the nearest is 4884KiB
+          machine.run-quantum=0us              | machine.run-quantum must be a duration from 1ns to 3600s such as 50us, not 0us
+          machine.run-quantum=20               | machine.run-quantum must be a duration from 1ns to 3600s such as 50us, not 20
+          machine.run-quantum=0.5ns            | machine.run-quantum must be a duration from 1ns to 3600s such as 50us, not 0.5ns
+          machine.cpu.time-slice=2h            | machine.cpu.time-slice must be a duration from 1ns to 3600s such as 50us, not 2h
+          machine.cpu.costs.map=-1us           | machine.cpu.costs.map must be a duration from 0us to 3600s such as 50us, not -1us
+          kernel=3.2                           | kernel must be one of 3.6, 3.14, 4.14, 5.6, 5.8, 6.1, 6.8, 6.12, 6.15, 6.18, 6.19, 7.0, 7.1, 7.2, 7.3, not 3.2
           machine.compression-ratio=4,5        | a number must not contain a comma; write 4.5 or 1000
-          kernel=new                           | kernel is one of 3.6, 3.14, 4.14, 5.6, 5.8, 6.1, 6.8, 6.12, 6.15, 6.18, 6.19, 7.0, 7.1, 7.2, 7.3, not new
-          groups.t.memory-max=2GiB             | groups.t.memory-max is at most machine.memory, 1GiB, not 2GiB
-          devices.d.model=nvm                  | devices.d.model is null-blk, nvme, virtio-blk, disk, nvme-pcie4, sata-ssd, cloud-disk, sd-card, hard-disk or zram, not nvm; did you mean nvme?
-          devices.d.queue-depth=0              | devices.d.queue-depth is a whole number from 1 to 65535, not 0
-          swap.a.device=e                      | swap.a.device names the device e, but there is d; did you mean d?
-          swap.a.size=4KiB                     | swap.a.size is a size from 8KiB to 4TiB such as 64MiB, not 4KiB
-          swap.a.size=0                        | swap.a.size is a size from 8KiB to 4TiB such as 64MiB, not 0
-          swap.a.priority=32768                | swap.a.priority is a whole number from -1 to 32767, not 32768
-          swap.a.priority=-2                   | swap.a.priority is a whole number from -1 to 32767, not -2
-          processes.p.group=tt                 | processes.p.group names the group tt, but there is t; did you mean t?
-          processes.p.vmas.v.pages=0           | processes.p.vmas.v.pages is a whole number from 1 to 1073741823, not 0
-          processes.p.vmas.v.pages=1073741824  | processes.p.vmas.v.pages is a whole number from 1 to 1073741823, not 1073741824
-          processes.p.tasks.s.vma=heap         | processes.p.tasks.s.vma names the VMA heap, but there is v
+          kernel=new                           | kernel must be one of 3.6, 3.14, 4.14, 5.6, 5.8, 6.1, 6.8, 6.12, 6.15, 6.18, 6.19, 7.0, 7.1, 7.2, 7.3, not new
+          groups.t.memory-max=2GiB             | groups.t.memory-max must be at most machine.memory, 1GiB, not 2GiB
+          devices.d.model=nvm                  | devices.d.model must be null-blk, nvme, virtio-blk, disk, nvme-pcie4, sata-ssd, cloud-disk, sd-card, hard-disk or zram, not nvm; did you mean nvme?
+          devices.d.queue-depth=0              | devices.d.queue-depth must be a whole number from 1 to 65535, not 0
+          swap.a.device=e                      | swap.a.device names the device e, but the choices are d; did you mean d?
+          swap.a.size=4KiB                     | swap.a.size must be a size from 8KiB to 4TiB such as 64MiB, not 4KiB
+          swap.a.size=0                        | swap.a.size must be a size from 8KiB to 4TiB such as 64MiB, not 0
+          swap.a.priority=32768                | swap.a.priority must be a whole number from -1 to 32767, not 32768
+          swap.a.priority=-2                   | swap.a.priority must be a whole number from -1 to 32767, not -2
+          processes.p.group=tt                 | processes.p.group names the cgroup tt, but the choices are t; did you mean t?
+          processes.p.vmas.v.pages=0           | processes.p.vmas.v.pages must be a whole number from 1 to 1073741823, not 0
+          processes.p.vmas.v.pages=1073741824  | processes.p.vmas.v.pages must be a whole number from 1 to 1073741823, not 1073741824
+          processes.p.tasks.s.vma=heap         | processes.p.tasks.s.vma names the VMA heap, but the choices are v
           processes.p.tasks.s.first-page=1024  | processes.p.tasks.s.first-page is outside its VMA of 1024 pages: 1024
-          processes.p.tasks.s.pages=1025       | processes.p.tasks.s.pages is at most 1024, what its VMA has from first-page on, not 1025
-          processes.p.tasks.s.pattern=seq      | processes.p.tasks.s.pattern is sequential, reverse, strided, random, zipf, hot-cold or partly-random, not seq; did you mean sequential?
+          processes.p.tasks.s.pages=1025       | processes.p.tasks.s.pages must be at most 1024 (the rest of its VMA from first-page), not 1025
+          processes.p.tasks.s.pattern=seq      | processes.p.tasks.s.pattern must be sequential, reverse, strided, random, zipf, hot-cold or partly-random, not seq; did you mean sequential?
           processes.p.tasks.s.pattern=strided  | processes.p.tasks.s.stride is missing; it must be a whole number from 1 to 2147483647
           processes.p.tasks.s.stride=2         | processes.p.tasks.s.stride applies only to pattern = strided, but the pattern is sequential
-          processes.p.tasks.s.accesses=0       | processes.p.tasks.s.accesses is a whole number from 1 to 1000000000000000000, not 0
-          processes.p.tasks.s.passes=0         | processes.p.tasks.s.passes is a whole number from 1 to 100000000, not 0
-          processes.p.tasks.s.seed=1.5         | processes.p.tasks.s.seed is a whole number from -9223372036854775808 to 9223372036854775807, not 1.5
-          processes.p.tasks.s.think=1m         | processes.p.tasks.s.think is a duration from 0us to 3600s such as 50us, not 1m
+          processes.p.tasks.s.accesses=0       | processes.p.tasks.s.accesses must be a whole number from 1 to 1000000000000000000, not 0
+          processes.p.tasks.s.passes=0         | processes.p.tasks.s.passes must be a whole number from 1 to 100000000, not 0
+          processes.p.tasks.s.seed=1.5         | processes.p.tasks.s.seed must be a whole number from -9223372036854775808 to 9223372036854775807, not 1.5
+          processes.p.tasks.s.think=1m         | processes.p.tasks.s.think must be a duration from 0us to 3600s such as 50us, not 1m
           processes.q.vmas.v.pages=1           | processes.q.tasks is missing; a process needs at least one task or a VMA with populate = true
-          seed=9223372036854775808             | seed is a whole number from -9223372036854775808 to 9223372036854775807, not 9223372036854775808
-          init=parralel                        | init is serial, parallel or none, not parralel; did you mean parallel?
+          seed=9223372036854775808             | seed must be a whole number from -9223372036854775808 to 9223372036854775807, not 9223372036854775808
+          init=parralel                        | init must be serial, parallel or none, not parralel; did you mean parallel?
           interleaving=parallel:0              | interleaving must be fifo, shuffled, "shuffled:SEED", parallel or "parallel:N", not parallel:0
           interleaving=lifo                    | interleaving must be fifo, shuffled, "shuffled:SEED", parallel or "parallel:N", not lifo
-          jitter.distribution=normal           | jitter.distribution is none, uniform, exponential or lognormal, not normal; did you mean lognormal?
-          jitter.share=-0.1                    | jitter.share is a number from 0 to 3, not -0.1
-          jitter.period=1                      | jitter.period is a duration from 0us to 3600s such as 50us, not 1
+          jitter.distribution=normal           | jitter.distribution must be none, uniform, exponential or lognormal, not normal; did you mean lognormal?
+          jitter.share=-0.1                    | jitter.share must be a number from 0 to 3, not -0.1
+          jitter.period=1                      | jitter.period must be a duration from 0us to 3600s such as 50us, not 1
           """)
   void aSettingThatCannotBeSaysWhatWouldBeRight(String setting, String message) {
     assertThatThrownBy(() -> ExperimentReader.text("small", SMALL).set(setting).read())
@@ -142,11 +142,11 @@ class ConfigErrorTest {
       delimiter = '|',
       textBlock =
           """
-          pattern = strided, stride = 3                              | processes.p.tasks.s.stride divides the 1024 pages of the task's region, 3 does not
-          pattern = zipf, exponent = 0                               | processes.p.tasks.s.exponent is a number above 0 and at most 10, not 0
-          pattern = partly-random, random-share = 1.5               | processes.p.tasks.s.random-share is a number from 0 to 1, not 1.5
-          pattern = hot-cold, hot-share = 1, hot-accesses = 1        | processes.p.tasks.s.hot-share is a number above 0 and below 1, not 1
-          pattern = hot-cold, hot-share = 0.5, hot-accesses = 1.01   | processes.p.tasks.s.hot-accesses is a number from 0 to 1, not 1.01
+          pattern = strided, stride = 3                              | processes.p.tasks.s.stride must divide the 1024 pages of the task's region, but 3 does not
+          pattern = zipf, exponent = 0                               | processes.p.tasks.s.exponent must be a number above 0 and at most 10, not 0
+          pattern = partly-random, random-share = 1.5               | processes.p.tasks.s.random-share must be a number from 0 to 1, not 1.5
+          pattern = hot-cold, hot-share = 1, hot-accesses = 1        | processes.p.tasks.s.hot-share must be a number above 0 and below 1, not 1
+          pattern = hot-cold, hot-share = 0.5, hot-accesses = 1.01   | processes.p.tasks.s.hot-accesses must be a number from 0 to 1, not 1.01
           passes = 2, accesses = 5                                   | processes.p.tasks.s.accesses and passes are both set; use only one of them
           """)
   void aTaskThatContradictsItselfIsRefused(String keys, String message) {
@@ -163,7 +163,7 @@ class ConfigErrorTest {
     String misspelt = SMALL + "processes.p.tasks.s { pattern = strided, strid = 2 }";
     assertThatThrownBy(() -> ExperimentReader.text("small", misspelt).read())
         .hasMessageEndingWith(
-            "s.stride is missing; it must be a whole number from 1 to 2147483647; is it strid?");
+            "s.stride is missing; it must be a whole number from 1 to 2147483647; is strid a misspelling of it?");
   }
 
   @ParameterizedTest
@@ -171,9 +171,9 @@ class ConfigErrorTest {
       delimiter = '|',
       textBlock =
           """
-          distribution = uniform, share = 1.5   | jitter.share is a number from 0 to 1, not 1.5
-          distribution = lognormal, share = 4   | jitter.share is a number from 0 to 3, not 4
-          devices { distribution = uniform, share = 2 } | jitter.devices.share is a number from 0 to 1, not 2
+          distribution = uniform, share = 1.5   | jitter.share must be a number from 0 to 1, not 1.5
+          distribution = lognormal, share = 4   | jitter.share must be a number from 0 to 3, not 4
+          devices { distribution = uniform, share = 2 } | jitter.devices.share must be a number from 0 to 1, not 2
           """)
   void jitterKeepsItsBounds(String keys, String message) {
     assertThatThrownBy(
@@ -186,7 +186,7 @@ class ConfigErrorTest {
     ExperimentReader old = ExperimentReader.text("small", "kernel = 5.6\n" + SMALL);
     assertThatThrownBy(() -> old.set("machine.swappiness=101").read())
         .hasMessage(
-            "--set machine.swappiness=101: machine.swappiness is at most 100 with kernel 5.6, not"
+            "--set machine.swappiness=101: machine.swappiness must be at most 100 with kernel 5.6, not"
                 + " 101");
   }
 
@@ -206,7 +206,7 @@ class ConfigErrorTest {
     Path file = folder.resolve("mine.conf");
     Files.writeString(file, "include \"base.conf\"\n");
     assertThatThrownBy(() -> ExperimentReader.file(file).read())
-        .hasMessageContaining("base.conf line 7: machine.cpus is a whole number from 1 to 1024");
+        .hasMessageContaining("base.conf line 7: machine.cpus must be a whole number from 1 to 1024");
   }
 
   @Test
@@ -247,7 +247,7 @@ class ConfigErrorTest {
     assertThatThrownBy(() -> ExperimentReader.text("small", "include " + what))
         .isInstanceOf(ConfigError.class)
         .hasMessage(
-            "include of http://example.org/a.conf: an experiment can include only files and bundled resources");
+            "cannot include http://example.org/a.conf: an experiment can include only files and bundled resources");
   }
 
   @Test

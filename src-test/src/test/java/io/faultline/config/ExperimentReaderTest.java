@@ -302,7 +302,7 @@ class ExperimentReaderTest {
             .set("processes.r-2={vmas.v.pages=10,tasks.t={vma=v,pattern=random}}");
 
     assertThatThrownBy(reader::read)
-        .hasMessageContaining("processes.r.copies makes a process r-2, which already exists");
+        .hasMessageContaining("processes.r.copies creates a process r-2, which already exists");
   }
 
   @Test

@@ -46,13 +46,13 @@ class HibernationSpecTest {
       delimiter = '|',
       textBlock =
           """
-          hibernation.image=17MiB  | hibernation.image is at most machine.memory, 16MiB, not 17MiB
-          hibernation.image=0      | hibernation.image is a size from 4KiB to below 8TiB such as 64MiB, not 0
+          hibernation.image=17MiB  | hibernation.image must be at most machine.memory, 16MiB, not 17MiB
+          hibernation.image=0      | hibernation.image must be a size from 4KiB to below 8TiB such as 64MiB, not 0
           hibernation.image=null   | hibernation.image is missing; it must be a size from 4KiB to below 8TiB such as 64MiB
-          hibernation.cpus=0       | hibernation.cpus is a whole number from 1 to 1024, not 0
-          hibernation.cpus=3       | hibernation.cpus is at most machine.cpus, 2, not 3
+          hibernation.cpus=0       | hibernation.cpus must be a whole number from 1 to 1024, not 0
+          hibernation.cpus=3       | hibernation.cpus must be at most machine.cpus, 2, not 3
           hibernation.cpu=1        | unknown key hibernation.cpu; the nearest known key is hibernation.cpus
-          hibernation=1            | hibernation is an object { ... }, not 1
+          hibernation=1            | hibernation must be an object { ... }, not 1
           """)
   void aHibernationThatCannotBeSaysWhatWouldBeRight(String setting, String message) {
     assertThatThrownBy(() -> small().set(setting).read())

@@ -91,6 +91,6 @@ class JitterTest {
   @Test
   void aShareThatWouldTurnTimeBackIsRefused() {
     assertThatThrownBy(() -> new JitterSpec(Distribution.UNIFORM, 1.1, 0, 0))
-        .hasMessage("share of uniform is 0 to 1.0, not 1.1");
+        .hasMessage("share of uniform must be 0 to 1.0, not 1.1");
   }
 }

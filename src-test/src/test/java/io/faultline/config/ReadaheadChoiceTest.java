@@ -105,19 +105,19 @@ class ReadaheadChoiceTest {
       delimiter = '|',
       textBlock =
           """
-          readahead=clustr                                        | readahead is kernel, cluster, vma or an object { ... }, not clustr; did you mean cluster?
-          readahead=3                                             | readahead is kernel, cluster, vma or an object { ... }, not 3
-          readahead=[]                                            | readahead is kernel, cluster, vma or an object { ... }, not a list
+          readahead=clustr                                        | readahead must be kernel, cluster, vma or an object { ... }, not clustr; did you mean cluster?
+          readahead=3                                             | readahead must be kernel, cluster, vma or an object { ... }, not 3
+          readahead=[]                                            | readahead must be kernel, cluster, vma or an object { ... }, not a list
           readahead.algoritm=leap                                 | unknown key readahead.algoritm; the nearest known key is readahead.algorithm
-          readahead.algorithm=lepa                                | readahead.algorithm is none, fixed, dickins-2012-10, dickins-2012-10-noplus, dickins-2012-11, li-2012, khlebnikov-2012, hits, leap, kernel or a fully qualified class name, not lepa; did you mean leap?
-          readahead.algorithm=1.5                                 | readahead.algorithm is none, fixed, dickins-2012-10, dickins-2012-10-noplus, dickins-2012-11, li-2012, khlebnikov-2012, hits, leap, kernel or a fully qualified class name, not 1.5
-          readahead.scope=mm                                      | readahead.scope is global, process, vma, anon-vma or kernel, not mm
-          readahead.placement=address                             | readahead.placement is slots, addresses or kernel, not address; did you mean addresses?
-          readahead.marking=some                                  | readahead.marking is all, new, none or kernel, not some; did you mean none?
-          readahead={ algorithm = fixed, placement = addresses }  | readahead.placement is slots with algorithm fixed, not addresses
-          readahead={ algorithm = li-2012, scope = global }       | readahead.scope is anon-vma with algorithm li-2012, not global
-          readahead={ algorithm = li-2012, placement = addresses } | readahead.placement is slots with algorithm li-2012, not addresses
-          readahead={ algorithm = khlebnikov-2012, scope = vma }  | readahead.scope is global with algorithm khlebnikov-2012, not vma
+          readahead.algorithm=lepa                                | readahead.algorithm must be none, fixed, dickins-2012-10, dickins-2012-10-noplus, dickins-2012-11, li-2012, khlebnikov-2012, hits, leap, kernel or a fully qualified class name, not lepa; did you mean leap?
+          readahead.algorithm=1.5                                 | readahead.algorithm must be none, fixed, dickins-2012-10, dickins-2012-10-noplus, dickins-2012-11, li-2012, khlebnikov-2012, hits, leap, kernel or a fully qualified class name, not 1.5
+          readahead.scope=mm                                      | readahead.scope must be global, process, vma, anon-vma or kernel, not mm
+          readahead.placement=address                             | readahead.placement must be slots, addresses or kernel, not address; did you mean addresses?
+          readahead.marking=some                                  | readahead.marking must be all, new, none or kernel, not some; did you mean none?
+          readahead={ algorithm = fixed, placement = addresses }  | readahead.placement must be slots with algorithm fixed, not addresses
+          readahead={ algorithm = li-2012, scope = global }       | readahead.scope must be anon-vma with algorithm li-2012, not global
+          readahead={ algorithm = li-2012, placement = addresses } | readahead.placement must be slots with algorithm li-2012, not addresses
+          readahead={ algorithm = khlebnikov-2012, scope = vma }  | readahead.scope must be global with algorithm khlebnikov-2012, not vma
           """)
   void aChoiceWithoutMeaningNamesWhatIsAllowed(String setting, String message) {
     assertThatThrownBy(() -> ExperimentReader.text("it", SMALL).set(setting).read())
@@ -132,7 +132,7 @@ class ReadaheadChoiceTest {
                 ExperimentReader.text("it", SMALL + "readahead = vma")
                     .set("readahead.algorithm=fixed")
                     .read())
-        .hasMessage("it line 4: readahead.placement is slots with algorithm fixed, not addresses");
+        .hasMessage("it line 4: readahead.placement must be slots with algorithm fixed, not addresses");
   }
 
   @Test

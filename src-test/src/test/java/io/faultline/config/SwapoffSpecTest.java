@@ -129,17 +129,17 @@ class SwapoffSpecTest {
       delimiter = '|',
       textBlock =
           """
-          swapoff.s.area=b                         | swapoff.s.area names the swap area b, but there is a; did you mean a?
-          swapoff.s.start=soon                     | swapoff.s.start is a duration from 0us to 3600s such as 50us, not soon
-          swapoff.s.variant=lookup                 | swapoff.s.variant is kernel, vanilla-5.6, fixed, lookup-and-always-readahead, hits-plus-plus, hits-equal-last, lookup-with-hits-equal-last, lookup-correct or lookup-without-hits, not lookup; did you mean lookup-and-always-readahead?
-          swapoff.s.order=slot                     | swapoff.s.order is kernel, slots or page-tables, not slot; did you mean slots?
+          swapoff.s.area=b                         | swapoff.s.area names the swap area b, but the choices are a; did you mean a?
+          swapoff.s.start=soon                     | swapoff.s.start must be a duration from 0us to 3600s such as 50us, not soon
+          swapoff.s.variant=lookup                 | swapoff.s.variant must be kernel, vanilla-5.6, fixed, lookup-and-always-readahead, hits-plus-plus, hits-equal-last, lookup-with-hits-equal-last, lookup-correct or lookup-without-hits, not lookup; did you mean lookup-and-always-readahead?
+          swapoff.s.order=slot                     | swapoff.s.order must be kernel, slots or page-tables, not slot; did you mean slots?
           swapoff.s.oder=slots                     | unknown key swapoff.s.oder; the nearest known key is swapoff.s.order
           swapoff.s={ area = a, order = slots, variant = fixed } | swapoff.s.variant applies only to the page table walk, but the order is slots; set variant = kernel or order = page-tables
-          swapoff.t.area=a                         | swapoff.t.area is switched off by s already: a
-          swapoff.s.after=s                        | swapoff.s.after names the preceding swapoff s, but there is none
+          swapoff.t.area=a                         | swapoff.t.area names a, which swapoff s already disables
+          swapoff.s.after=s                        | swapoff.s.after names the preceding swapoff s, but none is defined
           init=none                                | init must be serial or parallel because processes.p.vmas.v is populated; init = none leaves memory empty
-          processes.p.vmas.v.populate=maybe        | processes.p.vmas.v.populate is true or false, not maybe
-          groups.t.unlimited-when-measuring=2      | groups.t.unlimited-when-measuring is true or false, not 2
+          processes.p.vmas.v.populate=maybe        | processes.p.vmas.v.populate must be true or false, not maybe
+          groups.t.unlimited-when-measuring=2      | groups.t.unlimited-when-measuring must be true or false, not 2
           """)
   void aSwapoffThatCannotBeSaysWhatWouldBeRight(String setting, String message) {
     assertThatThrownBy(() -> small().set(setting).read())

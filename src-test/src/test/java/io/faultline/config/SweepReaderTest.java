@@ -117,17 +117,17 @@ class SweepReaderTest {
       textBlock =
           """
           axes { machine.page-clutser = [0, 1] }     | axes machine.page-clutser
-          axes { machine.page-cluster = 3 }          | axes.machine.page-cluster is a list
-          axes { machine.page-cluster = [] }         | has 1 to 100000 values, not 0
+          axes { machine.page-cluster = 3 }          | axes.machine.page-cluster must be a list
+          axes { machine.page-cluster = [] }         | must have 1 to 100000 values, not 0
           axes { machine.page-cluster = [1, 1] }     | has the same value twice
-          axes { seed = [1, 2] }                     | axes has seed; that is what seeds is for
-          axes { machine.page-cluster { from = 3, to = 1, step = 1 } } | a range ascends
-          axes { machine.page-cluster { from = 3, to = 4 } } | is a range { from, to, step }
-          seeds = 0                                  | seeds is a whole number from 1
+          axes { seed = [1, 2] }                     | axes has seed; use the key seeds instead
+          axes { machine.page-cluster { from = 3, to = 1, step = 1 } } | a range must ascend
+          axes { machine.page-cluster { from = 3, to = 4 } } | must be a range { from, to, step }
+          seeds = 0                                  | seeds must be a whole number from 1
           seeds = [a]                                | seeds must be whole numbers
-          interleavings = ["parallel:2"]             | such a run cannot be repeated
+          interleavings = ["parallel:2"]             | such a run is not reproducible
           interleavings = [random]                   | interleaving must be fifo, shuffled
-          metrics = []                               | metrics is a list of names
+          metrics = []                               | metrics must be a list of names
           exes { }                                   | the nearest known key is axes
           axes { machine { memory { from = 1, to = 1000000, step = 1 } } } | at most 100000 values
           """)

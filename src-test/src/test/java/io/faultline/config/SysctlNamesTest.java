@@ -59,7 +59,7 @@ class SysctlNamesTest {
         .hasMessage(
             "--set vm.swapiness=1: unknown key vm.swapiness; the nearest known key is vm.swappiness");
     assertThatThrownBy(() -> MIXED.set("vm.overcommit_memory=1"))
-        .hasMessageContaining("; emulated are vm.page-cluster, ")
+        .hasMessageContaining("; the emulated sysctls are vm.page-cluster, ")
         .hasMessageNotContaining("\n");
     assertThatThrownBy(() -> MIXED.set("vm.swappiness=999").read())
         .hasMessageStartingWith("--set vm.swappiness=999: ");

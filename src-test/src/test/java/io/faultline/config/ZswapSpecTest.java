@@ -89,11 +89,11 @@ class ZswapSpecTest {
       delimiter = '|',
       value = {
         "zswap.shrinker-enabled=true | shrinker-enabled must be false with kernel 6.1; the shrinker needs 6.8 or later",
-        "zswap.compressor=lzma | zswap.compressor is lzo, lz4 or zstd, not lzma",
-        "zswap.max-pool-percent=101 | zswap.max-pool-percent is a whole number from 0 to 100, not"
+        "zswap.compressor=lzma | zswap.compressor must be lzo, lzo-rle, lz4 or zstd, not lzma",
+        "zswap.max-pool-percent=101 | zswap.max-pool-percent must be a whole number from 0 to 100, not"
             + " 101",
         "zswap.zpol=zbud | unknown key zswap.zpol; the nearest known key is zswap.zpool",
-        "processes.p.vmas.v.same-filled=2 | same-filled is a number from 0 to 1, not 2"
+        "processes.p.vmas.v.same-filled=2 | same-filled must be a number from 0 to 1, not 2"
       })
   void whatIsWrongIsRefusedWithWhatWouldBeRight(String setting, String message) {
     assertThatThrownBy(() -> small("6.1").set(setting).read())
@@ -105,8 +105,8 @@ class ZswapSpecTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "6.15 | zpool=zbud | kernel 6.15 has no zbud, so zswap.zpool is zsmalloc",
-        "3.6 | enabled=true | kernel 3.6 has no zswap, so there is none"
+        "6.15 | zpool=zbud | kernel 6.15 has no zbud, so zswap uses zsmalloc",
+        "3.6 | enabled=true | kernel 3.6 has no zswap, so the zswap settings are ignored"
       })
   void whatAKernelDoesNotHaveIsSaidAndLeftOut(String kernel, String setting, String note) {
     ExperimentReader asked = small(kernel).set("zswap." + setting);

@@ -179,7 +179,7 @@ class ConservationTest {
   void anInstantThatWouldNotEndFailsByName() {
     assertThatThrownBy(() -> CheckedRun.of(PAIR, "machine.tasks-per-instant=5"))
         .isInstanceOf(MachineFailure.class)
-        .hasMessageContaining("the clock would stand still for ever");
+        .hasMessageContaining("the clock would never advance");
   }
 
   /** A follower mapped nothing and stored into thin air: seven pages came back different. */

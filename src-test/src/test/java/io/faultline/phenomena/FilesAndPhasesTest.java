@@ -117,7 +117,7 @@ class FilesAndPhasesTest {
             () ->
                 run(
                     "s { vma = v, pattern = random, after = t }, t { vma = v, pattern = random, after = s }"))
-        .hasMessageContaining("wait for its own end");
+        .hasMessageContaining("wait for itself");
   }
 
   @ParameterizedTest

@@ -45,7 +45,7 @@ class PublicQuestionsTest {
 
   @Test
   void whatNothingCompressesDoesNotFitOntoZram() {
-    assertThat(run("impossible-zram").killed().get(0).why()).contains("zram held");
+    assertThat(run("impossible-zram").killed().get(0).why()).contains("zram used");
   }
 
   @Test

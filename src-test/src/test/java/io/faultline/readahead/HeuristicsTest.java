@@ -47,7 +47,7 @@ class HeuristicsTest {
     }
   }
 
-  /** A heuristic whose class can't be loaded. */
+  /** A heuristic whose class cannot be loaded. */
   public static final class Broken implements ReadaheadHeuristic {
 
     private static final int PAGES = Integer.parseInt("eight");
@@ -190,7 +190,7 @@ class HeuristicsTest {
     "com.example.Missing, is not on the class path",
     "Stranger, does not implement io.faultline.actors.readahead.ReadaheadHeuristic",
     "Demanding, has no public constructor without parameters",
-    "Refusing, can't be made: java.lang.IllegalStateException: not today",
+    "Refusing, cannot be instantiated: java.lang.IllegalStateException: not today",
     "Unfinished, is abstract",
     "Hidden, is not public"
   })
@@ -208,7 +208,7 @@ class HeuristicsTest {
 
     assertThatIllegalArgumentException()
         .isThrownBy(() -> Heuristics.named(className))
-        .withMessageContaining("can't be loaded: java.lang.NumberFormatException")
+        .withMessageContaining("cannot be loaded: java.lang.NumberFormatException")
         .withMessageContaining("eight");
   }
 }

@@ -20,6 +20,6 @@ class ChampSimFormatTest {
   void anAddressBeyondUserSpaceIsAnErrorWithItsOffset() {
     byte[] trace = new Records().champSim(0x401136, 0, 0).champSim(0x40113a, -8, 0).bytes();
     assertWrong(champSim, trace)
-        .hasMessageStartingWith("trace, byte 64: no instruction of ChampSim");
+        .hasMessageStartingWith("trace, byte 64: not a ChampSim instruction");
   }
 }

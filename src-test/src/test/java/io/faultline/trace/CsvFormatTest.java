@@ -42,7 +42,7 @@ class CsvFormatTest {
     String trace = "\"Run 7, at night\",,\n\nAll accesses\npage,rw,note\n16,w,\n";
     assertThat(csv.recognises(trace.getBytes(StandardCharsets.UTF_8))).isTrue();
     assertThat(ToldTrace.of(csv, trace)).isEqualTo("1/1: +1 w10");
-    assertWrong(csv, trace + "x,w,\n").hasMessageStartingWith("trace:6: page is decimal");
+    assertWrong(csv, trace + "x,w,\n").hasMessageStartingWith("trace:6: page must be decimal");
   }
 
   /** Its one column that has a known name was taken for prose, and the file for an experiment. */
@@ -79,7 +79,7 @@ class CsvFormatTest {
   void aTableWithoutAddressesIsAskedForThem() {
     String trace = "time_us,tid,op,size\n10,1,R,8\n";
     assertThat(csv.recognises(trace.getBytes(StandardCharsets.UTF_8))).isTrue();
-    assertWrong(csv, trace).hasMessageContaining("address or page must be among them");
+    assertWrong(csv, trace).hasMessageContaining("and include address or page");
   }
 
   @ParameterizedTest
@@ -99,13 +99,13 @@ class CsvFormatTest {
     assertThat(ToldTrace.of(csv, "time_s,page\n-2,1\n-1,2\n")).isEqualTo("1/1: r1 +1000000000 r2");
     String trace = "time_s,page\n1700000000.5,1\n1700000001,2\n";
     assertThat(ToldTrace.of(csv, trace)).isEqualTo("1/1: r1 +500000000 r2");
-    assertWrong(csv, "time_s,page\n1e999999999,1\n").hasMessageContaining("time_s is a number");
+    assertWrong(csv, "time_s,page\n1e999999999,1\n").hasMessageContaining("time_s must be a number");
   }
 
   @Test
   void aQuoteThatIsNotClosedDoesNotTakeTheWholeFile() {
     assertWrong(csv, "page,op\n1,R\n\"2,R\n" + "3,R\n".repeat(1 << 19))
-        .hasMessageStartingWith("trace:3: a row of more than 1 MiB");
+        .hasMessageStartingWith("trace:3: the row is longer than 1 MiB");
   }
 
   @Test
@@ -113,7 +113,7 @@ class CsvFormatTest {
     assertThat(ToldTrace.of(csv, "address,size\n0xfffffffffffffe,2\n"))
         .isEqualTo("1/1: +1 rfffffffffff");
     assertWrong(csv, "address,size\n0xfffffffffffffe,3\n")
-        .hasMessageContaining("addresses end at 2^56");
+        .hasMessageContaining("an address must be below 2^56");
   }
 
   @Test
@@ -129,7 +129,7 @@ class CsvFormatTest {
     assertThat(csv.recognises(trace.getBytes(StandardCharsets.UTF_8))).isTrue();
     assertWrong(csv, trace)
         .hasMessageStartingWith(
-            "trace:1: a first line such as 'time_us,tid,op,address,size' names");
+            "trace:1: the first line must name the columns");
   }
 
   @ParameterizedTest

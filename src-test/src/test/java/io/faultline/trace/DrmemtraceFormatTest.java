@@ -79,7 +79,7 @@ class DrmemtraceFormatTest {
   void aTraceThatEndsWithinARecordWasCut() {
     byte[] trace = begun().drmemtrace(FOOTER, 0, 0).bytes();
     assertWrong(drmemtrace, Arrays.copyOf(trace, trace.length - 5))
-        .hasMessage("trace, byte 36: the file ends within a record of 12 bytes: it was cut");
+        .hasMessage("trace, byte 36: the file is truncated inside a record of 12 bytes");
   }
 
   @Test

@@ -25,7 +25,7 @@ class OracleGeneralFormatTest {
   void aRequestThatCannotBeIsAnErrorWithItsOffset() {
     Records first = new Records().oracleGeneral(5, 16, 4096, -1);
     assertWrong(oracleGeneral, first.oracleGeneral(4, 17, 4096, -1).bytes())
-        .hasMessageStartingWith("trace, byte 24: request 2 is none of oracleGeneral");
+        .hasMessageStartingWith("trace, byte 24: request 2 is not valid oracleGeneral");
   }
 
   @Test
@@ -39,6 +39,6 @@ class OracleGeneralFormatTest {
   void aTraceThatEndsWithinARequestWasCut() {
     byte[] trace = new Records().oracleGeneral(5, 16, 4096, -1).oracleGeneral(5, 1, 1, -1).bytes();
     assertWrong(oracleGeneral, Arrays.copyOf(trace, 40))
-        .hasMessage("trace, byte 24: the file ends within a record of 24 bytes: it was cut");
+        .hasMessage("trace, byte 24: the file is truncated inside a record of 24 bytes");
   }
 }

@@ -67,19 +67,19 @@ class PerfFormatTest {
       })
   void otherFieldsAndEventsAreRefused(String line) {
     assertWrong(perf, "ls 7 1.4: page-faults: 7000\n" + line + "\n")
-        .hasMessageStartingWith("trace:2: 'perf script -F comm,pid,tid,time,event,addr' prints");
+        .hasMessageStartingWith("trace:2: expected a fault such as");
   }
 
   @Test
   void anAddressThatBreaksOffIsFoundByItsColumns() {
     String whole = "ls 7/7 1.400000: page-faults:     5573aba465c0";
     assertThat(ToldTrace.of(perf, whole)).isEqualTo("7/7: 'ls' r5573aba46");
-    assertWrong(perf, whole.substring(0, whole.length() - 1)).hasMessageEndingWith("was it cut?");
+    assertWrong(perf, whole.substring(0, whole.length() - 1)).hasMessageEndingWith("may be truncated");
   }
 
   @Test
   void twoTracesInOneFileAreRefused() {
     assertWrong(perf, "ls 7 1.5: page-faults: 7000\nls 7 1.4: page-faults: 7000\n")
-        .hasMessageStartingWith("trace:2: the time of a thread goes on");
+        .hasMessageStartingWith("trace:2: expected a thread's time to increase");
   }
 }

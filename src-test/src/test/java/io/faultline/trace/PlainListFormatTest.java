@@ -34,14 +34,14 @@ class PlainListFormatTest {
     assertThat(ToldTrace.of(pinatrace, "0x401136: W 0x7ffd5e8f1c20\n0x40113a: R 0x4c7010\n#eof\n"))
         .isEqualTo("1/1: +1 w7ffd5e8f1 +1 r4c7");
     assertWrong(pinatrace, "0x401136: W 0x7ffd5e8f1c20\n0x40113a: R")
-        .hasMessageStartingWith("trace:2: an access is written as")
-        .hasMessageEndingWith("was it cut?");
+        .hasMessageStartingWith("trace:2: expected an access such as")
+        .hasMessageEndingWith("may be truncated");
   }
 
   @Test
   void aPageListIsDecimal() {
     assertThat(ToldTrace.of(pageList, "7\n131071\n7\n")).isEqualTo("1/1: +1 r7 +1 r1ffff +1 r7");
-    assertWrong(pageList, "7\n0x7000\n").hasMessageStartingWith("trace:2: a line is a decimal");
+    assertWrong(pageList, "7\n0x7000\n").hasMessageStartingWith("trace:2: expected a decimal");
     assertWrong(pageList, "99999999999999999999\n").hasMessageStartingWith("trace:1: ");
   }
 
@@ -63,9 +63,9 @@ class PlainListFormatTest {
   void noOtherCharacterIsADigit() {
     for (char c = 1; c < 0x80; c++) {
       if ("0123456789 \t\r\n\u001b".indexOf(c) < 0) {
-        assertWrong(pageList, "7\n12" + c + "4\n").hasMessageStartingWith("trace:2: a line is a");
+        assertWrong(pageList, "7\n12" + c + "4\n").hasMessageStartingWith("trace:2: expected a");
         assertWrong(pageList, "7\n12345678" + c + "\n")
-            .hasMessageStartingWith("trace:2: a line is");
+            .hasMessageStartingWith("trace:2: expected");
       }
     }
   }

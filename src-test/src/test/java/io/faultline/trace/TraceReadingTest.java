@@ -115,7 +115,7 @@ class TraceReadingTest {
     zip[7] &= ~8; // the flag for UTF-8
     isRead(zip);
     zip[7] |= 8;
-    isRefused(zip, "the name of a member");
+    isRefused(zip, "the name of an archive member");
   }
 
   @Test
@@ -169,14 +169,14 @@ class TraceReadingTest {
         .containsExactly(
             "All time between two accesses of a thread counts as CPU time.",
             "There is no tid column, so all accesses count as one thread.",
-            "Mappings are not recorded: all is memory of the program's own.");
+            "Mappings are not recorded, so all memory counts as anonymous.");
   }
 
   @Test
   void aPackedTraceThatWasCutIsRefused() throws IOException {
     byte[] gzip = packed(trace, GZIPOutputStream::new);
-    isRefused(Arrays.copyOf(gzip, gzip.length - 9), "of what gzip unpacks", "breaks off");
-    isRefused(Arrays.copyOf(gzip, gzip.length - 4), "gzip breaks off", "it ends too soon");
+    isRefused(Arrays.copyOf(gzip, gzip.length - 9), "of the decompressed gzip data", "is truncated");
+    isRefused(Arrays.copyOf(gzip, gzip.length - 4), "gzip is truncated", "unexpected end of file");
     byte[] zstd = Zstd.compress(trace);
     isRefused(Arrays.copyOf(zstd, zstd.length - 9), "zstd");
     byte[] zip = zip(trace, new byte[0]);
@@ -185,7 +185,7 @@ class TraceReadingTest {
 
   @Test
   void aTraceGoesOnAfterItsEndMarkIfTwoWereMixed() throws IOException {
-    isRefused(joined(trace, trace), "byte " + trace.length, "goes on after its end mark");
+    isRefused(joined(trace, trace), "byte " + trace.length, "data after the end marker");
   }
 
   @Test
@@ -195,8 +195,8 @@ class TraceReadingTest {
 
   @Test
   void whatIsNoTraceIsToldByItsLook() throws IOException {
-    isRefused(new byte[0], "it is empty");
-    isRefused("\n \r\n\n".getBytes(StandardCharsets.US_ASCII), "it is empty");
+    isRefused(new byte[0], "the file is empty");
+    isRefused("\n \r\n\n".getBytes(StandardCharsets.US_ASCII), "the file is empty");
     isRefused(
         "Dear diary,\n".getBytes(StandardCharsets.US_ASCII),
         "text that begins with \"Dear diary,\"",
@@ -221,7 +221,7 @@ class TraceReadingTest {
     assertThat(Traces.read(file, "Faultline").format()).isEqualTo("faultline");
     assertThatExceptionOfType(TraceError.class)
         .isThrownBy(() -> Traces.read(file, "fautline"))
-        .withMessageContaining("unknown trace format 'fautline'; formats are");
+        .withMessageContaining("unknown trace format 'fautline'; the trace formats are");
   }
 
   @Test
@@ -236,7 +236,7 @@ class TraceReadingTest {
   @Test
   void aHeaderWithoutEndIsNotReadWhole() throws IOException {
     byte[] header = "faultline-trace 1\nprogram: ".getBytes(StandardCharsets.US_ASCII);
-    isRefused(joined(header, new byte[1 << 25]), ":2: a line of more than 16 MiB");
+    isRefused(joined(header, new byte[1 << 25]), ":2: the line is longer than 16 MiB");
   }
 
   @Test

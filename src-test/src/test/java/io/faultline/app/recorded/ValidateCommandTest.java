@@ -343,7 +343,7 @@ class ValidateCommandTest {
   @Test
   void aRowThatMakesNoExperimentIsNamedWithItsFile() throws IOException {
     refused(
-        "runs.csv: lab/s-seq-r-hot: machine.swappiness is a whole number from 0 to 200",
+        "runs.csv: lab/s-seq-r-hot: machine.swappiness must be a whole number from 0 to 200",
         HEADER + SEQUENTIAL.replace(",60,", ",999,"));
   }
 

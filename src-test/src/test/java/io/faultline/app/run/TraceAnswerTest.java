@@ -53,7 +53,7 @@ class TraceAnswerTest {
         .startsWith("loop uses 3.91 MiB at its peak. With enough memory it takes ");
     assertThat(typed.out()).contains(". With 1.95 MiB it takes ", " times as long).\n");
     assertThat(typed.out()).contains("waiting for pages to be read from swap: ", "major faults");
-    assertThat(typed.out()).contains("Reads and writes are not told apart");
+    assertThat(typed.out()).contains("Reads and writes are not distinguished");
     assertThat(typed.out()).contains("\n faultline  ", "\ntasks\n");
   }
 
@@ -146,8 +146,8 @@ class TraceAnswerTest {
       out.write("1\n2\n3\n".getBytes(StandardCharsets.US_ASCII));
     }
 
-    assertThat(typed("run", program.toString()).err()).contains("tools/trace/trace --out FILE");
-    assertThat(typed("run", twice.toString()).err()).contains("packed twice (unpack it once)");
+    assertThat(typed("run", program.toString()).err()).contains("faultline trace --out FILE");
+    assertThat(typed("run", twice.toString()).err()).contains("compressed twice (decompress it once)");
   }
 
   @Test
