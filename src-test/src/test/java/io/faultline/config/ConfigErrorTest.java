@@ -206,7 +206,8 @@ class ConfigErrorTest {
     Path file = folder.resolve("mine.conf");
     Files.writeString(file, "include \"base.conf\"\n");
     assertThatThrownBy(() -> ExperimentReader.file(file).read())
-        .hasMessageContaining("base.conf line 7: machine.cpus must be a whole number from 1 to 1024");
+        .hasMessageContaining(
+            "base.conf line 7: machine.cpus must be a whole number from 1 to 1024");
   }
 
   @Test

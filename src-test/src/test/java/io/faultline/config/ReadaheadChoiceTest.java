@@ -132,7 +132,8 @@ class ReadaheadChoiceTest {
                 ExperimentReader.text("it", SMALL + "readahead = vma")
                     .set("readahead.algorithm=fixed")
                     .read())
-        .hasMessage("it line 4: readahead.placement must be slots with algorithm fixed, not addresses");
+        .hasMessage(
+            "it line 4: readahead.placement must be slots with algorithm fixed, not addresses");
   }
 
   @Test

@@ -64,6 +64,6 @@ class SysctlNamesTest {
     assertThatThrownBy(() -> MIXED.set("vm.swappiness=999").read())
         .hasMessageStartingWith("--set vm.swappiness=999: ");
     assertThatThrownBy(() -> ExperimentReader.text("both", "vm.swappiness=1, machine.swappiness=2"))
-        .hasMessageEndingWith("keep one");
+        .hasMessageEndingWith("remove one of them");
   }
 }

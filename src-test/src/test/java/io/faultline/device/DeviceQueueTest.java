@@ -189,7 +189,8 @@ class DeviceQueueTest {
 
   @Test
   void figuresThatNoDeviceHasAreRefused() {
-    assertThatThrownBy(() -> new Nvme(0, 1, 1, 1, 1)).hasMessage("channels must be at least 1, got 0");
+    assertThatThrownBy(() -> new Nvme(0, 1, 1, 1, 1))
+        .hasMessage("channels must be at least 1, got 0");
     assertThatThrownBy(() -> new NullBlk(-1)).hasMessage("latency must be at least 0, got -1");
     assertThatThrownBy(() -> new VirtioBlk(1, 1, 1, 0)).hasMessageContaining("queue depth");
     assertThatThrownBy(() -> new RotationalDisk(7200, 9, 8, 120, 32, 1000))

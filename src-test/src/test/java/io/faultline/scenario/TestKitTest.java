@@ -37,7 +37,8 @@ class TestKitTest {
     run.hits("p1.seq", "p2.rnd").isGreaterThan(500);
     run.hits("p2.rnd", "p1.seq").isLessThan(50);
     run.crossTalk().isBetween(0.03, 0.1);
-    assertThatThrownBy(() -> run.windows("seq")).hasMessage("there is no seq; the choices are p1.seq, p2.rnd");
+    assertThatThrownBy(() -> run.windows("seq"))
+        .hasMessage("there is no seq; the choices are p1.seq, p2.rnd");
   }
 
   @Test

@@ -99,7 +99,8 @@ class CsvFormatTest {
     assertThat(ToldTrace.of(csv, "time_s,page\n-2,1\n-1,2\n")).isEqualTo("1/1: r1 +1000000000 r2");
     String trace = "time_s,page\n1700000000.5,1\n1700000001,2\n";
     assertThat(ToldTrace.of(csv, trace)).isEqualTo("1/1: r1 +500000000 r2");
-    assertWrong(csv, "time_s,page\n1e999999999,1\n").hasMessageContaining("time_s must be a number");
+    assertWrong(csv, "time_s,page\n1e999999999,1\n")
+        .hasMessageContaining("time_s must be a number");
   }
 
   @Test
@@ -127,9 +128,7 @@ class CsvFormatTest {
   void rowsWithoutNamesAreAskedForThem() {
     String trace = "0x7000,8,R\n0x8000,8,R\n";
     assertThat(csv.recognises(trace.getBytes(StandardCharsets.UTF_8))).isTrue();
-    assertWrong(csv, trace)
-        .hasMessageStartingWith(
-            "trace:1: the first line must name the columns");
+    assertWrong(csv, trace).hasMessageStartingWith("trace:1: the first line must name the columns");
   }
 
   @ParameterizedTest

@@ -74,7 +74,8 @@ class PerfFormatTest {
   void anAddressThatBreaksOffIsFoundByItsColumns() {
     String whole = "ls 7/7 1.400000: page-faults:     5573aba465c0";
     assertThat(ToldTrace.of(perf, whole)).isEqualTo("7/7: 'ls' r5573aba46");
-    assertWrong(perf, whole.substring(0, whole.length() - 1)).hasMessageEndingWith("may be truncated");
+    assertWrong(perf, whole.substring(0, whole.length() - 1))
+        .hasMessageEndingWith("may be truncated");
   }
 
   @Test

@@ -64,8 +64,7 @@ class PlainListFormatTest {
     for (char c = 1; c < 0x80; c++) {
       if ("0123456789 \t\r\n\u001b".indexOf(c) < 0) {
         assertWrong(pageList, "7\n12" + c + "4\n").hasMessageStartingWith("trace:2: expected a");
-        assertWrong(pageList, "7\n12345678" + c + "\n")
-            .hasMessageStartingWith("trace:2: expected");
+        assertWrong(pageList, "7\n12345678" + c + "\n").hasMessageStartingWith("trace:2: expected");
       }
     }
   }

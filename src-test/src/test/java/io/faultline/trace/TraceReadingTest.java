@@ -175,7 +175,8 @@ class TraceReadingTest {
   @Test
   void aPackedTraceThatWasCutIsRefused() throws IOException {
     byte[] gzip = packed(trace, GZIPOutputStream::new);
-    isRefused(Arrays.copyOf(gzip, gzip.length - 9), "of the decompressed gzip data", "is truncated");
+    isRefused(
+        Arrays.copyOf(gzip, gzip.length - 9), "of the decompressed gzip data", "is truncated");
     isRefused(Arrays.copyOf(gzip, gzip.length - 4), "gzip is truncated", "unexpected end of file");
     byte[] zstd = Zstd.compress(trace);
     isRefused(Arrays.copyOf(zstd, zstd.length - 9), "zstd");

@@ -160,7 +160,8 @@ class ValidateTracesTest {
   @Test
   void aRunThatMakesNoExperimentIsNamedWithItsFile() throws IOException {
     assertThat(refusedWith(TWO_TASKS.replace(",60,N,", ",999,N,")))
-        .contains("runs.csv: 6.1/smp1/h-two: machine.swappiness must be a whole number from 0 to 200");
+        .contains(
+            "runs.csv: 6.1/smp1/h-two: machine.swappiness must be a whole number from 0 to 200");
   }
 
   /** It was taken for the last one's. */

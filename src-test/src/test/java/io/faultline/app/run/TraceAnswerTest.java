@@ -147,7 +147,8 @@ class TraceAnswerTest {
     }
 
     assertThat(typed("run", program.toString()).err()).contains("faultline trace --out FILE");
-    assertThat(typed("run", twice.toString()).err()).contains("compressed twice (decompress it once)");
+    assertThat(typed("run", twice.toString()).err())
+        .contains("compressed twice (decompress it once)");
   }
 
   @Test
