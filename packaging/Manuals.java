@@ -27,6 +27,21 @@ import picocli.codegen.docgen.manpage.ManPageGenerator;
 /** Writes the completion for bash, and the man pages as AsciiDoc. */
 final class Manuals {
 
+  /** reference.conf, including the keys that have no default and are therefore commented out. */
+  private static final Config REFERENCE =
+      ConfigFactory.parseString(
+          ExperimentReader.reference().replaceAll("(?m)^ +# ([\\w.-]+) = <.*$", "$1 = none"));
+
+  /** For each kind of named object: the section with its keys, and a pattern for its path. */
+  private static final Map<String, String> TEMPLATES =
+      Map.of(
+          "group",
+          "groups\\.[^.]+",
+          "vma",
+          "processes\\.[^.]+\\.vmas\\.[^.]+",
+          "task",
+          "processes\\.[^.]+\\.tasks\\.[^.]+");
+
   private Manuals() {}
 
   /** Takes the template of the key completion, the completion to write, and the pages' folder. */
@@ -95,16 +110,16 @@ final class Manuals {
 
   /** The keys that every experiment has, and the sysctl names for them. */
   private static Set<String> commonKeys() {
-    Config reference = ConfigFactory.parseString(ExperimentReader.reference());
-    Set<String> keys = keys(reference.withoutPath("defaults"));
-    for (String key : keys(reference.getConfig("machine"))) {
+
+    Set<String> keys = keys(REFERENCE.withoutPath("defaults"));
+    for (String key : keys(REFERENCE.getConfig("machine"))) {
       String sysctl = "vm." + (key.equals("page-cluster") ? key : key.replace('-', '_'));
       if (!SysctlNames.key(sysctl).equals(sysctl)) {
         keys.add(sysctl);
       }
     }
     for (String section : List.of("zswap", "readahead", "hibernation")) {
-      keys.addAll(keys(reference.getConfig("defaults").withOnlyPath(section)));
+      keys.addAll(keys(REFERENCE.getConfig("defaults").withOnlyPath(section)));
     }
     return keys;
   }
@@ -112,6 +127,16 @@ final class Manuals {
   /** A branch of a case statement that adds the keys of a preset's cgroups, devices and tasks. */
   private static String presetKeys(String name, Set<String> common) {
     Set<String> keys = keys(ConfigFactory.parseString(Presets.read(name).render()));
+    for (String key : List.copyOf(keys)) {
+      String object = key.substring(0, Math.max(0, key.lastIndexOf('.')));
+      TEMPLATES.forEach(
+          (template, path) -> {
+            if (object.matches(path)) {
+              keys(REFERENCE.getConfig("defaults." + template))
+                  .forEach(own -> keys.add(object + "." + own));
+            }
+          });
+    }
     keys.removeAll(common);
     keys.removeIf(key -> !key.matches("[\\w.-]+"));
     return name + ") keys+=' " + String.join(" ", keys) + "' ;;";
