@@ -17,6 +17,7 @@ import io.faultline.app.laboratory.CompareCommand;
 import io.faultline.app.laboratory.CurveCommand;
 import io.faultline.app.laboratory.SearchCommand;
 import io.faultline.app.measure.FitDeviceCommand;
+import io.faultline.app.record.RecordCommand;
 import io.faultline.app.recorded.ValidateCommand;
 import io.faultline.app.reproduce.CalibrateCommand;
 import io.faultline.app.reproduce.ReproduceCommand;
@@ -79,6 +80,7 @@ public final class Main implements Callable<Integer> {
           new Help.Group(
               "Check the emulator",
               List.of(
+                  RecordCommand.class,
                   ValidateCommand.class,
                   ReproduceCommand.class,
                   CalibrateCommand.class,

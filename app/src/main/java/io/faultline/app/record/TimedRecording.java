@@ -33,6 +33,10 @@ public record TimedRecording(ExperimentReader experiment, List<TimedRun> runs, S
   private static final String EXPERIMENT = "experiment.conf";
   private static final String PROCESSES = "processes.csv";
   private static final String CONSOLE = "console.log";
+
+  /** The names of all files of a recording. */
+  static final List<String> FILES = List.of(RUNS, PROCESSES, EXPERIMENT, CONSOLE);
+
   private static final int FORMAT = 1;
   private static final List<String> RUN_COLUMNS =
       TimedRun.words("format run_id setting seed kernel mode dilation caveats");

@@ -1,0 +1,101 @@
+package io.faultline.app.record;
+
+import static io.faultline.app.record.GuestDrives.words;
+
+import io.faultline.config.DeviceSpec;
+import io.faultline.config.Experiment;
+import io.faultline.config.GroupSpec;
+import io.faultline.config.Lru;
+import io.faultline.config.MachineSpec;
+import io.faultline.config.SwapAreaSpec;
+import io.faultline.config.ZswapSpec;
+import io.faultline.device.Zram;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The commands that configure the guest's kernel for a run; tools/record/timed/init has them. */
+final class GuestSettings {
+
+  /** The cgroup of the processes that name none. No name in an experiment has a dot. */
+  static final String NO_GROUP = "no.group";
+
+  private final List<String> script = new ArrayList<>();
+
+  private GuestSettings() {}
+
+  static List<String> of(Experiment experiment, GuestDrives drives) {
+    GuestSettings settings = new GuestSettings();
+    settings.machine(experiment);
+    settings.swap(experiment, drives);
+    experiment.zswap().ifPresent(settings::zswap);
+    experiment.groups().forEach(group -> settings.group(group, experiment.machine()));
+    if (experiment.processes().stream().anyMatch(process -> process.group().isEmpty())) {
+      settings.script.add("mkdir /sys/fs/cgroup/" + NO_GROUP);
+    }
+    return settings.script;
+  }
+
+  private void machine(Experiment experiment) {
+    MachineSpec machine = experiment.machine();
+    boolean mglru = machine.lru() == Lru.MULTI_GENERATION;
+    script.add(words(mglru ? "put" : "offer", "/sys/kernel/mm/lru_gen/enabled", mglru ? "y" : "n"));
+    put("/sys/kernel/mm/swap/vma_ra_enabled", Enactable.usesVmaReadahead(experiment));
+    put("$vm/page-cluster", machine.pageCluster());
+    put("$vm/swappiness", machine.swappiness());
+    put("$vm/watermark_scale_factor", machine.watermarkScaleFactor());
+    put("$vm/dirty_background_ratio", machine.dirty().background());
+    put("$vm/dirty_ratio", machine.dirty().limit());
+    offer("/sys/kernel/debug/sched/base_slice_ns", machine.cpu().timeSliceNanos());
+  }
+
+  private void swap(Experiment experiment, GuestDrives drives) {
+    int zrams = 0;
+    for (SwapAreaSpec area : experiment.swapAreas()) {
+      DeviceSpec device = experiment.device(area.device());
+      String name = drives.partition(area);
+      if (device.figures() instanceof Zram zram) {
+        name = "zram" + zrams++;
+        script.add(words("zram", name, zram.compressor(), area.pages(), zram.limitPages()));
+      }
+      script.add(words("swap", name, area.priority().orElse(-1)));
+    }
+  }
+
+  private void zswap(ZswapSpec zswap) {
+    offer("$zswap/zpool", zswap.zpool().word());
+    put("$zswap/compressor", zswap.compressor().word());
+    put("$zswap/max_pool_percent", zswap.maxPoolPercent());
+    put("$zswap/accept_threshold_percent", zswap.acceptThresholdPercent());
+    offer("$zswap/shrinker_enabled", zswap.shrinkerEnabled() ? "Y" : "N");
+    offer("$zswap/same_filled_pages_enabled", zswap.sameFilled() ? "Y" : "N");
+    put("$zswap/enabled", "Y");
+  }
+
+  private void group(GroupSpec group, MachineSpec machine) {
+    String directory = "/sys/fs/cgroup/" + group.name();
+    script.add("mkdir " + directory);
+    limit(directory + "/memory.max", group.memoryMaxPages(), machine.memoryPages());
+    limit(directory + "/memory.high", group.limits().highPages(), Long.MAX_VALUE);
+    limit(directory + "/memory.swap.max", group.limits().swapMaxPages(), Long.MAX_VALUE);
+    limit(directory + "/memory.zswap.max", group.zswapMaxPages(), Long.MAX_VALUE);
+    limit(directory + "/memory.min", group.protection().minPages(), 0);
+    limit(directory + "/memory.low", group.protection().lowPages(), 0);
+    if (!group.zswapWriteback()) {
+      put(directory + "/memory.zswap.writeback", 0);
+    }
+  }
+
+  private void limit(String file, long pages, long unset) {
+    if (pages != unset) {
+      put(file, pages * 4096);
+    }
+  }
+
+  private void put(String file, Object value) {
+    script.add(words("put", file, value));
+  }
+
+  private void offer(String file, Object value) {
+    script.add(words("offer", file, value));
+  }
+}

@@ -1,0 +1,197 @@
+/* Runs inside the guest only, as root.
+ *
+ *   enact run FILE                          does one run (job.c describes the file) and prints TASK and RESULT lines
+ *   enact partition DEVICE N FIRST PAGES    adds partition N
+ *   enact swapon DEVICE PRIORITY            with -1 the kernel chooses the priority
+ *   enact fill FILE PAGES                   writes a file, bypassing the page cache */
+#include "enact.h"
+#include <errno.h>
+#include <fcntl.h>
+#include <linux/blkpg.h>
+#include <sched.h>
+#include <signal.h>
+#include <sys/ioctl.h>
+#include <sys/mman.h>
+#include <sys/resource.h>
+#include <sys/swap.h>
+#include <sys/wait.h>
+
+#define SETTLE_NS 200000000
+
+sem_t *news;
+
+static void on_child(int signal) {
+  (void)signal;
+  sem_post(news);
+}
+
+/* Free pages, including those on the CPU's lists. */
+static long free_pages(void) {
+  long pages = field(vmstat(), "nr_free_pages ");
+  for (char *at = slurp("/proc/zoneinfo"); (at = strstr(at, " count:")); at++) pages += field(at, "count:");
+  return pages;
+}
+
+/* Leaves exactly the experiment's memory free, and returns what is free. */
+static long inflate_balloon(void) {
+  put(1, "/proc/sys/vm/drop_caches");
+  for (int i = 0; i < 3; i++) put(free_pages() - job.memory, MODULE "take");
+  errno = ENOMEM;
+  if (free_pages() < job.memory - 64) die("the guest cannot free the experiment's memory");
+  put(job.memory, MODULE "total");
+  put(job.min_free_kbytes, "/proc/sys/vm/min_free_kbytes");
+  return free_pages();
+}
+
+static void bury_the_dead(void) {
+  struct rusage usage;
+  int status;
+  for (pid_t pid; (pid = wait4(-1, &status, WNOHANG, &usage)) > 0;) {
+    if (!WIFSIGNALED(status) || WTERMSIG(status) != SIGKILL) die("a process of the experiment crashed");
+    EACH(process, processes) {
+      if (process->pid != pid) continue;
+      process->killed = !process->gone;
+      process->gone = 1;
+      process->major = usage.ru_majflt;
+      process->cpu = (usage.ru_utime.tv_sec + usage.ru_stime.tv_sec) * 1000000000L
+                     + (usage.ru_utime.tv_usec + usage.ru_stime.tv_usec) * 1000L;
+      EACH(task, tasks) {
+        if (&processes[task->process] != process || task->done) continue;
+        task->done = 1;
+        if (!task->began) continue;
+        task->elapsed = now() - task->began;
+        /* What the finished tasks did not use goes to the first one that was interrupted. */
+        long cpu = process->cpu, major = process->major;
+        EACH(other, tasks) if (other->process == task->process) cpu -= other->cpu, major -= other->major;
+        task->cpu = cpu > 0 ? cpu : 0;
+        task->major = major;
+      }
+    }
+  }
+}
+
+static void end_finished_processes(void) {
+  EACH(process, processes) {
+    int busy = !process->exits || process->gone;
+    EACH(task, tasks) busy |= &processes[task->process] == process && !task->background && !task->done;
+    if (busy) continue;
+    process->gone = 1;
+    kill(process->pid, SIGKILL);
+  }
+}
+
+/* Runs the tasks of the setup phase or of the measured phase to their end. */
+static void run_tasks(int setup) {
+  for (;;) {
+    int foreground = 0, background = 0;
+    bury_the_dead();
+    if (!setup) end_finished_processes();
+    EACH(task, tasks) {
+      if (task->setup != setup || task->done) continue;
+      *(task->background ? &background : &foreground) = 1;
+      if (task->released || (task->after >= 0 && !tasks[task->after].done)) continue;
+      task->released = 1;
+      sem_post(&task->go);
+    }
+    if (!foreground && !background) return;
+    EACH(task, tasks) {
+      if (foreground || !task->background || task->stopped) continue;
+      task->stopped = 1;
+      sem_post(&task->go);
+      sem_post(&task->go); /* one to start it if it still waits, one to end its sleep */
+    }
+    sem_wait(news);
+  }
+}
+
+static void settle(void) {
+  do rest(SETTLE_NS);
+  while (field(vmstat(), "nr_writeback ") > 0);
+}
+
+static long reclaimable_bytes(const char *group) {
+  char *stat = slurp("/sys/fs/cgroup/%s/memory.stat", group);
+  return field(stat, "\ninactive_anon ") + field(stat, "\nactive_anon ");
+}
+
+/* Reclaims until nothing is left, or until three rounds have freed nothing. */
+static void push_out(const char *group) {
+  for (long left = reclaimable_bytes(group), in_vain = 0; left > 0 && in_vain < 3;) {
+    long before = left;
+    try_put(left, "/sys/fs/cgroup/%s/memory.reclaim", group);
+    settle();
+    left = reclaimable_bytes(group);
+    in_vain += left >= before;
+  }
+}
+
+static void schedule_kswapd(int policy) {
+  sched_setscheduler(atoi(getenv("KSWAPD")), policy, &(struct sched_param){0});
+}
+
+static void run(const char *path) {
+  read_job(path);
+  make_pages(job.new_share);
+  sem_init(news = shared(sizeof *news), 1, 0);
+  signal(SIGCHLD, on_child);
+  EACH(process, processes) {
+    if ((process->pid = fork()) < 0) die("fork");
+    if (!process->pid) live(process);
+    while (sem_wait(news)) {}
+    bury_the_dead();
+  }
+  if (mlockall(MCL_CURRENT)) die("mlockall");
+  long available = inflate_balloon();
+  put(0, MODULE "instant");
+
+  run_tasks(1);
+  if (job.push_out) EACH(process, processes) push_out(process->group);
+  for (long i = 0; i < job.lifted_count; i++) try_put(INT64_MAX, "/sys/fs/cgroup/%s/memory.max", job.lifted[i]);
+  settle();
+  if (job.aside) schedule_kswapd(SCHED_IDLE);
+
+  count_from_here();
+  run_tasks(0);
+  printf("RESULT available_pages=%ld", available);
+  print_counters();
+  printf(" .\n");
+  EACH(task, tasks)
+    if (!task->setup)
+      printf("TASK index=%ld elapsed=%ld cpu=%ld major=%ld accesses=%ld wrong=%ld killed=%ld .\n", (long)(task - tasks),
+             task->elapsed, task->cpu, task->major, task->accesses, task->wrong, processes[task->process].killed);
+  EACH(process, processes) if (process->killed) printf("KILLED index=%ld .\n", (long)(process - processes));
+
+  put(1, MODULE "instant");
+  schedule_kswapd(SCHED_OTHER);
+  EACH(process, processes) if (!process->gone) kill(process->pid, SIGKILL);
+  while (wait(NULL) > 0 || errno == EINTR) {}
+}
+
+static void partition(const char *device, int number, long first, long pages) {
+  struct blkpg_partition part = {.start = first * PAGE, .length = pages * PAGE, .pno = number};
+  struct blkpg_ioctl_arg add = {.op = BLKPG_ADD_PARTITION, .datalen = sizeof part, .data = &part};
+  if (ioctl(open(device, O_RDWR), BLKPG, &add)) die(device);
+}
+
+static void swap_on(const char *device, int priority) {
+  if (swapon(device, priority < 0 ? 0 : SWAP_FLAG_PREFER | priority)) die(device);
+}
+
+static void fill_file(const char *path, long pages) {
+  char *zeros = shared(256 * PAGE);
+  int fd = open(path, O_WRONLY | O_CREAT | O_DIRECT, 0600);
+  for (; pages > 0; pages -= 256)
+    if (write(fd, zeros, (pages < 256 ? pages : 256) * PAGE) < 0) die(path);
+}
+
+int main(int argc, char **argv) {
+  static char output[16384]; /* so that nothing is printed before the counters are read */
+  setvbuf(stdout, output, _IOFBF, sizeof output);
+  if (getenv("KSWAPD") == NULL || access(MODULE "take", W_OK)) die("this program is for the recorder's guest");
+  if (argc == 3 && !strcmp(argv[1], "run")) run(argv[2]);
+  else if (argc == 6 && !strcmp(argv[1], "partition")) partition(argv[2], atoi(argv[3]), atol(argv[4]), atol(argv[5]));
+  else if (argc == 4 && !strcmp(argv[1], "fill")) fill_file(argv[2], atol(argv[3]));
+  else if (argc == 4 && !strcmp(argv[1], "swapon")) swap_on(argv[2], atoi(argv[3]));
+  else die("arguments");
+  return 0;
+}

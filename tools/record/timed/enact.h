@@ -1,0 +1,89 @@
+/* What the files of "enact" share. It runs inside the guest only. Times are nanoseconds of the guest's clock. */
+#define _GNU_SOURCE
+#include <semaphore.h>
+#include <stdint.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <time.h>
+#include <unistd.h>
+
+#define PAGE 4096L
+#define MODULE "/sys/module/faultline/parameters/"
+#define EACH(item, array) for (__typeof__(&(array)[0]) item = (array); item < (array) + array##_count; item++)
+
+enum content { PROGRAM, QUARTER_RANDOM, INDEX };
+enum give_back { NOTHING, MUNMAP, DONTNEED };
+
+struct process {
+  char *group;
+  long exits, pid, gone, killed;
+  long cpu, major; /* of its whole life, known once it is gone */
+};
+
+/* A VMA or an open file of a process. */
+struct region {
+  long process, pages, content, map, writable, fd;
+  double zero, same, incompressible;
+  char *file, *address;
+  unsigned char *filled; /* for each anonymous page, what fill() returned; 0 if it is empty */
+};
+
+struct phase {
+  long region, first, pages, accesses, write, think, burst, sleep, give_back;
+  char *order_file; /* the pages to access, as 32-bit numbers; without one they are accessed in ascending order */
+  int32_t *order;
+  long length, next;
+};
+
+/* A thread. It is in shared memory, so that the first process can start it and read its results. */
+struct task {
+  long process, setup, background, start, after, repeat, first_phase, phases;
+  sem_t go;
+  volatile long released, stopped, began, done;
+  long elapsed, cpu, major, accesses, wrong;
+};
+
+struct job {
+  long memory, min_free_kbytes, dilation, aside, push_out, new_share;
+  char *lifted[1024]; /* cgroups whose memory.max ends with the setup phase */
+  long lifted_count;
+};
+
+extern struct job job;
+extern struct process *processes;
+extern struct region *regions;
+extern struct phase *phases;
+extern struct task *tasks;
+extern long processes_count, regions_count, phases_count, tasks_count;
+extern sem_t *news; /* posted whenever a process is ready, a task is done or a process is gone */
+
+/* system.c */
+_Noreturn void die(const char *what);
+long time_on(clockid_t clock);
+long now(void);
+void rest(long ns);
+void *shared(size_t bytes);
+/* The text of a file, or "" if it is missing. The next call overwrites it. */
+char *slurp(const char *format, ...) __attribute__((format(printf, 1, 2)));
+/* Writes a number to a file, and returns whether that worked. */
+int try_put(long value, const char *format, ...) __attribute__((format(printf, 2, 3)));
+void put(long value, const char *path);
+/* The number after a key in a text; 0 if there is none. */
+long field(const char *text, const char *key);
+char *vmstat(void);
+
+/* job.c */
+void read_job(const char *path);
+
+/* content.c */
+enum { FILLED = 1, ONE_WORD };
+void make_pages(long new_share);
+int fill(const struct region *region, long page);
+
+/* task.c */
+_Noreturn void live(struct process *process);
+
+/* counters.c */
+void count_from_here(void);
+void print_counters(void);

@@ -1,0 +1,108 @@
+/* Reads the file that describes one run. Each line has a kind and then KEY=VALUE words. The kinds are job, process,
+ * region, task and phase. A region or task belongs to the process above it, and a phase to the task above it. */
+#include "enact.h"
+#include <fcntl.h>
+#include <sys/mman.h>
+#include <sys/stat.h>
+
+struct job job;
+struct process *processes;
+struct region *regions;
+struct phase *phases;
+struct task *tasks;
+long processes_count, regions_count, phases_count, tasks_count;
+
+#define NUMBER(object, name) if (!strcmp(key, #name)) return (object).name = atol(value), 1
+#define SHARE(object, name) if (!strcmp(key, #name)) return (object).name = atof(value), 1
+#define TEXT(object, name) if (!strcmp(key, #name)) return (object).name = strdup(value), 1
+#define LAST(array) array[array##_count - 1]
+
+static int set(const char *kind, const char *key, const char *value) {
+  if (!strcmp(kind, "job")) {
+    NUMBER(job, memory);
+    NUMBER(job, min_free_kbytes);
+    NUMBER(job, dilation);
+    NUMBER(job, aside);
+    NUMBER(job, push_out);
+    NUMBER(job, new_share);
+    if (!strcmp(key, "lifted") && job.lifted_count < 1024) return job.lifted[job.lifted_count++] = strdup(value), 1;
+  } else if (!strcmp(kind, "process")) {
+    TEXT(LAST(processes), group);
+    NUMBER(LAST(processes), exits);
+  } else if (!strcmp(kind, "region")) {
+    NUMBER(LAST(regions), pages);
+    NUMBER(LAST(regions), content);
+    SHARE(LAST(regions), zero);
+    SHARE(LAST(regions), same);
+    SHARE(LAST(regions), incompressible);
+    TEXT(LAST(regions), file);
+    NUMBER(LAST(regions), map);
+    NUMBER(LAST(regions), writable);
+  } else if (!strcmp(kind, "task")) {
+    NUMBER(LAST(tasks), setup);
+    NUMBER(LAST(tasks), background);
+    NUMBER(LAST(tasks), start);
+    NUMBER(LAST(tasks), after);
+    NUMBER(LAST(tasks), repeat);
+  } else if (!strcmp(kind, "phase")) {
+    NUMBER(LAST(phases), region);
+    NUMBER(LAST(phases), first);
+    NUMBER(LAST(phases), pages);
+    NUMBER(LAST(phases), accesses);
+    NUMBER(LAST(phases), write);
+    NUMBER(LAST(phases), think);
+    NUMBER(LAST(phases), burst);
+    NUMBER(LAST(phases), sleep);
+    NUMBER(LAST(phases), give_back);
+    TEXT(LAST(phases), order_file);
+  }
+  return 0;
+}
+
+static void add(const char *kind) {
+  long process = processes_count - 1;
+  if (!strcmp(kind, "process")) processes_count++;
+  if (!strcmp(kind, "region")) regions[regions_count++].process = process;
+  if (!strcmp(kind, "task")) {
+    tasks[tasks_count++] = (struct task){.process = process, .after = -1, .repeat = 1, .first_phase = phases_count};
+    sem_init(&LAST(tasks).go, 1, 0);
+  }
+  if (!strcmp(kind, "phase")) {
+    phases[phases_count++].burst = 1;
+    LAST(tasks).phases++;
+  }
+}
+
+static void map_order(struct phase *phase) {
+  struct stat status;
+  phase->length = phase->pages;
+  if (!phase->order_file) return;
+  int fd = open(phase->order_file, O_RDONLY);
+  if (fd < 0 || fstat(fd, &status)) die(phase->order_file);
+  phase->length = status.st_size / sizeof *phase->order;
+  phase->order = mmap(0, status.st_size, PROT_READ, MAP_SHARED, fd, 0);
+  if (phase->order == MAP_FAILED) die(phase->order_file);
+  close(fd);
+}
+
+void read_job(const char *path) {
+  FILE *file = fopen(path, "r");
+  char *line = NULL;
+  size_t size, lines = 0;
+  if (!file) die(path);
+  while (getline(&line, &size, file) > 0) lines++;
+  processes = calloc(lines, sizeof *processes);
+  regions = calloc(lines, sizeof *regions);
+  phases = calloc(lines, sizeof *phases);
+  tasks = shared(lines * sizeof *tasks);
+  for (rewind(file); getline(&line, &size, file) > 0;) {
+    char *kind = strtok(line, " \n"), *value;
+    add(kind);
+    while ((value = strtok(NULL, " \n"))) {
+      char *key = strsep(&value, "=");
+      if (!value || !set(kind, key, value)) die(key);
+    }
+  }
+  fclose(file);
+  EACH(phase, phases) map_order(phase);
+}

@@ -1,0 +1,224 @@
+// SPDX-License-Identifier: GPL-2.0 OR Apache-2.0
+/*
+ * Drives whose requests take as long as in Faultline's device models, below the kernel's own block layer. Their data
+ * is in RAM that the kernel was told not to use, so they take none of the experiment's memory.
+ */
+#include <linux/blk-mq.h>
+#include <linux/hrtimer.h>
+#include <linux/io.h>
+#include <linux/module.h>
+#include <linux/version.h>
+#include <linux/vmalloc.h>
+#include "disk.h"
+
+#define MAX_CHANNELS 1024
+#define READ_EXPIRE_NS (NSEC_PER_SEC / 2)
+#define WRITE_EXPIRE_NS (5LL * NSEC_PER_SEC)
+
+/* While this is set, requests take no time. */
+static bool instant = true;
+module_param(instant, bool, 0644);
+
+/* As Flash.java. The arrays have reads first, then writes. A gap is the inverse of a ceiling on throughput. */
+struct flash {
+	s64 channels, page, latency[2], gap[2], page_gap[2];
+	s64 link_free, channel_free[MAX_CHANNELS];
+};
+
+struct drive {
+	char *data;
+	int depth;
+	atomic_t held;
+	spinlock_t lock;
+	struct blk_mq_tag_set set;
+	struct flash flash;
+	/* A rotating disk serves one request at a time, and chooses it from those that wait. */
+	bool rotates, busy;
+	struct list_head waiting;
+	struct disk disk;
+};
+
+struct command {
+	struct hrtimer timer;
+	struct list_head waiting;
+	s64 arrived, first, pages;
+	bool write;
+};
+
+static int get_budget(struct request_queue *q)
+{
+	struct drive *d = q->queuedata;
+
+	return atomic_add_unless(&d->held, 1, d->depth) ? 0 : -1;
+}
+
+static void put_budget(struct request_queue *q, int token)
+{
+	atomic_dec(&((struct drive *)q->queuedata)->held);
+}
+
+static s64 flash_end(struct flash *f, struct command *c)
+{
+	s64 start = c->arrived;
+	int i, first = 0;
+
+	for (i = 1; i < f->channels && f->channel_free[first] > start; i++)
+		if (f->channel_free[i] < f->channel_free[first])
+			first = i;
+	start = max(start, f->channel_free[first]);
+	f->link_free = max(start, f->link_free) + max(f->gap[c->write], c->pages * f->page_gap[c->write]);
+	return f->channel_free[first] = max(f->link_free, start + f->latency[c->write] + (c->pages - 1) * f->page);
+}
+
+/* As DeviceQueue.java: the nearest request is next, unless the oldest is overdue. */
+static void start_nearest(struct drive *d, s64 now)
+{
+	struct command *c, *next = list_first_entry_or_null(&d->waiting, struct command, waiting);
+	s64 least = S64_MAX;
+
+	d->busy = next;
+	if (!next)
+		return;
+	if (!list_is_singular(&d->waiting) && now - next->arrived < (next->write ? WRITE_EXPIRE_NS : READ_EXPIRE_NS))
+		list_for_each_entry(c, &d->waiting, waiting) {
+			s64 access = disk_access(&d->disk, now, c->first, c->pages, c->write);
+
+			if (access < least) {
+				least = access;
+				next = c;
+			}
+		}
+	list_del(&next->waiting);
+	hrtimer_start(&next->timer, instant ? now : now + disk_start(&d->disk, now, next->first, next->pages, next->write),
+		      HRTIMER_MODE_ABS);
+}
+
+static enum hrtimer_restart done(struct hrtimer *timer)
+{
+	struct request *rq = blk_mq_rq_from_pdu(timer);
+	struct request_queue *q = rq->q;
+	struct drive *d = q->queuedata;
+	bool was_full = atomic_dec_return(&d->held) == d->depth - 1;
+
+	if (d->rotates) {
+		spin_lock(&d->lock);
+		start_nearest(d, hrtimer_get_expires(timer));
+		spin_unlock(&d->lock);
+	}
+	blk_mq_end_request(rq, BLK_STS_OK);
+	if (was_full)
+		blk_mq_run_hw_queues(q, true);
+	return HRTIMER_NORESTART;
+}
+
+static blk_status_t queue_rq(struct blk_mq_hw_ctx *hctx, const struct blk_mq_queue_data *bd)
+{
+	struct request *rq = bd->rq;
+	struct drive *d = rq->q->queuedata;
+	struct command *c = blk_mq_rq_to_pdu(rq);
+	char *at = d->data + (blk_rq_pos(rq) << SECTOR_SHIFT);
+	struct req_iterator iter;
+	struct bio_vec bv;
+	unsigned long flags;
+
+	c->arrived = ktime_get_ns();
+	c->first = blk_rq_pos(rq) >> PAGE_SECTORS_SHIFT;
+	c->pages = max(1u, blk_rq_bytes(rq) >> PAGE_SHIFT);
+	c->write = op_is_write(req_op(rq));
+	blk_mq_start_request(rq);
+	rq_for_each_segment(bv, rq, iter) {
+		if (c->write)
+			memcpy_from_bvec(at, &bv);
+		else
+			memcpy_to_bvec(&bv, at);
+		at += bv.bv_len;
+	}
+#if LINUX_VERSION_CODE >= KERNEL_VERSION(6, 13, 0)
+	hrtimer_setup(&c->timer, done, CLOCK_MONOTONIC, HRTIMER_MODE_ABS);
+#else
+	hrtimer_init(&c->timer, CLOCK_MONOTONIC, HRTIMER_MODE_ABS);
+	c->timer.function = done;
+#endif
+	spin_lock_irqsave(&d->lock, flags);
+	if (d->rotates) {
+		list_add_tail(&c->waiting, &d->waiting);
+		if (!d->busy)
+			start_nearest(d, c->arrived);
+	} else {
+		hrtimer_start(&c->timer, instant ? c->arrived : flash_end(&d->flash, c), HRTIMER_MODE_ABS);
+	}
+	spin_unlock_irqrestore(&d->lock, flags);
+	return BLK_STS_OK;
+}
+
+static const struct blk_mq_ops mq_ops = { .queue_rq = queue_rq, .get_budget = get_budget, .put_budget = put_budget };
+static const struct block_device_operations disk_ops = { .owner = THIS_MODULE };
+
+static struct gendisk *allocate_disk(struct drive *d)
+{
+#if LINUX_VERSION_CODE >= KERNEL_VERSION(6, 9, 0)
+	struct queue_limits limits = { .logical_block_size = PAGE_SIZE, .max_hw_sectors = 2560, .max_segments = 320 };
+
+	return blk_mq_alloc_disk(&d->set, &limits, d);
+#else
+	struct gendisk *disk = blk_mq_alloc_disk(&d->set, d);
+
+	if (!IS_ERR(disk)) {
+		blk_queue_logical_block_size(disk->queue, PAGE_SIZE);
+		blk_queue_max_hw_sectors(disk->queue, 2560);
+		blk_queue_max_segments(disk->queue, 320);
+	}
+	return disk;
+#endif
+}
+
+static bool read_model(struct drive *d, const char *text)
+{
+	struct flash *f = &d->flash;
+	struct disk *k = &d->disk;
+
+	d->rotates = sscanf(text, "disk %lld %lld %lld %lld %lld %lld %lld %lld %lld", &k->revolution, &k->page, &k->min_seek,
+			    &k->avg_seek, &k->stroke, &k->segments, &k->segment_pages, &k->min_prefetch, &k->sequential_after) == 9;
+	if (d->rotates)
+		return k->revolution > 0 && k->page > 0 && k->stroke > 0 && k->segments <= MAX_SEGMENTS;
+	return sscanf(text, "flash %lld %lld %lld %lld %lld %lld %lld %lld", &f->channels, &f->page, &f->latency[0], &f->latency[1],
+		      &f->gap[0], &f->gap[1], &f->page_gap[0], &f->page_gap[1]) == 8 && f->channels <= MAX_CHANNELS;
+}
+
+/*
+ * Writing "NAME FIRST-PAGE PAGES TAGS DEPTH MODEL..." to "drive" adds /dev/NAME; read_model shows the rest of the line.
+ * Nothing is freed after an error, because the guest then shuts down.
+ */
+static int add_drive(const char *text, const struct kernel_param *kp)
+{
+	struct drive *d = vzalloc(sizeof(*d));
+	struct gendisk *disk;
+	char name[16];
+	u64 first, pages;
+	int tags, model, error;
+
+	if (!d || sscanf(text, "%15s %llu %llu %d %d %n", name, &first, &pages, &tags, &d->depth, &model) != 5 ||
+	    !read_model(d, text + model))
+		return -EINVAL;
+	d->data = memremap(first << PAGE_SHIFT, pages << PAGE_SHIFT, MEMREMAP_WB);
+	if (!d->data)
+		return -ENOMEM;
+	spin_lock_init(&d->lock);
+	INIT_LIST_HEAD(&d->waiting);
+	d->set = (struct blk_mq_tag_set){ .ops = &mq_ops, .nr_hw_queues = 1, .queue_depth = tags, .numa_node = NUMA_NO_NODE,
+					  .cmd_size = sizeof(struct command) };
+#if LINUX_VERSION_CODE < KERNEL_VERSION(6, 14, 0)
+	d->set.flags = BLK_MQ_F_SHOULD_MERGE;
+#endif
+	error = blk_mq_alloc_tag_set(&d->set);
+	if (error)
+		return error;
+	disk = allocate_disk(d);
+	if (IS_ERR(disk))
+		return PTR_ERR(disk);
+	disk->fops = &disk_ops;
+	strscpy(disk->disk_name, name, DISK_NAME_LEN);
+	set_capacity(disk, pages << PAGE_SECTORS_SHIFT);
+	return add_disk(disk);
+}
+module_param_call(drive, add_drive, NULL, NULL, 0200);

@@ -1,0 +1,197 @@
+/* A process of the experiment, with a thread for each task.
+ *
+ * In mode "aside" the guest's one CPU stands for several. A task sleeps where it would think, and sleeps once more for
+ * the CPU time that it has used, so kswapd gets as much time as it would have on another CPU. The task runs before the
+ * kernel's threads, and any time that it still waits for the CPU is taken off its sleep. Its elapsed time is its
+ * thinking, plus its CPU time, plus the time it was blocked. (SCHED_FIFO would give it access to the memory reserves.) */
+#include "enact.h"
+#include <fcntl.h>
+#include <pthread.h>
+#include <sys/mman.h>
+#include <sys/prctl.h>
+#include <sys/resource.h>
+#include <sys/syscall.h>
+
+#define PAGES_PER_CALL 32 /* as cp reads and writes */
+#define VMA_ALIGNMENT (2L << 20)
+#define ANONYMOUS (MAP_PRIVATE | MAP_ANONYMOUS | MAP_NORESERVE | MAP_FIXED)
+
+static char buffer[PAGES_PER_CALL * PAGE] __attribute__((aligned(PAGE)));
+static sem_t ready;
+
+/* The times of a task since it began. */
+struct account {
+  int schedstat;
+  long cpu_before, queued_before, thought, slept;
+};
+
+static long queued(const struct account *account) {
+  char line[80] = {0};
+  if (pread(account->schedstat, line, sizeof line - 1, 0) <= 0) die("schedstat");
+  return atol(strchr(line, ' ')) - account->queued_before;
+}
+
+static long cpu(const struct account *account) { return time_on(CLOCK_THREAD_CPUTIME_ID) - account->cpu_before; }
+
+static long major_faults(void) {
+  struct rusage usage;
+  getrusage(RUSAGE_THREAD, &usage);
+  return usage.ru_majflt;
+}
+
+static void think(struct account *account, long ns) {
+  if (!job.aside) { /* with the loop's own three, each round is 250 instructions */
+    for (long left = ns * job.dilation; left > 0; left -= 250) __asm__ volatile(".rept 247; nop; .endr");
+    return;
+  }
+  account->thought += ns;
+  long owed = account->thought + cpu(account) - queued(account) - account->slept;
+  if (owed > 0) {
+    rest(owed);
+    account->slept += owed;
+  }
+}
+
+/* Sleeps, unless the task is stopped first. */
+static void doze(struct task *task, long ns) {
+  long until = now() + ns;
+  if (ns) sem_clockwait(&task->go, CLOCK_MONOTONIC, &(struct timespec){until / 1000000000, until % 1000000000});
+}
+
+static long peek(const struct phase *phase) { return phase->first + (phase->order ? phase->order[phase->next] : phase->next); }
+
+static long next_page(struct phase *phase) {
+  long page = peek(phase);
+  if (++phase->next == phase->length) phase->next = 0;
+  return page;
+}
+
+/* Reads or writes at most so many consecutive pages with one system call, and returns their number. */
+static long call(struct phase *phase, const struct region *region, long most) {
+  long first = next_page(phase), pages = 1;
+  for (; pages < most && pages < PAGES_PER_CALL && peek(phase) == first + pages; pages++) next_page(phase);
+  long bytes = phase->write ? pwrite(region->fd, buffer, pages * PAGE, first * PAGE)
+                            : pread(region->fd, buffer, pages * PAGE, first * PAGE);
+  if (bytes != pages * PAGE) die(region->file);
+  return pages;
+}
+
+static void touch(struct task *task, struct phase *phase, const struct region *region) {
+  long page = next_page(phase);
+  volatile long *at = (long *)(region->address + page * PAGE);
+  if (region->file) {
+    if (phase->write) *at = page;
+    else (void)*at;
+  } else if (region->filled[page] == FILLED) {
+    if (phase->write) at[1] = task->accesses;
+    long number = *at; /* 0 if another thread has just freed the page */
+    task->wrong += number && number != page + 1;
+  } else if (region->filled[page] && !phase->write) {
+    (void)*at;
+  } else {
+    region->filled[page] = fill(region, page);
+  }
+}
+
+static void give_back(const struct phase *phase, const struct region *region) {
+  if (!region->address) return;
+  char *from = region->address + phase->first * PAGE;
+  if (region->filled) memset(region->filled + phase->first, 0, phase->pages);
+  if (region->file || phase->give_back == DONTNEED) madvise(from, phase->pages * PAGE, MADV_DONTNEED);
+  else if (mmap(from, phase->pages * PAGE, PROT_READ | PROT_WRITE, ANONYMOUS, -1, 0) == MAP_FAILED) die("munmap");
+}
+
+static void run_phase(struct task *task, struct phase *phase, struct account *account) {
+  const struct region *region = &regions[phase->region];
+  long burst = phase->think ? phase->burst : phase->accesses;
+  for (long left = phase->accesses, in_burst = burst; left > 0 && !task->stopped;) {
+    long done = 1;
+    if (region->address) touch(task, phase, region);
+    else done = call(phase, region, left < in_burst ? left : in_burst);
+    task->accesses += done;
+    left -= done;
+    if ((in_burst -= done) == 0 && phase->think) {
+      think(account, phase->think);
+      in_burst = burst;
+    }
+  }
+  if (!task->stopped) doze(task, phase->sleep);
+  if (!task->stopped && phase->give_back) give_back(phase, region);
+}
+
+static void run_before_others(void) {
+  struct {
+    uint32_t size, policy;
+    uint64_t flags;
+    int32_t nice;
+    uint32_t priority;
+    uint64_t slice, unused[2];
+  } eager = {.size = sizeof eager, .nice = -20, .slice = 100000};
+  if (syscall(SYS_sched_setattr, 0, &eager, 0)) die("sched_setattr");
+}
+
+static void *run_task(void *argument) {
+  struct task *task = argument;
+  struct phase *first = phases + task->first_phase, *end = first + task->phases;
+  struct account account = {.schedstat = open("/proc/thread-self/schedstat", O_RDONLY)};
+  int apart = 0;
+  for (struct phase *phase = first; phase < end; phase++) apart |= job.aside && phase->think;
+  queued(&account); /* the first read allocates memory */
+  sem_post(&ready);
+  while (sem_wait(&task->go)) {}
+  if (apart) run_before_others();
+  doze(task, task->start);
+
+  long major = major_faults();
+  account.queued_before = queued(&account);
+  account.cpu_before = cpu(&account);
+  task->began = now();
+  for (long round = 0; (task->background || round < task->repeat) && !task->stopped; round++)
+    for (struct phase *phase = first; phase < end; phase++) run_phase(task, phase, &account);
+  task->elapsed = now() - task->began;
+  if (apart) task->elapsed += account.thought - account.slept - queued(&account);
+  task->cpu = cpu(&account);
+  task->major = major_faults() - major;
+  task->done = 1;
+  sem_post(news);
+  for (;;) pause();
+  return NULL;
+}
+
+static void open_region(struct region *region) {
+  static char *unused = (char *)0x100000000000;
+  long bytes = region->pages * PAGE;
+  if (!region->file) { /* the gap keeps VMAs from merging */
+    region->address = mmap(unused, bytes, PROT_READ | PROT_WRITE, ANONYMOUS, -1, 0);
+    unused += (bytes / VMA_ALIGNMENT + 2) * VMA_ALIGNMENT;
+  } else if ((region->fd = open(region->file, O_RDWR | O_CREAT, 0600)) < 0) {
+    die(region->file);
+  } else if (region->map) {
+    region->address = mmap(0, bytes, PROT_READ | (region->writable ? PROT_WRITE : 0), MAP_SHARED, region->fd, 0);
+  }
+  if (region->address == MAP_FAILED) die("mmap");
+}
+
+/* All that the process needs for itself is locked and charged to the root cgroup before it joins its own. */
+void live(struct process *process) {
+  long index = process - processes;
+  pthread_attr_t small;
+  pthread_t thread;
+  prctl(PR_SET_TIMERSLACK, 1);
+  sem_init(&ready, 0, 0);
+  pthread_attr_init(&small);
+  pthread_attr_setstacksize(&small, 8 * PAGE);
+  EACH(region, regions)
+    if (region->process == index && !region->file && !(region->filled = calloc(region->pages, 1))) die("calloc");
+  EACH(task, tasks) {
+    if (task->process != index) continue;
+    if (pthread_create(&thread, &small, run_task, task)) die("pthread_create");
+    sem_wait(&ready);
+  }
+  if (mlockall(MCL_CURRENT)) die("mlockall");
+  put(0, "/proc/self/oom_score_adj");
+  if (!try_put(0, "/sys/fs/cgroup/%s/cgroup.procs", process->group)) die(process->group);
+  EACH(region, regions) if (region->process == index) open_region(region);
+  sem_post(news);
+  for (;;) pause();
+}
