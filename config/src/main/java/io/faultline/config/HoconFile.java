@@ -68,14 +68,14 @@ final class HoconFile implements ConfigParseable {
       throw new ConfigError("cannot read " + file + ": there is no such file", e);
     } catch (CharacterCodingException e) {
       ForeignFile.refuseIfBinary(file);
-      throw new ConfigError("cannot read " + file + ": it is not text in UTF-8", e);
+      throw new ConfigError("cannot read " + file + ": it is not UTF-8 text", e);
     } catch (ColourCodes e) {
       throw new ConfigError(file + " line " + e.line() + ": " + ColourCodes.WHAT, e);
     } catch (IOException e) {
       String why =
           Files.isDirectory(file)
               ? "it is a directory"
-              : Files.isReadable(file) ? String.valueOf(e.getMessage()) : "no permission";
+              : Files.isReadable(file) ? String.valueOf(e.getMessage()) : "permission denied";
       throw new ConfigError("cannot read " + file + ": " + why, e);
     }
   }
@@ -84,7 +84,7 @@ final class HoconFile implements ConfigParseable {
   private static String checked(Path file, String text) {
     if (text.indexOf('\0') >= 0) { // UTF-16 without a mark, or no text at all
       ForeignFile.refuseIfBinary(file);
-      throw new ConfigError("cannot read " + file + ": it is not text in UTF-8");
+      throw new ConfigError("cannot read " + file + ": it is not UTF-8 text");
     }
     return text;
   }
@@ -92,9 +92,9 @@ final class HoconFile implements ConfigParseable {
   private static ConfigError tooLarge(Path file) {
     return new ConfigError(
         file
-            + ": has more than the "
+            + ": exceeds the limit of "
             + InputLimits.MOST_BYTES / (1 << 20)
-            + " MiB of an experiment; a trace is named by processes.NAME.trace");
+            + " MiB for an experiment; to use a trace, set processes.NAME.trace");
   }
 
   /**

@@ -124,7 +124,7 @@ class ConfigErrorTest {
     Files.writeString(file, "a = 1\n".repeat(1_000_000));
     assertThatThrownBy(() -> ExperimentReader.file(file))
         .isInstanceOf(ConfigError.class)
-        .hasMessageContaining("a.conf: has more than the 4 MiB of an experiment");
+        .hasMessageContaining("a.conf: exceeds the limit of 4 MiB for an experiment");
   }
 
   @Test
@@ -230,7 +230,7 @@ class ConfigErrorTest {
     Path binary = folder.resolve("binary.conf");
     Files.write(binary, new byte[] {'a', '=', (byte) 0xff, (byte) 0xfe});
     assertThatThrownBy(() -> ExperimentReader.of(binary.toString()))
-        .hasMessage("cannot read " + binary + ": it is not text in UTF-8");
+        .hasMessage("cannot read " + binary + ": it is not UTF-8 text");
   }
 
   @Test

@@ -65,7 +65,7 @@ class HoconFileTest {
 
   @Test
   void whatIsNoTextSaysWhy() throws IOException {
-    assertRefused(save("unmarked.conf", SMALL, UTF_16LE), ": it is not text in UTF-8");
+    assertRefused(save("unmarked.conf", SMALL, UTF_16LE), ": it is not UTF-8 text");
     assertRefused(
         save("coloured.conf", "seed = 1\n\u001b[32mseed\u001b[0m = 2\n", UTF_8),
         " line 2: contains terminal colour codes; save the text without them");

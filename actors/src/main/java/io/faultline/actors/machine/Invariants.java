@@ -94,7 +94,7 @@ final class Invariants {
               page,
               " is in slot " + SwapEntry.toString(table.entry(page)) + ", which is free");
         } else if (table.entry(page) == SwapEntry.NONE && table.tag(page) != 0) {
-          violated(vma, page, " was written and is nowhere");
+          violated(vma, page, " was written but is neither in memory nor on swap");
         }
       }
     }
@@ -283,7 +283,7 @@ final class Invariants {
       boolean beyond =
           group.usage() > group.limit() && machine.zswap == null && machine.victims.isEmpty();
       if (charged != usage[i] || beyond) {
-        violated("group " + group.name() + " is charged " + charged + " and uses " + usage[i]);
+        violated("cgroup " + group.name() + " is charged " + charged + " and uses " + usage[i]);
       }
     }
   }
@@ -309,15 +309,15 @@ final class Invariants {
     for (int group = 0; group < bytes.length; group++) {
       all += bytes[group];
       if (bytes[group] != pool.bytes(group)) {
-        violated("group " + group + " has " + bytes[group] + " bytes, not " + pool.bytes(group));
+        violated("cgroup " + group + " has " + bytes[group] + " bytes, not " + pool.bytes(group));
       }
       if (machine.memory.groups().get(group).compressed() != pool.chargedPages(group)) {
-        violated("group " + group + " is not charged what it has in zswap");
+        violated("cgroup " + group + " is not charged what it has in zswap");
       }
     }
 
     if (found != pool.entries().size() || all > 4096 * pool.pages()) {
-      violated(found + " entries of " + all + " bytes lie in " + pool.pages() + " pages");
+      violated(found + " entries of " + all + " bytes are stored in " + pool.pages() + " pages");
     }
   }
 

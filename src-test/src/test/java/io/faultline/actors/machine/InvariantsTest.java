@@ -95,7 +95,7 @@ class InvariantsTest {
   void aWrittenPageThatIsNowhereIsLost() {
     table.layOut(3, SwapEntry.NONE);
     assertThat(violated()).containsExactly(PAGES, SLOTS);
-    assertThat(detail(PAGES)).isEqualTo("page 3 of p.v was written and is nowhere");
+    assertThat(detail(PAGES)).isEqualTo("page 3 of p.v was written but is neither in memory nor on swap");
   }
 
   @Test
@@ -167,7 +167,7 @@ class InvariantsTest {
     Group root = state.memory.groups().get(0);
     call(root, "charge");
     assertThat(violated()).containsExactly(FRAMES);
-    assertThat(detail(FRAMES)).isEqualTo("group  is charged 1 and uses 0");
+    assertThat(detail(FRAMES)).isEqualTo("cgroup  is charged 1 and uses 0");
   }
 
   @Test
