@@ -95,7 +95,8 @@ class InvariantsTest {
   void aWrittenPageThatIsNowhereIsLost() {
     table.layOut(3, SwapEntry.NONE);
     assertThat(violated()).containsExactly(PAGES, SLOTS);
-    assertThat(detail(PAGES)).isEqualTo("page 3 of p.v was written but is neither in memory nor on swap");
+    assertThat(detail(PAGES))
+        .isEqualTo("page 3 of p.v was written but is neither in memory nor on swap");
   }
 
   @Test
