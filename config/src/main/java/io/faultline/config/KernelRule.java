@@ -233,6 +233,37 @@ public final class KernelRule<V> {
           .since(3, 11, true, "waits up to 100 ms, except with MGLRU")
           .from("shrink_page_list, shrink_node 5.9, 6.1, 6.6, 6.12 [V]; since 3.11 [M]");
 
+  /** It then also checks the high watermark only between two passes. */
+  public static final KernelRule<Boolean> KSWAPD_HOLDS_PRIORITY =
+      rule("priority of kswapd", false, "rises with each pass")
+          .since(3, 11, true, "stays while a pass scans enough and frees something")
+          .from("balance_pgdat, kswapd_shrink_node 6.1.195, 6.12.122, 7.3.8 [V]; since 3.11 [M]");
+
+  public static final KernelRule<Boolean> KSWAPD_LEAVES_CACHE_TRIM =
+      rule("kswapd that scanned only file pages and freed none", false, "fails")
+          .since(6, 9, true, "starts over and scans anonymous pages too")
+          .from("balance_pgdat 6.1.195, 6.12.122 [V]; since 6.9 [M]");
+
+  public static final KernelRule<Boolean> DIRECT_RECLAIM_STOPS_BETWEEN_GROUPS =
+      rule("direct reclaim that has reached its goal", false, "still visits every cgroup")
+          .since(6, 11, true, "stops, and the next one continues there")
+          .from("shrink_node_memcgs 6.1.195, 6.12.122 [V]; since 6.11 [M]");
+
+  public static final KernelRule<Boolean> RECLAIM_STATISTICS_LAG =
+      rule("memcg statistics that the classic LRU reads", false, "are flushed before each pass")
+          .since(6, 12, true, "are flushed every 2 s")
+          .from("prepare_scan_control 6.1.195, 6.12.122, 7.3.8 [V]; since 6.12 [M]");
+
+  public static final KernelRule<Boolean> WRITEBACK_THROTTLING =
+      rule("writeback throttling (wbt)", false, "no")
+          .since(4, 10, true, "yes")
+          .from("block/blk-wbt.c 6.1.195, 6.12.122 [V]; since 4.10 [M]");
+
+  public static final KernelRule<Boolean> MEMCG_LRU =
+      rule("cgroups that global MGLRU reclaim visits", false, "all")
+          .since(6, 3, true, "those in the old generation of the memcg LRU")
+          .from("shrink_many, lru_gen_age_node 6.1.195, 6.12.122, 7.3.8 [V]; since 6.3 [M]");
+
   public static final KernelRule<Boolean> MULTI_GENERATION_LRU =
       rule("multi-generational LRU (MGLRU)", false, "no")
           .since(6, 1, true, "yes")
@@ -310,8 +341,8 @@ public final class KernelRule<V> {
   /** A page that was written or read again weighs as much as 32 of them. */
   public static final KernelRule<Boolean> ROTATIONS_COST =
       rule("page that is isolated but not reclaimed", false, "costs nothing")
-          .since(7, 3, true, "adds to the reclaim cost of its type")
-          .from("prepare_scan_control 7.3.4 [V]");
+          .since(6, 2, true, "adds to the cost of its type")
+          .from("lru_note_cost 6.1.195, 6.12.122, prepare_scan_control 7.3.4 [V]; since 6.2 [M]");
 
   public static final KernelRule<Integer> LIMIT_RETRIES =
       rule("reclaim retries at a cgroup limit", 5)

@@ -7,8 +7,11 @@ import io.faultline.protocol.BlockDeviceMessage;
 import io.faultline.protocol.BlockDeviceMessage.Exchange;
 import io.faultline.protocol.BlockDeviceMessage.Read;
 import io.faultline.protocol.BlockDeviceMessage.Served;
+import io.faultline.protocol.BlockDeviceMessage.Unplug;
+import io.faultline.protocol.BlockDeviceMessage.WatchCongestion;
 import io.faultline.protocol.BlockDeviceMessage.Write;
 import io.faultline.protocol.MachineActor;
+import io.faultline.protocol.MemoryMessage.Congested;
 import io.faultline.protocol.SwapCacheMessage.ReadCompleted;
 import io.faultline.protocol.SwapCacheMessage.WriteCompleted;
 import io.faultline.protocol.VirtualClock;
@@ -30,6 +33,9 @@ public final class BlockDevice extends MachineActor<BlockDeviceMessage> {
 
   /** The message of each tag, made once. */
   private final List<Served> ends = new ArrayList<>();
+
+  private @Nullable ActorRef<? super Congested> watcher;
+  private boolean congested;
 
   private BlockDevice(
       DeviceQueue<BlockDeviceMessage> queue,
@@ -72,6 +78,14 @@ public final class BlockDevice extends MachineActor<BlockDeviceMessage> {
     } else if (message instanceof Exchange exchange) {
       int[] contents = queue.exchange(exchange.written(), exchange.contents(), exchange.read());
       exchange.replyTo().tell(new Exchanged(contents));
+    } else if (message instanceof Unplug) {
+      queue.unplug();
+    } else if (message instanceof WatchCongestion watch) {
+      watcher = watch.replyTo();
+    }
+    if (watcher != null && congested != queue.congested()) {
+      congested = !congested;
+      watcher.tell(new Congested(congested));
     }
   }
 

@@ -1,6 +1,8 @@
 package io.faultline.device;
 
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.function.LongBinaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +40,7 @@ public final class DeviceQueue<P> {
   private final DeviceStatistics statistics = new DeviceStatistics();
 
   private int[] contents = new int[1024];
+  private @Nullable WritebackThrottle<P> throttle;
   private int headPage;
   private long headSince;
 
@@ -80,6 +83,23 @@ public final class DeviceQueue<P> {
     this(model, jitter, plugRequests, IoScheduler.NONE, 0);
   }
 
+  /** Switches writeback throttling on. Call it before anything is submitted. */
+  public void throttleWrites(WritebackThrottle<P> by) {
+    throttle = by;
+  }
+
+  /** Whether writeback throttling holds back writes to swap. */
+  public boolean congested() {
+    return throttle != null && throttle.holdsSwapWrites();
+  }
+
+  /** Ends the plug of a scan of reclaim. */
+  public void unplug() {
+    if (throttle != null) {
+      throttle.unplug();
+    }
+  }
+
   /** What this device has done so far. */
   public DeviceStatistics statistics() {
     return statistics;
@@ -87,7 +107,10 @@ public final class DeviceQueue<P> {
 
   /** How many requests are in the queue or in service. */
   public int unfinished() {
-    return waitingCount + statistics.inService + (deadline == null ? 0 : deadline.size());
+    return waitingCount
+        + statistics.inService
+        + (deadline == null ? 0 : deadline.size())
+        + (throttle == null ? 0 : throttle.held());
   }
 
   /**
@@ -121,8 +144,14 @@ public final class DeviceQueue<P> {
     } else {
       submitMerged(plug, pages, written, now);
     }
-    if (deadline != null) {
-      schedule(deadline, older);
+    if (throttle != null && written != null) {
+      for (DeviceRequest<P> write : takeNewest(older)) {
+        throttle.submit(write, now, admitted -> accept(admitted, now));
+      }
+    } else if (deadline != null) {
+      takeNewest(older).forEach(deadline::insert);
+    } else if (throttle != null) {
+      throttle.issued(waitingAt(older), now);
     }
     int added = unfinished() - held;
     statistics.wait(added, now);
@@ -172,13 +201,36 @@ public final class DeviceQueue<P> {
     }
   }
 
-  /** Moves the newest requests, whose contents are complete now, from the ring to the scheduler. */
-  private void schedule(MqDeadline<P> scheduler, int from) {
+  /** Takes the newest requests, whose contents are complete now, out of the ring. */
+  private List<DeviceRequest<P>> takeNewest(int from) {
+    List<DeviceRequest<P>> newest = new ArrayList<>(waitingCount - from);
     for (int i = from; i < waitingCount; i++) {
-      scheduler.insert(waitingAt(i));
+      newest.add(waitingAt(i));
       waiting[(waitingHead + i) & (waiting.length - 1)] = null;
     }
     waitingCount = from;
+    return newest;
+  }
+
+  /** Takes a write that writeback throttling has let through. */
+  private void accept(DeviceRequest<P> write, long now) {
+    write.waitsSince = now;
+    if (deadline == null) {
+      enqueue(write);
+    } else {
+      deadline.insert(write);
+    }
+  }
+
+  /** Lets held writes follow a request. The scheduler may merge them, so fewer may be left. */
+  private void admitAfter(WritebackThrottle<P> by, DeviceRequest<P> request, long now) {
+    int before = unfinished();
+    by.completed(request, now, admitted -> accept(admitted, now));
+    int merged = before - unfinished();
+    if (merged > 0) {
+      statistics.wait(-merged, now);
+      statistics.writeRequests -= merged;
+    }
   }
 
   private void dispatch(MqDeadline<P> scheduler, long now) {
@@ -186,6 +238,9 @@ public final class DeviceQueue<P> {
       DeviceRequest<P> request = scheduler.dispatch(now);
       request.waitsSince = now;
       enqueue(request);
+      if (throttle != null) {
+        throttle.issued(request, now);
+      }
     }
   }
 
@@ -247,6 +302,9 @@ public final class DeviceQueue<P> {
     freeTags[freeTagCount++] = tag;
     for (DeviceRequest<P> each = first; each != null; each = each.together) {
       statistics.served(now);
+      if (throttle != null) {
+        admitAfter(throttle, each, now);
+      }
       headPage = each.firstPage + each.mergedPages;
       headSince = now;
       for (DeviceRequest<P> part = each; part != null; part = part.merged) {

@@ -22,6 +22,9 @@ public final class DeviceRequest<P> {
   /** The request that a scheduler has joined to the end of this one. */
   @Nullable DeviceRequest<P> merged;
 
+  /** The request that writeback throttling counts this write as a part of. */
+  WritebackThrottle.@Nullable Merged<P> throttledAs;
+
   /** Of the first of joined requests: the pages of all. */
   int mergedPages;
 

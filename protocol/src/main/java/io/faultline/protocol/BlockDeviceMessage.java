@@ -59,4 +59,15 @@ public sealed interface BlockDeviceMessage {
   record Exchange(
       int[] written, int[] contents, int[] read, ActorRef<? super VmaMessage.Exchanged> replyTo)
       implements BlockDeviceMessage {}
+
+  /** A scan of reclaim is over, so later writes no longer merge with the writes of that scan. */
+  record Unplug() implements BlockDeviceMessage {}
+
+  /**
+   * Subscribes to the state of writeback throttling.
+   *
+   * @param replyTo told when the device begins or ceases to hold back writes to swap
+   */
+  record WatchCongestion(ActorRef<? super MemoryMessage.Congested> replyTo)
+      implements BlockDeviceMessage {}
 }

@@ -135,4 +135,15 @@ public sealed interface CpusMessage {
    * memory.high}.
    */
   record Throttle(int cpu, long nanos) implements CpusMessage {}
+
+  /** A running task goes to sleep in direct reclaim. */
+  record ReclaimSleeps(int task) implements CpusMessage {}
+
+  /**
+   * A task that slept in direct reclaim wants to run.
+   *
+   * @param replyTo told {@link MemoryMessage.ReclaimRuns} when it does
+   */
+  record ReclaimWakes(int task, int job, ActorRef<? super MemoryMessage.ReclaimRuns> replyTo)
+      implements CpusMessage {}
 }

@@ -28,6 +28,7 @@ public sealed interface MemoryMessage {
    * @param mayFail whether to answer with no frames where there is no memory, instead of declaring
    *     the machine out of it: swapoff gives up before anything else suffers
    * @param pastCache whether the pages pass the swap cache by, which takes less time
+   * @param task the running task that sleeps if its reclaim has to wait, or {@link #NO_TASK}
    * @param replyTo told {@link Charged} once the CPU time has passed
    */
   record Charge(
@@ -37,6 +38,7 @@ public sealed interface MemoryMessage {
       int cpu,
       boolean mayFail,
       boolean pastCache,
+      int task,
       ActorRef<? super Charged> replyTo)
       implements MemoryMessage {
 
@@ -48,7 +50,13 @@ public sealed interface MemoryMessage {
         int cpu,
         boolean mayFail,
         ActorRef<? super Charged> replyTo) {
-      this(requestId, groups, evictionAges, cpu, mayFail, true, replyTo);
+      this(requestId, groups, evictionAges, cpu, mayFail, true, NO_TASK, replyTo);
+    }
+
+    /** A charge for the new pages or file pages of a running task. Its number is the request's. */
+    public static Charge ofTask(
+        int task, int[] groups, int[] evictionAges, int cpu, ActorRef<? super Charged> replyTo) {
+      return new Charge(task, groups, evictionAges, cpu, false, true, task, replyTo);
     }
   }
 
@@ -86,6 +94,9 @@ public sealed interface MemoryMessage {
 
   /** From this bit on, the eviction age of a page among generations has its tier, 0 to 3. */
   int TIER_SHIFT = 29;
+
+  /** The task of a {@link Charge} that no running task waits for. */
+  int NO_TASK = -1;
 
   /** Eviction age of an anonymous page that has never been evicted. */
   int NEVER_EVICTED = -1;
@@ -415,4 +426,32 @@ public sealed interface MemoryMessage {
    * @param wanted those of them that reclaim has met ({@code PG_reclaim})
    */
   record Cleaned(int[] frames, int[] wanted) implements MemoryMessage {}
+
+  /**
+   * Introduces a drive that throttles writes to swap.
+   *
+   * @param replyTo told {@link BlockDeviceMessage.Unplug} after each scan that has written pages
+   */
+  record AddDrive(ActorRef<BlockDeviceMessage> replyTo) implements MemoryMessage {}
+
+  /** A drive has begun, or has ceased, to hold back writes to swap. */
+  record Congested(boolean congested) implements MemoryMessage {}
+
+  /**
+   * The swap areas have run low on free slots, have run out of them, or have recovered.
+   *
+   * @param slots the free slots of all areas at that moment
+   */
+  record SwapLeft(long slots) implements MemoryMessage {}
+
+  /**
+   * The memcg statistics are flushed, as they are while the machine rests before the measured
+   * phase.
+   *
+   * @param phase the share of their period after which the next flush comes, 0 to 1
+   */
+  record FlushStats(double phase) implements MemoryMessage {}
+
+  /** The task that slept in a direct reclaim runs again. */
+  record ReclaimRuns(int job, int cpu) implements MemoryMessage {}
 }

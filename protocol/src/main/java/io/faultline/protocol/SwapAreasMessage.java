@@ -67,4 +67,11 @@ public sealed interface SwapAreasMessage {
    * @param cpu processor whose return list takes them
    */
   record FreeAll(int cpu, long[] entries) implements SwapAreasMessage {}
+
+  /**
+   * Subscribes to shortages of free slots.
+   *
+   * @param replyTo told when the number of free slots crosses 1 or 64
+   */
+  record WatchLeft(ActorRef<? super MemoryMessage.SwapLeft> replyTo) implements SwapAreasMessage {}
 }

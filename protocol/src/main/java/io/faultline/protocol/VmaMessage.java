@@ -291,7 +291,8 @@ public sealed interface VmaMessage
    * An {@link Age} that nothing can come behind. If no old page needs a slot or a write, memory has
    * nothing to decide: the VMA unmaps them at once, as for an {@link Unmap}.
    */
-  record AgeAndUnmap(int job, int[] frames, int[] pages, int evictionAge) implements VmaMessage {}
+  record AgeAndUnmap(int job, int[] frames, int[] pages, int evictionAge, int[] tiers)
+      implements VmaMessage {}
 
   /**
    * Reads and clears the young bits of whole parts of the VMA, as the walk of the

@@ -86,4 +86,7 @@ public sealed interface ZswapMessage {
    * @param isShort whether the pool is short of frames and must not grow
    */
   record PoolShort(boolean isShort) implements ZswapMessage {}
+
+  /** A drive holds back writes to swap, or none does any more. The worker sleeps meanwhile. */
+  record Congested(boolean congested) implements ZswapMessage {}
 }

@@ -396,7 +396,7 @@ class VmaTest {
     age(vma, 0);
     age(vma, 2);
 
-    scene.tell(vma, new AgeAndUnmap(9, new int[] {0, 1, 2}, new int[] {0, 1, 2}, 3));
+    scene.tell(vma, new AgeAndUnmap(9, new int[] {0, 1, 2}, new int[] {0, 1, 2}, 3, new int[3]));
 
     assertThat(memory.next(Aged.class).references())
         .containsExactly(Reference.UNMAPPED, Reference.YOUNG_WITH_SLOT, Reference.UNMAPPED);
@@ -412,7 +412,7 @@ class VmaTest {
     age(vma, 1);
     scene.tell(vma, new VmaMessage.GiveUpSlot(0, 1, slot(1)));
 
-    scene.tell(vma, new AgeAndUnmap(9, new int[] {0, 1}, new int[] {0, 1}, 3));
+    scene.tell(vma, new AgeAndUnmap(9, new int[] {0, 1}, new int[] {0, 1}, 3, new int[2]));
 
     assertThat(memory.next(Aged.class).references())
         .containsExactly(Reference.OLD_WITH_SLOT, Reference.OLD_WITHOUT_SLOT);

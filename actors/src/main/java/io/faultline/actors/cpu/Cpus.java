@@ -17,6 +17,8 @@ import io.faultline.protocol.CpusMessage.PushOutReady;
 import io.faultline.protocol.CpusMessage.PushOutSleeps;
 import io.faultline.protocol.CpusMessage.PushOutYields;
 import io.faultline.protocol.CpusMessage.Ready;
+import io.faultline.protocol.CpusMessage.ReclaimSleeps;
+import io.faultline.protocol.CpusMessage.ReclaimWakes;
 import io.faultline.protocol.CpusMessage.Sleep;
 import io.faultline.protocol.CpusMessage.SwapoffReady;
 import io.faultline.protocol.CpusMessage.SwapoffYields;
@@ -30,6 +32,7 @@ import io.faultline.protocol.CpusMessage.Yield;
 import io.faultline.protocol.MachineActor;
 import io.faultline.protocol.MemoryMessage.KswapdRuns;
 import io.faultline.protocol.MemoryMessage.PushOutRuns;
+import io.faultline.protocol.MemoryMessage.ReclaimRuns;
 import io.faultline.protocol.ReadaheadMessage.CountHits;
 import io.faultline.protocol.SwapoffMessage;
 import io.faultline.protocol.TaskMessage;
@@ -155,6 +158,13 @@ public final class Cpus extends MachineActor<CpusMessage> {
       yields(message);
     } else if (message instanceof KswapdYields) {
       kswapdYields(message);
+    } else if (message instanceof ReclaimSleeps sleeps) {
+      if (!turns.inForce()) {
+        leave(sleeps.task(), false);
+      }
+    } else if (message instanceof ReclaimWakes wakes
+        && queue.cpuOf(wakes.task()) != CpuQueue.NONE) {
+      wakes.replyTo().tell(new ReclaimRuns(wakes.job(), queue.cpuOf(wakes.task())));
     } else if (message instanceof HrTick tick) {
       hrTick(tick.task());
     } else if (message instanceof KswapdSleeps) {
@@ -424,6 +434,11 @@ public final class Cpus extends MachineActor<CpusMessage> {
   }
 
   private void dispatch(CpusMessage waiter, int cpu, long sliceEnd, boolean ranBefore) {
+    if (waiter
+        instanceof ReclaimWakes wakes) { // the task learns of its new slice when it next yields
+      wakes.replyTo().tell(new ReclaimRuns(wakes.job(), cpu));
+      return;
+    }
     int task = taskOf(waiter);
     sliceEnds[task] = sliceEnd;
     if (kworker != null && task == worker) {
@@ -463,6 +478,8 @@ public final class Cpus extends MachineActor<CpusMessage> {
   private int taskOf(CpusMessage waiter) {
     if (waiter instanceof Wake wake) {
       return wake.resumed().fault().task();
+    } else if (waiter instanceof ReclaimWakes wakes) {
+      return wakes.task();
     } else if (waiter instanceof LastOfTurn last) {
       return last.task();
     } else if (waiter instanceof Ready ready) {

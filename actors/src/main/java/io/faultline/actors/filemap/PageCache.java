@@ -319,7 +319,7 @@ public final class PageCache extends MachineActor<VmaMessage> {
         shadows, i -> access.overwrites() ? MemoryMessage.NEVER_EVICTED : pages.shadow(wanted[i]));
     flusher.chargedTo(groups[0]);
     pages.charges(1);
-    Charge charge = new Charge(access.run.task(), groups, shadows, access.cpu, false, self);
+    Charge charge = Charge.ofTask(access.run.task(), groups, shadows, access.cpu, self);
     outside
         .memory()
         .tell(

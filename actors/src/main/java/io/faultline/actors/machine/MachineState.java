@@ -31,6 +31,8 @@ import io.faultline.config.KernelRule;
 import io.faultline.config.MachineSpec;
 import io.faultline.config.ObjectSpec;
 import io.faultline.config.ProcessSpec;
+import io.faultline.config.Seeds;
+import io.faultline.config.SplitMix64;
 import io.faultline.config.SwapoffSpec;
 import io.faultline.config.TaskSpec;
 import io.faultline.config.TraceSpec;
@@ -279,7 +281,8 @@ final class MachineState {
         liftedGroups(),
         swapoffsAfter(),
         priming,
-        starts());
+        starts(),
+        new SplitMix64(Seeds.derive(experiment.seed(), "stats-flush")).nextDouble());
   }
 
   /** Of the actor that writes objects, if there is one, of the processes, and of the builds. */

@@ -94,6 +94,13 @@ record MachineWiring(
                     cpus)),
             "memory");
     List<ActorRef<BlockDeviceMessage>> devices = devices(context);
+    swapAreas.tell(new SwapAreasMessage.WatchLeft(memory));
+    for (int i = 0; i < devices.size(); i++) {
+      if (state.swapDevices.throttles(state.devices.get(i).spec())) {
+        devices.get(i).tell(new BlockDeviceMessage.WatchCongestion(memory));
+        memory.tell(new MemoryMessage.AddDrive(devices.get(i)));
+      }
+    }
     ActorRef<SwapCacheMessage> swapCache =
         actor(
             context,

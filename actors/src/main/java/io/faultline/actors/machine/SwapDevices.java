@@ -21,6 +21,7 @@ import io.faultline.config.SwapAreaSpec;
 import io.faultline.config.ZswapSpec;
 import io.faultline.device.DeviceQueue;
 import io.faultline.device.ServiceTimeModel;
+import io.faultline.device.WritebackThrottle;
 import io.faultline.device.Zram;
 import io.faultline.protocol.BlockDeviceMessage;
 import io.faultline.protocol.SwapEntry;
@@ -56,6 +57,8 @@ final class SwapDevices {
       areas.add(new AreaPlace(area, device, used[device]));
       used[device] = Math.addExact(used[device], Math.toIntExact(area.pages()));
     }
+    int requestPages = KernelRule.LARGEST_REQUEST_KIB.in(experiment.kernel()) / 4;
+    int[] swapPages = used.clone();
     for (FileSpec file : experiment.files()) {
       int device = specs.indexOf(experiment.device(file.device()));
       files.add(new FilePlace(file, device, used[device], new FilePages(file)));
@@ -73,8 +76,26 @@ final class SwapDevices {
                   jitter::apply,
                   KernelRule.PLUG_REQUESTS.in(experiment.kernel()),
                   spec.scheduler(),
-                  KernelRule.LARGEST_REQUEST_KIB.in(experiment.kernel()) / 4)));
+                  requestPages)));
+      if (throttles(spec)) {
+        devices
+            .get(i)
+            .queue()
+            .throttleWrites(
+                new WritebackThrottle<>(
+                    model.queueDepth(),
+                    spec.scheduler(),
+                    spec.rotational(),
+                    swapPages[i],
+                    requestPages));
+      }
     }
+  }
+
+  /** Whether a device has writeback throttling. zram has no request queue. */
+  boolean throttles(DeviceSpec device) {
+    return KernelRule.WRITEBACK_THROTTLING.in(experiment.kernel())
+        && !(device.figures() instanceof Zram);
   }
 
   /** Has what is written to zram take memory. */

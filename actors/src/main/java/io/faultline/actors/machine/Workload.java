@@ -64,6 +64,7 @@ final class Workload extends MachineActor<WorkloadMessage> {
    * @param swapoffsAfter for each swapoff the index of the one it waits for; -1 if there is none
    * @param priming indexes of the processes that run to their end before it, and not in it
    * @param startNanos when each process begins
+   * @param flushPhase where in their period the memcg statistics are when the measured phase begins
    */
   record Plan(
       boolean populate,
@@ -73,7 +74,8 @@ final class Workload extends MachineActor<WorkloadMessage> {
       int[] liftedGroups,
       int[] swapoffsAfter,
       BitSet priming,
-      long[] startNanos) {}
+      long[] startNanos,
+      double flushPhase) {}
 
   private final Plan plan;
   private final VirtualClock clock;
@@ -246,6 +248,7 @@ final class Workload extends MachineActor<WorkloadMessage> {
   private void measure() {
     LOG.info("measuring");
     milestones.measuring();
+    memory.tell(new MemoryMessage.FlushStats(plan.flushPhase()));
     measuring = true;
     run(false);
     swapoffsUnderWay = plan.swapoffsAfter().length;

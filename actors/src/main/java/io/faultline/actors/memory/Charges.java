@@ -358,7 +358,7 @@ final class Charges {
     }
     if (job.reclaimed > 0
         || hasRoom(charge)
-        || charge.fruitless() <= KernelRule.LIMIT_RETRIES.in(outside.kernel())) {
+        || charge.retries(KernelRule.LIMIT_RETRIES.in(outside.kernel()))) {
       serve(charge);
     } else if (job.missedWaiting && frames.underWriteback() == 0) {
       charge.drainsAll = true;

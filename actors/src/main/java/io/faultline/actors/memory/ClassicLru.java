@@ -3,13 +3,17 @@ package io.faultline.actors.memory;
 import static io.faultline.actors.memory.FolioList.first;
 import static io.faultline.actors.memory.FolioList.rest;
 
+import io.faultline.actors.memory.Frames.Mark;
 import io.faultline.actors.memory.ReclaimJob.Outcome;
 import io.faultline.actors.observe.Vmstat;
 import io.faultline.actors.observe.VmstatItem;
 import io.faultline.config.Kernel;
 import io.faultline.config.KernelRule;
 import io.faultline.protocol.MemoryMessage;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.function.LongSupplier;
 
 /**
  * An active and an inactive list of anonymous and of file pages, batches of 32 from their tails,
@@ -36,13 +40,22 @@ final class ClassicLru implements LruPolicy {
   private final boolean protectsInProportion;
   private final boolean balancesNode;
   private final int ioCost;
+  private final boolean walksPartly;
+  private final LruvecStats stats;
+  private final Workingset workingset;
 
-  ClassicLru(MemoryState state, Kernel kernel, int swappiness) {
+  /** Where the next direct reclaim of the node begins ({@code mem_cgroup_iter}). */
+  private int nextGroup;
+
+  ClassicLru(MemoryState state, Kernel kernel, int swappiness, LongSupplier now) {
     this.frames = state.frames();
     this.groups = state.groups();
     this.vmstat = state.vmstat();
     this.highWatermark = state.watermarks().high();
     this.swappiness = swappiness;
+    this.walksPartly = KernelRule.DIRECT_RECLAIM_STOPS_BETWEEN_GROUPS.in(kernel);
+    this.stats = new LruvecStats(groups, now, KernelRule.RECLAIM_STATISTICS_LAG.in(kernel));
+    this.workingset = new Workingset(groups.get(0), stats);
     this.balancesNode = KernelRule.BALANCE_IS_OF_THE_NODE.in(kernel);
     this.protectsInProportion = KernelRule.LISTS_PROTECT_IN_PROPORTION.in(kernel);
     this.rotationsCost = KernelRule.ROTATIONS_COST.in(kernel);
@@ -57,7 +70,7 @@ final class ClassicLru implements LruPolicy {
   @Override
   public void charged(Group group, int frame, int evictionAge, boolean inFault) {
     group.anon().noteScanned(1);
-    if (startsActive(group, evictionAge)) {
+    if (startsActive(group, frame, evictionAge)) {
       group.anon().active().addHead(frame);
       group.anon().noteRotated(1);
     } else {
@@ -65,46 +78,41 @@ final class ClassicLru implements LruPolicy {
     }
   }
 
-  private boolean startsActive(Group group, int evictionAge) {
+  private boolean startsActive(Group group, int frame, int evictionAge) {
     return switch (evictionAge) {
       case MemoryMessage.NEVER_EVICTED -> newPagesStartActive;
       case MemoryMessage.NEW_IN_OBJECT -> false;
-      default -> refaultActivates(group, evictionAge);
+      default -> tracksRefaults && refaultActivates(group, frame, evictionAge);
     };
   }
 
-  private boolean refaultActivates(Group group, int evictionAge) {
-    if (!tracksRefaults) {
+  /** {@code workingset_refault}. Only a page that had been active before counts as a cost. */
+  private boolean refaultActivates(Group group, int frame, int shadow) {
+    boolean file = frames.file(frame);
+    vmstat.count(file ? VmstatItem.WORKINGSET_REFAULT_FILE : VmstatItem.WORKINGSET_REFAULT_ANON);
+    if (!workingset.isRecent(group, file, shadow)) {
       return false;
     }
-    vmstat.count(VmstatItem.WORKINGSET_REFAULT_ANON);
-    if (!group.refaultActivates(evictionAge)) {
-      return false;
-    }
-    vmstat.count(VmstatItem.WORKINGSET_ACTIVATE_ANON);
-    group.noteAnonActivation();
+    vmstat.count(file ? VmstatItem.WORKINGSET_ACTIVATE_FILE : VmstatItem.WORKINGSET_ACTIVATE_ANON);
+    lists(group, frame).noteActivation();
     group.growOlder(1);
-    group.noteAnonCost(ioCost);
+    if ((shadow & Workingset.WAS_ACTIVE) != 0) {
+      frames.mark(frame, Mark.WORKINGSET, true);
+      workingset.noteCost(group, file, ioCost);
+    }
     return true;
   }
 
   @Override
   public boolean fileRead(Group group, int frame, int evictionAge, boolean inFault) {
     group.file().noteScanned(1);
-    if (evictionAge != MemoryMessage.NEVER_EVICTED) {
-      vmstat.count(VmstatItem.WORKINGSET_REFAULT_FILE);
-      if (group.fileRefaultActivates(evictionAge)) {
-        vmstat.count(VmstatItem.WORKINGSET_ACTIVATE_FILE);
-        group.growOlder(1);
-        group.noteFileActivation();
-        group.noteFileCost(ioCost);
-        group.file().noteRotated(1);
-        group.file().active().addHead(frame);
-        return false;
-      }
+    if (evictionAge != MemoryMessage.NEVER_EVICTED && refaultActivates(group, frame, evictionAge)) {
+      group.file().noteRotated(1);
+      group.file().active().addHead(frame);
+    } else {
+      group.file().inactive().addHead(frame);
     }
-    group.file().inactive().addHead(frame);
-    return false;
+    return frames.marked(frame, Mark.WORKINGSET);
   }
 
   private ListPair lists(Group group, int frame) {
@@ -172,28 +180,106 @@ final class ClassicLru implements LruPolicy {
   }
 
   @Override
-  public int evictionAge(Group group, boolean file) {
-    return group.age();
+  public int evictionAge(ReclaimJob job) {
+    return job.isGlobal() && balancesNode
+        ? job.target().age() | Workingset.OF_ROOT
+        : job.group().age();
+  }
+
+  @Override
+  public int tier(int frame) {
+    return frames.marked(frame, Mark.WORKINGSET) ? 1 : 0;
+  }
+
+  @Override
+  public void flushStats(double phase) {
+    stats.restart(phase);
+  }
+
+  @Override
+  public void beginPass(ReclaimJob job) {
+    if (job.target().isRoot()) {
+      stats.beforeNodePass();
+    }
+    job.control = prepare(job, job.target());
+    if (walksPartly && job.charge != null && job.groups.size() > 1) {
+      List<Group> order = new ArrayList<>(groups);
+      Collections.rotate(order, -nextGroup);
+      job.visit(order);
+    }
+  }
+
+  /** {@code prepare_scan_control}. */
+  private ScanControl prepare(ReclaimJob job, Group target) {
+    ListTotals lists = stats.of(target);
+    boolean anon =
+        job.forceDeactivate
+            || lists.inactiveIsLow(false)
+            || lists.anonActivations() != target.anon().activationsSeen();
+    boolean file =
+        job.forceDeactivate
+            || lists.inactiveIsLow(true)
+            || lists.fileActivations() != target.file().activationsSeen();
+    return new ScanControl(
+        lists.inactiveIsLow(false),
+        anon,
+        file,
+        !file && !job.noCacheTrim && lists.inactiveFile() >> job.priority > 0,
+        job.isGlobal() && fileIsTiny(job.priority, anon),
+        target.anon().cost(),
+        target.file().cost());
+  }
+
+  /** This test reads the counters of the node, which are always up to date. */
+  private boolean fileIsTiny(int priority, boolean deactivatesAnon) {
+    long file = 0;
+    long inactiveAnon = 0;
+    for (Group group : groups) {
+      file += group.file().size();
+      inactiveAnon += group.anon().inactive().size();
+    }
+    return file + frames.free() <= highWatermark
+        && (balancesNode
+            ? !deactivatesAnon && inactiveAnon >> priority > 0
+            : file == 0 || inactiveAnon >> priority > 0);
+  }
+
+  @Override
+  public boolean endScan(ReclaimJob job) {
+    if (job.charge == null) {
+      return job.satisfied();
+    }
+    if (job.isGlobal()) {
+      nextGroup = (job.group().index() + 1) % groups.size();
+    }
+    return walksPartly && job.satisfied();
+  }
+
+  /** {@code snapshot_refaults}. */
+  @Override
+  public void finished(ReclaimJob job) {
+    ListTotals lists = stats.of(job.target());
+    job.target().anon().activationsSeen(lists.anonActivations());
+    job.target().file().activationsSeen(lists.fileActivations());
   }
 
   @Override
   public void begin(ReclaimJob job) {
-    if (job.priority == ReclaimJob.DEF_PRIORITY) {
-      job.group().lookForThrashing();
-    }
     ScanBalance balance = balance(job);
     Group group = job.group();
     for (int i = 0; i < LISTS; i++) {
       boolean file = i >= FIRST_FILE;
       long listed = list(group, i).size();
-      long size = protectsInProportion ? job.unprotected(listed, groups) : listed;
+      long size = protectsInProportion ? job.unprotected(listed) : listed;
       job.targets[i] =
           file ? balance.fileScan(size, job.priority) : balance.anonScan(size, job.priority);
       job.left[i] = job.targets[i];
     }
     job.turn = LISTS;
+    job.agesFirst =
+        job.kswapd() && balancesNode && job.control.anonIsLow() && groups.get(0).swapMax() > 0;
     job.rebalanced = false;
-    job.adjusted = job.isGlobal(groups) && !job.kswapd() && job.priority == ReclaimJob.DEF_PRIORITY;
+    job.adjusted = job.isGlobal() && !job.kswapd() && job.priority == ReclaimJob.DEF_PRIORITY;
   }
 
   /** The weights of {@code get_scan_count}. */
@@ -201,23 +287,19 @@ final class ClassicLru implements LruPolicy {
     Group group = job.group();
     ListPair anon = group.anon();
     ListPair file = group.file();
-    boolean global = job.isGlobal(groups);
-    ListTotals own = ListTotals.of(group);
-    ListTotals node = global ? ListTotals.of(groups) : own;
-    ListTotals target = balancesNode ? node : own;
-    if (!job.maySwap() || (!global && swappiness == 0)) {
+    ScanControl control = job.control;
+    if (!job.maySwap(1) || (!job.isGlobal() && swappiness == 0)) {
       return ScanBalance.FILE_ONLY;
     } else if (job.priority == 0 && swappiness > 0) {
       return ScanBalance.BY_SIZE;
-    } else if (global
-        && node.file() + frames.free() <= highWatermark
-        && (node.file() == 0 || target.inactiveAnon() >> job.priority > 0)) {
+    } else if (control.fileIsTiny()) {
       return ScanBalance.ANON_ONLY;
-    } else if (target.trimsCache(job.priority)) {
+    } else if (control.trimsCache()
+        && (balancesNode || file.inactive().size() >> job.priority > 0)) {
       return ScanBalance.FILE_ONLY;
     }
     return sharesFollowCost
-        ? ScanBalance.of(swappiness, target.anonCost(), target.fileCost())
+        ? ScanBalance.of(swappiness, control.anonCost(), control.fileCost())
         : ScanBalance.byRotation(
             swappiness,
             anon.recentlyScanned(),
@@ -239,6 +321,12 @@ final class ClassicLru implements LruPolicy {
    */
   @Override
   public Next next(ReclaimJob job) {
+    if (job.agesFirst) { // kswapd_age_node
+      job.agesFirst = false;
+      if (take(job, ACTIVE_ANON, Memory.SWAP_CLUSTER_MAX)) {
+        return Next.BATCH;
+      }
+    }
     while (job.turn < LISTS || goesOn(job)) {
       int index = job.turn % LISTS;
       job.turn = index + 1;
@@ -249,8 +337,8 @@ final class ClassicLru implements LruPolicy {
     }
     if (!job.rebalanced) {
       job.rebalanced = true;
-      if (job.maySwap()
-          && job.group().anon().inactiveIsLow()
+      if (groups.get(0).swapMax() > 0
+          && anonNeedsAging(job.group())
           && take(job, ACTIVE_ANON, Memory.SWAP_CLUSTER_MAX)) {
         return Next.BATCH;
       }
@@ -258,12 +346,20 @@ final class ClassicLru implements LruPolicy {
     return Next.OVER;
   }
 
+  private boolean anonNeedsAging(Group group) {
+    if (group.isRoot() && (groups.size() > 1 || !stats.lags())) {
+      return group.anon().inactiveIsLow();
+    }
+    return stats.of(group).inactiveIsLow(false);
+  }
+
   /** Whether there is another round. What is left of active anonymous pages does not count. */
   private boolean goesOn(ReclaimJob job) {
     if (job.left[0] + job.left[2] + job.left[3] == 0) {
       return false;
     }
-    if (!job.satisfied()) {
+    boolean byScan = job.charge != null || job.kswapd();
+    if (byScan ? job.reclaimedInScan < job.goal : !job.satisfied()) {
       return true;
     }
     return (job.adjusted && job.left[0] + job.left[1] > 0 && job.left[2] + job.left[3] > 0)
@@ -303,6 +399,7 @@ final class ClassicLru implements LruPolicy {
       job.left[index] = 0;
       return false;
     } else if (active && !mayDeactivate(job, index)) {
+      job.skippedDeactivate = true;
       return false;
     }
     if (!take(job, index, n)) {
@@ -320,7 +417,10 @@ final class ClassicLru implements LruPolicy {
   private boolean mayDeactivate(ReclaimJob job, int index) {
     boolean file = index >= FIRST_FILE;
     ListPair pair = file ? job.group().file() : job.group().anon();
-    return pair.inactiveIsLow() || (!file && job.group().anonThrashing());
+    if (!balancesNode) {
+      return pair.inactiveIsLow();
+    }
+    return file ? job.control.deactivatesFile() : job.control.deactivatesAnon();
   }
 
   private boolean take(ReclaimJob job, int index, int n) {
@@ -395,6 +495,9 @@ final class ClassicLru implements LruPolicy {
         inactive &= ~Long.lowestOneBit(rest);
       }
     }
+    for (long rest = set & batch.with(Outcome.DEACTIVATE); rest != 0; rest = rest(rest)) {
+      frames.mark(batch.frame(first(rest)), Mark.WORKINGSET, true);
+    }
     pair.inactive().addHead(batch, inactive);
     pair.active().addHead(batch, activated);
     vmstat.count(VmstatItem.PGDEACTIVATE, Long.bitCount(set & batch.with(Outcome.DEACTIVATE)));
@@ -404,17 +507,8 @@ final class ClassicLru implements LruPolicy {
   }
 
   @Override
-  public void pagedOut(Group group) {
-    group.noteAnonCost(ioCost);
-  }
-
-  @Override
-  public void rotated(ReclaimJob job, int pages) {
-    if (rotationsCost && job.ofFiles) {
-      job.group().noteFileCost(pages);
-    } else if (rotationsCost) {
-      job.group().noteAnonCost(pages);
-    }
+  public void noteCost(ReclaimJob job, int written, int rotated) {
+    workingset.noteCost(job.group(), job.ofFiles, written * ioCost + (rotationsCost ? rotated : 0));
   }
 
   @Override

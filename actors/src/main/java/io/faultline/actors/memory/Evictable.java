@@ -53,6 +53,33 @@ record Evictable(Generations anon, Generations file, int swappiness, boolean sin
     return anon.dropBefore(Math.min(ofAnon, most)) || files;
   }
 
+  /**
+   * The highest tier of a type that is evicted. Before Linux 6.14, if refaults chose the type, its
+   * tiers are compared with tier 0 of the other type ({@code get_type_to_scan}). Otherwise they are
+   * compared with its own tier 0 ({@code get_tier_idx}).
+   *
+   * @param firstChoice false if the other type was tried first and had nothing to scan
+   */
+  int highestTier(boolean ofFiles, boolean firstChoice) {
+    Tiers own = (ofFiles ? file : anon).tiers();
+    if (since614) {
+      return own.highestEvicted(3, own, 2);
+    }
+    boolean byRefaults =
+        firstChoice
+            && swappiness > 1
+            && swappiness < ScanBalance.MAX_SWAPPINESS
+            && anon.minSeq() >= file.minSeq()
+            && file.size() > 0;
+    int fileGain = ScanBalance.MAX_SWAPPINESS - swappiness;
+    if (!byRefaults) {
+      return own.highestEvicted(2, own, 1);
+    }
+    return ofFiles
+        ? own.highestEvicted(fileGain, anon.tiers(), swappiness)
+        : own.highestEvicted(swappiness, file.tiers(), fileGain);
+  }
+
   /** {@code isolate_folios}: whether file pages are tried first. */
   boolean filesFirst() {
     if (swappiness == 0) {

@@ -67,8 +67,8 @@ final class ExactLru implements LruPolicy {
   }
 
   @Override
-  public int evictionAge(Group group, boolean file) {
-    return group.age();
+  public int evictionAge(ReclaimJob job) {
+    return job.group().age();
   }
 
   @Override

@@ -8,19 +8,19 @@ import io.faultline.actors.observe.VmstatItem;
 import io.faultline.config.Kernel;
 import io.faultline.config.KernelRule;
 import java.util.BitSet;
-import java.util.List;
 
 /** Which pages a reclaim takes from the generations of a group, and when it begins a new one. */
 final class GenerationScan {
 
   /** {@code MIN_LRU_BATCH}: pages that are isolated at once. */
-  private static final int BATCH = 64;
+  static final int BATCH = 64;
 
   /** {@code MAX_LRU_BATCH}: pages that are looked at for a batch. */
   private static final int MOST_SORTED = 64 * BATCH;
 
   private final Frames frames;
-  private final List<Group> groups;
+  private final long highWatermark;
+  private final boolean hasMemcgLru;
   private final Vmstat vmstat;
   private final Kernel kernel;
   private final int swappiness;
@@ -41,7 +41,8 @@ final class GenerationScan {
       BitSet refaulted,
       ActivateBatch activates) {
     this.frames = state.frames();
-    this.groups = state.groups();
+    this.highWatermark = state.watermarks().high();
+    this.hasMemcgLru = KernelRule.MEMCG_LRU.in(kernel);
     this.vmstat = state.vmstat();
     this.kernel = kernel;
     this.swappiness = swappiness;
@@ -58,7 +59,7 @@ final class GenerationScan {
     return new Evictable(
         group.generations(),
         group.fileGenerations(),
-        job.maySwap() ? swappiness : 0,
+        job.maySwap(BATCH) ? swappiness : 0,
         countsSightings);
   }
 
@@ -79,7 +80,7 @@ final class GenerationScan {
     }
     while (!isOver(job)) {
       if (wantsAging(job, generations)) {
-        if (generations.anon().walking()) {
+        if (generations.anon().walking() || leavesAgingToNextPass(job)) {
           return Next.OVER;
         }
         job.aged = true;
@@ -103,9 +104,47 @@ final class GenerationScan {
     } else if (oneShare && generations.usedUp()) {
       return true;
     }
+    if (kswapdAgesByPass(job)) {
+      return (job.priority < ReclaimJob.DEF_PRIORITY || job.agesInPass) && generations.wantsAging();
+    }
     return (oneShare || !job.aged)
         && job.priority < ReclaimJob.DEF_PRIORITY
         && generations.wantsAging();
+  }
+
+  private boolean kswapdAgesByPass(ReclaimJob job) {
+    return !hasMemcgLru && job.kswapd();
+  }
+
+  /**
+   * In Linux 6.1, kswapd ages a cgroup only before it evicts from it, and only if no cgroup had
+   * enough cold pages in the previous pass ({@code memcgs_need_aging}).
+   */
+  private boolean leavesAgingToNextPass(ReclaimJob job) {
+    return kswapdAgesByPass(job) && (!job.agesInPass || job.aged || job.scanned > 0);
+  }
+
+  /** Whether the scan that is over freed a batch of pages without running out of cold ones. */
+  boolean foundColdPages(ReclaimJob job) {
+    return job.reclaimedInScan >= BATCH && job.evicted > 0 && !evictable(job).wantsAging();
+  }
+
+  /** {@code lruvec_is_sizable}: whether the cgroup has anything to scan at the job's priority. */
+  boolean isSizable(ReclaimJob job) {
+    return evictable(job).size() >> job.priority > 0;
+  }
+
+  /** {@code should_abort_scan}. */
+  boolean hasEnough(ReclaimJob job) {
+    if (!job.kswapd()) {
+      return job.satisfied();
+    }
+    boolean reachedGoal = job.reclaimedInPass >= job.goal;
+    return hasMemcgLru
+        ? reachedGoal || frames.free() >= highWatermark + BATCH
+        : reachedGoal
+            && job.priority <= ReclaimJob.DEF_PRIORITY - 2
+            && frames.free() >= highWatermark;
   }
 
   /** The walk before a new generation is over: the generation begins. */
@@ -122,11 +161,11 @@ final class GenerationScan {
     boolean stopsAtGoal =
         !KernelRule.GROUP_RECLAIM_OF_GENERATIONS_GOES_ON.in(kernel)
             || KernelRule.GENERATIONS_STOP_AT_GOAL.in(kernel)
-            || job.isGlobal(groups);
+            || job.isGlobal();
     return job.evicted == 0
         || (job.scanned > 0 && job.scanned >= job.toScan)
-        || ((job.shrinking != null || stopsAtGoal) && job.satisfied())
-        || (oneShare && job.aged && !job.justAged && job.isGlobal(groups));
+        || ((job.shrinking != null || stopsAtGoal) && job.scanned > 0 && hasEnough(job))
+        || (oneShare && job.aged && !job.justAged && job.isGlobal());
   }
 
   /** {@code get_nr_to_scan} and {@code evict_folios}; false where there is nothing to scan. */
@@ -145,10 +184,10 @@ final class GenerationScan {
       return false;
     }
     job.ofFiles = generations.filesFirst();
-    long scanned = isolate(job);
+    long scanned = isolate(job, generations.highestTier(job.ofFiles, true));
     if (scanned == 0 && generations.swappiness() > 0) {
       job.ofFiles = !job.ofFiles;
-      scanned = isolate(job);
+      scanned = isolate(job, generations.highestTier(job.ofFiles, false));
     }
     if (generations.dropEmpty() && !oneShare) {
       scanned++;
@@ -166,7 +205,7 @@ final class GenerationScan {
   private long share(ReclaimJob job) {
     long pages = evictable(job).size();
     boolean scaled = KernelRule.GENERATIONS_PROTECT_IN_PROPORTION.in(kernel);
-    return (scaled ? job.unprotected(pages, groups) : pages) >> job.priority;
+    return (scaled ? job.unprotected(pages) : pages) >> job.priority;
   }
 
   private long mostLookedAt(ReclaimJob job) {
@@ -179,7 +218,7 @@ final class GenerationScan {
   }
 
   /** {@code scan_folios}. */
-  private long isolate(ReclaimJob job) {
+  private long isolate(ReclaimJob job, int highestTier) {
     Generations generations = job.group().generations(job.ofFiles);
     if (generations.usedUp()) {
       return 0;
@@ -188,7 +227,7 @@ final class GenerationScan {
     long scanned = 0;
     int sorted = 0;
     FrameList oldest = generations.oldest();
-    int highestTier = generations.tiers().highestEvicted(countsSightings ? 3 : 4);
+
     while (oldest.size() > 0 && scanned < most && job.batch.size() < BATCH) {
       int frame = oldest.tail();
       if (generations.sortPromoted(frame)) {

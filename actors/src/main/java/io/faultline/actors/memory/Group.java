@@ -14,6 +14,8 @@ public final class Group {
   public static final long UNLIMITED = Long.MAX_VALUE;
 
   private final String name;
+  private final int index;
+  private final @Nullable Group root;
   private long limit;
   private final ListPair anon;
   private final ListPair file;
@@ -26,12 +28,7 @@ public final class Group {
   private long usage;
   private long compressed;
   private int age;
-  private long fileActivations;
-  private long fileActivationsSeen;
-  private boolean thrashing;
-  private long anonActivations;
-  private long anonActivationsSeen;
-  private boolean anonThrashing;
+  private long freeSlots = UNLIMITED;
   private @Nullable FileSet files;
   private MemoryProtection protection = MemoryProtection.NONE;
 
@@ -39,8 +36,11 @@ public final class Group {
    * An empty group.
    *
    * @param limit {@code memory.max} in pages
+   * @param root null for the root cgroup itself
    */
-  Group(String name, long limit, Frames frames) {
+  Group(String name, int index, @Nullable Group root, long limit, Frames frames) {
+    this.index = index;
+    this.root = root;
     this.name = name;
     this.limit = limit;
     anon = new ListPair(frames);
@@ -52,6 +52,15 @@ public final class Group {
   /** The group's name; empty for the root group. */
   public String name() {
     return name;
+  }
+
+  /** The position of this cgroup in {@link MemoryState#groups}. */
+  int index() {
+    return index;
+  }
+
+  boolean isRoot() {
+    return root == null;
   }
 
   /** {@code memory.max} in pages. */
@@ -164,6 +173,18 @@ public final class Group {
     return Math.max(0, swapMax - swapUsed - swapReserved);
   }
 
+  /**
+   * {@code mem_cgroup_get_nr_swap_pages}: the slots that both its limit and the swap areas allow.
+   */
+  long slotsLeft() {
+    return Math.min(swapLeft(), root == null ? freeSlots : root.freeSlots);
+  }
+
+  /** Tells the root cgroup how many slots the swap areas have left. */
+  void freeSlots(long slots) {
+    freeSlots = slots;
+  }
+
   long swapMax() {
     return swapMax;
   }
@@ -194,13 +215,16 @@ public final class Group {
     usage--;
   }
 
-  /** {@code nonresident_age}: evictions and activations so far, modulo 2^31. */
+  /** {@code nonresident_age}: evictions and activations so far, modulo 2^29. */
   int age() {
     return age;
   }
 
   void growOlder(int pages) {
-    age = age + pages & Integer.MAX_VALUE;
+    age = age + pages & Workingset.AGE;
+    if (root != null) {
+      root.growOlder(pages);
+    }
   }
 
   /**
@@ -223,69 +247,5 @@ public final class Group {
   public void resumeGenerations(Group pushedOut, boolean even) {
     generations.resume(pushedOut.generations, even);
     fileGenerations.resume(pushedOut.fileGenerations, even);
-  }
-
-  /**
-   * Whether an anonymous page that comes back would have stayed, had the inactive list been longer
-   * by what else the group has in memory ({@code workingset_refault}).
-   */
-  boolean refaultActivates(int evictionAge) {
-    return distance(evictionAge) <= anon.active().size() + file.size();
-  }
-
-  /** The same of a file page. */
-  boolean fileRefaultActivates(int evictionAge) {
-    return distance(evictionAge) <= file.active().size() + anon.size();
-  }
-
-  private int distance(int evictionAge) {
-    return age - evictionAge & Integer.MAX_VALUE;
-  }
-
-  /** Cost of reclaiming anonymous pages ({@code lru_note_cost}). */
-  void noteAnonCost(int pages) {
-    anon.noteCost(pages);
-    decayCosts();
-  }
-
-  /** Cost of reclaiming file pages. */
-  void noteFileCost(int pages) {
-    file.noteCost(pages);
-    decayCosts();
-  }
-
-  /** Both are halved beyond a quarter of the lists. */
-  private void decayCosts() {
-    if (anon.cost() + file.cost() > (anon.size() + file.size()) / 4) {
-      anon.halveCost();
-      file.halveCost();
-    }
-  }
-
-  /** A file page came back that should have stayed. */
-  void noteFileActivation() {
-    fileActivations++;
-  }
-
-  /** Finds out whether any did since the last reclaim ({@code snapshot_refaults}). */
-  void lookForThrashing() {
-    thrashing = fileActivations != fileActivationsSeen;
-    fileActivationsSeen = fileActivations;
-    anonThrashing = anonActivations != anonActivationsSeen;
-    anonActivationsSeen = anonActivations;
-  }
-
-  /** An anonymous page was activated since it came back too soon. */
-  void noteAnonActivation() {
-    anonActivations++;
-  }
-
-  /** Whether such pages came since the reclaim before. */
-  boolean anonThrashing() {
-    return anonThrashing;
-  }
-
-  boolean thrashing() {
-    return thrashing;
   }
 }

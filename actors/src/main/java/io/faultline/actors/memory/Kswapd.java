@@ -4,6 +4,7 @@ import akka.actor.typed.ActorRef;
 import io.faultline.actors.memory.Memory.Surroundings;
 import io.faultline.actors.observe.Vmstat;
 import io.faultline.actors.observe.VmstatItem;
+import io.faultline.config.KernelRule;
 import io.faultline.protocol.CpusMessage;
 import io.faultline.protocol.CpusMessage.KswapdReady;
 import io.faultline.protocol.CpusMessage.KswapdSleeps;
@@ -26,6 +27,7 @@ final class Kswapd {
   private static final int MAX_RECLAIM_RETRIES = 16;
 
   private final Frames frames;
+  private final boolean holdsPriority;
   private final Watermarks watermarks;
   private final Vmstat vmstat;
   private final ReclaimJobs jobs;
@@ -38,6 +40,7 @@ final class Kswapd {
   private boolean rests;
   private int restsBegun;
   private int failures;
+  private int writtenInRest;
 
   Kswapd(
       MemoryState state,
@@ -46,6 +49,7 @@ final class Kswapd {
       Surroundings outside,
       ActorRef<MemoryMessage> self) {
     this.frames = state.frames();
+    this.holdsPriority = KernelRule.KSWAPD_HOLDS_PRIORITY.in(outside.kernel());
     this.watermarks = state.watermarks();
     this.vmstat = state.vmstat();
     this.jobs = jobs;
@@ -59,7 +63,11 @@ final class Kswapd {
   void wake() {
     if (run == null && failures < MAX_RECLAIM_RETRIES) {
       vmstat.count(VmstatItem.PAGEOUTRUN);
-      run = jobs.kswapd();
+      run =
+          jobs.kswapd(
+              holdsPriority
+                  ? Math.max(watermarks.high(), Memory.SWAP_CLUSTER_MAX)
+                  : Long.MAX_VALUE);
       cpus.tell(new KswapdReady(self));
     }
   }
@@ -79,7 +87,7 @@ final class Kswapd {
   }
 
   void batchEnded(ReclaimJob job) {
-    if (frames.free() < watermarks.high()) {
+    if (holdsPriority || frames.free() < watermarks.high()) {
       onCpu = false;
       cpus.tell(new KswapdYields(self));
     } else {
@@ -106,16 +114,21 @@ final class Kswapd {
     }
     if (job.reclaimed > 0) {
       failures = 0;
-    } else if (frames.underWriteback() == 0) {
+    } else if (frames.free() < watermarks.high()
+        && (holdsPriority || frames.underWriteback() == 0)) {
       failures++;
+    }
+    if (holdsPriority && frames.free() < watermarks.high()) {
+      wake(); // kswapd_try_to_sleep returns at once
     }
   }
 
-  /** {@code congestion_wait} or {@code reclaim_throttle}: until something is written, or 100 ms. */
+  /** {@code congestion_wait} or {@code reclaim_throttle}: until 32 pages are written, or 100 ms. */
   void rest() {
     sleep();
     rests = true;
     restsBegun++;
+    writtenInRest = 0;
     clock.tellAfter(REST_NANOS, self, new KswapdRested(restsBegun));
   }
 
@@ -130,8 +143,25 @@ final class Kswapd {
     }
   }
 
-  /** Ends its rest, if it rests. */
-  void goOn() {
+  /** Writeback of so many pages has ended ({@code __acct_reclaim_writeback}). */
+  void written(int pages) {
+    writtenInRest += pages;
+    if (writtenInRest > Memory.SWAP_CLUSTER_MAX || frames.underWriteback() == 0) {
+      goOn();
+    }
+  }
+
+  /** A drive holds back its writes, so it sleeps in {@code submit_bio}. */
+  void block() {
+    sleep();
+  }
+
+  /** The drive has accepted its writes. */
+  void unblock() {
+    cpus.tell(new KswapdReady(self));
+  }
+
+  private void goOn() {
     if (rests) {
       rests = false;
       cpus.tell(new KswapdReady(self));

@@ -9,6 +9,8 @@ final class ListPair {
   private final FrameList inactive;
   private final FrameList active;
   private long cost;
+  private long activations;
+  private long activationsSeen;
   private long recentlyScanned;
   private long recentlyRotated;
 
@@ -27,6 +29,24 @@ final class ListPair {
 
   int size() {
     return inactive.size() + active.size();
+  }
+
+  /** Counts a page that a refault has activated. */
+  void noteActivation() {
+    activations++;
+  }
+
+  long activations() {
+    return activations;
+  }
+
+  /** The activations that the previous reclaim knew of ({@code lruvec->refaults}). */
+  long activationsSeen() {
+    return activationsSeen;
+  }
+
+  void activationsSeen(long seen) {
+    activationsSeen = seen;
   }
 
   /** What reclaim of these pages has cost, decayed. */

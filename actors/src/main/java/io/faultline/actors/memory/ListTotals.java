@@ -1,48 +1,65 @@
 package io.faultline.actors.memory;
 
-import java.util.List;
-
-/** The lists of the groups that are reclaimed, taken together: {@code prepare_scan_count}. */
+/**
+ * The statistics of a cgroup's classic LRU lists, or of all cgroups together, as {@code
+ * lruvec_page_state} returns them.
+ *
+ * @param anonActivations anonymous pages that a refault has activated so far
+ * @param fileActivations file pages that a refault has activated so far
+ */
 record ListTotals(
     long inactiveAnon,
+    long activeAnon,
     long inactiveFile,
-    long file,
-    long anonCost,
-    long fileCost,
-    boolean thrashing) {
+    long activeFile,
+    long anonActivations,
+    long fileActivations) {
+
+  static final ListTotals EMPTY = new ListTotals(0, 0, 0, 0, 0, 0);
 
   static ListTotals of(Group group) {
+    ListPair anon = group.anon();
+    ListPair file = group.file();
     return new ListTotals(
-        group.anon().inactive().size(),
-        group.file().inactive().size(),
-        group.file().size(),
-        group.anon().cost(),
-        group.file().cost(),
-        group.thrashing());
+        anon.inactive().size(),
+        anon.active().size(),
+        file.inactive().size(),
+        file.active().size(),
+        anon.activations(),
+        file.activations());
   }
 
-  static ListTotals of(List<Group> groups) {
-    ListTotals sum = of(groups.get(0));
-    for (int i = 1; i < groups.size(); i++) {
-      sum = sum.plus(of(groups.get(i)));
-    }
-    return sum;
-  }
-
-  private ListTotals plus(ListTotals other) {
+  ListTotals plus(ListTotals other) {
     return new ListTotals(
         inactiveAnon + other.inactiveAnon,
+        activeAnon + other.activeAnon,
         inactiveFile + other.inactiveFile,
-        file + other.file,
-        anonCost + other.anonCost,
-        fileCost + other.fileCost,
-        thrashing || other.thrashing);
+        activeFile + other.activeFile,
+        anonActivations + other.anonActivations,
+        fileActivations + other.fileActivations);
   }
 
-  /** {@code cache_trim_mode}: whether there are file pages enough that nobody misses. */
-  boolean trimsCache(int priority) {
-    return inactiveFile >> priority > 0
-        && !ListPair.inactiveIsLow(inactiveFile, file - inactiveFile)
-        && !thrashing;
+  long anon() {
+    return inactiveAnon + activeAnon;
+  }
+
+  long file() {
+    return inactiveFile + activeFile;
+  }
+
+  boolean inactiveIsLow(boolean file) {
+    return file
+        ? ListPair.inactiveIsLow(inactiveFile, activeFile)
+        : ListPair.inactiveIsLow(inactiveAnon, activeAnon);
+  }
+
+  /**
+   * The pages that a refaulting page competes with ({@code workingset_test_recent}).
+   *
+   * @param canSwap whether anonymous pages can be evicted in its favour
+   */
+  long workingsetSize(boolean file, boolean canSwap) {
+    long ofFiles = file ? activeFile : file();
+    return canSwap ? ofFiles + (file ? anon() : activeAnon) : ofFiles;
   }
 }

@@ -66,13 +66,32 @@ interface LruPolicy {
   /** A page that zswap has brought back to write it, and that may have been written, is listed. */
   void broughtBack(Group group, int frame);
 
-  /** What a page that is evicted now remembers of its group's lists, at least 0. */
-  int evictionAge(Group group, boolean file);
+  /** What the shadow of a page records when the job evicts it now. At least 0. */
+  int evictionAge(ReclaimJob job);
 
   /** Tier of a page that is evicted, 0 to 3: what its shadow keeps of its use. */
   default int tier(int frame) {
     return 0;
   }
+
+  /** Prepares a pass over the job's cgroups. It may change their order and the priority. */
+  default void beginPass(ReclaimJob job) {}
+
+  /** Whether {@code memory.min} or {@code memory.low} exempts the job's present cgroup. */
+  default boolean spares(ReclaimJob job) {
+    return job.spares();
+  }
+
+  /** The scan of the job's present cgroup is over. Returns whether the pass ends with it. */
+  default boolean endScan(ReclaimJob job) {
+    return job.satisfied();
+  }
+
+  /** The job has stopped reclaiming. */
+  default void finished(ReclaimJob job) {}
+
+  /** The memcg statistics are flushed now, and again after this share of their period. */
+  default void flushStats(double phase) {}
 
   /** Begins to scan the job's present group at its present priority. */
   void begin(ReclaimJob job);
@@ -111,9 +130,6 @@ interface LruPolicy {
   /** A page of the group has been freed. */
   void freed(Group group, int frame);
 
-  /** Reclaim has written a page. */
-  default void pagedOut(Group group) {}
-
-  /** So many pages of a batch were not reclaimed. */
-  default void rotated(ReclaimJob job, int pages) {}
+  /** A batch of inactive pages is done. So many were written, and so many were not freed. */
+  default void noteCost(ReclaimJob job, int written, int rotated) {}
 }

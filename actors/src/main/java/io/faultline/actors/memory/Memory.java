@@ -15,6 +15,7 @@ import io.faultline.protocol.CpusMessage;
 import io.faultline.protocol.MachineActor;
 import io.faultline.protocol.MemoryMessage;
 import io.faultline.protocol.MemoryMessage.Accessed;
+import io.faultline.protocol.MemoryMessage.AddDrive;
 import io.faultline.protocol.MemoryMessage.AddFile;
 import io.faultline.protocol.MemoryMessage.AddOomKiller;
 import io.faultline.protocol.MemoryMessage.AddSwapCache;
@@ -29,10 +30,12 @@ import io.faultline.protocol.MemoryMessage.ChargeRun;
 import io.faultline.protocol.MemoryMessage.ChargeSome;
 import io.faultline.protocol.MemoryMessage.ChargeWriteback;
 import io.faultline.protocol.MemoryMessage.Cleaned;
+import io.faultline.protocol.MemoryMessage.Congested;
 import io.faultline.protocol.MemoryMessage.CpuSpent;
 import io.faultline.protocol.MemoryMessage.Dirtied;
 import io.faultline.protocol.MemoryMessage.Evicted;
 import io.faultline.protocol.MemoryMessage.FileRead;
+import io.faultline.protocol.MemoryMessage.FlushStats;
 import io.faultline.protocol.MemoryMessage.KswapdRested;
 import io.faultline.protocol.MemoryMessage.KswapdRuns;
 import io.faultline.protocol.MemoryMessage.LiftLimits;
@@ -43,12 +46,14 @@ import io.faultline.protocol.MemoryMessage.OomHandled;
 import io.faultline.protocol.MemoryMessage.PushOut;
 import io.faultline.protocol.MemoryMessage.PushOutRuns;
 import io.faultline.protocol.MemoryMessage.ReadsAwaited;
+import io.faultline.protocol.MemoryMessage.ReclaimRuns;
 import io.faultline.protocol.MemoryMessage.Release;
 import io.faultline.protocol.MemoryMessage.Replace;
 import io.faultline.protocol.MemoryMessage.ShrinkAll;
 import io.faultline.protocol.MemoryMessage.Shrunk;
 import io.faultline.protocol.MemoryMessage.SlotWanted;
 import io.faultline.protocol.MemoryMessage.SlotsAllocated;
+import io.faultline.protocol.MemoryMessage.SwapLeft;
 import io.faultline.protocol.MemoryMessage.SwapUses;
 import io.faultline.protocol.MemoryMessage.SwapoffBegan;
 import io.faultline.protocol.MemoryMessage.SwapoffOver;
@@ -92,6 +97,7 @@ public final class Memory extends MachineActor<MemoryMessage> {
   private final Vmstat vmstat;
   private final boolean faultTakesReclaimMark;
   private final Neighbours neighbours = new Neighbours();
+  private final Congestion congestion;
   private final LruPolicy lru;
   private final LruAddBatch adds;
   private final CpuBatches batches;
@@ -121,7 +127,7 @@ public final class Memory extends MachineActor<MemoryMessage> {
     jobs = new ReclaimJobs(state, outside.lru() == Lru.EXACT ? 1 : SWAP_CLUSTER_MAX);
     lru =
         switch (outside.lru()) {
-          case CLASSIC -> new ClassicLru(state, kernel, outside.swappiness());
+          case CLASSIC -> new ClassicLru(state, kernel, outside.swappiness(), outside.clock()::now);
           case MULTI_GENERATION ->
               new MultiGenerationLru(state, kernel, outside.swappiness(), mmList::walk);
           case EXACT -> new ExactLru(frames);
@@ -132,6 +138,7 @@ public final class Memory extends MachineActor<MemoryMessage> {
     folioList = new ShrinkFolioList(state, lru, neighbours, outside, self);
     reclaim = new Reclaim(state, lru, adds, batches, folioList, neighbours, outside, this, self);
     kswapd = new Kswapd(state, jobs, reclaim, outside, self);
+    congestion = new Congestion(reclaim, kswapd, neighbours, outside.cpus(), self);
     proactive = new ProactiveReclaim(state, jobs, reclaim, neighbours, outside, self);
     shrinkAll = new ShrinkAllMemory(frames, jobs, reclaim, KernelRule.LIMIT_RETRIES.in(kernel));
     writeback = new PageWriteback(state, outside.dirty(), neighbours);
@@ -232,6 +239,17 @@ public final class Memory extends MachineActor<MemoryMessage> {
       cleaned(cleaned);
     } else if (message instanceof SwapUses uses) {
       groups.get(uses.group()).swapUsed(uses.slots());
+    } else if (message instanceof SwapLeft left) {
+      groups.get(0).freeSlots(left.slots());
+    } else if (message instanceof Congested drive) {
+      congestion.changed(drive.congested());
+    } else if (message instanceof ReclaimRuns runs) {
+      jobs.get(runs.job()).cpu = runs.cpu();
+      reclaim.step(jobs.get(runs.job()));
+    } else if (message instanceof AddDrive added) {
+      neighbours.add(added);
+    } else if (message instanceof FlushStats flush) {
+      lru.flushStats(flush.phase());
     } else if (message instanceof ReadsAwaited awaited) {
       charges.readsAwaited(awaited.any());
     } else if (message instanceof KswapdRested rested) {
@@ -291,7 +309,7 @@ public final class Memory extends MachineActor<MemoryMessage> {
         lru.written(state.group(frame), frame);
       }
     }
-    kswapd.goOn();
+    kswapd.written(cleaned.frames().length);
     charges.serveStalled();
   }
 
@@ -358,7 +376,7 @@ public final class Memory extends MachineActor<MemoryMessage> {
         lru.written(state.group(frame), frame);
       }
     }
-    kswapd.goOn();
+    kswapd.written(written.length);
     proactive.written();
     shrinkAll.written();
     charges.serveStalled();
@@ -370,7 +388,11 @@ public final class Memory extends MachineActor<MemoryMessage> {
       folioList.pageOut(job);
       return;
     }
-    if (job.kswapd()) {
+    if (congestion.blocks(job)) {
+      if (job.kswapd()) {
+        charges.kswapdPauses();
+      }
+    } else if (job.kswapd()) {
       kswapd.batchEnded(job);
       charges.kswapdPauses();
     } else if (job.shrinking != null) {

@@ -60,7 +60,7 @@ public final class MemoryState {
     if (index == byIndex.length) {
       byIndex = Arrays.copyOf(byIndex, 2 * index);
     }
-    byIndex[index] = new Group(name, limit, frames);
+    byIndex[index] = new Group(name, index, index == 0 ? null : byIndex[0], limit, frames);
     groups.add(byIndex[index]);
     return index;
   }

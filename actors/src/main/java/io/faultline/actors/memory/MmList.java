@@ -17,10 +17,12 @@ final class MmList {
   private final VirtualClock clock;
   private final boolean switches;
   private final BitSet ranSinceWalk = new BitSet();
+  private final long[] walkedAt;
 
   /** A list; with {@code switches} a task that reclaims has been switched to before each walk. */
   MmList(List<Group> groups, Neighbours neighbours, VirtualClock clock, boolean switches) {
     this.groups = groups;
+    this.walkedAt = new long[groups.size()];
     this.neighbours = neighbours;
     this.clock = clock;
     this.switches = switches;
@@ -41,7 +43,9 @@ final class MmList {
     Group group = job.group();
     Generations generations = group.generations();
     generations.walking(true);
-    boolean ranAgain = job.charge != null && (switches || job.charge.ranAgain(clock.now()));
+    boolean ranAgain =
+        (job.charge != null && (switches || job.charge.ranAgain(clock.now())))
+            || (job.isGlobal() && ranMeanwhile(group));
     for (AddVma vma : neighbours.vmas()) {
       if (vma.group() == Neighbours.ANY_GROUP
           ? group.filePages() > 0
@@ -56,5 +60,12 @@ final class MmList {
       generations.beginFilter();
     }
     return job.walksAwaited > 0;
+  }
+
+  /** A task that takes no faults is assumed to be switched to within a tick all the same. */
+  private boolean ranMeanwhile(Group group) {
+    long since = clock.now() - walkedAt[group.index()];
+    walkedAt[group.index()] = clock.now();
+    return since >= PendingCharge.TICK_NANOS;
   }
 }

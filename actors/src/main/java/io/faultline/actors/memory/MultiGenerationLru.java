@@ -34,8 +34,6 @@ final class MultiGenerationLru implements LruPolicy {
   /** How far below the youngest generation a page begins that no fault wanted. */
   private static final int MAX_BELOW = Generations.MAX - 1;
 
-  private static final int AGE = (1 << MemoryMessage.TIER_SHIFT) - 1;
-
   /** Asks VMAs for young pages. */
   interface Walks {
 
@@ -52,6 +50,7 @@ final class MultiGenerationLru implements LruPolicy {
   private final Vmstat vmstat;
   private final Kernel kernel;
   private final GenerationScan scan;
+  private final GenerationPass pass;
   private final boolean countsSightings;
   private final boolean startsLow;
 
@@ -75,13 +74,15 @@ final class MultiGenerationLru implements LruPolicy {
     this.activates = new ActivateBatch(KernelRule.PAGEVEC_SIZE.in(kernel), this::activate);
     this.scan =
         new GenerationScan(state, kernel, swappiness, walks, sightings, refaulted, activates);
+    this.pass = new GenerationPass(state, kernel, scan);
   }
 
   @Override
   public void charged(Group group, int frame, int evictionAge, boolean inFault) {
     boolean file = frames.file(frame);
     Generations generations = group.generations(file);
-    boolean recent = evictionAge >= 0 && generations.recent(evictionAge & AGE, countsSightings);
+    boolean recent =
+        evictionAge >= 0 && generations.recent(evictionAge & Workingset.AGE, countsSightings);
     int tier = recent ? evictionAge >> MemoryMessage.TIER_SHIFT : 0;
     boolean hot = tier == Tiers.WORKINGSET;
     if (recent
@@ -131,7 +132,9 @@ final class MultiGenerationLru implements LruPolicy {
     charged(group, frame, evictionAge, inFault);
     return countsSightings
         ? frames.marked(frame, Mark.WORKINGSET)
-        : inFault && evictionAge >= 0 && group.generations(true).recent(evictionAge & AGE, false);
+        : inFault
+            && evictionAge >= 0
+            && group.generations(true).recent(evictionAge & Workingset.AGE, false);
   }
 
   /** Where {@code lru_gen_add_folio} puts what is neither hot nor under writeback. */
@@ -196,13 +199,28 @@ final class MultiGenerationLru implements LruPolicy {
   }
 
   @Override
-  public int evictionAge(Group group, boolean file) {
-    return (int) (group.generations(file).minSeq() & AGE);
+  public int evictionAge(ReclaimJob job) {
+    return (int) (job.group().generations(job.ofFiles).minSeq() & Workingset.AGE);
   }
 
   @Override
   public int tier(int frame) {
     return sightings.tier(frame);
+  }
+
+  @Override
+  public void beginPass(ReclaimJob job) {
+    pass.begin(job);
+  }
+
+  @Override
+  public boolean spares(ReclaimJob job) {
+    return pass.spares(job);
+  }
+
+  @Override
+  public boolean endScan(ReclaimJob job) {
+    return pass.endScan(job);
   }
 
   @Override
@@ -236,7 +254,8 @@ final class MultiGenerationLru implements LruPolicy {
     boolean walk =
         job.walksAwaited > 0
             || job.pushOut != null
-            || (countsSightings && (job.aged || job.kswapd()));
+            || job.kswapd()
+            || (countsSightings && job.aged);
     for (int frame : young) {
       if (frames.onList(frame)) {
         promote(of(frame), frame, walk);

@@ -1,6 +1,8 @@
 package io.faultline.actors.memory;
 
 import akka.actor.typed.ActorRef;
+import io.faultline.protocol.BlockDeviceMessage;
+import io.faultline.protocol.MemoryMessage.AddDrive;
 import io.faultline.protocol.MemoryMessage.AddFile;
 import io.faultline.protocol.MemoryMessage.AddVma;
 import io.faultline.protocol.MemoryMessage.AddZswap;
@@ -23,6 +25,7 @@ final class Neighbours {
   private @Nullable ActorRef<SwapCacheMessage> swapCache;
   private @Nullable ActorRef<? super ZswapMessage> zswap;
   private boolean shrinker;
+  private final List<ActorRef<BlockDeviceMessage>> drives = new ArrayList<>();
   private final List<AddVma> files = new ArrayList<>();
 
   void add(AddVma added) {
@@ -36,6 +39,21 @@ final class Neighbours {
     AddVma file = new AddVma(added.file(), ANY_GROUP, true, added.replyTo());
     add(file);
     files.add(file);
+  }
+
+  void add(AddDrive added) {
+    drives.add(added.replyTo());
+  }
+
+  /** {@code blk_finish_plug}. */
+  void unplugDrives() {
+    drives.forEach(drive -> drive.tell(new BlockDeviceMessage.Unplug()));
+  }
+
+  void tellZswap(ZswapMessage message) {
+    if (zswap != null) {
+      zswap.tell(message);
+    }
   }
 
   void add(AddZswap added) {

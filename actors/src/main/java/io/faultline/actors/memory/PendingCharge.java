@@ -39,6 +39,9 @@ final class PendingCharge {
    */
   boolean drainsAll;
 
+  /** Whether the next reclaim that frees nothing leads to the OOM killer. */
+  boolean lastAttempt;
+
   /** Whether the swap cache has said so, since the last frame or kill. */
   boolean nothingIsRead;
 
@@ -171,6 +174,7 @@ final class PendingCharge {
   void tryAfresh() {
     fruitlessReclaims = 0;
     nothingIsRead = false;
+    lastAttempt = false;
   }
 
   /**
@@ -188,8 +192,9 @@ final class PendingCharge {
     return !first;
   }
 
-  /** Counts a reclaim that freed nothing. */
-  int fruitless() {
-    return ++fruitlessReclaims;
+  /** Counts a reclaim that freed nothing. Returns whether one of so many retries is left. */
+  boolean retries(int most) {
+    lastAttempt = ++fruitlessReclaims >= most;
+    return fruitlessReclaims <= most;
   }
 }

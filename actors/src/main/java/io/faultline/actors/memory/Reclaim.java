@@ -11,7 +11,6 @@ import io.faultline.protocol.MemoryMessage;
 import io.faultline.protocol.MemoryMessage.Walked;
 import io.faultline.protocol.ZswapMessage;
 import io.faultline.protocol.ZswapMessage.Shrink;
-import java.util.List;
 
 /**
  * {@code shrink_node} of {@code mm/vmscan.c}: scans the groups of a job, priority by priority,
@@ -20,7 +19,6 @@ import java.util.List;
  */
 final class Reclaim {
 
-  private final List<Group> groups;
   private final Vmstat vmstat;
   private final LruPolicy lru;
   private final LruAddBatch adds;
@@ -28,6 +26,10 @@ final class Reclaim {
   private final ShrinkFolioList folioList;
   private final long pteScanNanos;
   private final boolean kswapdRests;
+  private final boolean kswapdHoldsPriority;
+  private final boolean kswapdLeavesCacheTrim;
+  private final Frames frames;
+  private final long highWatermark;
   private final Neighbours neighbours;
   private final Memory memory;
   private final ActorRef<MemoryMessage> self;
@@ -47,7 +49,8 @@ final class Reclaim {
       Surroundings outside,
       Memory memory,
       ActorRef<MemoryMessage> self) {
-    this.groups = state.groups();
+    this.frames = state.frames();
+    this.highWatermark = state.watermarks().high();
     this.vmstat = state.vmstat();
     this.lru = lru;
     this.adds = adds;
@@ -58,6 +61,8 @@ final class Reclaim {
     // Only shrink_inactive_list counts nr.immediate, evict_folios does not.
     this.kswapdRests =
         KernelRule.KSWAPD_RESTS_IN_WRITEBACK.in(kernel) && outside.lru() != Lru.MULTI_GENERATION;
+    this.kswapdHoldsPriority = KernelRule.KSWAPD_HOLDS_PRIORITY.in(kernel);
+    this.kswapdLeavesCacheTrim = KernelRule.KSWAPD_LEAVES_CACHE_TRIM.in(kernel);
     this.neighbours = neighbours;
     this.memory = memory;
     this.self = self;
@@ -67,12 +72,20 @@ final class Reclaim {
   void step(ReclaimJob job) {
     while (true) {
       if (!job.scanning) {
-        if (job.satisfied() || (job.roundIsOver() && !job.goesBelowLow())) {
-          memory.finished(job);
-          return;
+        if (!job.inPass()) {
+          if (isDone(job)) {
+            lru.finished(job);
+            memory.finished(job);
+            return;
+          }
+          job.beginPass();
+          lru.beginPass(job);
         }
-        if (job.spares(groups)) {
-          endScan(job);
+        if (lru.spares(job)) {
+          if (!job.nextGroup() && endPass(job)) {
+            memory.throttled();
+            return;
+          }
           continue;
         }
         adds.drain();
@@ -98,10 +111,27 @@ final class Reclaim {
     }
   }
 
+  /** The loop conditions of {@code balance_pgdat} and {@code do_try_to_free_pages}. */
+  private boolean isDone(ReclaimJob job) {
+    if (job.kswapd()) {
+      if (kswapdLeavesCacheTrim
+          && job.priority < 1
+          && job.reclaimed == 0
+          && job.cacheTrimFailed
+          && !job.noCacheTrim) {
+        job.noCacheTrim = true;
+        job.beginRound();
+      }
+      return frames.free() >= highWatermark || job.priority < (kswapdHoldsPriority ? 1 : 0);
+    }
+    return job.satisfied() || (job.roundIsOver() && !job.startsOver());
+  }
+
   /** Begins a scan or goes on with it, among the pages that the job's processor finds. */
   private LruPolicy.Next choose(ReclaimJob job) {
     batches.hideFrom(job);
     if (!job.scanning) {
+      job.reclaimedInScan = 0;
       lru.begin(job);
       job.scanning = true;
     }
@@ -120,7 +150,7 @@ final class Reclaim {
     if (zswap == null || !neighbours.shrinker()) {
       return false;
     }
-    zswap.tell(new Shrink(job.number, groups.indexOf(job.group()), job.priority, self));
+    zswap.tell(new Shrink(job.number, job.group().index(), job.priority, self));
     return true;
   }
 
@@ -135,21 +165,35 @@ final class Reclaim {
   }
 
   /**
-   * The end of {@code shrink_lruvec}: on to the next group, after the last to the next priority.
+   * The end of {@code shrink_lruvec}: on to the next cgroup, or to the end of the pass.
    *
-   * @return whether kswapd has to rest, since it met pages that it wrote in an earlier scan
+   * @return whether kswapd has to wait for writeback
    */
   private boolean endScan(ReclaimJob job) {
     job.scanning = false;
-    job.nextGroup();
-    boolean immediate = job.immediate > 0;
+    if (job.plugged) {
+      job.plugged = false;
+      neighbours.unplugDrives();
+    }
+    return (lru.endScan(job) || !job.nextGroup()) && endPass(job);
+  }
+
+  /**
+   * The end of {@code shrink_node}. kswapd keeps its priority while a pass scans enough and frees
+   * something ({@code kswapd_shrink_node}). Otherwise the next pass scans twice as much.
+   *
+   * @return whether kswapd has to wait, because it met pages that it wrote in an earlier pass
+   */
+  private boolean endPass(ReclaimJob job) {
+    job.endPass();
+    job.cacheTrimFailed |= job.reclaimedInPass == 0 && job.control.trimsCache();
+    if (!job.kswapd() || job.reclaimedInPass == 0 || job.scannedInPass < job.goal) {
+      job.priority--;
+    }
     if (job.kswapd() && kswapdRests && job.underWriteback > 0 && job.underWriteback == job.taken) {
       folioList.nodeUnderWriteback(true);
     }
-    job.taken = 0;
-    job.underWriteback = 0;
-    job.immediate = 0;
-    return immediate;
+    return job.immediate > 0;
   }
 
   /** kswapd has reached the high watermark. */

@@ -2,7 +2,6 @@ package io.faultline.actors.memory;
 
 import io.faultline.actors.observe.Vmstat;
 import io.faultline.actors.observe.VmstatItem;
-import java.util.List;
 
 /**
  * What {@code /proc/vmstat} counts of a batch of reclaim.
@@ -10,7 +9,7 @@ import java.util.List;
  * @param countsLimits whether {@code pgscan_direct} and the like include the reclaim of one group,
  *     as since v7.1
  */
-record ReclaimCounters(Vmstat vmstat, List<Group> groups, boolean countsLimits) {
+record ReclaimCounters(Vmstat vmstat, boolean countsLimits) {
 
   void scanned(ReclaimJob job) {
     if (job.agingActive) {
@@ -20,7 +19,7 @@ record ReclaimCounters(Vmstat vmstat, List<Group> groups, boolean countsLimits) 
     vmstat.count(job.ofFiles ? VmstatItem.PGSCAN_FILE : VmstatItem.PGSCAN_ANON, job.batch.size());
     if (job.kswapd()) {
       vmstat.count(VmstatItem.PGSCAN_KSWAPD, job.batch.size());
-    } else if (countsLimits || job.isGlobal(groups)) {
+    } else if (countsLimits || job.isGlobal()) {
       vmstat.count(
           job.pushOut == null ? VmstatItem.PGSCAN_DIRECT : VmstatItem.PGSCAN_PROACTIVE,
           job.batch.size());
@@ -37,7 +36,7 @@ record ReclaimCounters(Vmstat vmstat, List<Group> groups, boolean countsLimits) 
     vmstat.count(job.ofFiles ? VmstatItem.PGSTEAL_FILE : VmstatItem.PGSTEAL_ANON, pages);
     if (job.kswapd()) {
       vmstat.count(VmstatItem.PGSTEAL_KSWAPD, pages);
-    } else if (countsLimits || job.isGlobal(groups)) {
+    } else if (countsLimits || job.isGlobal()) {
       vmstat.count(
           job.pushOut == null ? VmstatItem.PGSTEAL_DIRECT : VmstatItem.PGSTEAL_PROACTIVE, pages);
     }

@@ -27,7 +27,13 @@ final class ReclaimJob {
 
   final int number;
   final List<Group> groups;
-  private final int groupCount;
+
+  /** Whether the machine is short of memory, as opposed to one cgroup being at its limit. */
+  private final boolean global;
+
+  /** The cgroups of the present pass, in order. It is empty between two passes. */
+  private List<Group> pass = List.of();
+
   long goal;
   final @Nullable PendingCharge charge;
   final @Nullable ActorRef<? super WorkloadMessage.PushedOut> pushOut;
@@ -38,6 +44,35 @@ final class ReclaimJob {
   private int groupIndex;
   private Group group;
   boolean scanning;
+  ScanControl control = ScanControl.NONE;
+  boolean agesFirst;
+
+  /**
+   * Whether a pass that scanned only file pages freed nothing, and whether kswapd then gave that
+   * up.
+   */
+  boolean cacheTrimFailed;
+
+  boolean noCacheTrim;
+  boolean skippedDeactivate;
+  boolean forceDeactivate;
+
+  /** Whether kswapd may age cgroups in this pass, and in the next ({@code memcgs_need_aging}). */
+  boolean agesInPass;
+
+  boolean agesInNextPass;
+  long scannedInPass;
+  long reclaimedInPass;
+  long reclaimedInScan;
+
+  /** The pages that the present or the last batch has written, and those that went to a drive. */
+  int written;
+
+  int submitted;
+
+  /** Whether the present scan has submitted writes, which share a plug. */
+  boolean plugged;
+
   final long[] targets = new long[4];
   final long[] left = new long[4];
   int turn;
@@ -91,6 +126,7 @@ final class ReclaimJob {
       int number,
       FolioList batch,
       List<Group> groups,
+      boolean global,
       long goal,
       int cpu,
       @Nullable PendingCharge charge,
@@ -99,7 +135,7 @@ final class ReclaimJob {
     this.number = number;
     this.batch = batch;
     this.groups = groups;
-    this.groupCount = groups.size();
+    this.global = global;
     this.group = groups.get(0);
     this.goal = goal;
     this.cpu = cpu;
@@ -132,38 +168,67 @@ final class ReclaimJob {
     return group;
   }
 
-  /** On to the next group, after the last to the next priority. */
-  void nextGroup() {
-    if (++groupIndex == groupCount) {
-      groupIndex = 0;
-      priority--;
-    }
-    group = groups.get(groupIndex);
+  /** The cgroup whose shortage the job relieves: {@code target_mem_cgroup}. */
+  Group target() {
+    return groups.get(0);
   }
 
-  /** Whether the machine as a whole is short of memory, rather than a group at its limit. */
-  boolean isGlobal(List<Group> all) {
-    return groupCount == all.size() && pushOut == null;
+  boolean inPass() {
+    return !pass.isEmpty();
+  }
+
+  /** Begins a call of {@code shrink_node}, which visits all cgroups of the job. */
+  void beginPass() {
+    scannedInPass = 0;
+    reclaimedInPass = 0;
+    taken = 0;
+    underWriteback = 0;
+    immediate = 0;
+    visit(groups);
+  }
+
+  /** Makes the pass visit these cgroups instead. */
+  void visit(List<Group> order) {
+    pass = order;
+    groupIndex = 0;
+    group = order.get(0);
+  }
+
+  /** Moves on to the next cgroup of the pass. Returns false if there is none. */
+  boolean nextGroup() {
+    if (++groupIndex == pass.size()) {
+      return false;
+    }
+    group = pass.get(groupIndex);
+    return true;
+  }
+
+  void endPass() {
+    pass = List.of();
+  }
+
+  boolean isGlobal() {
+    return global;
   }
 
   /** {@code shrink_node_memcgs}: whether the present group has no more than it may keep. */
-  boolean spares(List<Group> all) {
-    long kept = protection(all);
+  boolean spares() {
+    long kept = protection();
     return kept > 0 && group().usage() <= kept;
   }
 
   /** {@code apply_proportional_protection}: how many of so many pages of the group count. */
-  long unprotected(long pages, List<Group> all) {
-    long kept = protection(all);
+  long unprotected(long pages) {
+    long kept = protection();
     return kept == 0
         ? pages
         : Math.max(
             Memory.SWAP_CLUSTER_MAX, pages - pages * kept / (Math.max(group().usage(), kept) + 1));
   }
 
-  private long protection(List<Group> all) {
+  private long protection() {
     MemoryProtection stated = group().protection();
-    if (!isGlobal(all) || shrinking != null) {
+    if (!global || shrinking != null) {
       return 0;
     }
     if (lowReclaim || stated.lowPages() <= stated.minPages()) {
@@ -174,24 +239,39 @@ final class ReclaimJob {
   }
 
   /**
-   * A direct reclaim that found nothing goes round once more, for what {@code memory.low} spared.
+   * A direct reclaim that has freed nothing starts over: first to deactivate the pages that it left
+   * active, then to reclaim what {@code memory.low} protects ({@code do_try_to_free_pages}).
    */
-  boolean goesBelowLow() {
-    if (charge == null || reclaimed > 0 || !lowSkipped || lowReclaim) {
+  boolean startsOver() {
+    if (charge == null || reclaimed > 0) {
       return false;
     }
-    lowReclaim = true;
+    if (skippedDeactivate && !forceDeactivate) {
+      forceDeactivate = true;
+    } else if (lowSkipped && !lowReclaim) {
+      forceDeactivate = false;
+      lowReclaim = true;
+    } else {
+      return false;
+    }
+    skippedDeactivate = false;
     beginRound();
     return true;
   }
 
   /**
-   * {@code can_reclaim_anon_pages}. Where slots ran out, files go first; but pages that have theirs
-   * are tried before anybody is killed.
+   * {@code can_reclaim_anon_pages}. Without free slots the kernel scans only file pages. Here the
+   * last attempt before a kill also tries the anonymous pages that already have a slot.
+   *
+   * @param leastSlots the number of free slots that anonymous reclaim needs
    */
-  boolean maySwap() {
-    boolean full = noSlots || group().swapLeft() == 0;
-    return group().swapMax() > 0 && !(full && priority > 0 && group().filePages() > 0);
+  boolean maySwap(int leastSlots) {
+    if (group.swapMax() == 0) {
+      return false;
+    }
+    boolean lastResort = charge == null ? !kswapd() : charge.lastAttempt;
+    return (!noSlots && group.slotsLeft() >= leastSlots)
+        || (lastResort && (priority == 0 || group.filePages() == 0));
   }
 
   /** Whether a frame may be isolated; a shrinking of all memory takes no more than has to go. */
@@ -210,7 +290,11 @@ final class ReclaimJob {
     return shrinking == null || shrinking.wantsMore();
   }
 
+  /** Whether the job has freed what it was started for. kswapd goes by the watermarks instead. */
   boolean satisfied() {
+    if (kswapd()) {
+      return false;
+    }
     return shrinking == null
         ? reclaimed >= goal || reclaimedThisRound >= roundGoal
         : shrinking.fits();

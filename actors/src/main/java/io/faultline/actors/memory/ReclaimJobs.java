@@ -54,9 +54,9 @@ final class ReclaimJobs {
     return begin(allGroups, directGoal, charge.request.cpu(), charge, null, null);
   }
 
-  /** A run of kswapd. */
-  ReclaimJob kswapd() {
-    return begin(allGroups, Long.MAX_VALUE, 0, null, null, null);
+  /** A run of kswapd that aims to free so many pages in each pass. */
+  ReclaimJob kswapd(long goal) {
+    return begin(allGroups, goal, 0, null, null, null);
   }
 
   /** A push-out of so many pages. */
@@ -82,8 +82,10 @@ final class ReclaimJobs {
       jobs.add(null);
       batches.add(new FolioList(frames));
     }
+    boolean global = groups.size() == allGroups.size() && pushOut == null;
     ReclaimJob job =
-        new ReclaimJob(number, batches.get(number), groups, goal, cpu, charge, pushOut, shrinking);
+        new ReclaimJob(
+            number, batches.get(number), groups, global, goal, cpu, charge, pushOut, shrinking);
     jobs.set(number, job);
     underWay++;
     return job;

@@ -49,7 +49,7 @@ final class Shortage {
     if (!job.metBusy || job.noSlots || job.refused || charge.nothingIsRead) {
       return false;
     }
-    int group = job.isGlobal(state.groups()) ? -1 : charge.nextGroup();
+    int group = job.isGlobal() ? -1 : charge.nextGroup();
     neighbours.swapCache().tell(new AwaitReads(group, PendingCharge.TICK_NANOS));
     return true;
   }
@@ -57,7 +57,7 @@ final class Shortage {
   /** {@code out_of_memory}. */
   void declare(ReclaimJob job, PendingCharge charge) {
     Group group = state.groups().get(charge.nextGroup());
-    boolean atLimit = group.full() && !job.isGlobal(state.groups());
+    boolean atLimit = group.full() && !job.isGlobal();
     why =
         (atLimit
                 ? "cgroup " + group.name() + " was at its limit of " + Sizes.inWords(group.limit())

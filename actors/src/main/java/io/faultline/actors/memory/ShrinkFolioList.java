@@ -81,8 +81,7 @@ final class ShrinkFolioList {
     this.neighbours = neighbours;
     this.self = self;
     this.counters =
-        new ReclaimCounters(
-            vmstat, state.groups(), KernelRule.LIMIT_RECLAIM_COUNTS_AS_DIRECT.in(kernel));
+        new ReclaimCounters(vmstat, KernelRule.LIMIT_RECLAIM_COUNTS_AS_DIRECT.in(kernel));
     this.pastBatch = KernelRule.GENERATIONS_COUNT_SIGHTINGS.in(kernel);
     this.hearsOfMapping = Memory.hearsOfMapping(kernel, outside.lru());
   }
@@ -96,6 +95,9 @@ final class ShrinkFolioList {
   void start(ReclaimJob job) {
     FolioList batch = job.batch;
     job.taken += job.agingActive ? 0 : batch.size();
+    job.scannedInPass += job.agingActive ? 0 : batch.size();
+    job.written = 0;
+    job.submitted = 0;
     job.unbilledNanos += batch.size() * costs.reclaimScanNanos();
     counters.scanned(job);
     long unmapped = batch.unmapped();
@@ -127,7 +129,7 @@ final class ShrinkFolioList {
       batch.settleAll(written, underWriteback);
     }
     boolean atOnce = unmapsAtOnce(job);
-    int evictionAge = lru.evictionAge(job.group(), job.ofFiles);
+    int evictionAge = lru.evictionAge(job);
     if ((batch.pending() & unmapped) != 0) {
       int[] dropped = batch.frames(batch.pending() & unmapped);
       neighbours.swapCache().tell(new Drop(job.number, dropped, evictionAge, tiers(dropped)));
@@ -140,7 +142,7 @@ final class ShrinkFolioList {
       vma(batch, part)
           .tell(
               atOnce
-                  ? new AgeAndUnmap(job.number, mapped, pages, evictionAge)
+                  ? new AgeAndUnmap(job.number, mapped, pages, evictionAge, tiers(mapped))
                   : new Age(job.number, mapped, pages, lookAround, pastBatch));
       job.answersAwaited++;
       rest &= ~part;
@@ -270,7 +272,7 @@ final class ShrinkFolioList {
     for (long rest = batch.old & batch.pending() & batch.unmapped(); rest != 0; rest = rest(rest)) {
       keep(job, first(rest));
     }
-    int evictionAge = lru.evictionAge(job.group(), job.ofFiles);
+    int evictionAge = lru.evictionAge(job);
     for (long rest = batch.old & batch.pending(); rest != 0; ) {
       long part = batch.ofFirstVma(rest);
       int[] mapped = batch.frames(part);
@@ -335,11 +337,13 @@ final class ShrinkFolioList {
     bill(job, frame);
     job.unbilledNanos += costs.pageoutNanos();
     frames.unmapped(frame);
-    lru.pagedOut(job.group());
+    job.written++;
     if (fate == Fate.WRITTEN) {
       return Outcome.FREED;
     }
     frames.beginWriteback(frame);
+    job.submitted++;
+    job.plugged = true;
     return Outcome.WRITEBACK;
   }
 
@@ -375,7 +379,7 @@ final class ShrinkFolioList {
     }
     counters.freed(job, freed);
     if (!job.agingActive) {
-      lru.rotated(job, batch.size() - freed);
+      lru.noteCost(job, job.written, batch.size() - freed);
     }
     job.group().reserveSwap(-job.slotsReserved);
     job.slotsReserved = 0;
@@ -383,6 +387,8 @@ final class ShrinkFolioList {
     job.paid = false;
     job.reclaimed += freed;
     job.reclaimedThisRound += freed;
+    job.reclaimedInPass += freed;
+    job.reclaimedInScan += freed;
     long cpuNanos = job.unbilledNanos;
     job.unbilledNanos = 0;
     endAfter(job, cpuNanos);
@@ -410,7 +416,7 @@ final class ShrinkFolioList {
     boolean reclaimed = !frames.gone(frame) || frames.writeback(frame);
     if (reclaimed) {
       if (job.ofFiles && frames.page(frame) != Frames.NONE) {
-        int shadow = lru.evictionAge(group, true) | lru.tier(frame) << MemoryMessage.TIER_SHIFT;
+        int shadow = lru.evictionAge(job) | lru.tier(frame) << MemoryMessage.TIER_SHIFT;
         Objects.requireNonNull(group.files()).evicted(frames.page(frame), shadow);
       }
       lru.freed(group, frame);

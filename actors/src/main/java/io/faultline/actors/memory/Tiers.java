@@ -54,11 +54,15 @@ final class Tiers {
     return Arrays.stream(counts, 0, tiers).sum();
   }
 
-  /** The last tier below the first that comes back more often than tier 0, by so many halves. */
-  int highestEvicted(int halves) {
+  /**
+   * {@code positive_ctrl_err} for each tier: the last one below the first tier that refaults more
+   * often than tier 0 of a reference. Each side's rate is divided by its gain.
+   */
+  int highestEvicted(int gain, Tiers reference, int referenceGain) {
     for (int tier = 1; tier <= WORKINGSET; tier++) {
       if (refaulted[tier] >= FEW
-          && 2 * refaulted[tier] * (total[0] + FEW) > halves * (refaulted[0] + 1) * total[tier]) {
+          && (double) refaulted[tier] * (reference.total[0] + FEW) * referenceGain
+              > (reference.refaulted[0] + 1.0) * total[tier] * gain) {
         return tier - 1;
       }
     }

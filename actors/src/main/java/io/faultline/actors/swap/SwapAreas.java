@@ -4,6 +4,7 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import io.faultline.protocol.MachineActor;
 import io.faultline.protocol.MemoryMessage.SlotsAllocated;
+import io.faultline.protocol.MemoryMessage.SwapLeft;
 import io.faultline.protocol.SwapAreasMessage;
 import io.faultline.protocol.SwapAreasMessage.Allocate;
 import io.faultline.protocol.SwapAreasMessage.CountInUse;
@@ -12,6 +13,7 @@ import io.faultline.protocol.SwapAreasMessage.Free;
 import io.faultline.protocol.SwapAreasMessage.FreeAll;
 import io.faultline.protocol.SwapAreasMessage.SwapoffEnded;
 import io.faultline.protocol.SwapAreasMessage.WatchFull;
+import io.faultline.protocol.SwapAreasMessage.WatchLeft;
 import io.faultline.protocol.SwapCacheMessage;
 import io.faultline.protocol.SwapCacheMessage.ReclaimSlots;
 import io.faultline.protocol.SwapCacheMessage.SwapFull;
@@ -24,9 +26,14 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SwapAreas extends MachineActor<SwapAreasMessage> {
 
+  /** {@code MIN_LRU_BATCH}: with fewer free slots, MGLRU evicts no anonymous pages. */
+  private static final int FEW = 64;
+
   private final SwapSlots slots;
   private @Nullable ActorRef<? super SwapCacheMessage> watcher;
   private boolean full;
+  private @Nullable ActorRef<? super SwapLeft> memory;
+  private long leftTold = FEW;
 
   private SwapAreas(SwapSlots slots) {
     this.slots = slots;
@@ -65,8 +72,19 @@ public final class SwapAreas extends MachineActor<SwapAreasMessage> {
       slots.swapoffEnded(ended.area(), ended.emptied());
     } else if (message instanceof WatchFull watch) {
       watcher = watch.replyTo();
+    } else if (message instanceof WatchLeft watch) {
+      memory = watch.replyTo();
     }
     tellWhetherFull();
+    tellWhatIsLeft();
+  }
+
+  private void tellWhatIsLeft() {
+    long left = slots.areas().freeSlots();
+    if (memory != null && ((left < FEW) != (leftTold < FEW) || (left == 0) != (leftTold == 0))) {
+      leftTold = left;
+      memory.tell(new SwapLeft(left));
+    }
   }
 
   private void tellInUse(int area, ActorRef<? super InUse> replyTo) {

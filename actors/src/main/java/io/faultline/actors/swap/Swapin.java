@@ -197,7 +197,15 @@ final class Swapin {
     use.asksForMemory(fault.task());
     boolean pastCache = alone && (slots.pastCache(entries[0]) || references.isAlone(entries[0]));
     Charge charge =
-        new Charge(request, groups, evictionAges, fault.cpu(), mayFail, pastCache, self);
+        new Charge(
+            request,
+            groups,
+            evictionAges,
+            fault.cpu(),
+            mayFail,
+            pastCache,
+            asleep || fault.unuse() ? MemoryMessage.NO_TASK : fault.task(),
+            self);
     clock.tellAfter(cpuNanos, memory, charge);
   }
 

@@ -69,7 +69,8 @@ final class ZswapWriteback {
       memory.tell(new ChargeWriteback(request, group, self));
     } else {
       int[] ages = {slots.evictionAge(entry)};
-      Charge charge = new Charge(request, new int[] {group}, ages, 0, true, false, self);
+      Charge charge =
+          new Charge(request, new int[] {group}, ages, 0, true, false, MemoryMessage.NO_TASK, self);
       clock.tellAfter(0, memory, charge);
     }
   }

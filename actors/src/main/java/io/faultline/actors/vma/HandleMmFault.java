@@ -220,7 +220,7 @@ final class HandleMmFault {
   private Charge newPage(FaultInProgress fault) {
     fault.asksForMemory(clock.now());
     int[] group = {state.group()};
-    return new Charge(fault.task(), group, new int[] {state.newPage()}, fault.cpu(), false, self);
+    return Charge.ofTask(fault.task(), group, new int[] {state.newPage()}, fault.cpu(), self);
   }
 
   /** Memory has charged a task's pages; {@code frames} is empty if swapoff may not have one. */

@@ -89,6 +89,7 @@ final class Rmap {
     long[] entries = new long[count];
     int[] contents = new int[count];
     int[] ptes = new int[count];
+    int[] tiers = new int[count];
     long rest = clean;
     for (int n = 0; n < count; n++, rest &= rest - 1) {
       int i = Long.numberOfTrailingZeros(rest);
@@ -96,6 +97,7 @@ final class Rmap {
       frames[n] = asked.frames()[i];
       entries[n] = table.entry(found[i]);
       contents[n] = table.tag(found[i]);
+      tiers[n] = asked.tiers()[i];
       ptes[n] = unmap(frames[n], found[i], entries[n]);
     }
     return new Evict(
@@ -107,7 +109,7 @@ final class Rmap {
         ptes,
         state.group(),
         asked.evictionAge(),
-        new int[count]);
+        tiers);
   }
 
   /** {@code walk_mm} in this VMA: answered with {@link Walked}. */

@@ -36,6 +36,8 @@ final class ShrinkWorker {
   private boolean awake;
   private boolean onCpu;
   private boolean wokenAgain;
+  private boolean congested;
+  private boolean blocked;
   private int failures;
   private int attempts;
   private boolean moved;
@@ -73,7 +75,24 @@ final class ShrinkWorker {
   /** It has a processor. */
   void runs() {
     onCpu = true;
-    goOn();
+    if (step == null) {
+      goOn();
+    } else {
+      goesOn();
+    }
+  }
+
+  /** The worker sleeps in {@code submit_bio} while a drive holds back its last write. */
+  void congested(boolean now) {
+    congested = now;
+    if (blocked && !now) {
+      blocked = false;
+      if (cpus == null) {
+        goesOn();
+      } else {
+        cpus.tell(new WorkerReady(self));
+      }
+    }
   }
 
   private void goOn() {
@@ -137,7 +156,10 @@ final class ShrinkWorker {
 
   /** The CPU time of its last writeback has passed. */
   void goesOn() {
-    if (!writesNext(Objects.requireNonNull(step))) {
+    if (congested) {
+      blocked = true;
+      leaveCpu();
+    } else if (!writesNext(Objects.requireNonNull(step))) {
       endStep();
     }
   }
@@ -188,7 +210,13 @@ final class ShrinkWorker {
     if (wokenAgain) { // a kernel thread takes its next work without sleeping in between
       wokenAgain = false;
       wake();
-    } else if (cpus != null && onCpu) {
+    } else {
+      leaveCpu();
+    }
+  }
+
+  private void leaveCpu() {
+    if (cpus != null && onCpu) {
       onCpu = false;
       cpus.tell(new WorkerSleeps());
     }

@@ -97,6 +97,8 @@ public final class Zswap extends MachineActor<ZswapMessage> {
       Writeback writeback = writebacks.get(next.writeback());
       writebacks.end(next.writeback());
       goOn(Objects.requireNonNull(writeback.shrinking()));
+    } else if (message instanceof ZswapMessage.Congested drives) {
+      worker.congested(drives.congested());
     } else if (message instanceof PoolShort shortage) {
       pool.shortOfFrames(shortage.isShort());
     } else if (message instanceof AddSwapCache added) {

@@ -18,7 +18,8 @@ class ActivateBatchTest {
   private final Generations generations = state.groups().get(0).generations();
   private final MultiGenerationLru lru =
       new MultiGenerationLru(state, Kernel.named("6.12"), 60, job -> false);
-  private final ReclaimJob job = new ReclaimJobs(state, Memory.SWAP_CLUSTER_MAX).kswapd();
+  private final ReclaimJob job =
+      new ReclaimJobs(state, Memory.SWAP_CLUSTER_MAX).kswapd(Long.MAX_VALUE);
 
   @BeforeEach
   void pagesOfAnOlderGeneration() {

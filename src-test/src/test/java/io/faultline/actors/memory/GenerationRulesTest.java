@@ -80,7 +80,7 @@ class GenerationRulesTest {
     }
     assertThat(generation(group, frame)).isEqualTo(4);
 
-    ReclaimJob job = new ReclaimJobs(state, Memory.SWAP_CLUSTER_MAX).kswapd();
+    ReclaimJob job = new ReclaimJobs(state, Memory.SWAP_CLUSTER_MAX).kswapd(Long.MAX_VALUE);
     job.walksAwaited = 1;
     lru.foundYoung(job, new int[] {frame}, 0, NONE);
     String found =
@@ -109,7 +109,8 @@ class GenerationRulesTest {
     }
     group.generations().dropBefore(group.generations().oldestInUse());
     ReclaimJob job =
-        new ReclaimJob(0, new FolioList(state.frames()), List.of(group), 64, 0, null, null, null);
+        new ReclaimJob(
+            0, new FolioList(state.frames()), List.of(group), false, 64, 0, null, null, null);
     job.priority = priority;
 
     lru.begin(job);
@@ -135,7 +136,8 @@ class GenerationRulesTest {
       page(lru, group, Tiers.WORKINGSET << MemoryMessage.TIER_SHIFT);
     }
     ReclaimJob job =
-        new ReclaimJob(0, new FolioList(state.frames()), List.of(group), 64, 0, null, null, null);
+        new ReclaimJob(
+            0, new FolioList(state.frames()), List.of(group), false, 64, 0, null, null, null);
     job.priority = 6;
 
     lru.begin(job);

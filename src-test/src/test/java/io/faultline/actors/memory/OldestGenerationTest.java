@@ -17,7 +17,8 @@ class OldestGenerationTest {
 
   private final MemoryState state = MemoryState.free(64, new Watermarks(0, 0, 0, 0));
   private final Group group = state.groups().get(0);
-  private final ReclaimJob job = new ReclaimJobs(state, Memory.SWAP_CLUSTER_MAX).kswapd();
+  private final ReclaimJob job =
+      new ReclaimJobs(state, Memory.SWAP_CLUSTER_MAX).kswapd(Long.MAX_VALUE);
 
   private MultiGenerationLru lru(String release) {
     return new MultiGenerationLru(state, Kernel.named(release), 60, walked -> false);
@@ -44,7 +45,7 @@ class OldestGenerationTest {
   @Test
   void upTo6_11APageThatCameBackSoonIsSparedOnceMore() {
     MultiGenerationLru lru = lru("6.1");
-    charged(lru, lru.evictionAge(group, false));
+    charged(lru, lru.evictionAge(job));
     int other = charged(lru, MemoryMessage.NEVER_EVICTED);
 
     assertThat(taken(lru)).containsExactly(other);
@@ -53,7 +54,7 @@ class OldestGenerationTest {
   @Test
   void since6_12ItIsNot() {
     MultiGenerationLru lru = lru("6.12");
-    int back = charged(lru, lru.evictionAge(group, false));
+    int back = charged(lru, lru.evictionAge(job));
     int other = charged(lru, MemoryMessage.NEVER_EVICTED);
 
     assertThat(taken(lru)).containsExactly(back, other);

@@ -1,0 +1,90 @@
+package io.faultline.actors.memory;
+
+import io.faultline.config.Kernel;
+import io.faultline.config.KernelRule;
+import io.faultline.config.MemoryProtection;
+import java.util.List;
+
+/**
+ * One pass of MGLRU over the cgroups of a reclaim: its priority, which cgroups it visits, and when
+ * it ends. {@link GenerationScan} scans each cgroup.
+ *
+ * <p>Source: {@code lru_gen_shrink_node} and {@code lru_gen_age_node} in mm/vmscan.c, 6.1.195,
+ * 6.12.122 and 7.3.8 [V].
+ */
+final class GenerationPass {
+
+  private final List<Group> groups;
+  private final GenerationScan scan;
+  private final boolean hasMemcgLru;
+  private final MemcgLru memcgs;
+
+  GenerationPass(MemoryState state, Kernel kernel, GenerationScan scan) {
+    this.groups = state.groups();
+    this.scan = scan;
+    this.hasMemcgLru = KernelRule.MEMCG_LRU.in(kernel);
+    this.memcgs = new MemcgLru(groups);
+  }
+
+  void begin(ReclaimJob job) {
+    job.agesInPass = job.agesInNextPass;
+    job.agesInNextPass = true;
+    if (usesMemcgLru(job)) {
+      if (job.priority == ReclaimJob.DEF_PRIORITY && job.goal >= GenerationScan.BATCH) {
+        job.priority = initialPriority(job.goal);
+      }
+      job.visit(memcgs.old());
+    }
+  }
+
+  private boolean usesMemcgLru(ReclaimJob job) {
+    return hasMemcgLru && job.isGlobal() && job.shrinking == null;
+  }
+
+  /** {@code set_initial_priority}: the priority at which one pass can scan so many pages. */
+  private int initialPriority(long goal) {
+    boolean canSwap = groups.get(0).slotsLeft() > 0;
+    long inactive = 0;
+    for (Group group : groups) {
+      inactive += group.inactiveFilePages() + (canSwap ? group.inactivePages() : 0);
+    }
+    int priority = Long.numberOfLeadingZeros(goal - 1) - Long.numberOfLeadingZeros(inactive) - 1;
+    return Math.max(ReclaimJob.DEF_PRIORITY / 2, Math.min(priority, ReclaimJob.DEF_PRIORITY));
+  }
+
+  /**
+   * With the memcg LRU, {@code memory.low} exempts a cgroup only once per generation of cgroups.
+   */
+  boolean spares(ReclaimJob job) {
+    if (!usesMemcgLru(job)) {
+      return job.spares();
+    }
+    Group group = job.group();
+    MemoryProtection protection = group.protection();
+    if (protection.minPages() > 0 && group.usage() <= protection.minPages()) {
+      memcgs.makeYoung(group);
+      return true;
+    }
+    if (protection.lowPages() > 0
+        && group.usage() <= protection.lowPages()
+        && !memcgs.atTail(group)) {
+      memcgs.skip(group);
+      return true;
+    }
+    return false;
+  }
+
+  /** Returns whether the pass ends with the scan that is over now. */
+  boolean endScan(ReclaimJob job) {
+    if (!hasMemcgLru) {
+      job.agesInNextPass &= !scan.foundColdPages(job);
+      return job.satisfied();
+    }
+    if (job.aged) {
+      memcgs.makeYoung(job.group());
+    } else if (usesMemcgLru(job) && !scan.isSizable(job)) {
+      memcgs.skip(job.group());
+    }
+    return scan.hasEnough(job);
+  }
+}

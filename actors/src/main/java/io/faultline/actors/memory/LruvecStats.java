@@ -1,0 +1,71 @@
+package io.faultline.actors.memory;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.LongSupplier;
+
+/**
+ * The memcg statistics on which the classic LRU bases its decisions.
+ *
+ * <p>Up to Linux 6.11, reclaim flushes them before each pass. Since 6.12 it reads what the periodic
+ * flush has left, so its decisions lag behind the lists by up to two seconds.
+ *
+ * <p>Source: {@code mem_cgroup_flush_stats_ratelimited} in mm/memcontrol.c, 6.12.122 and 7.3.8 [V].
+ */
+final class LruvecStats {
+
+  /** {@code FLUSH_TIME}. */
+  private static final long FLUSH_NANOS = 2_000_000_000L;
+
+  private final List<Group> groups;
+  private final LongSupplier now;
+  private final boolean lags;
+  private final ListTotals[] flushed;
+  private ListTotals node = ListTotals.EMPTY;
+  private long nextFlush;
+
+  LruvecStats(List<Group> groups, LongSupplier now, boolean lags) {
+    this.groups = groups;
+    this.now = now;
+    this.lags = lags;
+    flushed = new ListTotals[groups.size()];
+    Arrays.fill(flushed, ListTotals.EMPTY);
+  }
+
+  /** A pass of reclaim over the whole node begins. */
+  void beforeNodePass() {
+    if (!lags) {
+      flush();
+    }
+  }
+
+  /** Returns the statistics of a cgroup. Those of the root include all other cgroups. */
+  ListTotals of(Group group) {
+    if (lags && now.getAsLong() >= nextFlush) {
+      flush();
+      nextFlush += FLUSH_NANOS * (1 + (now.getAsLong() - nextFlush) / FLUSH_NANOS);
+    }
+    if (group.isRoot()) {
+      return node;
+    }
+    return lags ? flushed[group.index()] : ListTotals.of(group);
+  }
+
+  boolean lags() {
+    return lags;
+  }
+
+  /** Flushes now, and again after a share of the period. */
+  void restart(double phase) {
+    flush();
+    nextFlush = now.getAsLong() + (long) (phase * FLUSH_NANOS);
+  }
+
+  private void flush() {
+    node = ListTotals.EMPTY;
+    for (int i = 0; i < flushed.length; i++) {
+      flushed[i] = ListTotals.of(groups.get(i));
+      node = node.plus(flushed[i]);
+    }
+  }
+}

@@ -1,0 +1,51 @@
+package io.faultline.actors.memory;
+
+import io.faultline.protocol.MemoryMessage;
+
+/**
+ * Refault detection and the cost of reclaim for the classic LRU: mm/workingset.c, and {@code
+ * lru_note_cost} in mm/swap.c, 6.1.195 and 6.12.122 [V].
+ *
+ * <p>The shadow of an evicted page holds the age of the cgroup whose reclaim evicted it. That is
+ * the root if the machine was short of memory, so the page then competes with the pages of all
+ * cgroups.
+ */
+final class Workingset {
+
+  /** The bits of a shadow that hold the age. */
+  static final int AGE = (1 << MemoryMessage.TIER_SHIFT) - 1;
+
+  /** Set in a shadow if the page had been active ({@code PG_workingset}). */
+  static final int WAS_ACTIVE = 1 << MemoryMessage.TIER_SHIFT;
+
+  /** Set in a shadow if the age is that of the root cgroup. */
+  static final int OF_ROOT = WAS_ACTIVE << 1;
+
+  private final Group root;
+  private final LruvecStats stats;
+
+  Workingset(Group root, LruvecStats stats) {
+    this.root = root;
+    this.stats = stats;
+  }
+
+  /** Whether the page would have stayed in memory if the rest of the working set had made room. */
+  boolean isRecent(Group group, boolean file, int shadow) {
+    Group evictor = (shadow & OF_ROOT) != 0 ? root : group;
+    int distance = evictor.age() - shadow & AGE;
+    return distance <= stats.of(evictor).workingsetSize(file, evictor.slotsLeft() > 0);
+  }
+
+  /** Adds to the cost of one type of pages, in the cgroup and in the root. */
+  void noteCost(Group group, boolean file, int cost) {
+    (file ? group.file() : group.anon()).noteCost(cost);
+    ListTotals lists = stats.of(group);
+    if (group.anon().cost() + group.file().cost() > (lists.anon() + lists.file()) / 4) {
+      group.anon().halveCost();
+      group.file().halveCost();
+    }
+    if (!group.isRoot()) {
+      noteCost(root, file, cost);
+    }
+  }
+}
