@@ -68,7 +68,7 @@ import picocli.CommandLine.Spec;
           + " distribution of readahead window sizes. A run is within tolerance if its scaled error"
           + " is at most 1 %% and its window distance is at most 2 %%.",
       "",
-      "docs/fidelity.md describes the method in full."
+      "Large errors do not change the exit status. docs/fidelity.md describes the method."
     },
     sortOptions = false,
     footerHeading = "%nExamples:%n",
@@ -76,13 +76,6 @@ import picocli.CommandLine.Spec;
       "  faultline validate my-recording",
       "  faultline validate --rows 6.1/smp1/a-cluster_hdd-pc3-seq-r",
       "  faultline validate --rows /b- --seeds 50 --interleaving shuffled"
-    },
-    exitCodeListHeading = "%nExit codes:%n",
-    exitCodeList = {
-      "0:The comparison was made, however large the errors are.",
-      "1:A run failed, an invariant was violated, or the output could not be written.",
-      "2:The input is invalid or cannot be read.",
-      "130:The command was interrupted."
     })
 public final class ValidateCommand implements Callable<Integer> {
 

@@ -66,6 +66,7 @@ record Validation(List<Comparison> rows, Summary summary) {
    *
    * @param relativeWithin5Percent runs with a relative error of at most 5 %
    * @param within5Percent runs with a scaled error of at most 5 %
+   * @param withRecordedParameter runs with a fitted parameter or with the recorded charge
    */
   record Workload(
       String workload,
@@ -75,7 +76,7 @@ record Validation(List<Comparison> rows, Summary summary) {
       long within5Percent,
       long withinTolerance,
       long bestOfSeveralStarts,
-      long withFittedParameter) {
+      long withRecordedParameter) {
 
     private static Workload of(String workload, List<Comparison> all) {
       List<Comparison> rows = all.stream().filter(row -> row.isOf(workload)).toList();
@@ -87,7 +88,8 @@ record Validation(List<Comparison> rows, Summary summary) {
           within(rows, 0.05),
           count(rows, Comparison::isWithinTolerance),
           count(rows, row -> row.hindsight().bestOfSeveralStarts()),
-          count(rows, row -> row.hindsight().fittedParameter()));
+          count(
+              rows, row -> row.hindsight().fittedParameter() || row.hindsight().recordedCharge()));
     }
   }
 

@@ -22,27 +22,36 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "calibrate",
     description = {
-      "Fits the parameters that a reproduction leaves open to its cells that are marked calibrated.",
-      "Prints them as a file for a preset to include, with what remains at each cell."
+      "Fit the unknown parameters of a published benchmark.",
+      "",
+      "The fit uses only the cells that 'faultline reproduce' marks as calibrated. The output is a"
+          + " configuration file that a preset can include. Its comments give the remaining error"
+          + " of each cell."
     },
     sortOptions = false,
+    footerHeading = "%nExamples:%n",
     footer = {
-      "",
-      "Ends with 0, with 1 if a run failed, with 2 if the input is wrong, with 130 if it"
-          + " was stopped."
+      "  faultline calibrate righi-variants --scale 1000",
+      "  faultline calibrate li-2012 --out li-2012.conf"
     })
 public final class CalibrateCommand implements Callable<Integer> {
 
-  @Parameters(paramLabel = "NAME", description = "Which reproduction.")
+  @Parameters(
+      paramLabel = "NAME",
+      description = "The published table. 'faultline list' shows the names.")
   private String name = "";
 
   @Option(
       names = "--scale",
       paramLabel = "N",
-      description = "Divide every page count by N, for a quick look. Default: ${DEFAULT-VALUE}.")
+      description =
+          "Divide all page counts by N for a faster, less accurate run. Default: ${DEFAULT-VALUE}.")
   private int scale = 1;
 
-  @Option(names = "--out", paramLabel = "FILE", description = "Write to a file instead.")
+  @Option(
+      names = "--out",
+      paramLabel = "FILE",
+      description = "Write to this file instead of standard output.")
   private @Nullable String out;
 
   @Spec private @Nullable CommandSpec spec;
@@ -58,7 +67,7 @@ public final class CalibrateCommand implements Callable<Integer> {
                 () ->
                     new ConfigError(
                         reproduction.name()
-                            + " has nothing to calibrate: none of its cells is marked so"));
+                            + " has nothing to calibrate: it has no fitted parameters of its own"));
     Scale divided = ReproduceCommand.scale(scale);
     Path file = out == null ? null : ResultDirectory.path(out);
     if (file != null) {

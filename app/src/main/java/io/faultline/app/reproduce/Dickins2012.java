@@ -23,7 +23,7 @@ public final class Dickins2012 implements Reproduction {
 
   @Override
   public String description() {
-    return "Centiseconds that a swapping load takes on a hard disk and an SSD with six heuristics"
+    return "Run time of a swapping workload on a hard disk and an SSD with six heuristics"
         + " (Dickins, November 2012)";
   }
 
@@ -71,17 +71,18 @@ public final class Dickins2012 implements Reproduction {
   @Override
   public List<String> remarks() {
     return List.of(
-        "left out: the 24 cells of shared memory (Seq Shmem, Rand Shmem)",
-        "the SSD's channels and its time per page, which no calibrated cell shows, and the distance"
-            + " between kswapd's watermarks were chosen by hand with the proportions of the other"
-            + " cells in sight",
-        "the sequential loads on the hard disk come out several times too fast: probably for the"
-            + " elevator of 2012 (CFQ), which is not emulated");
+        "Times are in centiseconds",
+        "The 24 cells for shared memory (Seq Shmem, Rand Shmem) are not emulated",
+        "No calibrated cell determines the SSD's channels, its time per page, or the gap"
+            + " between kswapd's watermarks. They were chosen after seeing the ratios between"
+            + " the other cells",
+        "The sequential workloads on the hard disk are several times too fast. The likely"
+            + " cause is CFQ, the I/O scheduler of 2012, which is not emulated");
   }
 
   @Override
   public ChartStyle chart() {
-    return new ChartStyle("a swapping load of 2012", "heuristic", "centiseconds", false, true);
+    return new ChartStyle("a swapping workload of 2012", "heuristic", "centiseconds", false, true);
   }
 
   @Override

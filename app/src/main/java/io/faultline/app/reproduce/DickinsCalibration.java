@@ -63,11 +63,11 @@ final class DickinsCalibration implements Calibration {
 
   @Override
   public String description() {
-    return "Fitted to the four published times of"
-        + " anonymous memory at page-cluster 0: the memory that is left for the load and the time"
-        + " of a read of the SSD by the SSD's two, the seek of the hard disk by its random one. The"
-        + " hard disk's sequential time has no parameter: what it depends on is not emulated. No"
-        + " other cell was fitted to; what the preset calls an assumption was chosen by hand.";
+    return "The fit uses the four published times for anonymous memory at page-cluster 0."
+        + " The available memory and the SSD's read time are fitted to the two SSD times."
+        + " The hard disk's seek time is fitted to its random workload. The hard disk's"
+        + " sequential time has no parameter, because its cause is not emulated. No other"
+        + " cell is used. The values that the preset calls assumptions were not fitted.";
   }
 
   @Override

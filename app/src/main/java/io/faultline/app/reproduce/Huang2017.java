@@ -31,8 +31,8 @@ public final class Huang2017 implements Reproduction {
 
   @Override
   public String description() {
-    return "Sequential writers beside random ones, with cluster and with VMA readahead (Huang, August"
-        + " 2017)";
+    return "Sequential and random writers running together, with cluster and VMA readahead"
+        + " (Huang, August 2017)";
   }
 
   @Override
@@ -122,13 +122,14 @@ public final class Huang2017 implements Reproduction {
   @Override
   public List<String> remarks() {
     return List.of(
-        "a unit is 1024 pages where he had a gigabyte, and 1172 ms are his 300 s",
-        "the drive is an assumption, chosen with the throughput in sight; hits and the order of the"
-            + " latencies depend on it least");
+        "The experiment is scaled down: 1024 pages represent a gigabyte, and 1172 ms"
+            + " represent the published 300 s",
+        "The drive is an assumption, chosen after seeing the published throughput. The"
+            + " hit ratios and the order of the latencies depend on it least");
   }
 
   @Override
   public ChartStyle chart() {
-    return new ChartStyle("sequential beside random", "readahead", "figures", false, true);
+    return new ChartStyle("sequential and random writers", "readahead", "value", false, true);
   }
 }

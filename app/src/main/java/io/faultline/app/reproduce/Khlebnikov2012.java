@@ -23,8 +23,8 @@ public final class Khlebnikov2012 implements Reproduction {
 
   @Override
   public String description() {
-    return "A kernel build that swaps to a hard disk, with windows of 1 to 16 pages and two"
-        + " heuristics (Khlebnikov, October 2012)";
+    return "A kernel build that swaps to a hard disk, with fixed windows and two heuristics"
+        + " (Khlebnikov, October 2012)";
   }
 
   @Override
@@ -75,13 +75,15 @@ public final class Khlebnikov2012 implements Reproduction {
   @Override
   public List<String> remarks() {
     return List.of(
-        "left out: pgpgin and pgpgout, which are swap and some 200 MB of files of the system",
-        "how many processes there are, how large the tree is and that a process goes back to three"
-            + " pages in a row are assumptions, the last chosen with all columns in sight");
+        "pgpgin and pgpgout are not compared. Besides swap, they include about 200 MB of"
+            + " system files",
+        "The number of processes and the size of the source tree are assumptions",
+        "Each process is assumed to revisit three consecutive pages at a time. That"
+            + " number was chosen after seeing all columns");
   }
 
   @Override
   public ChartStyle chart() {
-    return new ChartStyle("a build that swaps", "readahead", "figures", false, true);
+    return new ChartStyle("a build that swaps", "readahead", "value", false, true);
   }
 }

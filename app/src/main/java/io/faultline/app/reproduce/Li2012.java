@@ -26,7 +26,7 @@ public final class Li2012 implements Reproduction {
 
   @Override
   public String description() {
-    return "Threads that store at random: seconds, and pages read for each written, with three"
+    return "Run time and swap-ins per swap-out of randomly writing threads, with three"
         + " heuristics (Li, October 2012)";
   }
 
@@ -106,24 +106,24 @@ public final class Li2012 implements Reproduction {
   @Override
   public List<String> remarks() {
     return List.of(
-        "the machine is not published: its drive, how many threads there are, how much they store"
-            + " to, and that one of eight goes in sequence, are assumptions that were chosen with"
-            + " the two ratios of times in sight",
-        "that hugh-2012-10-plus1 takes 12 % longer is published as a share of the longer time; as a"
-            + " share of the shorter it is 14 %");
+        "The machine was not published. The drive, the number of threads, the size of"
+            + " their memory, and one sequential thread in eight are assumptions. They were"
+            + " chosen after seeing the two time ratios",
+        "The published 12 % slowdown of hugh-2012-10-plus1 is relative to the longer"
+            + " time. Relative to the shorter time, it is 14 %");
   }
 
   @Override
   public ChartStyle chart() {
-    return new ChartStyle("threads that store at random", "heuristic", "figures", false, true);
+    return new ChartStyle("randomly writing threads", "heuristic", "value", false, true);
   }
 
   @Override
   public Optional<Calibration> calibration() {
     return Optional.of(
         new LeastSquaresFit(
-            "The drive's time for the first page of a read"
-                + " is fitted to one published time, that of li-2012; no other was looked at here.",
+            "The drive's latency for the first page of a read is fitted to the published time"
+                + " of li-2012. No other cell is used.",
             List.of(LeastSquaresFit.Parameter.nanos("devices.ssd.read", 500_000, 10_000)),
             this::cells));
   }

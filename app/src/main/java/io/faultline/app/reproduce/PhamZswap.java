@@ -47,8 +47,8 @@ public final class PhamZswap implements Reproduction {
   public static PhamZswap twoGigabytes() {
     return new PhamZswap(
         "pham-2g",
-        "A build in 2 GiB, zswap's shrinker protecting by a counter, a second chance, or that and"
-            + " every swap-in (Pham, August 2024)",
+        "A kernel build in 2 GiB with three protection schemes for zswap's shrinker"
+            + " (Pham, August 2024)",
         "pham-zswap-2g.csv");
   }
 
@@ -56,7 +56,7 @@ public final class PhamZswap implements Reproduction {
   public static PhamZswap coldData() {
     return new PhamZswap(
         "pham-3g-cold",
-        "A build in 3 GiB beside cold tmpfs data, zswap's shrinker by the old and the new scheme"
+        "A kernel build in 3 GiB with cold tmpfs data, with zswap's old and new shrinker"
             + " (Pham, August 2024)",
         "pham-zswap-3g-cold.csv");
   }
@@ -109,20 +109,24 @@ public final class PhamZswap implements Reproduction {
   @Override
   public List<String> remarks() {
     return List.of(
-        "published are averages of " + AVERAGED + " runs, and emulated averages of as many seeds",
-        "the build's processes are assumptions, one set for all schemes and both tables: how much CPU"
-            + " time they take and how often they go back to their memory is set by the column "
+        "Published values are means of "
+            + AVERAGED
+            + " runs, and emulated values are means of as many seeds",
+        "The build's processes are assumptions, shared by all schemes and both tables."
+            + " Their CPU time and how often they revisit their memory were fitted to the column"
+            + " "
             + BASELINE
-            + " of pham-2g; their number, size and files, and how local their accesses are, were"
-            + " chosen with"
-            + " all columns of both tables in sight",
-        "counting every swap-in should change little here: the shrinker is asked at least once for"
-            + " 32 pages reclaimed and each time uses the counter up, which then holds a few"
-            + " swap-ins against a list of 10^4 to 10^5 entries");
+            + " of pham-2g",
+        "The number of processes, their size, their files and their locality were chosen"
+            + " after seeing all columns of both tables",
+        "Counting every swap-in is expected to change little in the emulation. The"
+            + " shrinker is called at least once per 32 reclaimed pages, and each call uses up"
+            + " the counter. The counter therefore covers only a few swap-ins, while the list"
+            + " has 10^4 to 10^5 entries");
   }
 
   @Override
   public ChartStyle chart() {
-    return new ChartStyle("a build in front of zswap", "scheme", "figures", false, true);
+    return new ChartStyle("a build with zswap", "scheme", "value", false, true);
   }
 }

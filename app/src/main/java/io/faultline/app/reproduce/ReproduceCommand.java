@@ -31,17 +31,17 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "reproduce",
     description = {
-      "Emulates measurements that were published and prints both side by side.",
-      "faultline list names them."
+      "Emulate a published benchmark and compare the results.",
+      "",
+      "The error of a table cell is (emulated - published) / published. A cell is marked"
+          + " calibrated if a parameter was fitted to it with 'faultline calibrate'. All other"
+          + " cells are marked predicted. At full scale, some tables take many minutes."
     },
     sortOptions = false,
+    footerHeading = "%nExamples:%n",
     footer = {
-      "",
-      "An error is (emulated - published) / published. A cell is calibrated if a parameter was"
-          + " fitted to it (see faultline calibrate), else predicted.",
-      "",
-      "Ends with 0, with 1 if a run failed or an invariant does not hold, with 2 if the input is"
-          + " wrong, with 130 if it was stopped."
+      "  faultline reproduce righi-variants --scale 64",
+      "  faultline reproduce swapoff-2025 --out swapoff"
     })
 public final class ReproduceCommand implements Callable<Integer> {
 
@@ -49,21 +49,24 @@ public final class ReproduceCommand implements Callable<Integer> {
   private static final String TABLE = "reproduce.txt";
   private static final String CHART = "reproduce.svg";
 
-  @Parameters(paramLabel = "NAME", description = "Which measurements.")
+  @Parameters(
+      paramLabel = "NAME",
+      description = "The published table. 'faultline list' shows the names.")
   private String name = "";
 
   @Option(
       names = "--scale",
       paramLabel = "N",
-      description = "Divide every page count by N, for a quick look. Default: ${DEFAULT-VALUE}.")
+      description =
+          "Divide all page counts by N for a faster, less accurate run. Default: ${DEFAULT-VALUE}.")
   private int scale = 1;
 
   @Option(
       names = "--out",
       paramLabel = "DIR",
       description = {
-        "Write " + JSON + ", the table as " + TABLE + " and a chart as " + CHART + ".",
-        "If it exists, they replace what Faultline wrote there; other files are never replaced."
+        "Write " + JSON + ", " + TABLE + " and " + CHART + " to this directory.",
+        "Earlier results are replaced. Other files are never overwritten."
       })
   private @Nullable String out;
 
@@ -105,7 +108,7 @@ public final class ReproduceCommand implements Callable<Integer> {
    */
   static Scale scale(int typed) {
     if (typed < 1) {
-      throw new ConfigError("--scale is at least 1, not " + typed);
+      throw new ConfigError("--scale must be at least 1, not " + typed);
     }
     return new Scale(typed);
   }
@@ -119,7 +122,7 @@ public final class ReproduceCommand implements Callable<Integer> {
     if (chart.isPresent()) {
       files.put(CHART, chart.get());
     } else {
-      err.println("faultline: no " + CHART + ": the system has no fonts for Java");
+      err.println("faultline: " + CHART + " was not written, because Java found no fonts");
       err.flush();
     }
     return files;
@@ -139,7 +142,7 @@ public final class ReproduceCommand implements Callable<Integer> {
         for (Invariant invariant : report.invariants()) {
           if (!invariant.holds()) {
             err.println(
-                "faultline: an invariant does not hold in "
+                "faultline: an invariant was violated in "
                     + outcome.run()
                     + ": "
                     + invariant.name()

@@ -23,9 +23,9 @@ final class ReproductionTables {
   String render(Terminal terminal) {
     StringBuilder text = new StringBuilder(reproduction.description()).append(".\n");
     if (result.scale() > 1) {
-      text.append("NOT FULL SCALE: every page count is divided by ")
+      text.append("NOT FULL SCALE: page counts are divided by ")
           .append(result.scale())
-          .append(", and what grows with it multiplied back.\n");
+          .append(". Results that grow with them are scaled back up.\n");
     }
     text.append('\n').append(cells().render(terminal));
     text.append('\n').append(summary().render(terminal));
@@ -69,7 +69,8 @@ final class ReproductionTables {
     result
         .totalVariationDistance()
         .forEach((row, value) -> table.row("total variation distance", row, share(value)));
-    table.row("wall time", result.runs().size() + " runs", Figures.duration(result.wallNanos()));
+    table.row(
+        "wall-clock time", result.runs().size() + " runs", Figures.duration(result.wallNanos()));
     return table;
   }
 

@@ -40,12 +40,12 @@ public final class Reproductions {
         .orElseThrow(
             () ->
                 new ConfigError(
-                    "no reproduction is called "
+                    "unknown reproduction "
                         + name
                         + NearestName.similar(name, names)
                             .map(near -> "; did you mean " + near + "?")
                             .orElse("")
-                        + "\nthe reproductions are "
+                        + "\nThe reproductions are "
                         + String.join(", ", names)));
   }
 }

@@ -38,14 +38,13 @@ final class RighiCalibration implements Calibration {
 
   @Override
   public String description() {
-    return "The times per page (allocate), per"
-        + " request (base) and per slot that a window visits (window-slot), and the pauses of the task"
-        + " beside swapoff, are fitted to the four"
-        + " published times of the fixed window at page-cluster 1, 2, 4 and 8, and that of a lookup"
-        + " (swapoff-lookup) to that of lookup-correct, by least squares on"
-        + " the relative errors; the processors that reclaim"
-        + " to the published window distribution of vanilla-5.6, by its total variation"
-        + " distance. Nothing else that was published is fitted to.";
+    return "The costs per page (allocate), per request (base) and per visited slot"
+        + " (window-slot), and the pauses of the concurrent task, are fitted to the four"
+        + " published times of the fixed window at page-cluster 1, 2, 4 and 8. The cost of a"
+        + " lookup (swapoff-lookup) is fitted to the time of lookup-correct. These fits use"
+        + " least squares on the relative errors. The number of CPUs that reclaim is fitted"
+        + " to the published window distribution of vanilla-5.6, by total variation"
+        + " distance. No other published value is used.";
   }
 
   @Override

@@ -17,8 +17,8 @@ public final class RighiPageCluster implements Reproduction {
 
   @Override
   public String description() {
-    return "Seconds that swapoff takes, by page-cluster, with and without a fixed window (Righi,"
-        + " April 2020)";
+    return "Duration of swapoff in seconds by page-cluster, with and without a fixed window"
+        + " (Righi, April 2020)";
   }
 
   @Override

@@ -53,16 +53,18 @@ final class RighiSwapoff {
 
   /** What the remarks say of that row. */
   static String unknownKernelRemark() {
-    return UNKNOWN_KERNEL
-        + ": the mail does not say whether the kernel looked pages up first; taken to be"
-        + " lookup-correct with VMA readahead";
+    return "For "
+        + UNKNOWN_KERNEL
+        + ", the email does not say whether the kernel looked in the swap cache first. It"
+        + " is emulated as lookup-correct with VMA readahead";
   }
 
   /** What the guest is made of beyond what was published. */
   static String assumptionsRemark() {
-    return "how many processes allocated the memory, how many pages the task beside swapoff touches"
-        + " at a time, how the disk serves requests and how much its times vary are assumptions,"
-        + " made with the window distributions and times of both tables in sight";
+    return "Four things are assumptions: the number of processes that allocated the memory,"
+        + " the number of pages that the concurrent task touches at a time, how the disk"
+        + " serves requests, and how much its latency varies. They were chosen after seeing"
+        + " the published window distributions and times";
   }
 
   /** How long the swapoff took, in seconds at full scale. */

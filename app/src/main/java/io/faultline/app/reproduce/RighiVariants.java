@@ -18,8 +18,8 @@ public final class RighiVariants implements Reproduction {
 
   @Override
   public String description() {
-    return "Seconds that swapoff takes with each change to its walk that was tried (Righi and Huang,"
-        + " April 2020)";
+    return "Duration of swapoff in seconds for each proposed patch (Righi and Huang, April"
+        + " 2020)";
   }
 
   @Override

@@ -25,8 +25,8 @@ public final class RighiWindows implements Reproduction {
 
   @Override
   public String description() {
-    return "Windows chosen while swapoff runs, with each change to its walk that was tried (Righi and"
-        + " Huang, April 2020)";
+    return "Readahead window sizes during swapoff for each proposed patch (Righi and Huang,"
+        + " April 2020)";
   }
 
   @Override
@@ -74,15 +74,16 @@ public final class RighiWindows implements Reproduction {
   @Override
   public List<String> remarks() {
     return List.of(
-        RighiSwapoff.unknownKernelRemark()
-            + "; its 83 calls are of the other function and cannot be the walk's: printed, not"
-            + " judged",
+        RighiSwapoff.unknownKernelRemark(),
+        "Its 83 published decisions were counted in the other readahead function, so"
+            + " swapoff cannot have made them. They are printed but not evaluated",
         RighiSwapoff.assumptionsRemark());
   }
 
   @Override
   public ChartStyle chart() {
-    return new ChartStyle("windows while swapoff runs", "variant", "calls", false, true);
+    return new ChartStyle(
+        "windows while swapoff runs", "variant", "readahead decisions", false, true);
   }
 
   @Override

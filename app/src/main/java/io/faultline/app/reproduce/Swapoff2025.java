@@ -21,8 +21,8 @@ public final class Swapoff2025 implements Reproduction {
 
   @Override
   public String description() {
-    return "Reads in which swapoff brings 8192 pages back, from Linux 6.12 to 7.3 (recorded with"
-        + " tools/record, December 2026)";
+    return "Number of reads that swapoff needs for 8192 pages, on Linux 6.12 to 7.3"
+        + " (recorded in December 2026)";
   }
 
   @Override
@@ -52,7 +52,9 @@ public final class Swapoff2025 implements Reproduction {
 
   @Override
   public List<String> remarks() {
-    return List.of("docs/findings.md says why, and what it costs on which device");
+    return List.of(
+        "The kernels were recorded with tools/record. docs/findings.md explains the"
+            + " cause, and the cost on each kind of drive");
   }
 
   @Override

@@ -74,8 +74,7 @@ class ReproduceCommandTest {
 
     assertThat(typed.exitCode()).isEqualTo(2);
     assertThat(typed.err())
-        .startsWith(
-            "faultline: no reproduction is called righi-variant; did you mean righi-variants?")
+        .startsWith("faultline: unknown reproduction righi-variant; did you mean righi-variants?")
         .contains("righi-windows");
     assertThat(typed("calibrate", "nothing").exitCode()).isEqualTo(2);
     assertThat(typed("list").out()).contains("righi-windows");

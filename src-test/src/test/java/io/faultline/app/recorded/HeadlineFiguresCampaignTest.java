@@ -1,0 +1,228 @@
+package io.faultline.app.recorded;
+
+import static io.faultline.app.Typed.typed;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.faultline.app.Typed;
+import io.faultline.app.console.Figures;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+
+/**
+ * The results in README.md and docs/fidelity.md are what {@code validate} prints. {@code
+ * -Dfaultline.test.update=true} rewrites them. {@code -Dfaultline.test.long=true} adds the tables
+ * that the README does not cite, and {@code -Dfaultline.test.programs=DIR} those of the directory
+ * that {@code make-traces} wrote.
+ */
+@Tag("campaign")
+class HeadlineFiguresCampaignTest {
+
+  private static final String LONG = "faultline.test.long";
+  private static final String PROGRAMS = "faultline.test.programs";
+  private static final boolean UPDATE = Boolean.getBoolean("faultline.test.update");
+  private static final String RECORDINGS = "src/test/resources/recordings/";
+  private static final String RUNS = RECORDINGS + "runs.csv";
+  private static final List<String> RELEASES =
+      List.of("6.12", "6.16", "6.17", "6.18", "7.2", "7.3");
+
+  private final MarkdownTable readme =
+      new MarkdownTable(Path.of("../README.md"), "## Accuracy", UPDATE);
+
+  @Test
+  void timesOfTheHeldOutMachines() throws IOException {
+    headlineTimes("held-out", "generated machines that were held out");
+  }
+
+  @Test
+  void timesOfTheScenarios() throws IOException {
+    headlineTimes("scenarios", "the bundled scenarios");
+  }
+
+  @Test
+  @EnabledIfSystemProperty(named = LONG, matches = "true")
+  void timesOfTheTuningMachines() throws IOException {
+    times("tuning");
+  }
+
+  @Test
+  void countersOfLinux612() throws IOException {
+    JsonNode all = counters("### Linux 6.12", RUNS, "--rows", "^6.12/");
+    for (String name : List.of("one task, all pages on swap", "several tasks")) {
+      JsonNode workload =
+          workloads(all)
+              .filter(each -> each.get("workload").asText().equals(name))
+              .findFirst()
+              .orElseThrow();
+      readme.hasRow(
+          "Counters of " + name + ", Linux 6.12",
+          workload.get("runs") + " runs",
+          percent(workload.get("medianRelativeError")),
+          share(workload, "relativeWithin5Percent", "runs") + " within 5 %",
+          workload.get("bestOfSeveralStarts"),
+          workload.get("withRecordedParameter"));
+    }
+    hindsight("Linux 6.12", all);
+  }
+
+  @Test
+  @EnabledIfSystemProperty(named = LONG, matches = "true")
+  void countersOfLinux61() throws IOException {
+    hindsight("Linux 6.1", counters("### Linux 6.1", RUNS, "--rows", "^6.1/"));
+  }
+
+  @Test
+  @EnabledIfSystemProperty(named = LONG, matches = "true")
+  void countersWithAnEmulatedSetup() throws IOException {
+    counters("### Emulating the setup phase", RUNS, "--emulate-setup");
+  }
+
+  @Test
+  @EnabledIfSystemProperty(named = LONG, matches = "true")
+  void countersOfNewerKernels() throws IOException {
+    for (String release : RELEASES) {
+      JsonNode all = validate(RECORDINGS + "releases/" + release);
+      fidelity("### Newer kernels")
+          .hasRow(
+              release,
+              all.get("emulated"),
+              percent(all.get("medianRelativeError")),
+              sum(all, "relativeWithin5Percent"),
+              all.get("within5Percent"),
+              sum(all, "withinTolerance"));
+      hindsight("releases/" + release, all);
+    }
+  }
+
+  @Test
+  void countersOfTheBundledPrograms() throws IOException {
+    JsonNode all = programs("two programs, Linux 6.1", RECORDINGS + "programs/programs.csv");
+    readme.hasRow(
+        "Counters of two real programs, Linux 6.1",
+        all.get("counters") + " counters",
+        percent(all.get("medianRelativeError")),
+        share(all, "relativeWithin15Percent", "counters") + " within 15 %",
+        0,
+        all.get("withRecordedParameters"));
+  }
+
+  @Test
+  @EnabledIfSystemProperty(named = PROGRAMS, matches = ".+")
+  void countersOfAllPrograms() throws IOException {
+    programs("six programs, Linux 6.1", System.getProperty(PROGRAMS) + "/programs.csv");
+    programs("six programs, Linux 7.3", System.getProperty(PROGRAMS) + "/programs-7.3.csv");
+  }
+
+  private void headlineTimes(String set, String label) throws IOException {
+    if (!Files.exists(Path.of(RECORDINGS, "timed", set))) {
+      assertThat(readme.page()).content().doesNotContain(label);
+      return;
+    }
+    JsonNode all = times(set);
+    readme.hasRow(
+        "Elapsed times of " + label,
+        all.get("times") + " times",
+        percent(all.get("medianError")),
+        share(all, "within25Percent", "times") + " within 25 %",
+        0,
+        0);
+  }
+
+  private static JsonNode times(String set) throws IOException {
+    JsonNode all = validate(RECORDINGS + "timed/" + set);
+    String label = "`" + set + "`";
+    fidelity("### Error of the times")
+        .hasRow(
+            label,
+            all.get("times"),
+            percent(all.get("medianError")),
+            share(all, "within10Percent", "times"),
+            share(all, "within25Percent", "times"));
+    fidelity("### Choice of the best setting")
+        .hasRow(
+            label,
+            all.get("ranked"),
+            all.get("choiceWithin5Percent"),
+            all.get("settings"),
+            all.get("killsAgree"),
+            all.get("withCaveats"));
+    return all;
+  }
+
+  private static JsonNode counters(String heading, String... arguments) throws IOException {
+    JsonNode all = validate(arguments);
+    for (JsonNode workload : all.get("workloads")) {
+      fidelity(heading)
+          .hasRow(
+              workload.get("workload").asText(),
+              workload.get("runs"),
+              percent(workload.get("medianRelativeError")),
+              workload.get("relativeWithin5Percent"),
+              workload.get("within5Percent"),
+              workload.get("withinTolerance"));
+    }
+    return all;
+  }
+
+  private static void hindsight(String label, JsonNode all) throws IOException {
+    fidelity("### What is taken from the recording")
+        .hasRow(
+            label,
+            all.get("emulated"),
+            all.get("bestOfSeveralStarts"),
+            all.get("withFittedParameter"),
+            all.get("withRecordedCharge"));
+  }
+
+  private static JsonNode programs(String label, String table) throws IOException {
+    JsonNode all = validate(table);
+    fidelity("## Real programs")
+        .hasRow(
+            label,
+            all.get("counters"),
+            percent(all.get("medianRelativeError")),
+            all.get("relativeWithin5Percent"),
+            all.get("relativeWithin15Percent"),
+            percent(all.get("largestRelativeError")),
+            percent(all.get("medianError")));
+    return all;
+  }
+
+  private static MarkdownTable fidelity(String heading) {
+    return new MarkdownTable(Path.of("../docs/fidelity.md"), heading, UPDATE);
+  }
+
+  private static JsonNode validate(String... arguments) {
+    List<String> words = new ArrayList<>(List.of("validate", "--format=json"));
+    words.addAll(List.of(arguments));
+    Typed typed = typed(words.toArray(String[]::new));
+    assertThat(typed.exitCode()).as(typed.err()).isZero();
+    return typed.json().get("summary");
+  }
+
+  private static Stream<JsonNode> workloads(JsonNode all) {
+    return StreamSupport.stream(all.get("workloads").spliterator(), false);
+  }
+
+  private static int sum(JsonNode all, String key) {
+    return workloads(all).mapToInt(workload -> workload.get(key).asInt()).sum();
+  }
+
+  private static String share(JsonNode all, String part, String whole) {
+    return Figures.percent(all.get(part).asLong(), all.get(whole).asLong());
+  }
+
+  private static String percent(JsonNode error) {
+    return error.asDouble() < 0.01
+        ? Errors.percent(error.asDouble())
+        : Figures.percent(error.asDouble());
+  }
+}
