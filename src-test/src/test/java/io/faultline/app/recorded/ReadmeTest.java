@@ -50,18 +50,14 @@ class ReadmeTest {
 
   @Test
   void theNumbersBesideItAreThoseOfTheRunAndOfTheRecordings() throws IOException {
-    List<String> shown =
-        Files.readString(README).lines().filter(line -> line.startsWith("| ")).limit(4).toList();
+    MarkdownTable table =
+        new MarkdownTable(
+            README, "## Two threads, one hit counter", Boolean.getBoolean("faultline.test.update"));
 
-    Recording old = recorded("6.1/smp2/b-cluster_hdd-pc3-p1s1r-r");
-    Recording recent = recorded("6.12/smp2/b-cluster_hdd-pc3-p1s1r-r");
-    List<List<String>> rows =
-        List.of(names(), emulated(), cells("Linux 6.1", old), cells("Linux 6.12", recent));
-
-    assertThat(shown)
-        .as("the table in README.md")
-        .containsExactlyElementsOf(
-            rows.stream().map(cells -> "| " + String.join(" | ", cells) + " |").toList());
+    table.hasRow(names().toArray());
+    table.hasRow(emulated().toArray());
+    table.hasRow(cells("Linux 6.1", recorded("6.1/smp2/b-cluster_hdd-pc3-p1s1r-r")).toArray());
+    table.hasRow(cells("Linux 6.12", recorded("6.12/smp2/b-cluster_hdd-pc3-p1s1r-r")).toArray());
   }
 
   private static List<String> lines(String block) {
@@ -70,13 +66,13 @@ class ReadmeTest {
 
   private static List<String> names() {
     return List.of(
-        "counted by",
+        "Source",
         "`pgmajfault`",
         "`pswpin`",
         "`swap_ra`",
         "`swap_ra_hit`",
         "p1.seq: windows of 8",
-        "p2.rnd: of 2 or more",
+        "p2.rnd: windows of 2 or more",
         "p2.rnd: hits spent");
   }
 
