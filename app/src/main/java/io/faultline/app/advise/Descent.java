@@ -134,15 +134,26 @@ final class Descent {
     return changes.isEmpty() ? Map.of() : cheapestOfLeaders(changes);
   }
 
+  /** A setting with every compressor at every size, the fastest first. */
+  List<Map<Knob, String>> rankedCompressors(Map<Knob, String> setting) throws InterruptedException {
+    return ranked(compressors(setting));
+  }
+
   /** Ranks settings with one seed, and decides between the first few with all seeds. */
   private Map<Knob, String> cheapestOfLeaders(List<Map<Knob, String>> settings)
+      throws InterruptedException {
+    return cheapest(ranked(settings).stream().limit(LEADERS).toList(), SEEDS);
+  }
+
+  /** By their cost with one seed; of those with the same cost, only the first. */
+  private List<Map<Knob, String>> ranked(List<Map<Knob, String>> settings)
       throws InterruptedException {
     double[] costs = trials.costs(settings, 1);
     SortedMap<Double, Map<Knob, String>> ranked = new TreeMap<>();
     for (int i = 0; i < costs.length; i++) {
       ranked.putIfAbsent(costs[i], settings.get(i));
     }
-    return cheapest(ranked.values().stream().limit(LEADERS).toList(), SEEDS);
+    return List.copyOf(ranked.values());
   }
 
   /** A setting with every compressor, each at every size. */

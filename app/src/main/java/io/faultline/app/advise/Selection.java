@@ -23,18 +23,30 @@ record Selection(Trials trials, Descent descent, ModelError error) {
     if (kept.equals(fastest)) {
       return kept;
     }
-    // The runner-up may reach the same gain with fewer changes, or depend less on the CPU.
-    Optional<Map<Knob, String>> runnerUp = descent.runnerUp(fastest);
-    if (runnerUp.isEmpty() || !isFaster(kept, runnerUp.get())) {
-      return kept;
+    // With fewer changes, another compressor or size may be the best or depend less on the CPU.
+    for (Map<Knob, String> candidate : descent.rankedCompressors(kept)) {
+      if (isPromising(kept, candidate) && isPreferred(kept, candidate)) {
+        Map<Knob, String> other = pruned(candidate).kept;
+        kept = isPreferred(kept, other) ? other : kept;
+      }
     }
-    Map<Knob, String> other = pruned(runnerUp.get()).kept;
-    return isFaster(kept, other) ? other : kept;
+    return kept;
   }
 
-  private boolean isFaster(Map<Knob, String> from, Map<Knob, String> to)
+  /** A cheap first test, with one seed. */
+  private boolean isPromising(Map<Knob, String> kept, Map<Knob, String> candidate)
       throws InterruptedException {
-    return change(from, to, CpuCostScale.AS_SET) < -Descent.WORTH;
+    double[] usual = trials.costs(List.of(kept, candidate), 1);
+    if (usual[1] >= usual[0]) {
+      return false;
+    }
+    double[] doubled = trials.costs(List.of(Map.of(), candidate), 1, CpuCostScale.DOUBLED);
+    return doubled[1] < doubled[0];
+  }
+
+  private boolean isPreferred(Map<Knob, String> from, Map<Knob, String> to)
+      throws InterruptedException {
+    return change(from, to, CpuCostScale.AS_SET) < (to.size() > from.size() ? -Descent.WORTH : 0);
   }
 
   /** Drops the weakest part that fails, and judges the remaining parts again without it. */
@@ -50,13 +62,21 @@ record Selection(Trials trials, Descent descent, ModelError error) {
     }
     for (Map<Knob, String> without : reduced) {
       Optional<Objection> objection = objection(without, setting);
-      if (objection.isPresent()) {
+      if (objection.isPresent() && !needsItsSize(setting, without)) {
         Pruned rest = pruned(without);
         rest.objections.add(0, objection.get());
         return rest;
       }
     }
     return new Pruned(setting, new ArrayList<>());
+  }
+
+  /** A new compressor must have some size. It keeps its own if the default size would fail. */
+  private boolean needsItsSize(Map<Knob, String> setting, Map<Knob, String> without)
+      throws InterruptedException {
+    return without.containsKey(Knob.COMPRESSION)
+        && without.equals(Knob.SIZE.removedFrom(setting))
+        && objection(Knob.COMPRESSION.removedFrom(setting), without).isPresent();
   }
 
   private Optional<Objection> objection(Map<Knob, String> without, Map<Knob, String> setting)

@@ -145,7 +145,10 @@ record VerdictText(Verdict verdict) {
   private String reason(Objection objection) {
     String part = settings(objection.part(), false);
     Double change = objection.change();
-    String outcome = change == null ? "does not prevent OOM kills" : "gives " + time(change);
+    if (change == null && objection.cpuCostFactor() == 1) {
+      return " Adding " + part + " does not reduce the OOM kills.";
+    }
+    String outcome = change == null ? "ends in an OOM kill" : "gives " + time(change);
     if (objection.cpuCostFactor() == 1) {
       return " Adding %s %s, but a gain must exceed the model error of %s."
           .formatted(part, outcome, whole(verdict.modelError().median()));

@@ -21,8 +21,8 @@ import java.util.stream.Stream;
  * @param processes empty if a process is killed, because times are then not comparable
  * @param killedNow the processes that the real kernel kills with the current settings
  * @param killedThen those that it kills with the setting
- * @param verdictAgrees whether a recommended setting is faster on the kernel too, or a rejected one
- *     gains no more than the model error
+ * @param helps whether the kernel gains; by more than the model error if the emulation did not
+ * @param verdictAgrees whether the setting helps in both or in neither
  * @param agrees whether the verdict and the direction of each process's change agree
  */
 record Verification(
@@ -34,6 +34,7 @@ record Verification(
     List<String> killedNow,
     List<String> killedThen,
     List<String> caveats,
+    boolean helps,
     boolean verdictAgrees,
     boolean agrees) {
 
@@ -79,12 +80,13 @@ record Verification(
       }
     }
     boolean recommended = !verdict.set().isEmpty();
-    double needed = recommended ? Descent.WORTH : error.median();
+    boolean expected = recommended || !subject.objections().isEmpty();
+    double needed = expected ? Descent.WORTH : error.median();
     boolean better =
         timed
             ? Math.expm1(meanLog(after, counts) - meanLog(before, counts)) < -needed
             : killedThen.size() < killedNow.size();
-    boolean verdictAgrees = better == recommended;
+    boolean verdictAgrees = better == expected;
     boolean sameKills =
         killedNow.equals(sorted(verdict.killedNow()))
             && killedThen.equals(sorted(subject.killed()));
@@ -100,6 +102,7 @@ record Verification(
             .flatMap(run -> run.caveats().stream())
             .distinct()
             .toList(),
+        better,
         verdictAgrees,
         verdictAgrees && sameKills && rows.stream().allMatch(Row::agrees));
   }
@@ -149,11 +152,14 @@ record Verification(
 
   private String conclusion() {
     if (!verdictAgrees) {
-      return recommended
-          ? "The kernel disagrees: the change does not help there. Do not apply it."
-          : "The kernel disagrees: the change helps there, although it is not recommended.";
+      return helps
+          ? "The kernel disagrees: the change helps there, although it is not recommended."
+          : "The kernel disagrees: the change does not help there. Do not apply it.";
     }
-    String verdict = recommended ? "the change helps" : "the change is not worth making";
+    String verdict =
+        !helps
+            ? "the change is not worth making"
+            : recommended ? "the change helps" : "the rejected change helps on this CPU";
     List<String> opposed =
         processes.stream().filter(row -> !row.agrees).map(row -> row.emulated.name()).toList();
     return agrees

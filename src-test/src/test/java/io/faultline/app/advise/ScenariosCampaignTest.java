@@ -10,6 +10,7 @@ import io.faultline.config.ExperimentReader;
 import io.faultline.config.Presets;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -34,9 +35,17 @@ class ScenariosCampaignTest {
     for (String setting : settings) {
       reader = reader.set(setting);
     }
-    TimedRecording recording = TimedRecording.read(VerificationTest.SCENARIOS.resolve(scenario));
-    List<TimedRun> after = runsOf(recording, reader.read());
-    assertThat(after).as("recorded runs of %s%n%s", settings, advice).isNotEmpty();
+    Experiment advised = reader.read();
+    TimedRecording recording =
+        Stream.of(VerificationTest.SCENARIOS, VerificationTest.SCENARIOS.resolveSibling("advice"))
+            .map(directory -> directory.resolve(scenario))
+            .filter(TimedRecording::isIn)
+            .map(TimedRecording::read)
+            .filter(each -> !runsOf(each, advised).isEmpty())
+            .findFirst()
+            .orElseThrow(
+                () -> new AssertionError("record " + settings + " into timed/advice:\n" + advice));
+    List<TimedRun> after = runsOf(recording, advised);
 
     Verification verified =
         Verification.of(verdict, runsOf(recording, trials.stated), after, name -> true);
