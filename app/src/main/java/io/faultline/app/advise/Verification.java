@@ -119,7 +119,7 @@ record Verification(
     return names.stream().distinct().sorted().toList();
   }
 
-  private static double meanLog(List<TimedRun> runs, Predicate<String> names) {
+  static double meanLog(List<TimedRun> runs, Predicate<String> names) {
     return times(runs)
         .filter(process -> names.test(process.name()))
         .mapToDouble(process -> Math.log1p((double) process.elapsedNanos()))

@@ -89,6 +89,13 @@ class AdviserTest {
   }
 
   @Test
+  void lz4WinsATieWithLzoRleWhichSomeKernelsLack() throws InterruptedException {
+    Trials trials = trials("processes.p.tasks.t.think = 800us, devices.d.model = hard-disk");
+    assertThat(selection(trials, ERROR).from(Map.of(Knob.COMPRESSION, "zram with lzo-rle")))
+        .isEqualTo(ZRAM);
+  }
+
+  @Test
   void aPartThatAddsLittleIsDropped() throws InterruptedException {
     Selection.Pruned pruned =
         selection(trials(""), ERROR)

@@ -31,7 +31,11 @@ class ScenariosCampaignTest {
     Trials trials = new Trials(reader, new Emulator(), name -> true, Host.UNKNOWN);
     Verdict verdict = new Adviser(trials, List.of(Knob.values()), ModelError.MEASURED, 8).verdict();
     String advice = new VerdictText(verdict).render();
-    List<String> settings = Verification.subject(verdict).orElseThrow().settings();
+    if (verdict.set().isEmpty()) {
+      noRecordedSettingHelps(scenario, trials.stated, advice);
+      return;
+    }
+    List<String> settings = verdict.settings();
     for (String setting : settings) {
       reader = reader.set(setting);
     }
@@ -51,6 +55,19 @@ class ScenariosCampaignTest {
         Verification.of(verdict, runsOf(recording, trials.stated), after, name -> true);
     assertThat(verified.processes()).hasSameSizeAs(trials.stated.processes());
     assertThat(verified.agrees()).as("%s%n%s", advice, verified.text()).isTrue();
+  }
+
+  private static void noRecordedSettingHelps(String scenario, Experiment stated, String advice) {
+    TimedRecording recording = TimedRecording.read(VerificationTest.SCENARIOS.resolve(scenario));
+    double now = Verification.meanLog(runsOf(recording, stated), name -> true);
+    assertThat(recording.bySetting().values()).hasSizeGreaterThan(1);
+    recording
+        .bySetting()
+        .forEach(
+            (setting, runs) ->
+                assertThat(Math.expm1(Verification.meanLog(runs, name -> true) - now))
+                    .as("%s%n%s", setting, advice)
+                    .isGreaterThan(-ModelError.MEASURED.median()));
   }
 
   private static List<TimedRun> runsOf(TimedRecording recording, Experiment wanted) {
