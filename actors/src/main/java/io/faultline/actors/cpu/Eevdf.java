@@ -41,6 +41,7 @@ final class Eevdf implements SchedClass {
   private final boolean lazyPreemption;
   private final List<CfsRq> queues;
   private final List<Entity> entities;
+  private final long tickNanos;
   private final long[] nextTick;
   private final long balanceNanos;
   private long nextBalance;
@@ -49,15 +50,17 @@ final class Eevdf implements SchedClass {
   /**
    * All CPUs are idle.
    *
-   * @param timeSliceNanos scales the base slice; 3 ms gives the kernel's default
+   * @param timeSliceNanos scales the base slice and the tick; 3 ms gives the kernel's defaults
    */
   Eevdf(Kernel kernel, int cpus, int tasks, long timeSliceNanos) {
     long base = (long) KernelRule.BASE_SLICE_MICROS.in(kernel) * 1000 * Cfs.scaling(cpus);
-    long slice = Math.max(1, Math.round(base * (timeSliceNanos / DEFAULT_TIME_SLICE_NANOS)));
+    double scale = timeSliceNanos / DEFAULT_TIME_SLICE_NANOS;
+    long slice = Math.max(1, Math.round(base * scale));
+    tickNanos = Math.max(1, Math.round(TICK_NANOS * scale));
     delaysDequeue = KernelRule.DELAYED_DEQUEUE.in(kernel);
     hrtick = KernelRule.HRTICK.in(kernel);
     lazyPreemption = KernelRule.LAZY_PREEMPTION.in(kernel);
-    queues = Stream.generate(() -> new CfsRq(slice, TICK_NANOS)).limit(cpus).toList();
+    queues = Stream.generate(() -> new CfsRq(slice, tickNanos)).limit(cpus).toList();
     entities = IntStream.range(0, tasks).mapToObj(Entity::new).toList();
     nextTick = new long[tasks];
     balanceNanos = Math.min(LONGEST_BALANCE_NANOS, cpus * BALANCE_NANOS_PER_CPU);
@@ -150,7 +153,7 @@ final class Eevdf implements SchedClass {
     return Objects.requireNonNull(entities.get(task).queue);
   }
 
-  private static long tickAfter(long now) {
-    return (now / TICK_NANOS + 1) * TICK_NANOS;
+  private long tickAfter(long now) {
+    return (now / tickNanos + 1) * tickNanos;
   }
 }
