@@ -136,6 +136,14 @@ public sealed interface CpusMessage {
    */
   record Throttle(int cpu, long nanos) implements CpusMessage {}
 
+  /**
+   * A task in direct reclaim has finished a batch ({@code cond_resched}).
+   *
+   * @param cpu the CPU on which it reclaims
+   * @param next where it goes on, at once unless another task is due to run
+   */
+  record ReclaimYields(int cpu, ReclaimWakes next) implements CpusMessage {}
+
   /** A running task goes to sleep in direct reclaim. */
   record ReclaimSleeps(int task) implements CpusMessage {}
 

@@ -37,7 +37,7 @@ class LastPagesTest {
     MachineReport report =
         mortal(
             """
-            machine { cpus = 1, lru = mglru, page-cluster = 0 }
+            machine { cpus = 1, lru = mglru, page-cluster = 0, cpu.scheduler = round-robin }
             devices.d.model = sd-card
             swap.a { device = d, size = 8MiB }
             groups.g.memory-max = 8KiB

@@ -11,10 +11,13 @@ import io.faultline.protocol.CpusMessage;
 import io.faultline.protocol.CpusMessage.KswapdReady;
 import io.faultline.protocol.CpusMessage.KswapdYields;
 import io.faultline.protocol.CpusMessage.Ready;
+import io.faultline.protocol.CpusMessage.ReclaimWakes;
+import io.faultline.protocol.CpusMessage.ReclaimYields;
 import io.faultline.protocol.CpusMessage.Sleep;
 import io.faultline.protocol.CpusMessage.Yield;
 import io.faultline.protocol.MemoryMessage;
 import io.faultline.protocol.MemoryMessage.KswapdRuns;
+import io.faultline.protocol.MemoryMessage.ReclaimRuns;
 import io.faultline.protocol.TaskMessage;
 import io.faultline.protocol.TaskMessage.Dispatched;
 import io.faultline.protocol.TaskMessage.Preempted;
@@ -82,6 +85,17 @@ class EevdfTest {
     a.next(Preempted.class);
     scene.tell(cpus, new Yield(0, a.ref()));
     b.next(Dispatched.class);
+  }
+
+  @Test
+  void aTaskInDirectReclaimYieldsAfterABatchAndGoesOnWhenTheOtherSleeps() {
+    ActorRef<CpusMessage> cpus = wakesAfter(Kernel.V6_12, 700 * US);
+    scene.tell(cpus, new ReclaimYields(0, new ReclaimWakes(0, 5, memory.ref())));
+    b.next(Dispatched.class);
+    assertThat(memory.unread()).isEmpty();
+
+    scene.tell(cpus, new Sleep(1));
+    assertThat(memory.next(ReclaimRuns.class)).isEqualTo(new ReclaimRuns(5, 0));
   }
 
   @ParameterizedTest

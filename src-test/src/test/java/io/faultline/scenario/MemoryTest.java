@@ -20,6 +20,7 @@ import io.faultline.protocol.Charged;
 import io.faultline.protocol.CpusMessage;
 import io.faultline.protocol.CpusMessage.KswapdReady;
 import io.faultline.protocol.CpusMessage.KswapdSleeps;
+import io.faultline.protocol.CpusMessage.KswapdYields;
 import io.faultline.protocol.MemoryMessage;
 import io.faultline.protocol.MemoryMessage.AddSwapCache;
 import io.faultline.protocol.MemoryMessage.AddVma;
@@ -531,7 +532,7 @@ class MemoryTest {
 
     cpus.answering(
         message -> {
-          if (message instanceof KswapdReady) {
+          if (message instanceof KswapdReady || message instanceof KswapdYields) {
             memory.tell(new KswapdRuns(0));
           }
         });
@@ -543,7 +544,7 @@ class MemoryTest {
         cpus.unread().stream()
             .map(message -> message.getClass().getSimpleName())
             .collect(Collectors.joining(" "));
-    assertThat(turns).startsWith("KswapdSleeps KswapdReady ").endsWith("KswapdSleeps");
+    assertThat(turns).startsWith("KswapdYields ").endsWith("KswapdSleeps");
     assertThat(state.vmstat().get(VmstatItem.PAGEOUTRUN)).isEqualTo(1);
     assertThat(state.vmstat().get(VmstatItem.PGSTEAL_KSWAPD)).isEqualTo(state.frames().free() - 19);
     cpus.forget();
@@ -560,7 +561,7 @@ class MemoryTest {
     everyPageMeets(memory, Reference.BUSY, Fate.BUSY);
     cpus.answering(
         message -> {
-          if (message instanceof KswapdReady) {
+          if (message instanceof KswapdReady || message instanceof KswapdYields) {
             memory.tell(new KswapdRuns(0));
           }
         });
@@ -588,7 +589,7 @@ class MemoryTest {
     everyPageMeets(memory, Reference.OLD_WITH_SLOT, Fate.FREED);
     cpus.answering(
         message -> {
-          if (message instanceof KswapdReady) {
+          if (message instanceof KswapdReady || message instanceof KswapdYields) {
             memory.tell(new KswapdRuns(0));
           }
         });
@@ -610,7 +611,7 @@ class MemoryTest {
 
     cpus.answering(
         message -> {
-          if (message instanceof KswapdReady) {
+          if (message instanceof KswapdReady || message instanceof KswapdYields) {
             memory.tell(new KswapdRuns(0));
           }
         });

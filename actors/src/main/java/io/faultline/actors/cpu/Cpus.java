@@ -19,6 +19,7 @@ import io.faultline.protocol.CpusMessage.PushOutYields;
 import io.faultline.protocol.CpusMessage.Ready;
 import io.faultline.protocol.CpusMessage.ReclaimSleeps;
 import io.faultline.protocol.CpusMessage.ReclaimWakes;
+import io.faultline.protocol.CpusMessage.ReclaimYields;
 import io.faultline.protocol.CpusMessage.Sleep;
 import io.faultline.protocol.CpusMessage.SwapoffReady;
 import io.faultline.protocol.CpusMessage.SwapoffYields;
@@ -165,6 +166,8 @@ public final class Cpus extends MachineActor<CpusMessage> {
     } else if (message instanceof ReclaimWakes wakes
         && queue.cpuOf(wakes.task()) != CpuQueue.NONE) {
       wakes.replyTo().tell(new ReclaimRuns(wakes.job(), queue.cpuOf(wakes.task())));
+    } else if (message instanceof ReclaimYields yield) {
+      reclaimYields(yield.cpu(), yield.next());
     } else if (message instanceof HrTick tick) {
       hrTick(tick.task());
     } else if (message instanceof KswapdSleeps) {
@@ -421,6 +424,19 @@ public final class Cpus extends MachineActor<CpusMessage> {
     } else {
       leave(kswapd, false);
       wake(waiter);
+    }
+  }
+
+  /** Round-robin and prescribed turns switch tasks only outside the kernel. */
+  private void reclaimYields(int cpu, ReclaimWakes next) {
+    int task = next.task();
+    boolean mayYield =
+        queue.cpuOf(task) == cpu && !(policy instanceof RoundRobin) && !turns.inForce();
+    if (mayYield && policy.givesWay(task, clock.now(), true) && queue.contended()) {
+      enqueue(next);
+      leave(task, true);
+    } else {
+      next.replyTo().tell(new ReclaimRuns(next.job(), cpu));
     }
   }
 

@@ -395,11 +395,11 @@ final class Charges {
   }
 
   /**
-   * Whether another reclaim is making progress; it may hold the pages that a scan did not find.
-   * kswapd makes none while it waits for a processor: a task whose charge waits here may have it.
+   * Whether another reclaim is making progress; it may hold the pages that a scan did not find. A
+   * reclaim makes none while it waits for a CPU: a task whose charge waits here may have it.
    */
   private boolean othersReclaim() {
-    int waiting = kswapd.waits() ? 1 : 0;
+    int waiting = jobs.waitingForCpu() + (kswapd.waits() ? 1 : 0);
     return ++stallsInVain < MOST_STALLS_IN_VAIN
         && jobs.underWay() > waiting + (proactive.waits() ? 1 : 0);
   }

@@ -4,6 +4,7 @@ import akka.actor.typed.ActorRef;
 import io.faultline.protocol.CpusMessage;
 import io.faultline.protocol.CpusMessage.ReclaimSleeps;
 import io.faultline.protocol.CpusMessage.ReclaimWakes;
+import io.faultline.protocol.CpusMessage.ReclaimYields;
 import io.faultline.protocol.MemoryMessage;
 import io.faultline.protocol.ZswapMessage;
 import java.util.ArrayList;
@@ -64,7 +65,18 @@ final class Congestion {
     } else if (task(job) == MemoryMessage.NO_TASK) {
       reclaim.step(job);
     } else {
+      job.waitsForCpu = true;
       cpus.tell(new ReclaimWakes(task(job), job.number, self));
+    }
+  }
+
+  /** A direct reclaim goes on with its next batch, after any task that is due to run. */
+  void condResched(ReclaimJob job) {
+    if (task(job) == MemoryMessage.NO_TASK) {
+      reclaim.step(job);
+    } else {
+      job.waitsForCpu = true;
+      cpus.tell(new ReclaimYields(job.cpu, new ReclaimWakes(task(job), job.number, self)));
     }
   }
 

@@ -245,6 +245,7 @@ public final class Memory extends MachineActor<MemoryMessage> {
       congestion.changed(drive.congested());
     } else if (message instanceof ReclaimRuns runs) {
       jobs.get(runs.job()).cpu = runs.cpu();
+      jobs.get(runs.job()).waitsForCpu = false;
       reclaim.step(jobs.get(runs.job()));
     } else if (message instanceof AddDrive added) {
       neighbours.add(added);
@@ -400,7 +401,7 @@ public final class Memory extends MachineActor<MemoryMessage> {
     } else if (job.pushOut != null) {
       proactive.batchEnded(job);
     } else {
-      reclaim.step(job);
+      congestion.condResched(job);
     }
   }
 

@@ -40,6 +40,9 @@ final class ReclaimJob {
   final @Nullable Shrinking shrinking;
   int cpu;
 
+  /** Whether its task has asked for a CPU and has no answer yet. */
+  boolean waitsForCpu;
+
   int priority = DEF_PRIORITY;
   private int groupIndex;
   private Group group;

@@ -44,6 +44,11 @@ final class ReclaimJobs {
     return underWay;
   }
 
+  /** Direct reclaims whose tasks wait for a CPU between two batches. */
+  int waitingForCpu() {
+    return (int) jobs.stream().filter(job -> job != null && job.waitsForCpu).count();
+  }
+
   /** A direct reclaim in a group that is at its limit. */
   ReclaimJob direct(PendingCharge charge, Group full) {
     return begin(List.of(full), directGoal, charge.request.cpu(), charge, null, null);

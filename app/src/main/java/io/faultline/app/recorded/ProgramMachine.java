@@ -80,6 +80,7 @@ final class ProgramMachine {
 
   private String text() {
     StringBuilder text = new StringBuilder(row.guest().text());
+    text.append("machine.cpu.scheduler = kernel\n");
     text.append("machine.cpu.emulated = ").append(emulatedCpu).append('\n');
     text.append("groups.g.memory-max = ").append(limit()).append("B\n");
     int number = 0;

@@ -135,9 +135,14 @@ record RecordedGuest(
     return text.append("\n}\n").toString();
   }
 
-  /** All processors share one queue here, so that preemption on several would be a guess. */
+  /**
+   * The scheduler for the synthetic workloads. The guests' CPUs were emulated in software, so their
+   * speed relative to the timer tick is unknown. With these guests round-robin matches the counters
+   * better than EEVDF does. CFS is used on one CPU only, since it has a single queue here.
+   */
   private CpuScheduler scheduler() {
-    return cpus == 1 ? CpuScheduler.KERNEL : CpuScheduler.ROUND_ROBIN;
+    boolean cfs = cpus == 1 && CpuScheduler.KERNEL.in(kernel()) == CpuScheduler.CFS;
+    return cfs ? CpuScheduler.CFS : CpuScheduler.ROUND_ROBIN;
   }
 
   private void devices(StringBuilder text) {
