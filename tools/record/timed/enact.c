@@ -148,6 +148,8 @@ static void run(const char *path) {
   if (job.push_out) EACH(process, processes) push_out(process->group);
   for (long i = 0; i < job.lifted_count; i++) try_put(INT64_MAX, "/sys/fs/cgroup/%s/memory.max", job.lifted[i]);
   settle();
+  /* Reading flushes the memcg statistics. Otherwise reclaim could still act on those of the empty machine. */
+  slurp("/sys/fs/cgroup/memory.stat");
   if (job.aside) schedule_kswapd(SCHED_IDLE);
 
   count_from_here();

@@ -5,6 +5,7 @@ import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Behaviors;
 import io.faultline.protocol.BlockDeviceMessage;
 import io.faultline.protocol.BlockDeviceMessage.Exchange;
+import io.faultline.protocol.BlockDeviceMessage.PlugExpired;
 import io.faultline.protocol.BlockDeviceMessage.Read;
 import io.faultline.protocol.BlockDeviceMessage.Served;
 import io.faultline.protocol.BlockDeviceMessage.Unplug;
@@ -24,7 +25,10 @@ import org.jspecify.annotations.Nullable;
 /** A block device: the one owner of its queue, of its head and of what its pages hold. */
 public final class BlockDevice extends MachineActor<BlockDeviceMessage> {
 
+  private static final long TICK_NANOS = 4_000_000;
+
   private final DeviceQueue<BlockDeviceMessage> queue;
+  private final ActorRef<BlockDeviceMessage> self;
   private final VirtualClock clock;
   private final DeviceQueue.ServiceTimer timer;
 
@@ -36,12 +40,14 @@ public final class BlockDevice extends MachineActor<BlockDeviceMessage> {
 
   private @Nullable ActorRef<? super Congested> watcher;
   private boolean congested;
+  private boolean plugLimited;
 
   private BlockDevice(
       DeviceQueue<BlockDeviceMessage> queue,
       VirtualClock clock,
       ActorRef<BlockDeviceMessage> self) {
     this.queue = queue;
+    this.self = self;
     this.clock = clock;
     this.timer =
         (delayNanos, tag) -> {
@@ -75,11 +81,15 @@ public final class BlockDevice extends MachineActor<BlockDeviceMessage> {
       submit(read, read.pages(), null);
     } else if (message instanceof Write write) {
       submit(write, write.pages(), write.contents());
+      limitPlug();
     } else if (message instanceof Exchange exchange) {
       int[] contents = queue.exchange(exchange.written(), exchange.contents(), exchange.read());
       exchange.replyTo().tell(new Exchanged(contents));
     } else if (message instanceof Unplug) {
-      queue.unplug();
+      unplug();
+    } else if (message instanceof PlugExpired) {
+      plugLimited = false;
+      unplug();
     } else if (message instanceof WatchCongestion watch) {
       watcher = watch.replyTo();
     }
@@ -87,6 +97,21 @@ public final class BlockDevice extends MachineActor<BlockDeviceMessage> {
       congested = !congested;
       watcher.tell(new Congested(congested));
     }
+  }
+
+  /**
+   * Reclaim can lose its CPU, or stall, in the middle of a scan. Its plug does not outlast a tick.
+   */
+  private void limitPlug() {
+    if (queue.plugged() && !plugLimited) {
+      plugLimited = true;
+      clock.tellAfter(TICK_NANOS, self, new PlugExpired());
+    }
+  }
+
+  private void unplug() {
+    queue.unplug(clock.now());
+    start();
   }
 
   private void submit(BlockDeviceMessage plug, int[] pages, int @Nullable [] written) {

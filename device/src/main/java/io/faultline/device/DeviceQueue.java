@@ -94,10 +94,17 @@ public final class DeviceQueue<P> {
   }
 
   /** Ends the plug of a scan of reclaim. */
-  public void unplug() {
+  public void unplug(long now) {
     if (throttle != null) {
-      throttle.unplug();
+      int before = unfinished();
+      throttle.unplug(true, admitted -> accept(admitted, now));
+      countMerges(before, now);
     }
+  }
+
+  /** Whether writes of reclaim wait for {@link #unplug}. */
+  public boolean plugged() {
+    return throttle != null && throttle.plugged();
   }
 
   /** What this device has done so far. */
@@ -148,6 +155,7 @@ public final class DeviceQueue<P> {
       for (DeviceRequest<P> write : takeNewest(older)) {
         throttle.submit(write, now, admitted -> accept(admitted, now));
       }
+      throttle.unplug(false, admitted -> accept(admitted, now));
     } else if (deadline != null) {
       takeNewest(older).forEach(deadline::insert);
     } else if (throttle != null) {
@@ -222,10 +230,15 @@ public final class DeviceQueue<P> {
     }
   }
 
-  /** Lets held writes follow a request. The scheduler may merge them, so fewer may be left. */
+  /** Lets held writes follow a request that has completed. */
   private void admitAfter(WritebackThrottle<P> by, DeviceRequest<P> request, long now) {
     int before = unfinished();
     by.completed(request, now, admitted -> accept(admitted, now));
+    countMerges(before, now);
+  }
+
+  /** Writes that were counted one by one may have become fewer requests. */
+  private void countMerges(int before, long now) {
     int merged = before - unfinished();
     if (merged > 0) {
       statistics.wait(-merged, now);

@@ -112,13 +112,17 @@ final class MqDeadline<P> {
     }
 
     void insert(DeviceRequest<P> request, int largestPages) {
-      Waiting<P> whole = new Waiting<>(request, request, arrivals++);
+      DeviceRequest<P> tail = request;
+      while (tail.merged != null) {
+        tail = tail.merged;
+      }
+      Waiting<P> whole = new Waiting<>(request, tail, arrivals++);
       Waiting<P> before = before(request.firstPage);
       if (before != null && before.mayTake(whole, largestPages)) {
         remove(before);
         whole = before.take(whole);
       }
-      Waiting<P> behind = from(request.firstPage + request.pages);
+      Waiting<P> behind = from(tail.firstPage + tail.pages);
       if (behind != null && whole.mayTake(behind, largestPages)) {
         remove(behind);
         whole = whole.take(behind);

@@ -2,6 +2,7 @@ package io.faultline.device;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -10,10 +11,10 @@ import org.jspecify.annotations.Nullable;
  * Writeback throttling (wbt): holds back writes while too many are in flight, so that reads do not
  * wait behind them. Writes to swap and writes to files are limited separately.
  *
- * <p>Reclaim submits one batch at a time here, but the kernel merges the batches of a scan in a
- * plug. Adjacent writes of one scan therefore count as one request.
+ * <p>It counts requests, so it also holds the plug. Reclaim submits one batch at a time, and the
+ * plug joins the adjacent writes of a scan into large requests before they reach the queue.
  *
- * <p>Source: block/blk-wbt.c, 6.12.122 [V].
+ * <p>Source: block/blk-wbt.c, and {@code blk_add_rq_to_plug} in block/blk-mq.c, 6.12.122 [V].
  *
  * @param <P> what the asker calls a plug
  */
@@ -36,6 +37,7 @@ public final class WritebackThrottle<P> {
   /** The writes to swap, or those to files. */
   private static final class Lane<P> {
     private final ArrayDeque<Merged<P>> waiting = new ArrayDeque<>();
+    private final List<Merged<P>> plug = new ArrayList<>();
     private final ArrayDeque<Merged<P>> recent = new ArrayDeque<>();
     private int inFlight;
   }
@@ -91,18 +93,35 @@ public final class WritebackThrottle<P> {
     Lane<P> lane = laneOf(write);
     Merged<P> request = adjoining(lane, write);
     if (request == null) {
-      request = begin(lane, write.firstPage);
+      request = begin(lane, write.firstPage, queue);
     }
     request.firstPage = Math.min(request.firstPage, write.firstPage);
     request.pages += write.pages;
     request.unfinished++;
     write.throttledAs = request;
-    if (request.admitted) {
-      queue.accept(write);
-    } else {
-      request.held.add(write);
-      held++;
+    request.held.add(write);
+    held++;
+    if (write.plugPages.length == 1 && request.pages == 1) { // the zswap worker has no plug
+      request.plugged = false;
+      lane.plug.remove(request);
     }
+    release(request, queue);
+  }
+
+  /** Passes the writes of a request to the queue as one, if nothing holds them any more. */
+  private void release(Merged<P> request, Consumer<DeviceRequest<P>> queue) {
+    if (!request.admitted || request.plugged || request.held.isEmpty()) {
+      return;
+    }
+    request.held.sort(Comparator.comparingInt(part -> part.firstPage));
+    DeviceRequest<P> first = request.held.get(0);
+    for (int i = 1; i < request.held.size(); i++) {
+      request.held.get(i - 1).merged = request.held.get(i);
+      first.mergedPages += request.held.get(i).pages;
+    }
+    held -= request.held.size();
+    request.held.clear();
+    queue.accept(first);
   }
 
   private Lane<P> laneOf(DeviceRequest<P> write) {
@@ -115,14 +134,14 @@ public final class WritebackThrottle<P> {
               || write.firstPage + write.pages == each.firstPage)
           && each.unfinished > 0
           && each.pages + write.pages <= mostPages
-          && ((each.plugged && write.plugPages.length > 1) || (schedulerMerges && !each.started))) {
+          && (each.plugged || (schedulerMerges && !each.started))) {
         return each;
       }
     }
     return null;
   }
 
-  private Merged<P> begin(Lane<P> lane, int firstPage) {
+  private Merged<P> begin(Lane<P> lane, int firstPage, Consumer<DeviceRequest<P>> queue) {
     Merged<P> request = new Merged<>();
     request.firstPage = firstPage;
     request.admitted = lane.waiting.isEmpty() && lane.inFlight < depth.limit();
@@ -131,6 +150,14 @@ public final class WritebackThrottle<P> {
     } else {
       lane.waiting.add(request);
     }
+    int plugged = lane.plug.size();
+    // A writer that goes to sleep flushes its plug, too.
+    if (!request.admitted
+        || plugged == MERGEABLE
+        || (plugged > 0 && lane.plug.get(plugged - 1).pages >= DeviceQueue.MAX_REQUEST_PAGES)) {
+      flush(lane, queue);
+    }
+    lane.plug.add(request);
     lane.recent.addFirst(request);
     if (lane.recent.size() > MERGEABLE) {
       lane.recent.removeLast();
@@ -138,9 +165,22 @@ public final class WritebackThrottle<P> {
     return request;
   }
 
-  /** Reclaim has finished its plug. */
-  void unplug() {
-    swap.recent.forEach(request -> request.plugged = false);
+  /** Whether writes to swap wait in the plug. */
+  boolean plugged() {
+    return !swap.plug.isEmpty();
+  }
+
+  /** Ends the plug of reclaim, or that of a flusher. */
+  void unplug(boolean ofSwap, Consumer<DeviceRequest<P>> queue) {
+    flush(ofSwap ? swap : files, queue);
+  }
+
+  private void flush(Lane<P> lane, Consumer<DeviceRequest<P>> queue) {
+    for (Merged<P> request : lane.plug) {
+      request.plugged = false;
+      release(request, queue);
+    }
+    lane.plug.clear();
   }
 
   /** A request has left the scheduler. */
@@ -184,9 +224,7 @@ public final class WritebackThrottle<P> {
       Merged<P> request = lane.waiting.remove();
       request.admitted = true;
       lane.inFlight++;
-      held -= request.held.size();
-      request.held.forEach(queue);
-      request.held.clear();
+      release(request, queue);
     }
   }
 

@@ -60,7 +60,7 @@ public sealed interface BlockDeviceMessage {
       int[] written, int[] contents, int[] read, ActorRef<? super VmaMessage.Exchanged> replyTo)
       implements BlockDeviceMessage {}
 
-  /** A scan of reclaim is over, so later writes no longer merge with the writes of that scan. */
+  /** A scan of reclaim is over, so the writes that wait in its plug are submitted. */
   record Unplug() implements BlockDeviceMessage {}
 
   /**
@@ -70,4 +70,7 @@ public sealed interface BlockDeviceMessage {
    */
   record WatchCongestion(ActorRef<? super MemoryMessage.Congested> replyTo)
       implements BlockDeviceMessage {}
+
+  /** Writes have waited in the plug for as long as they may. The device tells itself. */
+  record PlugExpired() implements BlockDeviceMessage {}
 }

@@ -454,4 +454,11 @@ public sealed interface MemoryMessage {
 
   /** The task that slept in a direct reclaim runs again. */
   record ReclaimRuns(int job, int cpu) implements MemoryMessage {}
+
+  /**
+   * Waits until the machine is at rest.
+   *
+   * @param replyTo told when kswapd sleeps and no page is being written to swap
+   */
+  record Settle(ActorRef<? super WorkloadMessage.Settled> replyTo) implements MemoryMessage {}
 }

@@ -31,4 +31,7 @@ public sealed interface WorkloadMessage {
 
   /** Processes that are forks have their copies of a VMA's page table. */
   record Forked() implements WorkloadMessage {}
+
+  /** The reclaim and the writeback that populating memory caused are over. */
+  record Settled() implements WorkloadMessage {}
 }

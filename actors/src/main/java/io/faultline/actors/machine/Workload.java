@@ -8,6 +8,7 @@ import io.faultline.protocol.MachineActor;
 import io.faultline.protocol.MemoryMessage;
 import io.faultline.protocol.MemoryMessage.LiftLimits;
 import io.faultline.protocol.MemoryMessage.PushOut;
+import io.faultline.protocol.MemoryMessage.Settle;
 import io.faultline.protocol.MemoryMessage.ShrinkAll;
 import io.faultline.protocol.ProcessMessage;
 import io.faultline.protocol.ProcessMessage.Populate;
@@ -24,6 +25,7 @@ import io.faultline.protocol.WorkloadMessage.ImageFits;
 import io.faultline.protocol.WorkloadMessage.LimitsLifted;
 import io.faultline.protocol.WorkloadMessage.ProcessFinished;
 import io.faultline.protocol.WorkloadMessage.PushedOut;
+import io.faultline.protocol.WorkloadMessage.Settled;
 import io.faultline.protocol.WorkloadMessage.SwapoffFinished;
 import java.util.BitSet;
 import java.util.List;
@@ -138,7 +140,9 @@ final class Workload extends MachineActor<WorkloadMessage> {
       swapoffFinished(swapoff.swapoff());
     } else if (message instanceof Begin) {
       begin();
-    } else if (message instanceof PushedOut || message instanceof ImageFits) {
+    } else if (message instanceof PushedOut
+        || message instanceof ImageFits
+        || message instanceof Settled) {
       prepared();
     } else if (message instanceof LimitsLifted) {
       limitsLifted();
@@ -205,7 +209,7 @@ final class Workload extends MachineActor<WorkloadMessage> {
       HibernationSpec hibernation = plan.hibernation().get();
       memory.tell(new ShrinkAll(hibernation.imagePages(), hibernation.cpus(), self));
     } else {
-      prepared();
+      memory.tell(new Settle(self));
     }
   }
 

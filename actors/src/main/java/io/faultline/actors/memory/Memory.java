@@ -49,6 +49,7 @@ import io.faultline.protocol.MemoryMessage.ReadsAwaited;
 import io.faultline.protocol.MemoryMessage.ReclaimRuns;
 import io.faultline.protocol.MemoryMessage.Release;
 import io.faultline.protocol.MemoryMessage.Replace;
+import io.faultline.protocol.MemoryMessage.Settle;
 import io.faultline.protocol.MemoryMessage.ShrinkAll;
 import io.faultline.protocol.MemoryMessage.Shrunk;
 import io.faultline.protocol.MemoryMessage.SlotWanted;
@@ -66,6 +67,7 @@ import io.faultline.protocol.MemoryMessage.ZswapUses;
 import io.faultline.protocol.SwapAreasMessage;
 import io.faultline.protocol.VirtualClock;
 import io.faultline.protocol.WorkloadMessage.LimitsLifted;
+import io.faultline.protocol.WorkloadMessage.Settled;
 import java.util.List;
 
 /**
@@ -77,6 +79,9 @@ public final class Memory extends MachineActor<MemoryMessage> {
 
   /** Pages in a batch of reclaim, and the smallest goal of a direct reclaim. */
   static final int SWAP_CLUSTER_MAX = 32;
+
+  /** How often a machine that is not yet at rest is looked at again. */
+  private static final long SETTLE_NANOS = 200_000_000;
 
   /** The neighbours of memory, and its settings. */
   public record Surroundings(
@@ -92,6 +97,8 @@ public final class Memory extends MachineActor<MemoryMessage> {
       ActorRef<CpusMessage> cpus) {}
 
   private final MemoryState state;
+  private final VirtualClock clock;
+  private final ActorRef<MemoryMessage> self;
   private final Frames frames;
   private final List<Group> groups;
   private final Vmstat vmstat;
@@ -117,6 +124,8 @@ public final class Memory extends MachineActor<MemoryMessage> {
 
   private Memory(MemoryState state, Surroundings outside, ActorRef<MemoryMessage> self) {
     this.state = state;
+    this.clock = outside.clock();
+    this.self = self;
     this.frames = state.frames();
     this.groups = state.groups();
     this.vmstat = state.vmstat();
@@ -249,6 +258,8 @@ public final class Memory extends MachineActor<MemoryMessage> {
       reclaim.step(jobs.get(runs.job()));
     } else if (message instanceof AddDrive added) {
       neighbours.add(added);
+    } else if (message instanceof Settle settle) {
+      settle(settle);
     } else if (message instanceof FlushStats flush) {
       lru.flushStats(flush.phase());
     } else if (message instanceof ReadsAwaited awaited) {
@@ -299,6 +310,14 @@ public final class Memory extends MachineActor<MemoryMessage> {
       shortage.killer(added.replyTo());
     } else if (message instanceof OomHandled handled) {
       charges.oomHandled(handled.outcome());
+    }
+  }
+
+  private void settle(Settle settle) {
+    if (jobs.underWay() > 0 || frames.underWriteback() > 0) {
+      clock.tellAfter(SETTLE_NANOS, self, settle);
+    } else {
+      settle.replyTo().tell(new Settled());
     }
   }
 

@@ -47,11 +47,11 @@ record EnoughMemory(
     long faults =
         newPages
             * (costs.faultEntryNanos()
-                + costs.allocateNanos()
+                + costs.pastCacheNanos()
                 + costs.copyNanos()
                 + costs.mapNanos());
     // where runs are served together, only some of these faults ask for memory themselves
-    long memory = Math.min(newPages * costs.allocateNanos(), slow.newPageMemoryNanos());
+    long memory = Math.min(newPages * costs.pastCacheNanos(), slow.newPageMemoryNanos());
     return new EnoughMemory(slow.userNanos() + faults, 0, 0, memory, faults - memory);
   }
 }

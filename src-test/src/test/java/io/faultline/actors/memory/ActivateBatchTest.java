@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.config.Kernel;
 import io.faultline.protocol.MemoryMessage;
+import io.faultline.protocol.MemoryMessage.Charge;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -18,8 +19,11 @@ class ActivateBatchTest {
   private final Generations generations = state.groups().get(0).generations();
   private final MultiGenerationLru lru =
       new MultiGenerationLru(state, Kernel.named("6.12"), 60, job -> false);
+
+  @SuppressWarnings("NullAway") // nobody is answered here
   private final ReclaimJob job =
-      new ReclaimJobs(state, Memory.SWAP_CLUSTER_MAX).kswapd(Long.MAX_VALUE);
+      new ReclaimJobs(state, Memory.SWAP_CLUSTER_MAX)
+          .direct(PendingCharge.of(Charge.ofTask(0, new int[1], new int[1], 0, null), true));
 
   @BeforeEach
   void pagesOfAnOlderGeneration() {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.faultline.actors.memory.LruPolicy.Next;
 import io.faultline.config.Kernel;
 import io.faultline.protocol.MemoryMessage;
+import io.faultline.protocol.MemoryMessage.Charge;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -17,8 +18,11 @@ class OldestGenerationTest {
 
   private final MemoryState state = MemoryState.free(64, new Watermarks(0, 0, 0, 0));
   private final Group group = state.groups().get(0);
+
+  @SuppressWarnings("NullAway") // nobody is answered here
   private final ReclaimJob job =
-      new ReclaimJobs(state, Memory.SWAP_CLUSTER_MAX).kswapd(Long.MAX_VALUE);
+      new ReclaimJobs(state, Memory.SWAP_CLUSTER_MAX)
+          .direct(PendingCharge.of(Charge.ofTask(0, new int[1], new int[1], 0, null), true));
 
   private MultiGenerationLru lru(String release) {
     return new MultiGenerationLru(state, Kernel.named(release), 60, walked -> false);

@@ -45,13 +45,17 @@ final class RandomMachine {
     String kernel = pick(List.of("6.12", "6.12", "6.12", "6.12", "6.1", "7.3"));
     line("# Generated from seed %d.", seed);
     line("kernel = \"%s\"", kernel);
+    int cpus = pick(List.of(1, 1, 2, 4));
+    int swappiness = pick(SWAPPINESS);
+    int processes = pick(List.of(1, 2, 2, 3));
+    // The guest's one CPU stands for several only as long as a single task runs beside kswapd.
     line(
         "machine { cpus = %d, memory = %dMiB, lru = %s, swappiness = %d }",
-        pick(List.of(1, 1, 2, 4)), mebibytes, mglru ? "mglru" : "classic", pick(SWAPPINESS));
+        processes == 1 ? cpus : 1, mebibytes, mglru ? "mglru" : "classic", swappiness);
     line("devices.drive.model = %s", drive.model());
     line("swap.a { device = drive, size = %dMiB }", 2 * mebibytes);
     line("push-out = false");
-    processes();
+    processes(processes);
     alternatives();
   }
 
@@ -65,8 +69,7 @@ final class RandomMachine {
     return List.copyOf(settings);
   }
 
-  private void processes() {
-    int count = pick(List.of(1, 2, 2, 3));
+  private void processes(int count) {
     boolean cgroups = chance(0.5);
     double anonymous = mebibytes * 256 * between(1.0, 1.4);
     double[] weights = {between(2, 4), between(1, 3), between(1, 2)};

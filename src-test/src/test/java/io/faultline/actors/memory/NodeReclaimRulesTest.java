@@ -1,0 +1,107 @@
+package io.faultline.actors.memory;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** The rules that decide between cgroups, and between anonymous and file pages. */
+class NodeReclaimRulesTest {
+
+  private static final long SECOND = 1_000_000_000;
+
+  private final MemoryState state = MemoryState.free(1024, new Watermarks(0, 0, 0, 0));
+  private final List<Group> groups = state.groups();
+  private final Group root = groups.get(0);
+  private final Group idle = groups.get(state.addGroup("idle", Group.UNLIMITED));
+  private final Group busy = groups.get(state.addGroup("busy", Group.UNLIMITED));
+  private long now;
+
+  private void activePages(Group group, int pages) {
+    IntStream.range(0, pages)
+        .forEach(page -> group.anon().active().addHead(state.frames().allocate(group.index())));
+  }
+
+  @Test
+  void aCgroupThatWasAgedIsNotVisitedUntilAllOthersHaveFollowed() {
+    MemcgLru memcgs = new MemcgLru(groups);
+
+    memcgs.makeYoung(idle);
+    memcgs.skip(root);
+    assertThat(memcgs.old()).containsExactlyInAnyOrder(root, busy);
+    memcgs.skip(root);
+    assertThat(memcgs.old()).containsExactly(busy);
+    memcgs.makeYoung(busy);
+    assertThat(memcgs.old()).containsExactlyInAnyOrder(root, idle, busy);
+  }
+
+  @Test
+  void laggingStatisticsChangeOnlyAtThePeriodicFlush() {
+    LruvecStats stats = new LruvecStats(groups, () -> now, true);
+    stats.restart(0.5);
+    activePages(idle, 10);
+
+    now = SECOND - 1;
+    stats.beforeNodePass();
+    assertThat(stats.of(root).activeAnon()).isZero();
+    now = SECOND;
+    assertThat(stats.of(root).activeAnon()).isEqualTo(10);
+    activePages(busy, 5);
+    now = 3 * SECOND - 1;
+    assertThat(stats.of(busy).activeAnon()).isZero();
+    now = 3 * SECOND;
+    assertThat(stats.of(root).activeAnon()).isEqualTo(15);
+  }
+
+  @Test
+  void aPageThatTheNodeEvictedCompetesWithThePagesOfAllCgroups() {
+    LruvecStats stats = new LruvecStats(groups, () -> now, false);
+    Workingset workingset = new Workingset(root, stats);
+    activePages(idle, 100);
+    stats.beforeNodePass();
+
+    busy.growOlder(100);
+    assertThat(workingset.isRecent(busy, true, Workingset.OF_ROOT)).isTrue();
+    assertThat(workingset.isRecent(busy, true, 0)).isFalse();
+    idle.growOlder(1);
+    assertThat(workingset.isRecent(busy, true, Workingset.OF_ROOT)).isFalse();
+  }
+
+  @Test
+  void anonymousPagesDoNotCountAsCompetitorsWhileSwapIsFull() {
+    LruvecStats stats = new LruvecStats(groups, () -> now, false);
+    activePages(busy, 100);
+    busy.growOlder(50);
+    root.freeSlots(0);
+
+    assertThat(new Workingset(root, stats).isRecent(busy, true, 0)).isFalse();
+  }
+
+  /** File tier 1 refaults at 50 %, file tier 0 at 40 % and anonymous tier 0 at 10 %. */
+  private Evictable refaulting(int swappiness, boolean since614) {
+    Generations file = busy.fileGenerations();
+    file.addHead(state.frames().allocate(busy.index()), file.minSeq());
+    refault(file.tiers(), 1, 500);
+    refault(file.tiers(), 0, 400);
+    refault(busy.generations().tiers(), 0, 100);
+    return new Evictable(busy.generations(), file, swappiness, since614);
+  }
+
+  private static void refault(Tiers tiers, int tier, int perThousand) {
+    IntStream.range(0, 1000).forEach(page -> tiers.met(tier));
+    IntStream.range(0, perThousand).forEach(page -> tiers.refaulted(tier));
+  }
+
+  @Test
+  void before6_14ATierIsWeighedAgainstTheOtherTypeBySwappiness() {
+    assertThat(refaulting(60, false).highestTier(true, true)).isZero();
+    assertThat(refaulting(10, false).highestTier(true, true)).isEqualTo(Tiers.WORKINGSET);
+  }
+
+  @Test
+  void theFallbackAndLaterKernelsWeighATierAgainstItsOwnType() {
+    assertThat(refaulting(60, false).highestTier(true, false)).isEqualTo(Tiers.WORKINGSET);
+    assertThat(refaulting(60, true).highestTier(true, true)).isEqualTo(Tiers.WORKINGSET);
+  }
+}

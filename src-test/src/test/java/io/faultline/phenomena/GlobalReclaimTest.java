@@ -1,0 +1,48 @@
+package io.faultline.phenomena;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.faultline.actors.machine.MachineReport;
+import io.faultline.actors.observe.VmstatItem;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Reclaim when the whole machine is short of memory, against what Linux was recorded doing. */
+class GlobalReclaimTest {
+
+  @ParameterizedTest
+  @ValueSource(strings = {"6.1", "6.12"})
+  void underMglruAFileCopyDoesNotSwapOutAnIdleCgroup(String kernel) {
+    MachineReport report = Runs.full("desktop-and-copy", "kernel=\"" + kernel + "\"");
+
+    assertThat(report.vmstat().get(VmstatItem.PSWPOUT)).isZero();
+  }
+
+  /** Linux 6.12 scans 61 925 anonymous pages here, and writes 20 132. */
+  @Test
+  void reclaimDoesNotKeepScanningWhileASlowDriveWrites() {
+    MachineReport report = Runs.full("kubernetes-node");
+
+    assertThat(report.vmstat().get(VmstatItem.PGSCAN_ANON)).isBetween(50_000L, 75_000L);
+    assertThat(report.vmstat().get(VmstatItem.PSWPOUT)).isBetween(16_000L, 24_000L);
+  }
+
+  @Test
+  void fullSwapEndsInAKillWithoutScanningMemoryOverAndOver() {
+    MachineReport report =
+        Runs.text(
+            """
+            kernel = "6.12"
+            machine { cpus = 1, memory = 16MiB }
+            devices.d.model = sata-ssd
+            swap.a { device = d, size = 4MiB }
+            processes.p { vmas.v.pages = 8192, tasks.t { vma = v, pattern = sequential, write = true } }
+            init = none
+            push-out = false
+            """);
+
+    assertThat(report.killed()).hasSize(1);
+    assertThat(report.vmstat().get(VmstatItem.PGSCAN_ANON)).isLessThan(8L * 4096);
+  }
+}
