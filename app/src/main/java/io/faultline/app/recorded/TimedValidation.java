@@ -1,6 +1,9 @@
 package io.faultline.app.recorded;
 
+import io.faultline.app.console.CsvText;
+import io.faultline.app.console.Stamp;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,6 +21,21 @@ import org.jspecify.annotations.Nullable;
  * @param machines one for each recording
  */
 record TimedValidation(List<TimedComparison> rows, List<Machine> machines, Summary summary) {
+
+  private static final List<String> CSV_COLUMNS =
+      List.of(
+          "machine",
+          "setting",
+          "kernel",
+          "process",
+          "recorded_ns",
+          "emulated_ns",
+          "error",
+          "recorded_runs",
+          "recorded_kills",
+          "emulated_runs",
+          "emulated_kills",
+          "caveats");
 
   /**
    * One recording.
@@ -121,6 +139,27 @@ record TimedValidation(List<TimedComparison> rows, List<Machine> machines, Summa
             machines.stream().filter(Machine::choosesWell).count(),
             rows.size() - unmarked.size(),
             Errors.median(errors(unmarked))));
+  }
+
+  /** One line for each process of each setting. */
+  String csv() {
+    List<String> header = new ArrayList<>(CSV_COLUMNS);
+    header.addAll(Stamp.columns());
+    CsvText text = new CsvText().row(header);
+    for (TimedComparison row : rows) {
+      for (TimedComparison.ProcessTime process : row.processes()) {
+        List<@Nullable Object> cells = new ArrayList<>();
+        cells.addAll(List.of(row.machine(), row.setting(), row.kernel(), process.name()));
+        cells.addAll(
+            Arrays.asList(process.recordedNanos(), process.emulatedNanos(), process.error()));
+        cells.addAll(
+            List.of(row.repeats(), process.recordedKills(), row.seeds(), process.emulatedKills()));
+        cells.add(String.join(" ", row.caveats()));
+        cells.addAll(Stamp.cells());
+        text.row(cells);
+      }
+    }
+    return text.render();
   }
 
   private static boolean hasKills(TimedComparison row) {

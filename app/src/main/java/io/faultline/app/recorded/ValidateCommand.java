@@ -3,10 +3,10 @@ package io.faultline.app.recorded;
 import io.faultline.actors.virtualtime.SpareRuntimes;
 import io.faultline.app.console.ExperimentChoice;
 import io.faultline.app.console.Json;
-import io.faultline.app.console.Printing;
 import io.faultline.app.console.Progress;
 import io.faultline.app.console.ResultDirectory;
 import io.faultline.app.console.ResultFiles;
+import io.faultline.app.console.Terminal;
 import io.faultline.app.emulate.Emulator;
 import io.faultline.app.record.TimedRecording;
 import io.faultline.config.ConfigError;
@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Callable;
@@ -31,7 +32,6 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -68,7 +68,8 @@ import picocli.CommandLine.Spec;
           + " distribution of readahead window sizes. A run is within tolerance if its scaled error"
           + " is at most 1 %% and its window distance is at most 2 %%.",
       "",
-      "Large errors do not change the exit status. docs/fidelity.md describes the method."
+      "Large errors do not change the exit status. docs/fidelity.md describes the method.",
+      ""
     },
     sortOptions = false,
     footerHeading = "%nExamples:%n",
@@ -80,6 +81,17 @@ import picocli.CommandLine.Spec;
 public final class ValidateCommand implements Callable<Integer> {
 
   private static final int MOST_SEEDS = 10_000;
+
+  private enum Output {
+    TABLE,
+    JSON,
+    CSV;
+
+    @Override
+    public String toString() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+  }
 
   @Parameters(
       arity = "0..*",
@@ -111,10 +123,13 @@ public final class ValidateCommand implements Callable<Integer> {
   private @Nullable String interleaving;
 
   @Option(
-      names = {"--emulate-setup", "--from-init"},
+      names = "--emulate-setup",
       description =
           "Emulate the setup phase that fills swap, instead of starting from the recorded swap"
               + " layout. This affects only runs.csv.")
+  private boolean emulateSetup;
+
+  @Option(names = "--from-init", hidden = true) // the earlier spelling of --emulate-setup
   private boolean fromInit;
 
   @Option(
@@ -125,7 +140,11 @@ public final class ValidateCommand implements Callable<Integer> {
               + " RECORDING then defaults to the runs.csv next to DIR, if there is one.")
   private @Nullable String traces;
 
-  @Mixin private final Printing printing = new Printing();
+  @Option(
+      names = "--format",
+      paramLabel = "FORMAT",
+      description = "Output format: table, json, or csv for timed recordings. Default: table.")
+  private Output format = Output.TABLE;
 
   @Option(names = "--out", paramLabel = "FILE", description = "Also write the comparison as JSON.")
   private @Nullable String out;
@@ -141,14 +160,17 @@ public final class ValidateCommand implements Callable<Integer> {
         new RowEmulation.Settings(
             Objects.requireNonNullElse(seeds, 1),
             ExperimentChoice.interleaving(Objects.requireNonNullElse(interleaving, "fifo")),
-            fromInit);
+            emulateSetup || fromInit);
     List<Path> named = recordings.stream().map(ResultDirectory::path).toList();
-    if (traces != null) {
-      return compareTraces(ResultDirectory.path(traces), named, settings);
-    }
-    List<Path> timed = timedRecordings(named);
+    List<Path> timed = traces == null ? timedRecordings(named) : List.of();
     if (!timed.isEmpty()) {
       return compareTimes(timed, settings);
+    }
+    if (format == Output.CSV) {
+      throw new ConfigError("--format csv is only for timed recordings; use --format json");
+    }
+    if (traces != null) {
+      return compareTraces(ResultDirectory.path(traces), named, settings);
     }
     Path runs = named.isEmpty() ? Checkout.recordedRuns() : table(named.get(0));
     return ProgramRecording.areIn(runs)
@@ -204,7 +226,8 @@ public final class ValidateCommand implements Callable<Integer> {
       compared.add(TimedComparison.of(selected.get(i).machine(), selected.get(i).runs(), own));
     }
     TimedValidation validation = TimedValidation.of(compared);
-    print(validation, new TimedTables(validation).render());
+    print(
+        validation, format == Output.CSV ? validation.csv() : new TimedTables(validation).render());
     return exitCode(compared.stream().allMatch(TimedComparison::wasEmulated));
   }
 
@@ -251,8 +274,15 @@ public final class ValidateCommand implements Callable<Integer> {
     return Objects.requireNonNull(spec).commandLine().getErr();
   }
 
-  private void print(Object validation, String tables) {
-    printing.print(validation, tables);
+  private void print(Object validation, String text) {
+    PrintWriter printed = Objects.requireNonNull(spec).commandLine().getOut();
+    printed.print(
+        switch (format) {
+          case TABLE -> Terminal.here().wrap(text);
+          case JSON -> Json.text(validation);
+          case CSV -> text;
+        });
+    printed.flush();
     if (out != null) {
       ResultDirectory.writeFile(ResultDirectory.path(out), Json.text(validation));
     }
@@ -261,7 +291,7 @@ public final class ValidateCommand implements Callable<Integer> {
   private int compareTraces(Path directory, List<Path> named, RowEmulation.Settings settings)
       throws InterruptedException {
     if (settings.seeds() > 1
-        || fromInit
+        || settings.fromInit()
         || settings.interleaving() instanceof Interleaving.Parallel) {
       throw new ConfigError(
           "--traces cannot be combined with --seeds, --emulate-setup or --interleaving parallel");

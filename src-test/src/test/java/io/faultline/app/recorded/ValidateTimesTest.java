@@ -110,6 +110,20 @@ class ValidateTimesTest {
   }
 
   @Test
+  void csvHasALineForEachProcessOfEachSetting() throws IOException {
+    Path machine = record("m", new Run("", 1000), new Run(TIGHT, 1, true, ""));
+
+    List<String> lines =
+        typed("validate", machine.toString(), "--format=csv").out().lines().toList();
+
+    assertThat(lines).hasSize(3);
+    assertThat(lines.get(0)).startsWith("machine,setting,kernel,process,recorded_ns,");
+    assertThat(lines.get(1)).startsWith("m,,6.12.9,p,1000000000,");
+    assertThat(lines.get(2)).startsWith("m,\"" + TIGHT + "\",6.12.9,p,,,,1,1,1,1,,");
+    refused("only for timed recordings", "--format=csv");
+  }
+
+  @Test
   void whatIsNoUsableRecordingIsRefusedInOneLine() throws IOException {
     refused("has no timed.csv, runs.csv or programs.csv", directory.toString());
     String machine = record("m", new Run("vm.swappiness=999", 1000)).toString();
