@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -55,10 +56,12 @@ class DocumentedPagesTest {
   void noCommandStandsWhereItIsNotRun(DocumentedPage page) {
     String commands = String.join("|", Main.commandLine().getSubcommands().keySet());
 
-    assertThat(page.rest())
-        .doesNotContainPattern("\\./faultline\\s")
-        .doesNotContainPattern("faultline\\s+(" + commands + ")\\b")
-        .doesNotContainPattern("(?m)^ *tools/");
+    // The name of a command without arguments, as in `faultline run`, is only a mention.
+    Pattern call =
+        Pattern.compile(
+            "(?m)(\\./faultline\\s|faultline\\s+(" + commands + ")(?![\\w`-])|^ *tools/).*");
+
+    assertThat(call.matcher(page.rest()).results().map(MatchResult::group)).isEmpty();
   }
 
   @ParameterizedTest

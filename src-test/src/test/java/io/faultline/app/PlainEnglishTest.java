@@ -79,7 +79,9 @@ class PlainEnglishTest {
     }
     List<String> found = new ArrayList<>();
     for (Path file : files) {
-      found.addAll(found(file.getFileName().toString(), Files.readString(file)));
+      // Hidden comments of the glossary list the earlier terms, which explain-term still accepts.
+      String visible = Files.readString(file).replaceAll("<!--.*-->", "");
+      found.addAll(found(file.getFileName().toString(), visible));
     }
 
     assertThat(files).isNotEmpty();

@@ -18,7 +18,7 @@ final class KeyReference {
 
       <!-- Generated from reference.conf. Edit that file, then run KeyReferenceTest with -Dfaultline.test.update=true. -->
 
-      This page lists every key of an experiment. `faultline show reference` prints the same information as a HOCON file.
+      This page lists every key of an experiment. `./faultline show reference` prints the same information as a HOCON file.
       [Writing an experiment](experiments.md) shows how the keys fit together.
       """;
 
