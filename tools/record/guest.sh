@@ -138,3 +138,10 @@ supervise() {
   qemu=
   show || true
 }
+
+# Fails with the reason $1 and the last line of the guest's console. A panic is more telling than what follows it.
+give_up() {
+  last=$(tr -d '\r' <"$work/console" | awk '/Kernel panic/ { last = $0; exit } /./ { last = $0 } END { print last }')
+  [ -z "$last" ] || fail "$1; its last line was '$last'"
+  fail "$1"
+}

@@ -54,10 +54,9 @@ final class Boot {
     runs.add(
         new Run(id, setting, experiment, drives, new GuestWorkload(experiment, drives, orders)));
     if (memoryMib() > MAX_MIB) {
-      throw new ConfigError(
-          "cannot record "
-              + experiment.name()
-              + ": its memory and its lists of accesses need a guest of over 3 GiB;"
+      throw Enactable.refusal(
+          experiment,
+          "its memory and its lists of accesses need a guest of over 3 GiB;"
               + " use less memory, fewer accesses or fewer seeds");
     }
   }

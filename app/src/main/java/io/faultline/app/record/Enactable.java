@@ -23,6 +23,7 @@ final class Enactable {
   private static final long MAX_MEMORY_PAGES = 2816L << 8;
   private static final long MAX_DATA_PAGES = 16L << 18;
   private static final int MAX_TASKS = 1024;
+  private static final int MAX_DEVICES = 26;
 
   /** Keys that describe the emulated kernel, and have no counterpart in a real one. */
   private static final Pattern MODEL_KEYS =
@@ -53,16 +54,16 @@ final class Enactable {
         "groups.NAME.file (use a file and a task instead)");
     add(reasons, machine.lru() == Lru.EXACT, "machine.lru = exact");
     add(reasons, machine.folioSizes() != 0, "large folios (machine.hugepages)");
-    add(
-        reasons,
-        !experiment.readahead().equals(readahead(experiment, usesVmaReadahead(experiment))),
-        "a readahead that the kernel does not have (" + experiment.readahead().words() + ")");
     for (DeviceSpec device : experiment.devices()) {
       if (device.figures() instanceof Zram zram) {
         add(reasons, zram.isIdeal(), "zram that takes no time");
         add(reasons, areasOn(experiment, device).size() > 1, "several swap areas on one zram");
       }
     }
+    add(
+        reasons,
+        experiment.devices().size() > MAX_DEVICES,
+        "more than " + MAX_DEVICES + " devices");
     add(reasons, machine.memoryPages() > MAX_MEMORY_PAGES, "more than 2816 MiB of memory");
     long data =
         experiment.swapAreas().stream().mapToLong(SwapAreaSpec::pages).sum()
@@ -77,12 +78,30 @@ final class Enactable {
         tasks(experiment).stream().allMatch(TaskSpec::background) && reasons.isEmpty(),
         "an experiment without a task that ends by itself");
     if (!reasons.isEmpty()) {
-      throw new ConfigError(
-          "cannot record "
-              + experiment.name()
-              + ": the recorder does not support "
-              + String.join("; ", reasons));
+      throw refusal(experiment, "the recorder does not support " + String.join("; ", reasons));
     }
+  }
+
+  /**
+   * Refuses a readahead that the experiment's kernel cannot be configured to use.
+   *
+   * @throws ConfigError if it has one
+   */
+  static void checkReadahead(Experiment experiment) {
+    ReadaheadSpec wanted = experiment.readahead();
+    if (!wanted.equals(readahead(experiment, usesVmaReadahead(experiment)))) {
+      throw refusal(
+          experiment,
+          "with these swap devices, Linux "
+              + experiment.kernel()
+              + " cannot use the readahead '"
+              + wanted.words()
+              + "'");
+    }
+  }
+
+  static ConfigError refusal(Experiment experiment, String reason) {
+    return new ConfigError("cannot record " + experiment.name() + ": " + reason);
   }
 
   /** The value for {@code vma_ra_enabled}. */
@@ -122,6 +141,12 @@ final class Enactable {
         !experiment.jitter().equals(JitterSpec.NONE)
             || !experiment.deviceJitter().equals(JitterSpec.NONE),
         "jitter is ignored");
+    add(
+        notes,
+        tasks(experiment).stream().anyMatch(PageOrders::startsOver),
+        "a task with a random pattern repeats its pages after "
+            + PageOrders.MAX_DRAWS
+            + " accesses in one phase");
     MODEL_KEYS
         .matcher(stated)
         .results()

@@ -54,10 +54,9 @@ record GuestKernel(Path directory, String release, List<String> config) {
           && !Enactable.areasOn(experiment, device).isEmpty()) {
         String backend = zram.compressor().replace("-rle", "").toUpperCase(Locale.ROOT);
         if (config.contains("# CONFIG_ZRAM_BACKEND_" + backend + " is not set")) {
-          throw new ConfigError(
-              "cannot record "
-                  + experiment.name()
-                  + ": the zram of kernel "
+          throw Enactable.refusal(
+              experiment,
+              "the zram of kernel "
                   + release
                   + " was built without "
                   + zram.compressor()

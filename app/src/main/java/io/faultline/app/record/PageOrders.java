@@ -2,6 +2,7 @@ package io.faultline.app.record;
 
 import io.faultline.config.AccessPattern;
 import io.faultline.config.PatternSpec;
+import io.faultline.config.TaskLife;
 import io.faultline.config.TaskSpec;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -22,7 +23,7 @@ final class PageOrders {
   static final int MAX_DRAWS = 1 << 22;
 
   private static final int BACKGROUND_DRAWS = 1 << 20;
-  private static final Set<String> CYCLIC = Set.of("reverse", "strided");
+  private static final Set<String> CYCLIC = Set.of("sequential", "reverse", "strided");
 
   private record Key(PatternSpec pattern, int pages, long seed, int draws) {}
 
@@ -40,6 +41,14 @@ final class PageOrders {
             : new Key(work.pattern(), work.pages(), work.seed(), draws);
     String name = "order-" + orders.size();
     return "/runs/" + orders.computeIfAbsent(key, absent -> new Order(name, work)).name();
+  }
+
+  /** Whether a task needs more random pages than are drawn for it. */
+  static boolean startsOver(TaskSpec task) {
+    return task.phases().stream()
+        .map(TaskLife.Phase::work)
+        .filter(work -> !CYCLIC.contains(work.pattern().word()))
+        .anyMatch(work -> (double) work.accesses() * task.life().repeat() > MAX_DRAWS);
   }
 
   long bytes() {

@@ -56,9 +56,7 @@ public final class Recorder {
     for (String setting : settings) {
       ExperimentReader changed = Setting.apply(experiment, setting);
       Experiment read = changed.read();
-      if (kernel == null) { // with another kernel the check must wait until its version is known
-        Enactable.check(read);
-      }
+      Enactable.check(read);
       said.addAll(Enactable.notes(read, changed.stated()));
     }
     try (GuestScripts scripts = new GuestScripts(notes)) {
@@ -81,7 +79,7 @@ public final class Recorder {
         }
         for (long seed : seeds) {
           Experiment run = changed.set(guest.assignment()).seed(seed).read();
-          Enactable.check(run);
+          Enactable.checkReadahead(run);
           guest.check(run);
           Boot.Key key = Boot.Key.of(guest, run);
           boots.putIfAbsent(key, new Boot(key, guest));

@@ -108,13 +108,13 @@ class RecordYourOwnTest {
   void whatIsWrongWithTheArgumentsIsToldInOneLine() throws Exception {
     String record = TOOLS.resolve("record").toString();
 
-    assertThat(ended(record)).isEqualTo(refused("--out DIRECTORY says where the tables go"));
+    assertThat(ended(record)).isEqualTo(refused("--out DIRECTORY is required"));
     assertThat(ended(record, "--out", directory.resolve("new").toString(), "no-such-jobs"))
         .isEqualTo(refused("cannot read no-such-jobs"));
     assertThat(ended(record, "--out", directory.resolve("new").toString(), "--cpus", "none"))
-        .isEqualTo(refused("--cpus is a whole number from 1, not none"));
+        .isEqualTo(refused("--cpus must be a positive whole number, not none"));
     assertThat(ended(record, "--out", directory.toString()))
-        .isEqualTo(refused(directory + " is there already: name another --out"));
+        .isEqualTo(refused(directory + " already exists: choose another --out"));
     assertThat(ended(record, "--help").out()).contains("--kernel WHAT", "--accel NAME");
   }
 

@@ -1,0 +1,150 @@
+package io.faultline.app.record;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.faultline.config.AccessPattern;
+import io.faultline.config.ConfigError;
+import io.faultline.config.Experiment;
+import io.faultline.config.ExperimentReader;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.IntBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What a guest is told to do for an experiment, and what it cannot do. */
+class EnactmentTest {
+
+  private static final ExperimentReader BASE =
+      ExperimentReader.text(
+          "e",
+          """
+          kernel = "6.12"
+          machine { cpus = 1, memory = 16MiB }
+          groups.g { memory-high = 8MiB, swap-max = 0 }
+          devices.d.model = sd-card
+          swap.a { device = d, size = 32MiB }
+          files { from { device = d, size = 1MiB }, to { device = d, size = 1MiB } }
+          processes.a.tasks.copy { after = b.use, repeat = 2, phases = [
+            { file = from, pattern = sequential }, { file = to, pattern = sequential, write = true } ] }
+          processes.b { group = g, vmas.v.pages = 500, tasks.use { vma = v, pattern = zipf, exponent = 0.9 } }
+          """);
+  private static final String ZRAM =
+      "devices.z.model=zram, swap.z {device=z, size=8MiB, priority=9}";
+  private static final GuestKernel KERNEL =
+      new GuestKernel(Path.of("k"), "6.12.9", List.of("# CONFIG_ZRAM_BACKEND_LZO is not set"));
+
+  @Test
+  void tasksWaitForEachOtherByNumberAndPlainOnesPopulateTheirRegion() {
+    Experiment experiment = BASE.read();
+
+    List<String> lines =
+        new GuestWorkload(experiment, new GuestDrives(experiment), new PageOrders()).lines();
+
+    assertThat(lines)
+        .filteredOn(line -> line.startsWith("task"))
+        .containsExactly(
+            "task background=0 start=0 repeat=2 after=2",
+            "task setup=1 after=-1",
+            "task background=0 start=0 repeat=1");
+    assertThat(lines)
+        .contains(
+            "region pages=256 file=/modela2/old-from map=0 writable=0",
+            "region pages=256 file=/modela2/new-to map=0 writable=1",
+            "phase write=1 region=2 first=0 pages=500 accesses=500");
+  }
+
+  @Test
+  void theGuestAccessesThePagesThatTheEmulatorDraws(@TempDir Path directory) throws IOException {
+    Experiment experiment = BASE.read();
+    PageOrders orders = new PageOrders();
+    assertThat(new GuestWorkload(experiment, new GuestDrives(experiment), orders).lines())
+        .anyMatch(line -> line.endsWith("order_file=/runs/order-0"));
+
+    orders.write(directory);
+
+    IntBuffer pages =
+        ByteBuffer.wrap(Files.readAllBytes(directory.resolve("order-0")))
+            .order(ByteOrder.LITTLE_ENDIAN)
+            .asIntBuffer();
+    AccessPattern emulated = experiment.process("b").tasks().get(0).startPattern();
+    assertThat(pages.remaining()).isEqualTo(500);
+    while (pages.hasRemaining()) {
+      assertThat(pages.get()).isEqualTo(emulated.next());
+    }
+  }
+
+  @Test
+  void settingsOfTheKernelShareABootAndOtherHardwareDoesNot() {
+    Experiment tuned = with(ZRAM + ", devices.z.compressor=zstd, vm.swappiness=180");
+
+    assertThat(GuestSettings.of(tuned, new GuestDrives(tuned)))
+        .containsSubsequence(
+            "put $vm/swappiness 180",
+            "swap modela1 -1",
+            "zram zram0 zstd 2048 0",
+            "swap zram0 9",
+            "put /sys/fs/cgroup/g/memory.high 8388608",
+            "put /sys/fs/cgroup/g/memory.swap.max 0");
+    assertThat(Boot.Key.of(KERNEL, BASE.read()))
+        .isEqualTo(Boot.Key.of(KERNEL, tuned))
+        .isNotEqualTo(Boot.Key.of(KERNEL, with("devices.d.model=hard-disk")))
+        .isNotEqualTo(Boot.Key.of(KERNEL, with("machine.memory=32MiB")));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "swapoff.s.area=a, machine.memory=4GiB | swapoff; more than 2816 MiB of memory",
+        "objects.o.pages=10 | tmpfs objects",
+        "readahead.algorithm=leap | cannot use the readahead 'leap",
+        "readahead=vma, devices.d.model=disk | cannot use the readahead 'vma'",
+        ZRAM + ", devices.z.compressor=lzo | was built without lzo"
+      })
+  void whatCannotBeEnactedIsRefusedByName(String setting, String reason) {
+    Experiment experiment = with(setting);
+
+    assertThatThrownBy(
+            () -> {
+              Enactable.check(experiment);
+              Enactable.checkReadahead(experiment);
+              KERNEL.check(experiment);
+            })
+        .isInstanceOf(ConfigError.class)
+        .hasMessageContaining(reason);
+  }
+
+  @Test
+  void approximationsAreNamed() {
+    ExperimentReader other = Setting.apply(BASE, "machine.cpus=4, machine.cpu.costs.map=1us");
+
+    assertThat(Enactable.notes(BASE.read(), BASE.stated())).isEmpty();
+    assertThat(Enactable.caveats(BASE.read())).isEmpty();
+    assertThat(Enactable.notes(other.read(), other.stated()))
+        .satisfiesExactly(
+            note -> assertThat(note).startsWith("the guest has one CPU, not 4"),
+            note -> assertThat(note).startsWith("the key costs is ignored"));
+    assertThat(Enactable.caveats(other.read())).containsExactly("no-think-time");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"swappiness", "include \"other.conf\"", "a=${HOME}", "a=1\nb=2"})
+  void aSettingIsOneLineOfAssignments(String setting) {
+    assertThatThrownBy(() -> Setting.apply(BASE, setting))
+        .isInstanceOf(ConfigError.class)
+        .hasMessageContaining("is not of the form");
+  }
+
+  private static Experiment with(String setting) {
+    return Setting.apply(BASE, setting).read();
+  }
+}
