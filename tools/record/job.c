@@ -18,7 +18,7 @@ char **split(const char *text)
       continue;
     }
     if (*from == 27)
-      fail("has a terminal's colour codes; save the text without them");
+      fail("contains terminal colour codes; save the text without them");
     if (!quote && strchr("|&;<>()$`*?", *from))
       fail("%c has no meaning without a shell: quote it, or run sh -c '...'", *from);
     if (!inside)

@@ -66,7 +66,7 @@ void check_program(int argc, char **argv)
   static const char *const others[] = {"pages", "tasks", "own_vma", "init", "start", "pushout", "content", "swapoff"};
   for (int i = 0; i < argc; i++)
     if (!strchr(argv[i], '='))
-      fail("%s is no KEY=VALUE: a program stands in quotes with its arguments, program=\"sort /in/file\"", argv[i]);
+      fail("%s is not KEY=VALUE: quote a program together with its arguments, program=\"sort /in/file\"", argv[i]);
   for (size_t i = 0; i < sizeof others / sizeof *others; i++)
     if (value(argc, argv, others[i], NULL))
       fail("%s is for runs of actors, not of a program", others[i]);

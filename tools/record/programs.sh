@@ -69,7 +69,7 @@ take_program() {
   done
   while read -r known at programs; do
     [ "$known" != "$name" ] || [ "$programs" = "$first${second:+ & $second}" ] \
-      || fail "$jobs:$n: $name is the name of other programs on line $at"
+      || fail "$jobs:$n: $name already names other programs on line $at"
   done <"$work/names"
   printf '%s %s %s\n' "$name" "$n" "$first${second:+ & $second}" >>"$work/names"
   trace_of "$name" "$first"
@@ -91,12 +91,12 @@ trace_of() {
   for word; do
     case $word in
       /in/*)
-        [ -n "$in" ] || fail "$jobs:$n: --in DIRECTORY says what $word is"
+        [ -n "$in" ] || fail "$jobs:$n: $word needs --in DIRECTORY"
         [ -e "$in/${word#/in/}" ] || fail "$jobs:$n: there is no $in/${word#/in/}"
         ;;
     esac
   done
-  copy_program "$1" || fail "$jobs:$n: there is no program $1: it is one of /usr/bin, or a whole path"
+  copy_program "$1" || fail "$jobs:$n: there is no program $1: name one in /usr/bin, or give an absolute path"
 }
 
 # Traces every program that a run went well with, in a directory where its /in/ is in/, and says if one did other work
@@ -121,10 +121,10 @@ make_traces() {
     } | md5sum)
     code=$(cat "$work/code")
     if [ "$code" != 0 ] || [ ! -s "$out/$trace" ]; then
-      printf 'record: %s ended with %s while it was traced\n' "$words" "$code" >&2
+      printf 'record: %s exited with status %s while it was traced\n' "$words" "$code" >&2
       traced=1
     elif grep ",$trace," "$out/programs.csv" | grep ,ok, | grep -qv "${sum%% *}"; then
-      printf 'record: %s wrote other bytes than in the guest, so %s may not be what was recorded\n' "$words" "$trace" >&2
+      printf 'record: %s wrote different output than in the guest, so %s may not match the recording\n' "$words" "$trace" >&2
     fi
   done <"$work/traces"
   return $traced

@@ -314,13 +314,13 @@ static int probe(void)
     snprintf(path, sizeof path, "p:faultline/vma_hits 0x%llx %s", (unsigned long long)entry, fetch);
     if (put(TRACING "kprobe_events", path)
         || put(EVENTS "vma_hits/trigger", "hist:keys=common_pid,hits:size=2048 if word != 0"))
-      fprintf(stderr, "swapload: the hits of VMA readahead cannot be seen\n");
+      fprintf(stderr, "swapload: the hits of VMA readahead cannot be recorded\n");
   }
   if (!cluster_windows)
-    fprintf(stderr, "swapload: the windows of cluster readahead cannot be seen (CONFIG_KALLSYMS_ALL and"
+    fprintf(stderr, "swapload: the windows of cluster readahead cannot be recorded (CONFIG_KALLSYMS_ALL and"
                     " CONFIG_PROC_KCORE are needed)\n");
   if (!vma_windows)
-    fprintf(stderr, "swapload: the windows of VMA readahead cannot be seen (CONFIG_DEBUG_INFO_BTF and"
+    fprintf(stderr, "swapload: the windows of VMA readahead cannot be recorded (CONFIG_DEBUG_INFO_BTF and"
                     " CONFIG_PROC_KCORE are needed)\n");
   fprintf(stderr, "swapload: probes: %d on cluster windows, %d on cluster hits, %d on VMA windows\n",
           cluster_windows, cluster_hits, vma_windows);
@@ -487,7 +487,7 @@ static void work(int from, int to)
   char *stacks = NULL;
   snprintf(pid, sizeof pid, "%d", getpid());
   if (put(GROUP "cgroup.procs", pid))
-    fail("cannot move a process to the group");
+    fail("cannot move a process to the cgroup");
   pthread_attr_init(&attributes);
   pthread_attr_setstacksize(&attributes, STACK);
   if (run->locked) { /* everything but the regions, so that nothing else faults in the measured phase */
@@ -825,7 +825,7 @@ static void push_out(void)
   long long last = -1;
   for (int i = 0; i < 100; i++) {
     if (put(GROUP "memory.reclaim", "16777216") == ENOENT)
-      fail("cannot push pages out: the kernel has no memory.reclaim, which came with Linux 5.19");
+      fail("cannot swap pages out: the kernel needs memory.reclaim (Linux 5.19 or later)");
     long long swapped = number(GROUP "memory.swap.current");
     if (swapped == last)
       return;
@@ -945,7 +945,7 @@ static int drive(int argc, char **argv)
     sem_init(&run->turn[i], 1, i == 0);
   snprintf(text, sizeof text, "%llu", (unsigned long long)run->limit);
   if (put(GROUP "memory.max", text))
-    fail("cannot limit the group's memory: is " GROUP " there?");
+    fail("cannot limit the cgroup's memory: does " GROUP " exist?");
 
   signal(SIGCHLD, on_child);
   uint64_t forked = now();

@@ -62,7 +62,7 @@ class RecordAProgramTest {
       quoteCharacter = '`',
       value = {
         "program=\"sort /in/numbers      | a quote is not closed: \"",
-        "program=sort -n                | -n is no KEY=VALUE: a program stands in quotes with its"
+        "program=sort -n                | -n is not KEY=VALUE: quote a program together with its"
             + " arguments, program=\"sort /in/file\"",
         "program=\"sort >/out\"          | > has no meaning without a shell: quote it, or run sh -c '...'",
         "program=\"\"                    | program names no program",
@@ -88,7 +88,7 @@ class RecordAProgramTest {
 
     Files.writeString(jobs, first + "name=seen program='sort -n /in/numbers'\n");
     assertThat(recorded("--in in --out new jobs"))
-        .isEqualTo(refused("jobs:3: seen is the name of other programs on line 1"));
+        .isEqualTo(refused("jobs:3: seen already names other programs on line 1"));
     Files.writeString(jobs, first + "name=x program=no-such-program");
     assertThat(recorded("--in in --out new jobs").err())
         .startsWith("record: jobs:3: there is no program no-such-program");
@@ -101,7 +101,7 @@ class RecordAProgramTest {
     assertThat(recorded("--in in --out new jobs").err())
         .matches("record: jobs:1: there is no .*/in/words\n");
     assertThat(recorded("--out new jobs"))
-        .isEqualTo(refused("jobs:1: --in DIRECTORY says what /in/words is"));
+        .isEqualTo(refused("jobs:1: /in/words needs --in DIRECTORY"));
   }
 
   @Test
@@ -133,7 +133,7 @@ class RecordAProgramTest {
         """
         a,sort /in/numbers,sort.trace,ok,6ddb4095eb719e2a9f0a3f95677d24e0
         b,sh,shell.trace,ok,00000000000000000000000000000000
-        c,sort --no-such,failed.trace,FAILED program ended with 2,
+        c,sort --no-such,failed.trace,FAILED program exited with status 2,
         """);
 
     Typed typed =
@@ -148,7 +148,7 @@ class RecordAProgramTest {
     assertThat(directory.resolve("out/failed.trace")).doesNotExist();
     assertThat(typed.err())
         .doesNotContain("sort /in/numbers wrote")
-        .contains("wrote other bytes than in the guest, so shell.trace may not be");
+        .contains("wrote different output than in the guest, so shell.trace may not match");
   }
 
   @Test

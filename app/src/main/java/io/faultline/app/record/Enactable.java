@@ -147,6 +147,10 @@ final class Enactable {
         "a task with a random pattern repeats its pages after "
             + PageOrders.MAX_DRAWS
             + " accesses in one phase");
+    add(
+        notes,
+        machine.compressionRatio() < 1.4 || machine.compressionRatio() > 6,
+        "machine.compression-ratio is only approximated: the guest's pages reach 1.4 to 6");
     MODEL_KEYS
         .matcher(stated)
         .results()

@@ -60,9 +60,12 @@ final class GuestWorkload {
         (line, task) -> lines.set(line, lines.get(line) + " after=" + taskIndexes.get(task)));
   }
 
-  /** Thousandths of a page that are new bytes, for a ratio under zstd; see content.c. */
+  /**
+   * Thousandths of a page that are new bytes; see content.c. The line is fitted to libzstd at level
+   * 3, which makes 816, 1295 and 2684 bytes of such pages at 60, 240 and 760 thousandths.
+   */
   private static long newShare(double ratio) {
-    return Math.max(0, Math.round(240 + (4096 / ratio - 4096 / ContentSpec.USUAL_RATIO) / 3.3));
+    return Math.max(0, Math.round(240 + (4096 / ratio - 4096 / ContentSpec.USUAL_RATIO) / 2.67));
   }
 
   private void process(ProcessSpec process) {
