@@ -15,7 +15,10 @@ import java.util.List;
 final class Boot {
 
   /** What the kernel and the recorder need beside the experiment's memory. */
-  private static final long SPARE_MIB = 112;
+  private static final long SPARE_MIB = 128;
+
+  /** While it boots, a kernel needs more than later. */
+  private static final long MIN_MIB = 192;
 
   private static final long MAX_MIB = 3072;
 
@@ -65,7 +68,7 @@ final class Boot {
   private long memoryMib() {
     long overhead = runs.stream().mapToLong(run -> run.load().overheadPages()).max().orElse(0);
     long pages = key.memoryPages() + overhead + 2 * orders.bytes() / 4096;
-    return (SPARE_MIB + (pages + pages / 50) / 256 + 1) / 2 * 2;
+    return Math.max(MIN_MIB, (SPARE_MIB + (pages + pages / 50) / 256 + 1) / 2 * 2);
   }
 
   /** Boots the guest, and returns what it printed. */
