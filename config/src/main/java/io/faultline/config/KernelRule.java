@@ -482,11 +482,6 @@ public final class KernelRule<V> {
           .from("kernel/sched/fair.c 6.1.195, 6.12.122 [V]; since 6.6 [M]");
 
   /** The shorter slice came with 6.15 and was backported to the stable releases of 6.12. */
-  public static final KernelRule<Integer> BASE_SLICE_MICROS =
-      rule("EEVDF base slice on one CPU, in microseconds", 750)
-          .since(6, 12, 700)
-          .from("sysctl_sched_base_slice 6.12.122, 7.3 [V]; before [M]");
-
   public static final KernelRule<Boolean> DELAYED_DEQUEUE =
       rule("task that sleeps with negative lag", false, "keeps the lag")
           .since(6, 12, true, "stays queued until the lag is gone")

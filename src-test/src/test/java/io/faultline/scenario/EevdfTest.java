@@ -28,8 +28,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** The scheduler of Linux 6.6 and later. On one CPU the slice is 0.7 ms, and a tick is 4 ms. */
+/** The scheduler of Linux 6.6 and later. The slice is 0.7 ms here, and a tick is 4 ms. */
 class EevdfTest {
 
   private static final long US = 1000;
@@ -53,7 +54,7 @@ class EevdfTest {
             kernel,
             number,
             16,
-            3000 * US,
+            700 * US,
             new CpuTime(),
             List.of()),
         "cpus");
@@ -99,8 +100,8 @@ class EevdfTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"1,700", "2,1400", "4,2100", "8,2800", "15,2800"})
-  void theHighResolutionTimerEndsASliceWhoseLengthGrowsWithTheCpus(int number, long micros) {
+  @ValueSource(ints = {1, 2, 15})
+  void theHighResolutionTimerEndsASlice(int number) {
     ActorRef<CpusMessage> cpus = cpus(Kernel.V7_3, number);
     scene.tell(cpus, new Ready(0, a.ref()));
     a.next(Dispatched.class);
@@ -110,7 +111,7 @@ class EevdfTest {
     scene.runUntilIdle();
 
     a.next(Preempted.class);
-    assertThat(a.heardAt()).isEqualTo(micros * US);
+    assertThat(a.heardAt()).isEqualTo(700 * US);
   }
 
   @ParameterizedTest

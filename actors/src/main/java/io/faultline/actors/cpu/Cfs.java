@@ -43,7 +43,7 @@ final class Cfs implements SchedClass {
   }
 
   /** The factor by which the number of CPUs lengthens the scheduler's tunables. */
-  static int scaling(int cpus) {
+  private static int scaling(int cpus) {
     return Integer.SIZE - Integer.numberOfLeadingZeros(Math.min(cpus, MOST_CPUS_THAT_COUNT));
   }
 

@@ -26,9 +26,6 @@ final class Eevdf implements SchedClass {
   /** Debian builds its kernels with {@code CONFIG_HZ=250}. */
   private static final long TICK_NANOS = 4_000_000;
 
-  /** The time slice that stands for the kernel's own base slice. */
-  private static final double DEFAULT_TIME_SLICE_NANOS = 3e6;
-
   /**
    * Busy CPUs are balanced every {@code busy_factor} ms for each CPU, and at least every 100 ms.
    */
@@ -41,7 +38,7 @@ final class Eevdf implements SchedClass {
   private final boolean lazyPreemption;
   private final List<CfsRq> queues;
   private final List<Entity> entities;
-  private final long tickNanos;
+
   private final long[] nextTick;
   private final long balanceNanos;
   private long nextBalance;
@@ -50,17 +47,14 @@ final class Eevdf implements SchedClass {
   /**
    * All CPUs are idle.
    *
-   * @param timeSliceNanos scales the base slice and the tick; 3 ms gives the kernel's defaults
+   * @param timeSliceNanos {@code base_slice_ns}
    */
   Eevdf(Kernel kernel, int cpus, int tasks, long timeSliceNanos) {
-    long base = (long) KernelRule.BASE_SLICE_MICROS.in(kernel) * 1000 * Cfs.scaling(cpus);
-    double scale = timeSliceNanos / DEFAULT_TIME_SLICE_NANOS;
-    long slice = Math.max(1, Math.round(base * scale));
-    tickNanos = Math.max(1, Math.round(TICK_NANOS * scale));
+
     delaysDequeue = KernelRule.DELAYED_DEQUEUE.in(kernel);
     hrtick = KernelRule.HRTICK.in(kernel);
     lazyPreemption = KernelRule.LAZY_PREEMPTION.in(kernel);
-    queues = Stream.generate(() -> new CfsRq(slice, tickNanos)).limit(cpus).toList();
+    queues = Stream.generate(() -> new CfsRq(timeSliceNanos, TICK_NANOS)).limit(cpus).toList();
     entities = IntStream.range(0, tasks).mapToObj(Entity::new).toList();
     nextTick = new long[tasks];
     balanceNanos = Math.min(LONGEST_BALANCE_NANOS, cpus * BALANCE_NANOS_PER_CPU);
@@ -154,6 +148,6 @@ final class Eevdf implements SchedClass {
   }
 
   private long tickAfter(long now) {
-    return (now / tickNanos + 1) * tickNanos;
+    return (now / TICK_NANOS + 1) * TICK_NANOS;
   }
 }

@@ -17,12 +17,14 @@ final class GenerationPass {
   private final List<Group> groups;
   private final GenerationScan scan;
   private final boolean hasMemcgLru;
+  private final boolean honoursLow;
   private final MemcgLru memcgs;
 
   GenerationPass(MemoryState state, Kernel kernel, GenerationScan scan) {
     this.groups = state.groups();
     this.scan = scan;
     this.hasMemcgLru = KernelRule.MEMCG_LRU.in(kernel);
+    this.honoursLow = KernelRule.GENERATIONS_PROTECT_IN_PROPORTION.in(kernel);
     this.memcgs = new MemcgLru(groups);
   }
 
@@ -53,11 +55,17 @@ final class GenerationPass {
   }
 
   /**
-   * With the memcg LRU, {@code memory.low} exempts a cgroup only once per generation of cgroups.
+   * With the memcg LRU, {@code memory.low} exempts a cgroup only once per generation of cgroups. In
+   * a recording of 6.12, an idle cgroup below its {@code memory.low} loses all its 4096 pages. In
+   * one of 7.3, which scales the scan by the protection, it loses 235, so it is exempt there [R].
    */
   boolean spares(ReclaimJob job) {
     if (!usesMemcgLru(job)) {
       return job.spares();
+    }
+    if (honoursLow && job.spares()) {
+      memcgs.makeYoung(job.group());
+      return true;
     }
     Group group = job.group();
     MemoryProtection protection = group.protection();

@@ -2,6 +2,7 @@ package io.faultline.app.recorded;
 
 import com.typesafe.config.ConfigUtil;
 import io.faultline.config.ConfigError;
+import io.faultline.config.CpuScheduler;
 import io.faultline.config.Experiment;
 import io.faultline.config.ExperimentReader;
 import io.faultline.config.Interleaving;
@@ -81,6 +82,10 @@ final class ProgramMachine {
   private String text() {
     StringBuilder text = new StringBuilder(row.guest().text());
     text.append("machine.cpu.scheduler = kernel\n");
+    if (CpuScheduler.KERNEL.in(row.guest().kernel())
+        == CpuScheduler.EEVDF) { // the default of 6.12 and later for one CPU
+      text.append("machine.cpu.time-slice = 700us\n");
+    }
     text.append("machine.cpu.emulated = ").append(emulatedCpu).append('\n');
     text.append("groups.g.memory-max = ").append(limit()).append("B\n");
     int number = 0;
