@@ -104,7 +104,9 @@ class OwnHeuristicTest {
     Typed variable = launched(Map.of("FAULTLINE_CLASSPATH", "no.jar"), List.of("list"));
 
     assertThat(option)
-        .isEqualTo(new Typed(2, "", "faultline: --class-path: there is no my jars/no.jar\n"));
+        .isEqualTo(
+            new Typed(
+                2, "", "faultline: --class-path: no such file or directory: my jars/no.jar\n"));
     assertThat(variable)
         .isEqualTo(new Typed(2, "", "faultline: FAULTLINE_CLASSPATH: there is no no.jar\n"));
   }
@@ -122,7 +124,8 @@ class OwnHeuristicTest {
     Typed typed = typed("list", "--class-path", "elsewhere.jar");
 
     assertThat(typed.exitCode()).isEqualTo(2);
-    assertThat(typed.err()).contains("elsewhere.jar is not on the class path", "java itself -cp");
+    assertThat(typed.err())
+        .contains("elsewhere.jar is not on the class path", "use its -cp option");
     String present = CLASS_PATH.split(File.pathSeparator, -1)[0];
     assertThat(typed("list", "--class-path", present).exitCode()).isZero();
   }

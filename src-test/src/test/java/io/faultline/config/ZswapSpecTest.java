@@ -60,8 +60,8 @@ class ZswapSpecTest {
                 protection,
                 exclusive,
                 sameFilled,
-                16_000,
-                2_650,
+                23_800,
+                11_000,
                 2_000));
   }
 

@@ -30,7 +30,7 @@ class ResultsNumberTest {
 
   /** The number, and the SHA-256 of the figures of these presets at their test size. */
   private static final String RESULTS =
-      "2 5fa8b238450389240eca37f6a640f8a27bee4a1a0451fb1e3d013eb34e93fe08";
+      "3 ff9ba104a3c2466dbe1569ad6bff22ca4fc3e74c7701df5a8e99e569631e252c";
 
   @Test
   void otherResultsHaveAnotherNumber() throws NoSuchAlgorithmException {

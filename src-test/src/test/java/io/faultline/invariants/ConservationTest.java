@@ -144,7 +144,7 @@ class ConservationTest {
   void allSwappinessButNoneReclaims() {
     CheckedRun.of(PAIR, "machine.swappiness=200");
     CheckedRun.of(PAIR, "machine.swappiness=1");
-    assertThat(whyKilled(PAIR, "machine.swappiness=0")).contains("group g", "swappiness 0");
+    assertThat(whyKilled(PAIR, "machine.swappiness=0")).contains("cgroup g", "swappiness is 0");
   }
 
   @Test

@@ -18,7 +18,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * A task stores to 2816 pages of memory, of which most accesses go to few, and reads a file of 2048
- * pages beside it; its group has room for 3072 pages in all. Memory is empty at first.
+ * pages beside it; its group has room for 3072 pages in all. Memory is empty at first. The run
+ * lasts for two minutes, because since 6.12 reclaim sees its statistics only every two seconds.
  */
 class FileSetTest {
 
@@ -33,7 +34,7 @@ class FileSetTest {
         swap.a { device = d, size = 64MiB }
         processes.p { group = t, vmas.v.pages = 2816
           tasks.t { vma = v, pattern = hot-cold, hot-share = 0.3, hot-accesses = 0.8
-            write = true, accesses = 30000 } }
+            write = true, accesses = 30000, think = 4ms } }
         init = none
         push-out = false
         """

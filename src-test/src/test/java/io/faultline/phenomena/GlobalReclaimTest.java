@@ -45,4 +45,17 @@ class GlobalReclaimTest {
     assertThat(report.killed()).hasSize(1);
     assertThat(report.vmstat().get(VmstatItem.PGSCAN_ANON)).isLessThan(8L * 4096);
   }
+
+  /** The inactive list runs empty here while the statistics still show it as long enough. */
+  @Test
+  void laggingStatisticsDoNotGetAProcessKilled() {
+    MachineReport report =
+        Runs.full(
+            "database-and-batch",
+            "seed=2",
+            "zswap={ compressor = lz4, compress = 12400ns, decompress = 4600ns }",
+            "machine.cpu.costs={ access = 40ns, fault-entry = 1200ns, allocate = 4us, swap-cache = 3500ns, map = 600ns, copy = 400ns, reclaim-scan = 280ns, reclaim-page = 600ns, pageout = 2200ns }");
+
+    assertThat(report.killed()).isEmpty();
+  }
 }

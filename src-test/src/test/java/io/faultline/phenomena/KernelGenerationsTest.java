@@ -139,8 +139,9 @@ class KernelGenerationsTest {
   void aStoreThatSwapsItsPageInLeavesItsSlotOnlyFrom7_0To7_2() {
     long before = storesTwice("6.19").areas().get(0).used();
     assertThat(storesTwice("7.1").areas().get(0).used()).isEqualTo(2_048);
-    assertThat(before).isBetween(1_024L, 1_100L); // what is not in memory
-    assertThat(storesTwice("7.3").areas().get(0).used()).isBetween(1_024L, 1_100L);
+    // The pages that are not in memory, and those that the last scans have written ahead in a plug.
+    assertThat(before).isBetween(1_024L, 1_280L);
+    assertThat(storesTwice("7.3").areas().get(0).used()).isBetween(1_024L, 1_280L);
   }
 
   /** Two ptes refer to each slot. */

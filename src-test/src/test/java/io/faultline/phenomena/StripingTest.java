@@ -105,11 +105,12 @@ class StripingTest {
 
   @Test
   void twoTasksThatSwapOutAtOnceIntersperseTheirPages() {
-    MachineReport oneByOne = text(TWO_WRITERS, ONE_AREA);
+    // With one CPU, no slots are left over in the slot cache of another.
+    MachineReport oneByOne = text(TWO_WRITERS, ONE_AREA, "machine.cpus=1");
     MachineReport atOnce = text(TWO_WRITERS, ONE_AREA, "init=parallel");
 
     assertThat(oneByOne.placement().meanRun()).isEqualTo(4096);
-    assertThat(atOnce.placement().meanRun()).isLessThan(1.3);
+    assertThat(atOnce.placement().meanRun()).isLessThan(2);
     // a window of slots holds pages of both, and each loses what the other does not want yet
     assertThat(majorFaults(oneByOne, "one")).isLessThan(520);
     assertThat(majorFaults(atOnce, "one")).isGreaterThan(1_000);

@@ -92,12 +92,17 @@ class BesideTasksTest {
   })
   void swapoffThatBeginsWhilePagesAreBeingWrittenWaitsForThem(
       String order, int cpus, String interleaving, int seed) {
-    // a disk still writes when the tasks are done with their pages
+    // A third task outgrows its cgroup, so the disk is writing when swapoff begins.
     MachineReport report =
         CheckedRun.of(
             PAIR,
             halfAnd(
                 "devices.d={ model = disk }",
+                "swap.b={ device = d, size = 16MiB }",
+                "groups.h.memory-max=512KiB",
+                "processes.p3={ group = h, vmas.v.pages = 200 }",
+                "processes.p3.tasks.w={ vma = v, pattern = sequential, write = true, give-back = munmap }",
+                "swapoff.s.start=4ms",
                 "swapoff.s.order=" + order,
                 "machine.cpus=" + cpus,
                 "interleaving=\"" + interleaving + "\"",
@@ -106,7 +111,9 @@ class BesideTasksTest {
     assertThat(emptied(report).record().pages()).isPositive();
     // written pages that are still mapped nowhere go to the end of their list
     assertThat(report.vmstat().get(VmstatItem.PGROTATED)).isPositive();
-    assertThat(report.memory().activeAnon() + report.memory().inactiveAnon()).isEqualTo(512);
+    // What the third task has left in the swap cache has slots on the second area.
+    var memory = report.memory();
+    assertThat(memory.activeAnon() + memory.inactiveAnon() - memory.swapCached()).isEqualTo(512);
   }
 
   @Test

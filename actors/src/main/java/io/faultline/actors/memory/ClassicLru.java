@@ -198,7 +198,10 @@ final class ClassicLru implements LruPolicy {
 
   @Override
   public void beginPass(ReclaimJob job) {
-    if (job.target().isRoot()) {
+    if (job.charge != null && job.charge.lastAttempt) {
+      // Lagging statistics can hide that the inactive list is empty. No process is killed for that.
+      stats.flush();
+    } else if (job.target().isRoot()) {
       stats.beforeNodePass();
     }
     job.control = prepare(job, job.target());

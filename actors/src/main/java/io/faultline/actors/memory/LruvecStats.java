@@ -61,7 +61,7 @@ final class LruvecStats {
     nextFlush = now.getAsLong() + (long) (phase * FLUSH_NANOS);
   }
 
-  private void flush() {
+  void flush() {
     node = ListTotals.EMPTY;
     for (int i = 0; i < flushed.length; i++) {
       flushed[i] = ListTotals.of(groups.get(i));

@@ -10,7 +10,7 @@ public final class Version implements IVersionProvider {
    * Goes up when an experiment has other results than it had in the last release. Who goes on with
    * a sweep that was begun under another number is told so.
    */
-  public static final int RESULTS = 2;
+  public static final int RESULTS = 3;
 
   /** Set by the launcher; empty where the sources were not under git. */
   private static final String COMMIT = "faultline.commit";

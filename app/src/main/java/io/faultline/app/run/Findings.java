@@ -76,6 +76,10 @@ public final class Findings {
                   summary.counter(VmstatItem.SWAP_RA), summary.counter(VmstatItem.SWAP_RA_HIT)));
       return sentences;
     }
+    if (summary.counter(VmstatItem.SWAP_RA) == 0) {
+      sentences.add("No pages were read ahead.");
+      return sentences;
+    }
     sentences.add(
         "Of "
             + summary.counter(VmstatItem.SWAP_RA)
