@@ -93,7 +93,7 @@ class FormatsTest {
             Shape.of(RELEASED.resolve("sweep-status.json")).missingFrom(Shape.ofJson(status.out())))
         .isEmpty();
     assertThat(type("report OUT").out())
-        .startsWith("2 points: 2 combinations")
+        .startsWith("2 runs: 2 combinations")
         .doesNotContain("run.");
   }
 
@@ -121,7 +121,7 @@ class FormatsTest {
 
     assertThat(type("explain " + stored + " --task p.rnd").out()).startsWith("p.rnd made 10 ");
     assertThat(type("diff " + stored + " " + today).out())
-        .matches("(?s)The runs differ after [1-9].*");
+        .matches("(?s)The runs differ after \\d+ identical events.*AddZswap.*");
     Shape now = Shape.of(today);
     assertThat(now.names()).contains("hit", "decision");
     assertThat(Shape.of(stored).missingFrom(now))

@@ -45,6 +45,7 @@ public final class Khlebnikov2012 implements Reproduction {
         Double.parseDouble(row.get("value")),
         readahead.equals("RA=0") || readahead.equals("RA=3") ? Role.CALIBRATED : Role.PREDICTED,
         Run.of(PRESET)
+            .with("machine.cpu.scheduler=round-robin")
             .with(PublishedAlgorithms.settings(row.get("algorithm")))
             .with("machine.page-cluster=" + row.get("page_cluster")),
         report -> reading.applyAsDouble(report) * scale.divisor());
@@ -78,6 +79,7 @@ public final class Khlebnikov2012 implements Reproduction {
         "pgpgin and pgpgout are not compared. Besides swap, they include about 200 MB of"
             + " system files",
         "The number of processes and the size of the source tree are assumptions",
+        "The parameters were fitted with round-robin scheduling, so these runs use it too",
         "Each process is assumed to revisit three consecutive pages at a time. That"
             + " number was chosen after seeing all columns");
   }
