@@ -47,7 +47,8 @@ public enum ResultFiles {
       beside("reproduce\\.txt", "reproduce.json"),
       chart("reproduce\\.svg")),
   SEARCH(
-      begins("search\\.txt", "[0-9]+ mixtures drawn, "), // of search.jsonl SearchLog takes care
+      // SearchLog checks search.jsonl. The first wording of search.txt is that of earlier releases.
+      begins("search\\.txt", "[0-9]+ mixtures drawn, |Tried [0-9]+ random workload"),
       begins("(vma|global)-faster-[0-9]+\\.conf", "# The slowest task is [0-9.]+ times as fast")),
   SWEEP(
       begins("results\\.csv", "run\\.point,"),

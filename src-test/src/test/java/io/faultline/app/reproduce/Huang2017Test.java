@@ -57,9 +57,7 @@ class Huang2017Test {
   void mostOfItsFaultsFindTheirPageAndTheSlowestGainLeastBecauseTheyReadMore() {
     assertThat(emulated.get("vma / cluster p80 latency")).isLessThan(0.5);
     assertThat(emulated.get("vma / cluster p95 latency"))
-        .isGreaterThan(
-            Math.max(
-                emulated.get("vma / cluster mean latency"),
-                emulated.get("vma / cluster p80 latency")));
+        .isGreaterThan(emulated.get("vma / cluster mean latency"))
+        .isGreaterThan(emulated.get("vma / cluster p80 latency"));
   }
 }
