@@ -129,12 +129,15 @@ record Host(
 
   /**
    * Whether a value may be recommended. {@code vm.min_free_kbytes} is an absolute amount, so it is
-   * tried only if the emulated machine is this one at its full size.
+   * tried only if the emulated machine is this one at its full size. Debian builds zram without lzo
+   * since Linux 6.12, so that is tried only on a host that has it.
    */
   boolean allows(Knob knob, String value, Experiment stated) {
     return switch (knob) {
       case COMPRESSION ->
-          !lacking.contains(value) && !lacking.contains(value.replaceFirst(" .*", ""));
+          !lacking.contains(value)
+              && !lacking.contains(value.replaceFirst(" .*", ""))
+              && (examined || !value.startsWith("zram with lzo"));
       case LRU -> !lacking.contains(MGLRU);
       case VMA_READAHEAD -> !lacking.contains(knob.word);
       case MIN_FREE -> examined && stated.machine().memoryPages() == memoryKib / 4;

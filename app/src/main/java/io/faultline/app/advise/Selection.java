@@ -19,22 +19,6 @@ record Selection(Trials trials, Descent descent, ModelError error) {
 
   /** The setting to recommend; empty if there is none. */
   Map<Knob, String> from(Map<Knob, String> fastest) throws InterruptedException {
-    return portable(trusted(fastest));
-  }
-
-  /** Debian builds zram without lzo since Linux 6.12, so lz4 wins a tie on an unknown host. */
-  private Map<Knob, String> portable(Map<Knob, String> setting) throws InterruptedException {
-    Map<Knob, String> lz4 = new TreeMap<>(setting);
-    if (trials.host.examined()
-        || !lz4.replace(Knob.COMPRESSION, "zram with lzo-rle", "zram with lz4")) {
-      return setting;
-    }
-    return change(setting, lz4, CpuCostScale.AS_SET) < Descent.WORTH && pruned(lz4).kept.equals(lz4)
-        ? lz4
-        : setting;
-  }
-
-  private Map<Knob, String> trusted(Map<Knob, String> fastest) throws InterruptedException {
     Map<Knob, String> kept = pruned(fastest).kept;
     if (kept.equals(fastest)) {
       return kept;

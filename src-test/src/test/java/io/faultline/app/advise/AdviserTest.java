@@ -89,10 +89,10 @@ class AdviserTest {
   }
 
   @Test
-  void lz4WinsATieWithLzoRleWhichSomeKernelsLack() throws InterruptedException {
-    Trials trials = trials("processes.p.tasks.t.think = 800us, devices.d.model = hard-disk");
-    assertThat(selection(trials, ERROR).from(Map.of(Knob.COMPRESSION, "zram with lzo-rle")))
-        .isEqualTo(ZRAM);
+  void zramWithLzoIsNotTriedOnAnUnknownHostBecauseSomeKernelsLackIt() {
+    assertThat(trials("").values(Knob.COMPRESSION, Map.of()))
+        .contains("zram with lz4", "zswap with lzo-rle")
+        .doesNotContain("zram with lzo-rle");
   }
 
   @Test
