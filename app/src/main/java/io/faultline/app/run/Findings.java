@@ -151,7 +151,8 @@ public final class Findings {
     if (share < UNDISTURBED) {
       return said
           + (task.many() ? ". Each reads" : ". It reads")
-          + " one page at a time, as if it were alone.";
+          + " one page at a time"
+          + (tasks.size() > 1 ? ", as if it were alone." : ".");
     }
     return partners.isEmpty() || !summary.countsHits()
         ? said + "."

@@ -89,7 +89,7 @@ public final class RunCommand implements Callable<Integer> {
       paramLabel = "FILE",
       description =
           "Write every event to FILE as JSON Lines, for 'explain' and 'diff'. The preset"
-              + " mixed writes about 70 MB, and a trace can write gigabytes. See"
+              + " mixed writes about 50 MB, and a trace can write gigabytes. See"
               + " docs/formats.md.")
   private @Nullable String events;
 

@@ -27,7 +27,7 @@ final class NodeOptions {
       names = "--join",
       paramLabel = "HOST:PORT,...",
       description =
-          "Cluster nodes to join. Use the same list on every node, including the node itself.")
+          "Cluster nodes to contact. With several coordinators, give every node the same list.")
   private @Nullable String join;
 
   @Option(

@@ -24,7 +24,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "report",
     description = {
-      "Summarise the results of a finished sweep.",
+      "Summarize the results of a finished sweep.",
       "Prints one table per metric. Each row is a combination of the swept values"
           + " with its mean over seeds. The interleavings of a seed share one workload, so"
           + " they are averaged first."
