@@ -27,6 +27,9 @@ record GuestKernel(Path directory, String release, List<String> config) {
    */
   static GuestKernel prepare(GuestScripts scripts, String named)
       throws IOException, InterruptedException {
+    if (named.isBlank()) {
+      throw new ConfigError("--kernel is empty: name a version, a directory or an image");
+    }
     if (named.matches("[0-9.]+") && !Kernel.named(named).since(6, 1)) {
       throw new ConfigError(
           "cannot record kernel " + named + ": choose 6.1 or later, for example --kernel 6.12");

@@ -78,32 +78,44 @@ public record TimedRecording(ExperimentReader experiment, List<TimedRun> runs, S
    * @throws ConfigError if a file is missing or wrong
    */
   public static TimedRecording read(Path directory) {
+    CsvFile table = new CsvFile(directory.resolve(RUNS));
+    if (table.has(List.of("format"))) {
+      table.forEach(List.of("format"), TimedRecording::checkFormat);
+    }
     Map<String, List<ProcessTime>> processes = new HashMap<>();
     new CsvFile(directory.resolve(PROCESSES))
-        .forEach(
-            PROCESS_COLUMNS,
-            row ->
-                processes
-                    .computeIfAbsent(row.text("run_id"), id -> new ArrayList<>())
-                    .add(
-                        new ProcessTime(
-                            row.text("process"),
-                            row.number("elapsed_ns"),
-                            row.number("cpu_ns"),
-                            row.number("major_faults"),
-                            row.flag("killed", "true", "false"))));
+        .forEach(PROCESS_COLUMNS, row -> addProcess(row, processes));
     List<TimedRun> runs = new ArrayList<>();
-    new CsvFile(directory.resolve(RUNS)).forEach(RUN_COLUMNS, row -> runs.add(run(row, processes)));
+    table.forEach(RUN_COLUMNS, row -> runs.add(run(row, processes)));
     if (runs.isEmpty()) {
       throw new ConfigError(directory.resolve(RUNS) + " has no runs");
     }
     return new TimedRecording(ExperimentReader.file(directory.resolve(EXPERIMENT)), runs, "");
   }
 
-  private static TimedRun run(CsvFile.Row row, Map<String, List<ProcessTime>> unclaimed) {
+  /** Comes first, because another format may have other files and columns. */
+  private static void checkFormat(CsvFile.Row row) {
     if (row.number("format") != FORMAT) {
       throw row.wrong("format", FORMAT + " in this version of Faultline");
     }
+  }
+
+  private static void addProcess(CsvFile.Row row, Map<String, List<ProcessTime>> byRun) {
+    List<ProcessTime> ofRun = byRun.computeIfAbsent(row.text("run_id"), id -> new ArrayList<>());
+    String name = row.text("process");
+    if (name.isEmpty() || ofRun.stream().anyMatch(other -> other.name().equals(name))) {
+      throw row.wrong("process", "a name that is unique within its run");
+    }
+    ofRun.add(
+        new ProcessTime(
+            name,
+            row.number("elapsed_ns"),
+            row.number("cpu_ns"),
+            row.number("major_faults"),
+            row.flag("killed", "true", "false")));
+  }
+
+  private static TimedRun run(CsvFile.Row row, Map<String, List<ProcessTime>> unclaimed) {
     List<ProcessTime> processes = unclaimed.remove(row.text("run_id"));
     if (processes == null) {
       throw row.wrong("run_id", "unique and listed in " + PROCESSES);

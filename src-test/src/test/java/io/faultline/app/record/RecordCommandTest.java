@@ -1,6 +1,7 @@
 package io.faultline.app.record;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.faultline.app.Main;
 import io.faultline.app.record.TimedRun.ProcessTime;
@@ -96,6 +97,14 @@ class RecordCommandTest {
             "faultline: cannot find qemu-system-x86_64;"
                 + " on Debian, run: apt-get install qemu-system-x86\n");
     assertNothingIsLeft();
+  }
+
+  @Test
+  void anEmptyKernelIsRefusedBeforeAnythingIsDownloaded() throws Exception {
+    try (GuestScripts scripts = new GuestScripts(note -> {})) {
+      assertThatThrownBy(() -> GuestKernel.prepare(scripts, ""))
+          .hasMessageStartingWith("--kernel is empty");
+    }
   }
 
   @Test

@@ -133,6 +133,23 @@ class ValidateTimesTest {
     refused("processes.csv", machine);
   }
 
+  @Test
+  void aProcessThatIsListedTwiceOrHasNoNameIsRefused() throws IOException {
+    Path processes = record("m", new Run("", 1000)).resolve("processes.csv");
+    String original = Files.readString(processes);
+    for (String name : List.of("p", "")) {
+      Files.writeString(processes, original + "0," + name + ",5,0,7,false\n");
+      refused("processes.csv:3: process must be a name that is unique", path("m"));
+    }
+  }
+
+  @Test
+  void aNewerFormatIsNamedWhateverFilesAndColumnsItHas() throws IOException {
+    Files.writeString(directory.resolve("timed.csv"), "format,other\n2,x\n");
+
+    refused("format must be 1 in this version of Faultline, not '2'", directory.toString());
+  }
+
   private static void refused(String reason, String... arguments) {
     List<String> words = new ArrayList<>(List.of("validate"));
     words.addAll(List.of(arguments));
