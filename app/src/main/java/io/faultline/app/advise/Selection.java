@@ -33,7 +33,7 @@ record Selection(Trials trials, Descent descent, ModelError error) {
     return kept;
   }
 
-  /** A cheap first test, with one seed. */
+  /** A cheap first test with one seed. It leaves a close call to the test with all seeds. */
   private boolean isPromising(Map<Knob, String> kept, Map<Knob, String> candidate)
       throws InterruptedException {
     double[] usual = trials.costs(List.of(kept, candidate), 1);
@@ -41,7 +41,7 @@ record Selection(Trials trials, Descent descent, ModelError error) {
       return false;
     }
     double[] doubled = trials.costs(List.of(Map.of(), candidate), 1, CpuCostScale.DOUBLED);
-    return doubled[1] < doubled[0];
+    return Math.expm1(doubled[1] - doubled[0]) < error.median();
   }
 
   private boolean isPreferred(Map<Knob, String> from, Map<Knob, String> to)
