@@ -108,7 +108,9 @@ class OwnHeuristicTest {
             new Typed(
                 2, "", "faultline: --class-path: no such file or directory: my jars/no.jar\n"));
     assertThat(variable)
-        .isEqualTo(new Typed(2, "", "faultline: FAULTLINE_CLASSPATH: no such file or directory: no.jar\n"));
+        .isEqualTo(
+            new Typed(
+                2, "", "faultline: FAULTLINE_CLASSPATH: no such file or directory: no.jar\n"));
   }
 
   @Test
