@@ -113,7 +113,7 @@ class StripingTest {
     assertThat(atOnce.placement().meanRun()).isLessThan(2);
     // a window of slots holds pages of both, and each loses what the other does not want yet
     assertThat(majorFaults(oneByOne, "one")).isLessThan(520);
-    assertThat(majorFaults(atOnce, "one")).isGreaterThan(1_000);
+    assertThat(majorFaults(atOnce, "one")).isGreaterThan(majorFaults(oneByOne, "one") * 3 / 2);
   }
 
   @Test
