@@ -122,11 +122,11 @@ class RecordCommandTest {
 
   @Test
   void ctrlCStopsTheGuest() throws Exception {
-    script("qemu-system-x86_64", HANGS);
+    String pipe = home.resolve("running").toString();
+    new ProcessBuilder("mkfifo", pipe).start().waitFor();
+    script("qemu-system-x86_64", HANGS.replace("exec sleep", ": >$HOME/running; exec sleep"));
     Process command = start();
-    while (command.isAlive() && !Files.exists(home.resolve("pid"))) {
-      Thread.sleep(50);
-    }
+    assertThat(exitCode(new ProcessBuilder("cat", pipe).start())).as("the guest starts").isZero();
 
     new ProcessBuilder("sh", "-c", "kill -INT -" + command.pid()).start().waitFor();
 
