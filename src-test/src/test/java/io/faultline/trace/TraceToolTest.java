@@ -293,6 +293,8 @@ class TraceToolTest {
 
     Ended ended =
         run(
+            "env",
+            "--default-signal=INT", // a build that runs in the background ignores it
             "setsid",
             "-w",
             launcher,
