@@ -34,6 +34,7 @@ public final class SweepSystem implements AutoCloseable {
   static final String NAME = "faultline";
 
   private static final String CORES = "faultline.sweep.cores";
+  private static final String HEARTBEATS = "faultline.sweep.cluster";
   private static final String READ_JOURNAL = "jdbc-read-journal";
   private static final long LONGEST_END_SECONDS = 20;
   private static final Duration SHORT = Duration.ofSeconds(5);
@@ -75,6 +76,8 @@ public final class SweepSystem implements AutoCloseable {
         context -> {
           ActorSystem<?> system = context.getSystem();
           TimelyEnd.of(system);
+          context.spawn(
+              PauseWatch.of(system), "pause-watch", DispatcherSelector.fromConfig(HEARTBEATS));
           settings.journal().ifPresent(journal -> spawnSync(context, journal));
           ActorRef<SweepMessage> coordinator =
               ClusterSingleton.get(system)
