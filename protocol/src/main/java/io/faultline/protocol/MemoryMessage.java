@@ -416,8 +416,18 @@ public sealed interface MemoryMessage {
   /** Pages of a file have been read. */
   record FileRead(int[] frames) implements MemoryMessage {}
 
-  /** A page of a file that was clean has been written to. */
-  record Dirtied(int frame) implements MemoryMessage {}
+  /** A task has written to a clean page of a file. */
+  record Dirtied(int frame, int task) implements MemoryMessage {}
+
+  /**
+   * The writes of dirty pages of a file have begun or ended.
+   *
+   * @param more 1 if they have begun, -1 if they have ended
+   */
+  record FileWrites(int[] frames, int more) implements MemoryMessage {}
+
+  /** The pause of a task that dirtied too many pages is over. Memory sends this to itself. */
+  record PauseEnded(int task) implements MemoryMessage {}
 
   /**
    * Pages of a file have been written back.

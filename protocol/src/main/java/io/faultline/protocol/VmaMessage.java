@@ -40,6 +40,7 @@ public sealed interface VmaMessage
         VmaMessage.CountPages,
         VmaMessage.Reap,
         VmaMessage.DirtyLevel,
+        VmaMessage.WriterPaused,
         VmaMessage.Sync,
         SwapCacheMessage.ReadCompleted,
         SwapCacheMessage.WriteCompleted,
@@ -345,12 +346,14 @@ public sealed interface VmaMessage
   record Reap(int first, int end) implements VmaMessage {}
 
   /**
-   * How dirty a group's memory is has changed ({@code balance_dirty_pages}).
+   * The dirty pages of a cgroup have crossed the background threshold.
    *
-   * @param flush whether its pages are to be written back
-   * @param throttle whether its writers have to wait
+   * @param flush whether they are above it, and are to be written back
    */
-  record DirtyLevel(int group, boolean flush, boolean throttle) implements VmaMessage {}
+  record DirtyLevel(int group, boolean flush) implements VmaMessage {}
+
+  /** {@code balance_dirty_pages} pauses a task, which may not write until the pause is over. */
+  record WriterPaused(int task, boolean paused) implements VmaMessage {}
 
   /**
    * Writes back what is dirty now.

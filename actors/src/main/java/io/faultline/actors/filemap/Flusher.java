@@ -5,9 +5,11 @@ import io.faultline.actors.observe.VmstatItem;
 import io.faultline.protocol.BlockDeviceMessage.Write;
 import io.faultline.protocol.MemoryMessage.Cleaned;
 import io.faultline.protocol.MemoryMessage.Dirtied;
+import io.faultline.protocol.MemoryMessage.FileWrites;
 import io.faultline.protocol.VmaMessage;
 import io.faultline.protocol.VmaMessage.DirtyLevel;
 import io.faultline.protocol.VmaMessage.Sync;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Objects;
 import java.util.TreeSet;
@@ -47,7 +49,7 @@ final class Flusher {
   }
 
   /** A task has written to a page. */
-  void dirty(int page) {
+  void dirty(int page, int task) {
     if (isDirty(page)) {
       return;
     }
@@ -55,7 +57,7 @@ final class Flusher {
     pages.vmstat().count(VmstatItem.NR_DIRTIED);
     if (!pages.has(page, FilePages.WRITEBACK)) {
       dirty.add(page);
-      outside.memory().tell(new Dirtied(pages.frame(page)));
+      outside.memory().tell(new Dirtied(pages.frame(page), task));
     }
     if (!expires) {
       expires = true;
@@ -82,7 +84,7 @@ final class Flusher {
 
   private void goOn() {
     if (atDevice > CHUNK / 2
-        || dirty.size() <= (due > 0 ? 0 : atDevice)
+        || dirty.isEmpty()
         || (due <= 0 && !aboveThreshold.intersects(payers))) {
       return;
     }
@@ -97,6 +99,7 @@ final class Flusher {
     atDevice += plug.length;
     due = Math.max(0, due - plug.length);
     pages.vmstat().count(VmstatItem.PGPGOUT, 4L * plug.length);
+    outside.memory().tell(new FileWrites(framesOf(plug), 1));
     outside.device().tell(new Write(0, plug, new int[plug.length], self));
   }
 
@@ -117,8 +120,15 @@ final class Flusher {
       pages.clear(page, FilePages.WRITEBACK | FilePages.RECLAIM);
     }
     atDevice -= onDevice.length;
+    outside.memory().tell(new FileWrites(framesOf(onDevice), -1));
     pages.vmstat().count(VmstatItem.NR_WRITTEN, onDevice.length);
     outside.memory().tell(new Cleaned(clean.build().toArray(), wanted.build().toArray()));
     goOn();
+  }
+
+  private int[] framesOf(int[] onDevice) {
+    return Arrays.stream(onDevice)
+        .map(address -> pages.frame(address - outside.firstPage()))
+        .toArray();
   }
 }

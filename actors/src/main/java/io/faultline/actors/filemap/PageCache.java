@@ -39,6 +39,7 @@ import io.faultline.protocol.VmaMessage.Sync;
 import io.faultline.protocol.VmaMessage.Touch;
 import io.faultline.protocol.VmaMessage.Unmap;
 import io.faultline.protocol.VmaMessage.Walk;
+import io.faultline.protocol.VmaMessage.WriterPaused;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -112,7 +113,7 @@ public final class PageCache extends MachineActor<VmaMessage> {
   private final Map<Integer, FileReadahead> readaheads = new TreeMap<>();
   private final Map<Integer, Access> underWay = new TreeMap<>();
   private final List<Access> sleeping = new ArrayList<>();
-  private final BitSet throttled = new BitSet();
+  private final BitSet paused = new BitSet();
 
   private PageCache(FilePages pages, Surroundings outside, ActorRef<VmaMessage> self) {
     this.pages = pages;
@@ -156,8 +157,9 @@ public final class PageCache extends MachineActor<VmaMessage> {
     } else if (message instanceof WriteCompleted written) {
       flusher.written(written.pages());
     } else if (message instanceof DirtyLevel level) {
-      throttled.set(level.group(), level.throttle());
       flusher.level(level);
+    } else if (message instanceof WriterPaused writer) {
+      paused.set(writer.task(), writer.paused());
       wake();
     } else if (message instanceof Sync sync) {
       flusher.sync(sync.expired());
@@ -220,7 +222,7 @@ public final class PageCache extends MachineActor<VmaMessage> {
     for (int i = from; i < to; i++) {
       int page = run.pages()[i];
       if (run.write()) {
-        flusher.dirty(page);
+        flusher.dirty(page, run.task());
       }
       if (!run.file()) {
         rmap.touched(page);
@@ -286,8 +288,7 @@ public final class PageCache extends MachineActor<VmaMessage> {
   }
 
   private boolean mustWait(Access access) {
-    return pages.locked(access.page)
-        || (access.run.write() && throttled.get(outside.groups().get(access.run.task())));
+    return pages.locked(access.page) || (access.run.write() && paused.get(access.run.task()));
   }
 
   private boolean isCached(int page) {

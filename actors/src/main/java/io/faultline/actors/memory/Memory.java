@@ -35,6 +35,7 @@ import io.faultline.protocol.MemoryMessage.CpuSpent;
 import io.faultline.protocol.MemoryMessage.Dirtied;
 import io.faultline.protocol.MemoryMessage.Evicted;
 import io.faultline.protocol.MemoryMessage.FileRead;
+import io.faultline.protocol.MemoryMessage.FileWrites;
 import io.faultline.protocol.MemoryMessage.FlushStats;
 import io.faultline.protocol.MemoryMessage.KswapdRested;
 import io.faultline.protocol.MemoryMessage.KswapdRuns;
@@ -43,6 +44,7 @@ import io.faultline.protocol.MemoryMessage.Mapped;
 import io.faultline.protocol.MemoryMessage.MappedBy;
 import io.faultline.protocol.MemoryMessage.MappedRun;
 import io.faultline.protocol.MemoryMessage.OomHandled;
+import io.faultline.protocol.MemoryMessage.PauseEnded;
 import io.faultline.protocol.MemoryMessage.PushOut;
 import io.faultline.protocol.MemoryMessage.PushOutRuns;
 import io.faultline.protocol.MemoryMessage.ReadsAwaited;
@@ -150,7 +152,7 @@ public final class Memory extends MachineActor<MemoryMessage> {
     congestion = new Congestion(reclaim, kswapd, neighbours, outside.cpus(), self);
     proactive = new ProactiveReclaim(state, jobs, reclaim, neighbours, outside, self);
     shrinkAll = new ShrinkAllMemory(frames, jobs, reclaim, KernelRule.LIMIT_RETRIES.in(kernel));
-    writeback = new PageWriteback(state, outside.dirty(), neighbours);
+    writeback = new PageWriteback(state, outside, neighbours, self);
     shortage = new Shortage(state, outside, pool, neighbours);
     charges =
         new Charges(
@@ -233,7 +235,7 @@ public final class Memory extends MachineActor<MemoryMessage> {
     } else if (message instanceof ChargeFile file) {
       charges.begin(PendingCharge.of(file));
     } else if (message instanceof Dirtied dirtied) {
-      writeback.dirtied(dirtied.frame());
+      writeback.dirtied(dirtied.frame(), dirtied.task());
     } else {
       onSeldom(message);
     }
@@ -246,6 +248,10 @@ public final class Memory extends MachineActor<MemoryMessage> {
       charges.serveStalled();
     } else if (message instanceof Cleaned cleaned) {
       cleaned(cleaned);
+    } else if (message instanceof FileWrites writes) {
+      writeback.writing(writes.frames(), writes.more());
+    } else if (message instanceof PauseEnded ended) {
+      writeback.pauseEnded(ended.task());
     } else if (message instanceof SwapUses uses) {
       groups.get(uses.group()).swapUsed(uses.slots());
     } else if (message instanceof SwapLeft left) {

@@ -1,36 +1,82 @@
 package io.faultline.actors.memory;
 
-import io.faultline.config.DirtyRatios;
+import akka.actor.typed.ActorRef;
+import io.faultline.actors.memory.DirtyRate.Pace;
+import io.faultline.protocol.MemoryMessage;
+import io.faultline.protocol.MemoryMessage.PauseEnded;
+import io.faultline.protocol.VirtualClock;
 import io.faultline.protocol.VmaMessage.DirtyLevel;
 import io.faultline.protocol.VmaMessage.Sync;
+import io.faultline.protocol.VmaMessage.WriterPaused;
+import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
 
 /**
- * How many pages of files are dirty or being read, and when files have to write back and their
- * writers to wait: at the kernel's set point, a quarter of the way down from {@code dirty_ratio} to
- * {@code dirty_background_ratio}.
+ * Counts the file pages that are dirty or being read. It starts background writeback, and pauses
+ * the tasks that dirty pages faster than the drives write them ({@code balance_dirty_pages}).
  *
- * <p>Source: mm/page-writeback.c, 6.1 [V].
+ * <p>The kernel keeps a rate for each pair of cgroup and drive. Here each cgroup has one rate.
+ * Tasks without a cgroup are treated as members of one without limits, as they are under systemd.
+ *
+ * <p>Source: mm/page-writeback.c, 6.12.
  */
 final class PageWriteback {
 
-  /** Dirty pages that a group may have whatever the others have. */
-  private static final int FEW = 32;
+  /** {@code wb_stat_error}: a cgroup may have this many dirty pages, whatever the others have. */
+  private static final int FEW = 8;
+
+  /** Above the threshold, a writer is looked at after this many pages at most. */
+  private static final int PAGES_WHEN_EXCEEDED = 8;
+
+  private static final long JIFFY_NANOS = 1_000_000_000 / DirtyRate.HZ;
+
+  /** The fields of {@code task_struct} that pace a writer. */
+  private static final class Writer {
+    final int task;
+    int group;
+    long dirtied;
+    long dirtiedPause = 32;
+    long pausedWhen = -1;
+    boolean paused;
+    boolean atHardLimit;
+    boolean exceeded;
+
+    Writer(int task) {
+      this.task = task;
+    }
+  }
 
   private final MemoryState state;
-  private final DirtyRatios ratios;
   private final Neighbours neighbours;
-  private final long[] dirty;
+  private final VirtualClock clock;
+  private final ActorRef<MemoryMessage> self;
+  private final DirtyDomain machine;
+  private final List<DirtyDomain> domains = new ArrayList<>();
+  private final List<DirtyRate> rates = new ArrayList<>();
+  private final Map<Integer, Writer> writers = new TreeMap<>();
   private final long[] reading;
   private final BitSet flushing = new BitSet();
-  private final BitSet throttled = new BitSet();
 
-  PageWriteback(MemoryState state, DirtyRatios ratios, Neighbours neighbours) {
+  PageWriteback(
+      MemoryState state,
+      Memory.Surroundings outside,
+      Neighbours neighbours,
+      ActorRef<MemoryMessage> self) {
     this.state = state;
-    this.ratios = ratios;
     this.neighbours = neighbours;
-    dirty = new long[state.groups().size()];
-    reading = new long[dirty.length];
+    this.clock = outside.clock();
+    this.self = self;
+    machine = new DirtyDomain(outside.dirty(), state.frames().total());
+    reading = new long[state.groups().size()];
+    for (int i = 0; i < reading.length; i++) {
+      domains.add(new DirtyDomain(outside.dirty(), 0));
+      rates.add(new DirtyRate());
+    }
   }
 
   void reading(int[] frames, int more) {
@@ -39,24 +85,63 @@ final class PageWriteback {
     }
   }
 
-  void dirtied(int frame) {
-    dirty[state.frames().group(frame)]++;
-    balance();
+  void writing(int[] frames, int more) {
+    for (int frame : frames) {
+      machine.addWriteback(more);
+      domains.get(state.frames().group(frame)).addWriteback(more);
+    }
+    if (more > 0) {
+      updateThresholds();
+    }
+  }
+
+  /** {@code balance_dirty_pages_ratelimited}. */
+  void dirtied(int frame, int task) {
+    int group = state.frames().group(frame);
+    if (domains.get(group).dirty() == 0) {
+      rates.get(group).starts(jiffies());
+    }
+    count(group, 1);
+    rates.get(group).dirtied();
+    updateThresholds();
+    Writer writer = writers.computeIfAbsent(task, Writer::new);
+    writer.group = group;
+    long due =
+        writer.exceeded ? Math.min(writer.dirtiedPause, PAGES_WHEN_EXCEEDED) : writer.dirtiedPause;
+    if (++writer.dirtied >= due && !writer.paused) {
+      balance(writer);
+    }
   }
 
   void cleaned(int[] frames) {
     for (int frame : frames) {
-      dirty[state.frames().group(frame)]--;
+      int group = state.frames().group(frame);
+      count(group, -1);
+      rates.get(group).written(jiffies());
     }
-    balance();
+    updateThresholds();
+  }
+
+  /** A writer goes on, unless the dirty pages were at their hard limit and still are. */
+  void pauseEnded(int task) {
+    Writer writer = Objects.requireNonNull(writers.get(task));
+    writer.paused = false;
+    if (writer.atHardLimit && domains.get(writer.group).dirty() > FEW) {
+      updateThresholds();
+      balance(writer);
+    }
+    if (!writer.paused) {
+      writer.dirtied = 0;
+      neighbours.tellFiles(new WriterPaused(task, false));
+    }
   }
 
   /**
    * Whether reclaim can hope for pages that are being read or written; has the dirty ones written.
    */
   boolean willEnd(ReclaimJob job) {
-    for (int i = 0; i < dirty.length; i++) {
-      if (dirty[i] + reading[i] > 0 && job.groups.contains(state.groups().get(i))) {
+    for (Group group : job.groups) {
+      if (domains.get(group.index()).dirty() + reading[group.index()] > 0) {
         neighbours.tellFiles(new Sync(false));
         return true;
       }
@@ -64,27 +149,96 @@ final class PageWriteback {
     return false;
   }
 
-  private void balance() {
-    long dirtyable = Math.max(0, state.frames().free() - state.watermarks().high());
-    long all = 0;
-    for (int i = 0; i < dirty.length; i++) {
-      dirtyable += state.groups().get(i).filePages();
-      all += dirty[i];
+  private void count(int group, int pages) {
+    machine.add(pages);
+    domains.get(group).add(pages);
+  }
+
+  /** Recomputes the thresholds, and ends background writeback below them. */
+  private void updateThresholds() {
+    long available = Math.max(0, state.frames().free() - state.watermarks().high());
+    for (Group group : state.groups()) {
+      available += group.filePages();
     }
-    double background =
-        ratios.background() < ratios.limit() ? ratios.background() : ratios.limit() / 2.0;
-    for (int i = 0; i < dirty.length; i++) {
+    machine.resize(available);
+    for (int i = 0; i < domains.size(); i++) {
       Group group = state.groups().get(i);
-      long room = Math.max(0, Math.min(group.limit(), group.high().pages()) - group.usage());
-      double percent =
-          100 * Math.max(all / (dirtyable + 1.0), dirty[i] / (group.filePages() + 1.0 + room));
-      boolean flush = dirty[i] > 0 && percent > background;
-      boolean throttle = dirty[i] > FEW && percent > (background + 3 * ratios.limit()) / 4;
-      if (flush != flushing.get(i) || throttle != throttled.get(i)) {
-        flushing.set(i, flush);
-        throttled.set(i, throttle);
-        neighbours.tellFiles(new DirtyLevel(i, flush, throttle));
+      DirtyDomain domain = domains.get(i);
+      long headroom = Math.max(0, Math.min(group.limit(), group.high().pages()) - group.usage());
+      long cleanElsewhere =
+          Math.max(0, available - machine.dirty() - (group.filePages() - domain.dirty()));
+      domain.resize(group.filePages() + Math.min(headroom, cleanElsewhere));
+      if (flushing.get(i) && !machine.isAboveBackground() && !domain.isAboveBackground()) {
+        flushing.clear(i);
+        neighbours.tellFiles(new DirtyLevel(i, false));
       }
     }
+  }
+
+  /** {@code wb_start_background_writeback}. */
+  private void startWriteback(int group) {
+    if (!flushing.get(group)
+        && (machine.isAboveBackground() || domains.get(group).isAboveBackground())) {
+      flushing.set(group);
+      neighbours.tellFiles(new DirtyLevel(group, true));
+    }
+  }
+
+  /** One round of {@code balance_dirty_pages}. */
+  private void balance(Writer writer) {
+    long now = jiffies();
+    List<DirtyDomain> own = List.of(machine, domains.get(writer.group));
+    boolean runsFree = own.stream().allMatch(DirtyDomain::runsFree);
+    if (machine.isAboveBackground() || !runsFree) {
+      startWriteback(writer.group);
+    }
+    if (runsFree) {
+      writer.pausedWhen = now;
+      writer.dirtied = 0;
+      writer.dirtiedPause = own.stream().mapToLong(DirtyDomain::pollInterval).min().orElseThrow();
+      return;
+    }
+    writer.exceeded = own.stream().anyMatch(DirtyDomain::isExceeded);
+    double position =
+        own.stream().map(DirtyDomain::positionRatio).min(Comparator.naturalOrder()).orElseThrow();
+    DirtyRate rate = rates.get(writer.group);
+    if (rate.isDue(now)) {
+      rate.update(now, own);
+    }
+    long ratelimit = rate.taskRatelimit(position);
+    long maxPause = rate.maxPause(domains.get(writer.group).dirty());
+    Pace pace = rate.pace(maxPause, ratelimit);
+    writer.atHardLimit = ratelimit == 0;
+    long period = writer.atHardLimit ? maxPause : DirtyRate.HZ * writer.dirtied / ratelimit;
+    long pause =
+        writer.atHardLimit || writer.pausedWhen < 0 ? period : period - (now - writer.pausedWhen);
+    if (pause < pace.minPause() && !writer.atHardLimit) {
+      skipPause(writer, period, pause);
+      return;
+    }
+    writer.pausedWhen = now + Math.min(pause, 2 * maxPause);
+    writer.dirtiedPause = pace.pages();
+    writer.paused = true;
+    neighbours.tellFiles(new WriterPaused(writer.task, true));
+    // A timer never expires early, so the timer wheel adds one tick.
+    long end = (now + Math.min(pause, maxPause) + 1) * JIFFY_NANOS;
+    clock.tellAfter(end - clock.now(), self, new PauseEnded(writer.task));
+  }
+
+  /** The time that a writer spent on other work counts as its pause, up to one second. */
+  private void skipPause(Writer writer, long period, long pause) {
+    if (pause < -DirtyRate.HZ) {
+      writer.pausedWhen = jiffies();
+      writer.dirtied = 0;
+    } else if (period > 0) {
+      writer.pausedWhen += period;
+      writer.dirtied = 0;
+    } else if (writer.dirtiedPause <= writer.dirtied) {
+      writer.dirtiedPause += writer.dirtied;
+    }
+  }
+
+  private long jiffies() {
+    return clock.now() / JIFFY_NANOS;
   }
 }
