@@ -110,6 +110,7 @@ public final class Task extends MachineActor<TaskMessage> {
   private long sliceEnd;
   private long revokedSliceEnd = -1;
   private boolean inRun;
+  private boolean sliceIsEmpty;
   private long owedNanos;
   private int burstLeft;
   private int turn;
@@ -271,6 +272,7 @@ public final class Task extends MachineActor<TaskMessage> {
     cpu = dispatched.cpu();
     sliceEnd = dispatched.sliceEnd();
     revokedSliceEnd = -1;
+    sliceIsEmpty = sliceEnd <= clock.now();
     if (owesTime()) {
       compute();
     } else if (isThrough()) {
@@ -350,11 +352,14 @@ public final class Task extends MachineActor<TaskMessage> {
     }
   }
 
-  /** Lets the owed time pass. What goes far beyond the time slice is left for the next one. */
+  /**
+   * Lets the owed time pass. What goes far beyond the time slice is left for the next one. A task
+   * that runs in another's turn has an empty slice, and would never finish that way.
+   */
   private void compute() {
     long left = sliceEnd == revokedSliceEnd ? 0 : sliceEnd - clock.now();
     long passes = owedNanos - left > outside.runQuantumNanos() ? Math.max(0, left) : owedNanos;
-    passes = turnIsOver ? owedNanos : passes;
+    passes = turnIsOver || sliceIsEmpty ? owedNanos : passes;
     owedNanos -= passes;
     computation.begin(passes);
   }

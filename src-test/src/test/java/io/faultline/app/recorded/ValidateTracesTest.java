@@ -31,7 +31,7 @@ class ValidateTracesTest {
 
   @Test
   void oneTasksDecisionsAreThoseOfTheTraceOneByOne() {
-    Typed typed = typed("validate", "--traces", TRACES, "--rows", "-r");
+    Typed typed = typed("validate", "--traces", TRACES, "--rows", "(seq|rev)-r");
 
     assertThat(typed.exitCode()).isZero();
     assertThat(typed.out())
@@ -39,6 +39,12 @@ class ValidateTracesTest {
         .containsPattern("(?m)^ 6.12-h-cluster_hdd-pc3-seq-r +1 +1027 +1027 +1 +1027 +100.00 % +-$")
         .doesNotContain("first difference")
         .contains("one task in which every decision is equal: 3 of 3.");
+  }
+
+  @Test
+  void aTaskThatRunsInAnothersTurnDoesNotYieldForever() {
+    assertThat(typed("validate", "--traces", TRACES, "--rows", "p1s1r").out())
+        .contains("several tasks in which at least 95 % of the decisions are equal: 1 of 1.");
   }
 
   @Test
