@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -22,11 +23,14 @@ import org.junit.jupiter.params.provider.MethodSource;
 class RandomMachineTest {
 
   private static final Path TIMED = Path.of("src/test/resources/recordings/timed");
-  private static final int FIRST_HELD_OUT = 1001;
+  private static final int FIRST_HELD_OUT = 3001;
 
   static IntStream seeds() {
-    return IntStream.concat(
-        IntStream.rangeClosed(1, 40), IntStream.range(FIRST_HELD_OUT, FIRST_HELD_OUT + 15));
+    return Stream.of(
+            IntStream.rangeClosed(1, 40),
+            IntStream.rangeClosed(1001, 1015),
+            IntStream.range(FIRST_HELD_OUT, FIRST_HELD_OUT + 15))
+        .flatMapToInt(seeds -> seeds);
   }
 
   @ParameterizedTest
@@ -41,7 +45,7 @@ class RandomMachineTest {
       record(
           machine,
           Files.writeString(scratch.resolve("machine.conf"), machine.experiment()),
-          heldOut ? 2 : 1,
+          heldOut ? 4 : 1,
           directory);
     }
     TimedRecording recording = TimedRecording.read(directory);
