@@ -135,6 +135,10 @@ final class Adviser {
           "Nothing is swapped, because the workload fits into memory. Make its processes larger,"
               + " or trace a program of your own (docs/traces.md).");
     }
+    if (trials.stated.kernel().since(6, 13)) {
+      notes.add(
+          "Emulated times are much less accurate on kernels newer than 6.12. Confirm this answer with --verify before you follow it.");
+    }
     notes.addAll(trials.host.notes(trials.stated));
     return notes;
   }
