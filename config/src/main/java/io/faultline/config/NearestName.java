@@ -13,7 +13,7 @@ public final class NearestName {
    * where a word left unfinished counts as one; the first of several, empty if there is no
    * candidate.
    */
-  static Optional<String> of(String typed, Collection<String> candidates) {
+  public static Optional<String> of(String typed, Collection<String> candidates) {
     String nearest = null;
     int least = Integer.MAX_VALUE;
     for (String candidate : candidates) {

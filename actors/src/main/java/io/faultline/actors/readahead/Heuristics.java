@@ -1,5 +1,6 @@
 package io.faultline.actors.readahead;
 
+import io.faultline.config.NearestName;
 import java.lang.reflect.InvocationTargetException;
 import java.util.List;
 import java.util.function.Supplier;
@@ -59,7 +60,7 @@ public final class Heuristics {
         "unknown heuristic "
             + name
             + ", did you mean "
-            + nearest(name)
+            + NearestName.of(name, NAMES).orElseThrow()
             + "? The bundled heuristics are "
             + String.join(", ", NAMES)
             + "; you can also give a fully qualified class name");
@@ -104,32 +105,5 @@ public final class Heuristics {
     Throwable cause = thrown.getCause();
     String text = (cause == null ? thrown : cause).toString();
     return text.lines().findFirst().orElse(text);
-  }
-
-  private static String nearest(String name) {
-    String nearest = NAMES.get(0);
-    for (String candidate : NAMES) {
-      if (editDistance(name, candidate) < editDistance(name, nearest)) {
-        nearest = candidate;
-      }
-    }
-    return nearest;
-  }
-
-  private static int editDistance(String a, String b) {
-    int[] row = new int[b.length() + 1];
-    for (int j = 0; j < row.length; j++) {
-      row[j] = j;
-    }
-    for (int i = 1; i <= a.length(); i++) {
-      int diagonal = row[0];
-      row[0] = i;
-      for (int j = 1; j <= b.length(); j++) {
-        int replaced = diagonal + (a.charAt(i - 1) == b.charAt(j - 1) ? 0 : 1);
-        diagonal = row[j];
-        row[j] = Math.min(replaced, 1 + Math.min(row[j], row[j - 1]));
-      }
-    }
-    return row[b.length()];
   }
 }

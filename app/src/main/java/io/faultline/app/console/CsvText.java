@@ -2,6 +2,7 @@ package io.faultline.app.console;
 
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.apache.commons.csv.CSVFormat;
 import org.jspecify.annotations.Nullable;
 
@@ -15,13 +16,24 @@ public final class CsvText {
       Pattern.compile("[=@\t\r]|[+-](?![0-9.]+([eE][+-]?[0-9]+)?$)");
 
   private final StringBuilder text = new StringBuilder();
+  private List<?> lastCells = List.of();
+
+  /** Starts a table with these columns. The header and every row end with the {@link Stamp}. */
+  public static CsvText stamped(List<String> columns) {
+    CsvText table = new CsvText();
+    table.row(Stream.concat(columns.stream(), Stamp.columns().stream()).toList());
+    table.lastCells = Stamp.cells();
+    return table;
+  }
 
   /**
    * Adds a line; whole numbers have no fraction, and a text that a spreadsheet would compute has an
    * apostrophe before it, which makes it a text there.
    */
   public CsvText row(List<?> cells) {
-    text.append(FORMAT.format(cells.stream().map(CsvText::printed).toArray())).append('\n');
+    Object[] line =
+        Stream.concat(cells.stream(), lastCells.stream()).map(CsvText::printed).toArray();
+    text.append(FORMAT.format(line)).append('\n');
     return this;
   }
 

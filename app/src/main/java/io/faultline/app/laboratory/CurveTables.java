@@ -1,7 +1,6 @@
 package io.faultline.app.laboratory;
 
 import io.faultline.app.console.CsvText;
-import io.faultline.app.console.Stamp;
 import io.faultline.app.console.Terminal;
 import io.faultline.app.console.TextTable;
 import java.util.ArrayList;
@@ -14,7 +13,6 @@ import java.util.Objects;
 import java.util.function.DoubleFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** A curve as a reader wants to see it. */
 final class CurveTables {
@@ -232,26 +230,21 @@ final class CurveTables {
 
   /** The points of curves over the same quantity as CSV, a line for each. */
   static String csv(Curve... curves) {
-    List<Object> columns =
-        new ArrayList<>(
+    CsvText text =
+        CsvText.stamped(
             List.of("x", "stated", "line", curves[0].average(), "low", "high", "seeds"));
-    columns.addAll(Stamp.columns());
-    CsvText text = new CsvText().row(columns);
     List<Curve.Line> lines = Arrays.stream(curves).flatMap(c -> c.lines().stream()).toList();
     for (Curve.Line line : lines) {
       for (Curve.Point point : line.points()) {
-        List<@Nullable Object> cells =
-            new ArrayList<>(
-                Arrays.asList(
-                    point.x(),
-                    point.label(),
-                    line.name(),
-                    point.average(),
-                    point.low(),
-                    point.high(),
-                    point.seeds()));
-        cells.addAll(Stamp.cells());
-        text.row(cells);
+        text.row(
+            Arrays.asList(
+                point.x(),
+                point.label(),
+                line.name(),
+                point.average(),
+                point.low(),
+                point.high(),
+                point.seeds()));
       }
     }
     return text.render();

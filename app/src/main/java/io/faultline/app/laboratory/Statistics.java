@@ -19,13 +19,7 @@ public final class Statistics {
    * @param low lower end
    * @param high upper end
    */
-  public record Interval(double low, double high) {
-
-    /** Whether the two have a point in common. */
-    public boolean overlaps(Interval other) {
-      return low <= other.high && other.low <= high;
-    }
-  }
+  public record Interval(double low, double high) {}
 
   /**
    * A difference of two means.

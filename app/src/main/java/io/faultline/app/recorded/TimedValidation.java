@@ -1,7 +1,6 @@
 package io.faultline.app.recorded;
 
 import io.faultline.app.console.CsvText;
-import io.faultline.app.console.Stamp;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -143,9 +142,7 @@ record TimedValidation(List<TimedComparison> rows, List<Machine> machines, Summa
 
   /** One line for each process of each setting. */
   String csv() {
-    List<String> header = new ArrayList<>(CSV_COLUMNS);
-    header.addAll(Stamp.columns());
-    CsvText text = new CsvText().row(header);
+    CsvText text = CsvText.stamped(CSV_COLUMNS);
     for (TimedComparison row : rows) {
       for (TimedComparison.ProcessTime process : row.processes()) {
         List<@Nullable Object> cells = new ArrayList<>();
@@ -155,7 +152,6 @@ record TimedValidation(List<TimedComparison> rows, List<Machine> machines, Summa
         cells.addAll(
             List.of(row.repeats(), process.recordedKills(), row.seeds(), process.emulatedKills()));
         cells.add(String.join(" ", row.caveats()));
-        cells.addAll(Stamp.cells());
         text.row(cells);
       }
     }

@@ -46,12 +46,7 @@ final class RighiSwapoff {
     return run(row.get("variant"), Integer.parseInt(row.get("page_cluster")));
   }
 
-  /** Whether the row's mail does not say which kernel it was measured with. */
-  static boolean ofUnknownKernel(String variant) {
-    return variant.equals(UNKNOWN_KERNEL);
-  }
-
-  /** What the remarks say of that row. */
+  /** The remark on the row whose email does not name the kernel. */
   static String unknownKernelRemark() {
     return "For "
         + UNKNOWN_KERNEL

@@ -2,12 +2,13 @@ package io.faultline.app.run;
 
 import io.faultline.app.chart.Palette;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** Who has which colour: the most active have one each, the others share the last. */
-final class Cast {
+/** Assigns colors to series: the most active have one each, and the others share the last. */
+public final class Cast {
 
   private static final String OTHERS = "others";
 
@@ -44,18 +45,25 @@ final class Cast {
     }
   }
 
+  /** A cast for a run whose activity is not known yet: the first names have a color each. */
+  public static Cast inOrder(List<String> names) {
+    long[] equal = new long[names.size()];
+    Arrays.fill(equal, 1);
+    return new Cast(names, equal);
+  }
+
   /** Number of parts: of those named, and of the others if there are any. */
-  int size() {
+  public int size() {
     return names.size();
   }
 
   /** The part of somebody, which is its colour too; who did nothing is counted with the last. */
-  int part(int who) {
+  public int part(int who) {
     return parts[who];
   }
 
   /** Names of the parts. */
-  List<String> names() {
+  public List<String> names() {
     return names;
   }
 

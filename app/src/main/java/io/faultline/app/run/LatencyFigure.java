@@ -4,6 +4,7 @@ import io.faultline.actors.machine.MachineReport;
 import io.faultline.actors.workload.TaskRecord;
 import io.faultline.app.chart.LineChart;
 import io.faultline.app.chart.LineChart.Scale;
+import io.faultline.app.console.CsvText;
 import java.util.ArrayList;
 import java.util.List;
 import org.HdrHistogram.Histogram;
@@ -125,18 +126,19 @@ final class LatencyFigure {
   }
 
   private String csv() {
-    Csv csv = new Csv("task", "from_ns", "to_ns", "faults");
+    CsvText csv = CsvText.stamped(List.of("task", "from_ns", "to_ns", "faults"));
     for (int i = 0; i < names.size(); i++) {
       Histogram histogram = latencies.get(i);
       for (HistogramIterationValue value : histogram.recordedValues()) {
         long upper = value.getValueIteratedTo();
         csv.row(
-            names.get(i),
-            histogram.lowestEquivalentValue(upper),
-            histogram.nextNonEquivalentValue(upper),
-            value.getCountAddedInThisIterationStep());
+            List.of(
+                names.get(i),
+                histogram.lowestEquivalentValue(upper),
+                histogram.nextNonEquivalentValue(upper),
+                value.getCountAddedInThisIterationStep()));
       }
     }
-    return csv.text();
+    return csv.render();
   }
 }

@@ -3,6 +3,7 @@ package io.faultline.app.run;
 import io.faultline.actors.observe.LedgerReport;
 import io.faultline.actors.observe.LedgerRows;
 import io.faultline.app.chart.HeatMap;
+import io.faultline.app.console.CsvText;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -105,7 +106,7 @@ final class LedgerFigure {
   }
 
   private String csv() {
-    Csv csv = new Csv("matrix", "from", "spent_by", "hits");
+    CsvText csv = CsvText.stamped(List.of("matrix", "from", "spent_by", "hits"));
     for (boolean providers : new boolean[] {false, true}) {
       String matrix = providers ? "provided" : "earned";
       for (int from = 0; from <= ledger.boot(); from++) {
@@ -117,12 +118,12 @@ final class LedgerFigure {
         cell(csv, matrix, name, FORGOTTEN, forgotten(providers, from));
       }
     }
-    return csv.text();
+    return csv.render();
   }
 
-  private static void cell(Csv csv, String matrix, String from, String by, long hits) {
+  private static void cell(CsvText csv, String matrix, String from, String by, long hits) {
     if (hits > 0) {
-      csv.row(matrix, from, by, hits);
+      csv.row(List.of(matrix, from, by, hits));
     }
   }
 }

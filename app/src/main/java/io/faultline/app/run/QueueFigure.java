@@ -3,6 +3,7 @@ package io.faultline.app.run;
 import io.faultline.actors.machine.MachineReport;
 import io.faultline.app.chart.LineChart;
 import io.faultline.app.chart.LineChart.Scale;
+import io.faultline.app.console.CsvText;
 import io.faultline.device.QueueDepth;
 import java.util.ArrayList;
 import java.util.List;
@@ -91,17 +92,18 @@ final class QueueFigure {
   }
 
   private static String csv(List<MachineReport.DeviceReport> devices) {
-    Csv csv = new Csv("device", "from_ns", "to_ns", "mean_requests");
+    CsvText csv = CsvText.stamped(List.of("device", "from_ns", "to_ns", "mean_requests"));
     for (MachineReport.DeviceReport device : devices) {
       QueueDepth.Means means = device.queueDepth();
       for (int bucket = 0; bucket < means.requests().size(); bucket++) {
         csv.row(
-            device.spec().name(),
-            bucket * means.bucketNanos(),
-            to(means, bucket),
-            means.requests().get(bucket));
+            List.of(
+                device.spec().name(),
+                bucket * means.bucketNanos(),
+                to(means, bucket),
+                String.valueOf(means.requests().get(bucket)))); // 1.0 keeps its fraction
       }
     }
-    return csv.text();
+    return csv.render();
   }
 }

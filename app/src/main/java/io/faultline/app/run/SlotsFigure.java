@@ -4,6 +4,7 @@ import io.faultline.actors.machine.MachineReport;
 import io.faultline.actors.machine.SlotOwners;
 import io.faultline.app.chart.Palette;
 import io.faultline.app.chart.SlotMap;
+import io.faultline.app.console.CsvText;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -108,19 +109,20 @@ final class SlotsFigure {
   }
 
   private static String csv(List<SlotOwners> moments) {
-    Csv csv = new Csv("moment", "area", "first_slot", "slots", "vma");
+    CsvText csv = CsvText.stamped(List.of("moment", "area", "first_slot", "slots", "vma"));
     for (SlotOwners moment : moments) {
       for (SlotOwners.Area area : moment.areas()) {
         for (SlotOwners.Extent extent : area.extents()) {
           csv.row(
-              moment.moment(),
-              area.name(),
-              extent.firstSlot(),
-              extent.slots(),
-              moment.vmas().get(extent.vma()));
+              List.of(
+                  moment.moment(),
+                  area.name(),
+                  extent.firstSlot(),
+                  extent.slots(),
+                  moment.vmas().get(extent.vma())));
         }
       }
     }
-    return csv.text();
+    return csv.render();
   }
 }

@@ -5,6 +5,7 @@ import io.faultline.actors.observe.HitLedger;
 import io.faultline.actors.observe.LedgerReport;
 import io.faultline.app.chart.LineChart;
 import io.faultline.app.chart.LineChart.Scale;
+import io.faultline.app.console.CsvText;
 import java.util.ArrayList;
 import java.util.List;
 import org.jfree.chart.JFreeChart;
@@ -113,17 +114,19 @@ final class WindowFigure {
   }
 
   private String csv() {
-    Csv csv = new Csv("task", "from_ns", "to_ns", "calls", "window_pages", "mean_window");
+    CsvText csv =
+        CsvText.stamped(
+            List.of("task", "from_ns", "to_ns", "calls", "window_pages", "mean_window"));
     for (int row = 0; row < calls.size(); row++) {
       for (int bucket = 0; bucket < calls.get(row).size(); bucket++) {
         long count = calls.get(row).get(bucket);
         if (count > 0) {
           long sum = pages.get(row).get(bucket);
-          csv.row(
-              ledger.names().get(row), from(bucket), to(bucket), count, sum, (double) sum / count);
+          String mean = String.valueOf((double) sum / count); // 8.0 keeps its fraction
+          csv.row(List.of(ledger.names().get(row), from(bucket), to(bucket), count, sum, mean));
         }
       }
     }
-    return csv.text();
+    return csv.render();
   }
 }

@@ -4,7 +4,9 @@ import io.faultline.actors.machine.MachineView;
 import io.faultline.actors.machine.Spectator;
 import io.faultline.actors.observe.LedgerListener;
 import io.faultline.actors.observe.LedgerRows;
+import io.faultline.app.chart.Palette;
 import io.faultline.app.events.WindowStory;
+import io.faultline.app.run.Cast;
 import io.faultline.config.DeviceSpec;
 import io.faultline.config.Experiment;
 import io.faultline.config.SwapAreaSpec;
@@ -58,15 +60,15 @@ final class Camera implements Spectator {
 
   private final Experiment experiment;
   private final Consumer<Film> audience;
-  private final Names devices;
-  private final long[] calls = new long[Names.MOST];
-  private final long[] pages = new long[Names.MOST];
-  private final long[] earned = new long[Names.MOST];
-  private final long[][] spent = new long[Names.MOST][Names.MOST];
+  private final Cast devices;
+  private final long[] calls = new long[Palette.SERIES];
+  private final long[] pages = new long[Palette.SERIES];
+  private final long[] earned = new long[Palette.SERIES];
+  private final long[][] spent = new long[Palette.SERIES][Palette.SERIES];
   private final long[] held;
   private final int[] holds;
   private List<Frame> frames = new ArrayList<>();
-  private Names tasks = new Names(List.of());
+  private Cast tasks = Cast.inOrder(List.of());
   private Stories stories = new Stories(List.of());
   private @Nullable MachineView view;
   private @Nullable Census census;
@@ -82,9 +84,9 @@ final class Camera implements Spectator {
   Camera(Experiment experiment, Consumer<Film> audience) {
     this.experiment = experiment;
     this.audience = audience;
-    devices = new Names(experiment.devices().stream().map(DeviceSpec::name).toList());
+    devices = Cast.inOrder(experiment.devices().stream().map(DeviceSpec::name).toList());
     held = new long[devices.size()];
-    holds = new int[devices.all().size()];
+    holds = new int[experiment.devices().size()];
   }
 
   @Override
@@ -92,8 +94,8 @@ final class Camera implements Spectator {
     beganAt = nanos;
     restedAt = nanos;
     view = seen;
-    tasks = new Names(seen.tasks());
-    stories = new Stories(tasks.shown());
+    tasks = Cast.inOrder(seen.tasks());
+    stories = new Stories(tasks.names());
     census = new Census(seen, experiment.swapAreas().size());
     take(0, false);
   }
@@ -103,17 +105,17 @@ final class Camera implements Spectator {
     return new LedgerListener() {
       @Override
       public void hit(long nanos, int earner, int provider, int left) {
-        earned[tasks.place(earner)]++;
+        earned[tasks.part(earner)]++;
       }
 
       @Override
       public void decision(
           long nanos, int spender, int window, int[] taken, int left, boolean stolen) {
-        int task = tasks.place(spender);
+        int task = tasks.part(spender);
         calls[task] += window > 0 ? 1 : 0;
         pages[task] += window;
         for (int earner = 0; earner < rows.boot(); earner++) {
-          spent[tasks.place(earner)][task] += taken[earner];
+          spent[tasks.part(earner)][task] += taken[earner];
         }
         if (++decisions <= MOST_TOLD) {
           stories.decided(nanos - beganAt, name, rows, spender, window, taken);
@@ -125,7 +127,7 @@ final class Camera implements Spectator {
   @Override
   public boolean atRest(long nanos, boolean last) {
     for (int device = 0; device < holds.length; device++) {
-      held[devices.place(device)] += holds[device] * (nanos - restedAt);
+      held[devices.part(device)] += holds[device] * (nanos - restedAt);
       holds[device] = Objects.requireNonNull(view).requests(device);
     }
     restedAt = nanos;
@@ -157,9 +159,9 @@ final class Camera implements Spectator {
     if (last || System.nanoTime() - shownAt > SHOWN_EVERY_NANOS) {
       audience.accept(
           new Film(
-              tasks.shown(),
-              counter.owners.shown(),
-              devices.shown(),
+              tasks.names(),
+              counter.owners.names(),
+              devices.names(),
               experiment.swapAreas().stream().map(SwapAreaSpec::name).toList(),
               List.copyOf(frames)));
       shownAt = System.nanoTime();

@@ -1,6 +1,8 @@
 package io.faultline.app.serve;
 
 import io.faultline.actors.machine.MachineView;
+import io.faultline.app.chart.Palette;
+import io.faultline.app.run.Cast;
 import io.faultline.protocol.SwapEntry;
 import java.util.Arrays;
 import java.util.List;
@@ -29,7 +31,7 @@ final class Census {
   static final int CELLS = 1024;
   private static final int MOST_AREAS = 4;
 
-  final Names owners;
+  final Cast owners;
   private final MachineView view;
   private final int[] ownerOfVma;
 
@@ -42,9 +44,9 @@ final class Census {
   Census(MachineView view, int areas) {
     this.view = view;
     List<String> ofVma = view.vmas().stream().map(vma -> vma.replaceFirst("\\..*", "")).toList();
-    owners = new Names(ofVma.stream().distinct().toList());
-    ownerOfVma =
-        ofVma.stream().mapToInt(owner -> owners.place(owners.all().indexOf(owner))).toArray();
+    List<String> all = ofVma.stream().distinct().toList();
+    owners = Cast.inOrder(all);
+    ownerOfVma = ofVma.stream().mapToInt(owner -> owners.part(all.indexOf(owner))).toArray();
     shifts = new int[Math.min(MOST_AREAS, areas)];
   }
 
@@ -99,7 +101,9 @@ final class Census {
     char[] cells = new char[CELLS];
     for (int cell = 0; cell < CELLS; cell++) {
       int owner =
-          Integer.bitCount(met[cell]) == 1 ? Integer.numberOfTrailingZeros(met[cell]) : Names.MOST;
+          Integer.bitCount(met[cell]) == 1
+              ? Integer.numberOfTrailingZeros(met[cell])
+              : Palette.SERIES;
       long quarters = (4L * swapped[cell] + slots - 1) / slots;
       cells[cell] = met[cell] == 0 ? '.' : (char) ('0' + 5L * owner + quarters);
     }

@@ -21,6 +21,16 @@ class CastTest {
   }
 
   @Test
+  void withoutKnownActivityTheFirstHaveAColorEach() {
+    Cast cast = Cast.inOrder(IntStream.range(0, 10).mapToObj(task -> "t" + task).toList());
+
+    assertThat(cast.names())
+        .containsExactly("t0", "t1", "t2", "t3", "t4", "t5", "t6", "others (3)");
+    assertThat(IntStream.range(0, 10).map(cast::part))
+        .containsExactly(0, 1, 2, 3, 4, 5, 6, 7, 7, 7);
+  }
+
+  @Test
   void ofManyTheMostActiveHaveAColourEachAndTheOthersShareTheLast() {
     List<String> names = IntStream.range(0, 20).mapToObj(task -> "t" + task).toList();
 
