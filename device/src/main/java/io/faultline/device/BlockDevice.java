@@ -4,7 +4,6 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Behaviors;
 import io.faultline.protocol.BlockDeviceMessage;
-import io.faultline.protocol.BlockDeviceMessage.Exchange;
 import io.faultline.protocol.BlockDeviceMessage.PlugExpired;
 import io.faultline.protocol.BlockDeviceMessage.Read;
 import io.faultline.protocol.BlockDeviceMessage.Served;
@@ -16,7 +15,6 @@ import io.faultline.protocol.MemoryMessage.Congested;
 import io.faultline.protocol.SwapCacheMessage.ReadCompleted;
 import io.faultline.protocol.SwapCacheMessage.WriteCompleted;
 import io.faultline.protocol.VirtualClock;
-import io.faultline.protocol.VmaMessage.Exchanged;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -82,9 +80,6 @@ public final class BlockDevice extends MachineActor<BlockDeviceMessage> {
     } else if (message instanceof Write write) {
       submit(write, write.pages(), write.contents());
       limitPlug();
-    } else if (message instanceof Exchange exchange) {
-      int[] contents = queue.exchange(exchange.written(), exchange.contents(), exchange.read());
-      exchange.replyTo().tell(new Exchanged(contents));
     } else if (message instanceof Unplug) {
       unplug();
     } else if (message instanceof PlugExpired) {

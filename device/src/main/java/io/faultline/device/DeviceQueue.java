@@ -332,28 +332,6 @@ public final class DeviceQueue<P> {
   }
 
   /**
-   * Writes pages and reads others at once, as if each were a request that takes no time. Only while
-   * the queue is idle.
-   *
-   * @param written addresses to write to, at least 0 each
-   * @param tags what to write, as many as {@code written}
-   * @param read addresses to read
-   * @return a new array, a tag for each page read
-   */
-  public int[] exchange(int[] written, int[] tags, int[] read) {
-    statistics.writeRequests += written.length;
-    statistics.pagesWritten += written.length;
-    statistics.readRequests += read.length;
-    statistics.pagesRead += read.length;
-    statistics.maxInFlight = Math.max(statistics.maxInFlight, 1);
-    for (int i = 0; i < written.length; i++) {
-      ensureContents(written[i] + 1);
-      contents[written[i]] = tags[i];
-    }
-    return contents(read);
-  }
-
-  /**
    * What the device holds at these addresses now.
    *
    * @return a new array, a tag for each page; 0 where nothing was written

@@ -47,19 +47,6 @@ public sealed interface BlockDeviceMessage {
    */
   record Served(int tag) implements BlockDeviceMessage {}
 
-  /**
-   * Writes pages and reads others, each by a request of its own. Only for a device that takes no
-   * time.
-   *
-   * @param written addresses to write to
-   * @param contents the tag to write to each
-   * @param read addresses to read, none of which is written
-   * @param replyTo told {@link VmaMessage.Exchanged}
-   */
-  record Exchange(
-      int[] written, int[] contents, int[] read, ActorRef<? super VmaMessage.Exchanged> replyTo)
-      implements BlockDeviceMessage {}
-
   /** A scan of reclaim is over, so the writes that wait in its plug are submitted. */
   record Unplug() implements BlockDeviceMessage {}
 

@@ -350,27 +350,6 @@ public sealed interface MemoryMessage {
    */
   record Shrunk(int job, long scanned) implements MemoryMessage {}
 
-  /**
-   * A run of accesses by a task that is alone, where pages are kept in exact order of use: what it
-   * misses takes the frames of the pages that were used longest ago.
-   *
-   * @param vma VMA that is accessed
-   * @param group group that pays for its pages
-   * @param cpu processor whose slot cache serves the request
-   * @param pages pages of the VMA; the run's first is at {@code from}
-   * @param frames for each access the frame that the page is in, -1 if it is in none
-   * @param replyTo told {@link VmaMessage.Replaced}
-   */
-  record Replace(
-      int vma,
-      int group,
-      int cpu,
-      int[] pages,
-      int from,
-      int[] frames,
-      ActorRef<? super VmaMessage.Replaced> replyTo)
-      implements MemoryMessage {}
-
   /** All zram devices together want so many frames now. */
   record ZramUses(long pages) implements MemoryMessage {}
 

@@ -62,13 +62,6 @@ public sealed interface SwapAreasMessage {
   record Free(int cpu, long entry) implements SwapAreasMessage {}
 
   /**
-   * Nothing refers to some slots any more.
-   *
-   * @param cpu processor whose return list takes them
-   */
-  record FreeAll(int cpu, long[] entries) implements SwapAreasMessage {}
-
-  /**
    * Subscribes to shortages of free slots.
    *
    * @param replyTo told when the number of free slots crosses 1 or 64

@@ -28,7 +28,6 @@ public sealed interface SwapCacheMessage
         SwapCacheMessage.AwaitReads,
         SwapCacheMessage.SwapFull,
         SwapCacheMessage.ReclaimSlots,
-        SwapCacheMessage.Exchange,
         SwapCacheMessage.Stored,
         SwapCacheMessage.Loaded,
         SwapCacheMessage.WriteBack,
@@ -264,26 +263,6 @@ public sealed interface SwapCacheMessage
    * @param forReclaim whether reclaim waits for it, so that its frame must not take reclaim
    */
   record WriteBack(int writeback, long entry, int content, boolean forReclaim)
-      implements SwapCacheMessage {}
-
-  /**
-   * Pages go to slots and others come from theirs, which are free then. None of them enters the
-   * swap cache, since the device takes no time and nobody else is there to find them.
-   *
-   * @param cpu processor whose return list takes the slots
-   * @param group group that pays for the pages
-   * @param written slots that pages go to
-   * @param contents tag of what each of these pages holds
-   * @param read slots that pages come from
-   * @param replyTo told {@link VmaMessage.Exchanged}
-   */
-  record Exchange(
-      int cpu,
-      int group,
-      long[] written,
-      int[] contents,
-      long[] read,
-      ActorRef<? super VmaMessage.Exchanged> replyTo)
       implements SwapCacheMessage {}
 
   /**

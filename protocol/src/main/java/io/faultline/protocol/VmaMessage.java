@@ -35,8 +35,6 @@ public sealed interface VmaMessage
         VmaMessage.AgeAndUnmap,
         VmaMessage.Walk,
         VmaMessage.Unmap,
-        VmaMessage.Replaced,
-        VmaMessage.Exchanged,
         VmaMessage.CountPages,
         VmaMessage.Reap,
         VmaMessage.DirtyLevel,
@@ -318,25 +316,6 @@ public sealed interface VmaMessage
    */
   record Unmap(int job, int[] frames, int[] pages, long[] entries, int evictionAge, int[] tiers)
       implements VmaMessage {}
-
-  /**
-   * Answers {@link MemoryMessage.Replace}.
-   *
-   * @param accesses how many of the run can be made; the next one needs more than memory can do at
-   *     once
-   * @param frames a frame for each page that these miss, in their order
-   * @param evicted pages of the VMA that had the last of those frames, in the same order
-   * @param entries a slot for each evicted page
-   */
-  record Replaced(int accesses, int[] frames, int[] evicted, long[] entries)
-      implements VmaMessage {}
-
-  /**
-   * Answers {@link SwapCacheMessage.Exchange}.
-   *
-   * @param contents tag of what each page read holds
-   */
-  record Exchanged(int[] contents) implements VmaMessage {}
 
   /** Counts what a process has in a range of ptes, for {@code oom_badness}. */
   record CountPages(int process, int first, int end, ActorRef<OomMessage> replyTo)

@@ -175,7 +175,6 @@ abstract class SwappedProcess implements AutoCloseable {
                     false,
                     false,
                     false,
-                    false,
                     SwapinFolio.NEVER,
                     swapCache,
                     memory,

@@ -92,7 +92,7 @@ class ExactLruTest {
   }
 
   @Test
-  void onSwapThatTakesTimeEachFaultIsServedAloneAndTheCountsAreTheSame() throws IOException {
+  void onSwapThatTakesTimeTheCountsAreTheSame() throws IOException {
     missesWhatAnExactLruMisses(i -> skewed(), "devices.none.decompress=1us");
   }
 }

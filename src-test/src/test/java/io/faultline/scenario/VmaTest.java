@@ -112,7 +112,6 @@ class VmaTest {
                     storeFreesSlot,
                     false,
                     true,
-                    false,
                     SwapinFolio.NEVER,
                     swapCache.ref(),
                     memory.ref(),

@@ -20,9 +20,7 @@ import io.faultline.actors.workload.Process;
 import io.faultline.actors.zswap.Zswap;
 import io.faultline.config.DeviceSpec;
 import io.faultline.config.Experiment;
-import io.faultline.config.GroupLimits;
 import io.faultline.config.JitterSource;
-import io.faultline.config.JitterSpec;
 import io.faultline.config.KernelRule;
 import io.faultline.config.Lru;
 import io.faultline.config.MachineSpec;
@@ -138,7 +136,6 @@ record MachineWiring(
                                 experiment.kernel()),
                             machine.lru() == Lru.EXACT,
                             Memory.hearsOfMapping(experiment.kernel(), machine.lru()),
-                            servesRuns(),
                             folios(),
                             swapCache,
                             memory,
@@ -248,28 +245,6 @@ record MachineWiring(
               atOnce(state.devices.get(area.device()).spec())));
     }
     return backings;
-  }
-
-  /**
-   * Whether faults of a recorded run can be served together, since nothing can happen between them:
-   * one task is alone under exact LRU, with one swap area in memory that takes no time.
-   */
-  private boolean servesRuns() {
-    return experiment.machine().lru() == Lru.EXACT
-        && state.tasks.size() == 1
-        && experiment.machine().folioSizes() == 0
-        && state.workers.isEmpty()
-        && state.swapoffs.isEmpty()
-        && state.zswap == null
-        && state.swapCache.zeroMap() == null
-        && state.areas.size() == 1
-        && state.devices.get(state.areas.get(0).device()).spec().figures() instanceof Zram zram
-        && zram.isIdeal()
-        && experiment.groups().stream().allMatch(group -> group.limits().equals(GroupLimits.NONE))
-        && KernelRule.SYNCHRONOUS_READS_SKIP_SWAP_CACHE.in(experiment.kernel())
-        && KernelRule.CHARGES_WINDOW_WHEN_ALLOCATED.in(experiment.kernel())
-        && experiment.jitter().distribution() == JitterSpec.Distribution.NONE
-        && state.scopes.all.stream().noneMatch(scope -> scope.heuristic().hearsOfEvictions());
   }
 
   private List<Integer> groupsOfTasks() {

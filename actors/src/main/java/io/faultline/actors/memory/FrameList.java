@@ -43,12 +43,6 @@ final class FrameList {
     return ring[position & (ring.length - 1)];
   }
 
-  /** Has the processor fetch about so many frames at the tail. */
-  void prefetchTail(int count) {
-    int from = tail & (ring.length - 1);
-    frames.prefetch(ring, from, Math.min(ring.length, from + Math.min(2 * count, pastHead - tail)));
-  }
-
   void addHead(int frame) {
     makeRoom(1);
     put(frame, pastHead++);

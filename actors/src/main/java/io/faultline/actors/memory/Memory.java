@@ -50,7 +50,6 @@ import io.faultline.protocol.MemoryMessage.PushOutRuns;
 import io.faultline.protocol.MemoryMessage.ReadsAwaited;
 import io.faultline.protocol.MemoryMessage.ReclaimRuns;
 import io.faultline.protocol.MemoryMessage.Release;
-import io.faultline.protocol.MemoryMessage.Replace;
 import io.faultline.protocol.MemoryMessage.Settle;
 import io.faultline.protocol.MemoryMessage.ShrinkAll;
 import io.faultline.protocol.MemoryMessage.Shrunk;
@@ -122,7 +121,6 @@ public final class Memory extends MachineActor<MemoryMessage> {
   private final ChargesInARow row;
   private final PageWriteback writeback;
   private final Shortage shortage;
-  private final PageReplacement replacement;
 
   private Memory(MemoryState state, Surroundings outside, ActorRef<MemoryMessage> self) {
     this.state = state;
@@ -159,7 +157,6 @@ public final class Memory extends MachineActor<MemoryMessage> {
             state, lru, adds, batches, jobs, reclaim, kswapd, proactive, writeback, shortage,
             outside);
     row = new ChargesInARow(this, charges, outside);
-    replacement = new PageReplacement(state, jobs, outside.swapAreas(), self);
   }
 
   /**
@@ -202,11 +199,7 @@ public final class Memory extends MachineActor<MemoryMessage> {
     } else if (message instanceof BatchEnded ended) {
       batchEnded(jobs.get(ended.job()));
     } else if (message instanceof SlotsAllocated allocated) {
-      if (allocated.job() == PageReplacement.JOB) {
-        replacement.replace(allocated.entries());
-      } else {
-        folioList.slotsAllocated(jobs.get(allocated.job()), allocated.entries());
-      }
+      folioList.slotsAllocated(jobs.get(allocated.job()), allocated.entries());
     } else if (message instanceof WritebackEnded ended) {
       writebackEnded(ended.frames(), ended.mapped());
     } else if (message instanceof Accessed accessed) {
@@ -224,8 +217,6 @@ public final class Memory extends MachineActor<MemoryMessage> {
     } else if (message instanceof ChargeSome some) {
       frames.prefetchFree(some.pages());
       charges.begin(PendingCharge.of(some));
-    } else if (message instanceof Replace run) {
-      replacement.begin(run);
     } else if (message instanceof MappedRun run) {
       for (int i = 0; i < run.frames().length; i++) {
         mapped(run.frames()[i], run.vma(), run.firstPage() + i, false);

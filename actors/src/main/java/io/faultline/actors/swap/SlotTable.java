@@ -324,11 +324,6 @@ public final class SlotTable {
     rows.set(entry, FRAME_OR_AGE, pushedOut.evictionAge(entryThere));
   }
 
-  /** A pte refers to a free slot, whose page was written past the swap cache. */
-  void writtenPastCache(long entry, int group) {
-    use(entry, group, 1);
-  }
-
   /** The one way in which a free slot comes into use. */
   private void use(long entry, int group, int map) {
     rows.set(entry, MAP, group << GROUP_SHIFT | map);

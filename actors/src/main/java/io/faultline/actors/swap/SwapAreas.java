@@ -10,7 +10,6 @@ import io.faultline.protocol.SwapAreasMessage.Allocate;
 import io.faultline.protocol.SwapAreasMessage.CountInUse;
 import io.faultline.protocol.SwapAreasMessage.Deactivate;
 import io.faultline.protocol.SwapAreasMessage.Free;
-import io.faultline.protocol.SwapAreasMessage.FreeAll;
 import io.faultline.protocol.SwapAreasMessage.SwapoffEnded;
 import io.faultline.protocol.SwapAreasMessage.WatchFull;
 import io.faultline.protocol.SwapAreasMessage.WatchLeft;
@@ -58,10 +57,6 @@ public final class SwapAreas extends MachineActor<SwapAreasMessage> {
       long[] passed = slots.areas().takePassed();
       if (passed.length > 0 && watcher != null) {
         watcher.tell(new ReclaimSlots(allocate.cpu(), passed));
-      }
-    } else if (message instanceof FreeAll free) {
-      for (long entry : free.entries()) {
-        slots.free(free.cpu(), entry);
       }
     } else if (message instanceof Deactivate deactivate) {
       slots.swapoffBegins(deactivate.area());

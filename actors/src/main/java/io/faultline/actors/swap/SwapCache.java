@@ -25,7 +25,6 @@ import io.faultline.protocol.SwapCacheMessage.AwaitReads;
 import io.faultline.protocol.SwapCacheMessage.Drop;
 import io.faultline.protocol.SwapCacheMessage.Duplicate;
 import io.faultline.protocol.SwapCacheMessage.Evict;
-import io.faultline.protocol.SwapCacheMessage.Exchange;
 import io.faultline.protocol.SwapCacheMessage.FreeEntries;
 import io.faultline.protocol.SwapCacheMessage.FreeSlots;
 import io.faultline.protocol.SwapCacheMessage.FreeUnreferenced;
@@ -149,7 +148,6 @@ public final class SwapCache extends MachineActor<SwapCacheMessage> {
   private final Pageout pageout;
   private final PagesLetGo letGo;
   private final ZswapWriteback writeback;
-  private final PageExchange exchange;
   private final LargeFolios folios;
 
   private SwapCache(SwapCacheState state, Surroundings outside, ActorRef<SwapCacheMessage> self) {
@@ -168,7 +166,6 @@ public final class SwapCache extends MachineActor<SwapCacheMessage> {
     pageout = new Pageout(state, references, lock, io, outside, self);
     letGo = new PagesLetGo(slots, references, outside.memory());
     writeback = new ZswapWriteback(state, references, lock, io, swapin, outside, self);
-    exchange = new PageExchange(state, outside);
     folios = new LargeFolios(state, references, io, swapin);
     outside.memory().tell(new AddSwapCache(self));
     outside.swapAreas().tell(new WatchFull(self));
@@ -238,8 +235,6 @@ public final class SwapCache extends MachineActor<SwapCacheMessage> {
       letGo.reclaim(passed.cpu(), passed.entries());
     } else if (message instanceof SwapFull full) {
       references.swapFull(full.full());
-    } else if (message instanceof Exchange asked) {
-      exchange.exchange(asked);
     } else if (message instanceof LookupFolio lookup) {
       if (!folios.read(lookup)) {
         lookup(lookup.fault());

@@ -22,7 +22,6 @@ import io.faultline.protocol.VmaMessage.Age;
 import io.faultline.protocol.VmaMessage.AgeAndUnmap;
 import io.faultline.protocol.VmaMessage.CountPages;
 import io.faultline.protocol.VmaMessage.EndRun;
-import io.faultline.protocol.VmaMessage.Exchanged;
 import io.faultline.protocol.VmaMessage.FaultEntered;
 import io.faultline.protocol.VmaMessage.FolioMapped;
 import io.faultline.protocol.VmaMessage.Fork;
@@ -39,7 +38,6 @@ import io.faultline.protocol.VmaMessage.PlaceWindow;
 import io.faultline.protocol.VmaMessage.Populate;
 import io.faultline.protocol.VmaMessage.PopulateOn;
 import io.faultline.protocol.VmaMessage.Reap;
-import io.faultline.protocol.VmaMessage.Replaced;
 import io.faultline.protocol.VmaMessage.Replay;
 import io.faultline.protocol.VmaMessage.Reused;
 import io.faultline.protocol.VmaMessage.Touch;
@@ -68,8 +66,6 @@ public final class Vma extends MachineActor<VmaMessage> {
    *     to v5.17
    * @param tellsAccesses whether memory is told of every access, which no kernel can do
    * @param tellsMapping whether memory is told at once of each page from swap that is mapped
-   * @param servesRuns whether the faults of a recorded run are served together, because its task is
-   *     alone, memory hears of every access, and swap takes no time
    */
   public record Surroundings(
       VirtualClock clock,
@@ -82,7 +78,6 @@ public final class Vma extends MachineActor<VmaMessage> {
       boolean storeFreesSlot,
       boolean tellsAccesses,
       boolean tellsMapping,
-      boolean servesRuns,
       SwapinFolio folios,
       ActorRef<SwapCacheMessage> swapCache,
       ActorRef<MemoryMessage> memory,
@@ -98,13 +93,11 @@ public final class Vma extends MachineActor<VmaMessage> {
   private final long faultEntryNanos;
   private final long runQuantumNanos;
   private final boolean tellsAccesses;
-  private final boolean servesRuns;
   private final SwapVmaReadahead readahead;
   private final ZapPteRange zapping;
   private final UnuseVma unuseVma;
   private final Rmap rmap;
   private final HandleMmFault faults;
-  private final ReplayAlone alone;
   private @Nullable MmPopulate populate;
 
   private Vma(VmaState state, Surroundings outside, ActorRef<VmaMessage> self) {
@@ -118,14 +111,12 @@ public final class Vma extends MachineActor<VmaMessage> {
     this.faultEntryNanos = outside.costs().faultEntryNanos();
     this.runQuantumNanos = outside.runQuantumNanos();
     this.tellsAccesses = outside.tellsAccesses();
-    this.servesRuns = outside.servesRuns();
     VmaFaults held = new VmaFaults(state, self, outside.cpus());
     this.readahead = new SwapVmaReadahead(state, outside);
     this.zapping = new ZapPteRange(state, outside);
     this.unuseVma = new UnuseVma(state, held, outside);
     this.rmap = new Rmap(state, outside);
     this.faults = new HandleMmFault(this, state, held, unuseVma, zapping, outside, self);
-    this.alone = new ReplayAlone(state, this, outside, self);
     outside.memory().tell(new AddVma(state.vma(), state.group(), state.object(), self));
   }
 
@@ -144,11 +135,7 @@ public final class Vma extends MachineActor<VmaMessage> {
     if (message instanceof Touch touch) {
       touch(touch);
     } else if (message instanceof Replay replay) {
-      if (servesRuns) {
-        alone.replay(replay);
-      } else {
-        replay(replay);
-      }
+      replay(replay);
     } else if (message instanceof FaultEntered entered) {
       faults.entered(entered.task());
     } else if (message instanceof Found found) {
@@ -193,10 +180,6 @@ public final class Vma extends MachineActor<VmaMessage> {
       } else {
         faults.charged(charged.requestId(), charged.frames());
       }
-    } else if (message instanceof Replaced replaced) {
-      alone.replaced(replaced);
-    } else if (message instanceof Exchanged exchanged) {
-      alone.exchanged(exchanged);
     } else if (message instanceof Zap zap) {
       zapping.zap(zap, true);
     } else if (message instanceof GiveBack giveBack) {
@@ -248,7 +231,7 @@ public final class Vma extends MachineActor<VmaMessage> {
   }
 
   /** Makes the accesses of a recorded run one by one, as a processor does. */
-  void replay(Replay replay) {
+  private void replay(Replay replay) {
     state.fault(replay.run().task()).replays(replay.costs());
     touch(replay.run());
   }

@@ -50,8 +50,7 @@ record EnoughMemory(
                 + costs.pastCacheNanos()
                 + costs.copyNanos()
                 + costs.mapNanos());
-    // where runs are served together, only some of these faults ask for memory themselves
-    long memory = Math.min(newPages * costs.pastCacheNanos(), slow.newPageMemoryNanos());
+    long memory = newPages * costs.pastCacheNanos();
     return new EnoughMemory(slow.userNanos() + faults, 0, 0, memory, faults - memory);
   }
 }

@@ -165,6 +165,25 @@ class ExplainCommandTest {
   }
 
   @Test
+  void aLogWithKindsOfMessagesThatNoLongerExistIsStillRead() throws IOException {
+    String retired =
+        """
+        {"ns":9,"seq":2,"actor":"memory","event":"Replace","vma":0,"group":1,"cpu":0,"pages":[3],"from":0,"frames":[-1]}
+        {"ns":9,"seq":3,"actor":"vma-p.v","event":"Replaced","accesses":1,"frames":[8],"evicted":[4],"entries":[5],"areas":[0],"slots":[5]}
+        {"ns":9,"seq":4,"actor":"swap-cache","event":"Exchange","cpu":0,"group":1,"written":[5],"contents":[7],"read":[6]}
+        {"ns":9,"seq":5,"actor":"swap-areas","event":"FreeAll","cpu":0,"entries":[6],"areas":[0],"slots":[6]}
+        {"ns":9,"seq":6,"actor":"vma-p.v","event":"Exchanged","contents":[9]}
+        """;
+    String file = events("events.jsonl");
+    Path old = directory.resolve("old.jsonl");
+    Files.writeString(old, Files.readString(Path.of(file)).replaceFirst("\n", "\n" + retired));
+
+    assertThat(typed("explain", old.toString(), "--task", "p1.seq"))
+        .isEqualTo(typed("explain", file, "--task", "p1.seq"));
+    assertThat(typed("diff", old.toString(), file).out()).contains("\"event\":\"Replace\"");
+  }
+
+  @Test
   void whatIsNoTaskOrNoEventIsRefusedInOneLine() throws IOException {
     String file = events("events.jsonl");
     Path other = Files.writeString(directory.resolve("other"), "no event\n");
