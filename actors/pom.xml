@@ -12,6 +12,7 @@
   <name>Faultline actors</name>
   <dependencies>
     <dependency><groupId>io.faultline</groupId><artifactId>faultline-config</artifactId></dependency>
+    <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>
     <dependency><groupId>org.hdrhistogram</groupId><artifactId>HdrHistogram</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
   </dependencies>

@@ -1,5 +1,12 @@
 package io.faultline.actors.observe;
 
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonFactoryBuilder;
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.SerializableString;
+import com.fasterxml.jackson.core.StreamWriteFeature;
+import com.fasterxml.jackson.core.io.CharacterEscapes;
+import com.fasterxml.jackson.core.json.JsonWriteFeature;
 import io.faultline.actors.virtualtime.DeliveryListener;
 import io.faultline.protocol.SwapEntry;
 import java.io.IOException;
@@ -34,9 +41,16 @@ public final class EventLog implements DeliveryListener {
         }
       };
 
-  private final Writer out;
+  private static final JsonFactory JSON =
+      new JsonFactoryBuilder()
+          .rootValueSeparator("")
+          .characterEscapes(new NumericEscapes())
+          .disable(JsonWriteFeature.WRITE_HEX_UPPER_CASE)
+          .disable(StreamWriteFeature.FLUSH_PASSED_TO_STREAM)
+          .build();
+
+  private final JsonGenerator json;
   private final String origin;
-  private final StringBuilder line = new StringBuilder();
   private long sequence;
 
   /**
@@ -46,27 +60,31 @@ public final class EventLog implements DeliveryListener {
    * @param origin keys of JSON with their values that the first line ends with: who writes this
    */
   public EventLog(Writer out, String origin) {
-    this.out = out;
+    try {
+      json = JSON.createGenerator(out);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
     this.origin = origin;
   }
 
   @Override
   public Receiver created(String receiver) {
-    return (now, message) -> delivered(now, receiver, message);
-  }
-
-  private synchronized void delivered(long now, String receiver, Object message) {
-    begin(now, receiver, message.getClass().getSimpleName());
-    if (message instanceof Record) {
-      addComponents(message);
-    }
-    end();
+    return (now, message) ->
+        line(
+            now,
+            receiver,
+            message.getClass().getSimpleName(),
+            () -> {
+              if (message instanceof Record) {
+                writeComponents(message);
+              }
+            });
   }
 
   /** Marks the start of the measured phase, from which results count their times. */
-  public synchronized void measuring(long nanos) {
-    begin(nanos, "machine", "measuring");
-    end();
+  public void measuring(long nanos) {
+    line(nanos, "machine", "measuring", () -> {});
   }
 
   /** What hears of one counter. */
@@ -74,117 +92,89 @@ public final class EventLog implements DeliveryListener {
     return new LedgerListener() {
       @Override
       public void hit(long nanos, int earner, int provider, int left) {
-        logHit(nanos, actor, rows.name(earner), rows.name(provider), left);
+        line(
+            nanos,
+            actor,
+            "hit",
+            () -> {
+              json.writeStringField("earner", rows.name(earner));
+              json.writeStringField("provider", rows.name(provider));
+              json.writeNumberField("left", left);
+            });
       }
 
       @Override
       public void decision(
           long nanos, int spender, int window, int[] taken, int left, boolean stolen) {
-        logDecision(nanos, actor, rows, spender, window, taken, left, stolen);
+        line(
+            nanos,
+            actor,
+            "decision",
+            () -> {
+              json.writeStringField("task", rows.name(spender));
+              json.writeNumberField("window", window);
+              writeTaken(rows, taken);
+              json.writeNumberField("left", left);
+              json.writeBooleanField("stolen", stolen);
+            });
       }
     };
   }
 
-  private synchronized void logHit(
-      long nanos, String actor, String earner, String provider, int left) {
-    begin(nanos, actor, "hit");
-    key("earner");
-    text(earner);
-    key("provider");
-    text(provider);
-    key("left");
-    line.append(left);
-    end();
-  }
-
-  private synchronized void logDecision(
-      long nanos,
-      String actor,
-      LedgerRows rows,
-      int spender,
-      int window,
-      int[] taken,
-      int left,
-      boolean stolen) {
-    begin(nanos, actor, "decision");
-    key("task");
-    text(rows.name(spender));
-    key("window");
-    line.append(window);
-    key("taken");
-    line.append('{');
-    String separator = "";
-    for (int earner = 0; earner < taken.length; earner++) {
-      if (taken[earner] > 0) {
-        line.append(separator);
-        text(rows.name(earner));
-        line.append(':').append(taken[earner]);
-        separator = ",";
-      }
-    }
-    line.append('}');
-    key("left");
-    line.append(left);
-    key("stolen");
-    line.append(stolen);
-    end();
-  }
-
-  private void begin(long now, String actor, String event) {
+  private synchronized void line(long nanos, String actor, String event, Fields fields) {
     sequence++;
-    line.setLength(0);
-    line.append("{\"ns\":").append(now).append(",\"seq\":").append(sequence);
-    key("actor");
-    text(actor);
-    key("event");
-    text(event);
-  }
-
-  private void end() {
-    if (sequence == 1) {
-      line.append(',').append(origin);
-    }
-    line.append("}\n");
     try {
-      out.append(line);
+      json.writeStartObject();
+      json.writeNumberField("ns", nanos);
+      json.writeNumberField("seq", sequence);
+      json.writeStringField("actor", actor);
+      json.writeStringField("event", event);
+      fields.write();
+      if (sequence == 1) {
+        json.writeRaw(',' + origin);
+      }
+      json.writeEndObject();
+      json.writeRaw('\n');
+      json.flush(); // into the writer, which its owner may close after any line
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }
 
-  private void key(String name) {
-    line.append(",\"").append(name).append("\":");
+  private void writeTaken(LedgerRows rows, int[] taken) throws IOException {
+    json.writeObjectFieldStart("taken");
+    for (int earner = 0; earner < taken.length; earner++) {
+      if (taken[earner] > 0) {
+        json.writeNumberField(rows.name(earner), taken[earner]);
+      }
+    }
+    json.writeEndObject();
   }
 
-  private void addComponents(Object record) {
+  private void writeComponents(Object record) throws IOException {
     for (RecordComponent component : COMPONENTS.get(record.getClass())) {
       Object value = value(component, record);
       if (value == null || said(value)) {
-        if (line.charAt(line.length() - 1) != '{') {
-          line.append(',');
-        }
-        line.append('"').append(component.getName()).append("\":");
-        add(value);
-        addPlace(component.getName(), value);
+        json.writeFieldName(component.getName());
+        write(value);
+        writePlace(component.getName(), value);
       }
     }
   }
 
   /**
-   * A swap entry, or several, once more as area and slot: most readers of JSON take numbers above
-   * 2^53 for their neighbours.
+   * Repeats a swap entry, or several, as area and slot, because most JSON readers round numbers
+   * above 2^53.
    */
-  private void addPlace(String name, @Nullable Object value) {
+  private void writePlace(String name, @Nullable Object value) throws IOException {
     if (name.equals("entry") && value instanceof Long entry) {
-      key("area");
-      line.append(SwapEntry.area(entry));
-      key("slot");
-      line.append(SwapEntry.slot(entry));
+      json.writeNumberField("area", SwapEntry.area(entry));
+      json.writeNumberField("slot", SwapEntry.slot(entry));
     } else if (name.equals("entries") && value instanceof long[] entries) {
-      key("areas");
-      addArray(Arrays.stream(entries).mapToInt(SwapEntry::area).toArray());
-      key("slots");
-      addArray(Arrays.stream(entries).mapToInt(SwapEntry::slot).toArray());
+      json.writeFieldName("areas");
+      write(Arrays.stream(entries).mapToInt(SwapEntry::area).toArray());
+      json.writeFieldName("slots");
+      write(Arrays.stream(entries).mapToInt(SwapEntry::slot).toArray());
     }
   }
 
@@ -206,48 +196,47 @@ public final class EventLog implements DeliveryListener {
         || value.getClass().isArray();
   }
 
-  private void add(@Nullable Object value) {
+  private void write(@Nullable Object value) throws IOException {
     if (value == null || value instanceof Number || value instanceof Boolean) {
-      line.append(value);
+      json.writeObject(value);
     } else if (value instanceof Record) {
-      line.append('{');
-      addComponents(value);
-      line.append('}');
+      json.writeStartObject();
+      writeComponents(value);
+      json.writeEndObject();
     } else if (value.getClass().isArray()) {
-      addArray(value);
-    } else if (value instanceof Enum<?> constant) {
-      text(constant.name());
+      json.writeStartArray();
+      for (int i = 0; i < Array.getLength(value); i++) {
+        Object element = Array.get(value, i);
+        if (element == null || said(element)) {
+          write(element);
+        }
+      }
+      json.writeEndArray();
     } else {
-      text(value.toString());
+      json.writeString(value instanceof Enum<?> constant ? constant.name() : value.toString());
     }
   }
 
-  private void addArray(Object array) {
-    line.append('[');
-    String separator = "";
-    for (int i = 0; i < Array.getLength(array); i++) {
-      Object element = Array.get(array, i);
-      if (element == null || said(element)) {
-        line.append(separator);
-        add(element);
-        separator = ",";
-      }
-    }
-    line.append(']');
+  /** Writes the fields of one event. */
+  private interface Fields {
+    void write() throws IOException;
   }
 
-  private void text(String value) {
-    line.append('"');
-    for (int i = 0; i < value.length(); i++) {
-      char c = value.charAt(i);
-      if (c == '"' || c == '\\') {
-        line.append('\\').append(c);
-      } else if (c < ' ') {
-        line.append(String.format("\\u%04x", (int) c));
-      } else {
-        line.append(c);
-      }
+  /** Escapes every control character by its number, where Jackson would use a letter for some. */
+  private static final class NumericEscapes extends CharacterEscapes {
+
+    private static final long serialVersionUID = 1L;
+
+    @Override
+    public int[] getEscapeCodesForAscii() {
+      int[] codes = standardAsciiEscapesForJSON();
+      Arrays.fill(codes, 0, ' ', ESCAPE_STANDARD);
+      return codes;
     }
-    line.append('"');
+
+    @Override
+    public @Nullable SerializableString getEscapeSequence(int character) {
+      return null;
+    }
   }
 }
