@@ -10,16 +10,17 @@ public final class NearestName {
 
   /**
    * The candidate with the fewest insertions, deletions, replacements and swaps of neighbours,
-   * where a word left unfinished counts as one; the first of several, empty if there is no
-   * candidate.
+   * where a word left unfinished counts as slightly more than one; the first of several, empty if
+   * there is no candidate.
    */
   public static Optional<String> of(String typed, Collection<String> candidates) {
     String nearest = null;
     int least = Integer.MAX_VALUE;
     for (String candidate : candidates) {
-      int distance = unlikeness(typed, candidate);
-      if (distance < least) {
-        least = distance;
+      int unlikeness = unlikeness(typed, candidate);
+      int rank = 2 * unlikeness + (unlikeness < distance(typed, candidate) ? 1 : 0);
+      if (rank < least) {
+        least = rank;
         nearest = candidate;
       }
     }
