@@ -5,9 +5,9 @@ import io.faultline.app.bench.BenchCommand;
 import io.faultline.app.catalogue.ExplainTermCommand;
 import io.faultline.app.catalogue.ListCommand;
 import io.faultline.app.catalogue.ShowCommand;
+import io.faultline.app.console.ClassPathOption;
 import io.faultline.app.console.Failures;
 import io.faultline.app.console.Help;
-import io.faultline.app.console.OwnClasses;
 import io.faultline.app.console.StandardOutput;
 import io.faultline.app.console.Verbosity;
 import io.faultline.app.console.Version;
@@ -28,6 +28,7 @@ import io.faultline.app.sweeps.NodeCommand;
 import io.faultline.app.sweeps.SweepCommand;
 import io.faultline.app.sweeps.SweepReportCommand;
 import io.faultline.app.sweeps.SweepStatusCommand;
+import io.faultline.config.ConfigError;
 import java.io.PrintWriter;
 import java.math.BigInteger;
 import java.util.Arrays;
@@ -41,6 +42,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.ScopeType;
 import picocli.CommandLine.Spec;
 import picocli.CommandLine.TypeConversionException;
@@ -95,7 +97,7 @@ public final class Main implements Callable<Integer> {
 
   @SuppressWarnings("UnusedVariable") // picocli finds the option in it
   @Mixin
-  private final OwnClasses ownClasses = new OwnClasses();
+  private final ClassPathOption classPath = new ClassPathOption();
 
   @Spec private @Nullable CommandSpec spec;
 
@@ -134,11 +136,7 @@ public final class Main implements Callable<Integer> {
     Help.complete(program, GROUPS);
     TraceCommand.passOptionsToProgram(program);
     return program
-        .setExecutionStrategy(
-            parsed -> {
-              Verbosity.beginLogging();
-              return new CommandLine.RunLast().execute(parsed);
-            })
+        .setExecutionStrategy(Main::run)
         .registerConverter(Long.class, text -> whole(text, Long.MAX_VALUE))
         .registerConverter(Long.TYPE, text -> whole(text, Long.MAX_VALUE))
         .registerConverter(Integer.class, text -> (int) whole(text, Integer.MAX_VALUE))
@@ -147,6 +145,18 @@ public final class Main implements Callable<Integer> {
             (e, commandLine, parsed) -> Failures.report(e, commandLine, Verbosity.traces(parsed)))
         .setParameterExceptionHandler((e, arguments) -> misused(e))
         .setUsageHelpAutoWidth(true);
+  }
+
+  private static int run(ParseResult parsed) {
+    List<CommandLine> levels = parsed.asCommandLineList();
+    CommandLine command = levels.get(levels.size() - 1);
+    try {
+      ClassPathOption.apply(command.getParseResult());
+    } catch (ConfigError e) {
+      return Failures.report(e, command, Verbosity.traces(parsed));
+    }
+    Verbosity.beginLogging();
+    return new CommandLine.RunLast().execute(parsed);
   }
 
   /** A number as it was typed; 1,000 is a thousand here and one there. */

@@ -360,7 +360,7 @@ public final class ExperimentReader {
         .setSyntax(ConfigSyntax.CONF)
         .setAllowMissing(false)
         .setOriginDescription(source)
-        .setClassLoader(ExperimentReader.class.getClassLoader())
+        .setClassLoader(OwnClasses.loader())
         .setIncluder(new StrictIncluder());
   }
 

@@ -49,10 +49,6 @@ class DocumentedCommandsCampaignTest {
   private static final String LAUNCHER =
       """
       #!/bin/sh
-      for word; do
-        [ "$before" != --class-path ] || TESTED_CLASSES=$TESTED_CLASSES:$word
-        before=$word
-      done
       exec java -XX:+UseSerialGC -XX:TieredStopAtLevel=$TESTED_TIER $FAULTLINE_JAVA_OPTS \\
         -Dfaultline.home="$PWD" -cp "$TESTED_CLASSES" io.faultline.app.Main "$@"
       """;

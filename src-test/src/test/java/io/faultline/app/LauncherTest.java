@@ -95,12 +95,12 @@ class LauncherTest {
   }
 
   @Test
-  void aShippedArchiveIsNotUsedWithTheUsersClassesBecauseTheJvmWouldRejectIt() throws Exception {
+  void aShippedArchiveIsAlsoUsedWithTheUsersClasses() throws Exception {
     Path made = archive(INSTALLED);
     Files.move(made, directory.resolve("a package/lib").resolve(made.getFileName()));
     environment.put("FAULTLINE_CLASSPATH", "java");
 
-    assertThat(archive(INSTALLED)).startsWith(directory.resolve("my home"));
+    assertThat(archive(INSTALLED)).startsWith(directory.resolve("a package/lib"));
   }
 
   @Test

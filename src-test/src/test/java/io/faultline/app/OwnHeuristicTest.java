@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * The example of docs/own-heuristic.md, typed in by somebody who has the launcher and nothing else,
- * and what the launcher says to a class path that is wrong.
+ * and the messages about a class path that is wrong.
  */
 @DisabledOnOs(OS.WINDOWS) // the launcher is a shell script
 class OwnHeuristicTest {
@@ -122,14 +122,35 @@ class OwnHeuristicTest {
   }
 
   @Test
-  void anOptionThatNoLauncherTookNoticeOfIsRefused() {
-    Typed typed = typed("list", "--class-path", "elsewhere.jar");
+  void aTruncatedJarAndAWildcardWithoutItsDirectoryAreNamed() throws Exception {
+    Path jar = Files.writeString(work.resolve("cut.jar"), "PK");
 
-    assertThat(typed.exitCode()).isEqualTo(2);
-    assertThat(typed.err())
-        .contains("elsewhere.jar is not on the class path", "use its -cp option");
-    String present = CLASS_PATH.split(File.pathSeparator, -1)[0];
-    assertThat(typed("list", "--class-path", present).exitCode()).isZero();
+    assertThat(typed("list", "--class-path=" + jar))
+        .isEqualTo(
+            new Typed(
+                2, "", "faultline: --class-path: " + jar + " is neither a jar nor a directory\n"));
+    assertThat(typed("list", "-cp", "no/lib/*"))
+        .isEqualTo(new Typed(2, "", "faultline: -cp: no such directory: no/lib/\n"));
+  }
+
+  @Test
+  void aWildcardAndADirectoryProvideClassesAndIncludesWithoutTheLauncher() throws Exception {
+    Path lib = Files.createDirectory(work.resolve("lib #1 100%"));
+    makeTheJarOfThePage(lib.resolve("doubling.jar"));
+    Path experiment =
+        Files.writeString(
+            directory.resolve("own.conf"),
+            """
+            include classpath("doubling.conf")
+            include classpath("io/faultline/config/small/mixed.conf")
+            """);
+
+    Typed run = typed("-cp", lib + "/*", "run", experiment.toString(), "-cp", "::" + work);
+
+    assertThat(run.exitCode()).as(run.err()).isZero();
+    assertThat(run.out()).contains("example.Doubling, process, slots.");
+    assertThat(Typed.runMixed("--set", "readahead.algorithm=example.Doubling").err())
+        .contains("example.Doubling is not on the class path");
   }
 
   private void makeTheJarOfThePage(Path jar) throws IOException {

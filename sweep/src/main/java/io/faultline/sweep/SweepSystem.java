@@ -18,6 +18,7 @@ import akka.cluster.typed.JoinSeedNodes;
 import akka.cluster.typed.SingletonActor;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import io.faultline.config.OwnClasses;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -139,7 +140,7 @@ public final class SweepSystem implements AutoCloseable {
             .withFallback(
                 ConfigFactory.parseResources(
                     SweepSystem.class.getClassLoader(), "io/faultline/sweep/node.conf"))
-            .withFallback(ConfigFactory.defaultReference(SweepSystem.class.getClassLoader()))
+            .withFallback(ConfigFactory.defaultReference(OwnClasses.loader()))
             .resolve();
     CompletableFuture<ActorRef<SweepMessage>> ready = new CompletableFuture<>();
     ActorSystem<Void> system =
@@ -156,7 +157,7 @@ public final class SweepSystem implements AutoCloseable {
                 }),
             NAME,
             ActorSystemSetup.create(
-                BootstrapSetup.create(config).withClassloader(SweepSystem.class.getClassLoader())));
+                BootstrapSetup.create(config).withClassloader(OwnClasses.loader())));
     return new SweepSystem(system, ready.join());
   }
 

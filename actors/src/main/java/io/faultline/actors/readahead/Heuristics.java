@@ -1,6 +1,7 @@
 package io.faultline.actors.readahead;
 
 import io.faultline.config.NearestName;
+import io.faultline.config.OwnClasses;
 import java.lang.reflect.InvocationTargetException;
 import java.util.List;
 import java.util.function.Supplier;
@@ -88,7 +89,7 @@ public final class Heuristics {
 
   private static Class<?> load(String className) {
     try {
-      return Class.forName(className);
+      return Class.forName(className, true, OwnClasses.loader());
     } catch (ClassNotFoundException e) {
       throw unusable(className, "is not on the class path", e);
     } catch (LinkageError e) {

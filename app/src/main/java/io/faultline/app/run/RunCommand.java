@@ -2,9 +2,9 @@ package io.faultline.app.run;
 
 import io.faultline.actors.machine.Machine;
 import io.faultline.actors.machine.MachineReport;
+import io.faultline.app.console.ClassPathOption;
 import io.faultline.app.console.ExperimentChoice;
 import io.faultline.app.console.Json;
-import io.faultline.app.console.OwnClasses;
 import io.faultline.app.console.Printing;
 import io.faultline.app.console.Progress;
 import io.faultline.app.console.ResultDirectory;
@@ -182,7 +182,8 @@ public final class RunCommand implements Callable<Integer> {
             .forEach(value -> Collections.addAll(words, option, value));
       }
     }
-    OwnClasses.inUse(parsed).ifPresent(path -> Collections.addAll(words, "--class-path", path));
+    ClassPathOption.inUse(parsed)
+        .ifPresent(path -> Collections.addAll(words, "--class-path", path));
     return ShellWords.line(words);
   }
 
