@@ -87,6 +87,8 @@ public final class BlockDevice extends MachineActor<BlockDeviceMessage> {
       unplug();
     } else if (message instanceof WatchCongestion watch) {
       watcher = watch.replyTo();
+    } else {
+      throw unhandled(message);
     }
     if (watcher != null && congested != queue.congested()) {
       congested = !congested;

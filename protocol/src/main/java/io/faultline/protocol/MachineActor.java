@@ -14,8 +14,13 @@ import akka.actor.typed.TypedActorContext;
  */
 public abstract class MachineActor<M> extends ExtensibleBehavior<M> {
 
-  /** Handles a message. */
+  /** Handles a message. A chain of {@code instanceof} ends by throwing {@link #unhandled}. */
   protected abstract void onMessage(M message);
+
+  /** The failure for a message that this actor has no handler for. Throwing it ends the run. */
+  protected final IllegalStateException unhandled(M message) {
+    return new IllegalStateException(getClass().getSimpleName() + " has no handler for " + message);
+  }
 
   /**
    * Handles a message past Akka's interpreter, which would do nothing else with it. Only for the

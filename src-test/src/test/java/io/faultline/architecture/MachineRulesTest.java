@@ -59,6 +59,7 @@ class MachineRulesTest {
           "actors.memory",
           "actors.cpu",
           "actors.vma",
+          "actors.filemap",
           "actors.swapoff",
           "actors.workload");
 

@@ -152,6 +152,9 @@ public final class Cpus extends MachineActor<CpusMessage> {
       leave(sleep.task(), false);
     } else if (message instanceof Wake) {
       wake(message);
+    } else if (message instanceof Ready ready) {
+      taskRefs[ready.task()] = ready.replyTo();
+      wake(message);
     } else if (message instanceof Yield
         || message instanceof SwapoffYields
         || message instanceof WorkerYields
@@ -186,11 +189,14 @@ public final class Cpus extends MachineActor<CpusMessage> {
       turns.begin();
     } else if (message instanceof Throttle throttle) {
       throttle(queue.taskOn(throttle.cpu()), throttle.nanos());
-    } else {
-      if (message instanceof Ready ready) {
-        taskRefs[ready.task()] = ready.replyTo();
-      }
+    } else if (message instanceof KswapdReady
+        || message instanceof SwapoffReady
+        || message instanceof WorkerReady
+        || message instanceof PushOutReady
+        || message instanceof ReclaimWakes) {
       wake(message);
+    } else {
+      throw unhandled(message);
     }
   }
 
@@ -484,6 +490,8 @@ public final class Cpus extends MachineActor<CpusMessage> {
       ready.replyTo().tell(new PushOutRuns(cpu, sliceEnd));
     } else if (waiter instanceof PushOutYields yield) {
       yield.replyTo().tell(new PushOutRuns(cpu, sliceEnd));
+    } else {
+      throw unhandled(waiter);
     }
   }
 
@@ -510,7 +518,10 @@ public final class Cpus extends MachineActor<CpusMessage> {
       return worker;
     } else if (waiter instanceof PushOutReady || waiter instanceof PushOutYields) {
       return pushOut;
+    } else if (waiter instanceof KswapdReady || waiter instanceof KswapdYields) {
+      return kswapd;
+    } else {
+      throw unhandled(waiter);
     }
-    return kswapd;
   }
 }

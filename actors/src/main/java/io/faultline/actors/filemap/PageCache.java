@@ -31,6 +31,7 @@ import io.faultline.protocol.VirtualClock;
 import io.faultline.protocol.VmaMessage;
 import io.faultline.protocol.VmaMessage.Age;
 import io.faultline.protocol.VmaMessage.DirtyLevel;
+import io.faultline.protocol.VmaMessage.EndRun;
 import io.faultline.protocol.VmaMessage.FaultEntered;
 import io.faultline.protocol.VmaMessage.OnCpu;
 import io.faultline.protocol.VmaMessage.PageReady;
@@ -163,6 +164,10 @@ public final class PageCache extends MachineActor<VmaMessage> {
       wake();
     } else if (message instanceof Sync sync) {
       flusher.sync(sync.expired());
+    } else if (message instanceof EndRun) {
+      // A run on a file never continues after a fault, so a preemption has nothing to cut short.
+    } else {
+      throw unhandled(message);
     }
   }
 

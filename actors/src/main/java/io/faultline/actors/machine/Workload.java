@@ -148,6 +148,8 @@ final class Workload extends MachineActor<WorkloadMessage> {
       limitsLifted();
     } else if (message instanceof Forked) {
       forked();
+    } else {
+      throw unhandled(message);
     }
   }
 

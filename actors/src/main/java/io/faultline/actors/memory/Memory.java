@@ -307,6 +307,8 @@ public final class Memory extends MachineActor<MemoryMessage> {
       shortage.killer(added.replyTo());
     } else if (message instanceof OomHandled handled) {
       charges.oomHandled(handled.outcome());
+    } else {
+      throw unhandled(message);
     }
   }
 

@@ -82,6 +82,8 @@ public final class ReadaheadStatistics extends MachineActor<ReadaheadMessage> {
       scope.give(state.lastWindow());
     } else if (message instanceof CountHits count) {
       count.replyTo().tell(new HitsCounted(state.hits()));
+    } else {
+      throw unhandled(message);
     }
   }
 

@@ -69,6 +69,8 @@ public final class SwapAreas extends MachineActor<SwapAreasMessage> {
       watcher = watch.replyTo();
     } else if (message instanceof WatchLeft watch) {
       memory = watch.replyTo();
+    } else {
+      throw unhandled(message);
     }
     tellWhetherFull();
     tellWhatIsLeft();

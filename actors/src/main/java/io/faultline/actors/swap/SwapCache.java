@@ -245,6 +245,8 @@ public final class SwapCache extends MachineActor<SwapCacheMessage> {
       swapin.unplugged(unplugged.fault());
     } else if (message instanceof AwaitReads asked) {
       swapin.awaitReads(asked);
+    } else {
+      throw unhandled(message);
     }
     charges.tell(memory);
   }

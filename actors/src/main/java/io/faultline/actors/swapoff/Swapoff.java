@@ -149,6 +149,8 @@ public final class Swapoff extends MachineActor<SwapoffMessage> {
       employer = begin.replyTo();
       number = begin.swapoff();
       outside.clock().tellAfter(spec.startNanos(), self, new Resume());
+    } else {
+      throw unhandled(message);
     }
   }
 

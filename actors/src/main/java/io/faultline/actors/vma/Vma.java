@@ -199,6 +199,8 @@ public final class Vma extends MachineActor<VmaMessage> {
     } else if (message instanceof Populate asked) {
       populate = new MmPopulate(state, asked, outside, self);
       populate.goOn();
+    } else {
+      throw unhandled(message);
     }
   }
 

@@ -78,6 +78,8 @@ public final class Build extends MachineActor<ProcessMessage> {
       run();
     } else if (message instanceof Stop stop) {
       stop.replyTo().tell(new ProcessFinished(index));
+    } else {
+      throw unhandled(message);
     }
   }
 

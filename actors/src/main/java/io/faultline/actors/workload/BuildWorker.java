@@ -130,6 +130,8 @@ public final class BuildWorker extends MachineActor<TaskMessage> {
       run(run.unit());
     } else if (message instanceof Zapped zapped) {
       exited(zapped);
+    } else {
+      throw unhandled(message);
     }
   }
 

@@ -111,8 +111,12 @@ public final class OomKiller extends MachineActor<OomMessage> {
       swapped[counted.process()] += counted.swapped();
       awaited--;
       selectIfCounted();
-    } else if (message instanceof Died died && --dying[died.process()] == 0) {
-      reap(died.process());
+    } else if (message instanceof Died died) {
+      if (--dying[died.process()] == 0) {
+        reap(died.process());
+      }
+    } else {
+      throw unhandled(message);
     }
   }
 

@@ -102,6 +102,8 @@ public final class Process extends MachineActor<ProcessMessage> {
       employer = stop.replyTo();
       begin(background.cardinality());
       background.stream().forEach(task -> tasks.get(task).tell(new TaskMessage.Stop()));
+    } else {
+      throw unhandled(message);
     }
   }
 

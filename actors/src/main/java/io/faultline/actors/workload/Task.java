@@ -192,6 +192,8 @@ public final class Task extends MachineActor<TaskMessage> {
     } else if (message instanceof Populate populate) {
       employer = populate.replyTo();
       populate();
+    } else {
+      throw unhandled(message);
     }
   }
 

@@ -159,6 +159,8 @@ public final class TracedTask extends MachineActor<TaskMessage> {
       employer = run.replyTo();
       record.started(outside.clock().now());
       outside.cpus().tell(new Ready(task, self));
+    } else {
+      throw unhandled(message);
     }
   }
 

@@ -103,6 +103,8 @@ public final class Zswap extends MachineActor<ZswapMessage> {
       pool.shortOfFrames(shortage.isShort());
     } else if (message instanceof AddSwapCache added) {
       writebacks.swapCache(added.replyTo());
+    } else {
+      throw unhandled(message);
     }
     report();
   }

@@ -76,6 +76,8 @@ public final class MessageRing implements Workload {
         }
       } else if (message instanceof Next told) {
         next = told.next();
+      } else {
+        throw unhandled(message);
       }
     }
   }
