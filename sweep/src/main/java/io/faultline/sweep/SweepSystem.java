@@ -18,7 +18,6 @@ import akka.cluster.typed.JoinSeedNodes;
 import akka.cluster.typed.SingletonActor;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
-import io.faultline.config.OwnClasses;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -135,12 +134,14 @@ public final class SweepSystem implements AutoCloseable {
   /** Starts a system whose guardian does that, and waits until it has told the coordinator. */
   static SweepSystem start(
       Config special, Function<ActorContext<Void>, ActorRef<SweepMessage>> setup) {
+    // The settings can name the user's own classes, such as a JDBC driver.
+    ClassLoader classes = Thread.currentThread().getContextClassLoader();
     Config config =
         special
             .withFallback(
                 ConfigFactory.parseResources(
                     SweepSystem.class.getClassLoader(), "io/faultline/sweep/node.conf"))
-            .withFallback(ConfigFactory.defaultReference(OwnClasses.loader()))
+            .withFallback(ConfigFactory.defaultReference(classes))
             .resolve();
     CompletableFuture<ActorRef<SweepMessage>> ready = new CompletableFuture<>();
     ActorSystem<Void> system =
@@ -156,8 +157,7 @@ public final class SweepSystem implements AutoCloseable {
                   return Behaviors.empty();
                 }),
             NAME,
-            ActorSystemSetup.create(
-                BootstrapSetup.create(config).withClassloader(OwnClasses.loader())));
+            ActorSystemSetup.create(BootstrapSetup.create(config).withClassloader(classes)));
     return new SweepSystem(system, ready.join());
   }
 

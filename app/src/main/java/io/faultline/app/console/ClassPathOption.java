@@ -31,7 +31,8 @@ public final class ClassPathOption {
   private @Nullable String path;
 
   /**
-   * Passes the user's class path to {@link OwnClasses}.
+   * Passes the user's class path to {@link OwnClasses}, and to the libraries that this thread
+   * starts.
    *
    * @throws ConfigError if an entry cannot be used
    */
@@ -41,6 +42,7 @@ public final class ClassPathOption {
             .anyMatch(word -> word.equals(SHORT) || word.startsWith(SHORT + "="));
     String option = isShort ? SHORT : LONG;
     OwnClasses.use(typed(command).isPresent() ? option : VARIABLE, inUse(command).orElse(""));
+    Thread.currentThread().setContextClassLoader(OwnClasses.loader());
   }
 
   /** The user's class path: from the option, before and after the command, or the environment. */
