@@ -17,6 +17,8 @@ import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Traces of 40 000 references to 2048 pages under exact LRU, with the experiment of docs/traces.md.
@@ -54,13 +56,16 @@ class ExactLruTest {
     return Files.write(directory.resolve("references.oracleGeneral.bin"), trace.array());
   }
 
+  private static String experiment(Path trace) throws IOException {
+    String page = Files.readString(Path.of("../docs/traces.md"));
+    return page.split("```hocon exact.conf", -1)[1].split("```", -1)[0].replace(
+        "sort.trace", "\"" + trace + "\"");
+  }
+
   private void missesWhatAnExactLruMisses(IntUnaryOperator pattern, String... settings)
       throws IOException {
     int[] references = IntStream.range(0, REFERENCES).map(pattern).toArray();
-    String page = Files.readString(Path.of("../docs/traces.md"));
-    String experiment =
-        page.split("```hocon exact.conf", -1)[1].split("```", -1)[0].replace(
-            "sort.trace", "\"" + written(references) + "\"");
+    String experiment = experiment(written(references));
     for (int size : new int[] {24, 1000, 2000, 2048}) {
       String[] all = Arrays.copyOf(settings, settings.length + 1);
       all[settings.length] = "groups.cache.memory-max=" + 4 * size + "KiB";
@@ -89,6 +94,37 @@ class ExactLruTest {
   @Test
   void ofPagesThatAreNotEquallyPopular() throws IOException {
     missesWhatAnExactLruMisses(i -> skewed());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"6.1, 0.1", "6.1, 0.5", "6.1, 0.9", "4.9, 0.3", "5.6, 0.3", "6.12, 0.3", "7.3, 0.3"})
+  void aWriteToAResidentPageIsAHitAndMovesThePage(String kernel, double writes) throws IOException {
+    int[] references = IntStream.range(0, 2000).map(i -> skewed() % 200).toArray();
+    StringBuilder lines = new StringBuilder();
+    for (int page : references) {
+      long address = (page % 2 == 0 ? 0x0800_0000L : 0xbf00_0000L) + 4096L * page; // two VMAs
+      lines.append("%08x %s\n".formatted(address, random.nextDouble() < writes ? "W" : "R"));
+    }
+    String experiment = experiment(Files.writeString(directory.resolve("course.trace"), lines));
+    long pages = Arrays.stream(references).distinct().count();
+
+    for (int size : new int[] {4, 16, 64, 150}) {
+      MachineReport report =
+          Runs.text(experiment, "kernel=" + kernel, "groups.cache.memory-max=" + 4 * size + "KiB");
+      int misses = misses(references, size);
+      assertThat(report.vmstat().get(VmstatItem.PGFAULT)).as("size %d", size).isEqualTo(misses);
+      assertThat(report.vmstat().get(VmstatItem.PGMAJFAULT)).isEqualTo(misses - pages);
+    }
+  }
+
+  @Test
+  void aCoursesTraceWithWritesHasTheMissesOfItsSimulator() throws IOException {
+    Path trace = Path.of("src/test/resources/io/faultline/phenomena/reads-and-writes.trace");
+    MachineReport report =
+        Runs.text(experiment(trace.toAbsolutePath()), "groups.cache.memory-max=64KiB");
+
+    assertThat(report.vmstat().get(VmstatItem.PGFAULT)).isEqualTo(213);
+    assertThat(report.vmstat().get(VmstatItem.PGMAJFAULT)).isEqualTo(181);
   }
 
   @Test

@@ -64,7 +64,7 @@ public final class Vma extends MachineActor<VmaMessage> {
    *     v5.7
    * @param storeFreesSlot whether a store to a page that is mapped read-only frees its slot, as up
    *     to v5.17
-   * @param tellsAccesses whether memory is told of every access, which no kernel can do
+   * @param tellsAccesses whether memory is told of every access, as the exact LRU needs
    * @param tellsMapping whether memory is told at once of each page from swap that is mapped
    */
   public record Surroundings(
@@ -263,7 +263,7 @@ public final class Vma extends MachineActor<VmaMessage> {
         spent += faulted ? 0 : accessNanos;
       } else {
         spent += recorded[i] >> 1;
-        faulted = !table.access(pages[i], (recorded[i] & 1) != 0);
+        faulted = !access(pages[i], (recorded[i] & 1) != 0);
       }
       i += faulted ? 0 : 1;
     }
@@ -286,7 +286,23 @@ public final class Vma extends MachineActor<VmaMessage> {
   }
 
   private boolean access(int page, Touch touch) {
-    return touch.file() ? table.fileAccess(page, touch.write()) : table.access(page, touch.write());
+    return touch.file() ? table.fileAccess(page, touch.write()) : access(page, touch.write());
+  }
+
+  /**
+   * Makes an access unless it faults. Under the exact LRU, a write to a resident page is a hit
+   * unless the page must be copied, so that faults are the misses of a cache simulator.
+   */
+  private boolean access(int page, boolean write) {
+    if (table.access(page, write)) {
+      return true;
+    }
+    boolean hit =
+        tellsAccesses && table.present(page) && !table.inFault(page) && !table.shared(page);
+    if (hit) {
+      table.reuse(page);
+    }
+    return hit;
   }
 
   private void markAccessed(int[] pages, int from, int to) {
