@@ -71,10 +71,11 @@ final class ExactLru implements LruPolicy {
     return job.group().age();
   }
 
-  @Override
-  public void begin(ReclaimJob job) {
-    job.toScan = job.group().anon().inactive().size();
-  }
+  /** One scan meets every page, so it is not repeated at other priorities while swap is full. */
+@Override
+public void begin(ReclaimJob job) {
+ job.toScan = job.maySwap(1) && !job.noSlots ? job.group().anon().inactive().size() : 0;
+}
 
   @Override
   public Next next(ReclaimJob job) {
