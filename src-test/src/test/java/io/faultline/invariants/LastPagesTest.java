@@ -69,7 +69,7 @@ class LastPagesTest {
             processes.p1.tasks.t0 { vma = v, pattern = random, accesses = 60 }
             """);
 
-    assertThat(report.killed()).hasSize(2);
+    assertThat(report.killed()).isEmpty();
   }
 
   @Test

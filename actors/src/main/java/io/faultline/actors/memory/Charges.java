@@ -19,6 +19,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Predicate;
 
 /**
  * Allocates frames and charges them to their groups, with direct reclaim if a group is at its limit
@@ -369,8 +370,12 @@ final class Charges {
         || shortage.isHandled()
         || writeback.willEnd(job)) {
       stalled.add(charge);
-    } else if (charge.request.mayFail()) {
+    } else if (charge.request.mayFail() || charge.isWindow()) {
       fail(charge);
+      serveStalled();
+    } else if (failStalled(PendingCharge::isWindow)) {
+      charge.tryAfresh();
+      serve(charge);
       serveStalled();
     } else if (!swapoffs.isEmpty()) {
       charge.tryAfresh();
@@ -415,14 +420,19 @@ final class Charges {
   /** Swapoff causes the shortage: its charges fail, and its area is used again. */
   private void swapoffsGiveUp() {
     swapoffs.forEach(swapoff -> swapoff.tell(new GiveUp()));
-    for (int waiting = stalled.size(); waiting > 0; waiting--) {
-      PendingCharge charge = stalled.remove();
-      if (charge.request.mayFail()) {
-        fail(charge);
-      } else {
-        stalled.add(charge);
-      }
-    }
+    failStalled(charge -> charge.request.mayFail());
+  }
+
+  /**
+   * Fails some of the stalled charges, and returns whether there were any. A window holds its
+   * frames until it has all of them. The kernel reads each page at once, and can reclaim it for the
+   * next. So here a window that does not fit is given up before any process is killed.
+   */
+  private boolean failStalled(Predicate<PendingCharge> chosen) {
+    List<PendingCharge> failed = stalled.stream().filter(chosen).toList();
+    stalled.removeIf(chosen);
+    failed.forEach(this::fail);
+    return !failed.isEmpty();
   }
 
   /** The OOM killer has done what it could: everybody tries anew. */

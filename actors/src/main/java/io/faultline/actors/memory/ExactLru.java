@@ -72,10 +72,10 @@ final class ExactLru implements LruPolicy {
   }
 
   /** One scan meets every page, so it is not repeated at other priorities while swap is full. */
-@Override
-public void begin(ReclaimJob job) {
- job.toScan = job.maySwap(1) && !job.noSlots ? job.group().anon().inactive().size() : 0;
-}
+  @Override
+  public void begin(ReclaimJob job) {
+    job.toScan = job.maySwap(1) && !job.noSlots ? job.group().anon().inactive().size() : 0;
+  }
 
   @Override
   public Next next(ReclaimJob job) {
@@ -87,11 +87,12 @@ public void begin(ReclaimJob job) {
     if (!job.chooses(frames, frame)) {
       return Next.OVER;
     }
-    job.toScan--;
     job.agingActive = false;
     job.ofFiles = false;
-    list.remove(frame);
-    job.batch.add(frame);
+    // Without free slots, only a page that has one can go. The search for it need not be exact.
+    boolean searches = job.group().slotsLeft() < 1 && job.shrinking == null;
+    job.batch.takeTail(list, searches ? (int) Math.min(job.toScan, Memory.SWAP_CLUSTER_MAX) : 1);
+    job.toScan -= job.batch.size();
     return Next.BATCH;
   }
 

@@ -113,6 +113,11 @@ final class PendingCharge {
     return count > 0 && (someSuffice || (file != null && fruitlessReclaims > 0));
   }
 
+  /** Whether it is for a swap readahead window, of which the fault needs only one page. */
+  boolean isWindow() {
+    return frames.length > 1 && !request.pastCache();
+  }
+
   /** The frames that there are. */
   int[] charged() {
     return complete() ? frames : Arrays.copyOf(frames, count);

@@ -87,6 +87,8 @@ final class Shortage {
       return "swap was full";
     } else if (job.refused) {
       return "zram or zswap was at its limit";
+    } else if (atLimit && largest.compressed() > largest.listed()) {
+      return "its pages in zswap used " + Sizes.inWords(largest.compressed()) + " of that";
     } else if (!atLimit && largest.protection().minPages() > 0) {
       return "memory.min protects cgroup " + largest.name();
     }

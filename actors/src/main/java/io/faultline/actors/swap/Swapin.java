@@ -309,8 +309,8 @@ final class Swapin {
   }
 
   /**
-   * There is no memory for a window of swapoff: it tries its page alone, then gives up. Tasks that
-   * wait for other pages of the window read them themselves.
+   * There is no memory for a window: the fault tries its page alone. If that fails too, a swapoff
+   * gives up. Tasks that wait for other pages of the window read them themselves.
    */
   private void chargeFailed(long[] entries, SwapFault fault) {
     for (long entry : entries) {
