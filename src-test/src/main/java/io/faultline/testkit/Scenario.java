@@ -3,6 +3,7 @@ package io.faultline.testkit;
 import io.faultline.actors.machine.Machine;
 import io.faultline.actors.machine.MachineReport;
 import io.faultline.actors.readahead.ReadaheadHeuristic;
+import io.faultline.actors.virtualtime.Delivery;
 import io.faultline.config.ExperimentReader;
 
 /** A whole machine as a test states it; {@link RunAssert#assertThatRun} runs it. Immutable. */
@@ -10,10 +11,12 @@ public final class Scenario {
 
   private final ExperimentReader reader;
   private final boolean checkedAlways;
+  private final Delivery delivery;
 
-  private Scenario(ExperimentReader reader, boolean checkedAlways) {
+  private Scenario(ExperimentReader reader, boolean checkedAlways, Delivery delivery) {
     this.reader = reader;
     this.checkedAlways = checkedAlways;
+    this.delivery = delivery;
   }
 
   /**
@@ -21,17 +24,17 @@ public final class Scenario {
    * them.
    */
   public static Scenario of(String nameOrFile) {
-    return new Scenario(ExperimentReader.of(nameOrFile), false);
+    return new Scenario(ExperimentReader.of(nameOrFile), false, Delivery.AKKA);
   }
 
   /** An experiment in HOCON. */
   public static Scenario text(String hocon) {
-    return new Scenario(ExperimentReader.text("scenario", hocon), false);
+    return new Scenario(ExperimentReader.text("scenario", hocon), false, Delivery.AKKA);
   }
 
   /** This with a key changed, as by {@code --set machine.page-cluster=0}. */
   public Scenario set(String assignment) {
-    return new Scenario(reader.set(assignment), checkedAlways);
+    return new Scenario(reader.set(assignment), checkedAlways, delivery);
   }
 
   /**
@@ -43,11 +46,19 @@ public final class Scenario {
 
   /** This with the invariants checked at every instant, not only at the end: for small machines. */
   public Scenario checkedAlways() {
-    return new Scenario(reader, true);
+    return new Scenario(reader, true, delivery);
+  }
+
+  /**
+   * This with the fast delivery of {@code faultline run} instead of Akka's own mailboxes. The
+   * results are the same.
+   */
+  public Scenario withFastDelivery() {
+    return new Scenario(reader, checkedAlways, Delivery.FAST);
   }
 
   MachineReport run() {
-    Machine machine = new Machine(reader.read()).withEventHash();
+    Machine machine = new Machine(reader.read()).deliveredBy(delivery).withEventHash();
     return (checkedAlways ? machine.checkingAlways() : machine).run();
   }
 }

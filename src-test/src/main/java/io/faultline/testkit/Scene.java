@@ -4,6 +4,7 @@ import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import io.faultline.actors.observe.EventHash;
+import io.faultline.actors.virtualtime.Delivery;
 import io.faultline.actors.virtualtime.VirtualRuntime;
 import io.faultline.config.Interleaving;
 import io.faultline.protocol.VirtualClock;
@@ -13,7 +14,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A stage on which a few actors of a machine meet in virtual time: spawn while the clock stands,
- * tell, let it run, read the probes. Nothing waits and nothing happens between two calls.
+ * tell, let it run, read the probes. Nothing waits and nothing happens between two calls. Akka's
+ * own mailboxes deliver every message.
  */
 public final class Scene implements AutoCloseable {
 
@@ -30,7 +32,10 @@ public final class Scene implements AutoCloseable {
 
   private Scene(VirtualRuntime.Builder stage) {
     runtime =
-        stage.listener(hash.andThen(receiver -> (now, message) -> watcher.accept(message))).start();
+        stage
+            .delivery(Delivery.AKKA)
+            .listener(hash.andThen(receiver -> (now, message) -> watcher.accept(message)))
+            .start();
   }
 
   /** An empty stage on which a seed decides the turns within an instant: each is a legal order. */

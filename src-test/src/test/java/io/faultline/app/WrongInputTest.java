@@ -39,6 +39,7 @@ class WrongInputTest {
         "run mixed --set processes.p1.tasks.seq.think=50",
         "run mixed --set include=3",
         "run mixed --interleaving random",
+        "run mixed --delivery slow",
         "run mixed --seed one",
         "run mixed --sed 1",
         "run mixed --format xml",

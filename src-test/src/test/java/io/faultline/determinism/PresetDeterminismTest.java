@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.faultline.actors.machine.Invariant;
 import io.faultline.actors.machine.Machine;
 import io.faultline.actors.machine.MachineReport;
+import io.faultline.actors.virtualtime.Delivery;
 import io.faultline.config.Experiment;
 import io.faultline.config.Interleaving;
 import io.faultline.config.Presets;
@@ -26,22 +27,36 @@ class PresetDeterminismTest {
     return Presets.names();
   }
 
+  static List<String> scenarios() {
+    return Presets.QUESTIONS;
+  }
+
   private static Experiment preset(String name, String interleaving, long seed) {
     return SmallPresets.of(name).interleaving(Interleaving.parse(interleaving)).seed(seed).read();
   }
 
-  @ParameterizedTest
-  @MethodSource("presets")
-  void twoFirstComeFirstServedRunsAreEqualInAllFigures(String name) {
-    Experiment experiment = preset(name, "fifo", 1);
-    assertThat(Figures.of(experiment)).isEqualTo(Figures.of(experiment));
+  /** Runs an experiment twice, with the fast delivery and with Akka's. */
+  private static void repeatsWithEitherDelivery(Experiment experiment) {
+    Machine byAkka = new Machine(experiment).deliveredBy(Delivery.AKKA).withEventHash();
+    assertThat(Figures.of(byAkka.run())).isEqualTo(Figures.of(experiment));
   }
 
   @ParameterizedTest
   @MethodSource("presets")
-  void twoShuffledRunsOfOneSeedAreEqualInAllFigures(String name) {
-    Experiment experiment = preset(name, "shuffled", 7);
-    assertThat(Figures.of(experiment)).isEqualTo(Figures.of(experiment));
+  void fifoRunsHaveTheSameHashAndFiguresWithEitherDelivery(String name) {
+    repeatsWithEitherDelivery(preset(name, "fifo", 1));
+  }
+
+  @ParameterizedTest
+  @MethodSource("presets")
+  void shuffledRunsOfOneSeedHaveTheSameHashAndFiguresWithEitherDelivery(String name) {
+    repeatsWithEitherDelivery(preset(name, "shuffled", 7));
+  }
+
+  @ParameterizedTest
+  @MethodSource("scenarios")
+  void aScenarioHasTheSameHashAndFiguresWithEitherDelivery(String name) {
+    repeatsWithEitherDelivery(Presets.read(name));
   }
 
   @Test

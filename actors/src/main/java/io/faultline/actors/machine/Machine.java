@@ -7,6 +7,7 @@ import io.faultline.actors.observe.DecisionLog;
 import io.faultline.actors.observe.DeliveryLog;
 import io.faultline.actors.observe.EventHash;
 import io.faultline.actors.observe.EventLog;
+import io.faultline.actors.virtualtime.Delivery;
 import io.faultline.actors.virtualtime.DeliveryListener;
 import io.faultline.actors.virtualtime.SpareRuntimes;
 import io.faultline.actors.virtualtime.VirtualRuntime;
@@ -42,6 +43,7 @@ public final class Machine {
   private boolean measuring;
   private boolean checkAlways;
   private boolean stepByStep;
+  private Delivery delivery = Delivery.FAST;
   private boolean mapSlots;
   private volatile boolean finished;
   private Runnable onMeasuring = () -> {};
@@ -81,7 +83,7 @@ public final class Machine {
    * two filters the next walk goes by: it has where the seed is even.
    */
   private void resumeGenerations() {
-    Machine before = new Machine(experiment);
+    Machine before = new Machine(experiment).deliveredBy(delivery);
     before.onMeasuring(() -> before.finished = true);
     before.run();
     boolean even = experiment.seed() % 2 == 0;
@@ -180,6 +182,12 @@ public final class Machine {
     return this;
   }
 
+  /** Chooses how messages get to their actors, which changes no result. */
+  public Machine deliveredBy(Delivery way) {
+    delivery = way;
+    return this;
+  }
+
   /** Notes whose the slots are when the measured phase begins and when it ends. */
   public Machine mappingSlots() {
     mapSlots = true;
@@ -226,6 +234,7 @@ public final class Machine {
         .seed(experiment.interleaving().seedOr(experiment.seed()))
         .tasksPerInstant(experiment.machine().tasksPerInstant())
         .stepByStep(stepByStep)
+        .delivery(delivery)
         .listener(listener());
   }
 

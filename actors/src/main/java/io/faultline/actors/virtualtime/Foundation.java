@@ -8,18 +8,18 @@ import org.jspecify.annotations.Nullable;
 final class Foundation {
 
   private final Carriers carriers;
-  private final boolean parallel;
+  private final Delivery delivery;
   private final @Nullable DeliveryListener listener;
   private final ServiceThreads threads;
   private final List<MachineQueue> queues = new CopyOnWriteArrayList<>();
 
   Foundation(
       Carriers carriers,
-      boolean parallel,
+      Delivery delivery,
       @Nullable DeliveryListener listener,
       ServiceThreads threads) {
     this.carriers = carriers;
-    this.parallel = parallel;
+    this.delivery = delivery;
     this.listener = listener;
     this.threads = threads;
   }
@@ -35,7 +35,7 @@ final class Foundation {
   MachineQueue newQueue(String receiver) {
     DeliveryListener.Receiver told = listener == null ? null : listener.created(receiver);
     MachineQueue queue =
-        carriers instanceof SingleCarrier single
+        delivery == Delivery.FAST && carriers instanceof SingleCarrier single
             ? new CarrierQueue(receiver, single, told)
             : new SharedQueue(receiver, carriers, told);
     queues.add(queue);
@@ -54,7 +54,7 @@ final class Foundation {
 
   long deliveries() {
     long sum = carriers.deliveries;
-    if (parallel) {
+    if (carriers instanceof ParallelCarriers) {
       for (MachineQueue queue : queues) {
         sum += queue instanceof SharedQueue shared ? shared.deliveries() : 0;
       }

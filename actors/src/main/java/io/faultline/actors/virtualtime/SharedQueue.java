@@ -4,14 +4,18 @@ import akka.dispatch.Envelope;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.jspecify.annotations.Nullable;
 
-/** Messages that several carriers add at once. */
+/** The queue of a mailbox that Akka itself runs. Several carriers may add messages at once. */
 final class SharedQueue extends MachineQueue {
 
   private final ConcurrentLinkedQueue<Envelope> messages = new ConcurrentLinkedQueue<>();
+  private final Carriers carriers;
+
+  /** Counted here only if there are several carriers, which cannot share a counter. */
   private long deliveries;
 
   SharedQueue(String receiver, Carriers carriers, DeliveryListener.@Nullable Receiver listener) {
     super(receiver, carriers, listener);
+    this.carriers = carriers;
   }
 
   @Override
@@ -26,7 +30,11 @@ final class SharedQueue extends MachineQueue {
 
   @Override
   void countDelivery() {
-    deliveries++;
+    if (carriers instanceof SingleCarrier) {
+      carriers.deliveries++;
+    } else {
+      deliveries++;
+    }
   }
 
   long deliveries() {

@@ -25,7 +25,9 @@ final class Shortcut<T> extends ActorRefAdapter<T> {
     this.queue = queue;
   }
 
-  /** The shortcut to an actor of a machine with one carrier; any other reference as it is. */
+  /**
+   * The shortcut to an actor of a machine with {@link Delivery#FAST}; any other reference as it is.
+   */
   static <T> ActorRef<T> to(ActorRef<T> actor) {
     if (actor instanceof ActorRefAdapter<T> adapter
         && adapter.classicRef() instanceof LocalActorRef local

@@ -1,5 +1,6 @@
 package io.faultline.actors.virtualtime;
 
+import akka.dispatch.Mailbox;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -88,9 +89,17 @@ final class SingleCarrier extends Carriers {
 
   @Override
   long quietNanos() {
-    boolean quiet =
-        !stepByStep && queue.isEmpty() && running instanceof CarrierQueue own && !own.hasMessages();
+    boolean quiet = !stepByStep && queue.isEmpty() && isLastMessageOfRunningActor();
     return quiet ? Math.min(timers.nextAt(), horizon) - now() : 0;
+  }
+
+  private boolean isLastMessageOfRunningActor() {
+    if (running instanceof CarrierQueue own) {
+      return !own.hasMessages();
+    }
+    return running instanceof Mailbox mailbox
+        && mailbox.messageQueue() instanceof SharedQueue own
+        && !own.hasMessages();
   }
 
   @Override

@@ -56,10 +56,9 @@ public final class VirtualRuntime implements VirtualClock, AutoCloseable {
     if (name.isEmpty()) {
       name = "machine";
     }
-    boolean parallel = settings.interleaving instanceof Interleaving.Parallel;
     this.carriers = carriers(name, settings);
     this.threads = new ServiceThreads(name);
-    this.foundation = new Foundation(carriers, parallel, settings.listener, threads);
+    this.foundation = new Foundation(carriers, settings.delivery, settings.listener, threads);
     this.id = RuntimeRegistry.add(foundation);
     Hold untilReady = carriers.hold();
     boolean started = false;
@@ -102,6 +101,7 @@ public final class VirtualRuntime implements VirtualClock, AutoCloseable {
     private Interleaving interleaving = new Interleaving.Fifo();
     private long seed = 1;
     private boolean stepByStep;
+    private Delivery delivery = Delivery.FAST;
     private long tasksPerInstant = DEFAULT_TASKS_PER_INSTANT;
     private @Nullable DeliveryListener listener;
 
@@ -142,6 +142,12 @@ public final class VirtualRuntime implements VirtualClock, AutoCloseable {
       return this;
     }
 
+    /** How messages get to their actors; {@link Delivery#FAST} unless set. */
+    public Builder delivery(Delivery way) {
+      this.delivery = way;
+      return this;
+    }
+
     /** Who sees each delivery; null for nobody, which costs nothing. */
     public Builder listener(@Nullable DeliveryListener deliveries) {
       this.listener = deliveries;
@@ -158,6 +164,7 @@ public final class VirtualRuntime implements VirtualClock, AutoCloseable {
       return name.equals(other.name)
           && interleaving.getClass() == other.interleaving.getClass()
           && stepByStep == other.stepByStep
+          && delivery == other.delivery
           && tasksPerInstant == other.tasksPerInstant;
     }
 

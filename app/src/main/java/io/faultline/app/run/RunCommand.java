@@ -2,6 +2,7 @@ package io.faultline.app.run;
 
 import io.faultline.actors.machine.Machine;
 import io.faultline.actors.machine.MachineReport;
+import io.faultline.actors.virtualtime.Delivery;
 import io.faultline.app.console.ClassPathOption;
 import io.faultline.app.console.ExperimentChoice;
 import io.faultline.app.console.Json;
@@ -12,6 +13,7 @@ import io.faultline.app.console.ResultFiles;
 import io.faultline.app.console.ShellWords;
 import io.faultline.app.console.Terminal;
 import io.faultline.app.events.EventsFile;
+import io.faultline.config.ConfigError;
 import io.faultline.config.Experiment;
 import io.faultline.config.ExperimentReader;
 import java.util.ArrayList;
@@ -68,6 +70,14 @@ public final class RunCommand implements Callable<Integer> {
   private @Nullable String interleaving;
 
   @Option(
+      names = "--delivery",
+      paramLabel = "WAY",
+      description =
+          "Set how messages are delivered: fast (the default), or akka for Akka's own"
+              + " mailboxes. The results are the same.")
+  private String delivery = "fast";
+
+  @Option(
       names = "--event-hash",
       description =
           "Print a hash of all messages, to check that two runs are identical. The run"
@@ -110,6 +120,7 @@ public final class RunCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     CommandLine commandLine = Objects.requireNonNull(spec).commandLine();
+    Delivery way = delivery();
     ExperimentReader reader = reader();
     Experiment checked = reader.read();
     ResultDirectory directory =
@@ -119,6 +130,7 @@ public final class RunCommand implements Callable<Integer> {
                 out, ResultFiles.RUN, Map.of(EXPERIMENT, checked.render()), reader.files());
     Machine machine =
         new Machine(checked)
+            .deliveredBy(way)
             .onMeasuring(() -> measuringSince = System.nanoTime())
             .onMeasured(() -> measuringUntil = System.nanoTime());
     if (eventHash || directory != null) {
@@ -133,7 +145,9 @@ public final class RunCommand implements Callable<Integer> {
     }
     Optional<CompletableFuture<MachineReport>> enough =
         Answer.asksFor(checked)
-            .map(other -> CompletableFuture.supplyAsync(() -> new Machine(other).run()));
+            .map(
+                other ->
+                    CompletableFuture.supplyAsync(() -> new Machine(other).deliveredBy(way).run()));
     long startedAt = System.nanoTime();
     MachineReport report;
     try (Progress progress =
@@ -185,6 +199,15 @@ public final class RunCommand implements Callable<Integer> {
     ClassPathOption.inUse(parsed)
         .ifPresent(path -> Collections.addAll(words, "--class-path", path));
     return ShellWords.line(words);
+  }
+
+  private Delivery delivery() {
+    for (Delivery way : Delivery.values()) {
+      if (way.name().equalsIgnoreCase(delivery)) {
+        return way;
+      }
+    }
+    throw new ConfigError("--delivery must be fast or akka, not " + delivery);
   }
 
   private ExperimentReader reader() {
