@@ -96,15 +96,22 @@ public final class ExperimentReader {
    * @throws ConfigError if it cannot be read wholly or has a syntax error
    */
   public static ExperimentReader file(Path file) {
-    return file(file, other -> {});
+    return file(file, other -> {}, options(file.toString()));
   }
 
   /**
-   * The same for who may not read every file.
+   * The same for who may not read every file. Of the class path, only the bundled resources can be
+   * included.
    *
-   * @param guard sees each included file and each trace before it is read, and throws to refuse it
+   * @param guard sees each included file and each trace before it is looked for, so also those that
+   *     do not exist, and throws to refuse it
    */
   public static ExperimentReader file(Path file, Consumer<Path> guard) {
+    return file(file, guard, options(file.toString()).setClassLoader(new BundledResources()));
+  }
+
+  private static ExperimentReader file(
+      Path file, Consumer<Path> guard, ConfigParseOptions options) {
     String text = textOf(file);
     if (text.isBlank()) {
       throw new ConfigError(file + " is empty");
@@ -113,7 +120,7 @@ public final class ExperimentReader {
     Set<Path> files = new LinkedHashSet<>(Set.of(file));
     Config located =
         TraceReader.located(
-            parseFile(file, guard.andThen(files::add)),
+            parseFile(file, guard.andThen(files::add), options),
             directory == null ? Path.of("/") : directory);
     ForeignFile.refuseLookalike(file, text, located.root());
     TraceReader.files(located).forEach(guard);
@@ -155,7 +162,7 @@ public final class ExperimentReader {
    * @throws ConfigError if it cannot be read wholly or has a syntax error
    */
   static Config parseFile(Path file) {
-    return parseFile(file, included -> {});
+    return parseFile(file, included -> {}, options(file.toString()));
   }
 
   /**
@@ -167,9 +174,8 @@ public final class ExperimentReader {
     return HoconFile.text(file);
   }
 
-  private static Config parseFile(Path file, Consumer<Path> included) {
+  private static Config parseFile(Path file, Consumer<Path> included, ConfigParseOptions options) {
     String source = file.toString();
-    ConfigParseOptions options = options(source);
     return translated(
         source,
         () ->

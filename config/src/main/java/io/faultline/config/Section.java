@@ -390,7 +390,7 @@ final class Section {
     return new TreeMap<>(object);
   }
 
-  private static String written(ConfigValue value) {
+  static String written(ConfigValue value) {
     return value.atKey("it").getString("it");
   }
 

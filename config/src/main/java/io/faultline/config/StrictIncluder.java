@@ -12,6 +12,8 @@ import java.io.File;
 import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +23,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class StrictIncluder
     implements ConfigIncluder, ConfigIncluderFile, ConfigIncluderClasspath, ConfigIncluderURL {
+
+  private static final List<String> EXTENSIONS = List.of(".conf", ".json", ".properties");
 
   private final Consumer<Path> files;
   private final @Nullable Path from;
@@ -34,7 +38,7 @@ final class StrictIncluder
   /**
    * One for a file.
    *
-   * @param files is told which files were looked for
+   * @param files is told of each file before it is looked for
    * @param from the file, beside which others are looked for first
    */
   StrictIncluder(Consumer<Path> files, Path from) {
@@ -64,10 +68,23 @@ final class StrictIncluder
   @Override
   public ConfigObject includeFile(ConfigIncludeContext context, File what) {
     Path file = what.toPath();
+    ConfigParseOptions options = context.parseOptions();
     files.accept(file);
     if (Files.exists(file)) {
-      ConfigParseOptions options = context.parseOptions();
       return new HoconFile(file, files, options).parse(options);
+    }
+    // the standard includer would add these extensions too, and read the files unannounced
+    if (EXTENSIONS.stream().noneMatch(what.getName()::endsWith)) {
+      List<Path> named = EXTENSIONS.stream().map(extension -> Path.of(what + extension)).toList();
+      named.forEach(files);
+      Optional<ConfigObject> merged =
+          named.stream()
+              .filter(Files::exists)
+              .map(found -> new HoconFile(found, files, options).parse(options))
+              .reduce(ConfigObject::withFallback);
+      if (merged.isPresent()) {
+        return merged.get();
+      }
     }
     return ((ConfigIncluderFile) standard()).includeFile(new Required(context, files, from), what);
   }
@@ -99,12 +116,14 @@ final class StrictIncluder
       implements ConfigIncludeContext {
     @Override
     public @Nullable ConfigParseable relativeTo(String filename) {
-      Path file = from == null ? null : from.resolveSibling(ExperimentReader.pathOf(filename));
-      if (file == null || !Files.exists(file)) {
-        return context.relativeTo(filename); // a resource of the jar
+      if (from != null) {
+        Path file = from.resolveSibling(ExperimentReader.pathOf(filename));
+        files.accept(file);
+        if (Files.exists(file)) {
+          return new HoconFile(file, files, parseOptions());
+        }
       }
-      files.accept(file);
-      return new HoconFile(file, files, parseOptions());
+      return context.relativeTo(filename); // a resource of the jar
     }
 
     @Override

@@ -172,7 +172,11 @@ final class TraceReader {
         if (file != null
             && file.unwrapped() != null
             && !file.unwrapped().toString().startsWith(EXAMPLE)) {
-          files.add(ExperimentReader.pathOf(file.unwrapped().toString()));
+          files.add(
+              ExperimentReader.pathOf(
+                  file.valueType() == ConfigValueType.NUMBER
+                      ? Section.written(file)
+                      : file.unwrapped().toString()));
         }
       }
     }

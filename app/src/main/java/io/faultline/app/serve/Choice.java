@@ -72,6 +72,6 @@ record Choice(Experiment experiment, String command) {
     }
     return TraceExperiment.isTrace(source)
         ? ExperimentReader.of(source)
-        : ExperimentReader.file(Path.of(source), folders::checked);
+        : ExperimentReader.file(Path.of(source), folders::guard);
   }
 }

@@ -44,7 +44,8 @@ record FinishedWork(String kind, Object content) {
   static FinishedWork read(String source, Folders folders) {
     Path directory = folders.path(source);
     Folders.Work work =
-        Folders.Work.in(directory)
+        folders
+            .workIn(directory)
             .orElseThrow(
                 () ->
                     new Refusal(

@@ -11,10 +11,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -37,12 +35,6 @@ final class Folders {
     String word() {
       return name().toLowerCase(Locale.ROOT);
     }
-
-    static Optional<Work> in(Path directory) {
-      return Arrays.stream(values())
-          .filter(work -> Files.isRegularFile(directory.resolve(work.file)))
-          .findFirst();
-    }
   }
 
   /**
@@ -55,8 +47,10 @@ final class Folders {
   private static final int DEPTH = 3;
   private static final int MOST_LOOKED_AT = 2000;
 
-  /** As they were typed, and where they really are. */
-  private final Map<Path, Path> roots = new LinkedHashMap<>();
+  /** As they were typed, if a request may spell them so. */
+  private final List<Path> roots = new ArrayList<>();
+
+  private final Boundary boundary = new Boundary();
 
   /** Throws a {@link ConfigError} if one is no folder. */
   Folders(List<Path> named) {
@@ -67,9 +61,9 @@ final class Folders {
                 + " is not a directory; give directories that contain experiments, traces or results");
       }
       try {
-        Path real = folder.toRealPath();
         boolean asTyped = !climbs(folder) && !Files.isSymbolicLink(folder);
-        roots.put(asTyped ? folder : real, real);
+        roots.add(asTyped ? folder : folder.toRealPath());
+        boundary.add(folder);
       } catch (IOException e) {
         throw Failures.unreadable(folder, e);
       }
@@ -88,7 +82,7 @@ final class Folders {
     return checked(Path.of(source));
   }
 
-  /** A path that leads into a named folder, links followed. Whether another exists is not told. */
+  /** A file or directory in a named folder. Whether another exists is not told. */
   Path checked(Path path) {
     if (!isInside(path)) {
       throw new Refusal(
@@ -99,20 +93,37 @@ final class Folders {
     return path;
   }
 
-  private boolean isInside(Path path) {
-    try {
-      Path real = path.toRealPath();
-      return !path.toString().equals("-")
-          && roots.values().stream().anyMatch(real::startsWith)
-          && (Files.isRegularFile(real) || Files.isDirectory(real));
-    } catch (IOException e) {
-      return false;
+  /** Refuses a path that an experiment may not look for. One that is only missing passes. */
+  void guard(Path path) {
+    if (!isWithinBoundary(path) || Files.exists(path)) {
+      checked(path);
     }
+  }
+
+  private boolean isWithinBoundary(Path path) {
+    return !path.toString().equals("-") && boundary.contains(path);
+  }
+
+  private boolean isInside(Path path) {
+    return isWithinBoundary(path) && (Files.isRegularFile(path) || Files.isDirectory(path));
+  }
+
+  /** The kind of finished work in a directory. A link to a file outside counts as no file. */
+  Optional<Work> workIn(Path directory) {
+    return Arrays.stream(Work.values())
+        .filter(
+            work -> {
+              Path file = directory.resolve(work.file);
+              return Files.exists(file, LinkOption.NOFOLLOW_LINKS)
+                  && isInside(file)
+                  && Files.isRegularFile(file);
+            })
+        .findFirst();
   }
 
   /** Experiments, traces and finished work, down to three levels. */
   List<Entry> entries() {
-    return roots.keySet().stream()
+    return roots.stream()
         .flatMap(root -> search(root).stream())
         .flatMap(path -> kind(path).map(kind -> new Entry(kind, source(path), "")).stream())
         .distinct()
@@ -121,19 +132,19 @@ final class Folders {
   }
 
   /** Level by level, so that a large folder does not hide what lies beside it. */
-  private static List<Path> search(Path root) {
+  private List<Path> search(Path root) {
     List<Path> seen = new ArrayList<>(List.of(root));
     List<Path> level = List.of(root);
     for (int depth = 0; depth <= DEPTH; depth++) {
       int first = seen.size();
       level.forEach(folder -> seen.addAll(within(folder, MOST_LOOKED_AT - seen.size())));
-      level = seen.stream().skip(first).filter(Folders::isSearched).toList();
+      level = seen.stream().skip(first).filter(this::isSearched).toList();
     }
     return seen;
   }
 
-  private static boolean isSearched(Path path) {
-    return Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS) && Work.in(path).isEmpty();
+  private boolean isSearched(Path path) {
+    return Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS) && workIn(path).isEmpty();
   }
 
   /** Without what is hidden; nothing if it cannot be read. */
@@ -152,7 +163,7 @@ final class Folders {
       return Optional.empty();
     }
     if (Files.isDirectory(path)) {
-      return Work.in(path).map(Work::word);
+      return workIn(path).map(Work::word);
     }
     if (path.toString().endsWith(".conf")) {
       return Optional.of("experiment");

@@ -39,6 +39,7 @@ class ServerTest {
     Files.writeString(
         named.resolve("includes-file.conf"),
         "include file(\"" + directory.resolve("outside") + "\")");
+    Files.writeString(named.resolve("includes-missing.conf"), "include \"../missing.conf\"");
     Files.writeString(named.resolve("replays.conf"), "processes.p.trace = \"../outside.trace\"");
     Files.writeString(named.resolve("piped.conf"), "processes.p.trace = \"-\"");
     Files.writeString(
@@ -102,6 +103,7 @@ class ServerTest {
     "link.conf, 403, outside the directories",
     "includes.conf, 403, outside the directories",
     "includes-file.conf, 403, outside the directories",
+    "includes-missing.conf, 403, outside the directories",
     "replays.conf, 403, outside the directories",
     "piped.conf, 403, outside the directories",
     "too-long.conf, 413, at most 1000000000 accesses",
