@@ -4,13 +4,33 @@ import io.faultline.config.DeviceSpec;
 import io.faultline.device.DeviceModel;
 import io.faultline.device.Disk;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
- * Fits a device to jobs by least squares on the logarithms of their rates. It tries one figure at a
- * time in ever smaller steps, since a ceiling that is not reached has no derivative.
+ * Fits a device to jobs by least squares on the logarithms of their rates. It tries one parameter
+ * at a time in ever smaller steps, since a ceiling that is not reached has no derivative.
+ *
+ * <p>A parameter changes only if the jobs depend on it and cannot be matched as well without
+ * changing it.
  */
 final class DeviceFit {
+
+  /** What the jobs say about a parameter. */
+  enum Verdict {
+    FITTED("fitted"),
+    LOWER_BOUND("fitted: the jobs give only a lower bound"),
+    UPPER_BOUND("fitted: the jobs give only an upper bound"),
+    NO_EFFECT("model default: no job depends on it"),
+    NOT_NEEDED("model default: the jobs fit as well without changing it");
+
+    final String text;
+
+    Verdict(String text) {
+      this.text = text;
+    }
+  }
 
   /** Those that a fit can start from. */
   static final List<DeviceModel> MODELS =
@@ -24,22 +44,38 @@ final class DeviceFit {
   private static final List<Double> STEPS = List.of(2.0, 1.4, 1.15, 1.05, 1.02);
   private static final int MOST_ROUNDS = 8;
 
-  /** A figure that gains less than an error of 1 % in one job stays what it was. */
+  /** A step that gains less than an error of 1 % in one job is not taken. */
   private static final double LEAST_GAIN = 1e-4;
+
+  /** A job depends on a parameter if this factor, up or down, changes its rate by LEAST_EFFECT. */
+  private static final double PROBE = 4;
+
+  /** Well above the 1 to 3 % by which a disk's rate varies with where the replay meets a sector. */
+  private static final double LEAST_EFFECT = StrictMath.log(1.1);
+
+  /** A fit is as good as another if the root of its sum of squares is at most this much larger. */
+  private static final double AS_GOOD = 0.03;
 
   /** With so many requests under way, a job is taken to have met a ceiling. */
   private static final int DEEP = 8;
 
+  /** Below this many pages, that ceiling is taken to be one of requests and not of bytes. */
+  private static final int LARGE = 8;
+
+  /** A job on a device, without the parameters of a direction that the job does not use. */
+  private record Replay(FioJob job, DeviceModel model, List<Double> parameters) {}
+
   private final List<FioJob> jobs;
+  private final Map<Replay, Double> replayed = new HashMap<>();
 
   DeviceFit(List<FioJob> jobs) {
     this.jobs = jobs;
   }
 
-  /** The keys that a fit may change. */
+  /** The keys that a fit may change. Of two that explain the jobs equally, it keeps the earlier. */
   static List<String> keys(DeviceSpec device) {
     return device.figures() instanceof Disk
-        ? List.of("megabytes-per-second", "avg-seek", "min-seek", "queue-depth")
+        ? List.of("avg-seek", "megabytes-per-second", "min-seek", "queue-depth")
         : List.of(
             "read",
             "write",
@@ -60,14 +96,58 @@ final class DeviceFit {
   }
 
   DeviceSpec from(DeviceModel model) {
-    DeviceSpec best = DeviceSpec.of(model);
-    if (!(best.figures() instanceof Disk)) {
-      best = estimated(best, "read", jobs.stream().filter(job -> job.readIops() > 0).toList());
-      best = estimated(best, "write", jobs.stream().filter(job -> job.writeIops() > 0).toList());
+    DeviceSpec defaults = DeviceSpec.of(model);
+    DeviceSpec start = defaults;
+    if (!(start.figures() instanceof Disk)) {
+      start = estimated(start, "read", jobs.stream().filter(job -> job.readIops() > 0).toList());
+      start = estimated(start, "write", jobs.stream().filter(job -> job.writeIops() > 0).toList());
     }
+    return withoutNeedlessChanges(descended(start, keys(start)), defaults);
+  }
+
+  /** Why a parameter of a fitted device has its value. */
+  Verdict verdict(DeviceSpec fitted, String key) {
+    double number = TrialFigures.of(fitted).number(key);
+    double usual = TrialFigures.of(DeviceSpec.of(fitted.model())).number(key);
+    if (number > usual) {
+      return hasEffect(fitted, key, PROBE) ? Verdict.FITTED : Verdict.LOWER_BOUND;
+    } else if (number < usual) {
+      boolean least = TrialFigures.with(fitted, key, number / PROBE).equals(fitted);
+      return least || hasEffect(fitted, key, 1 / PROBE) ? Verdict.FITTED : Verdict.UPPER_BOUND;
+    }
+    return dependsOn(fitted, key) ? Verdict.NOT_NEEDED : Verdict.NO_EFFECT;
+  }
+
+  /** Puts back each default with which the other changed parameters can still match the jobs. */
+  private DeviceSpec withoutNeedlessChanges(DeviceSpec fitted, DeviceSpec defaults) {
+    List<String> keys = keys(fitted);
+    DeviceSpec device = fitted;
+    double least = Math.sqrt(cost(fitted));
+    for (int i = keys.size() - 1; i >= 0; i--) {
+      DeviceSpec trial = TrialFigures.copied(device, keys.get(i), defaults);
+      if (!trial.equals(device)) {
+        trial = descended(trial, changed(trial, defaults));
+        double error = Math.sqrt(cost(trial));
+        if (error <= least + AS_GOOD) {
+          device = trial;
+          least = Math.min(least, error);
+        }
+      }
+    }
+    return device;
+  }
+
+  private static List<String> changed(DeviceSpec device, DeviceSpec defaults) {
+    TrialFigures now = TrialFigures.of(device);
+    TrialFigures usual = TrialFigures.of(defaults);
+    return keys(device).stream().filter(key -> !now.text(key).equals(usual.text(key))).toList();
+  }
+
+  private DeviceSpec descended(DeviceSpec start, List<String> keys) {
+    DeviceSpec best = start;
     for (double step : STEPS) {
       for (int round = 0; round < MOST_ROUNDS; round++) {
-        DeviceSpec better = improved(best, step);
+        DeviceSpec better = improved(best, keys, step);
         if (better.equals(best)) {
           break;
         }
@@ -77,16 +157,12 @@ final class DeviceFit {
     return best;
   }
 
-  private DeviceSpec improved(DeviceSpec device, double step) {
+  private DeviceSpec improved(DeviceSpec device, List<String> keys, double step) {
     DeviceSpec best = device;
-    double least = cost(best);
-    for (String key : keys(device)) {
-      double number = TrialFigures.of(best).number(key);
-      for (double tried : new double[] {number * step, number / step}) {
-        DeviceSpec trial = TrialFigures.with(best, key, tried);
-        double cost = cost(trial);
-        if (cost < least - LEAST_GAIN) {
-          least = cost;
+    for (String key : keys) {
+      for (double factor : new double[] {step, 1 / step}) {
+        DeviceSpec trial = scaled(best, key, factor);
+        if (cost(trial) < cost(best) - LEAST_GAIN && dependsOn(best, key)) {
           best = trial;
           break;
         }
@@ -95,18 +171,39 @@ final class DeviceFit {
     return best;
   }
 
+  private boolean dependsOn(DeviceSpec device, String key) {
+    return hasEffect(device, key, PROBE) || hasEffect(device, key, 1 / PROBE);
+  }
+
+  private boolean hasEffect(DeviceSpec device, String key, double factor) {
+    double[] before = errors(device);
+    double[] after = errors(scaled(device, key, factor));
+    for (int job = 0; job < before.length; job++) {
+      if (Math.abs(after[job] - before[job]) >= LEAST_EFFECT) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private static DeviceSpec scaled(DeviceSpec device, String key, double factor) {
+    return TrialFigures.with(device, key, TrialFigures.of(device).number(key) * factor);
+  }
+
   /** What the jobs of one direction say outright: where two limits bind, no single step helps. */
   private static DeviceSpec estimated(DeviceSpec model, String direction, List<FioJob> jobs) {
     String iops = direction + "-iops";
     String rate = direction + "-megabytes-per-second";
+    boolean latencyKnown = jobs.stream().anyMatch(job -> job.underWay() == 1);
     DeviceSpec device = model;
     for (FioJob job : jobs) {
       if (job.underWay() == 1 && job.pages() == 1) {
         device = TrialFigures.with(device, direction, 1e9 / job.iops());
-      } else if (job.underWay() >= DEEP && job.pages() == 1) {
-        device = TrialFigures.with(device, iops, job.iops());
-      } else if (job.underWay() >= DEEP && job.pages() >= 32) {
-        device = TrialFigures.with(device, rate, megabytesPerSecond(job));
+      } else if (job.underWay() >= (latencyKnown ? 2 : DEEP)) {
+        device =
+            job.pages() < LARGE
+                ? TrialFigures.with(device, iops, job.iops())
+                : TrialFigures.with(device, rate, megabytesPerSecond(job));
       }
     }
     for (FioJob job : jobs) {
@@ -131,10 +228,29 @@ final class DeviceFit {
 
   private double cost(DeviceSpec device) {
     double sum = 0;
-    for (FioJob job : jobs) {
-      double error = StrictMath.log(job.iopsOn(device) / job.iops());
+    for (double error : errors(device)) {
       sum += error * error;
     }
     return sum;
+  }
+
+  /** For each job, the logarithm of its emulated rate over its measured rate. */
+  private double[] errors(DeviceSpec device) {
+    TrialFigures figures = TrialFigures.of(device);
+    double[] errors = new double[jobs.size()];
+    for (int i = 0; i < errors.length; i++) {
+      FioJob job = jobs.get(i);
+      List<Double> used =
+          keys(device).stream()
+              .filter(key -> job.readIops() > 0 || !key.startsWith("read"))
+              .filter(key -> job.writeIops() > 0 || !key.startsWith("write"))
+              .map(figures::number)
+              .toList();
+      errors[i] =
+          replayed.computeIfAbsent(
+              new Replay(job, device.model(), used),
+              replay -> StrictMath.log(job.iopsOn(device) / job.iops()));
+    }
+    return errors;
   }
 }

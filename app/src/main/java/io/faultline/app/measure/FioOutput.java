@@ -8,30 +8,47 @@ import io.faultline.app.console.Failures;
 import io.faultline.config.ConfigError;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** A file that {@code fio --output-format=json} has written. */
 final class FioOutput {
 
   private static final int MOST_BYTES = 64 << 20;
   private static final int MOST_PAGES_UNDER_WAY = 1 << 18;
-  private static final Pattern START = Pattern.compile("^\\{", Pattern.MULTILINE);
+  private static final double MOST_RATE = 1e12;
+  private static final Pattern START =
+      Pattern.compile("\\{\\s*+[\"'}]|\\{\\h*+$", Pattern.MULTILINE);
+
+  /** What C's printf makes of a statistic without samples. It is not JSON. */
+  private static final Pattern NOT_A_NUMBER = Pattern.compile("(\"\\h*+:\\h*+)-?(?:nan|inf)\\b");
 
   /** These have one request under way, whatever {@code iodepth} says. */
   private static final Set<String> SYNCHRONOUS =
       Set.of("sync", "psync", "vsync", "pvsync", "pvsync2", "mmap");
 
   private static final List<String> NOT_REPLAYED =
-      List.of("rate", "rate_iops", "thinktime", "fsync", "fdatasync", "bssplit", "bsrange");
+      List.of(
+          "rate",
+          "rate_iops",
+          "thinktime",
+          "fsync",
+          "fdatasync",
+          "bssplit",
+          "bsrange",
+          "blocksize_range",
+          "latency_target");
 
   private final Path file;
   private final JsonNode root;
@@ -56,13 +73,22 @@ final class FioOutput {
       if (bytes.length > MOST_BYTES) {
         throw new ConfigError(file + " is too large; the limit for fio output is 64 MiB");
       }
-      boolean wide = bytes.length > 0 && (bytes[0] & 0xfe) == 0xfe;
-      return new String(bytes, wide ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8)
-          .replace("\uFEFF", "")
-          .strip();
+      return new String(bytes, encoding(bytes)).replace("\uFEFF", "").strip();
     } catch (IOException e) {
       throw Failures.unreadable(file, e);
     }
+  }
+
+  /** Windows PowerShell saves redirected output as UTF-16. */
+  private static Charset encoding(byte[] bytes) {
+    if (bytes.length < 2) {
+      return StandardCharsets.UTF_8;
+    } else if (bytes[0] == (byte) 0xff || bytes[1] == 0) {
+      return StandardCharsets.UTF_16LE;
+    }
+    return bytes[0] == (byte) 0xfe || bytes[0] == 0
+        ? StandardCharsets.UTF_16BE
+        : StandardCharsets.UTF_8;
   }
 
   /** fio prints its notes before the JSON, and its usual report, if asked to, behind it. */
@@ -76,11 +102,12 @@ final class FioOutput {
       throw new ConfigError(file + " contains several fio reports; save each in a separate file");
     }
     try {
-      return new ObjectMapper().readTree(text.substring(start.start()));
+      return new ObjectMapper()
+          .readTree(NOT_A_NUMBER.matcher(text.substring(start.start())).replaceAll("$1null"));
     } catch (JsonProcessingException e) {
       JsonLocation at = e.getLocation();
-      long line =
-          text.substring(0, start.start()).lines().count() + (at == null ? 1 : at.getLineNr());
+      long first = text.substring(0, start.start() + 1).lines().count();
+      long line = first + (at == null ? 0 : at.getLineNr() - 1);
       boolean cut =
           e.getOriginalMessage().contains("end-of-input")
               || (line >= text.lines().count() && !text.endsWith("}"));
@@ -91,9 +118,20 @@ final class FioOutput {
 
   private List<FioJob> jobs() {
     Map<Integer, FioJob> groups = new TreeMap<>();
-    for (JsonNode entry : root.path("jobs")) {
-      int group = entry.path("groupid").asInt();
-      FioJob job = job(entry, entriesOf(group) == 1);
+    List<JsonNode> entries = entries();
+    Map<Integer, Long> sizes =
+        entries.stream().collect(Collectors.groupingBy(FioOutput::group, Collectors.counting()));
+    for (JsonNode entry : entries) {
+      int group = group(entry);
+      FioOptions options = new FioOptions(entry.path("job options"), root.path("global options"));
+      FioJob job = job(entry, options, sizes.getOrDefault(group, 0L) == 1);
+      if (!groups.isEmpty()
+          && options.find("new_group").filter(option -> !option.isZero()).isPresent()
+          && !groups.containsKey(group)
+          && options.find("stonewall", "wait_for_previous", "wait_for", "startdelay").isEmpty()) {
+        throw refused(
+            job.name(), "ran concurrently with the job before it; separate them with stonewall");
+      }
       FioJob beside = groups.get(group);
       if (beside != null) {
         job = together(beside, job);
@@ -109,12 +147,19 @@ final class FioOutput {
     return new ArrayList<>(groups.values());
   }
 
-  private int entriesOf(int group) {
-    int entries = 0;
-    for (JsonNode entry : root.path("jobs")) {
-      entries += entry.path("groupid").asInt() == group ? 1 : 0;
+  /** With {@code --client}, fio lists the jobs under another key and adds their sum. */
+  private List<JsonNode> entries() {
+    List<JsonNode> entries = new ArrayList<>();
+    root.path(root.has("jobs") ? "jobs" : "client_stats").forEach(entries::add);
+    entries.removeIf(entry -> entry.path("jobname").asText().equals("All clients"));
+    if (entries.stream().map(entry -> entry.path("hostname").asText()).distinct().count() > 1) {
+      throw new ConfigError(file + " has jobs of several hosts; measure one host at a time");
     }
     return entries;
+  }
+
+  private static int group(JsonNode entry) {
+    return entry.path("groupid").asInt();
   }
 
   private FioJob together(FioJob one, FioJob other) {
@@ -135,47 +180,115 @@ final class FioOutput {
   }
 
   /** With {@code group_reporting}, the only entry of a group stands for all copies. */
-  private FioJob job(JsonNode entry, boolean wholeGroup) {
+  private FioJob job(JsonNode entry, FioOptions options, boolean wholeGroup) {
     String name = Failures.oneLine(entry.path("jobname").asText("without a name"));
     if (entry.path("error").asInt() != 0) {
       throw refused(name, "failed with error " + entry.path("error").asInt());
     }
-    double reads = entry.at("/read/iops").asDouble();
-    double writes = entry.at("/write/iops").asDouble();
-    if (!(reads >= 0 && writes >= 0 && reads + writes > 0 && Double.isFinite(reads + writes))) {
+    String pattern = options.text("read", "rw", "readwrite");
+    boolean mixed = entry.has("mixed") && !entry.has("read");
+    if (mixed && !pattern.matches("(rand)?(read|write)(:.*)?")) {
+      throw refused(name, "reports reads and writes as one number; remove unified_rw_reporting");
+    }
+    boolean writing = pattern.contains("write");
+    JsonNode read = entry.path(mixed && !writing ? "mixed" : "read");
+    JsonNode write = entry.path(mixed && writing ? "mixed" : "write");
+    double reads = rate(name, read, "iops");
+    double writes = rate(name, write, "iops");
+    if (reads + writes == 0) {
       throw refused(name, "did no reads or writes");
     }
-    if (option(entry, "direct", "0").equals("0") && !option(entry, "buffered", "1").equals("0")) {
-      throw refused(name, "measured the page cache; run fio with --direct=1");
+    refuseUnlessEmulated(name, options, pattern);
+    OptionalDouble statedBytes = options.blockBytes(reads == 0);
+    if (reads > 0 && writes > 0 && !statedBytes.equals(options.blockBytes(true))) {
+      throw refused(name, "reads and writes with different sizes; give bs a single value");
     }
-    if (option(entry, "ioengine", "").equals("null")) {
-      throw refused(name, "has ioengine=null, which does no real I/O; run fio with libaio");
-    }
-    for (String option : NOT_REPLAYED) {
-      if (!option(entry, option, "0").equals("0")) {
-        throw refused(name, "has " + option + ", which is not emulated; remove that option");
+    double iops = reads + writes;
+    double kibPerSecond = kibPerSecond(name, read) + kibPerSecond(name, write);
+    double pages = kibPerSecond / 4 / iops;
+    if (statedBytes.isPresent()) {
+      double statedPages = statedBytes.getAsDouble() / 4096;
+      double exactIops = kibPerSecond / 4 / statedPages;
+      if (kibPerSecond == 0) {
+        pages = statedPages;
+      } else if (iops % 1 == 0 && Math.abs(exactIops - iops) < 1) {
+        // old versions of fio report whole IOPS, which is coarse for large requests
+        pages = statedPages;
+        reads = exactIops * (reads / iops);
+        writes = exactIops * (writes / iops);
       }
     }
-    double kibPerSecond = entry.at("/read/bw").asDouble() + entry.at("/write/bw").asDouble();
-    double pages = kibPerSecond / 4 / (reads + writes);
     if (pages < 0.9) {
       throw refused(name, "has requests smaller than a page; use bs=4k or more");
     }
     return new FioJob(
         name,
-        option(entry, "rw", option(entry, "readwrite", "read")).startsWith("rand"),
+        pattern.startsWith("rand"),
         (int) Math.rint(pages),
-        wholeGroup ? count(entry, name, "numjobs") : 1,
-        SYNCHRONOUS.contains(option(entry, "ioengine", "psync"))
+        wholeGroup ? count(name, options, "numjobs") : 1,
+        SYNCHRONOUS.contains(options.text("psync", "ioengine"))
             ? 1
-            : count(entry, name, "iodepth"),
+            : count(name, options, "iodepth"),
         reads,
         writes);
   }
 
-  private int count(JsonNode entry, String name, String option) {
-    String text = option(entry, option, "1");
-    if (!text.matches("[1-9][0-9]{0,5}")) {
+  private void refuseUnlessEmulated(String name, FioOptions options, String pattern) {
+    if (!options.reported()) {
+      throw refused(name, "has no \"job options\" in the report; use a newer version of fio");
+    }
+    if (!options.direct()) {
+      throw refused(name, "measured the page cache; run fio with --direct=1");
+    }
+    if (options.text("", "ioengine").equals("null")) {
+      throw refused(name, "has ioengine=null, which does no real I/O; run fio with libaio");
+    }
+    if (!pattern.matches("((rand)?(read|write|rw)|readwrite)(:0|(?<=rand(read|write|rw)):1)?")) {
+      throw refused(
+          name,
+          "has rw="
+              + Failures.oneLine(pattern)
+              + ", which is not emulated; use read, write, rw, randread, randwrite or randrw");
+    }
+    for (String option : NOT_REPLAYED) {
+      if (options.find(option).filter(stated -> !stated.isZero()).isPresent()) {
+        throw refused(name, "has " + option + ", which is not emulated; remove that option");
+      }
+    }
+    if (pattern.startsWith("rand")
+        && !options.text("100", "percentage_random").matches("100(,100)*+")) {
+      throw refused(name, "has percentage_random, which is not emulated; remove that option");
+    }
+  }
+
+  private double kibPerSecond(String name, JsonNode direction) {
+    return direction.hasNonNull("bw")
+        ? rate(name, direction, "bw")
+        : rate(name, direction, "bw_bytes") / 1024;
+  }
+
+  /** 0 if the report leaves it out. */
+  private double rate(String name, JsonNode direction, String key) {
+    if (!direction.hasNonNull(key)) {
+      return 0;
+    }
+    double rate = direction.path(key).asDouble(Double.NaN);
+    if (!(rate >= 0 && rate <= MOST_RATE)) {
+      throw refused(
+          name,
+          "has "
+              + key
+              + " = "
+              + Failures.oneLine(direction.path(key).toString())
+              + "; expected a number from 0 to 10^12");
+    }
+    return rate;
+  }
+
+  private int count(String name, FioOptions options, String option) {
+    String text = options.text("1", option);
+    double count = options.number(text).orElse(0);
+    if (count < 1 || count > 999_999) {
       throw refused(
           name,
           "has "
@@ -184,14 +297,7 @@ final class FioOutput {
               + Failures.oneLine(text)
               + "; expected a whole number from 1 to 999999");
     }
-    return Integer.parseInt(text);
-  }
-
-  private String option(JsonNode entry, String key, String otherwise) {
-    return entry
-        .path("job options")
-        .path(key)
-        .asText(root.path("global options").path(key).asText(otherwise));
+    return (int) count;
   }
 
   private ConfigError refused(String job, String why) {

@@ -8,9 +8,11 @@ import io.faultline.device.DeviceModel;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -26,7 +28,11 @@ import picocli.CommandLine.Spec;
     description = {
       "Fit a device model to fio measurements.",
       "Prints a device definition to include in an experiment. A comment lists each"
-          + " job's residual, the relative error of the emulated IOPS."
+          + " job's residual, the relative error of the emulated IOPS.",
+      "A parameter is changed only if the jobs depend on it and cannot be matched as well"
+          + " without changing it. A residual of more than "
+          + FitDeviceCommand.POOR_PERCENT
+          + " percent gives a warning."
     },
     footerHeading = "%nExamples:%n",
     footer = {
@@ -34,6 +40,9 @@ import picocli.CommandLine.Spec;
       "  faultline fit-device --name hdd --model hard-disk reads.json writes.json"
     })
 public final class FitDeviceCommand implements Callable<Integer> {
+
+  /** A fit is poor if any residual is larger than this, in either direction. */
+  static final int POOR_PERCENT = 15;
 
   @Parameters(
       arity = "1..*",
@@ -66,9 +75,24 @@ public final class FitDeviceCommand implements Callable<Integer> {
     List<FioJob> jobs = files.stream().flatMap(file -> FioOutput.read(file).stream()).toList();
     DeviceFit fit = new DeviceFit(jobs);
     DeviceSpec device = fit.from(model == null ? fit.nearest() : named(model));
-    PrintWriter out = Objects.requireNonNull(spec).commandLine().getOut();
-    residuals(jobs, device).lines().forEach(line -> out.println("#" + line));
-    out.print(block(device));
+    CommandLine commandLine = Objects.requireNonNull(spec).commandLine();
+    PrintWriter out = commandLine.getOut();
+    List<Residual> residuals =
+        jobs.stream().map(job -> new Residual(job, job.iopsOn(device))).toList();
+    Optional<String> poor = poorFit(residuals);
+    table(residuals).lines().forEach(line -> out.println("#" + line));
+    poor.ifPresent(sentence -> out.println("# Warning: " + sentence));
+    out.print(block(fit, device));
+    out.flush();
+    poor.ifPresent(
+        sentence ->
+            commandLine
+                .getErr()
+                .println(
+                    "faultline: warning: "
+                        + sentence
+                        + "\nEmulated times on this device can be wrong by as much. Repeat the"
+                        + " measurement on an idle drive, or try another --model."));
     return CommandLine.ExitCode.OK;
   }
 
@@ -81,7 +105,34 @@ public final class FitDeviceCommand implements Callable<Integer> {
     return DeviceFit.MODELS.get(words.indexOf(word));
   }
 
-  private static String residuals(List<FioJob> jobs, DeviceSpec device) {
+  private record Residual(FioJob job, double emulatedIops) {
+    double percent() {
+      return 100 * (emulatedIops / job.iops() - 1);
+    }
+
+    String text() {
+      return String.format(Locale.ROOT, "%+.1f %%", percent());
+    }
+  }
+
+  private static Optional<String> poorFit(List<Residual> residuals) {
+    List<Residual> poor =
+        residuals.stream().filter(each -> Math.abs(each.percent()) > POOR_PERCENT).toList();
+    return poor.stream()
+        .max(Comparator.comparingDouble(each -> Math.abs(each.percent())))
+        .map(
+            worst ->
+                String.format(
+                    Locale.ROOT,
+                    "the fit is poor. The residual exceeds %d %% in %d of %d jobs, and is %s for %s.",
+                    POOR_PERCENT,
+                    poor.size(),
+                    residuals.size(),
+                    worst.text(),
+                    worst.job().name()));
+  }
+
+  private static String table(List<Residual> residuals) {
     TextTable table =
         new TextTable()
             .left("job")
@@ -90,27 +141,26 @@ public final class FitDeviceCommand implements Callable<Integer> {
             .right("measured IOPS")
             .right("emulated IOPS")
             .right("residual");
-    for (FioJob job : jobs) {
-      double emulated = job.iopsOn(device);
+    for (Residual residual : residuals) {
+      FioJob job = residual.job();
       table.row(
           job.name(),
           Integer.toString(4 * job.pages()),
           Integer.toString(job.underWay()),
           Long.toString(Math.round(job.iops())),
-          Long.toString(Math.round(emulated)),
-          String.format(Locale.ROOT, "%+.1f %%", 100 * (emulated / job.iops() - 1)));
+          Long.toString(Math.round(residual.emulatedIops())),
+          residual.text());
     }
     return table.render();
   }
 
-  private String block(DeviceSpec device) {
+  private String block(DeviceFit fit, DeviceSpec device) {
     TrialFigures fitted = TrialFigures.of(device);
-    TrialFigures stated = TrialFigures.of(DeviceSpec.of(device.model()));
     StringBuilder text = new StringBuilder("devices." + name + " {\n");
     text.append("  model = ").append(device.model().word()).append('\n');
     for (String key : DeviceFit.keys(device)) {
       text.append("  ").append(key).append(" = ").append(fitted.text(key));
-      text.append(fitted.text(key).equals(stated.text(key)) ? "  # model default\n" : "\n");
+      text.append("  # ").append(fit.verdict(device, key).text).append('\n');
     }
     return text.append("}\n").toString();
   }

@@ -28,8 +28,17 @@ final class TrialFigures implements DeviceFigures.Printer {
 
   /** A device with one figure changed: to three digits, and no further than its bounds. */
   static DeviceSpec with(DeviceSpec device, String key, double number) {
+    return exactly(device, key, BigDecimal.valueOf(number).round(THREE_DIGITS).doubleValue());
+  }
+
+  /** A device with one figure as another device has it. */
+  static DeviceSpec copied(DeviceSpec device, String key, DeviceSpec from) {
+    return exactly(device, key, of(from).number(key));
+  }
+
+  private static DeviceSpec exactly(DeviceSpec device, String key, double number) {
     TrialFigures figures = of(device);
-    figures.numbers.put(key, BigDecimal.valueOf(number).round(THREE_DIGITS).doubleValue());
+    figures.numbers.put(key, number);
     return new DeviceSpec(
         device.name(),
         device.rotational(),

@@ -50,17 +50,42 @@ class FitDeviceTest {
 
   @Test
   void whatIsPrintedIsADeviceThatDoesWhatWasMeasured() {
-    String printed = typed("fit-device", "--name", "mine", FIO.toString()).out();
+    Typed typed = typed("fit-device", "--name", "mine", FIO.toString());
+    String printed = typed.out();
     DeviceSpec device =
         ExperimentReader.text("fitted", typed("show", "striping").out() + printed)
             .read()
             .device("mine");
 
-    assertThat(printed).contains("residual", "randread:4k:1");
+    assertThat(printed).contains("residual", "randread:4k:1").doesNotContain("Warning");
+    assertThat(typed.err()).isEmpty();
     assertThat(FioOutput.read(FIO))
         .hasSize(8)
         .allSatisfy(
             job -> assertThat(job.iopsOn(device)).isCloseTo(job.iops(), withinPercentage(20)));
+  }
+
+  @Test
+  void smallRandomJobsLeaveTheSequentialRateAloneAndAPoorFitIsAnnounced() {
+    Typed typed = typed("fit-device", FIO.resolveSibling("fio-disk.json").toString());
+
+    assertThat(typed.exitCode()).isZero();
+    assertThat(typed.out())
+        .contains(
+            "model = hard-disk",
+            "megabytes-per-second = 285  # model default: no job depends on it",
+            "# Warning: the fit is poor");
+    assertThat(typed.err()).startsWith("faultline: warning: the fit is poor").contains("15 %");
+  }
+
+  @Test
+  void aDepthWithALeadingZeroIsRead() {
+    Typed typed = typed("fit-device", FIO.resolveSibling("fio-leading-zero.json").toString());
+
+    assertThat(typed.err()).isEmpty();
+    assertThat(typed.out())
+        .containsPattern("randread-08 +4 +8 +55000")
+        .contains("read = 111us  # fitted", "write = 28us  # model default");
   }
 
   @Test
