@@ -31,8 +31,12 @@ final class FioOutput {
   private static final Pattern START =
       Pattern.compile("\\{\\s*+[\"'}]|\\{\\h*+$", Pattern.MULTILINE);
 
-  /** What C's printf makes of a statistic without samples. It is not JSON. */
-  private static final Pattern NOT_A_NUMBER = Pattern.compile("(\"\\h*+:\\h*+)-?(?:nan|inf)\\b");
+  /**
+   * What fio, or a script that saved the report again, makes of a statistic without samples. It is
+   * not JSON.
+   */
+  private static final Pattern NOT_A_NUMBER =
+      Pattern.compile("(\"\\h*+:\\h*+)-?(?i:nan|inf|infinity)\\b");
 
   /** These have one request under way, whatever {@code iodepth} says. */
   private static final Set<String> SYNCHRONOUS =
@@ -103,7 +107,7 @@ final class FioOutput {
     }
     try {
       return new ObjectMapper()
-          .readTree(NOT_A_NUMBER.matcher(text.substring(start.start())).replaceAll("$1null"));
+          .readTree(NOT_A_NUMBER.matcher(text.substring(start.start())).replaceAll("$1\"nan\""));
     } catch (JsonProcessingException e) {
       JsonLocation at = e.getLocation();
       long first = text.substring(0, start.start() + 1).lines().count();
@@ -195,6 +199,10 @@ final class FioOutput {
     JsonNode write = entry.path(mixed && writing ? "mixed" : "write");
     double reads = rate(name, read, "iops");
     double writes = rate(name, write, "iops");
+    if ((reads == 0 && kibPerSecond(name, read) > 0)
+        || (writes == 0 && kibPerSecond(name, write) > 0)) {
+      throw refused(name, "reports a bandwidth but no IOPS");
+    }
     if (reads + writes == 0) {
       throw refused(name, "did no reads or writes");
     }

@@ -95,6 +95,7 @@ class FioOutputTest {
         "'read': {'bw_bytes': 36864000, 'iops': 9e3}",
         "'read': {'iops': 9000}",
         "'read': {'bw': 36000, 'iops': 9000, 'bw_dev': -nan, 'bw_agg' : inf}",
+        "'read': {'bw': 36000, 'iops': 9000, 'bw_dev': NaN, 'bw_agg': -Infinity}",
         "'mixed': {'bw': 36000, 'iops': 9000}"
       })
   void otherFormsOfTheResultsGiveTheSameJob(String results) throws IOException {
@@ -161,6 +162,8 @@ class FioOutputTest {
     assertRefused(report(entry("", "'read': {'iops': '9,000'}")), "has iops = \"9,000\"");
     assertRefused(
         report(entry("", READS), entry("new_group=", "'groupid': 1, " + READS)), "stonewall");
+    assertRefused(report(entry("", READS.replace("9000", "NaN"))), "has iops = \"nan\"");
+    assertRefused(report(entry("", READS.replace("9000", "null"))), "a bandwidth but no IOPS");
     assertRefused(report(entry("", READS)).replace(" options", ""), "newer version of fio");
   }
 
