@@ -91,7 +91,9 @@ final class ExactLru implements LruPolicy {
     job.ofFiles = false;
     // Without free slots, only a page that has one can go. The search for it need not be exact.
     boolean searches = job.group().slotsLeft() < 1 && job.shrinking == null;
-    job.batch.takeTail(list, searches ? (int) Math.min(job.toScan, Memory.SWAP_CLUSTER_MAX) : 1);
+    int most = job.shrinking == null ? (int) Math.min(job.toScan, Memory.SWAP_CLUSTER_MAX) : 1;
+    // Pages under writeback cannot go either, so they are passed over together.
+    job.batch.takeTail(list, searches ? most : Math.max(1, list.underWritebackAtTail(most)));
     job.toScan -= job.batch.size();
     return Next.BATCH;
   }

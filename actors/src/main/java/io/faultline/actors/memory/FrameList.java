@@ -39,6 +39,21 @@ final class FrameList {
     return size == 0 ? Frames.NONE : at(tail);
   }
 
+  /** How many consecutive frames at the tail are under writeback, up to a limit. */
+  int underWritebackAtTail(int most) {
+    int count = 0;
+    for (int position = tail; position != pastHead && count < most; position++) {
+      int frame = at(position);
+      if (frame != Frames.NONE) {
+        if (!frames.writeback(frame)) {
+          break;
+        }
+        count++;
+      }
+    }
+    return count;
+  }
+
   private int at(int position) {
     return ring[position & (ring.length - 1)];
   }
