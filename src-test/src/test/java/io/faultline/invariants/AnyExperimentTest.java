@@ -336,7 +336,9 @@ class AnyExperimentTest {
         .as(AnyExperimentTest::joined);
   }
 
-  /** A tight machine has no room for zram's own memory; {@link AnyPressureTest} has that case. */
+  /**
+   * A tight machine has no room for zram's own memory; {@link RandomExperimentTest} has that case.
+   */
   private static List<Area> areasThatFit(
       MachineChoice machine, WorkloadChoice workload, Beside beside) {
     boolean tight = workload.limit() == Limit.MACHINE || !beside.zswap().isEmpty();

@@ -32,8 +32,14 @@ public final class CheckedRun {
   /** Runs an experiment in which processes may be killed. */
   public static MachineReport mortal(Experiment experiment) {
     MachineReport report = new Machine(experiment).checkingAlways().run();
+    verify(report);
+    return report;
+  }
+
+  /** Asserts what is true at the end of every run. */
+  static void verify(MachineReport report) {
     assertThat(report.invariants())
-        .hasSize(experiment.zswap().isPresent() ? 6 : 5)
+        .hasSize(report.experiment().zswap().isPresent() ? 6 : 5)
         .allMatch(Invariant::holds);
     long minor = 0;
     long major = 0;
@@ -61,7 +67,6 @@ public final class CheckedRun {
       assertThat(faults).isGreaterThanOrEqualTo(minor + major);
     }
     assertThat(report.vmstat().get(VmstatItem.PGMAJFAULT)).isEqualTo(major);
-    return report;
   }
 
   /** An experiment, given as text and what differs from it. */

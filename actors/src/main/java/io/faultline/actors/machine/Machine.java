@@ -45,6 +45,7 @@ public final class Machine {
   private boolean stepByStep;
   private Delivery delivery = Delivery.FAST;
   private boolean mapSlots;
+  private long mostMessages = Long.MAX_VALUE;
   private volatile boolean finished;
   private Runnable onMeasuring = () -> {};
   private Runnable onMeasured = () -> {};
@@ -188,6 +189,12 @@ public final class Machine {
     return this;
   }
 
+  /** Fails the run once it has delivered more messages, the setup phase included. For tests. */
+  public Machine deliveringAtMost(long messages) {
+    mostMessages = messages;
+    return this;
+  }
+
   /** Notes whose the slots are when the measured phase begins and when it ends. */
   public Machine mappingSlots() {
     mapSlots = true;
@@ -276,6 +283,9 @@ public final class Machine {
     measurement.sample(now, runtime);
     if (checkAlways) {
       checkNow(runtime);
+    }
+    if (mostMessages < Long.MAX_VALUE && runtime.deliveries() > mostMessages) {
+      runtime.fail(new IllegalStateException("no end after " + mostMessages + " messages"));
     }
     boolean seenEnough = measuring && spectator != null && !spectator.atRest(now, finished);
     if (finished || seenEnough) {

@@ -1,0 +1,64 @@
+package io.faultline.invariants;
+
+import static java.util.Map.entry;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
+import io.faultline.config.ExperimentReader;
+import io.faultline.device.DeviceModel;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeSet;
+
+/** Draws a device of a {@link RandomExperiment}. */
+final class RandomDevice {
+
+  private static final Config MODELS =
+      ConfigFactory.parseString(ExperimentReader.reference()).getConfig("defaults.device");
+
+  /** Values that are valid in every model that has the key, and in any combination. */
+  private static final Map<String, String> CHOICES =
+      Map.ofEntries(
+          entry("rotational", "true false"),
+          entry("scheduler", "none mq-deadline"),
+          entry("queue-depth", "1 4 128"),
+          entry("latency", "0us 1us 1ms"),
+          entry("channels", "1 3 64"),
+          entry("parallel", "1 16"),
+          entry("read", "1us 300us"),
+          entry("write", "1us 5ms"),
+          entry("base", "1us 200us"),
+          entry("per-page", "0us 20us"),
+          entry("read-iops", "500 1e6"),
+          entry("write-iops", "500 1e6"),
+          entry("read-megabytes-per-second", "5 5000"),
+          entry("write-megabytes-per-second", "5 5000"),
+          entry("megabytes-per-second", "5 500"),
+          entry("rpm", "5400 15000"),
+          entry("min-seek", "0us 2ms"),
+          entry("avg-seek", "2ms 12ms"),
+          entry("cache-segments", "0 1 4"),
+          entry("segment-size", "1MiB 4MiB"),
+          entry("min-prefetch", "0 64KiB"),
+          entry("sequential-after", "0 8KiB 1MiB"),
+          entry("compressor", "lzo lzo-rle lz4 zstd"),
+          entry("mem-limit", "0 128KiB"));
+
+  private RandomDevice() {}
+
+  static String of(Dice dice, String name, DeviceModel model) {
+    List<String> settings = new ArrayList<>(List.of("model = " + model.word()));
+    for (String key : new TreeSet<>(MODELS.getObject(model.word()).keySet())) {
+      String choices = CHOICES.get(key);
+      if (choices != null) {
+        settings.add(dice.maybe(40, key, choices));
+      }
+    }
+    if (model == DeviceModel.ZRAM && dice.percent(40)) {
+      settings.add(dice.set("compress", "0us 0us 30us"));
+      settings.add(dice.set("decompress", "0us 0us 9us"));
+    }
+    return Dice.block("devices." + name, settings.toArray(String[]::new));
+  }
+}

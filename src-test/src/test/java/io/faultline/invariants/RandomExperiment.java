@@ -1,0 +1,290 @@
+package io.faultline.invariants;
+
+import static io.faultline.invariants.Dice.all;
+import static io.faultline.invariants.Dice.block;
+import static io.faultline.invariants.Dice.size;
+
+import io.faultline.config.Kernel;
+import io.faultline.config.KernelRule;
+import io.faultline.config.ReadaheadSpec;
+import io.faultline.device.DeviceModel;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * Draws a small valid experiment that may use any feature. {@code RandomExperimentCoverageTest}
+ * fails until a new key or value is drawn here, in {@link RandomWorkload} or in {@link
+ * RandomDevice}.
+ */
+public final class RandomExperiment {
+
+  /** Every build runs the seeds from 0 to below this number. */
+  public static final int BATCH = 200;
+
+  private final Dice dice;
+  private final Kernel kernel;
+  private final String lru;
+  private final int cpus;
+
+  /** Whether to draw settings under which an OOM kill can be right, such as too little swap. */
+  private final boolean scarce;
+
+  private final List<String> lines = new ArrayList<>();
+
+  private RandomExperiment(long seed) {
+    dice = new Dice(seed);
+    kernel = dice.of(List.of(Kernel.values()));
+    lru =
+        dice.word(
+            KernelRule.MULTI_GENERATION_LRU.in(kernel)
+                ? "classic classic mglru mglru mglru exact"
+                : "classic classic classic classic exact");
+    cpus = dice.number("1 1 2 2 3 8");
+    scarce = dice.percent(35);
+  }
+
+  /** The experiment of a seed, as a user would write it. */
+  public static String text(long seed) {
+    return new RandomExperiment(seed).draw();
+  }
+
+  private String draw() {
+    lines.add("kernel = \"" + kernel.release() + "\"");
+    lines.add("seed = " + dice.between(0, 999));
+    lines.add(
+        dice.set(
+            "interleaving",
+            "fifo fifo fifo fifo fifo fifo shuffled shuffled shuffled \"shuffled:5\" parallel \"parallel:3\""));
+    String init = dice.word("serial serial serial parallel parallel parallel none");
+    lines.add("init = " + init);
+    List<String> devices = names("d", dice.number("1 2 2 3"));
+    List<String> drives = new ArrayList<>();
+    for (String device : devices) {
+      DeviceModel model =
+          dice.percent(10) ? DeviceModel.ZRAM : dice.of(List.of(DeviceModel.values()));
+      lines.add(RandomDevice.of(dice, device, model));
+      if (model != DeviceModel.ZRAM && hasFiles()) {
+        drives.add(device);
+      }
+    }
+    List<String> groups = names("g", dice.number("0 0 1 1 2 3"));
+    RandomWorkload workload = new RandomWorkload(dice, groups, drives, !init.equals("none"));
+    int pages = workload.pages();
+    int memory =
+        128 + pages * dice.number(groups.isEmpty() ? "0 10 30 50 80 120" : "20 50 100 300") / 100;
+    machine(memory);
+    cpu();
+    groups.forEach(group -> group(group, pages / groups.size(), memory));
+    swap(devices, pages);
+    readahead();
+    zswap();
+    endOfSetup(memory);
+    jitter();
+    lines.addAll(workload.lines());
+    return lines.stream()
+        .filter(line -> !line.isEmpty() && !line.endsWith("{  }"))
+        .collect(Collectors.joining("\n", "", "\n"));
+  }
+
+  private boolean hasFiles() {
+    return !lru.equals("exact");
+  }
+
+  private static List<String> names(String prefix, int count) {
+    return IntStream.range(0, count).mapToObj(i -> prefix + i).toList();
+  }
+
+  private void machine(int memory) {
+    lines.add(
+        block(
+            "machine",
+            "cpus = " + cpus,
+            "memory = " + size(memory),
+            "lru = " + lru,
+            dice.maybe(60, "page-cluster", "0 1 2 4 5 6 8"),
+            dice.maybe(
+                40,
+                "swappiness",
+                (scarce ? "0 " : "") + "1 100 " + KernelRule.LARGEST_SWAPPINESS.in(kernel)),
+            dice.maybe(20, "dirty-background-ratio", "0 5 100"),
+            dice.maybe(20, "dirty-ratio", "0 5 100"),
+            dice.maybe(
+                20,
+                "watermark-scale-factor",
+                "1 300 " + KernelRule.LARGEST_SCALE_FACTOR.in(kernel)),
+            dice.maybe(10, "watermark-gap", "100 3000"),
+            dice.maybe(20, "min-free-kbytes", "0 16 " + memory),
+            dice.maybe(15, "transparent-hugepage", "true false"),
+            dice.maybe(20, "compression-ratio", "1 1.5 100"),
+            dice.maybe(40, "vma-ra-enabled", "true false false"),
+            dice.maybe(30, "initial-readahead", "boot hot cold"),
+            dice.maybe(20, "run-quantum", "500ns 1ms"),
+            dice.maybe(10, "tasks-per-instant", "1_000_000")));
+    if (dice.percent(25)) {
+      lines.add(
+          block(
+              "machine.hugepages",
+              IntStream.rangeClosed(4, 10)
+                  .mapToObj(order -> dice.maybe(60, (1 << order) + "kB", "true true false"))
+                  .toArray(String[]::new)));
+    }
+  }
+
+  private void cpu() {
+    lines.add(
+        block(
+            "machine.cpu",
+            dice.maybe(40, "scheduler", "kernel round-robin cfs eevdf"),
+            dice.maybe(20, "time-slice", "50us 700us 100ms"),
+            dice.maybe(20, "switches-in-aging", "true true false"),
+            dice.maybe(20, "emulated", "true true false")));
+    if (dice.percent(25)) {
+      String costs =
+          "fault-entry allocate swap-cache unplug map copy reclaim-scan reclaim-page pageout"
+              + " window-slot pte-scan swapoff-lookup";
+      String choices = dice.word("0ns 0ns,50ns,3us").replace(',', ' ');
+      List<String> settings = new ArrayList<>(List.of(dice.maybe(50, "access", "1ns 200ns")));
+      for (String cost : costs.split(" ", -1)) {
+        settings.add(dice.maybe(80, cost, choices));
+      }
+      lines.add(block("machine.cpu.costs", settings.toArray(String[]::new)));
+    }
+  }
+
+  private void group(String name, int pages, int memory) {
+    int least = scarce && dice.percent(20) ? 8 : Room.WORKING_PAGES;
+    int limit = Math.min(memory, least + pages * dice.number("0 0 20 50 90") / 100);
+    String half = size(limit / 2);
+    lines.add(
+        block(
+            "groups." + name,
+            "memory-max = " + (dice.percent(15) ? "max" : size(limit)),
+            dice.maybe(20, "unlimited-when-measuring", "true false"),
+            dice.maybe(15, "memory-min", scarce ? half + " " + size(memory) : "16KiB"),
+            dice.maybe(15, "memory-low", half + " " + size(memory)),
+            dice.maybe(20, "memory-high", half + " " + half + " max"),
+            dice.maybe(scarce ? 40 : 5, "swap-max", scarce ? "0 200KiB " + half : "max"),
+            dice.maybe(20, "zswap-max", "0 32KiB max"),
+            dice.maybe(25, "zswap-writeback", scarce ? "false" : "true"),
+            hasFiles() && dice.percent(15)
+                ? block(
+                    "file",
+                    dice.set("size", "4KiB " + half + " " + size(2L * limit)),
+                    dice.maybe(50, "accesses", "0 0.3 2"),
+                    dice.maybe(50, "read", "0us 1ms"))
+                : ""));
+  }
+
+  /** Unless the experiment is scarce, the last area can hold all pages and stays enabled. */
+  private void swap(List<String> devices, int pages) {
+    List<String> areas = names("a", dice.number(scarce ? "0 1 1 1 2 3" : "1 1 2 2 3"));
+    List<String> swapoffs = new ArrayList<>();
+    for (String area : areas) {
+      boolean lasting = !scarce && area.equals(areas.get(areas.size() - 1));
+      int slots =
+          lasting ? Room.slotsFor(pages, cpus) : 1 + pages * dice.number("0 10 50 100 200") / 100;
+      boolean enabled = lasting || dice.percent(93);
+      lines.add(
+          block(
+              "swap." + area,
+              "device = " + dice.of(devices),
+              "size = " + size(slots + 1),
+              dice.maybe(50, "priority", "-1 0 5 5 32767"),
+              enabled ? dice.maybe(10, "enabled", "true") : "enabled = false"));
+      if (enabled && !lasting && dice.percent(45)) {
+        swapoff("s" + area, area, swapoffs);
+        swapoffs.add("s" + area);
+      }
+    }
+  }
+
+  private void swapoff(String name, String area, List<String> earlier) {
+    boolean walks = dice.percent(65);
+    lines.add(
+        block(
+            "swapoff." + name,
+            "area = " + area,
+            earlier.isEmpty() || dice.percent(50) ? "" : "after = " + dice.of(earlier),
+            dice.maybe(60, "start", "100us 3ms 500ms"),
+            walks ? "order = page-tables" : dice.maybe(80, "order", "kernel slots"),
+            walks
+                ? dice.set(
+                    "variant",
+                    "kernel vanilla-5.6 lookup-correct lookup-without-hits fixed hits-plus-plus"
+                        + " lookup-and-always-readahead hits-equal-last lookup-with-hits-equal-last")
+                : ""));
+  }
+
+  private void readahead() {
+    if (dice.percent(45)) {
+      lines.add(dice.maybe(60, "readahead", "kernel cluster vma"));
+      return;
+    }
+    String algorithm = dice.percent(10) ? "kernel" : dice.of(ReadaheadSpec.ALGORITHMS);
+    String scopes =
+        switch (algorithm) {
+          case ReadaheadSpec.LI_2012 -> "anon-vma";
+          case ReadaheadSpec.KHLEBNIKOV_2012 -> "global";
+          default -> "global process vma anon-vma";
+        };
+    boolean onlySlots =
+        List.of(ReadaheadSpec.LI_2012, ReadaheadSpec.FIXED, "kernel").contains(algorithm);
+    lines.add(
+        block(
+            "readahead",
+            "algorithm = " + algorithm,
+            dice.maybe(70, "scope", "kernel " + scopes),
+            dice.maybe(70, "placement", onlySlots ? "kernel slots" : "kernel slots addresses"),
+            dice.maybe(40, "marking", "kernel all new none")));
+  }
+
+  private void zswap() {
+    if (dice.percent(40)) {
+      lines.add(
+          block(
+              "zswap",
+              dice.set("enabled", "true true true true true true true false"),
+              dice.maybe(60, "compressor", "lzo lzo-rle lz4 zstd"),
+              dice.maybe(20, "compress", "0us 40us"),
+              dice.maybe(20, "decompress", "0us 10us"),
+              dice.maybe(20, "writeback", "0us 20us"),
+              dice.maybe(50, "zpool", "kernel zbud zsmalloc"),
+              dice.maybe(70, "max-pool-percent", scarce ? "1 50 100" : "0 1 5 10"),
+              dice.maybe(30, "accept-threshold-percent", "0 50 100"),
+              KernelRule.ZSWAP_SHRINKER.in(kernel)
+                  ? dice.maybe(70, "shrinker-enabled", "true true false")
+                  : "",
+              dice.maybe(
+                  50, "shrinker-protection", "kernel counter second-chance second-chance-all"),
+              dice.maybe(40, "exclusive-loads", "kernel true false"),
+              dice.maybe(30, "same-filled-pages-enabled", "true false")));
+    }
+  }
+
+  private void endOfSetup(int memory) {
+    boolean pushOut = dice.percent(55);
+    lines.add("push-out = " + pushOut);
+    if (!pushOut && dice.percent(15)) {
+      lines.add(
+          block(
+              "hibernation",
+              "image = " + size(dice.between(1, memory)),
+              "cpus = " + dice.between(1, cpus)));
+    }
+  }
+
+  private void jitter() {
+    if (dice.percent(30)) {
+      lines.add(block("jitter", noise(), dice.percent(30) ? block("devices", noise()) : ""));
+    }
+  }
+
+  private String noise() {
+    return all(
+        dice.set("distribution", "none uniform exponential lognormal"),
+        dice.set("share", "0.1 1"),
+        dice.percent(40) ? all(dice.set("drift", "0.2 1"), dice.set("period", "10us 5ms")) : "");
+  }
+}

@@ -1,0 +1,128 @@
+package io.faultline.invariants;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.faultline.actors.machine.Machine;
+import io.faultline.actors.machine.MachineReport;
+import io.faultline.actors.memory.OutOfMemory;
+import io.faultline.actors.virtualtime.Delivery;
+import io.faultline.actors.virtualtime.MachineFailure;
+import io.faultline.actors.virtualtime.SpareRuntimes;
+import io.faultline.config.Experiment;
+import io.faultline.config.ExperimentReader;
+import io.faultline.config.FileSpec;
+import io.faultline.config.Interleaving;
+import java.util.Optional;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * Runs random experiments that use every feature. {@code -Dfaultline.test.seeds} sets their number
+ * and {@code -Dfaultline.test.first-seed} the first seed.
+ */
+class RandomExperimentTest {
+
+  /** One seed in so many is run twice and, if it is small, checked at every instant. */
+  private static final int SAMPLE = 8;
+
+  private static final int MOST_PAGES_CHECKED_ALWAYS = 1500;
+
+  private static final int MESSAGES_PER_PAGE = 200;
+  private static final int MESSAGES_PER_PAGE_OF_A_WINDOW = 20;
+
+  private static final SpareRuntimes SPARES = new SpareRuntimes();
+
+  @AfterAll
+  static void closeRuntimes() {
+    SPARES.close();
+  }
+
+  static LongStream seeds() {
+    long first = Long.getLong("faultline.test.first-seed", 0);
+    return LongStream.range(
+        first, first + Long.getLong("faultline.test.seeds", RandomExperiment.BATCH));
+  }
+
+  @ParameterizedTest(name = "seed {0}")
+  @MethodSource("seeds")
+  void everyRunEndsAndKeepsTheRules(long seed) {
+    String text = RandomExperiment.text(seed);
+    try {
+      check(CheckedRun.read(text), seed % SAMPLE == 0);
+    } catch (RuntimeException | AssertionError e) {
+      throw new AssertionError("seed " + seed + ": " + e + "\n" + text, e);
+    }
+  }
+
+  /** Each file is an experiment that once failed, and its first line says how. */
+  @ParameterizedTest
+  @ValueSource(strings = {"unmapped-while-aged", "exact-lru-under-writeback"})
+  void anEarlierFailureStaysFixed(String name) {
+    check(read(name), true);
+  }
+
+  /** It exceeds the bound on messages, because reclaim offers the refused pages again and again. */
+  @Test
+  void zswapBeforeAFullZramEndsWithAKill() {
+    assertThat(CheckedRun.mortal(read("zswap-before-full-zram")).killed()).isNotEmpty();
+  }
+
+  private static Experiment read(String name) {
+    return ExperimentReader.of("src/test/resources/cases/" + name + ".conf").read();
+  }
+
+  @Test
+  void aKillWouldBeWrongInMuchOfTheBatch() {
+    long roomy =
+        LongStream.range(0, RandomExperiment.BATCH)
+            .filter(seed -> Room.isLeftIn(CheckedRun.read(RandomExperiment.text(seed))))
+            .count();
+    assertThat(roomy).isBetween(RandomExperiment.BATCH / 3L, RandomExperiment.BATCH * 3L / 4);
+  }
+
+  static void check(Experiment experiment, boolean thoroughly) {
+    assertThat(CheckedRun.read(experiment.render()).render()).isEqualTo(experiment.render());
+    Machine machine = new Machine(experiment);
+    if (thoroughly && Room.pages(experiment) <= MOST_PAGES_CHECKED_ALWAYS) {
+      machine.checkingAlways();
+    }
+    Optional<MachineReport> report =
+        run(experiment, thoroughly ? machine.withEventHash() : machine);
+    report.ifPresent(CheckedRun::verify);
+    if (Room.isLeftIn(experiment)) {
+      assertThat(report.orElseThrow().killed()).as("killed although there is room").isEmpty();
+    }
+    if (thoroughly && !(experiment.interleaving() instanceof Interleaving.Parallel)) {
+      Machine again = new Machine(experiment).deliveredBy(Delivery.AKKA).withEventHash();
+      assertThat(run(experiment, again).map(MachineReport::eventHash))
+          .as("the event hash of a second run, through Akka's own mailboxes")
+          .isEqualTo(report.map(MachineReport::eventHash));
+    }
+  }
+
+  /** Empty if memory ran out with no process to kill, as it may where there is no room. */
+  private static Optional<MachineReport> run(Experiment experiment, Machine machine) {
+    try {
+      return Optional.of(machine.deliveringAtMost(mostMessages(experiment)).run(SPARES));
+    } catch (MachineFailure e) {
+      if (e.getCause() instanceof OutOfMemory && !Room.isLeftIn(experiment)) {
+        return Optional.empty();
+      }
+      throw e;
+    }
+  }
+
+  /** At worst, each access and each page reads a whole window, and reclaim evicts as many pages. */
+  static long mostMessages(Experiment experiment) {
+    long window =
+        Math.max(
+            1L << experiment.machine().pageCluster(),
+            experiment.files().stream().mapToLong(FileSpec::readAheadPages).max().orElse(0));
+    return (experiment.totalAccesses() + Room.pages(experiment))
+        * (MESSAGES_PER_PAGE + MESSAGES_PER_PAGE_OF_A_WINDOW * window);
+  }
+}

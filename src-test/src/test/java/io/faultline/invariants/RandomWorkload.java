@@ -1,0 +1,253 @@
+package io.faultline.invariants;
+
+import static io.faultline.invariants.Dice.all;
+import static io.faultline.invariants.Dice.block;
+import static io.faultline.invariants.Dice.size;
+
+import io.faultline.config.BuildSpec;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/** Draws the objects, files, processes and builds of a {@link RandomExperiment}. */
+final class RandomWorkload {
+
+  /** A VMA, an object or a file, with the key by which a task names it. */
+  private record Place(String key, String name, int pages) {}
+
+  private final Dice dice;
+  private final List<String> groups;
+  private final boolean populates;
+  private final int scale;
+  private final List<String> lines = new ArrayList<>();
+  private final List<Place> shared = new ArrayList<>();
+  private final List<String> foreground = new ArrayList<>();
+  private int pages;
+
+  /**
+   * Draws a workload.
+   *
+   * @param drives the devices that may hold files
+   * @param populates whether there is a setup phase that can populate memory
+   */
+  RandomWorkload(Dice dice, List<String> groups, List<String> drives, boolean populates) {
+    this.dice = dice;
+    this.groups = groups;
+    this.populates = populates;
+    scale = dice.number("1 1 1 1 1 4");
+    for (int i = dice.number("0 0 0 1 2"); i > 0; i--) {
+      object("o" + i);
+    }
+    if (dice.percent(20)) {
+      build();
+    }
+    for (int i = drives.isEmpty() ? 0 : dice.number("0 0 1 2"); i > 0; i--) {
+      file("f" + i, dice.of(drives));
+    }
+    for (int i = dice.number("1 1 2 2 3"); i > 0; i--) {
+      process("p" + i);
+    }
+    if (dice.percent(12)) {
+      trace();
+    }
+  }
+
+  List<String> lines() {
+    return lines;
+  }
+
+  /** Roughly the most pages that may need a swap slot. */
+  int pages() {
+    return pages;
+  }
+
+  private int somePages() {
+    return dice.percent(10) ? dice.between(1, 9) : dice.between(16, 200 * scale);
+  }
+
+  private String group() {
+    return groups.isEmpty() || dice.percent(20) ? "" : "group = " + dice.of(groups);
+  }
+
+  private void object(String name) {
+    Place object = new Place("object", name, somePages());
+    shared.add(object);
+    pages += object.pages();
+    lines.add(
+        block(
+            "objects." + name,
+            "pages = " + object.pages(),
+            group(),
+            populates ? dice.maybe(50, "populate", "true false") : "populate = false"));
+  }
+
+  private void file(String name, String drive) {
+    Place file = new Place("file", name, somePages());
+    shared.add(file);
+    lines.add(
+        block(
+            "files." + name,
+            "device = " + drive,
+            "size = " + size(file.pages()),
+            dice.maybe(50, "read-ahead", "0 16KiB 128KiB 1MiB")));
+  }
+
+  private void build() {
+    int jobs = dice.between(1, 3);
+    int each = dice.between(1, 60);
+    boolean spread = dice.percent(30);
+    pages += jobs * each * (spread ? BuildSpec.LARGEST_SIZE : 1);
+    lines.add(
+        block(
+            "builds.b",
+            group(),
+            "jobs = " + jobs,
+            "pages = " + each,
+            spread ? dice.set("spread", "0.5 2") : "",
+            dice.set("units", "1 3 6"),
+            dice.set("cpu", "0us 100us 2ms"),
+            dice.set("bursts", "1 3 10"),
+            dice.set("revisits", "0 9 40"),
+            dice.maybe(40, "start", "0us 1ms"),
+            dice.maybe(40, "run", "1 8"),
+            dice.maybe(40, "hot-share", "0.05 0.9"),
+            dice.maybe(40, "hot-revisits", "0 0.5 1"),
+            dice.maybe(40, "writes", "0 0.2 1"),
+            partOfBuild("sources", dice.set("pages", "1 10")),
+            partOfBuild("headers", all(dice.set("reads", "1 20"), dice.set("exponent", "0.8 2"))),
+            partOfBuild("output", dice.set("pages", "1 9"))));
+  }
+
+  /** The build is drawn before the files, so only objects are shared yet. */
+  private String partOfBuild(String part, String settings) {
+    return shared.isEmpty() || dice.percent(30)
+        ? ""
+        : block(part, "object = " + dice.of(shared).name(), settings);
+  }
+
+  private void process(String name) {
+    String path = "processes." + name;
+    int copies = dice.percent(15) ? dice.between(1, 3) : 0;
+    lines.add(block(path, group(), copies > 0 ? "copies = " + copies : ""));
+    boolean idle = populates && dice.percent(8);
+    List<Place> vmas = new ArrayList<>();
+    for (int i = dice.number("1 1 2"); i > 0; i--) {
+      vmas.add(vma(path, "v" + i, idle));
+    }
+    String first = copies > 0 ? name + "-1" : name;
+    tasks(path, first, vmas, idle ? 0 : dice.number("1 1 2 3"));
+    int forks = dice.number("0 0 0 0 0 1 1 2");
+    for (int i = 0; i < forks; i++) {
+      String fork = name + "f" + i;
+      lines.add("processes." + fork + ".fork-of = " + first);
+      tasks("processes." + fork, fork, vmas, dice.number("0 1 1 2"));
+    }
+    pages += (Math.max(1, copies) + forks) * vmas.stream().mapToInt(Place::pages).sum();
+  }
+
+  private Place vma(String process, String name, boolean idle) {
+    Place vma = new Place("vma", name, somePages());
+    lines.add(
+        block(
+            process + ".vmas." + name,
+            "pages = " + vma.pages(),
+            idle
+                ? "populate = true"
+                : dice.maybe(75, "populate", populates + " " + populates + " false"),
+            dice.maybe(30, "content", "program quarter-random index"),
+            dice.maybe(20, "same-filled", "0.1 0.25"),
+            dice.maybe(20, "incompressible", "0.1 0.5"),
+            dice.maybe(20, "zero-filled", "0.1 0.25")));
+    return vma;
+  }
+
+  private void tasks(String path, String process, List<Place> vmas, int count) {
+    boolean ends = true;
+    for (int i = 0; i < count; i++) {
+      boolean background = dice.percent(8);
+      ends &= !background;
+      lines.add(
+          block(
+              path + ".tasks.t" + i,
+              dice.percent(20)
+                  ? "phases = [{ "
+                      + work(vmas, background)
+                      + " }, { "
+                      + work(vmas, background)
+                      + " }]"
+                  : work(vmas, background),
+              background ? "background = true" : dice.maybe(10, "background", "false"),
+              dice.maybe(10, "seed", "0 7 -1"),
+              dice.maybe(15, "start", "1us 500us 20ms"),
+              dice.maybe(10, "repeat", "2 3"),
+              foreground.isEmpty() || dice.percent(85) ? "" : "after = " + dice.of(foreground)));
+      if (!background) {
+        foreground.add(process + ".t" + i);
+      }
+    }
+    if (ends && dice.percent(40)) {
+      lines.add(dice.set(path + ".exits", "true true false"));
+    }
+  }
+
+  /** A background task sleeps, or it would make millions of accesses while others wait for I/O. */
+  private String work(List<Place> vmas, boolean background) {
+    boolean own = shared.isEmpty() || dice.percent(55);
+    Place place = dice.of(own ? vmas : shared);
+    int first = dice.percent(20) ? dice.between(0, place.pages() - 1) : 0;
+    int rest = place.pages() - first;
+    int region = dice.percent(20) ? dice.between(1, rest) : rest;
+    return all(
+        place.key() + " = " + place.name(),
+        own
+            ? dice.maybe(20, "give-back", "nothing dontneed munmap")
+            : dice.maybe(70, "access", "file map map"),
+        first > 0 ? "first-page = " + first : "",
+        region < rest ? "pages = " + region : "",
+        pattern(region),
+        dice.maybe(70, "write", "true true false"),
+        dice.percent(50)
+            ? "accesses = " + dice.between(1, 2 * region)
+            : dice.maybe(40, "passes", "1 2"),
+        dice.maybe(25, "think", "1us 10us 300us"),
+        dice.maybe(20, "burst", "4 16 1000"),
+        background ? dice.set("sleep", "50ms 200ms") : dice.maybe(15, "sleep", "1us 1ms 6s"));
+  }
+
+  private String pattern(int region) {
+    String pattern =
+        dice.word(
+            "sequential sequential reverse strided random zipf partly-random"
+                + (region > 1 ? " hot-cold" : ""));
+    return all(
+        "pattern = " + pattern,
+        switch (pattern) {
+          case "strided" ->
+              "stride = "
+                  + dice.of(
+                      IntStream.rangeClosed(1, region)
+                          .filter(n -> region % n == 0)
+                          .boxed()
+                          .toList());
+          case "zipf" -> dice.set("exponent", "0.5 1.1 10");
+          case "hot-cold" ->
+              all(dice.set("hot-share", "0.01 0.25 0.9"), dice.set("hot-accesses", "0 0.9 1"));
+          case "partly-random" -> dice.set("random-share", "0 0.2 1");
+          default -> "";
+        });
+  }
+
+  private void trace() {
+    boolean recorded = dice.percent(40);
+    pages += recorded ? 1000 : 10;
+    lines.add(
+        block(
+            "processes.traced",
+            group(),
+            recorded
+                ? all("trace = \"example:database\"", dice.set("accesses", "100 1500"))
+                : "trace = \"src/test/resources/traces/lackey.txt\", format = lackey",
+            dice.maybe(40, "slowdown", "0.1 3"),
+            dice.maybe(40, "start", "0us 2ms")));
+  }
+}

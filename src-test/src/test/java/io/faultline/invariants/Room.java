@@ -1,0 +1,73 @@
+package io.faultline.invariants;
+
+import io.faultline.actors.memory.Watermarks;
+import io.faultline.config.Experiment;
+import io.faultline.config.GroupSpec;
+import io.faultline.config.ObjectSpec;
+import io.faultline.config.SwapAreaSpec;
+import io.faultline.config.VmaSpec;
+import io.faultline.config.ZswapSpec;
+import io.faultline.device.Zram;
+
+/** Decides from an experiment alone whether an OOM kill would certainly be wrong. */
+final class Room {
+
+  /** The reclaimable pages that the machine and each cgroup need: two batches of reclaim. */
+  static final int WORKING_PAGES = 64;
+
+  private Room() {}
+
+  /** The swap slots for so many pages. Each CPU may also hold a cluster of 512 slots. */
+  static int slotsFor(long pages, int cpus) {
+    return Math.toIntExact(pages + 512L * cpus);
+  }
+
+  /** The most pages that VMAs, objects and builds can have at one time. */
+  static long pages(Experiment experiment) {
+    return experiment.processes().stream()
+            .map(process -> process.forkOf().map(experiment::process).orElse(process))
+            .flatMap(process -> process.vmas().stream())
+            .mapToLong(VmaSpec::pages)
+            .sum()
+        + experiment.objects().stream().mapToLong(ObjectSpec::pages).sum()
+        + experiment.builds().stream().mapToLong(b -> (long) b.jobs() * b.mostPages()).sum();
+  }
+
+  /** Whether every page can be swapped out, and enough memory remains to work in. */
+  static boolean isLeftIn(Experiment experiment) {
+    long pages = pages(experiment);
+    long memory = experiment.machine().memoryPages();
+    long slots = 0;
+    long zram = 0;
+    for (SwapAreaSpec area : experiment.swapAreas()) {
+      if (experiment.device(area.device()).figures() instanceof Zram device) {
+        if (device.limitPages() > 0) {
+          return false; // A page that zram rejects is not offered to the next area.
+        }
+        zram += area.pages();
+      }
+      if (experiment.swapoffs().stream().noneMatch(off -> off.area().equals(area.name()))) {
+        slots += area.pages() - 1;
+      }
+    }
+    long pool = experiment.zswap().map(z -> memory * z.maxPoolPercent() / 100).orElse(0L);
+    long unavailable =
+        Math.min(zram, pages)
+            + pool
+            + Watermarks.of(experiment.machine(), experiment.kernel()).min()
+            + experiment.groups().stream().mapToLong(g -> g.protection().minPages()).sum();
+    return experiment.machine().swappiness() > 0
+        && slots >= slotsFor(pages, experiment.machine().cpus())
+        && memory - unavailable >= WORKING_PAGES
+        && experiment.groups().stream().allMatch(group -> isLeftIn(experiment, group, pool));
+  }
+
+  /** A cgroup is charged for its pages in zswap, and only the shrinker can reclaim those. */
+  private static boolean isLeftIn(Experiment experiment, GroupSpec group, long pool) {
+    boolean shrinks = experiment.zswap().filter(ZswapSpec::shrinkerEnabled).isPresent();
+    long compressed = shrinks ? 0 : Math.min(pool, group.zswapMaxPages());
+    return group.memoryMaxPages() - compressed >= WORKING_PAGES
+        && group.limits().swapMaxPages() == Long.MAX_VALUE
+        && group.zswapWriteback();
+  }
+}
