@@ -108,6 +108,15 @@ uint64_t now(void)
 /* A row and its header, cell by cell. */
 static char header[4096], row[8192];
 
+/* Whether a spreadsheet would compute a cell, apart from leading apostrophes. A number with a sign is no formula. */
+static bool is_formula(const char *text)
+{
+  char *end;
+  text += strspn(text, "'");
+  strtod(text, &end);
+  return strspn(text, "=@\t\r") > 0 || (strspn(text, "+-") > 0 && *end);
+}
+
 void cell(const char *name, const char *format, ...)
 {
   char text[4096], quoted[sizeof text];
@@ -116,6 +125,8 @@ void cell(const char *name, const char *format, ...)
   va_start(rest, format);
   vsnprintf(text, sizeof text, format, rest);
   va_end(rest);
+  if (is_formula(text))
+    quoted[length++] = '\'';
   for (const char *from = text; *from && length < sizeof quoted - 2; from++) {
     if (*from == '"')
       quoted[length++] = '"';

@@ -109,7 +109,7 @@ make_traces() {
   directory=$(cd "$out" && pwd -P)
   traced=0
   while read -r trace words; do
-    grep ",$trace," "$out/programs.csv" | grep -q ,ok, || continue
+    grep ",'*$trace," "$out/programs.csv" | grep -q ,ok, || continue
     printf 'record: tracing %s\n' "$words" >&2
     here_words=$(printf '%s\n' "$words" | sed -E ":a; s#(^|[ '\"=:,(<])/in(/|[ '\")]|\$)#\\1in\\2#; ta")
     eval "set -- $here_words"
@@ -123,7 +123,7 @@ make_traces() {
     if [ "$code" != 0 ] || [ ! -s "$out/$trace" ]; then
       printf 'record: %s exited with status %s while it was traced\n' "$words" "$code" >&2
       traced=1
-    elif grep ",$trace," "$out/programs.csv" | grep ,ok, | grep -qv "${sum%% *}"; then
+    elif grep ",'*$trace," "$out/programs.csv" | grep ,ok, | grep -qv "${sum%% *}"; then
       printf 'record: %s wrote different output than in the guest, so %s may not match the recording\n' "$words" "$trace" >&2
     fi
   done <"$work/traces"

@@ -15,7 +15,7 @@ final class BuildReader {
 
   static BuildSpec read(
       String name, Section stated, List<String> groups, List<ObjectSpec> objects) {
-    Section section = stated.over(Schema.template("build"));
+    Section section = stated.overTemplate("build");
     double hotShare = section.real("hot-share", 0, true, 1);
     if (hotShare == 1) {
       throw section.error("hot-share", "must be a number above 0 and below 1, not 1");

@@ -35,7 +35,7 @@ public record DeviceSpec(
 
   static DeviceSpec read(String name, Section stated) {
     DeviceModel model = stated.choice("model", DeviceModel::word, List.of(DeviceModel.values()));
-    Section device = stated.over(Schema.template("device." + model.word()));
+    Section device = stated.overTemplate("device." + model.word());
     return new DeviceSpec(
         name,
         model.mayRotate() && device.flag("rotational"),

@@ -100,7 +100,7 @@ final class ExperimentAssembly {
   }
 
   private static ObjectSpec object(String name, Section stated, List<String> groups) {
-    Section section = stated.over(Schema.template("object"));
+    Section section = stated.overTemplate("object");
     return new ObjectSpec(
         name,
         section.has("group")
@@ -199,7 +199,7 @@ final class ExperimentAssembly {
   }
 
   private static GroupSpec group(String name, Section stated, MachineSpec machine) {
-    Section section = stated.over(Schema.template("group"));
+    Section section = stated.overTemplate("group");
     long limit = limit(section, "memory-max", 1);
     long pages = limit == Long.MAX_VALUE ? machine.memoryPages() : limit;
     if (pages > machine.memoryPages()) {
@@ -239,7 +239,7 @@ final class ExperimentAssembly {
     if (machine.lru() == Lru.EXACT) {
       throw group.error("file", "needs machine.lru = classic or mglru, not exact");
     }
-    Section file = group.section("file").over(Schema.template("file"));
+    Section file = group.section("file").overTemplate("file");
     return Optional.of(
         new FileSetSpec(
             (int) file.pages("size", 1, MOST_PAGES),
@@ -289,12 +289,7 @@ final class ExperimentAssembly {
         .forEach(
             (name, stated) -> {
               SwapoffSpec swapoff =
-                  swapoff(
-                      name,
-                      stated.over(Schema.template("swapoff")),
-                      names,
-                      before(swapoffs),
-                      kernel);
+                  swapoff(name, stated.overTemplate("swapoff"), names, before(swapoffs), kernel);
               for (SwapoffSpec other : swapoffs) {
                 if (other.area().equals(swapoff.area())) {
                   throw stated.error(
@@ -349,7 +344,7 @@ final class ExperimentAssembly {
     if (!root.has("hibernation")) {
       return Optional.empty();
     }
-    Section section = root.section("hibernation").over(Schema.template("hibernation"));
+    Section section = root.section("hibernation").overTemplate("hibernation");
     if (root.flag("push-out")) {
       throw section.error("needs push-out = false, because it does the swapping out itself");
     }

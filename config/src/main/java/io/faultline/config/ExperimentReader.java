@@ -9,6 +9,9 @@ import com.typesafe.config.ConfigRenderOptions;
 import com.typesafe.config.ConfigResolveOptions;
 import com.typesafe.config.ConfigSyntax;
 import com.typesafe.config.ConfigUtil;
+import com.typesafe.config.ConfigValue;
+import com.typesafe.config.ConfigValueFactory;
+import com.typesafe.config.ConfigValueType;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -33,6 +36,7 @@ public final class ExperimentReader {
   /** A section of earlier versions' files, for their tests. */
   private static final String IGNORED = "test";
 
+  private static final String KERNEL = "kernel";
   private static final Config NOTHING = ConfigFactory.empty();
 
   private final String name;
@@ -46,10 +50,11 @@ public final class ExperimentReader {
    *
    * @param files that were read
    * @param notes what is to be said of them
+   * @param reference the defaults that it is completed with
    */
-  private record Origin(Set<Path> files, List<String> notes) {
+  private record Origin(Set<Path> files, List<String> notes, Config reference) {
 
-    static final Origin NO_FILE = new Origin(Set.of(), List.of());
+    static final Origin NO_FILE = new Origin(Set.of(), List.of(), Schema.CURRENT);
   }
 
   private ExperimentReader(
@@ -68,8 +73,13 @@ public final class ExperimentReader {
    * @throws ConfigError if it is none of them or has a syntax error
    */
   public static ExperimentReader of(String presetOrFile) {
+    return of(presetOrFile, BundledFiles.current());
+  }
+
+  /** The same with the presets of any version. */
+  static ExperimentReader of(String presetOrFile, BundledFiles bundled) {
     if (Presets.names().contains(presetOrFile)) {
-      return preset(presetOrFile);
+      return preset(presetOrFile, bundled);
     }
     if (TraceExperiment.isTrace(presetOrFile)) {
       return TraceExperiment.of(presetOrFile, null, null).reader();
@@ -77,7 +87,7 @@ public final class ExperimentReader {
     Path path = pathOf(presetOrFile);
     boolean meansAFile =
         presetOrFile.contains("/") || presetOrFile.contains(".") || Files.exists(path);
-    return meansAFile ? file(path) : preset(presetOrFile);
+    return meansAFile ? file(path, bundled) : preset(presetOrFile, bundled);
   }
 
   /**
@@ -86,8 +96,12 @@ public final class ExperimentReader {
    * @throws ConfigError if there is none of that name; the message says which there are
    */
   public static ExperimentReader preset(String name) {
-    String source = "preset " + name;
-    return parsed(name, source, Presets.text(name));
+    return preset(name, BundledFiles.current());
+  }
+
+  private static ExperimentReader preset(String name, BundledFiles bundled) {
+    String text = bundled.text(Presets.path(name), () -> Presets.text(name));
+    return parsed(name, "preset " + name, text, bundled);
   }
 
   /**
@@ -96,7 +110,11 @@ public final class ExperimentReader {
    * @throws ConfigError if it cannot be read wholly or has a syntax error
    */
   public static ExperimentReader file(Path file) {
-    return file(file, other -> {}, options(file.toString()));
+    return file(file, BundledFiles.current());
+  }
+
+  private static ExperimentReader file(Path file, BundledFiles bundled) {
+    return file(file, other -> {}, bundled, options(file.toString()));
   }
 
   /**
@@ -107,11 +125,15 @@ public final class ExperimentReader {
    *     do not exist, and throws to refuse it
    */
   public static ExperimentReader file(Path file, Consumer<Path> guard) {
-    return file(file, guard, options(file.toString()).setClassLoader(new BundledResources()));
+    return file(
+        file,
+        guard,
+        BundledFiles.current(),
+        options(file.toString()).setClassLoader(new BundledResources()));
   }
 
   private static ExperimentReader file(
-      Path file, Consumer<Path> guard, ConfigParseOptions options) {
+      Path file, Consumer<Path> guard, BundledFiles bundled, ConfigParseOptions options) {
     String text = textOf(file);
     if (text.isBlank()) {
       throw new ConfigError(file + " is empty");
@@ -120,7 +142,7 @@ public final class ExperimentReader {
     Set<Path> files = new LinkedHashSet<>(Set.of(file));
     Config located =
         TraceReader.located(
-            parseFile(file, guard.andThen(files::add), options),
+            parseFile(file, guard.andThen(files::add), bundled, options),
             directory == null ? Path.of("/") : directory);
     ForeignFile.refuseLookalike(file, text, located.root());
     TraceReader.files(located).forEach(guard);
@@ -129,7 +151,7 @@ public final class ExperimentReader {
         file.toString(),
         located,
         NOTHING,
-        new Origin(files, RepeatedBlocks.in(file.toString(), text)));
+        new Origin(files, RepeatedBlocks.in(file.toString(), text), Schema.CURRENT));
   }
 
   /**
@@ -161,8 +183,8 @@ public final class ExperimentReader {
    *
    * @throws ConfigError if it cannot be read wholly or has a syntax error
    */
-  static Config parseFile(Path file) {
-    return parseFile(file, included -> {}, options(file.toString()));
+  static Config parseFile(Path file, BundledFiles bundled) {
+    return parseFile(file, included -> {}, bundled, options(file.toString()));
   }
 
   /**
@@ -174,13 +196,15 @@ public final class ExperimentReader {
     return HoconFile.text(file);
   }
 
-  private static Config parseFile(Path file, Consumer<Path> included, ConfigParseOptions options) {
+  private static Config parseFile(
+      Path file, Consumer<Path> included, BundledFiles bundled, ConfigParseOptions options) {
     String source = file.toString();
     return translated(
         source,
         () ->
             InputLimits.checked(
-                    source, new HoconFile(file, included, options).parse(options).toConfig())
+                    source,
+                    new HoconFile(file, included, bundled, options).parse(options).toConfig())
                 .resolve(resolution()));
   }
 
@@ -191,7 +215,7 @@ public final class ExperimentReader {
    * @throws ConfigError if it has a syntax error
    */
   public static ExperimentReader text(String name, String hocon) {
-    return parsed(name, name, hocon);
+    return parsed(name, name, hocon, BundledFiles.current());
   }
 
   /**
@@ -237,8 +261,8 @@ public final class ExperimentReader {
    * @throws ConfigError if anything is wrong with it
    */
   public Experiment read() {
-    Config complete = layered().withFallback(Schema.defaults());
-    Section root = new Section(complete.root(), new Schema(source));
+    Schema schema = new Schema(source, origin.reference());
+    Section root = new Section(schema.completed(layered()).root(), schema);
     Experiment experiment = new ExperimentAssembly(root).experiment(name);
     root.refuseOthers();
     return experiment;
@@ -275,12 +299,36 @@ public final class ExperimentReader {
    * as the same experiment, also where the files that this was read from are not.
    */
   String flat() {
-    return layered().root().render(ConfigRenderOptions.concise());
+    return renderable(layered().root()).render(ConfigRenderOptions.concise());
+  }
+
+  /** An experiment whose kernel version survives rendering. */
+  static ConfigObject renderable(ConfigObject experiment) {
+    ConfigValue kernel = experiment.get(KERNEL);
+    return kernel == null ? experiment : experiment.withValue(KERNEL, renderable(KERNEL, kernel));
+  }
+
+  /**
+   * The value of a key. A kernel version such as 6.10 is quoted, or it would be rendered as 6.1.
+   */
+  static ConfigValue renderable(String key, ConfigValue value) {
+    if (!key.equals(KERNEL) || value.valueType() != ConfigValueType.NUMBER) {
+      return value;
+    }
+    String typed = value.atKey(KERNEL).getString(KERNEL);
+    return typed.endsWith("0") ? ConfigValueFactory.fromAnyRef(typed) : value;
   }
 
   /** As {@link #flat}, laid out for people. Defaults are left out, so later ones will apply. */
   public String stated() {
-    return layered().root().render(ConfigRenderOptions.concise().setFormatted(true).setJson(false));
+    return renderable(layered().root())
+        .render(ConfigRenderOptions.concise().setFormatted(true).setJson(false));
+  }
+
+  /** This with the defaults of any version. */
+  ExperimentReader withDefaults(BundledFiles bundled) {
+    Origin changed = new Origin(origin.files(), origin.notes(), bundled.reference());
+    return new ExperimentReader(name, source, input, settings, changed);
   }
 
   private Config layered() {
@@ -291,8 +339,10 @@ public final class ExperimentReader {
     return new ExperimentReader(name, source, input, changed, origin);
   }
 
-  private static ExperimentReader parsed(String name, String source, String hocon) {
-    return new ExperimentReader(name, source, parseText(source, hocon), NOTHING, Origin.NO_FILE);
+  private static ExperimentReader parsed(
+      String name, String source, String hocon, BundledFiles bundled) {
+    return new ExperimentReader(
+        name, source, parseText(source, hocon, bundled), NOTHING, Origin.NO_FILE);
   }
 
   /**
@@ -300,11 +350,12 @@ public final class ExperimentReader {
    *
    * @throws ConfigError if it has a syntax error
    */
-  static Config parseText(String source, String hocon) {
+  static Config parseText(String source, String hocon, BundledFiles bundled) {
+    ConfigParseOptions options = options(source).setIncluder(new StrictIncluder(bundled));
     return translated(
         source,
         () ->
-            InputLimits.checked(source, ConfigFactory.parseString(hocon, options(source)))
+            InputLimits.checked(source, ConfigFactory.parseString(hocon, options))
                 .resolve(resolution()));
   }
 
@@ -367,7 +418,7 @@ public final class ExperimentReader {
         .setAllowMissing(false)
         .setOriginDescription(source)
         .setClassLoader(OwnClasses.loader())
-        .setIncluder(new StrictIncluder());
+        .setIncluder(new StrictIncluder(BundledFiles.current()));
   }
 
   /** The environment is no part of an experiment. */

@@ -33,7 +33,7 @@ public record FileSpec(String name, String device, int pages, int readAheadPages
     areas.forEach(area -> used.merge(area.device(), area.pages(), Long::sum));
     List<FileSpec> files = new ArrayList<>();
     for (Map.Entry<String, Section> named : root.named("files").entrySet()) {
-      Section file = named.getValue().over(Schema.template("files"));
+      Section file = named.getValue().overTemplate("files");
       if (machine.lru() == Lru.EXACT) {
         throw file.error("needs machine.lru = classic or mglru, not exact");
       }

@@ -30,17 +30,20 @@ final class HoconFile implements ConfigParseable {
 
   private final Path path;
   private final Consumer<Path> included;
+  private final BundledFiles bundled;
   private final ConfigParseOptions options;
 
   /**
    * A file, which need not be there yet.
    *
    * @param included is told which files it includes
+   * @param bundled supplies the presets and profiles that it includes
    * @param options without a description, it is called by its path
    */
-  HoconFile(Path path, Consumer<Path> included, ConfigParseOptions options) {
+  HoconFile(Path path, Consumer<Path> included, BundledFiles bundled, ConfigParseOptions options) {
     this.path = path;
     this.included = included;
+    this.bundled = bundled;
     this.options = options;
   }
 
@@ -114,7 +117,7 @@ final class HoconFile implements ConfigParseable {
               changed
                   .setSyntax(stated == null ? syntax() : stated)
                   .setOriginDescription(path.toString())
-                  .setIncluder(new StrictIncluder(included, path)))
+                  .setIncluder(new StrictIncluder(included, bundled, path)))
           .root();
     } catch (ConfigException.Parse | ConfigException.BadPath | ConfigException.WrongType e) {
       ForeignFile.refuseUnlessHocon(path, text);

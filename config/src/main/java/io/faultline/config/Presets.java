@@ -71,11 +71,20 @@ public final class Presets {
    * @throws ConfigError if there is no such preset; the message says which there are
    */
   public static String text(String name) {
+    return resource(path(name));
+  }
+
+  /**
+   * Where a preset is, below this package.
+   *
+   * @throws ConfigError if there is no such preset
+   */
+  static String path(String name) {
     if (QUESTIONS.contains(name)) {
-      return resource("questions/" + name + ".conf");
+      return "questions/" + name + ".conf";
     }
     requireKnown(name);
-    return resource("presets/" + name + ".conf");
+    return "presets/" + name + ".conf";
   }
 
   /**

@@ -149,7 +149,7 @@ final class ProcessReader {
     vmas(section)
         .forEach(
             (key, stated) -> {
-              Section vma = stated.over(Schema.template("vma"));
+              Section vma = stated.overTemplate("vma");
               vmas.add(
                   new VmaSpec(
                       key,

@@ -47,7 +47,7 @@ final class ReadaheadChoice {
    * @param kernels what the kernel would choose
    */
   static ReadaheadSpec read(Section root, ReadaheadSpec kernels) {
-    Section section = root.section(KEY, WORDS).over(Schema.template(KEY));
+    Section section = root.section(KEY, WORDS).overTemplate(KEY);
     return new ReadaheadChoice(section, kernels).resolved();
   }
 

@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigParseOptions;
+import com.typesafe.config.ConfigRenderOptions;
 import com.typesafe.config.ConfigValue;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -21,12 +22,11 @@ final class Schema {
   /** The section of the defaults that named objects start from. */
   private static final String TEMPLATES = "defaults";
 
-  private static final Config DEFAULTS =
-      ConfigFactory.parseString(
-          Presets.resource(REFERENCE),
-          ConfigParseOptions.defaults().setOriginDescription(REFERENCE));
+  /** This version's reference.conf. */
+  static final Config CURRENT = parsed(text());
 
   private final String source;
+  private final Config reference;
 
   /**
    * The schema for one input.
@@ -34,7 +34,28 @@ final class Schema {
    * @param source what the input is called when no line can be named
    */
   Schema(String source) {
+    this(source, CURRENT);
+  }
+
+  /** The same with the defaults of {@link #reference}. */
+  Schema(String source, Config reference) {
     this.source = source;
+    this.reference = reference;
+  }
+
+  private static Config parsed(String text) {
+    return ConfigFactory.parseString(
+        text, ConfigParseOptions.defaults().setOriginDescription(REFERENCE));
+  }
+
+  /** This version's defaults on one line, without comments. */
+  static String values() {
+    return CURRENT.root().render(ConfigRenderOptions.concise());
+  }
+
+  /** The {@link #values} of any version. Keys that were added since have this version's default. */
+  static Config reference(String values) {
+    return parsed(values).withFallback(CURRENT);
   }
 
   String source() {
@@ -46,14 +67,19 @@ final class Schema {
     return Presets.resource(REFERENCE);
   }
 
-  /** What an experiment starts from. */
+  /** What an experiment starts from in this version. */
   static Config defaults() {
-    return DEFAULTS.withoutPath(TEMPLATES);
+    return CURRENT.withoutPath(TEMPLATES);
+  }
+
+  /** An experiment with defaults for what it does not state. */
+  Config completed(Config experiment) {
+    return experiment.withFallback(reference.withoutPath(TEMPLATES));
   }
 
   /** What a named object starts from, such as {@code device.nvme}. */
-  static ConfigObject template(String path) {
-    return DEFAULTS.getObject(TEMPLATES + "." + path);
+  ConfigObject template(String path) {
+    return reference.getObject(TEMPLATES + "." + path);
   }
 
   /**

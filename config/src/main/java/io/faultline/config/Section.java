@@ -77,6 +77,11 @@ final class Section {
     return new Section(whole, path, schema, asked, opened);
   }
 
+  /** This with the defaults of a kind of named object, such as {@code device.nvme}. */
+  Section overTemplate(String kind) {
+    return over(schema.template(kind));
+  }
+
   /** This with what another section states as defaults. */
   Section over(Section defaults) {
     return over(defaults.object);

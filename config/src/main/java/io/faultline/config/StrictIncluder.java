@@ -1,13 +1,17 @@
 package io.faultline.config;
 
+import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigIncludeContext;
 import com.typesafe.config.ConfigIncluder;
 import com.typesafe.config.ConfigIncluderClasspath;
 import com.typesafe.config.ConfigIncluderFile;
 import com.typesafe.config.ConfigIncluderURL;
 import com.typesafe.config.ConfigObject;
+import com.typesafe.config.ConfigOrigin;
+import com.typesafe.config.ConfigOriginFactory;
 import com.typesafe.config.ConfigParseOptions;
 import com.typesafe.config.ConfigParseable;
+import com.typesafe.config.ConfigSyntax;
 import java.io.File;
 import java.net.URL;
 import java.nio.file.Files;
@@ -27,12 +31,13 @@ final class StrictIncluder
   private static final List<String> EXTENSIONS = List.of(".conf", ".json", ".properties");
 
   private final Consumer<Path> files;
+  private final BundledFiles bundled;
   private final @Nullable Path from;
   private final @Nullable ConfigIncluder standard;
 
   /** One for a text that is no file's. */
-  StrictIncluder() {
-    this(file -> {}, null, null);
+  StrictIncluder(BundledFiles bundled) {
+    this(file -> {}, bundled, null, null);
   }
 
   /**
@@ -41,20 +46,24 @@ final class StrictIncluder
    * @param files is told of each file before it is looked for
    * @param from the file, beside which others are looked for first
    */
-  StrictIncluder(Consumer<Path> files, Path from) {
-    this(files, from, null);
+  StrictIncluder(Consumer<Path> files, BundledFiles bundled, Path from) {
+    this(files, bundled, from, null);
   }
 
   private StrictIncluder(
-      Consumer<Path> files, @Nullable Path from, @Nullable ConfigIncluder standard) {
+      Consumer<Path> files,
+      BundledFiles bundled,
+      @Nullable Path from,
+      @Nullable ConfigIncluder standard) {
     this.files = files;
+    this.bundled = bundled;
     this.from = from;
     this.standard = standard;
   }
 
   @Override
   public ConfigIncluder withFallback(ConfigIncluder fallback) {
-    return fallback == this ? this : new StrictIncluder(files, from, fallback);
+    return fallback == this ? this : new StrictIncluder(files, bundled, from, fallback);
   }
 
   @Override
@@ -62,7 +71,7 @@ final class StrictIncluder
     if (what.matches("[a-zA-Z]{2,}:.*")) {
       throw refused(what);
     }
-    return standard().include(new Required(context, files, from), what);
+    return standard().include(new Required(context, files, bundled, from), what);
   }
 
   @Override
@@ -71,7 +80,7 @@ final class StrictIncluder
     ConfigParseOptions options = context.parseOptions();
     files.accept(file);
     if (Files.exists(file)) {
-      return new HoconFile(file, files, options).parse(options);
+      return new HoconFile(file, files, bundled, options).parse(options);
     }
     // the standard includer would add these extensions too, and read the files unannounced
     if (EXTENSIONS.stream().noneMatch(what.getName()::endsWith)) {
@@ -80,19 +89,24 @@ final class StrictIncluder
       Optional<ConfigObject> merged =
           named.stream()
               .filter(Files::exists)
-              .map(found -> new HoconFile(found, files, options).parse(options))
+              .map(found -> new HoconFile(found, files, bundled, options).parse(options))
               .reduce(ConfigObject::withFallback);
       if (merged.isPresent()) {
         return merged.get();
       }
     }
-    return ((ConfigIncluderFile) standard()).includeFile(new Required(context, files, from), what);
+    return ((ConfigIncluderFile) standard())
+        .includeFile(new Required(context, files, bundled, from), what);
   }
 
   @Override
   public ConfigObject includeResources(ConfigIncludeContext context, String what) {
-    return ((ConfigIncluderClasspath) standard())
-        .includeResources(new Required(context, files, from), what);
+    return Resource.of(what, bundled, context.parseOptions())
+        .map(resource -> resource.parse(resource.options()))
+        .orElseGet(
+            () ->
+                ((ConfigIncluderClasspath) standard())
+                    .includeResources(new Required(context, files, bundled, from), what));
   }
 
   @Override
@@ -112,7 +126,36 @@ final class StrictIncluder
         "cannot include " + what + ": an experiment can include only files and bundled resources");
   }
 
-  private record Required(ConfigIncludeContext context, Consumer<Path> files, @Nullable Path from)
+  /** A bundled file, which messages call by the last part of its path. */
+  private record Resource(
+      String name, String text, BundledFiles bundled, ConfigParseOptions options)
+      implements ConfigParseable {
+
+    static Optional<ConfigParseable> of(
+        String path, BundledFiles bundled, ConfigParseOptions options) {
+      String name = path.substring(path.lastIndexOf('/') + 1);
+      return bundled.included(path).map(text -> new Resource(name, text, bundled, options));
+    }
+
+    @Override
+    public ConfigObject parse(ConfigParseOptions changed) {
+      return ConfigFactory.parseString(
+              text,
+              changed
+                  .setSyntax(ConfigSyntax.CONF)
+                  .setOriginDescription(name)
+                  .setIncluder(new StrictIncluder(bundled)))
+          .root();
+    }
+
+    @Override
+    public ConfigOrigin origin() {
+      return ConfigOriginFactory.newSimple(name);
+    }
+  }
+
+  private record Required(
+      ConfigIncludeContext context, Consumer<Path> files, BundledFiles bundled, @Nullable Path from)
       implements ConfigIncludeContext {
     @Override
     public @Nullable ConfigParseable relativeTo(String filename) {
@@ -120,10 +163,11 @@ final class StrictIncluder
         Path file = from.resolveSibling(ExperimentReader.pathOf(filename));
         files.accept(file);
         if (Files.exists(file)) {
-          return new HoconFile(file, files, parseOptions());
+          return new HoconFile(file, files, bundled, parseOptions());
         }
       }
-      return context.relativeTo(filename); // a resource of the jar
+      return Resource.of(filename.replaceFirst("^/", ""), bundled, parseOptions())
+          .orElseGet(() -> context.relativeTo(filename)); // another resource of the class path
     }
 
     @Override
@@ -133,7 +177,7 @@ final class StrictIncluder
 
     @Override
     public ConfigIncludeContext setParseOptions(ConfigParseOptions options) {
-      return new Required(context.setParseOptions(options), files, from);
+      return new Required(context.setParseOptions(options), files, bundled, from);
     }
   }
 }

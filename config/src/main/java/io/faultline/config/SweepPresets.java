@@ -29,6 +29,11 @@ public final class SweepPresets {
       throw new ConfigError(
           "there is no sweep named " + name + "\nthe sweeps are " + String.join(", ", NAMES));
     }
-    return Presets.resource("sweeps/" + name + ".conf");
+    return Presets.resource(path(name));
+  }
+
+  /** Where a sweep is, below this package. */
+  static String path(String name) {
+    return "sweeps/" + name + ".conf";
   }
 }

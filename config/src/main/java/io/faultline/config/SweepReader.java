@@ -31,8 +31,10 @@ public final class SweepReader {
   private final Path directory;
   private final Section top;
   private final ConfigObject root;
+  private final BundledFiles bundled;
 
-  private SweepReader(String source, Path directory, Config config) {
+  private SweepReader(String source, Path directory, Config config, BundledFiles bundled) {
+    this.bundled = bundled;
     this.source = source;
     this.directory = directory;
     this.root = config.root();
@@ -45,12 +47,38 @@ public final class SweepReader {
    * @throws ConfigError if it cannot be read wholly or anything is wrong with it
    */
   public static SweepSpec read(String presetOrFile) {
+    return read(presetOrFile, BundledFiles.current());
+  }
+
+  /** The name that the sweep has if it can be read. */
+  public static String name(String presetOrFile) {
+    return ExperimentReader.nameOf(ExperimentReader.pathOf(presetOrFile));
+  }
+
+  /**
+   * Whether a preset or file gives a stored sweep when it is read with the bundled files that the
+   * stored sweep was started with. If so, the user's own files still mean the same.
+   */
+  public static boolean defines(String presetOrFile, SweepSpec stored) {
+    return stored.startedWith().stream()
+        .anyMatch(bundled -> defines(presetOrFile, bundled, stored));
+  }
+
+  private static boolean defines(String presetOrFile, BundledFiles bundled, SweepSpec stored) {
+    try {
+      return read(presetOrFile, bundled).sameAs(stored);
+    } catch (ConfigError e) {
+      return false; // the stored sweep was valid with these files
+    }
+  }
+
+  static SweepSpec read(String presetOrFile, BundledFiles bundled) {
     if (SweepPresets.names().contains(presetOrFile)) {
       String source = "preset " + presetOrFile;
+      String text =
+          bundled.text(SweepPresets.path(presetOrFile), () -> SweepPresets.text(presetOrFile));
       return new SweepReader(
-              source,
-              Path.of(""),
-              ExperimentReader.parseText(source, SweepPresets.text(presetOrFile)))
+              source, Path.of(""), ExperimentReader.parseText(source, text, bundled), bundled)
           .spec(presetOrFile);
     }
     Path file = ExperimentReader.pathOf(presetOrFile);
@@ -65,15 +93,15 @@ public final class SweepReader {
               + String.join(", ", SweepPresets.names()));
     }
     Path parent = file.getParent();
-    Config config = ExperimentReader.parseFile(file);
-    return new SweepReader(presetOrFile, parent == null ? Path.of("") : parent, config)
+    Config config = ExperimentReader.parseFile(file, bundled);
+    return new SweepReader(presetOrFile, parent == null ? Path.of("") : parent, config, bundled)
         .spec(ExperimentReader.nameOf(file));
   }
 
   private SweepSpec spec(String name) {
     top.accept(List.of(EXPERIMENT, SET, AXES, SEEDS, INTERLEAVINGS, METRICS));
     top.refuseOthers();
-    ExperimentReader base = base();
+    ExperimentReader base = base().withDefaults(bundled);
     for (SweepAxis fixed : leaves(SET, false)) {
       base = base.set(fixed.key() + "=" + fixed.values().get(0));
     }
@@ -89,21 +117,29 @@ public final class SweepReader {
               + SweepSpec.MOST_POINTS
               + " runs");
     }
-    SweepSpec spec = new SweepSpec(name, base, axes, seeds, interleavings, metrics());
+    SweepSpec spec =
+        new SweepSpec(name, base, axes, seeds, interleavings, metrics(), bundled.used());
     checkKeys(base, axes);
     return spec;
   }
 
   private ExperimentReader base() {
     if (root.get(EXPERIMENT) instanceof ConfigObject inline) {
-      return ExperimentReader.text(source, inline.render(ConfigRenderOptions.concise()));
+      return ExperimentReader.text(
+          source, ExperimentReader.renderable(inline).render(ConfigRenderOptions.concise()));
     }
     String named = top.text(EXPERIMENT, "a preset, a file or an object { ... }");
-    if (Presets.names().contains(named)) {
-      return ExperimentReader.preset(named);
-    }
     boolean meansAFile = named.contains("/") || named.contains(".");
-    return ExperimentReader.of(meansAFile ? directory.resolve(named).toString() : named);
+    String located = meansAFile ? directory.resolve(named).toString() : named;
+    ExperimentReader reader = ExperimentReader.of(located, bundled);
+    return TraceExperiment.isTrace(located) ? ofTrace(reader) : reader;
+  }
+
+  /** The machine that a bare trace runs on is chosen by the program, so it counts as a preset. */
+  private ExperimentReader ofTrace(ExperimentReader current) {
+    TraceSpec trace = current.read().processes().get(0).trace().orElseThrow();
+    String key = "trace " + trace.trace().sha256() + " " + trace.file();
+    return ExperimentReader.text(current.name(), bundled.text(key, current::flat));
   }
 
   /** Keys of an experiment below a key of the sweep, in the order of their names. */
@@ -139,19 +175,19 @@ public final class SweepReader {
       if (value instanceof ConfigObject child && !(many && SweepRange.isRange(child))) {
         collect(key, deeper, child, many, found);
       } else if (!many) {
-        found.add(new SweepAxis(name, List.of(written(value))));
+        found.add(new SweepAxis(name, List.of(written(name, value))));
       } else {
-        found.add(new SweepAxis(name, values(key + "." + name, value)));
+        found.add(new SweepAxis(name, values(name, key + "." + name, value)));
       }
     }
   }
 
-  private List<String> values(String shown, ConfigValue value) {
+  private List<String> values(String key, String shown, ConfigValue value) {
     List<String> values = new ArrayList<>();
     if (value instanceof ConfigObject range) {
       values.addAll(SweepRange.values(source + ": " + shown, range, MOST_VALUES));
     } else if (value instanceof ConfigList list) {
-      list.forEach(one -> values.add(written(one)));
+      list.forEach(one -> values.add(written(key, one)));
     } else {
       throw new ConfigError(
           source
@@ -182,7 +218,7 @@ public final class SweepReader {
     }
     List<Long> seeds = new ArrayList<>();
     if (value instanceof ConfigList || value instanceof ConfigObject) {
-      for (String text : values(SEEDS, value)) {
+      for (String text : values(SEEDS, SEEDS, value)) {
         try {
           seeds.add(Long.parseLong(text));
         } catch (NumberFormatException e) {
@@ -275,7 +311,7 @@ public final class SweepReader {
     }
   }
 
-  private static String written(ConfigValue value) {
-    return value.render(ConfigRenderOptions.concise());
+  private static String written(String key, ConfigValue value) {
+    return ExperimentReader.renderable(key, value).render(ConfigRenderOptions.concise());
   }
 }

@@ -27,6 +27,8 @@ public final class SweepSpec {
   public static final int MOST_POINTS = 10_000_000;
 
   private static final int SHOWN_DIGITS = 16;
+  private static final String EXPERIMENT_NAME = "experiment-name";
+  private static final String BUNDLED = "bundled";
 
   private final String name;
   private final ExperimentReader base;
@@ -35,19 +37,24 @@ public final class SweepSpec {
   private final List<Interleaving> interleavings;
   private final List<String> metrics;
 
+  /** The bundled files that it was read with; empty if a release that stored none wrote it. */
+  private final Map<String, String> bundled;
+
   SweepSpec(
       String name,
       ExperimentReader base,
       List<SweepAxis> axes,
       List<Long> seeds,
       List<Interleaving> interleavings,
-      List<String> metrics) {
+      List<String> metrics,
+      Map<String, String> bundled) {
     this.name = name;
     this.base = base;
     this.axes = List.copyOf(axes);
     this.seeds = List.copyOf(seeds);
     this.interleavings = List.copyOf(interleavings);
     this.metrics = List.copyOf(metrics);
+    this.bundled = Map.copyOf(bundled);
   }
 
   /**
@@ -62,14 +69,22 @@ public final class SweepSpec {
       for (Config axis : sweep.getConfigList("axes")) {
         axes.add(new SweepAxis(axis.getString("key"), axis.getStringList("values")));
       }
+      Map<String, String> bundled = new LinkedHashMap<>();
+      if (sweep.hasPath(BUNDLED)) {
+        sweep
+            .getObject(BUNDLED)
+            .forEach((key, file) -> bundled.put(key, String.valueOf(file.unwrapped())));
+      }
       String name = sweep.getString("name");
       return new SweepSpec(
           name,
-          ExperimentReader.text(sweep.getString("experiment-name"), sweep.getString("experiment")),
+          ExperimentReader.text(sweep.getString(EXPERIMENT_NAME), sweep.getString("experiment"))
+              .withDefaults(BundledFiles.stored(bundled)),
           axes,
           sweep.getLongList("seeds"),
           sweep.getStringList("interleavings").stream().map(Interleaving::parse).toList(),
-          sweep.getStringList("metrics"));
+          sweep.getStringList("metrics"),
+          bundled);
     } catch (ConfigException | IllegalArgumentException e) {
       throw new ConfigError("not a valid sweep: " + e.getMessage(), e);
     }
@@ -89,11 +104,42 @@ public final class SweepSpec {
     }
   }
 
-  /** The sweep as text that needs no other file; equal sweeps give equal text. */
+  /**
+   * The sweep as text that needs no other file. It includes the presets and defaults that the sweep
+   * was read with, so a later version makes the same experiments of it.
+   */
   public String text() {
+    Map<String, Object> sweep = fields();
+    sweep.put(BUNDLED, bundled);
+    return rendered(sweep);
+  }
+
+  /** All that the sweep and its presets state. Equal sweeps give equal text. */
+  public String definition() {
+    return rendered(fields());
+  }
+
+  /**
+   * Whether another sweep has the same runs. The name of the experiment does not count: that of an
+   * inline experiment is the path of the sweep file as it was typed.
+   */
+  public boolean sameAs(SweepSpec other) {
+    Map<String, Object> these = fields();
+    Map<String, Object> those = other.fields();
+    these.remove(EXPERIMENT_NAME);
+    those.remove(EXPERIMENT_NAME);
+    return these.equals(those);
+  }
+
+  /** The bundled files that it was read with, or all candidates if it does not record them. */
+  List<BundledFiles> startedWith() {
+    return bundled.isEmpty() ? BundledFiles.ofReleases() : List.of(BundledFiles.stored(bundled));
+  }
+
+  private Map<String, Object> fields() {
     Map<String, Object> sweep = new LinkedHashMap<>();
     sweep.put("name", name);
-    sweep.put("experiment-name", base.name());
+    sweep.put(EXPERIMENT_NAME, base.name());
     sweep.put("experiment", base.flat());
     sweep.put(
         "axes",
@@ -101,6 +147,10 @@ public final class SweepSpec {
     sweep.put("seeds", seeds);
     sweep.put("interleavings", interleavings.stream().map(Interleaving::toString).toList());
     sweep.put("metrics", metrics);
+    return sweep;
+  }
+
+  private static String rendered(Map<String, Object> sweep) {
     return ConfigValueFactory.fromMap(sweep).render(ConfigRenderOptions.concise());
   }
 

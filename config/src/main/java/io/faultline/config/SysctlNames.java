@@ -35,7 +35,8 @@ public final class SysctlNames {
         || SYSCTLS.stream().anyMatch(sysctl -> sysctl.replace('_', '-').equals(key))) {
       return "machine." + last(key);
     }
-    return key.equals("zswap." + last(key)) && Schema.template("zswap").containsKey(last(key))
+    return key.equals("zswap." + last(key))
+            && Schema.CURRENT.getObject("defaults.zswap").containsKey(last(key))
         ? key
         : name;
   }

@@ -33,14 +33,14 @@ final class TaskReader {
 
   /** A task of a process, which may be one of several copies. */
   TaskSpec read(String process, String name, Section stated, List<VmaSpec> vmas, int copy) {
-    Section task = stated.over(Schema.template("task"));
+    Section task = stated.overTemplate("task");
     long ownSeed =
         task.has("seed") ? task.seed("seed") + copy : Seeds.derive(seed, process + "/" + name);
     long repeat = task.whole("repeat", 1, MOST_PASSES);
     List<Phase> phases = new ArrayList<>();
     long accesses = 0;
     for (Section each : task.has("phases") ? task.list("phases") : List.of(task)) {
-      Section phase = each.over(Schema.template("task"));
+      Section phase = each.overTemplate("task");
       TaskSpec work =
           work(name, phase, vmas, TaskLife.seed(ownSeed, phases.size()), task.flag("background"));
       phases.add(new Phase(work, phase.nanos("sleep", 0), giveBack(phase, work)));

@@ -19,7 +19,7 @@ final class ZswapChoice {
     if (!root.has("zswap")) {
       return Optional.empty();
     }
-    Section section = root.section("zswap").over(Schema.template("zswap"));
+    Section section = root.section("zswap").overTemplate("zswap");
     boolean enabled = section.flag("enabled") && KernelRule.ZSWAP.in(kernel);
     boolean shrinker = section.flag("shrinker-enabled");
     if (shrinker && !KernelRule.ZSWAP_SHRINKER.in(kernel)) {

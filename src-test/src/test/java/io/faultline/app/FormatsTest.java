@@ -107,6 +107,7 @@ class FormatsTest {
     Typed typed = type("search --mixtures 2 --refinements 1 --seeds 1 --out OUT");
 
     assertThat(typed.exitCode()).as(typed.err()).isZero();
+    assertThat(typed.err()).contains("started by another version whose results may differ");
     assertThat(Files.readAllLines(log))
         .hasSameSizeAs(lines)
         .startsWith(lines.subList(0, lines.size() - 1).toArray(String[]::new));

@@ -309,19 +309,25 @@ class SweepCoordinatorTest {
   }
 
   @Test
-  void aSweepOfAnotherVersionIsGoneOnWithOrToldOfByWhetherItsResultsAreTheSame() {
+  void aSweepOfAnotherVersionIsFoundByItsNameAndGoneOnWith() {
     SweepPlan begun = plan("s", 2);
+    assertThat(find("s")).isEqualTo(new StoredPlan(null));
     submit(begun, false, true);
     given(begun, "w");
     report("w", 2, begun, result(0, "w"));
     work("w");
+    failOver();
 
+    assertThat(find("s")).isEqualTo(new StoredPlan(begun));
+    assertThat(find("t")).isEqualTo(new StoredPlan(null));
     SweepPlan same = new SweepPlan(begun.id(), "s", "2.0", 2, begun.text());
     assertThat(submit(same, false, true)).isEqualTo(new SubmitReply.Accepted(1, "", 0));
-    SweepPlan differs = new SweepPlan("other-results", "s", "2.0", 2, begun.text());
-    assertThat(submit(differs, false, true))
-        .isEqualTo(new SubmitReply.BegunByAnother(begun.id(), "1.0"));
-    assertThat(submit(begun, false, true)).isEqualTo(new SubmitReply.Accepted(1, "", 0));
+  }
+
+  private StoredPlan find(String name) {
+    TestProbe<StoredPlan> asker = KIT.createTestProbe();
+    coordinator.tell(new SweepMessage.FindPlan(name, asker.getRef()));
+    return asker.receiveMessage();
   }
 
   @Test
@@ -337,6 +343,7 @@ class SweepCoordinatorTest {
     assertThat(submit(second, false, false)).isEqualTo(new SubmitReply.Accepted(0, "", 0));
 
     assertThat(rows(first, 0).entries()).hasSize(1);
+    assertThat(find("first").plan()).isEqualTo(first);
     assertThat(submit(first, false, false)).isInstanceOf(SubmitReply.Refused.class);
   }
 

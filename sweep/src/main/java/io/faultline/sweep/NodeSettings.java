@@ -41,7 +41,7 @@ public record NodeSettings(
   static final String MEMBER = "member";
 
   /** Goes up when messages between nodes change. */
-  private static final int MESSAGES = 3;
+  private static final int MESSAGES = 4;
 
   /** Copies the list. */
   public NodeSettings {

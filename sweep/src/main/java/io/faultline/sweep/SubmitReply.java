@@ -13,14 +13,6 @@ public sealed interface SubmitReply extends RemoteMessage {
   record Accepted(int done, String discardedName, int discardedPoints) implements SubmitReply {}
 
   /**
-   * The same sweep was begun by a version whose results may differ. It goes on if it is submitted
-   * as that version did.
-   *
-   * @param id what it was called then
-   */
-  record BegunByAnother(String id, String version) implements SubmitReply {}
-
-  /**
    * It is not.
    *
    * @param reason in one or two lines

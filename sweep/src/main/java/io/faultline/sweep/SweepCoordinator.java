@@ -16,6 +16,7 @@ import akka.persistence.typed.javadsl.SignalHandler;
 import io.faultline.sweep.Dispatch.Given;
 import io.faultline.sweep.SweepEvent.SweepSubmitted;
 import io.faultline.sweep.SweepMessage.FetchRows;
+import io.faultline.sweep.SweepMessage.FindPlan;
 import io.faultline.sweep.SweepMessage.GetStatus;
 import io.faultline.sweep.SweepMessage.Progressed;
 import io.faultline.sweep.SweepMessage.Report;
@@ -152,6 +153,7 @@ final class SweepCoordinator extends EventSourcedBehavior<SweepMessage, SweepEve
         .onCommand(StillRunning.class, this::onStillRunning)
         .onCommand(WorkerLost.class, this::onWorkerLost)
         .onCommand(Submit.class, this::onSubmit)
+        .onCommand(FindPlan.class, this::onFindPlan)
         .onCommand(FetchRows.class, this::onFetchRows)
         .onCommand(GetStatus.class, this::onGetStatus)
         .onCommand(Report.class, notForThis -> Effect().none())
@@ -160,15 +162,15 @@ final class SweepCoordinator extends EventSourcedBehavior<SweepMessage, SweepEve
         .build();
   }
 
+  private Effect<SweepEvent, SweepState> onFindPlan(SweepState state, FindPlan find) {
+    find.replyTo().tell(new StoredPlan(state.latest(find.name()).orElse(null)));
+    return Effect().none();
+  }
+
   private Effect<SweepEvent, SweepState> onSubmit(SweepState state, Submit submit) {
     SweepPlan plan = submit.plan();
     Optional<Sweep> known = state.sweep(plan.id());
     Optional<Sweep> other = state.current().filter(sweep -> !sweep.plan().id().equals(plan.id()));
-    if (!submit.fresh() && other.isPresent() && other.get().plan().text().equals(plan.text())) {
-      SweepPlan begun = other.get().plan();
-      submit.replyTo().tell(new SubmitReply.BegunByAnother(begun.id(), begun.version()));
-      return Effect().none();
-    }
     boolean underWay = other.isPresent() && !other.get().complete();
     if (!submit.fresh() && other.isPresent() && (underWay || submit.alone())) {
       submit.replyTo().tell(new SubmitReply.Refused(otherSweep(state, other.get(), plan)));

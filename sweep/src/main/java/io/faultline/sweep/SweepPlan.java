@@ -3,7 +3,7 @@ package io.faultline.sweep;
 /**
  * A sweep as it is submitted: all that a node needs to run any of its points.
  *
- * @param id SHA-256 of the text and of what tells results of different versions apart, as 64
+ * @param id SHA-256 of the definition and of what tells results of different versions apart, as 64
  *     hexadecimal digits
  * @param name what a user calls it
  * @param version of the program that has to run it

@@ -91,6 +91,14 @@ final class SweepState {
     return sweeps.stream().filter(sweep -> sweep.plan().id().equals(id)).findFirst();
   }
 
+  /** The plan of the latest sweep with this name that is run or complete. */
+  Optional<SweepPlan> latest(String name) {
+    return sweeps.stream()
+        .map(Sweep::plan)
+        .filter(plan -> plan.name().equals(name))
+        .reduce((earlier, later) -> later);
+  }
+
   /** Whether the points of the current sweep are those of this one. */
   boolean runs(String id) {
     return current().filter(sweep -> sweep.plan().id().equals(id)).isPresent();

@@ -190,6 +190,11 @@ public final class SweepSystem implements AutoCloseable {
     return Frame.of(system).fits(plan, Frame.mostBytes(plan.text(), plan.name()));
   }
 
+  /** Asks for the plan of the latest sweep with this name. */
+  public CompletionStage<StoredPlan> find(String name) {
+    return ask(replyTo -> new SweepMessage.FindPlan(name, replyTo), LONG);
+  }
+
   /** Submits a sweep. */
   public CompletionStage<SubmitReply> submit(SweepPlan plan, boolean fresh, boolean alone) {
     return ask(replyTo -> new SweepMessage.Submit(plan, fresh, alone, replyTo), LONG);

@@ -170,9 +170,11 @@ public final class CsvFile {
   /** A row, and where it stands for messages. */
   public record Row(Path path, long line, CSVRecord cells) {
 
-    /** A cell; empty if there is no such column. */
+    /**
+     * A cell, without the apostrophe that {@link CsvText} adds; empty if there is no such column.
+     */
     public String text(String column) {
-      return cells.isMapped(column) ? cells.get(column) : "";
+      return cells.isMapped(column) ? CsvText.unescaped(cells.get(column)) : "";
     }
 
     /**

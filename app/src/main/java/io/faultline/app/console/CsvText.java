@@ -11,9 +11,12 @@ public final class CsvText {
 
   private static final CSVFormat FORMAT = CSVFormat.RFC4180;
 
-  /** What a spreadsheet takes for one, and is no number with a sign. */
+  /**
+   * What a spreadsheet takes for one, and is no number with a sign. Apostrophes before it count
+   * too, so that {@link #unescaped} can tell the user's from the one that was added.
+   */
   private static final Pattern FORMULA =
-      Pattern.compile("[=@\t\r]|[+-](?![0-9.]+([eE][+-]?[0-9]+)?$)");
+      Pattern.compile("'*+([=@\t\r]|[+-](?![0-9.]+([eE][+-]?[0-9]+)?$))");
 
   private final StringBuilder text = new StringBuilder();
   private List<?> lastCells = List.of();
@@ -41,7 +44,17 @@ public final class CsvText {
     if (cell instanceof Double figure) {
       return number(figure);
     }
-    return cell instanceof String words && FORMULA.matcher(words).lookingAt() ? "'" + words : cell;
+    return cell instanceof String words ? escaped(words) : cell;
+  }
+
+  /** A text as a cell: it has an apostrophe before it if a spreadsheet would compute it. */
+  public static String escaped(String words) {
+    return FORMULA.matcher(words).lookingAt() ? "'" + words : words;
+  }
+
+  /** The text of which {@link #escaped} made a cell. */
+  static String unescaped(String cell) {
+    return cell.startsWith("'") && FORMULA.matcher(cell).lookingAt() ? cell.substring(1) : cell;
   }
 
   /** The table, each line with its end. */

@@ -99,6 +99,10 @@ public final class SearchCommand implements Callable<Integer> {
         directoryName == null ? null : ResultDirectory.at(directoryName, ResultFiles.SEARCH);
     Path file = directoryName == null ? null : ResultDirectory.path(directoryName).resolve(LOG);
     SearchLog log = file == null ? null : SearchLog.open(file, settings);
+    if (log != null) {
+      log.notice().ifPresent(notice -> commandLine.getErr().println("faultline: " + notice));
+      commandLine.getErr().flush();
+    }
     Emulator emulator = new Emulator();
     Search search = new Search(settings, emulator, log == null ? List.of() : log.entries());
     List<Search.Entry> tried;

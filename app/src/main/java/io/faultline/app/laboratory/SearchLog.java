@@ -2,10 +2,13 @@ package io.faultline.app.laboratory;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.faultline.app.console.Failures;
 import io.faultline.app.console.Json;
 import io.faultline.app.console.UnwritableOutput;
+import io.faultline.app.console.Version;
 import io.faultline.config.ConfigError;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -14,6 +17,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * What a search has tried, a line of JSON each behind a line with its settings; a search that is
@@ -24,11 +28,17 @@ final class SearchLog {
   private static final ObjectMapper MAPPER =
       new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
 
+  /** The key of the first line for {@link Version#RESULTS}. Earlier releases do not write it. */
+  private static final String RESULTS = "results";
+
   private final Path file;
+  private final JsonNode header;
   private final List<Search.Entry> entries;
 
-  private SearchLog(Path file, List<Search.Entry> entries) {
+  private SearchLog(Path file, String header, List<Search.Entry> entries)
+      throws JsonProcessingException {
     this.file = file;
+    this.header = MAPPER.readTree(header);
     this.entries = List.copyOf(entries);
   }
 
@@ -41,7 +51,8 @@ final class SearchLog {
    */
   static SearchLog open(Path file, Search.Settings settings) {
     try {
-      String header = Json.firstLine(settings);
+      String header =
+          Json.firstLine(MAPPER.<ObjectNode>valueToTree(settings).put(RESULTS, Version.RESULTS));
       Path parent = file.getParent();
       if (parent != null) {
         Files.createDirectories(parent);
@@ -53,7 +64,7 @@ final class SearchLog {
           throw new ConfigError(file + " is not a search log; choose another directory");
         }
         Files.writeString(file, header);
-        return new SearchLog(file, List.of());
+        return new SearchLog(file, header, List.of());
       }
       List<String> lines = whole.lines().toList();
       if (!hasSettings(lines.get(0), settings)) {
@@ -67,10 +78,14 @@ final class SearchLog {
       for (int i = 1; i < lines.size(); i++) {
         entries.add(entry(file, i, lines.get(i)));
       }
+      if (entries.isEmpty()) { // all results will be this version's
+        Files.writeString(file, header);
+        return new SearchLog(file, header, entries);
+      }
       if (whole.length() < text.length()) {
         Files.writeString(file, whole);
       }
-      return new SearchLog(file, entries);
+      return new SearchLog(file, lines.get(0), entries);
     } catch (IOException e) {
       throw new UnwritableOutput("cannot write to " + file + ": " + e.getMessage(), e);
     }
@@ -103,6 +118,15 @@ final class SearchLog {
   /** What was tried before. */
   List<Search.Entry> entries() {
     return entries;
+  }
+
+  /** What to tell the user if a version with other results started the search. */
+  Optional<String> notice() {
+    return header.path(RESULTS).asInt() == Version.RESULTS
+        ? Optional.empty()
+        : Optional.of(
+            Version.resultsMayDiffer(
+                "search", header.path("version").asText(), "choose another directory"));
   }
 
   /** Adds what was tried. */

@@ -1,5 +1,6 @@
 package io.faultline.app.sweeps;
 
+import io.faultline.app.console.CsvText;
 import io.faultline.app.console.Stamp;
 import io.faultline.config.SweepAxis;
 import io.faultline.config.SweepPoint;
@@ -235,12 +236,12 @@ public final class ResultTable implements AutoCloseable {
         ResultSet rows = statement.executeQuery("SELECT " + String.join(", ", texts) + ORDERED);
         Writer writer = Files.newBufferedWriter(csv);
         CSVPrinter printer = new CSVPrinter(writer, CSV)) {
-      printer.printRecord(selected.keySet());
+      printer.printRecord(selected.keySet().stream().map(CsvText::escaped).toList());
       Object[] cells = new Object[selected.size()];
       while (rows.next()) {
         for (int i = 0; i < cells.length; i++) {
           String text = rows.getString(i + 1);
-          cells[i] = text != null && i >= firstFigure ? number(text) : text;
+          cells[i] = text == null ? null : i >= firstFigure ? number(text) : CsvText.escaped(text);
         }
         printer.printRecord(cells);
       }
@@ -273,6 +274,9 @@ public final class ResultTable implements AutoCloseable {
   }
 
   private static AxisType type(SweepAxis axis) {
+    if (axis.values().stream().anyMatch(value -> value.matches("\"[0-9]+\\.[0-9]+0\""))) {
+      return AxisType.VARCHAR; // as a number, the kernel version "6.10" would become 6.1
+    }
     List<String> values = axis.values().stream().map(SweepAxis::plain).toList();
     if (values.stream().allMatch(value -> value.matches("-?[0-9]{1,18}"))) {
       return AxisType.BIGINT;

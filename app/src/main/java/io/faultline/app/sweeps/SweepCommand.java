@@ -3,21 +3,13 @@ package io.faultline.app.sweeps;
 import io.faultline.app.console.Progress;
 import io.faultline.app.console.ResultDirectory;
 import io.faultline.app.console.ResultFiles;
-import io.faultline.app.console.Version;
-import io.faultline.app.laboratory.MetricNames;
 import io.faultline.config.ConfigError;
-import io.faultline.config.SweepReader;
-import io.faultline.config.SweepSpec;
 import io.faultline.sweep.SubmitReply;
 import io.faultline.sweep.SweepPlan;
 import io.faultline.sweep.SweepStatus;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -105,9 +97,9 @@ public final class SweepCommand implements Callable<Integer> {
     if (workers < 1) {
       throw new ConfigError("--cores must be at least 1, not " + workers);
     }
-    SweepPlan asked = plan();
-    ResultDirectory.at(out, ResultFiles.SWEEP); // says what is wrong with it
     Path path = ResultDirectory.path(out);
+    SweepRequest request = SweepRequest.read(sweep, !fresh && SweepDirectory.wasUsed(path));
+    ResultDirectory.at(out, ResultFiles.SWEEP); // says what is wrong with it
     SweepPlan plan;
     int failed;
     try (SweepDirectory directory = take(path);
@@ -116,9 +108,16 @@ public final class SweepCommand implements Callable<Integer> {
             node.joined().isEmpty()
                 ? SweepConnection.local(directory, workers)
                 : SweepConnection.joined(node.settings(0, Optional.empty()), interruption)) {
-      SweepConnection.Submitted submitted = connection.submit(asked, fresh);
-      plan = submitted.plan();
-      int before = submitted.accepted().done();
+      SweepRequest.Choice choice =
+          fresh
+              ? request.started()
+              : connection
+                  .stored(request.name())
+                  .flatMap(request::resumed)
+                  .orElseGet(request::started);
+      plan = choice.plan();
+      SubmitReply.Accepted accepted = connection.submit(plan, fresh);
+      int before = accepted.done();
       int lost = fresh ? 0 : StatusFile.done(path, plan.id()) - before;
       if (lost > 0) {
         tell(
@@ -127,14 +126,8 @@ public final class SweepCommand implements Callable<Integer> {
                 + lost
                 + " completed runs (was it truncated or deleted?); repeating them");
       }
-      begin(submitted.accepted(), plan, directory, err);
-      if (!plan.id().equals(asked.id())) {
-        tell(
-            err,
-            "this sweep was started by another version ("
-                + plan.version()
-                + ") whose results may differ; keeping its rows (use --fresh to repeat all runs)");
-      }
+      begin(accepted, plan, directory, err);
+      choice.notices().forEach(notice -> tell(err, notice));
       try (StatusFile file = new StatusFile(directory.file(SweepDirectory.STATUS));
           Progress progress =
               Progress.of(
@@ -165,19 +158,6 @@ public final class SweepCommand implements Callable<Integer> {
     } catch (IOException e) {
       throw ResultDirectory.unwritable(path, e);
     }
-  }
-
-  private SweepPlan plan() throws InterruptedException {
-    SweepSpec read = SweepReader.read(sweep);
-    try {
-      MetricNames.check(read.metrics(), read.asItIs());
-    } catch (ConfigError e) {
-      throw new ConfigError(
-          sweep + ": " + String.valueOf(e.getMessage()).replaceFirst("^--metric ", "metrics: "), e);
-    }
-    String text = read.text();
-    String id = sha256("results " + Version.RESULTS + "\n" + text);
-    return new SweepPlan(id, read.name(), Version.number(), read.points(), text);
   }
 
   private static void begin(
@@ -240,14 +220,5 @@ public final class SweepCommand implements Callable<Integer> {
   private static void tell(PrintWriter err, String what) {
     err.println("faultline: " + what);
     err.flush();
-  }
-
-  private static String sha256(String text) {
-    try {
-      byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-      return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes));
-    } catch (NoSuchAlgorithmException impossible) {
-      throw new AssertionError("every Java platform has SHA-256", impossible);
-    }
   }
 }

@@ -16,6 +16,7 @@ import java.sql.SQLException;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 
 /** Whoever runs a sweep: this process, or a cluster that it joins for as long as it waits. */
@@ -36,9 +37,6 @@ final class SweepConnection implements AutoCloseable {
     this.remote = remote;
     this.place = place;
   }
-
-  /** A sweep that is being run, under the plan of the version that began it. */
-  record Submitted(SweepPlan plan, SubmitReply.Accepted accepted) {}
 
   /**
    * This process, with its journal in the directory.
@@ -115,20 +113,17 @@ final class SweepConnection implements AutoCloseable {
   }
 
   /**
-   * Submits a sweep.
+   * The plan of the latest sweep with this name in the journal.
    *
-   * @throws ConfigError if it is refused
    * @throws UnwritableOutput if nobody answers
    */
-  Submitted submit(SweepPlan plan, boolean fresh) {
-    if (!system.canSubmit(plan)) {
-      throw new ConfigError(
-          "the sweep has too many values to send between nodes\nsplit it, or run it"
-              + " without --join");
-    }
-    SubmitReply reply;
+  Optional<SweepPlan> stored(String name) {
+    return Optional.ofNullable(answer(system.find(name)).plan());
+  }
+
+  private <T> T answer(CompletionStage<T> question) {
     try {
-      reply = system.submit(plan, fresh, !remote).toCompletableFuture().join();
+      return question.toCompletableFuture().join();
     } catch (CompletionException e) {
       throw new UnwritableOutput(
           remote
@@ -136,12 +131,23 @@ final class SweepConnection implements AutoCloseable {
               : "the journal in " + place + " cannot be read",
           e);
     }
+  }
+
+  /**
+   * Submits a sweep.
+   *
+   * @throws ConfigError if it is refused
+   * @throws UnwritableOutput if nobody answers
+   */
+  SubmitReply.Accepted submit(SweepPlan plan, boolean fresh) {
+    if (!system.canSubmit(plan)) {
+      throw new ConfigError(
+          "the sweep has too many values to send between nodes\nsplit it, or run it"
+              + " without --join");
+    }
+    SubmitReply reply = answer(system.submit(plan, fresh, !remote));
     if (reply instanceof SubmitReply.Accepted accepted) {
-      return new Submitted(plan, accepted);
-    } else if (reply instanceof SubmitReply.BegunByAnother begun) {
-      return submit(
-          new SweepPlan(begun.id(), plan.name(), begun.version(), plan.points(), plan.text()),
-          fresh);
+      return accepted;
     }
     String reason = reply instanceof SubmitReply.Refused refused ? refused.reason() : "";
     throw new ConfigError(

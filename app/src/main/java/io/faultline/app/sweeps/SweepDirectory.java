@@ -27,6 +27,7 @@ public final class SweepDirectory implements AutoCloseable {
   /** How far it is, written while it is run. */
   public static final String STATUS = "status.json";
 
+  private static final String JOURNAL = "journal";
   private static final String LOCK = ".lock";
 
   private final Path directory;
@@ -58,6 +59,11 @@ public final class SweepDirectory implements AutoCloseable {
     return Optional.of(new SweepDirectory(directory, channel, lock));
   }
 
+  /** Whether a sweep has been started with this directory, locally or on a cluster. */
+  static boolean wasUsed(Path directory) {
+    return Files.exists(directory.resolve(JOURNAL)) || Files.exists(directory.resolve(STATUS));
+  }
+
   /** Whether a process has the directory just now. */
   public static boolean isTaken(Path directory) throws IOException {
     Optional<SweepDirectory> taken = take(directory);
@@ -77,7 +83,7 @@ public final class SweepDirectory implements AutoCloseable {
 
   /** Where its journal is. */
   public Path journal() {
-    return directory.resolve("journal");
+    return directory.resolve(JOURNAL);
   }
 
   /** A file in it. */

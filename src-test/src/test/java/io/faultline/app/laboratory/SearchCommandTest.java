@@ -52,8 +52,14 @@ class SearchCommandTest {
       Typed resumed = search(begun);
 
       assertThat(resumed.out()).as("after %d bytes", kept).isEqualTo(typed.out());
+      assertThat(resumed.err()).doesNotContain("may differ");
       assertThat(Files.readString(begun.resolve("search.jsonl"))).isEqualTo(log);
     }
+    String ofRelease =
+        "{\"seed\":1,\"mixtures\":5,\"refinements\":2,\"seeds\":1,\"version\":\"0.2.0\",\"format\":1}";
+    Files.writeString(whole.resolve("search.jsonl"), ofRelease + log.substring(log.indexOf('\n')));
+    assertThat(search(whole).err())
+        .contains("this search was started by another version (0.2.0) whose results may differ");
   }
 
   @Test

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.faultline.app.Typed;
 import io.faultline.config.SweepReader;
+import io.faultline.config.SweepSpec;
 import io.faultline.sweep.PointRow;
 import io.faultline.sweep.SweepPlan;
 import java.io.IOException;
@@ -58,17 +59,81 @@ class SweepCommandTest {
     return Files.readAllLines(out.resolve("results.csv"));
   }
 
-  /** Commit 92b1ed8 was killed after the first point. */
-  @Test
-  void aSweepThatTheReleasedProgramBeganIsGoneOnWith() throws IOException {
-    Path file = sweep("half", "axes { machine.page-cluster = [0, 3] }", "seeds = 10");
+  private Path withJournal(String name) throws IOException {
     Path out = directory.resolve("out");
     try (InputStream stored =
         new GZIPInputStream(
             Files.newInputStream(
-                Path.of("src/test/resources/io/faultline/sweep/killed.mv.db.gz")))) {
+                Path.of("src/test/resources/io/faultline/sweep", name + ".mv.db.gz")))) {
       Files.copy(stored, Files.createDirectories(out.resolve("journal")).resolve("journal.mv.db"));
     }
+    return out;
+  }
+
+  /** Commit 92b1ed8 was stopped after the first point, and li-2012 has changed since. */
+  @Test
+  void aSweepOverAPresetThatHasChangedIsResumedAsItWasStarted() throws IOException {
+    Path file =
+        Files.writeString(
+            directory.resolve("li.conf"),
+            """
+            experiment = li-2012
+            set { machine.memory = 2MiB, swap.a.size = 8MiB, processes.p.vmas.v.pages = 512 }
+            axes { machine.page-cluster = [0, 3] }
+            seeds = 10
+            metrics = [slowest, pgmajfault]
+            """);
+    Path out = withJournal("killed-li-2012");
+    SweepSpec today = SweepReader.read(file.toString());
+    SweepSpec then =
+        SweepSpec.parse(
+            today
+                .definition()
+                .replace("569486ns", "570us")
+                .replace(",\\\"transparent-hugepage\\\":false", ""));
+
+    Typed typed = run(file, out);
+
+    assertThat(typed.exitCode()).as(typed.err()).isZero();
+    assertThat(typed.err())
+        .contains("1 of 20 runs are already done", "as it was then", "results may differ");
+    assertThat(csv(out))
+        .hasSize(21)
+        .last()
+        .asString()
+        .contains(",0.1.0-SNAPSHOT,", then.experiment(then.point(19)).sha256())
+        .doesNotContain(today.experiment(today.point(19)).sha256());
+  }
+
+  @Test
+  void aValueThatLooksLikeAFormulaStaysTextAndIsReportedAsItWasTyped() throws Exception {
+    Path file =
+        sweep(
+            "s",
+            "axes { swap.a.priority = [-1], kernel = [6.10], machine.lru = [\"=1+1\", \"'=1+1\", classic] }");
+    SweepPlan plan = new SweepPlan("id", "s", "1.0", 3, SweepReader.read(file.toString()).text());
+    try (ResultTable table = ResultTable.in(directory, plan)) {
+      table.add(PointRow.failed(0, "", "", "@error"));
+      for (int point = 1; point < 3; point++) {
+        table.add(
+            new PointRow(
+                point, "6.1", "hash", "events", "", new String[] {"pswpin"}, new double[] {-2.5}));
+      }
+      table.write(directory.resolve("results.csv"), directory.resolve("results.parquet"));
+    }
+
+    assertThat(csv(directory).get(1)).startsWith("0,6.10,'=1+1,-1,").contains(",'@error,");
+    assertThat(csv(directory).get(2)).startsWith("1,6.10,''=1+1,-1,").endsWith(",-2.5,1");
+    assertThat(typed("report", directory.toString()).out())
+        .contains("3 combinations", " =1+1 ", " '=1+1 ", " @error")
+        .doesNotContain("''=");
+  }
+
+  /** Commit 92b1ed8 was killed after the first point. */
+  @Test
+  void aSweepThatTheReleasedProgramBeganIsGoneOnWith() throws IOException {
+    Path file = sweep("half", "axes { machine.page-cluster = [0, 3] }", "seeds = 10");
+    Path out = withJournal("killed");
 
     Typed typed = run(file, out);
 

@@ -1,0 +1,118 @@
+package io.faultline.app.sweeps;
+
+import io.faultline.app.console.Version;
+import io.faultline.app.laboratory.MetricNames;
+import io.faultline.config.ConfigError;
+import io.faultline.config.SweepReader;
+import io.faultline.config.SweepSpec;
+import io.faultline.sweep.SweepPlan;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** The sweep that the command line names. Decides whether it is one that a journal already has. */
+final class SweepRequest {
+
+  private final String presetOrFile;
+  private final @Nullable SweepSpec current;
+  private final @Nullable ConfigError invalid;
+
+  /**
+   * What is submitted.
+   *
+   * @param notices what the user must be told about it
+   */
+  record Choice(SweepPlan plan, List<String> notices) {}
+
+  private SweepRequest(
+      String presetOrFile, @Nullable SweepSpec current, @Nullable ConfigError invalid) {
+    this.presetOrFile = presetOrFile;
+    this.current = current;
+    this.invalid = invalid;
+  }
+
+  /**
+   * Reads a sweep with this version's presets.
+   *
+   * @param mayResume whether it may have been started already. It may then be valid only with the
+   *     presets of that time, so an error is not reported until the journal has been read.
+   * @throws ConfigError if it is invalid and cannot have been started
+   */
+  static SweepRequest read(String presetOrFile, boolean mayResume) throws InterruptedException {
+    try {
+      return new SweepRequest(presetOrFile, checked(presetOrFile), null);
+    } catch (ConfigError e) {
+      if (!mayResume) {
+        throw e;
+      }
+      return new SweepRequest(presetOrFile, null, e);
+    }
+  }
+
+  private static SweepSpec checked(String presetOrFile) throws InterruptedException {
+    SweepSpec read = SweepReader.read(presetOrFile);
+    try {
+      MetricNames.check(read.metrics(), read.asItIs());
+    } catch (ConfigError e) {
+      String message = String.valueOf(e.getMessage()).replaceFirst("^--metric ", "metrics: ");
+      throw new ConfigError(presetOrFile + ": " + message, e);
+    }
+    return read;
+  }
+
+  String name() {
+    return SweepReader.name(presetOrFile);
+  }
+
+  /**
+   * The sweep with this version's presets and defaults.
+   *
+   * @throws ConfigError if it is invalid
+   */
+  Choice started() {
+    if (current == null) {
+      throw Objects.requireNonNull(invalid);
+    }
+    return new Choice(
+        new SweepPlan(id(current), name(), Version.number(), current.points(), current.text()),
+        List.of());
+  }
+
+  /** A stored sweep as it was started; empty if the user's own files now define another one. */
+  Optional<Choice> resumed(SweepPlan plan) {
+    SweepSpec stored = SweepSpec.parse(plan.text());
+    List<String> notices = new ArrayList<>();
+    if (current == null || !current.sameAs(stored)) {
+      if (!SweepReader.defines(presetOrFile, stored)) {
+        return Optional.empty();
+      }
+      notices.add(
+          "a bundled preset or profile has changed since this sweep was started; using the"
+              + " experiment as it was then");
+    }
+    String version = Version.number();
+    if (!plan.id().equals(id(stored))) {
+      version = plan.version();
+      notices.add(Version.resultsMayDiffer("sweep", version, "use --fresh"));
+    }
+    return Optional.of(
+        new Choice(
+            new SweepPlan(plan.id(), plan.name(), version, plan.points(), plan.text()), notices));
+  }
+
+  private static String id(SweepSpec sweep) {
+    String text = "results " + Version.RESULTS + "\n" + sweep.definition();
+    try {
+      byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+      return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes));
+    } catch (NoSuchAlgorithmException impossible) {
+      throw new AssertionError("every Java platform has SHA-256", impossible);
+    }
+  }
+}

@@ -1,0 +1,56 @@
+package io.faultline.app.sweeps;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.faultline.config.ConfigError;
+import io.faultline.sweep.SweepPlan;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Which plan is submitted when a journal already has one. */
+class SweepRequestTest {
+
+  @TempDir private Path directory;
+
+  private SweepRequest request(String text) throws IOException, InterruptedException {
+    return SweepRequest.read(Files.writeString(directory.resolve("s.conf"), text).toString(), true);
+  }
+
+  @Test
+  void anotherVersionWithTheSameResultsResumesWithoutANotice() throws Exception {
+    SweepRequest request = request("experiment = mixed");
+    SweepPlan plan = request.started().plan();
+
+    assertThat(request.resumed(new SweepPlan(plan.id(), "s", "0.0", 1, plan.text())))
+        .contains(request.started());
+    assertThat(request("experiment = mixed, seeds = 2").resumed(plan)).isEmpty();
+  }
+
+  @Test
+  void aSweepThatIsInvalidWithTheCurrentPresetIsStillResumed() throws Exception {
+    // The stored righi hibernates on one CPU, and the current one on two.
+    SweepPlan two = request("experiment = righi, set.machine.cpus = 2").started().plan();
+    String text =
+        two.text()
+            .replace("hibernation.cpus = 2", "hibernation.cpus = 1")
+            .replace("\\\"cpus\\\":2", "\\\"cpus\\\":1");
+    SweepPlan stored = new SweepPlan("other-results", "s", "0.0", 1, text);
+    SweepRequest request = request("experiment = righi, set.machine.cpus = 1");
+
+    SweepRequest.Choice choice = request.resumed(stored).orElseThrow();
+
+    assertThat(choice.plan()).isEqualTo(stored);
+    assertThat(choice.notices())
+        .hasSize(2)
+        .last()
+        .asString()
+        .contains("(0.0) whose results may differ");
+    assertThatThrownBy(request::started)
+        .isInstanceOf(ConfigError.class)
+        .hasMessageContaining("hibernation.cpus must be at most");
+  }
+}
