@@ -17,6 +17,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * What the launcher decides, with scripts in the place of Java and Maven. The real packages are
@@ -115,6 +117,45 @@ class LauncherTest {
   }
 
   @Test
+  void aLimitOnVirtualMemoryShrinksTheReservesAndPostponesTheArchive() throws Exception {
+    Typed run = launched(limitedTo(2_000_000));
+
+    assertThat(run.out())
+        .contains("-XX:CompressedClassSpaceSize=64m", "-XX:ErgoHeapSizeLimit=1080m")
+        .doesNotContain(LOAD, "-Xmx");
+    assertThat(run.err()).isEmpty();
+    assertThat(launched(INSTALLED).out()).contains(LOAD).doesNotContain("ClassSpaceSize");
+    assertThat(archive(limitedTo(2_000_000))).isEqualTo(archive(INSTALLED));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "-Xmx8g, -Xmx1080m",
+    "-XX:MaxHeapSize=2000000000, -Xmx1080m",
+    "-Xms2G -Xmx2G, -Xms1080m -Xmx1080m",
+    "-Xmx8g -Xmx1048576k, ''",
+    "-Xmxlots, ''"
+  })
+  void aHeapThatExceedsTheLimitIsReducedWithANotice(String asked, String added) throws Exception {
+    environment.put("FAULTLINE_JAVA_OPTS", asked);
+
+    Typed run = launched(limitedTo(2_000_000));
+
+    assertThat(run.out().replace('\n', ' ')).contains((asked + " " + added).strip() + " -cp");
+    assertThat(run.err().lines())
+        .hasSize(added.isEmpty() ? 0 : 1)
+        .allMatch(line -> line.contains("reduced to 1080 MiB"));
+  }
+
+  @Test
+  void aLimitThatIsTooLowForJavaIsNamedWithTheValueToSet() throws Exception {
+    Typed run = launched(limitedTo(500_000));
+
+    assertThat(run.exitCode()).isEqualTo(2);
+    assertThat(run.err()).hasLineCount(1).contains("ulimit -v", "500000", "750000 or more");
+  }
+
+  @Test
   void sourcesWithoutGitAreBuiltOnceWithProgress() throws Exception {
     sourcesBuiltBy(
         """
@@ -157,6 +198,12 @@ class LauncherTest {
     for (String last : List.of("--help", "--out", "--", "--smal")) {
       assertThat(launched(INSTALLED, "trace", last).out()).endsWith("Main\ntrace\n" + last + "\n");
     }
+  }
+
+  /** Writes a script that calls the installed launcher under {@code ulimit -v}. */
+  private String limitedTo(int kibibytes) throws IOException {
+    write("limited", "ulimit -v " + kibibytes + " && exec sh '" + INSTALLED + "' \"$@\"");
+    return "limited";
   }
 
   private void sourcesBuiltBy(String maven) throws IOException {

@@ -54,6 +54,9 @@ public final class Failures {
    */
   public static String describe(Throwable failure) {
     Throwable root = root(failure);
+    if (root instanceof OutOfMemoryError && oneLine(root.getMessage()).contains("native thread")) {
+      return "the host cannot start another thread. Raise ulimit -v or ulimit -u.";
+    }
     if (root instanceof OutOfMemoryError) {
       return "the Java heap is too small for this experiment. Raise it, for example with"
           + " FAULTLINE_JAVA_OPTS=-Xmx8g.";
