@@ -6,9 +6,11 @@ import io.faultline.app.catalogue.ExplainTermCommand;
 import io.faultline.app.catalogue.ListCommand;
 import io.faultline.app.catalogue.ShowCommand;
 import io.faultline.app.console.ClassPathOption;
+import io.faultline.app.console.ExperimentChoice;
 import io.faultline.app.console.Failures;
 import io.faultline.app.console.Help;
 import io.faultline.app.console.StandardOutput;
+import io.faultline.app.console.TraceProgress;
 import io.faultline.app.console.Verbosity;
 import io.faultline.app.console.Version;
 import io.faultline.app.events.DiffCommand;
@@ -109,7 +111,9 @@ public final class Main implements Callable<Integer> {
    * @param arguments what was typed after the program's name
    */
   public static void main(String[] arguments) {
-    System.exit(execute(commandLine(arguments), arguments));
+    CommandLine commandLine = commandLine(arguments);
+    TraceProgress.show(commandLine.getErr());
+    System.exit(execute(commandLine, arguments));
   }
 
   /** The program as a command line that has not been given its arguments. */
@@ -135,6 +139,10 @@ public final class Main implements Callable<Integer> {
     commands.forEach(program::addSubcommand);
     Help.complete(program, GROUPS);
     TraceCommand.passOptionsToProgram(program);
+    CommandLine record = program.getSubcommands().get(name(RecordCommand.class));
+    if (record != null) {
+      ExperimentChoice.hideTraces(record);
+    }
     return program
         .setExecutionStrategy(Main::run)
         .registerConverter(Long.class, text -> whole(text, Long.MAX_VALUE))

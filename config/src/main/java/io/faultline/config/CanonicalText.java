@@ -2,6 +2,7 @@ package io.faultline.config;
 
 import com.typesafe.config.ConfigUtil;
 import io.faultline.device.DeviceFigures;
+import io.faultline.trace.TraceOptions;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -248,7 +249,16 @@ final class CanonicalText {
       node.put("trace", ConfigUtil.quoteString(trace.file()));
     }
     node.put("sha256", quoted(trace.trace().sha256()));
-    trace.format().ifPresent(format -> node.put("format", quoted(format)));
+    trace
+        .options()
+        .stated()
+        .forEach(
+            (key, value) ->
+                node.put(
+                    key,
+                    key.equals(TraceOptions.FORMAT)
+                        ? quoted(value)
+                        : ConfigUtil.quoteString(value)));
     if (trace.accesses() < Long.MAX_VALUE) {
       node.put("accesses", Long.toString(trace.accesses()));
     }

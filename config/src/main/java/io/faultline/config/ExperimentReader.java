@@ -12,6 +12,7 @@ import com.typesafe.config.ConfigUtil;
 import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueFactory;
 import com.typesafe.config.ConfigValueType;
+import io.faultline.trace.TraceOptions;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -82,7 +83,7 @@ public final class ExperimentReader {
       return preset(presetOrFile, bundled);
     }
     if (TraceExperiment.isTrace(presetOrFile)) {
-      return TraceExperiment.of(presetOrFile, null, null).reader();
+      return TraceExperiment.of(presetOrFile, TraceOptions.NONE, null).reader();
     }
     Path path = pathOf(presetOrFile);
     boolean meansAFile =

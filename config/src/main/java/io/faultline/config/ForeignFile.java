@@ -88,7 +88,12 @@ final class ForeignFile {
             + "\")";
     Optional<String> kind = tabular(lines);
     if (kind.isPresent() || !file.toString().endsWith(".conf")) {
-      throw refusal(file, kind.orElse("plain text") + quoted, "");
+      throw refusal(
+          file,
+          kind.orElse("plain text") + quoted,
+          " It is neither an experiment nor a trace that Faultline recognizes. "
+              + Traces.EXAMPLE
+              + (kind.isPresent() ? " To read other columns, name them with --columns." : ""));
     }
   }
 

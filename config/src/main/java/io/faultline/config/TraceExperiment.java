@@ -3,7 +3,9 @@ package io.faultline.config;
 import com.typesafe.config.ConfigUtil;
 import io.faultline.trace.TextFile;
 import io.faultline.trace.Trace;
+import io.faultline.trace.TraceColumn;
 import io.faultline.trace.TraceError;
+import io.faultline.trace.TraceOptions;
 import io.faultline.trace.TraceThread;
 import io.faultline.trace.Traces;
 import java.io.IOException;
@@ -17,6 +19,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,15 +40,15 @@ public final class TraceExperiment {
 
   private final String name;
   private final String file;
-  private final @Nullable String format;
+  private final TraceOptions options;
   private final Trace trace;
   private final long memoryPages;
 
   private TraceExperiment(
-      String name, String file, @Nullable String format, Trace trace, long memoryPages) {
+      String name, String file, TraceOptions options, Trace trace, long memoryPages) {
     this.name = name;
     this.file = file;
-    this.format = format;
+    this.options = options;
     this.trace = trace;
     this.memoryPages = memoryPages;
   }
@@ -90,24 +93,24 @@ public final class TraceExperiment {
    * The experiment of a trace.
    *
    * @param typed a file, or {@code -} for standard input
-   * @param format name of its format; null to recognise it
+   * @param options what its content does not say
    * @param memory limit of the program's memory as a size ({@code 256MiB}) or in percent of what it
    *     uses at most ({@code 75%}); null for half of that
    * @throws ConfigError if the trace cannot be used, or the limit is none
    */
-  public static TraceExperiment of(String typed, @Nullable String format, @Nullable String memory) {
+  public static TraceExperiment of(String typed, TraceOptions options, @Nullable String memory) {
     boolean piped = typed.equals(STANDARD_INPUT);
     Path path = ExperimentReader.pathOf(typed);
     String file = piped ? typed : path.toAbsolutePath().normalize().toString();
     Trace trace;
     try {
-      trace = Traces.read(Path.of(file), format);
+      trace = Traces.readWith(Path.of(file), options);
     } catch (TraceError e) {
       throw new ConfigError(String.valueOf(e.getMessage()), e);
     }
     long peak = Math.max(1, trace.peakPages());
     long pages = memory == null ? (peak + 1) / 2 : pages(memory, peak);
-    return new TraceExperiment(piped ? "program" : nameOf(path), file, format, trace, pages);
+    return new TraceExperiment(piped ? "program" : nameOf(path), file, options, trace, pages);
   }
 
   /**
@@ -160,7 +163,7 @@ public final class TraceExperiment {
         # %s has a peak usage of %s and is limited to %s (%.0f %%). It swaps to an NVMe drive.
         #
         # The trace has %d accesses by %s, in format %s. Keys that are not set here have their defaults
-        # (see faultline show reference). You can add other processes to run alongside this one.
+        # (see faultline show reference). You can add other processes to run alongside this one.%s
 
         machine { cpus = %d, memory = %s }
         groups { %s { memory-max = %s } }
@@ -177,6 +180,7 @@ public final class TraceExperiment {
         trace.accesses(),
         threads(trace.threads()),
         trace.format(),
+        trace.columns().isEmpty() ? "" : "\n# Columns: " + TraceColumn.inWords(trace.columns()),
         cpus,
         size,
         name,
@@ -184,8 +188,15 @@ public final class TraceExperiment {
         size,
         name,
         ConfigUtil.quoteString(file),
-        format == null ? "" : ", format = " + ConfigUtil.quoteString(format),
+        options.stated().entrySet().stream()
+            .map(one -> ", " + one.getKey() + " = " + ConfigUtil.quoteString(one.getValue()))
+            .collect(Collectors.joining()),
         name);
+  }
+
+  /** What the columns of the trace were read as. */
+  public List<TraceColumn> columns() {
+    return trace.columns();
   }
 
   /** A reader of the experiment. */

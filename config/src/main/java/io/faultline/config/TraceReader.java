@@ -9,13 +9,16 @@ import com.typesafe.config.ConfigValueType;
 import io.faultline.trace.Trace;
 import io.faultline.trace.TraceError;
 import io.faultline.trace.TraceMapping;
+import io.faultline.trace.TraceOptions;
 import io.faultline.trace.TraceThread;
 import io.faultline.trace.Traces;
 import java.net.URL;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** Reads a process that is a recorded program. */
@@ -41,11 +44,14 @@ final class TraceReader {
   /** The process, whose mappings and threads are those of the trace. */
   static ProcessSpec process(String name, Section section, Optional<String> group) {
     String file = section.text(KEY, "the path of a trace file");
-    Optional<String> format =
-        section.has("format")
-            ? Optional.of(section.text("format", "the name of a format"))
-            : Optional.empty();
-    Trace trace = read(section, file, format);
+    Map<String, String> stated = new TreeMap<>();
+    for (String key : TraceOptions.KEYS) {
+      if (section.has(key)) {
+        stated.put(key, section.text(key, "a word, a number or a text in quotes"));
+      }
+    }
+    TraceOptions options = TraceOptions.of(stated);
+    Trace trace = read(section, file, options);
     if (section.has("sha256")
         && !section.text("sha256", "64 hexadecimal digits").equals(trace.sha256())) {
       throw section.error("sha256", "does not match the current content of " + file);
@@ -95,20 +101,27 @@ final class TraceReader {
         Optional.of(
             new TraceSpec(
                 file,
-                format,
+                options,
                 accesses,
                 slowdown,
                 section.has("start") ? section.nanos("start", 0) : 0,
                 trace)));
   }
 
-  private static Trace read(Section section, String file, Optional<String> format) {
+  private static Trace read(Section section, String file, TraceOptions options) {
     try {
       return file.startsWith(EXAMPLE)
           ? example(section, file)
-          : Traces.read(Path.of(file), format.orElse(null));
+          : Traces.readWith(Path.of(file), options);
     } catch (TraceError e) {
-      throw section.error(KEY, "cannot be used: " + e.getMessage());
+      String why = String.valueOf(e.getMessage());
+      boolean flag =
+          TraceOptions.KEYS.stream().anyMatch(key -> why.contains(TraceOptions.flag(key)));
+      throw section.error(
+          KEY,
+          "cannot be used: "
+              + why
+              + (flag ? ". In an experiment, set the key of that name next to trace." : ""));
     }
   }
 

@@ -1,13 +1,13 @@
 package io.faultline.config;
 
 import io.faultline.trace.Trace;
-import java.util.Optional;
+import io.faultline.trace.TraceOptions;
 
 /**
  * The recorded program that a process is.
  *
  * @param file where the trace lies, absolute, or {@code -} for standard input
- * @param format the name of its format, where it is not told by its content
+ * @param options its format and layout, where they are not told by its content
  * @param accesses how many accesses each thread makes before it ends, at least 1; {@link
  *     Long#MAX_VALUE} for all that were recorded
  * @param slowdown by what its processor times are multiplied, above 0
@@ -16,7 +16,7 @@ import java.util.Optional;
  */
 public record TraceSpec(
     String file,
-    Optional<String> format,
+    TraceOptions options,
     long accesses,
     double slowdown,
     long startNanos,

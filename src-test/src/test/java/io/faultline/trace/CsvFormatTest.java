@@ -120,8 +120,7 @@ class CsvFormatTest {
   @Test
   void aTimeWithoutUnitIsRefused() {
     assertWrong(csv, "time,page\n1,1\n")
-        .hasMessage(
-            "trace:1: the name of the time column must include a unit: time_ns, time_us, time_ms or time_s");
+        .hasMessageStartingWith("trace:1: the time in 'time' has no known unit; add --time-unit");
   }
 
   @Test

@@ -29,10 +29,13 @@ class OracleGeneralFormatTest {
   }
 
   @Test
-  void aHashIsNoPage() {
-    assertWrong(oracleGeneral, new Records().oracleGeneral(5, -2, 4096, -1).bytes())
-        .hasMessage(
-            "trace, byte 0: object 18446744073709551614 is too large for a page number, which must be below 2^44");
+  void hashesAreNumberedAsTheyAppearAndSmallNumbersStayPages() {
+    Records trace = new Records();
+    for (long object : new long[] {-2, 1L << 44, 7, -2}) {
+      trace.oracleGeneral(5, object, 4096, -1);
+    }
+    assertThat(ToldTrace.of(oracleGeneral, trace.bytes()))
+        .isEqualTo("1/1: +1 r100000000400 +1 r100000000401 +1 r7 +1 r100000000400");
   }
 
   @Test

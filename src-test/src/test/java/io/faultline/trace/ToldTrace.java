@@ -6,13 +6,20 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.StringJoiner;
 import org.assertj.core.api.AbstractThrowableAssert;
+import org.jspecify.annotations.Nullable;
 
 /** What a format tells of a trace, in words. */
 final class ToldTrace implements Recording {
 
   private final StringJoiner words = new StringJoiner(" ");
+
+  private final List<TraceColumn> columns = new ArrayList<>();
 
   private ToldTrace() {}
 
@@ -21,17 +28,58 @@ final class ToldTrace implements Recording {
    * ns later writes page 0x7ff.
    */
   static String of(TraceFormat format, byte[] trace) {
-    ToldTrace told = new ToldTrace();
-    try {
-      format.read(new TraceInput("trace", new ByteArrayInputStream(trace)), told);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-    return told.words.toString();
+    return read(format, trace, TraceOptions.NONE).all();
   }
 
   static String of(TraceFormat format, String trace) {
     return of(format, trace.getBytes(StandardCharsets.UTF_8));
+  }
+
+  private static ToldTrace read(TraceFormat format, byte[] trace, TraceOptions options) {
+    ToldTrace told = new ToldTrace();
+    try {
+      Unpacked plain = new Unpacked("", new ByteArrayInputStream(trace));
+      format.read(TraceInput.of("trace", plain, options), told);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return told;
+  }
+
+  /**
+   * Reads a text whose format is detected.
+   *
+   * @param text in which ~ ends a line
+   * @param flags such as {@code --base 10}; null for none
+   */
+  static ToldTrace detected(String text, @Nullable String flags) {
+    Map<String, String> stated = new HashMap<>();
+    String[] typed = flags == null ? new String[0] : flags.split(" ", -1);
+    for (int i = 0; i < typed.length; i += 2) {
+      stated.put(typed[i].substring(2), typed[i + 1]);
+    }
+    TraceOptions options = TraceOptions.of(stated);
+    options.check();
+    byte[] trace = text.replace('~', '\n').getBytes(StandardCharsets.UTF_8);
+    return read(TraceFormats.chosen(trace, options), trace, options);
+  }
+
+  /** The accesses alone, such as {@code r401 w7ff}. */
+  String accesses() {
+    return all().replaceAll("(\\d+/\\d+:|\\+\\d+) ", "");
+  }
+
+  String all() {
+    return words.toString();
+  }
+
+  String columns() {
+    return TraceColumn.inWords(columns);
+  }
+
+  @Override
+  public void column(TraceColumn column) {
+    columns.add(column);
   }
 
   static AbstractThrowableAssert<?, ? extends Throwable> assertWrong(

@@ -29,7 +29,11 @@ final class AddressSpaces implements Recording {
 
   private static final int APART = 1 << 10;
 
+  /** Accesses after which the limits are checked again; a power of two. */
+  private static final int CHECKED = 1 << 16;
+
   private final PackedFile file;
+  private final TraceReading reading;
   private final Map<Long, TracedProcess> processes = new HashMap<>();
   private final List<TracedThread> threads = new ArrayList<>();
   private final List<Space> spaces = new ArrayList<>();
@@ -41,10 +45,13 @@ final class AddressSpaces implements Recording {
   private long processOfRunning;
   private long numberOfRunning;
   private final List<String> lacks = new ArrayList<>();
+  private final List<TraceColumn> columns = new ArrayList<>();
+  private long accesses;
   private long pages;
   private long peakPages;
 
-  AddressSpaces(PackedFile file) {
+  AddressSpaces(PackedFile file, TraceReading reading) {
+    this.reading = reading;
     this.file = file;
   }
 
@@ -58,8 +65,18 @@ final class AddressSpaces implements Recording {
     lacks.addAll(List.of(sentences));
   }
 
+  List<TraceColumn> columns() {
+    return List.copyOf(columns);
+  }
+
+  @Override
+  public void column(TraceColumn column) {
+    columns.add(column);
+  }
+
   /** Ends the recording. */
   PackedTrace.Packed finish() {
+    reading.reached(accesses, peakPages);
     long[][] chunks = new long[threads.size()][];
     for (TracedThread thread : threads) {
       chunks[thread.index()] = thread.steps().finish();
@@ -131,6 +148,9 @@ final class AddressSpaces implements Recording {
 
   @Override
   public void access(long page, boolean write) {
+    if ((++accesses & (CHECKED - 1)) == 0) {
+      reading.reached(accesses, peakPages);
+    }
     TracedThread thread = running();
     Area area = thread.process().image().areas().find(page);
     if (area == null) {

@@ -46,6 +46,7 @@ final class OracleGeneralFormat implements TraceFormat {
         "Threads and mappings are not recorded, so all accesses count as one thread in anonymous memory.",
         "Reads and writes are not distinguished, so all accesses count as reads.");
     Requests requests = new Requests(in);
+    ObjectPages objects = new ObjectPages(to);
     to.thread(1, 1);
     while (in.hasRecord(RECORD)) {
       if (!requests.read()) {
@@ -55,15 +56,8 @@ final class OracleGeneralFormat implements TraceFormat {
                 + requests.count
                 + " is not valid oracleGeneral: its time goes backwards, or the next request for its object is not later");
       }
-      if (requests.object < 0 || requests.object > Addresses.LAST_PAGE) {
-        throw in.wrongRecord(
-            RECORD,
-            "object "
-                + Long.toUnsignedString(requests.object)
-                + " is too large for a page number, which must be below 2^44");
-      }
       to.time(1);
-      to.access(requests.object, false);
+      to.access(objects.of(requests.object), false);
     }
   }
 

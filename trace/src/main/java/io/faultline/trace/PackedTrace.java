@@ -8,6 +8,7 @@ final class PackedTrace implements Trace {
   private final String format;
   private final String sha256;
   private final List<String> lacks;
+  private final List<TraceColumn> columns;
   private final Packed packed;
 
   /**
@@ -24,7 +25,9 @@ final class PackedTrace implements Trace {
       List<TraceThread> threads,
       long peakPages) {}
 
-  PackedTrace(String format, String sha256, List<String> lacks, Packed packed) {
+  PackedTrace(
+      String format, String sha256, List<String> lacks, List<TraceColumn> columns, Packed packed) {
+    this.columns = columns;
     this.format = format;
     this.sha256 = sha256;
     this.lacks = lacks;
@@ -44,6 +47,11 @@ final class PackedTrace implements Trace {
   @Override
   public List<String> lacks() {
     return lacks;
+  }
+
+  @Override
+  public List<TraceColumn> columns() {
+    return columns;
   }
 
   @Override

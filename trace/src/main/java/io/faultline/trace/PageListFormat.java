@@ -1,12 +1,19 @@
 package io.faultline.trace;
 
 import java.io.IOException;
+import java.util.regex.Pattern;
 
 /**
- * A decimal page number a line: what libCacheSim reads as {@code txt} ({@code
+ * A decimal page number or 64-bit object id a line: what libCacheSim reads as {@code txt} ({@code
  * traceReader/generalReader/txt.c}) and Caffeine's simulator as {@code lirs}.
  */
 final class PageListFormat implements TraceFormat {
+
+  /** A hash may be printed with a sign; a small negative number is a mistake. */
+  private static final Pattern ID = Pattern.compile("[0-9]{1,20}|-[0-9]{13,19}");
+
+  private static final String OTHERWISE =
+      " (for addresses add --columns address, and for names or hashes --columns key)";
 
   @Override
   public String name() {
@@ -15,7 +22,7 @@ final class PageListFormat implements TraceFormat {
 
   @Override
   public boolean recognises(byte[] head) {
-    return TraceLines.begin(head, line -> line.decimal() >= 0 && line.ended());
+    return TraceLines.begin(head, line -> ID.matcher(line.rest()).matches());
   }
 
   @Override
@@ -25,23 +32,40 @@ final class PageListFormat implements TraceFormat {
         "Threads and mappings are not recorded, so all accesses count as one thread in anonymous memory.",
         "Reads and writes are not distinguished, so all accesses count as reads.");
     TraceLines line = new TraceLines(in);
+    ObjectPages objects = new ObjectPages(to);
+    to.column(new TraceColumn("page", 1, "", AddressDigits.inWords(10)));
     to.thread(1, 1);
-    for (long page = nextPage(line); page >= 0; page = nextPage(line)) {
+    for (long page = nextPage(line, objects); page >= 0; page = nextPage(line, objects)) {
       to.time(1);
       to.access(page, false);
     }
   }
 
   /** The page of the next line; -1 at the end. */
-  private static long nextPage(TraceLines line) throws IOException {
+  private static long nextPage(TraceLines line, ObjectPages objects) throws IOException {
     long page = line.shortNumberLine();
     if (page < 0 && line.next()) {
       page = line.decimal();
       if (!line.ended() || page < 0 || page > Addresses.LAST_PAGE) {
-        throw line.wrong(
-            "expected a decimal page number (for addresses, add the first line 'address' to make the file CSV)");
+        line.position(0);
+        page = object(line, objects);
       }
     }
     return page;
+  }
+
+  private static long object(TraceLines line, ObjectPages objects) {
+    String text = line.rest();
+    try {
+      if (ID.matcher(text).matches()) {
+        long id = text.startsWith("-") ? Long.parseLong(text) : Long.parseUnsignedLong(text);
+        if (!objects.looksLikeAddress(id)) {
+          return objects.of(id);
+        }
+      }
+    } catch (NumberFormatException beyond64Bits) {
+      // said below
+    }
+    throw line.wrong("expected a decimal page number" + OTHERWISE);
   }
 }

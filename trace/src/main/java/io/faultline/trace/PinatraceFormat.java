@@ -1,10 +1,12 @@
 package io.faultline.trace;
 
 import java.io.IOException;
+import java.util.List;
 
 /**
- * What Pin's example tool writes, after {@code ManualExamples/pinatrace.cpp}: the instruction's
- * address, {@code R} or {@code W} and the address of the access. Its last line, {@code #eof}, is
+ * What Pin's example tools write. {@code ManualExamples/pinatrace.cpp} has the instruction's
+ * address, {@code R} or {@code W} and the address of the access; {@code
+ * SimpleExamples/pinatrace.cpp} adds the size and the value. The last line, {@code #eof}, is
  * missing where only a part was kept.
  */
 final class PinatraceFormat implements TraceFormat {
@@ -16,29 +18,17 @@ final class PinatraceFormat implements TraceFormat {
 
   @Override
   public boolean recognises(byte[] head) {
-    return TraceLines.begin(head, line -> instruction(line) && line.readOrWrite() >= 0);
+    return AccessLines.order(head) == AccessLines.Order.PIN && !CsvFormat.namesColumns(head);
   }
 
-  private static boolean instruction(TraceLines line) {
-    return line.hexadecimal() != -1 && line.take(':') && line.blanks();
+  @Override
+  public List<String> settings() {
+    return List.of(TraceOptions.BASE);
   }
 
   @Override
   public void read(TraceInput in, Recording to) throws IOException {
-    to.lacks(
-        AssumedTime.OF_ACCESSES,
-        "Threads and mappings are not recorded, so all accesses count as one thread in anonymous memory.",
-        "Access sizes are not recorded, so no access crosses into the next page.",
-        "Instruction fetches are not recorded, so code pages are never accessed.");
-    TraceLines line = new TraceLines(in);
-    to.thread(1, 1);
-    while (line.next()) {
-      int write = instruction(line) ? line.readOrWrite() : -1;
-      long address = line.blanks() ? line.hexadecimal() : -1;
-      to.time(1);
-      if (write < 0 || !line.ended() || !Addresses.access(to, address, 1, 1, write == 1)) {
-        throw line.wrong("expected an access such as '0x401136: R 0x7ffd5e8f1c20'");
-      }
-    }
+    AccessLines.read(in, to, AccessLines.Order.PIN);
+    to.lacks("Instruction fetches are not recorded, so code pages are never accessed.");
   }
 }

@@ -20,6 +20,9 @@ public interface Recording {
   /** What the trace does not say and what is assumed in its place, a sentence each. */
   void lacks(String... sentences);
 
+  /** What a column of a text was read as. */
+  void column(TraceColumn column);
+
   /** All that follows is of this thread; both numbers are the trace's own. */
   void thread(long process, long thread);
 

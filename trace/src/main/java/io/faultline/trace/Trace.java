@@ -17,6 +17,9 @@ public interface Trace {
   /** What the format does not say and what is assumed in its place, a sentence each. */
   List<String> lacks();
 
+  /** What the columns of a text were read as; empty for formats that leave no choice. */
+  List<TraceColumn> columns();
+
   /** What its threads work on. */
   List<TraceMapping> mappings();
 

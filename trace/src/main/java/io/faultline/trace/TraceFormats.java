@@ -30,11 +30,33 @@ final class TraceFormats {
   private TraceFormats() {}
 
   /**
+   * The format of a trace that begins so and of which a user has said this. Whatever has its
+   * columns stated is a table.
+   *
+   * @throws TraceLimit if there is none, or it would ignore a setting
+   */
+  static TraceFormat chosen(byte[] head, TraceOptions options) {
+    String name = options.format();
+    TraceFormat format =
+        name != null ? named(name) : options.columns() != null ? new CsvFormat() : of(head);
+    for (String key : TraceFormat.SETTINGS) {
+      if (options.stated().containsKey(key) && !format.settings().contains(key)) {
+        throw new TraceLimit(
+            TraceOptions.flag(key)
+                + " does not apply to the format "
+                + format.name()
+                + "; to read the file as a table, use --columns without --from");
+      }
+    }
+    return format;
+  }
+
+  /**
    * The format of a name.
    *
    * @throws TraceLimit if there is none
    */
-  static TraceFormat named(String name) {
+  private static TraceFormat named(String name) {
     for (TraceFormat format : ALL) {
       if (format.name().equalsIgnoreCase(name)) {
         return format;
@@ -48,13 +70,14 @@ final class TraceFormats {
    *
    * @throws TraceLimit if it is none that is known
    */
-  static TraceFormat of(byte[] head) {
+  private static TraceFormat of(byte[] head) {
     for (TraceFormat format : ALL) {
       if (format.recognises(head)) {
         return format;
       }
     }
-    throw new TraceLimit("this looks like " + look(head) + ", not like a trace; " + names());
+    throw new TraceLimit(
+        "this looks like " + look(head) + ", not like a trace; " + names() + ". " + Traces.EXAMPLE);
   }
 
   private static String names() {

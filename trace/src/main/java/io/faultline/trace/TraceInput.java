@@ -22,6 +22,7 @@ final class TraceInput {
   private final String name;
   private final String where;
   private final InputStream from;
+  private final TraceOptions options;
   private final byte[] buffer = new byte[TraceFormats.HEAD];
   private int next;
   private int end;
@@ -30,20 +31,26 @@ final class TraceInput {
 
   /** An input whose errors begin with the file's name. */
   TraceInput(String name, InputStream from) {
-    this(name, "", from);
+    this(name, "", from, TraceOptions.NONE);
   }
 
-  private TraceInput(String name, String where, InputStream from) {
+  private TraceInput(String name, String where, InputStream from, TraceOptions options) {
+    this.options = options;
     this.name = name;
     this.where = where;
     this.from = from;
   }
 
   /** The same of a file that may be packed: lines and bytes are then those of its content. */
-  static TraceInput of(String name, Unpacked file) {
+  static TraceInput of(String name, Unpacked file, TraceOptions options) {
     String where =
         file.packing().isEmpty() ? "" : " of the decompressed " + file.packing() + " data";
-    return new TraceInput(name, where, file.content());
+    return new TraceInput(name, where, file.content(), options);
+  }
+
+  /** What the user has said about the trace. */
+  TraceOptions options() {
+    return options;
   }
 
   /**
@@ -181,6 +188,11 @@ final class TraceInput {
    */
   void atLine(long number) {
     line = number;
+  }
+
+  /** The line in which errors are. */
+  long line() {
+    return line;
   }
 
   /** What follows is not read by lines. */

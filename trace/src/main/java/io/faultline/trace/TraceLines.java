@@ -8,12 +8,13 @@ import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
  * A trace of lines, read from left to right without a String for each. Blank lines, those that
- * begin with # and blanks around a line are passed over; lines end as on Linux, Windows or old
- * Macs.
+ * begin with # or // and blanks around a line are passed over; lines end as on Linux, Windows or
+ * old Macs.
  */
 final class TraceLines {
 
@@ -21,7 +22,10 @@ final class TraceLines {
   private static final int QUOTED = 80;
   private static final byte[] DIGITS = new byte[1 << 8];
 
+  private static final Operation[] LETTERS = new Operation['z' - 'a' + 1];
+
   static {
+    Arrays.setAll(LETTERS, letter -> Operation.of(Character.toString('a' + letter)));
     Arrays.fill(DIGITS, (byte) -1);
     for (int digit = 0; digit < 16; digit++) {
       DIGITS[Character.forDigit(digit, 16)] = (byte) digit;
@@ -69,6 +73,18 @@ final class TraceLines {
     }
   }
 
+  /** Looks at each line among the first bytes of a trace, but for one that they cut off. */
+  static void each(byte[] head, Consumer<TraceLines> look) {
+    try {
+      TraceLines lines = new TraceLines(new TraceInput("", new ByteArrayInputStream(head)));
+      while (lines.next() && !(lines.open() && head.length == TraceFormats.HEAD)) {
+        look.accept(lines);
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
   /** Goes to the next line; false at the end. */
   boolean next() throws IOException {
     do {
@@ -87,7 +103,7 @@ final class TraceLines {
         end--;
       }
       blanks();
-    } while (at == end || text[at] == '#');
+    } while (endedButForComment());
     first = at;
     return true;
   }
@@ -145,6 +161,21 @@ final class TraceLines {
     return at == end;
   }
 
+  /** Whether nothing but a comment is left of the line. */
+  boolean endedButForComment() {
+    return at == end || text[at] == '#' || (text[at] == '/' && at + 1 < end && text[at + 1] == '/');
+  }
+
+  /** Passes over blanks and at most one comma, semicolon, colon or bar; false if there are none. */
+  boolean separator() {
+    int from = at;
+    blanks();
+    if (take(',') || take(':') || take(';') || take('|')) {
+      blanks();
+    }
+    return at > from;
+  }
+
   /** The next byte, 0 at the end of the line. */
   byte peek() {
     return at < end ? text[at] : 0;
@@ -174,14 +205,15 @@ final class TraceLines {
     return true;
   }
 
-  /** Takes R or W, in upper or lower case: 1 for a write, 0 for a read, -1 for neither. */
-  int readOrWrite() {
-    int letter = peek() | 0x20;
-    if (letter != 'r' && letter != 'w') {
-      return -1;
+  /** Takes a word, and says which operation it is. */
+  Operation operation() {
+    int from = at;
+    while (at < end && (text[at] | 0x20) >= 'a' && (text[at] | 0x20) <= 'z') {
+      at++;
     }
-    at++;
-    return letter == 'w' ? 1 : 0;
+    return at - from == 1
+        ? LETTERS[(text[from] | 0x20) - 'a']
+        : Operation.of(text(from - first, at - first));
   }
 
   /** Takes a decimal number of up to 18 digits; -1 if there is none. */

@@ -20,39 +20,69 @@ import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Reads recorded traces. */
 public final class Traces {
 
+  /** What a trace looks like, for messages about a file that is none. */
+  public static final String EXAMPLE =
+      "A text trace has one access per line, such as '0x7f3a1000 W' or a page number such as '7', or is a table"
+          + " with a header such as 'time_us,op,address'.";
+
   private static final Path STANDARD_INPUT = Path.of("-");
 
   /** A file as it was when it was read. */
   private record Version(
-      String file, long size, @Nullable FileTime changed, @Nullable String format) {}
+      String file, long size, @Nullable FileTime changed, TraceOptions options) {}
 
   /** What was read stays packed on disk until the process ends. */
   private static final Map<Version, Trace> ALREADY = new HashMap<>();
 
+  private static Function<TraceReading, Runnable> watcher = reading -> () -> {};
+
   private Traces() {}
+
+  /**
+   * Has all traces watched that this process reads from now on.
+   *
+   * @param begins is told when a reading begins, and returns what to run when it has ended
+   */
+  public static synchronized void watch(Function<TraceReading, Runnable> begins) {
+    watcher = begins;
+  }
+
+  /**
+   * As {@link #readWith}, where nothing but the format is stated.
+   *
+   * @param format name of its format; null to recognise it
+   */
+  public static Trace read(Path file, @Nullable String format) {
+    return readWith(
+        file,
+        format == null ? TraceOptions.NONE : TraceOptions.of(Map.of(TraceOptions.FORMAT, format)));
+  }
 
   /**
    * Reads a trace and checks it to its end. A file that has not changed since this process read it
    * last is not read again.
    *
    * @param file may be packed with gzip, zstd, xz or zip; {@code -} is standard input
-   * @param format name of its format; null to recognise it
    * @throws TraceError if it cannot be read or is not wholly of its format
    */
-  public static synchronized Trace read(Path file, @Nullable String format) {
+  public static synchronized Trace readWith(Path file, TraceOptions options) {
     try {
-      Version version = version(file, format);
+      options.check();
+      Version version = version(file, options);
       Trace trace = ALREADY.get(version);
       if (trace == null) {
-        trace = open(file, format);
+        trace = open(file, version.size(), options);
         ALREADY.put(version, trace);
       }
       return trace;
+    } catch (TraceLimit e) {
+      throw new TraceError(e.what());
     } catch (NoSuchFileException e) {
       throw new TraceError(file + ": there is no such file");
     } catch (AccessDeniedException e) {
@@ -69,11 +99,11 @@ public final class Traces {
    * @throws TraceError if it is not wholly a trace
    */
   public static synchronized Trace read(String name, URL resource) {
-    Version version = new Version(resource.toString(), 0, null, null);
+    Version version = new Version(resource.toString(), 0, null, TraceOptions.NONE);
     Trace trace = ALREADY.get(version);
     if (trace == null) {
       try (InputStream from = resource.openStream()) {
-        trace = read(name, from, null);
+        trace = read(name, from, 0, TraceOptions.NONE);
       } catch (IOException e) {
         throw new TraceError(name + ": cannot be read: " + e.getMessage());
       }
@@ -82,40 +112,53 @@ public final class Traces {
     return trace;
   }
 
-  private static Version version(Path file, @Nullable String format) throws IOException {
+  private static Version version(Path file, TraceOptions options) throws IOException {
     if (file.equals(STANDARD_INPUT)) {
-      return new Version(file.toString(), 0, null, format);
+      return new Version(file.toString(), 0, null, options);
     }
     BasicFileAttributes attributes = Files.readAttributes(file, BasicFileAttributes.class);
     if (attributes.isDirectory()) {
       throw new TraceError(file + ": this is a directory, not a trace");
     }
     if (attributes.isOther()) { // a pipe, which gives what it has only once
-      return new Version(file.toString(), 0, null, format);
+      return new Version(file.toString(), 0, null, options);
     }
     return new Version(
-        file.toRealPath().toString(), attributes.size(), attributes.lastModifiedTime(), format);
+        file.toRealPath().toString(), attributes.size(), attributes.lastModifiedTime(), options);
   }
 
-  private static Trace open(Path file, @Nullable String format) throws IOException {
+  private static Trace open(Path file, long size, TraceOptions options) throws IOException {
     if (file.equals(STANDARD_INPUT)) {
-      return read("standard input", new FileInputStream(FileDescriptor.in), format);
+      return read("standard input", new FileInputStream(FileDescriptor.in), 0, options);
     }
     try (InputStream from = Files.newInputStream(file)) {
-      return read(file.toString(), from, format);
+      return read(file.toString(), from, size, options);
     }
   }
 
-  private static Trace read(String name, InputStream from, @Nullable String format)
+  private static Trace read(String name, InputStream from, long size, TraceOptions options)
       throws IOException {
-    DigestInputStream file = new DigestInputStream(from, sha256());
+    TraceReading reading =
+        new TraceReading(name, size, options.mostAccesses(), Runtime.getRuntime().maxMemory());
+    Runnable ended = watcher.apply(reading);
+    try {
+      return read(reading, from, options);
+    } finally {
+      ended.run();
+    }
+  }
+
+  private static Trace read(TraceReading reading, InputStream from, TraceOptions options)
+      throws IOException {
+    String name = reading.name();
+    DigestInputStream file = new DigestInputStream(reading.counted(from), sha256());
     Unpacked unpacked = Unpacked.of(file);
-    TraceInput in = TraceInput.of(name, unpacked);
+    TraceInput in = TraceInput.of(name, unpacked, options);
     PackedFile packed = PackedFile.create();
     boolean whole = false;
     try {
-      TraceFormat chosen = choose(in, name, format);
-      AddressSpaces recording = new AddressSpaces(packed);
+      TraceFormat chosen = choose(in, name);
+      AddressSpaces recording = new AddressSpaces(packed, reading);
       chosen.read(in, recording);
       if (in.has(1)) {
         throw in.wrong("there is data after the end of the trace");
@@ -128,7 +171,7 @@ public final class Traces {
       file.transferTo(OutputStream.nullOutputStream());
       whole = true;
       String digest = HexFormat.of().formatHex(file.getMessageDigest().digest());
-      return new PackedTrace(chosen.name(), digest, recording.lacks(), steps);
+      return new PackedTrace(chosen.name(), digest, recording.lacks(), recording.columns(), steps);
     } catch (TraceLimit e) {
       throw in.wrong(e.what());
     } catch (PackedFile.Full e) {
@@ -148,15 +191,14 @@ public final class Traces {
     return e.getMessage() == null ? "unexpected end of file" : e.getMessage();
   }
 
-  private static TraceFormat choose(TraceInput in, String name, @Nullable String format)
-      throws IOException {
+  private static TraceFormat choose(TraceInput in, String name) throws IOException {
     byte[] head = in.head();
     if (head.length < TraceFormats.HEAD
         && new String(head, StandardCharsets.ISO_8859_1).isBlank()) {
       throw new TraceError(name + ": the file is empty");
     }
     try {
-      return format == null ? TraceFormats.of(in.head()) : TraceFormats.named(format);
+      return TraceFormats.chosen(head, in.options());
     } catch (TraceLimit e) {
       throw new TraceError(name + ": " + e.getMessage());
     }
@@ -173,7 +215,7 @@ public final class Traces {
   /** Whether a file begins as one of the formats does; no if it cannot be read. */
   public static boolean recognises(Path file) {
     try (InputStream from = Files.newInputStream(file)) {
-      byte[] head = TraceInput.of(file.toString(), Unpacked.of(from)).head();
+      byte[] head = TraceInput.of(file.toString(), Unpacked.of(from), TraceOptions.NONE).head();
       return TraceFormats.ALL.stream().anyMatch(format -> format.recognises(head));
     } catch (IOException | TraceError e) {
       return false;

@@ -6,17 +6,25 @@ import io.faultline.config.Interleaving;
 import io.faultline.config.Kernel;
 import io.faultline.config.Presets;
 import io.faultline.config.TraceExperiment;
+import io.faultline.trace.TraceColumn;
+import io.faultline.trace.TraceOptions;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Model.PositionalParamSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
@@ -28,6 +36,13 @@ public final class ExperimentChoice {
 
   private static final String MEMORY = "--memory";
   private static final String FROM = "--from";
+
+  /** The flags that apply only to traces. */
+  public static final List<String> TRACE_FLAGS =
+      Stream.concat(Stream.of(MEMORY), TraceOptions.KEYS.stream().map(TraceOptions::flag)).toList();
+
+  /** The commands whose output says how a trace was read. */
+  private static final List<String> SHOW_COLUMNS = List.of("run", "show");
 
   @Parameters(
       paramLabel = "PRESET|FILE",
@@ -56,10 +71,52 @@ public final class ExperimentChoice {
       description = "For a trace: the file format, if it cannot be detected. See docs/traces.md.")
   private @Nullable String format;
 
+  @Option(
+      names = "--columns",
+      paramLabel = "ROLES",
+      description =
+          "For a text trace: the role of each column in order (op,address,-), or columns by name"
+              + " (address=Location,time=none). The roles are address, page, key, op, size, time,"
+              + " tid and pid.")
+  private @Nullable String columns;
+
+  @Option(
+      names = "--time-unit",
+      paramLabel = "UNIT",
+      description =
+          "For a text trace: the unit of its time column: ns, us, ms, s, or the length of a tick"
+              + " (0.4ns).")
+  private @Nullable String timeUnit;
+
+  @Option(
+      names = "--base",
+      paramLabel = "10|16",
+      description = "For a text trace: whether its addresses are decimal or hexadecimal.")
+  private @Nullable String base;
+
+  @Option(
+      names = "--max-trace-accesses",
+      paramLabel = "N",
+      description = "Refuse a trace with more than N accesses. Default: 4000000000.")
+  private @Nullable String mostAccesses;
+
   @Spec(Spec.Target.MIXEE)
   private @Nullable CommandSpec command;
 
   private final Set<String> told = new HashSet<>();
+
+  /** Leaves traces out of the help of a command that refuses them. Their flags are still parsed. */
+  public static void hideTraces(CommandLine refusing) {
+    CommandSpec spec = refusing.getCommandSpec();
+    for (String flag : TRACE_FLAGS) {
+      OptionSpec option = spec.findOption(flag);
+      spec.remove(option).addOption(option.toBuilder().hidden(true).build());
+    }
+    PositionalParamSpec named = spec.positionalParameters().get(0);
+    spec.remove(named)
+        .addPositional(
+            named.toBuilder().description("A preset name or an experiment file (HOCON).").build());
+  }
 
   /**
    * A reader of the experiment with all that was overridden.
@@ -93,12 +150,19 @@ public final class ExperimentChoice {
    */
   private Optional<TraceExperiment> trace(String named) {
     boolean written = Presets.names().contains(named) || named.endsWith(".conf");
-    if (TraceExperiment.isTrace(named) || (format != null && !written)) {
-      return Optional.of(TraceExperiment.of(named, format, memory));
+    TraceOptions options = options();
+    if (TraceExperiment.isTrace(named) || (!options.equals(TraceOptions.NONE) && !written)) {
+      TraceExperiment trace = TraceExperiment.of(named, options, memory);
+      if (!trace.columns().isEmpty()
+          && !SHOW_COLUMNS.contains(Objects.requireNonNull(command).name())) {
+        tell("columns of the trace: " + TraceColumn.inWords(trace.columns()));
+      }
+      return Optional.of(trace);
     }
-    if (memory != null || format != null) {
+    Optional<String> flag = traceFlag();
+    if (flag.isPresent()) {
       throw new ConfigError(
-          (memory == null ? FROM : MEMORY)
+          flag.get()
               + " applies only to traces, and "
               + Failures.oneLine(named)
               + " is not a trace"
@@ -107,6 +171,24 @@ public final class ExperimentChoice {
                   : ". To limit a cgroup, use --set groups.NAME.memory-max=SIZE."));
     }
     return Optional.empty();
+  }
+
+  private TraceOptions options() {
+    Map<String, String> stated = new HashMap<>();
+    stated.put(TraceOptions.FORMAT, format);
+    stated.put(TraceOptions.COLUMNS, columns);
+    stated.put(TraceOptions.TIME_UNIT, timeUnit);
+    stated.put(TraceOptions.BASE, base);
+    stated.put(TraceOptions.MAX_ACCESSES, mostAccesses);
+    stated.values().removeIf(Objects::isNull);
+    return TraceOptions.of(stated);
+  }
+
+  /** One of the flags for traces that were typed. */
+  private Optional<String> traceFlag() {
+    return memory != null
+        ? Optional.of(MEMORY)
+        : options().stated().keySet().stream().findFirst().map(TraceOptions::flag);
   }
 
   /**
@@ -153,9 +235,9 @@ public final class ExperimentChoice {
     if (!settings.isEmpty()) {
       throw new ConfigError(experiment + " is not an experiment, so --set does not apply");
     }
-    if (memory != null || format != null) {
-      throw new ConfigError(
-          experiment + " is not a trace, so " + MEMORY + " and " + FROM + " do not apply");
+    Optional<String> flag = traceFlag();
+    if (flag.isPresent()) {
+      throw new ConfigError(experiment + " is not a trace, so " + flag.get() + " does not apply");
     }
   }
 

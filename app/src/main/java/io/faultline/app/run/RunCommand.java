@@ -188,7 +188,9 @@ public final class RunCommand implements Callable<Integer> {
     CommandLine.ParseResult parsed = commandLine.getParseResult();
     List<String> words =
         new ArrayList<>(List.of("faultline", "run", parsed.matchedPositionalValue(0, "")));
-    for (String option : List.of("--set", "--memory", "--from", "--seed", "--interleaving")) {
+    List<String> options = new ArrayList<>(List.of("--set", "--seed", "--interleaving"));
+    options.addAll(1, ExperimentChoice.TRACE_FLAGS);
+    for (String option : options) {
       if (parsed.hasMatchedOption(option)) {
         parsed
             .matchedOption(option)

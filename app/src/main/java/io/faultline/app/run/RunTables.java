@@ -76,6 +76,7 @@ final class RunTables {
     if (summary.answer() != null) {
       section("", new AnswerText(summary.answer()).render(terminal));
     }
+    section("", TextTrace.inWords(summary.traces()));
     section("", String.join("\n", new Findings(summary, all).sentences()) + "\n");
     section("", pin(summary.experimentSha256().substring(0, SHORT_HASH) + "..."));
     results();

@@ -48,6 +48,7 @@ import org.jspecify.annotations.Nullable;
  * @param folios large folios that faults read, by size; not printed where none was tried
  * @param memory what is free, zram, and who was killed
  * @param invariants what was checked at the end
+ * @param traces how text traces were read; not printed where there are none
  * @param answer what a recorded program takes and why; null, and not printed, where there is none
  */
 public record Summary(
@@ -76,6 +77,7 @@ public record Summary(
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<FolioCounters.Size> folios,
     MemorySummary memory,
     List<Held> invariants,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<TextTrace> traces,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Answer answer) {
 
   /** Node counters of {@code /proc/vmstat}, which come before the events; levels aside. */
@@ -287,6 +289,7 @@ public record Summary(
         report.folios(),
         MemorySummary.of(report),
         report.invariants().stream().map(Summary::held).toList(),
+        TextTrace.of(experiment),
         answer);
   }
 

@@ -122,11 +122,47 @@ class TraceAnswerTest {
   }
 
   @Test
+  void theOutputSaysHowATableWasReadAndItsExperimentRepeatsThat() throws IOException {
+    trace = Files.writeString(directory.resolve("t.csv"), "id,when,Ort\n1,5,1000\n2,7,2000\n");
+    String columns = "address=Ort,time=when";
+    Path out = directory.resolve("out");
+
+    Typed typed =
+        run("--columns", columns, "--time-unit", "us", "--base", "16", "--out", out.toString());
+    JsonNode again =
+        typed("run", out.resolve("experiment.conf").toString(), "--format", "json").json();
+
+    assertThat(typed.out())
+        .contains(
+            "Columns of t (format csv): address from 'Ort' (hexadecimal), time from 'when'"
+                + " (microseconds). Ignored: 'id'.\n");
+    assertThat(again.at("/traces/0/columns/1"))
+        .hasToString(
+            "{\"role\":\"time\",\"number\":2,\"name\":\"when\",\"unit\":\"microseconds\"}");
+    assertThat(again.at("/answer/peakPages").asLong()).isEqualTo(2);
+  }
+
+  @Test
+  void pagesInOneLineAreToldWhatATraceLooksLike() throws IOException {
+    trace = Files.writeString(directory.resolve("pages.txt"), "7 0 1 2 0 3 0 4 2 3\n");
+
+    assertThat(run().err()).contains("neither an experiment nor a trace", "one access per line");
+  }
+
+  @Test
+  void theHelpOfRecordLeavesOutTheFlagsOfTracesWhichItStillParses() {
+    assertThat(typed("record", "--help").out()).doesNotContain("a trace", "--memory");
+    assertThat(typed("record", "mixed", "--memory", "5%", "--out", directory.toString()).err())
+        .contains("--memory applies only to traces, and mixed is not");
+  }
+
+  @Test
   void optionsForTracesAreRefusedWhereThereIsNone() {
     for (String[] wrong :
         new String[][] {
           {"run", "mixed", "--memory", "50%"},
           {"run", "mixed", "--from", "oraclegeneral"},
+          {"run", "mixed", "--base", "10"},
           {"curve", "random-share", "--memory", "50%"},
           {"show", "kernel:6.1", "--memory", "50%"},
           {"curve", trace.toString(), "--memory", "50%"},
