@@ -6,6 +6,7 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.SerializableString;
 import com.fasterxml.jackson.core.StreamWriteFeature;
 import com.fasterxml.jackson.core.io.CharacterEscapes;
+import com.fasterxml.jackson.core.io.SerializedString;
 import com.fasterxml.jackson.core.json.JsonWriteFeature;
 import io.faultline.actors.virtualtime.DeliveryListener;
 import io.faultline.protocol.SwapEntry;
@@ -14,8 +15,11 @@ import java.io.UncheckedIOException;
 import java.io.Writer;
 import java.lang.reflect.Array;
 import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,13 +33,18 @@ import org.jspecify.annotations.Nullable;
  */
 public final class EventLog implements DeliveryListener {
 
-  private static final ClassValue<RecordComponent[]> COMPONENTS =
+  /** A component of a record. Its key is escaped once, not for every event. */
+  private record Component(SerializedString key, Method accessor) {}
+
+  private static final ClassValue<List<Component>> COMPONENTS =
       new ClassValue<>() {
         @Override
-        protected RecordComponent[] computeValue(Class<?> type) {
-          RecordComponent[] components = type.getRecordComponents();
-          for (RecordComponent component : components) {
-            component.getAccessor().setAccessible(true);
+        protected List<Component> computeValue(Class<?> type) {
+          List<Component> components = new ArrayList<>();
+          for (RecordComponent component : type.getRecordComponents()) {
+            Method accessor = component.getAccessor();
+            accessor.setAccessible(true);
+            components.add(new Component(new SerializedString(component.getName()), accessor));
           }
           return components;
         }
@@ -152,12 +161,12 @@ public final class EventLog implements DeliveryListener {
   }
 
   private void writeComponents(Object record) throws IOException {
-    for (RecordComponent component : COMPONENTS.get(record.getClass())) {
+    for (Component component : COMPONENTS.get(record.getClass())) {
       Object value = value(component, record);
       if (value == null || said(value)) {
-        json.writeFieldName(component.getName());
+        json.writeFieldName(component.key());
         write(value);
-        writePlace(component.getName(), value);
+        writePlace(component.key().getValue(), value);
       }
     }
   }
@@ -178,9 +187,9 @@ public final class EventLog implements DeliveryListener {
     }
   }
 
-  private static @Nullable Object value(RecordComponent component, Object record) {
+  private static @Nullable Object value(Component component, Object record) {
     try {
-      return component.getAccessor().invoke(record);
+      return component.accessor().invoke(record);
     } catch (IllegalAccessException | InvocationTargetException e) {
       throw new IllegalStateException("a component cannot be read", e);
     }
