@@ -64,6 +64,7 @@ class TextDialectsTest {
         "Time (?s)",
         "Time (\ufffds)",
         "Time (\u043c\u043a\u0441)",
+        "Time (\uf06ds)",
         "Time (10 ms)",
         "Time (ks)",
         "Time [a.u.]",
@@ -98,6 +99,7 @@ class TextDialectsTest {
           '# page,op~12,R~13,W'                               !                          ! rc wd
           ```csv~page,op~1,R~```                              !                          ! r1
           Where,How~page,op~1,R                               !                          ! r1
+          \u00ef\u00bb\u00bfpage,op (\u8bfb\u5199),times~5,W,3  !                          ! w5
           address|op~0x1000|W                                 !                          ! w1
           Time (us)  op  address~1 W 0x1000                   !                          ! w1
           "Time~(us)",page~1,5                                !                          ! r5

@@ -19,7 +19,7 @@ record ColumnName(String written, String words, String letters) {
   private static final Pattern CAMEL_HUMP = Pattern.compile("(?<=\\p{Ll})(?=\\p{Lu})");
 
   /** What an encoding has destroyed stays in its word, so that "?s" is not taken for seconds. */
-  private static final Pattern BETWEEN_WORDS = Pattern.compile("[^\\p{L}\\p{N}\\p{So}?]+");
+  private static final Pattern BETWEEN_WORDS = Pattern.compile("[^\\p{L}\\p{N}\\p{So}\\p{Co}?]+");
 
   private static final String CLOCKS =
       "(?:wall|clock|cpu|elapsed|unix|epoch|rel|relative|abs|absolute|event|access|sim|virtual|real)*";
@@ -42,13 +42,16 @@ record ColumnName(String written, String words, String letters) {
         CAMEL_HUMP.matcher(Normalizer.normalize(repaired, Normalizer.Form.NFKC)).replaceAll(" ");
     String lower = spaced.toLowerCase(Locale.ROOT).replace('\u03bc', 'u').replaceAll("\\?+$", "");
     String words = BETWEEN_WORDS.matcher(lower).replaceAll(" ").strip().replace(' ', '_');
+    // a translation, or a damaged byte order mark, may come before the name
+    words = words.replaceFirst("^(\\P{ASCII}++_){1,4}(?=[a-z])", "");
     return new ColumnName(written.strip(), words, words.replace("_", ""));
   }
 
-  /** The index of the first pattern that the letters match; -1 if they match none. */
+  /** The index of the first pattern that its ASCII letters match; -1 if they match none. */
   int rank(List<Pattern> patterns) {
+    String ascii = letters.replaceAll("\\P{ASCII}", "");
     for (int i = 0; i < patterns.size(); i++) {
-      if (patterns.get(i).matcher(letters).matches()) {
+      if (patterns.get(i).matcher(ascii).matches()) {
         return i;
       }
     }
@@ -58,7 +61,7 @@ record ColumnName(String written, String words, String letters) {
   /** Whether it is "time" or "timestamp", with at most a unit, which may be unknown. */
   boolean isTime() {
     Matcher time = TIME.matcher(letters);
-    if (!time.matches() || !time.group(1).isEmpty()) {
+    if (!time.matches() || !time.group(1).isEmpty() || words.equals("times")) {
       return false;
     }
     String rest = time.group(2);
