@@ -2,6 +2,7 @@ package io.faultline.config;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** Reads builds; the bounds of their keys stand here. */
 final class BuildReader {
@@ -13,8 +14,7 @@ final class BuildReader {
 
   private BuildReader() {}
 
-  static BuildSpec read(
-      String name, Section stated, List<String> groups, List<ObjectSpec> objects) {
+  static BuildSpec read(String name, Section stated, Set<String> groups, List<ObjectSpec> objects) {
     Section section = stated.overTemplate("build");
     double hotShare = section.real("hot-share", 0, true, 1);
     if (hotShare == 1) {

@@ -7,6 +7,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeSet;
 
 /** Makes an experiment of the sections of a file; the bounds of all keys stand here. */
 final class ExperimentAssembly {
@@ -29,13 +31,21 @@ final class ExperimentAssembly {
     Kernel kernel = kernel();
     MachineSpec machine = machine(root.section("machine"), kernel, release());
     long seed = root.seed("seed");
+    InputLimits.Count.CGROUPS.check(root, root.size("groups"));
+    InputLimits.Count.DEVICES.check(root, root.size("devices"));
+    InputLimits.Count.FILES.check(root, root.size("files"));
+    InputLimits.Count.OBJECTS.check(root, root.size("objects"));
     List<GroupSpec> groups = new ArrayList<>();
     root.named("groups").forEach((key, group) -> groups.add(group(key, group, machine)));
+    if (machine.lru() == Lru.EXACT
+        && groups.stream().mapToLong(GroupSpec::memoryMaxPages).sum() > machine.memoryPages()) {
+      InputLimits.Count.EXACT_CGROUPS.check(root, groups.size());
+    }
     List<DeviceSpec> devices = new ArrayList<>();
     root.named("devices").forEach((key, device) -> devices.add(DeviceSpec.read(key, device)));
     List<SwapAreaSpec> areas = swapAreas(devices.stream().map(DeviceSpec::name).toList());
     List<SwapoffSpec> swapoffs = swapoffs(areas, kernel);
-    List<String> groupNames = groups.stream().map(GroupSpec::name).toList();
+    Set<String> groupNames = new TreeSet<>(groups.stream().map(GroupSpec::name).toList());
     List<ObjectSpec> objects = new ArrayList<>();
     if (root.has("objects")) {
       root.named("objects").forEach((key, object) -> objects.add(object(key, object, groupNames)));
@@ -99,7 +109,7 @@ final class ExperimentAssembly {
     return init;
   }
 
-  private static ObjectSpec object(String name, Section stated, List<String> groups) {
+  private static ObjectSpec object(String name, Section stated, Set<String> groups) {
     Section section = stated.overTemplate("object");
     return new ObjectSpec(
         name,

@@ -14,8 +14,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What an input may have at most. The limits lie far above what people write, and below what the
- * parser takes minutes for.
+ * What an input may have at most. The limits lie far above what people write, and below what takes
+ * minutes to parse or to set up.
  */
 final class InputLimits {
 
@@ -27,6 +27,62 @@ final class InputLimits {
 
   /** Values when all substitutions are made. */
   static final int MOST_VALUES = 500_000;
+
+  /** The things of which an experiment may have only so many. */
+  enum Count {
+    /**
+     * The kernel's default {@code pid_max}. A process without tasks and a job of a build count as
+     * one.
+     */
+    TASKS("tasks", 32_768),
+    /** Each fork counts with the VMAs of its parent. */
+    VMAS("VMAs", 131_072),
+    PHASES("task phases", 262_144),
+    /**
+     * Reclaim visits every protected cgroup in each pass, and calls zswap's shrinker for every
+     * cgroup.
+     */
+    CGROUPS("cgroups", 16_384),
+    /**
+     * Each reclaim of the exact LRU starts at the first cgroup, and looks at all its busy pages
+     * again.
+     */
+    EXACT_CGROUPS("cgroups that compete for the machine's memory with lru = exact", 1024),
+    /** Reclaim looks for a page in the page table of every fork. */
+    FORKS("forks of one process", 4096),
+    /** Every file is told when a writer pauses, and is walked when MGLRU ages a cgroup. */
+    FILES("files", 4096),
+    OBJECTS("tmpfs objects", 32_768),
+    /** Every drive is unplugged after each scan that has written pages. */
+    DEVICES("devices", 1024);
+
+    private final String words;
+    private final int most;
+
+    Count(String words, int most) {
+      this.words = words;
+      this.most = most;
+    }
+
+    /**
+     * Checks a count.
+     *
+     * @param where the section that the message names
+     * @throws ConfigError if it is too large
+     */
+    void check(Section where, long count) {
+      if (count > most) {
+        throw where.errorAt(
+            "the experiment has at least "
+                + count
+                + " "
+                + words
+                + ", but the limit is "
+                + most
+                + "; use fewer and larger ones");
+      }
+    }
+  }
 
   private static final Pattern DOTTED =
       Pattern.compile("(?m)^[ \\t]*[\\w\"-]++(?:\\.[\\w\"-]++)+[ \\t]*+[={:+]");

@@ -4,7 +4,9 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -16,7 +18,7 @@ final class ProcessReader {
   private static final int MOST_COPIES = 1024;
 
   private final Section root;
-  private final List<String> groups;
+  private final Set<String> groups;
   private final TaskReader taskReader;
 
   /** Forks read so far, by the process that they are of. */
@@ -29,9 +31,9 @@ final class ProcessReader {
    * @param groups names of the groups there are
    * @param taskReader reads their tasks
    */
-  ProcessReader(Section root, List<String> groups, TaskReader taskReader) {
+  ProcessReader(Section root, Set<String> groups, TaskReader taskReader) {
     this.root = root;
-    this.groups = List.copyOf(groups);
+    this.groups = groups;
     this.taskReader = taskReader;
   }
 
@@ -42,6 +44,7 @@ final class ProcessReader {
    */
   List<ProcessSpec> read(List<BuildSpec> builds) {
     SortedMap<String, Section> sections = root.named("processes");
+    checkCounts(sections, builds);
     SortedMap<String, ProcessSpec> processes = new TreeMap<>();
     sections.forEach(
         (name, section) -> {
@@ -51,7 +54,7 @@ final class ProcessReader {
             processes.put(name, process(name, section, 0));
           }
         });
-    List<ProcessSpec> parents = List.copyOf(processes.values());
+    Map<String, ProcessSpec> parents = new TreeMap<>(processes);
     sections.forEach(
         (name, section) -> {
           if (section.has("fork-of")) {
@@ -61,8 +64,34 @@ final class ProcessReader {
     if (processes.isEmpty() && builds.isEmpty()) {
       throw root.error("processes", "is empty; an experiment needs at least one process or build");
     }
+    // Only now are the threads of traces known.
+    InputLimits.Count.TASKS.check(
+        root,
+        jobs(builds)
+            + processes.values().stream().mapToLong(process -> process.tasks().size()).sum());
     taskReader.checkWaits(processes.values());
     return List.copyOf(processes.values());
+  }
+
+  /** Refuses too many tasks or VMAs before any of them is read. */
+  private void checkCounts(Map<String, Section> sections, List<BuildSpec> builds) {
+    long tasks = jobs(builds);
+    long vmas = 0;
+    for (Section process : sections.values()) {
+      long copies = process.has("copies") ? process.count("copies", 0, MOST_COPIES) : 1;
+      Section owner =
+          process.has("fork-of")
+              ? sections.getOrDefault(process.shown("fork-of"), process)
+              : process;
+      tasks += copies * Math.max(1, process.size("tasks"));
+      vmas += copies * owner.size("vmas");
+    }
+    InputLimits.Count.TASKS.check(root, tasks);
+    InputLimits.Count.VMAS.check(root, vmas);
+  }
+
+  private static long jobs(List<BuildSpec> builds) {
+    return builds.stream().mapToLong(BuildSpec::jobs).sum();
   }
 
   /** Processes that differ in their seeds alone. */
@@ -85,18 +114,16 @@ final class ProcessReader {
   }
 
   /** A process that has the memory of another when the measured phase begins. */
-  private ProcessSpec fork(String name, Section section, List<ProcessSpec> parents) {
+  private ProcessSpec fork(String name, Section section, Map<String, ProcessSpec> parents) {
     for (String inherited : List.of("group", "vmas")) {
       if (section.has(inherited)) {
         throw section.error(inherited, "is inherited from the parent of this fork; remove it");
       }
     }
-    String parentName =
-        section.reference(
-            "fork-of", "parent process", parents.stream().map(ProcessSpec::name).toList());
-    ProcessSpec parent =
-        parents.stream().filter(p -> p.name().equals(parentName)).findFirst().orElseThrow();
+    String parentName = section.reference("fork-of", "parent process", parents.keySet());
+    ProcessSpec parent = Objects.requireNonNull(parents.get(parentName));
     int processes = forks.merge(parentName, 1, Integer::sum) + 1;
+    InputLimits.Count.FORKS.check(section, processes - 1);
     for (VmaSpec vma : parent.vmas()) {
       if ((long) vma.pages() * processes > VmaSpec.MOST_PAGES) {
         throw section.error(
@@ -117,9 +144,11 @@ final class ProcessReader {
   private List<TaskSpec> tasks(String process, Section section, List<VmaSpec> vmas, int copy) {
     List<TaskSpec> tasks = new ArrayList<>();
     if (section.has("tasks")) {
+      Map<String, Integer> sizes = new TreeMap<>();
+      vmas.forEach(vma -> sizes.put(vma.name(), vma.pages()));
       section
           .named("tasks")
-          .forEach((key, task) -> tasks.add(taskReader.read(process, key, task, vmas, copy)));
+          .forEach((key, task) -> tasks.add(taskReader.read(process, key, task, sizes, copy)));
     }
     return tasks;
   }

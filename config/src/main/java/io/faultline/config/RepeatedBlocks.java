@@ -6,8 +6,11 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.IntStream;
 
 /**
  * Finds things of one name that a file describes in two blocks, such as a process that was copied
@@ -24,7 +27,11 @@ final class RepeatedBlocks {
   private final Deque<Open> open = new ArrayDeque<>();
   private final Map<List<String>, Integer> firstLines = new HashMap<>();
   private final List<String> found = new ArrayList<>();
-  private final List<List<String>> told = new ArrayList<>();
+  private final Set<List<String>> told = new HashSet<>();
+
+  /** 1 if the file has braces around all of it, else 0. */
+  private final int root;
+
   private final StringBuilder key = new StringBuilder();
   private boolean inValue;
 
@@ -37,6 +44,7 @@ final class RepeatedBlocks {
   private RepeatedBlocks(String source, String text) {
     this.source = source;
     this.text = text;
+    this.root = text.stripLeading().startsWith("{") ? 1 : 0;
     open.push(new Open(List.of(), false));
   }
 
@@ -104,7 +112,7 @@ final class RepeatedBlocks {
     // sections and names alternate: processes.p1.tasks.seq
     if (!path.isEmpty() && path.size() % 2 == 0) {
       Integer first = firstLines.putIfAbsent(path, line);
-      if (first != null && told.stream().noneMatch(above -> isBelow(path, above))) {
+      if (first != null && !isBelowTold(path)) {
         told.add(path);
         found.add(
             source
@@ -121,15 +129,16 @@ final class RepeatedBlocks {
     endValue();
   }
 
-  private static boolean isBelow(List<String> path, List<String> above) {
-    return path.size() > above.size() && path.subList(0, above.size()).equals(above);
+  private boolean isBelowTold(List<String> path) {
+    return IntStream.range(1, path.size())
+        .anyMatch(length -> told.contains(path.subList(0, length)));
   }
 
   /** Where the block that begins here stands; empty in a list or where that cannot be told. */
   private List<String> path() {
     Open outer = open.element();
     String typed = key.toString().strip().replaceFirst("\\+$", "");
-    if (typed.isEmpty() || outer.list() || (outer.path().isEmpty() && open.size() > 1 + root())) {
+    if (typed.isEmpty() || outer.list() || (outer.path().isEmpty() && open.size() > 1 + root)) {
       return List.of();
     }
     try {
@@ -139,11 +148,6 @@ final class RepeatedBlocks {
     } catch (ConfigException e) {
       return List.of();
     }
-  }
-
-  /** A file may have braces around all of it. */
-  private int root() {
-    return text.stripLeading().startsWith("{") ? 1 : 0;
   }
 
   private void endValue() {

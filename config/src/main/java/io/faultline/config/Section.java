@@ -30,6 +30,9 @@ final class Section {
 
   private static final Pattern NAME = Pattern.compile("[A-Za-z][A-Za-z0-9_-]{0,63}");
 
+  /** A message lists at most this many names. */
+  private static final int MOST_CHOICES = 30;
+
   private final ConfigObject object;
   private final String path;
   private final Schema schema;
@@ -276,7 +279,7 @@ final class Section {
   }
 
   /** The name of one of the things that there are. */
-  String reference(String key, String what, List<String> names) {
+  String reference(String key, String what, Collection<String> names) {
     String text = scalar(key, "the name of a " + what);
     if (names.contains(text)) {
       return text;
@@ -284,8 +287,22 @@ final class Section {
     String there =
         names.isEmpty()
             ? "none is defined"
-            : "the choices are " + String.join(", ", names) + meant(text, names);
+            : "the choices are " + choices(names) + meant(text, List.copyOf(names));
     throw error(key, "names the " + what + " " + printable(text) + ", but " + there);
+  }
+
+  private static String choices(Collection<String> names) {
+    String first = String.join(", ", names.stream().limit(MOST_CHOICES).toList());
+    return names.size() <= MOST_CHOICES
+        ? first
+        : first + " and " + (names.size() - MOST_CHOICES) + " more";
+  }
+
+  /**
+   * The number of entries of the object at a key, without reading them; 0 if there is no object.
+   */
+  int size(String key) {
+    return object.get(key) instanceof ConfigObject child ? child.size() : 0;
   }
 
   /** An error about the value of a key. */
@@ -298,6 +315,11 @@ final class Section {
   /** An error about this section as a whole. */
   ConfigError error(String problem) {
     return new ConfigError(place(object) + ": " + (path.isEmpty() ? "" : path + " ") + problem);
+  }
+
+  /** An error at the place of this section, in a sentence of its own. */
+  ConfigError errorAt(String sentence) {
+    return new ConfigError((path.isEmpty() ? schema.source() : place(object)) + ": " + sentence);
   }
 
   /** The value as it was written, shortened. */

@@ -5,10 +5,13 @@ import io.faultline.config.TaskLife.Phase;
 import io.faultline.config.TaskSpec.Target;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -23,6 +26,7 @@ final class TaskReader {
   private final Map<String, Integer> files = new TreeMap<>();
   private final Map<String, Section> waiting = new TreeMap<>();
   private final long seed;
+  private long allPhases;
 
   /** A reader for an experiment with these objects and files, and this seed. */
   TaskReader(List<ObjectSpec> objects, List<FileSpec> files, long seed) {
@@ -31,15 +35,22 @@ final class TaskReader {
     this.seed = seed;
   }
 
-  /** A task of a process, which may be one of several copies. */
-  TaskSpec read(String process, String name, Section stated, List<VmaSpec> vmas, int copy) {
+  /**
+   * A task of a process, which may be one of several copies.
+   *
+   * @param vmas the pages of each VMA of the process, in the order of their names
+   */
+  TaskSpec read(String process, String name, Section stated, Map<String, Integer> vmas, int copy) {
     Section task = stated.overTemplate("task");
     long ownSeed =
         task.has("seed") ? task.seed("seed") + copy : Seeds.derive(seed, process + "/" + name);
     long repeat = task.whole("repeat", 1, MOST_PASSES);
     List<Phase> phases = new ArrayList<>();
     long accesses = 0;
-    for (Section each : task.has("phases") ? task.list("phases") : List.of(task)) {
+    List<Section> parts = task.has("phases") ? task.list("phases") : List.of(task);
+    allPhases += parts.size();
+    InputLimits.Count.PHASES.check(task, allPhases);
+    for (Section each : parts) {
       Section phase = each.overTemplate("task");
       TaskSpec work =
           work(name, phase, vmas, TaskLife.seed(ownSeed, phases.size()), task.flag("background"));
@@ -74,6 +85,7 @@ final class TaskReader {
         }
       }
     }
+    Set<String> circular = circular(after);
     waiting.forEach(
         (name, task) -> {
           String other = Objects.requireNonNull(after.get(name));
@@ -84,12 +96,26 @@ final class TaskReader {
                     + task.shown("after")
                     + Section.meant(other, List.copyOf(ending.keySet())));
           }
-          if (Stream.iterate(other, each -> after.getOrDefault(each, ""))
-              .limit(after.size())
-              .anyMatch(name::equals)) {
+          if (circular.contains(name)) {
             throw task.error("after", "makes " + name + " wait for itself");
           }
         });
+  }
+
+  /** The tasks that wait for themselves, given the task that each waits for. */
+  private static Set<String> circular(Map<String, String> after) {
+    Set<String> circular = new HashSet<>();
+    Map<String, String> reachedFrom = new HashMap<>();
+    for (String first : after.keySet()) {
+      String task = first;
+      while (task != null && reachedFrom.putIfAbsent(task, first) == null) {
+        task = after.get(task);
+      }
+      while (task != null && first.equals(reachedFrom.get(task)) && circular.add(task)) {
+        task = after.get(task);
+      }
+    }
+    return circular;
   }
 
   private static GiveBack giveBack(Section phase, TaskSpec work) {
@@ -101,16 +127,16 @@ final class TaskReader {
   }
 
   private TaskSpec work(
-      String name, Section section, List<VmaSpec> vmas, long ownSeed, boolean background) {
+      String name, Section section, Map<String, Integer> vmas, long ownSeed, boolean background) {
     Target target = target(section);
-    Map<String, Integer> sizes = new TreeMap<>();
-    switch (target) {
-      case VMA -> vmas.forEach(vma -> sizes.put(vma.name(), vma.pages()));
-      case OBJECT, MAPPED_OBJECT -> sizes.putAll(objects);
-      case FILE, MAPPED_FILE -> sizes.putAll(files);
-    }
+    Map<String, Integer> sizes =
+        switch (target) {
+          case VMA -> vmas;
+          case OBJECT, MAPPED_OBJECT -> objects;
+          case FILE, MAPPED_FILE -> files;
+        };
     String kind = target == Target.VMA ? "VMA" : target.key();
-    String place = section.reference(target.key(), kind, List.copyOf(sizes.keySet()));
+    String place = section.reference(target.key(), kind, sizes.keySet());
     int size = Objects.requireNonNull(sizes.get(place));
     int firstPage = section.count("first-page", 0, MOST_PAGES);
     if (firstPage >= size) {

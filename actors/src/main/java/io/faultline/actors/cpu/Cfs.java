@@ -1,6 +1,6 @@
 package io.faultline.actors.cpu;
 
-import java.util.function.IntToLongFunction;
+import io.faultline.actors.observe.MaxTree;
 
 /**
  * What the completely fair scheduler of 2.6.23 to 6.5 ({@code kernel/sched/fair.c}) knows of its
@@ -19,7 +19,14 @@ final class Cfs implements SchedClass {
   private final long[] vruntime;
   private final long[] runsSince;
   private final boolean[] runs;
-  private final boolean[] queued;
+
+  /** The negated virtual runtime of each task that waits for a CPU. */
+  private final MaxTree waiting;
+
+  /** The tasks that run, in any order. */
+  private final int[] running;
+
+  private int runningCount;
   private final boolean[] needResched;
   private long minVruntime;
 
@@ -38,7 +45,8 @@ final class Cfs implements SchedClass {
     vruntime = new long[tasks];
     runsSince = new long[tasks];
     runs = new boolean[tasks];
-    queued = new boolean[tasks];
+    waiting = new MaxTree(tasks);
+    running = new int[cpus];
     needResched = new boolean[tasks];
   }
 
@@ -55,13 +63,15 @@ final class Cfs implements SchedClass {
   public void wakes(int task, int cpu, long now) {
     updateMinVruntime(now);
     vruntime[task] = Math.max(vruntime[task], minVruntime - sleeperCredit);
-    queued[task] = true;
+    waiting.set(task, -vruntime[task]);
   }
 
   @Override
   public void begins(int task, int cpu, long now) {
     needResched[task] = false;
     runs[task] = true;
+    running[runningCount++] = task;
+    waiting.set(task, MaxTree.NONE);
     runsSince[task] = now;
   }
 
@@ -70,7 +80,14 @@ final class Cfs implements SchedClass {
     updateMinVruntime(now);
     vruntime[task] = vruntime(task, now);
     runs[task] = false;
-    queued[task] = goesOn;
+    int place = 0;
+    while (running[place] != task) {
+      place++;
+    }
+    running[place] = running[--runningCount];
+    if (goesOn) {
+      waiting.set(task, -vruntime[task]);
+    }
   }
 
   @Override
@@ -91,8 +108,8 @@ final class Cfs implements SchedClass {
   }
 
   @Override
-  public IntToLongFunction order(int cpu, long now) {
-    return task -> vruntime(task, now);
+  public long rank(int task, long now) {
+    return vruntime(task, now);
   }
 
   /** How long a task has run, in nanoseconds, or is taken to have run. */
@@ -102,11 +119,9 @@ final class Cfs implements SchedClass {
 
   /** The least of those that run or wait; it never falls. */
   private void updateMinVruntime(long now) {
-    long least = Long.MAX_VALUE;
-    for (int task = 0; task < queued.length; task++) {
-      if (queued[task]) {
-        least = Math.min(least, vruntime(task, now));
-      }
+    long least = waiting.max() == MaxTree.NONE ? Long.MAX_VALUE : -waiting.max();
+    for (int i = 0; i < runningCount; i++) {
+      least = Math.min(least, vruntime(running[i], now));
     }
     if (least != Long.MAX_VALUE) {
       minVruntime = Math.max(minVruntime, least);

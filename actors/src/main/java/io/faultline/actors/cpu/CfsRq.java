@@ -1,7 +1,5 @@
 package io.faultline.actors.cpu;
 
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -18,8 +16,15 @@ final class CfsRq {
   static final class Entity {
     final int task;
     @Nullable CfsRq queue;
-    private long vruntime;
-    private long deadline;
+    final Timeline.Node node;
+    long vruntime;
+    long deadline;
+
+    /** When it joined the end of its queue, as a serial number. */
+    long arrival;
+
+    private @Nullable Entity earlier;
+    private @Nullable Entity later;
     private long lag;
 
     /** It sleeps, but stays queued until its negative lag is gone ({@code DELAY_DEQUEUE}). */
@@ -27,12 +32,23 @@ final class CfsRq {
 
     Entity(int task) {
       this.task = task;
+      this.node = new Timeline.Node(this);
     }
   }
 
   private final long slice;
   private final long largestLag;
-  private final List<Entity> queued = new ArrayList<>();
+
+  /** All queued tasks but the current one. */
+  private final Timeline timeline = new Timeline();
+
+  /** The ends of the list of all queued tasks, in the order of their arrival. */
+  private @Nullable Entity oldest;
+
+  private @Nullable Entity newest;
+  private long arrivals;
+  private int queued;
+  private int delayed;
   private long vruntimeSum;
   private @Nullable Entity current;
   private long updatedAt;
@@ -69,7 +85,7 @@ final class CfsRq {
     CfsRq before = woken.queue;
     update(now);
     if (before == this && lagOf(woken) <= 0) {
-      woken.delayed = false;
+      delay(woken, false);
       return;
     }
     if (before != null) {
@@ -90,25 +106,65 @@ final class CfsRq {
 
   /** {@code place_entity}. The lag is inflated because the new task moves the average. */
   private void place(Entity entity, long untilDeadline) {
-    int others = queued.size();
+    int others = queued;
     entity.vruntime = others == 0 ? 0 : average() - entity.lag * (others + 1) / others;
     entity.deadline = entity.vruntime + untilDeadline;
     entity.queue = this;
-    queued.add(entity);
+    append(entity);
+    timeline.add(entity);
     vruntimeSum += entity.vruntime;
   }
 
+  private void append(Entity entity) {
+    entity.arrival = arrivals++;
+    entity.earlier = newest;
+    entity.later = null;
+    if (newest == null) {
+      oldest = entity;
+    } else {
+      newest.later = entity;
+    }
+    newest = entity;
+    queued++;
+  }
+
+  private void unlink(Entity entity) {
+    if (entity.earlier == null) {
+      oldest = entity.later;
+    } else {
+      entity.earlier.later = entity.later;
+    }
+    if (entity.later == null) {
+      newest = entity.earlier;
+    } else {
+      entity.later.earlier = entity.earlier;
+    }
+    queued--;
+  }
+
+  private void delay(Entity entity, boolean delays) {
+    delayed += (delays ? 1 : 0) - (entity.delayed ? 1 : 0);
+    entity.delayed = delays;
+  }
+
   private void dequeue(Entity entity) {
+    timeline.remove(entity);
+    leave(entity);
+  }
+
+  /** Takes a task that is not in the timeline off the queue. */
+  private void leave(Entity entity) {
     long lag = Math.max(-largestLag, Math.min(largestLag, average() - entity.vruntime));
     entity.lag = entity.delayed ? Math.min(0, lag) : lag; // DELAY_ZERO
-    entity.delayed = false;
+    delay(entity, false);
     entity.queue = null;
-    queued.remove(entity);
+    unlink(entity);
     vruntimeSum -= entity.vruntime;
   }
 
   /** {@code set_next_entity}. */
   void run(Entity next, long now) {
+    timeline.remove(next);
     current = next;
     updatedAt = now;
     protectedSlice = true;
@@ -118,16 +174,19 @@ final class CfsRq {
   /** The current task stays runnable, behind the tasks that have the same deadline. */
   void putBack(long now) {
     Entity previous = stop(now);
-    queued.remove(previous);
-    queued.add(previous);
+    unlink(previous);
+    append(previous);
+    timeline.add(previous);
   }
 
   /** The current task goes to sleep. */
   void sleep(long now, boolean mayDelay) {
     Entity previous = stop(now);
-    previous.delayed = mayDelay && !eligible(previous);
-    if (!previous.delayed) {
-      dequeue(previous);
+    delay(previous, mayDelay && !eligible(previous));
+    if (previous.delayed) {
+      timeline.add(previous);
+    } else {
+      leave(previous);
     }
   }
 
@@ -169,15 +228,7 @@ final class CfsRq {
     if (running != null && protectedSlice) {
       return running;
     }
-    Entity best = null;
-    for (int i = 0; i < queued.size(); i++) {
-      Entity each = queued.get(i);
-      if (!each.equals(current)
-          && eligible(each)
-          && (best == null || each.deadline < best.deadline)) {
-        best = each;
-      }
-    }
+    Entity best = queued == 0 ? null : timeline.firstUpTo(average());
     return best == null || (running != null && running.deadline < best.deadline) ? running : best;
   }
 
@@ -190,7 +241,7 @@ final class CfsRq {
   }
 
   private long average() {
-    return queued.size() == 1 ? vruntimeSum : Math.floorDiv(vruntimeSum, queued.size());
+    return queued == 1 ? vruntimeSum : Math.floorDiv(vruntimeSum, queued);
   }
 
   /** When the current task reaches its deadline. */
@@ -200,19 +251,20 @@ final class CfsRq {
   }
 
   boolean contended() {
-    return queued.size() > 1;
+    return queued > 1;
   }
 
   /** The tasks that run or wait here. */
-  long runnable() {
-    return queued.stream().filter(entity -> !entity.delayed).count();
+  int runnable() {
+    return queued - delayed;
   }
 
   /** The task that has waited longest; null if none waits. */
   @Nullable Entity waiting() {
-    return queued.stream()
-        .filter(entity -> !entity.delayed && !entity.equals(current))
-        .findFirst()
-        .orElse(null);
+    Entity entity = oldest;
+    while (entity != null && (entity.delayed || entity.equals(current))) {
+      entity = entity.later;
+    }
+    return entity;
   }
 }

@@ -1,10 +1,9 @@
 package io.faultline.actors.cpu;
 
 import io.faultline.protocol.CpusMessage;
-import java.util.ArrayDeque;
 import java.util.Arrays;
-import java.util.function.Predicate;
-import java.util.function.ToLongFunction;
+import java.util.TreeSet;
+import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,7 +18,20 @@ final class CpuQueue {
   private final int[] running;
   private final int[] cpuOf;
   private final int[] lastCpu;
-  private final ArrayDeque<CpusMessage> waiting = new ArrayDeque<>();
+  private final TreeSet<Waiter> waiting = new TreeSet<>();
+  private final @Nullable Waiter[] waiterOf;
+  private long arrivals;
+  private int woken;
+
+  private record Waiter(int task, long rank, long arrival, CpusMessage message)
+      implements Comparable<Waiter> {
+    @Override
+    public int compareTo(Waiter other) {
+      return rank != other.rank
+          ? Long.compare(rank, other.rank)
+          : Long.compare(arrival, other.arrival);
+    }
+  }
 
   /**
    * All processors idle.
@@ -33,6 +45,7 @@ final class CpuQueue {
     cpuOf = new int[tasks];
     Arrays.fill(cpuOf, NONE);
     lastCpu = new int[tasks];
+    waiterOf = new Waiter[tasks];
     for (int task = 0; task < tasks; task++) {
       lastCpu[task] = task % cpus;
     }
@@ -73,9 +86,15 @@ final class CpuQueue {
     return NONE;
   }
 
-  /** Lets a task wait for a processor. */
-  void enqueue(CpusMessage waiter) {
+  /** Lets a task wait for a processor, with its {@link SchedClass#rank}. */
+  void enqueue(int task, long rank, CpusMessage message) {
+    if (waiterOf[task] != null) {
+      throw new IllegalStateException("task " + task + " already waits for a CPU");
+    }
+    Waiter waiter = new Waiter(task, rank, arrivals++, message);
+    waiterOf[task] = waiter;
     waiting.add(waiter);
+    woken += message instanceof CpusMessage.Wake ? 1 : 0;
   }
 
   /** Takes a running task off its processor. */
@@ -88,42 +107,36 @@ final class CpuQueue {
     cpuOf[task] = NONE;
   }
 
-  /**
-   * Takes the waiter with the smallest value, the longest waiting among equals; null if nobody
-   * waits.
-   */
-  @Nullable CpusMessage least(ToLongFunction<CpusMessage> of) {
-    @Nullable CpusMessage least = null;
-    for (CpusMessage waiter : waiting) {
-      if (least == null || of.applyAsLong(waiter) < of.applyAsLong(least)) {
-        least = waiter;
-      }
+  /** Takes a given task if it waits, or else the one with the lowest rank; null if nobody waits. */
+  @Nullable CpusMessage next(int preferred) {
+    Waiter waiter = preferred == NONE ? null : waiterOf[preferred];
+    if (waiter != null) {
+      return take(waiter);
     }
-    if (least != null) {
-      waiting.remove(least);
-    }
-    return least;
+    return waiting.isEmpty() ? null : take(waiting.first());
   }
 
-  /** Takes the longest waiting one that matches; null if none does. */
-  @Nullable CpusMessage first(Predicate<CpusMessage> such) {
-    for (CpusMessage waiter : waiting) {
-      if (such.test(waiter)) {
-        waiting.remove(waiter);
-        return waiter;
+  /** Takes the longest waiting task that matches; null if none does. */
+  @Nullable CpusMessage first(IntPredicate such) {
+    Waiter first = null;
+    for (Waiter waiter : waiting) {
+      if ((first == null || waiter.arrival() < first.arrival()) && such.test(waiter.task())) {
+        first = waiter;
       }
     }
-    return null;
+    return first == null ? null : take(first);
   }
 
-  /** Whether any waiter matches. */
-  boolean anyWaiting(Predicate<CpusMessage> such) {
-    for (CpusMessage waiter : waiting) {
-      if (such.test(waiter)) {
-        return true;
-      }
-    }
-    return false;
+  private CpusMessage take(Waiter waiter) {
+    waiting.remove(waiter);
+    waiterOf[waiter.task()] = null;
+    woken -= waiter.message() instanceof CpusMessage.Wake ? 1 : 0;
+    return waiter.message();
+  }
+
+  /** Whether a task waits that slept in a fault. */
+  boolean anyWoken() {
+    return woken > 0;
   }
 
   /** Whether anybody waits for a processor. */

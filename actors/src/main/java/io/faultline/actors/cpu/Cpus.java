@@ -46,7 +46,6 @@ import io.faultline.protocol.ZswapMessage.WorkerRuns;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.IntToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -325,11 +324,7 @@ public final class Cpus extends MachineActor<CpusMessage> {
       return;
     }
     CpusMessage waiter =
-        queue.first(
-            each -> {
-              int task = taskOf(each);
-              return task < tasks && !exhausted.get(task) && turns.comesAgain(task);
-            });
+        queue.first(task -> task < tasks && !exhausted.get(task) && turns.comesAgain(task));
     if (waiter != null) {
       int cpu = queue.place(taskOf(waiter));
       begins(taskOf(waiter));
@@ -374,8 +369,9 @@ public final class Cpus extends MachineActor<CpusMessage> {
   }
 
   private void enqueue(CpusMessage waiter) {
-    queue.enqueue(waiter);
-    if (kworker != null && taskOf(waiter) == worker) {
+    int task = taskOf(waiter);
+    queue.enqueue(task, policy.rank(task, clock.now()), waiter);
+    if (kworker != null && task == worker) {
       kworker.waits(clock.now());
     }
   }
@@ -403,10 +399,10 @@ public final class Cpus extends MachineActor<CpusMessage> {
 
   private @Nullable CpusMessage next(int cpu) {
     if (turns.inForce()) {
-      return queue.least(waiter -> mayRun(taskOf(waiter)) ? 0 : 1);
+      CpusMessage next = queue.first(this::mayRun);
+      return next != null ? next : queue.first(any -> true);
     }
-    IntToLongFunction order = policy.order(cpu, clock.now());
-    return queue.contended() ? queue.least(waiter -> order.applyAsLong(taskOf(waiter))) : null;
+    return queue.next(policy.pick(cpu));
   }
 
   /** A time slice is over: the next task runs, if any waits. */
@@ -448,8 +444,8 @@ public final class Cpus extends MachineActor<CpusMessage> {
 
   private boolean givesWay(int task) {
     if (kworker != null && task == worker) {
-      boolean slept = queue.anyWaiting(waiter -> waiter instanceof Wake);
-      return kworker.givesWay(clock.now(), queue.contended(), slept);
+
+      return kworker.givesWay(clock.now(), queue.contended(), queue.anyWoken());
     }
     boolean due = policy.givesWay(task, clock.now(), task == kswapd || task == worker);
     return ending != null || turns.over(task) || (due && queue.contended());

@@ -7,7 +7,6 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.IntToLongFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -112,9 +111,9 @@ final class Eevdf implements SchedClass {
   }
 
   @Override
-  public IntToLongFunction order(int cpu, long now) {
+  public int pick(int cpu) {
     Entity picked = queues.get(cpu).pick();
-    return picked == null ? task -> 0 : task -> task == picked.task ? 0 : 1;
+    return picked == null ? CpuQueue.NONE : picked.task;
   }
 
   /**
@@ -126,7 +125,7 @@ final class Eevdf implements SchedClass {
       return;
     }
     nextBalance = now + balanceNanos;
-    Comparator<CfsRq> byLength = Comparator.comparingLong(CfsRq::runnable);
+    Comparator<CfsRq> byLength = Comparator.comparingInt(CfsRq::runnable);
     for (int tolerated = 0; ; tolerated = 1) {
       CfsRq busiest = Collections.max(queues, byLength);
       CfsRq idlest = Collections.min(queues, byLength);

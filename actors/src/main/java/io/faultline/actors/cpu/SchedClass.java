@@ -1,7 +1,5 @@
 package io.faultline.actors.cpu;
 
-import java.util.function.IntToLongFunction;
-
 /**
  * A scheduling policy, like the kernel's {@code sched_class}. {@link Cpus} reports what its tasks
  * do, and asks which task runs next and for how long. All times are virtual nanoseconds.
@@ -35,6 +33,15 @@ interface SchedClass {
    */
   boolean givesWay(int task, long now, boolean inKernel);
 
-  /** Ranks the waiting tasks for an idle CPU. The lowest runs; the longest waiting wins a tie. */
-  IntToLongFunction order(int cpu, long now);
+  /**
+   * The rank of a task that begins to wait. The lowest runs first; the longest waiting wins a tie.
+   */
+  default long rank(int task, long now) {
+    return 0;
+  }
+
+  /** The task that an idle CPU runs whatever its rank; {@link CpuQueue#NONE} if there is none. */
+  default int pick(int cpu) {
+    return CpuQueue.NONE;
+  }
 }

@@ -8,7 +8,6 @@ import io.faultline.config.Experiment;
 import io.faultline.config.GroupLimits;
 import io.faultline.config.GroupSpec;
 import io.faultline.config.Seeds;
-import java.util.Optional;
 
 /** Makes the memory cgroups of an experiment; the root has index 0. */
 final class Cgroups {
@@ -30,12 +29,5 @@ final class Cgroups {
       long seed = Seeds.derive(experiment.seed(), "files-" + spec.name());
       spec.file().ifPresent(file -> group.reads(new FileSet(file, seed)));
     }
-  }
-
-  /** Index of a group, or of the root. */
-  static int index(Experiment experiment, Optional<String> name) {
-    return name.map(
-            it -> 1 + experiment.groups().stream().map(GroupSpec::name).toList().indexOf(it))
-        .orElse(0);
   }
 }

@@ -25,6 +25,7 @@ import io.faultline.actors.zswap.ZswapPool;
 import io.faultline.config.BuildSpec;
 import io.faultline.config.Experiment;
 import io.faultline.config.FileSpec;
+import io.faultline.config.GroupSpec;
 import io.faultline.config.Init;
 import io.faultline.config.Kernel;
 import io.faultline.config.KernelRule;
@@ -39,6 +40,7 @@ import io.faultline.config.TraceSpec;
 import io.faultline.config.VmaSpec;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -92,12 +94,23 @@ final class MachineState {
   final SwapCacheState swapCache;
   final @Nullable ZswapPool zswap;
   private int firstObject;
+  private final Indexes groupIndexes;
+  private final Indexes objectIndexes;
+  private final Indexes fileIndexes;
+
+  /** The first task of each process, and after them the number of tasks. */
+  private final int[] firstTasks;
+
   final ReadaheadScopes scopes;
   final SwapDevices swapDevices;
 
   MachineState(Experiment experiment) {
     this.experiment = experiment;
     this.ledgerRows = ledgerRows(experiment);
+    groupIndexes = new Indexes(experiment.groups(), GroupSpec::name);
+    objectIndexes = new Indexes(experiment.objects(), ObjectSpec::name);
+    fileIndexes = new Indexes(experiment.files(), FileSpec::name);
+    firstTasks = new int[experiment.processes().size() + 1];
     MachineSpec machine = experiment.machine();
     swapDevices = new SwapDevices(experiment);
     devices = swapDevices.devices;
@@ -173,14 +186,24 @@ final class MachineState {
     return firstObject;
   }
 
+  /** Index of a cgroup in memory's state, or 0 for the root. */
+  int group(Optional<String> name) {
+    return name.map(it -> 1 + groupIndexes.of(it)).orElse(0);
+  }
+
   private void addProcesses() {
+    Map<String, Integer> forks = new TreeMap<>();
+    experiment
+        .processes()
+        .forEach(
+            process -> process.forkOf().ifPresent(parent -> forks.merge(parent, 1, Integer::sum)));
 
     Map<String, Integer> firstVmas = new TreeMap<>();
     for (ProcessSpec process : experiment.processes()) {
-      int group = Cgroups.index(experiment, process.group());
+      int group = group(process.group());
       firstVmas.put(process.name(), vmas.size());
       for (VmaSpec vma : process.vmas()) {
-        int rows = 1 + forks(process.name());
+        int rows = 1 + forks.getOrDefault(process.name(), 0);
         PageTable table = new PageTable(vmas.size(), vma.pages(), rows);
         addVma(process.name() + "." + vma.name(), group, table);
       }
@@ -188,9 +211,10 @@ final class MachineState {
     addBuilds();
     addObjects();
     Map<String, Integer> rows = new TreeMap<>();
+    Indexes processes = new Indexes(experiment.processes(), ProcessSpec::name);
     for (int p = 0; p < experiment.processes().size(); p++) {
       ProcessSpec process = experiment.processes().get(p);
-      ProcessSpec owner = experiment.process(process.forkOf().orElse(process.name()));
+      ProcessSpec owner = experiment.processes().get(process.forkOf().map(processes::of).orElse(p));
       int row = process.forkOf().isPresent() ? rows.merge(owner.name(), 1, Integer::sum) : 0;
       int firstVma = Objects.requireNonNull(firstVmas.get(owner.name()));
       List<Range> ranges = new ArrayList<>();
@@ -199,32 +223,30 @@ final class MachineState {
         ranges.add(new Range(firstVma + ranges.size(), first, first + vma.pages()));
       }
       rangesOfProcess.add(ranges);
+      firstTasks[p + 1] = firstTasks[p] + process.tasks().size();
+      Indexes own = new Indexes(owner.vmas(), VmaSpec::name);
       for (TaskSpec task : process.tasks()) {
         List<Range> places =
-            task.phases().stream().map(phase -> place(phase.work(), owner, ranges)).toList();
+            task.phases().stream().map(phase -> place(phase.work(), own, ranges)).toList();
         tasks.add(new TaskPlace(process.name(), p, places, task, new TaskRecord()));
       }
     }
   }
 
   /** Files are counted behind VMAs and objects. */
-  private Range place(TaskSpec work, ProcessSpec owner, List<Range> ranges) {
+  private Range place(TaskSpec work, Indexes own, List<Range> ranges) {
     return switch (work.target()) {
-      case VMA -> ranges.get(owner.vmas().indexOf(owner.vma(work.vma())));
+      case VMA -> ranges.get(own.of(work.vma()));
       case OBJECT, MAPPED_OBJECT -> new Range(object(work.vma()), 0, work.pages());
       case FILE, MAPPED_FILE ->
-          new Range(
-              vmas.size()
-                  + experiment.files().stream().map(FileSpec::name).toList().indexOf(work.vma()),
-              0,
-              work.pages());
+          new Range(vmas.size() + fileIndexes.of(work.vma()), 0, work.pages());
     };
   }
 
   private void addBuilds() {
     for (int b = 0; b < experiment.builds().size(); b++) {
       BuildSpec build = experiment.builds().get(b);
-      int group = Cgroups.index(experiment, build.group());
+      int group = group(build.group());
       buildRecords.add(new BuildRecord());
       for (int job = 0; job < build.jobs(); job++) {
         workers.add(new WorkerPlace(b, vmas.size(), new TaskRecord()));
@@ -236,7 +258,7 @@ final class MachineState {
   private void addObjects() {
     firstObject = vmas.size();
     for (ObjectSpec object : experiment.objects()) {
-      int group = Cgroups.index(experiment, object.group());
+      int group = group(object.group());
       addVma(object.name(), group, PageTable.ofObject(vmas.size(), object.pages()));
     }
   }
@@ -252,18 +274,7 @@ final class MachineState {
    * @param name its name in the experiment
    */
   int object(String name) {
-    int index = firstObject;
-    while (!vmas.get(index).name().equals(name)) {
-      index++;
-    }
-    return index;
-  }
-
-  private int forks(String process) {
-    return (int)
-        experiment.processes().stream()
-            .filter(other -> other.forkOf().equals(Optional.of(process)))
-            .count();
+    return firstObject + objectIndexes.of(name);
   }
 
   /**
@@ -300,10 +311,7 @@ final class MachineState {
 
   /** Tasks of a process. */
   List<Integer> tasksOf(int process) {
-    return IntStream.range(0, tasks.size())
-        .filter(task -> tasks.get(task).processIndex() == process)
-        .boxed()
-        .toList();
+    return IntStream.range(firstTasks[process], firstTasks[process + 1]).boxed().toList();
   }
 
   /** Notes in the records of recorded threads how long they waited for memory. */
@@ -337,15 +345,17 @@ final class MachineState {
    */
   List<Integer> mmlist() {
     List<Integer> all = IntStream.range(0, vmas.size()).boxed().toList();
-    List<Integer> order = new ArrayList<>();
+    List<List<Integer>> ofProcesses = new ArrayList<>();
     int next = 0;
     for (ProcessSpec process : experiment.processes()) {
       int count = process.vmas().size();
-      order.addAll(0, all.subList(next, next + count));
+      ofProcesses.add(all.subList(next, next + count));
       next += count;
     }
+    Collections.reverse(ofProcesses);
+    List<Integer> order = new ArrayList<>(all.subList(firstObject, all.size()));
+    ofProcesses.forEach(order::addAll);
     order.addAll(all.subList(next, firstObject));
-    order.addAll(0, all.subList(firstObject, all.size()));
     return order;
   }
 

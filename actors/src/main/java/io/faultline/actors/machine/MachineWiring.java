@@ -141,13 +141,14 @@ record MachineWiring(
                             memory,
                             cpus)),
                     "vma-" + vma.name())));
+    List<Integer> groupsOfTasks = groupsOfTasks();
     for (SwapDevices.FilePlace file : state.swapDevices.files) {
       String name = "file-" + file.spec().name();
       PageCache.Surroundings outside =
           new PageCache.Surroundings(
               vmas.size(),
               file.firstPage(),
-              groupsOfTasks(),
+              groupsOfTasks,
               experiment.kernel(),
               runtime,
               machine.cpu().costs(),
@@ -249,9 +250,7 @@ record MachineWiring(
 
   private List<Integer> groupsOfTasks() {
     return state.tasks.stream()
-        .map(
-            task ->
-                Cgroups.index(experiment, experiment.processes().get(task.processIndex()).group()))
+        .map(task -> state.group(experiment.processes().get(task.processIndex()).group()))
         .toList();
   }
 

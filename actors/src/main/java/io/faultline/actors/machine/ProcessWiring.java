@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /** Makes the actors of processes and of their tasks. */
@@ -36,13 +37,16 @@ record ProcessWiring(
   /** The processes, which are added to those that can be killed. */
   List<ActorRef<ProcessMessage>> spawn(ActorContext<?> context, List<OomKiller.Candidate> mortal) {
     List<ActorRef<TaskMessage>> tasks = new ArrayList<>();
+    Indexes names = new Indexes(state.ledgerRows.names(), name -> name);
     TraceWiring traces = new TraceWiring(experiment, state, clock, vmas, cpus);
     for (int p = 0; p < experiment.processes().size(); p++) {
       Optional<TraceSpec> trace = experiment.processes().get(p).trace();
       if (trace.isPresent()) {
         tasks.addAll(traces.spawn(context, p, trace.get()));
       } else {
-        state.tasksOf(p).forEach(t -> tasks.add(task(context, t, tasks)));
+        state
+            .tasksOf(p)
+            .forEach(t -> tasks.add(task(context, t, name -> tasks.get(names.of(name)))));
       }
     }
     List<ActorRef<ProcessMessage>> processes = new ArrayList<>();
@@ -55,8 +59,7 @@ record ProcessWiring(
               .flatMap(task -> task.phases().stream())
               .anyMatch(phase -> phase.work().target() != TaskSpec.Target.VMA);
       mortal.add(
-          new OomKiller.Candidate(
-              spec.name(), Cgroups.index(experiment, spec.group()), mappings, own, shares));
+          new OomKiller.Candidate(spec.name(), state.group(spec.group()), mappings, own, shares));
       Process.Populated before =
           new Process.Populated(
               MachineWiring.those(populatedVmas(p), vmas),
@@ -71,7 +74,7 @@ record ProcessWiring(
   }
 
   private ActorRef<TaskMessage> task(
-      ActorContext<?> context, int index, List<ActorRef<TaskMessage>> all) {
+      ActorContext<?> context, int index, Function<String, ActorRef<TaskMessage>> byName) {
     MachineState.TaskPlace task = state.tasks.get(index);
     return context.spawn(
         Task.create(
@@ -83,7 +86,7 @@ record ProcessWiring(
                 experiment.machine().runQuantumNanos(),
                 Turns.ends(turns, index),
                 mappings(task.places()),
-                name -> all.get(state.ledgerRows.names().indexOf(name)),
+                byName,
                 cpus)),
         "task-" + state.taskName(index));
   }
@@ -97,9 +100,9 @@ record ProcessWiring(
   /** Which of them run for as long as anything else does. */
   private BitSet background(int process) {
     BitSet background = new BitSet();
-    for (int task : state.tasksOf(process)) {
-      background.set(
-          task - state.tasksOf(process).get(0), state.tasks.get(task).spec().background());
+    List<TaskSpec> tasks = experiment.processes().get(process).tasks();
+    for (int task = 0; task < tasks.size(); task++) {
+      background.set(task, tasks.get(task).background());
     }
     return background;
   }
@@ -107,6 +110,7 @@ record ProcessWiring(
   /** Which of them store what they work on before the measured phase. */
   private List<Integer> populatingTasks(int process) {
     ProcessSpec spec = experiment.processes().get(process);
+    Indexes own = new Indexes(spec.vmas(), VmaSpec::name);
     return state.tasksOf(process).stream()
         .filter(
             task -> {
@@ -115,7 +119,7 @@ record ProcessWiring(
                   && spec.trace().isEmpty()
                   && its.target() == TaskSpec.Target.VMA
                   && its.life().equals(TaskLife.PLAIN)
-                  && !spec.vma(its.vma()).populate();
+                  && !spec.vmas().get(own.of(its.vma())).populate();
             })
         .toList();
   }

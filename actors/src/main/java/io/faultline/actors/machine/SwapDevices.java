@@ -51,16 +51,17 @@ final class SwapDevices {
   SwapDevices(Experiment experiment) {
     this.experiment = experiment;
     List<DeviceSpec> specs = experiment.devices();
+    Indexes indexes = new Indexes(specs, DeviceSpec::name);
     int[] used = new int[specs.size()];
     for (SwapAreaSpec area : experiment.swapAreas()) {
-      int device = specs.indexOf(experiment.device(area.device()));
+      int device = indexes.of(area.device());
       areas.add(new AreaPlace(area, device, used[device]));
       used[device] = Math.addExact(used[device], Math.toIntExact(area.pages()));
     }
     int requestPages = KernelRule.LARGEST_REQUEST_KIB.in(experiment.kernel()) / 4;
     int[] swapPages = used.clone();
     for (FileSpec file : experiment.files()) {
-      int device = specs.indexOf(experiment.device(file.device()));
+      int device = indexes.of(file.device());
       files.add(new FilePlace(file, device, used[device], new FilePages(file)));
       used[device] += file.pages();
     }

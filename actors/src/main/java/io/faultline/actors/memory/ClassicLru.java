@@ -10,8 +10,6 @@ import io.faultline.actors.observe.VmstatItem;
 import io.faultline.config.Kernel;
 import io.faultline.config.KernelRule;
 import io.faultline.protocol.MemoryMessage;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.function.LongSupplier;
 
@@ -41,6 +39,9 @@ final class ClassicLru implements LruPolicy {
   private final boolean balancesNode;
   private final int ioCost;
   private final boolean walksPartly;
+  private final boolean anySwapLimit;
+  private final NodeLists node;
+  private final ClassicCandidates candidates;
   private final LruvecStats stats;
   private final Workingset workingset;
 
@@ -54,7 +55,12 @@ final class ClassicLru implements LruPolicy {
     this.highWatermark = state.watermarks().high();
     this.swappiness = swappiness;
     this.walksPartly = KernelRule.DIRECT_RECLAIM_STOPS_BETWEEN_GROUPS.in(kernel);
-    this.stats = new LruvecStats(groups, now, KernelRule.RECLAIM_STATISTICS_LAG.in(kernel));
+    this.anySwapLimit = groups.stream().anyMatch(group -> group.swapMax() != Group.UNLIMITED);
+    this.node = state.node();
+    this.candidates = new ClassicCandidates(state, this::isAlwaysVisited);
+    this.stats =
+        new LruvecStats(
+            state, now, KernelRule.RECLAIM_STATISTICS_LAG.in(kernel), candidates::changed);
     this.workingset = new Workingset(groups.get(0), stats);
     this.balancesNode = KernelRule.BALANCE_IS_OF_THE_NODE.in(kernel);
     this.protectsInProportion = KernelRule.LISTS_PROTECT_IN_PROPORTION.in(kernel);
@@ -206,9 +212,7 @@ final class ClassicLru implements LruPolicy {
     }
     job.control = prepare(job, job.target());
     if (walksPartly && job.charge != null && job.groups.size() > 1) {
-      List<Group> order = new ArrayList<>(groups);
-      Collections.rotate(order, -nextGroup);
-      job.visit(order);
+      job.visit(null, nextGroup);
     }
   }
 
@@ -235,12 +239,8 @@ final class ClassicLru implements LruPolicy {
 
   /** This test reads the counters of the node, which are always up to date. */
   private boolean fileIsTiny(int priority, boolean deactivatesAnon) {
-    long file = 0;
-    long inactiveAnon = 0;
-    for (Group group : groups) {
-      file += group.file().size();
-      inactiveAnon += group.anon().inactive().size();
-    }
+    long file = node.file();
+    long inactiveAnon = node.inactiveAnon();
     return file + frames.free() <= highWatermark
         && (balancesNode
             ? !deactivatesAnon && inactiveAnon >> priority > 0
@@ -256,6 +256,55 @@ final class ClassicLru implements LruPolicy {
       nextGroup = (job.group().index() + 1) % groups.size();
     }
     return walksPartly && job.satisfied();
+  }
+
+  @Override
+  public int passOver(ReclaimJob job, int from, int to) {
+    if (job.group().isRoot()) {
+      return from; // unlike the other scans, that of the root has not flushed statistics that are
+      // due
+    }
+    // Each type gets the largest weight that any cgroup can have.
+    boolean shared = sharesFollowCost && balancesNode;
+    boolean allSwap = !anySwapLimit && !job.noSlots && groups.get(0).slotsLeft() > 0;
+    ScanBalance anon = shared ? balanceWithSwap(job) : ScanBalance.BY_SIZE;
+    ScanBalance file = allSwap ? anon : ScanBalance.FILE_ONLY;
+    long leastFile = leastScanned(file.fileWeight(), file.denominator(), job.priority);
+    boolean skipsActiveFile =
+        balancesNode
+            && !job.control.deactivatesFile()
+            && !job.control.deactivatesAnon()
+            && job.skippedDeactivate;
+    int next =
+        candidates.first(
+            from,
+            to,
+            leastScanned(
+                groups.get(0).swapMax() > 0 ? anon.anonWeight() : 0,
+                anon.denominator(),
+                job.priority),
+            agesFirst(job) ? 1 : ClassicCandidates.NEVER,
+            leastFile,
+            skipsActiveFile ? ClassicCandidates.NEVER : leastFile);
+    if (job.charge != null && job.isGlobal()) {
+      nextGroup = next;
+    }
+    return next;
+  }
+
+  /** The shortest list of which a page is scanned. */
+  private static long leastScanned(long weight, long denominator, int priority) {
+    return weight == 0
+        ? ClassicCandidates.NEVER
+        : ((denominator + weight - 1) / weight) << priority;
+  }
+
+  private boolean isAlwaysVisited(Group group) {
+    return group.isProtected()
+        || (groups.get(0).swapMax() > 0
+            && group.anon().active().size() > 0
+            && anonNeedsAging(group))
+        || (!sharesFollowCost && (group.anon().decays() || group.file().decays()));
   }
 
   /** {@code snapshot_refaults}. */
@@ -279,19 +328,26 @@ final class ClassicLru implements LruPolicy {
       job.left[i] = job.targets[i];
     }
     job.turn = LISTS;
-    job.agesFirst =
-        job.kswapd() && balancesNode && job.control.anonIsLow() && groups.get(0).swapMax() > 0;
+    job.agesFirst = agesFirst(job);
     job.rebalanced = false;
     job.adjusted = job.isGlobal() && !job.kswapd() && job.priority == ReclaimJob.DEF_PRIORITY;
   }
 
+  private boolean agesFirst(ReclaimJob job) {
+    return job.kswapd() && balancesNode && job.control.anonIsLow() && groups.get(0).swapMax() > 0;
+  }
+
   /** The weights of {@code get_scan_count}. */
   private ScanBalance balance(ReclaimJob job) {
+    return job.maySwap(1) ? balanceWithSwap(job) : ScanBalance.FILE_ONLY;
+  }
+
+  private ScanBalance balanceWithSwap(ReclaimJob job) {
     Group group = job.group();
     ListPair anon = group.anon();
     ListPair file = group.file();
     ScanControl control = job.control;
-    if (!job.maySwap(1) || (!job.isGlobal() && swappiness == 0)) {
+    if (!job.isGlobal() && swappiness == 0) {
       return ScanBalance.FILE_ONLY;
     } else if (job.priority == 0 && swappiness > 0) {
       return ScanBalance.BY_SIZE;

@@ -83,6 +83,18 @@ final class CpuBatches {
     }
   }
 
+  /** The first cgroup in a range that has a page in a batch; {@code to} if there is none. */
+  int firstGroupWaiting(int from, int to) {
+    int first = to;
+    for (List<Integer> batch : ofCpu) {
+      for (int frame : batch) {
+        int group = frames.group(frame);
+        first = group >= from ? Math.min(first, group) : first;
+      }
+    }
+    return first;
+  }
+
   private void hide(int frame) {
     FrameList list = frames.list(frame);
     if (amongGenerations) {

@@ -12,9 +12,11 @@ import io.faultline.actors.memory.ReclaimJob.Outcome;
 final class ExactLru implements LruPolicy {
 
   private final Frames frames;
+  private final ClassicCandidates candidates;
 
-  ExactLru(Frames frames) {
-    this.frames = frames;
+  ExactLru(MemoryState state) {
+    this.frames = state.frames();
+    this.candidates = new ClassicCandidates(state, Group::isProtected);
   }
 
   @Override
@@ -75,6 +77,11 @@ final class ExactLru implements LruPolicy {
   @Override
   public void begin(ReclaimJob job) {
     job.toScan = job.maySwap(1) && !job.noSlots ? job.group().anon().inactive().size() : 0;
+  }
+
+  @Override
+  public int passOver(ReclaimJob job, int from, int to) {
+    return candidates.first(from, to, 1, 1, 1, 1);
   }
 
   @Override

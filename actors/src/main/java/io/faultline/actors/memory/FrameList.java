@@ -3,6 +3,8 @@ package io.faultline.actors.memory;
 import static io.faultline.actors.memory.FolioList.first;
 import static io.faultline.actors.memory.FolioList.rest;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * An LRU list: frames from the most recently added, the head, to the next to be looked at, the
  * tail. They lie side by side in a ring, so that a batch is read off it in one go, where links
@@ -18,6 +20,7 @@ final class FrameList {
 
   private final Frames frames;
   private final int number;
+  private final NodeLists.@Nullable Share share;
 
   /** By position modulo its length, a power of two. There is no gap at the tail. */
   private int[] ring = NO_RING;
@@ -26,8 +29,14 @@ final class FrameList {
   private int pastHead;
   private int size;
 
+  /** A list that belongs to no cgroup. */
   FrameList(Frames frames) {
+    this(frames, null);
+  }
+
+  FrameList(Frames frames, NodeLists.@Nullable Share share) {
     this.frames = frames;
+    this.share = share;
     this.number = frames.add(this);
   }
 
@@ -61,7 +70,7 @@ final class FrameList {
   void addHead(int frame) {
     makeRoom(1);
     put(frame, pastHead++);
-    size++;
+    resize(1);
   }
 
   /** Adds a set of pages of a batch, in their order. */
@@ -73,13 +82,20 @@ final class FrameList {
       put(batch.frame(first(rest)), position++);
     }
     pastHead = position;
-    size += count;
+    resize(count);
   }
 
   void addTail(int frame) {
     makeRoom(1);
     put(frame, --tail);
-    size++;
+    resize(1);
+  }
+
+  private void resize(int more) {
+    size += more;
+    if (share != null) {
+      share.changed();
+    }
   }
 
   private void put(int frame, int position) {
@@ -126,14 +142,14 @@ final class FrameList {
       frames.isolate(into[i], i);
     }
     tail = position;
-    size -= count;
+    resize(-count);
     trim();
   }
 
   void remove(int frame) {
     ring[frames.position(frame) & (ring.length - 1)] = Frames.NONE;
     frames.noList(frame);
-    size--;
+    resize(-1);
     trim();
   }
 

@@ -1,8 +1,10 @@
 package io.faultline.actors.memory;
 
+import io.faultline.actors.observe.MaxTree;
 import io.faultline.config.Kernel;
 import io.faultline.config.KernelRule;
 import io.faultline.config.MemoryProtection;
+import java.util.BitSet;
 import java.util.List;
 
 /**
@@ -19,6 +21,14 @@ final class GenerationPass {
   private final boolean hasMemcgLru;
   private final boolean honoursLow;
   private final MemcgLru memcgs;
+  private final NodeLists node;
+  private final BitSet changed;
+
+  /** The pages in each cgroup's generations. A protected cgroup counts as larger than any other. */
+  private final MaxTree sizes;
+
+  /** 1 for each cgroup that a scan might age. */
+  private final MaxTree aging;
 
   GenerationPass(MemoryState state, Kernel kernel, GenerationScan scan) {
     this.groups = state.groups();
@@ -26,6 +36,10 @@ final class GenerationPass {
     this.hasMemcgLru = KernelRule.MEMCG_LRU.in(kernel);
     this.honoursLow = KernelRule.GENERATIONS_PROTECT_IN_PROPORTION.in(kernel);
     this.memcgs = new MemcgLru(groups);
+    this.node = state.node();
+    this.changed = node.watch(groups.size());
+    this.sizes = new MaxTree(groups.size());
+    this.aging = new MaxTree(groups.size());
   }
 
   void begin(ReclaimJob job) {
@@ -35,7 +49,7 @@ final class GenerationPass {
       if (job.priority == ReclaimJob.DEF_PRIORITY && job.goal >= GenerationScan.BATCH) {
         job.priority = initialPriority(job.goal);
       }
-      job.visit(memcgs.old());
+      memcgs.visitOld(job);
     }
   }
 
@@ -46,10 +60,7 @@ final class GenerationPass {
   /** {@code set_initial_priority}: the priority at which one pass can scan so many pages. */
   private int initialPriority(long goal) {
     boolean canSwap = groups.get(0).slotsLeft() > 0;
-    long inactive = 0;
-    for (Group group : groups) {
-      inactive += group.inactiveFilePages() + (canSwap ? group.inactivePages() : 0);
-    }
+    long inactive = node.inactiveFile() + (canSwap ? node.inactiveAnon() : 0);
     int priority = Long.numberOfLeadingZeros(goal - 1) - Long.numberOfLeadingZeros(inactive) - 1;
     return Math.max(ReclaimJob.DEF_PRIORITY / 2, Math.min(priority, ReclaimJob.DEF_PRIORITY));
   }
@@ -94,5 +105,26 @@ final class GenerationPass {
       memcgs.skip(job.group());
     }
     return scan.hasEnough(job);
+  }
+
+  /** See {@link LruPolicy#passOver}. */
+  int passOver(ReclaimJob job, int from, int to) {
+    node.catchUp();
+    for (int i = changed.nextSetBit(0); i >= 0; i = changed.nextSetBit(i + 1)) {
+      Group group = groups.get(i);
+      sizes.set(i, group.isProtected() ? Long.MAX_VALUE : group.listed());
+      aging.set(i, scan.mightAge(group) ? 1 : 0);
+    }
+    changed.clear();
+    int next = sizes.first(from, to, 1L << job.priority);
+    if (scan.agesSmallGroups(job)) {
+      next = aging.first(from, next, 1);
+    }
+    if (usesMemcgLru(job)) {
+      for (int i = job.memberFrom(from); i < next; i = job.memberFrom(i + 1)) {
+        memcgs.skip(groups.get(i));
+      }
+    }
+    return next;
   }
 }

@@ -112,6 +112,20 @@ final class GenerationScan {
         && generations.wantsAging();
   }
 
+  /** Whether a cgroup wants aging, either with or without swap. */
+  boolean mightAge(Group group) {
+    Generations anon = group.generations();
+    Generations file = group.fileGenerations();
+    return new Evictable(anon, file, 1, countsSightings).wantsAging()
+        || (file.size() > 0 && new Evictable(anon, file, 0, countsSightings).wantsAging());
+  }
+
+  /** Whether the present pass may age a cgroup that is too small to be scanned. */
+  boolean agesSmallGroups(ReclaimJob job) {
+    return !oneShare
+        && (kswapdAgesByPass(job) ? job.agesInPass : job.priority < ReclaimJob.DEF_PRIORITY);
+  }
+
   private boolean kswapdAgesByPass(ReclaimJob job) {
     return !hasMemcgLru && job.kswapd();
   }

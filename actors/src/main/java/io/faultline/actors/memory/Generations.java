@@ -17,6 +17,7 @@ final class Generations {
   static final int MAX = 4;
 
   private final Frames frames;
+  private final NodeLists.@Nullable Share share;
   private final FrameList[] lists = new FrameList[MAX];
   private final int[] pages = new int[MAX];
   private final Tiers tiers = new Tiers();
@@ -25,10 +26,16 @@ final class Generations {
   private boolean walking;
   private final @Nullable PmdFilter[] filters = new PmdFilter[2];
 
+  /** Generations that belong to no cgroup. */
   Generations(Frames frames) {
+    this(frames, null);
+  }
+
+  Generations(Frames frames, NodeLists.@Nullable Share share) {
     this.frames = frames;
+    this.share = share;
     for (int i = 0; i < MAX; i++) {
-      lists[i] = new FrameList(frames);
+      lists[i] = new FrameList(frames, share);
     }
   }
 
@@ -93,6 +100,13 @@ final class Generations {
   private void join(int frame, long seq) {
     frames.generation(frame, slot(seq));
     pages[slot(seq)]++;
+    changed();
+  }
+
+  private void changed() {
+    if (share != null) {
+      share.changed();
+    }
   }
 
   /** Takes a page off its list. */
@@ -143,6 +157,7 @@ final class Generations {
     minSeq = Math.max(minSeq, seq);
     if (minSeq > before) {
       tiers.halve();
+      changed();
     }
     return minSeq > before;
   }
@@ -153,6 +168,7 @@ final class Generations {
       moveOldestOn();
     }
     maxSeq++;
+    changed();
   }
 
   private void moveOldestOn() {
@@ -211,6 +227,7 @@ final class Generations {
     int further = (other.maxSeq % 2 == 0) == even ? 0 : 1;
     minSeq = other.minSeq + further;
     maxSeq = other.maxSeq + further;
+    changed();
     System.arraycopy(other.filters, 0, filters, 0, filters.length);
   }
 

@@ -17,6 +17,7 @@ public final class Group {
   private final int index;
   private final @Nullable Group root;
   private long limit;
+  private final NodeLists.Share share;
   private final ListPair anon;
   private final ListPair file;
   private final Generations generations;
@@ -38,15 +39,16 @@ public final class Group {
    * @param limit {@code memory.max} in pages
    * @param root null for the root cgroup itself
    */
-  Group(String name, int index, @Nullable Group root, long limit, Frames frames) {
+  Group(String name, int index, @Nullable Group root, long limit, Frames frames, NodeLists node) {
     this.index = index;
     this.root = root;
     this.name = name;
     this.limit = limit;
-    anon = new ListPair(frames);
-    file = new ListPair(frames);
-    generations = new Generations(frames);
-    fileGenerations = new Generations(frames);
+    share = node.shareOf(this);
+    anon = new ListPair(frames, share);
+    file = new ListPair(frames, share);
+    generations = new Generations(frames, share);
+    fileGenerations = new Generations(frames, share);
   }
 
   /** The group's name; empty for the root group. */
@@ -75,6 +77,11 @@ public final class Group {
   /** Sets {@code memory.min} and {@code memory.low}. */
   public void protect(MemoryProtection kept) {
     protection = kept;
+    share.changed();
+  }
+
+  boolean isProtected() {
+    return protection.minPages() > 0 || protection.lowPages() > 0;
   }
 
   void liftLimit() {

@@ -6,6 +6,7 @@ package io.faultline.actors.memory;
  */
 final class ListPair {
 
+  private final NodeLists.Share share;
   private final FrameList inactive;
   private final FrameList active;
   private long cost;
@@ -14,9 +15,10 @@ final class ListPair {
   private long recentlyScanned;
   private long recentlyRotated;
 
-  ListPair(Frames frames) {
-    inactive = new FrameList(frames);
-    active = new FrameList(frames);
+  ListPair(Frames frames, NodeLists.Share share) {
+    this.share = share;
+    inactive = new FrameList(frames, share);
+    active = new FrameList(frames, share);
   }
 
   FrameList inactive() {
@@ -34,6 +36,7 @@ final class ListPair {
   /** Counts a page that a refault has activated. */
   void noteActivation() {
     activations++;
+    share.changed();
   }
 
   long activations() {
@@ -65,6 +68,7 @@ final class ListPair {
   /** Pages were scanned, or newly listed ({@code recent_scanned}, up to v5.7). */
   void noteScanned(int pages) {
     recentlyScanned += pages;
+    share.changed();
   }
 
   /** Some of them were in use ({@code recent_rotated}, up to v5.7). */
@@ -74,11 +78,17 @@ final class ListPair {
 
   /** {@code recent_scanned}; both counts are halved beyond a quarter of the lists. */
   long recentlyScanned() {
-    if (recentlyScanned > size() / 4) {
+    if (decays()) {
+      share.changed();
       recentlyScanned /= 2;
       recentlyRotated /= 2;
     }
     return recentlyScanned;
+  }
+
+  /** Whether {@link #recentlyScanned} would halve the counts. */
+  boolean decays() {
+    return recentlyScanned > size() / 4;
   }
 
   /** {@code recent_rotated}, to be asked after {@link #recentlyScanned}. */

@@ -39,6 +39,16 @@ record ListTotals(
         fileActivations + other.fileActivations);
   }
 
+  ListTotals minus(ListTotals other) {
+    return new ListTotals(
+        inactiveAnon - other.inactiveAnon,
+        activeAnon - other.activeAnon,
+        inactiveFile - other.inactiveFile,
+        activeFile - other.activeFile,
+        anonActivations - other.anonActivations,
+        fileActivations - other.fileActivations);
+  }
+
   long anon() {
     return inactiveAnon + activeAnon;
   }

@@ -87,6 +87,18 @@ interface LruPolicy {
     return job.satisfied();
   }
 
+  /**
+   * Passes over cgroups in which a scan would find nothing to do, with the same effect as scanning
+   * each of them. The scan of the present cgroup has just found nothing to do.
+   *
+   * @param from index of the first cgroup that may be passed over
+   * @param to index of a later cgroup that has to be visited
+   * @return index of the first cgroup that is not passed over
+   */
+  default int passOver(ReclaimJob job, int from, int to) {
+    return from;
+  }
+
   /** The job has stopped reclaiming. */
   default void finished(ReclaimJob job) {}
 

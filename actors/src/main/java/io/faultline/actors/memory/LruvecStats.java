@@ -1,7 +1,9 @@
 package io.faultline.actors.memory;
 
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
+import java.util.function.IntConsumer;
 import java.util.function.LongSupplier;
 
 /**
@@ -18,14 +20,21 @@ final class LruvecStats {
   private static final long FLUSH_NANOS = 2_000_000_000L;
 
   private final List<Group> groups;
+  private final NodeLists lists;
+  private final BitSet unflushed;
+  private final IntConsumer onFlush;
   private final LongSupplier now;
   private final boolean lags;
   private final ListTotals[] flushed;
   private ListTotals node = ListTotals.EMPTY;
   private long nextFlush;
 
-  LruvecStats(List<Group> groups, LongSupplier now, boolean lags) {
-    this.groups = groups;
+  /** Statistics that report the index of each cgroup whose values a flush changes. */
+  LruvecStats(MemoryState state, LongSupplier now, boolean lags, IntConsumer onFlush) {
+    this.groups = state.groups();
+    this.lists = state.node();
+    this.unflushed = lists.watch(groups.size());
+    this.onFlush = onFlush;
     this.now = now;
     this.lags = lags;
     flushed = new ListTotals[groups.size()];
@@ -62,10 +71,13 @@ final class LruvecStats {
   }
 
   void flush() {
-    node = ListTotals.EMPTY;
-    for (int i = 0; i < flushed.length; i++) {
-      flushed[i] = ListTotals.of(groups.get(i));
-      node = node.plus(flushed[i]);
+    lists.catchUp();
+    for (int i = unflushed.nextSetBit(0); i >= 0; i = unflushed.nextSetBit(i + 1)) {
+      ListTotals fresh = ListTotals.of(groups.get(i));
+      node = node.minus(flushed[i]).plus(fresh);
+      flushed[i] = fresh;
+      onFlush.accept(i);
     }
+    unflushed.clear();
   }
 }

@@ -1,8 +1,6 @@
 package io.faultline.actors.memory;
 
-import java.util.ArrayList;
 import java.util.BitSet;
-import java.util.Collections;
 import java.util.List;
 
 /**
@@ -22,22 +20,39 @@ final class MemcgLru {
   private final List<Group> groups;
   private final BitSet young = new BitSet();
   private final BitSet atTail = new BitSet();
+  private int youngCount;
   private int passes;
 
   MemcgLru(List<Group> groups) {
     this.groups = groups;
   }
 
-  /** Returns the cgroups of the next pass, at least one. */
-  List<Group> old() {
-    List<Group> old = new ArrayList<>();
-    for (Group group : groups) {
-      if (!young.get(group.index())) {
-        old.add(group);
-      }
-    }
-    Collections.rotate(old, -Math.floorMod(passes++, old.size()));
+  /** Returns the indexes of the cgroups that the next pass visits, at least one. */
+  BitSet old() {
+    BitSet old = (BitSet) young.clone();
+    old.flip(0, groups.size());
     return old;
+  }
+
+  /** Makes the next pass of a job visit the old cgroups. */
+  void visitOld(ReclaimJob job) {
+    BitSet old = old();
+    job.visit(old, select(old, Math.floorMod(passes++, groups.size() - youngCount)));
+  }
+
+  /** The member of a set that has so many others before it. */
+  private static int select(BitSet set, int before) {
+    long[] words = set.toLongArray();
+    int word = 0;
+    int left = before;
+    while (left >= Long.bitCount(words[word])) {
+      left -= Long.bitCount(words[word++]);
+    }
+    int index = set.nextSetBit(word * Long.SIZE);
+    for (; left > 0; left--) {
+      index = set.nextSetBit(index + 1);
+    }
+    return index;
   }
 
   /** Whether a cgroup has had its one retry in this generation. */
@@ -57,8 +72,10 @@ final class MemcgLru {
   /** {@code MEMCG_LRU_YOUNG}. When no old cgroup is left, the young ones become old. */
   void makeYoung(Group group) {
     atTail.clear(group.index());
+    youngCount += young.get(group.index()) ? 0 : 1;
     young.set(group.index());
-    if (young.nextClearBit(0) == groups.size()) {
+    if (youngCount == groups.size()) {
+      youngCount = 0;
       young.clear();
     }
   }

@@ -139,7 +139,7 @@ public final class Memory extends MachineActor<MemoryMessage> {
           case CLASSIC -> new ClassicLru(state, kernel, outside.swappiness(), outside.clock()::now);
           case MULTI_GENERATION ->
               new MultiGenerationLru(state, kernel, outside.swappiness(), mmList::walk);
-          case EXACT -> new ExactLru(frames);
+          case EXACT -> new ExactLru(state);
         };
     int batch = outside.lru() == Lru.MULTI_GENERATION ? KernelRule.PAGEVEC_SIZE.in(kernel) : 1;
     adds = new LruAddBatch(state, lru, batch);

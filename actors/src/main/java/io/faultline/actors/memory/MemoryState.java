@@ -12,6 +12,7 @@ public final class MemoryState {
   private final Frames frames;
   private final Watermarks watermarks;
   private final Vmstat vmstat = new Vmstat();
+  private final NodeLists node = new NodeLists();
   private final List<Group> groups = new ArrayList<>();
 
   /** The same without a list's checks: it is asked for every page. */
@@ -30,6 +31,10 @@ public final class MemoryState {
   /** The root group, without limit, then the others in the order of their names. */
   public List<Group> groups() {
     return groups;
+  }
+
+  NodeLists node() {
+    return node;
   }
 
   /** Free-page levels of the machine. */
@@ -60,7 +65,7 @@ public final class MemoryState {
     if (index == byIndex.length) {
       byIndex = Arrays.copyOf(byIndex, 2 * index);
     }
-    byIndex[index] = new Group(name, index, index == 0 ? null : byIndex[0], limit, frames);
+    byIndex[index] = new Group(name, index, index == 0 ? null : byIndex[0], limit, frames, node);
     groups.add(byIndex[index]);
     return index;
   }

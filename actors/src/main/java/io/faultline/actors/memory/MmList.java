@@ -12,7 +12,6 @@ import java.util.List;
  */
 final class MmList {
 
-  private final List<Group> groups;
   private final Neighbours neighbours;
   private final VirtualClock clock;
   private final boolean switches;
@@ -21,7 +20,7 @@ final class MmList {
 
   /** A list; with {@code switches} a task that reclaims has been switched to before each walk. */
   MmList(List<Group> groups, Neighbours neighbours, VirtualClock clock, boolean switches) {
-    this.groups = groups;
+
     this.walkedAt = new long[groups.size()];
     this.neighbours = neighbours;
     this.clock = clock;
@@ -46,20 +45,25 @@ final class MmList {
     boolean ranAgain =
         (job.charge != null && (switches || job.charge.ranAgain(clock.now())))
             || (job.isGlobal() && ranMeanwhile(group));
-    for (AddVma vma : neighbours.vmas()) {
-      if (vma.group() == Neighbours.ANY_GROUP
-          ? group.filePages() > 0
-          : groups.get(vma.group()) == group && (ranAgain || ranSinceWalk.get(vma.vma()))) {
-        ranSinceWalk.clear(vma.vma());
-        job.walksAwaited++;
-        BitSet pmds = generations.toWalk(vma.vma());
-        vma.replyTo().tell(new Walk(job.number, pmds == null ? null : pmds.stream().toArray()));
+    for (AddVma vma : neighbours.vmasOf(group.index())) {
+      if (ranAgain || ranSinceWalk.get(vma.vma())) {
+        ask(job, vma);
       }
+    }
+    if (group.filePages() > 0) {
+      neighbours.vmasOf(Neighbours.ANY_GROUP).forEach(file -> ask(job, file));
     }
     if (job.walksAwaited > 0) {
       generations.beginFilter();
     }
     return job.walksAwaited > 0;
+  }
+
+  private void ask(ReclaimJob job, AddVma vma) {
+    ranSinceWalk.clear(vma.vma());
+    job.walksAwaited++;
+    BitSet pmds = job.group().generations().toWalk(vma.vma());
+    vma.replyTo().tell(new Walk(job.number, pmds == null ? null : pmds.stream().toArray()));
   }
 
   /** A task that takes no faults is assumed to be switched to within a tick all the same. */

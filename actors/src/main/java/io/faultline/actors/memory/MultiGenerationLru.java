@@ -224,6 +224,11 @@ final class MultiGenerationLru implements LruPolicy {
   }
 
   @Override
+  public int passOver(ReclaimJob job, int from, int to) {
+    return pass.passOver(job, from, to);
+  }
+
+  @Override
   public void begin(ReclaimJob job) {
     scan.begin(job);
   }

@@ -10,9 +10,13 @@ import io.faultline.protocol.SwapCacheMessage;
 import io.faultline.protocol.VmaMessage;
 import io.faultline.protocol.ZswapMessage;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Who has made itself known to memory: the VMAs, the swap cache, zswap. */
@@ -22,6 +26,7 @@ final class Neighbours {
   static final int ANY_GROUP = -1;
 
   private final List<AddVma> vmas = new ArrayList<>();
+  private final Map<Integer, SortedMap<Integer, AddVma>> byGroup = new TreeMap<>();
   private @Nullable ActorRef<SwapCacheMessage> swapCache;
   private @Nullable ActorRef<? super ZswapMessage> zswap;
   private boolean shrinker;
@@ -33,6 +38,7 @@ final class Neighbours {
       vmas.add(added);
     }
     vmas.set(added.vma(), added);
+    byGroup.computeIfAbsent(added.group(), any -> new TreeMap<>()).put(added.vma(), added);
   }
 
   void add(AddFile added) {
@@ -73,9 +79,9 @@ final class Neighbours {
     return vmas.get(vma);
   }
 
-  /** All VMAs by their numbers. */
-  List<AddVma> vmas() {
-    return Collections.unmodifiableList(vmas);
+  /** The VMAs of a cgroup, or the files for {@link #ANY_GROUP}, in the order of their numbers. */
+  Collection<AddVma> vmasOf(int group) {
+    return byGroup.getOrDefault(group, Collections.emptySortedMap()).values();
   }
 
   ActorRef<SwapCacheMessage> swapCache() {

@@ -154,25 +154,34 @@ final class PageWriteback {
     domains.get(group).add(pages);
   }
 
-  /** Recomputes the thresholds, and ends background writeback below them. */
+  /** Recomputes the machine's thresholds, and ends background writeback below the thresholds. */
   private void updateThresholds() {
-    long available = Math.max(0, state.frames().free() - state.watermarks().high());
-    for (Group group : state.groups()) {
-      available += group.filePages();
+    machine.resize(available());
+    if (machine.isAboveBackground()) {
+      return;
     }
-    machine.resize(available);
-    for (int i = 0; i < domains.size(); i++) {
-      Group group = state.groups().get(i);
-      DirtyDomain domain = domains.get(i);
-      long headroom = Math.max(0, Math.min(group.limit(), group.high().pages()) - group.usage());
-      long cleanElsewhere =
-          Math.max(0, available - machine.dirty() - (group.filePages() - domain.dirty()));
-      domain.resize(group.filePages() + Math.min(headroom, cleanElsewhere));
-      if (flushing.get(i) && !machine.isAboveBackground() && !domain.isAboveBackground()) {
+    for (int i = flushing.nextSetBit(0); i >= 0; i = flushing.nextSetBit(i + 1)) {
+      if (!resized(i).isAboveBackground()) {
         flushing.clear(i);
         neighbours.tellFiles(new DirtyLevel(i, false));
       }
     }
+  }
+
+  /** {@code global_dirtyable_memory}. */
+  private long available() {
+    return Math.max(0, state.frames().free() - state.watermarks().high()) + state.node().file();
+  }
+
+  /** {@code mdtc_calc_avail}: returns the domain of a cgroup, with its thresholds recomputed. */
+  private DirtyDomain resized(int index) {
+    Group group = state.groups().get(index);
+    DirtyDomain domain = domains.get(index);
+    long headroom = Math.max(0, Math.min(group.limit(), group.high().pages()) - group.usage());
+    long cleanElsewhere =
+        Math.max(0, available() - machine.dirty() - (group.filePages() - domain.dirty()));
+    domain.resize(group.filePages() + Math.min(headroom, cleanElsewhere));
+    return domain;
   }
 
   /** {@code wb_start_background_writeback}. */
@@ -187,7 +196,7 @@ final class PageWriteback {
   /** One round of {@code balance_dirty_pages}. */
   private void balance(Writer writer) {
     long now = jiffies();
-    List<DirtyDomain> own = List.of(machine, domains.get(writer.group));
+    List<DirtyDomain> own = List.of(machine, resized(writer.group));
     boolean runsFree = own.stream().allMatch(DirtyDomain::runsFree);
     if (machine.isAboveBackground() || !runsFree) {
       startWriteback(writer.group);

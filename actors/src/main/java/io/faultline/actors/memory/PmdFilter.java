@@ -1,8 +1,8 @@
 package io.faultline.actors.memory;
 
-import java.util.ArrayList;
 import java.util.BitSet;
-import java.util.List;
+import java.util.HashMap;
+import java.util.Map;
 
 /**
  * Parts of page tables in which young pages lie dense, one bit for 512 pages: the bloom filter of a
@@ -10,13 +10,10 @@ import java.util.List;
  */
 final class PmdFilter {
 
-  private final List<BitSet> byVma = new ArrayList<>();
+  private final Map<Integer, BitSet> byVma = new HashMap<>();
 
   /** Those of a VMA. */
   BitSet of(int vma) {
-    while (byVma.size() <= vma) {
-      byVma.add(new BitSet());
-    }
-    return byVma.get(vma);
+    return byVma.computeIfAbsent(vma, any -> new BitSet());
   }
 }

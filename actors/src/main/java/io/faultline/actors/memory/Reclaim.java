@@ -71,6 +71,7 @@ final class Reclaim {
   /** Takes a job to its next batch, or to its end. */
   void step(ReclaimJob job) {
     while (true) {
+      boolean begins = !job.scanning;
       if (!job.scanning) {
         if (!job.inPass()) {
           if (isDone(job)) {
@@ -102,7 +103,7 @@ final class Reclaim {
           if (shrinkZswap(job)) {
             return;
           }
-          if (endScan(job)) {
+          if (endScan(job, begins)) {
             memory.throttled();
             return;
           }
@@ -157,7 +158,7 @@ final class Reclaim {
   /** The shrinker of zswap is done with the group. */
   void shrunk(ReclaimJob job, long scanned) {
     vmstat.count(VmstatItem.SLABS_SCANNED, scanned);
-    if (endScan(job)) {
+    if (endScan(job, false)) {
       memory.throttled();
     } else {
       step(job);
@@ -167,15 +168,37 @@ final class Reclaim {
   /**
    * The end of {@code shrink_lruvec}: on to the next cgroup, or to the end of the pass.
    *
+   * @param idle whether the scan has ended without a batch or a walk
    * @return whether kswapd has to wait for writeback
    */
-  private boolean endScan(ReclaimJob job) {
+  private boolean endScan(ReclaimJob job, boolean idle) {
     job.scanning = false;
     if (job.plugged) {
       job.plugged = false;
       neighbours.unplugDrives();
     }
-    return (lru.endScan(job) || !job.nextGroup()) && endPass(job);
+    if (lru.endScan(job)) {
+      return endPass(job);
+    }
+    if (idle && job.groups.size() > 1 && job.shrinking == null) {
+      passOverIdleGroups(job);
+    }
+    return !job.nextGroup() && endPass(job);
+  }
+
+  /**
+   * The kernel visits every cgroup at every priority, and most visits to small cgroups do nothing.
+   * Leaving those out keeps the cost of a run linear in the number of cgroups.
+   */
+  private void passOverIdleGroups(ReclaimJob job) {
+    int from = job.group().index() + 1;
+    int to = job.lastInRow();
+    if (from < to) {
+      to = batches.firstGroupWaiting(from, to);
+    }
+    if (from < to) {
+      job.goOnAt(lru.passOver(job, from, to));
+    }
   }
 
   /**

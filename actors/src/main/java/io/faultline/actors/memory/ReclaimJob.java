@@ -3,6 +3,7 @@ package io.faultline.actors.memory;
 import akka.actor.typed.ActorRef;
 import io.faultline.config.MemoryProtection;
 import io.faultline.protocol.WorkloadMessage;
+import java.util.BitSet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -31,8 +32,13 @@ final class ReclaimJob {
   /** Whether the machine is short of memory, as opposed to one cgroup being at its limit. */
   private final boolean global;
 
-  /** The cgroups of the present pass, in order. It is empty between two passes. */
-  private List<Group> pass = List.of();
+  private boolean inPass;
+
+  /** The positions in {@link #groups} that the present pass visits; null for all. */
+  private @Nullable BitSet members;
+
+  /** The position at which the pass began. It wraps around after the last cgroup. */
+  private int firstIndex;
 
   long goal;
   final @Nullable PendingCharge charge;
@@ -177,7 +183,7 @@ final class ReclaimJob {
   }
 
   boolean inPass() {
-    return !pass.isEmpty();
+    return inPass;
   }
 
   /** Begins a call of {@code shrink_node}, which visits all cgroups of the job. */
@@ -187,27 +193,49 @@ final class ReclaimJob {
     taken = 0;
     underWriteback = 0;
     immediate = 0;
-    visit(groups);
+    visit(null, 0);
   }
 
-  /** Makes the pass visit these cgroups instead. */
-  void visit(List<Group> order) {
-    pass = order;
-    groupIndex = 0;
-    group = order.get(0);
+  /** Makes the pass visit these cgroups instead, or all if they are null, from one of them on. */
+  void visit(@Nullable BitSet those, int first) {
+    inPass = true;
+    members = those;
+    firstIndex = first;
+    groupIndex = first;
+    group = groups.get(first);
+  }
+
+  /** The first position from a given one on that the pass visits, or the number of cgroups. */
+  int memberFrom(int index) {
+    int member = members == null ? index : members.nextSetBit(index);
+    return member < 0 ? groups.size() : member;
+  }
+
+  /** The last position that the pass visits before it wraps around or ends. */
+  int lastInRow() {
+    int last = (groupIndex < firstIndex ? firstIndex : groups.size()) - 1;
+    return members == null ? last : members.previousSetBit(last);
+  }
+
+  /** Makes {@link #nextGroup} go on at a later position, at most {@link #lastInRow}. */
+  void goOnAt(int index) {
+    groupIndex = index - 1;
   }
 
   /** Moves on to the next cgroup of the pass. Returns false if there is none. */
   boolean nextGroup() {
-    if (++groupIndex == pass.size()) {
+    int next = memberFrom(groupIndex + 1);
+    next = next == groups.size() ? memberFrom(0) : next;
+    if (next == firstIndex) {
       return false;
     }
-    group = pass.get(groupIndex);
+    groupIndex = next;
+    group = groups.get(next);
     return true;
   }
 
   void endPass() {
-    pass = List.of();
+    inPass = false;
   }
 
   boolean isGlobal() {

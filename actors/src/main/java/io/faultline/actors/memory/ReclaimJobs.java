@@ -3,6 +3,7 @@ package io.faultline.actors.memory;
 import akka.actor.typed.ActorRef;
 import io.faultline.protocol.WorkloadMessage.PushedOut;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +18,7 @@ final class ReclaimJobs {
   private final List<FolioList> batches = new ArrayList<>();
 
   private final List<@Nullable ReclaimJob> jobs = new ArrayList<>();
+  private final BitSet taken = new BitSet();
   private int underWay;
 
   /**
@@ -81,9 +83,9 @@ final class ReclaimJobs {
       @Nullable PendingCharge charge,
       @Nullable ActorRef<? super PushedOut> pushOut,
       @Nullable Shrinking shrinking) {
-    int number = jobs.indexOf(null);
-    if (number < 0) {
-      number = jobs.size();
+    int number = taken.nextClearBit(0);
+    taken.set(number);
+    if (number == jobs.size()) {
       jobs.add(null);
       batches.add(new FolioList(frames));
     }
@@ -99,6 +101,7 @@ final class ReclaimJobs {
   /** A reclaim is over; its number is free for another one. */
   void end(ReclaimJob job) {
     jobs.set(job.number, null);
+    taken.clear(job.number);
     underWay--;
   }
 }

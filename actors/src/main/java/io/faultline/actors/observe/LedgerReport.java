@@ -1,6 +1,5 @@
 package io.faultline.actors.observe;
 
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -86,6 +85,16 @@ public final class LedgerReport {
   /** Hits that one row provided and another spent. */
   public long spentOfProvider(int provider, int spender) {
     return after.spentOfProvider(provider, spender) - before.spentOfProvider(provider, spender);
+  }
+
+  /** The rows that may have spent hits of an earner, ascending. All others spent none. */
+  public int[] spenders(int earner) {
+    return after.earnedBySpentBy.columns(earner);
+  }
+
+  /** The same for the hits of a provider. */
+  public int[] spendersOfProvider(int provider) {
+    return after.providedBySpentBy.columns(provider);
   }
 
   /** Hits of an earner that were left in the counters at the end. */
@@ -238,10 +247,6 @@ public final class LedgerReport {
   }
 
   private List<Long> lane(int lane) {
-    List<Long> counts = new ArrayList<>();
-    for (long count : inTime.lane(lane, buckets)) {
-      counts.add(count);
-    }
-    return counts;
+    return inTime.lane(lane, buckets);
   }
 }

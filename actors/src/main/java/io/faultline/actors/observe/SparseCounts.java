@@ -52,6 +52,15 @@ final class SparseCounts {
     }
   }
 
+  /** The first index from a given one on whose count is not 0; -1 if there is none. */
+  int next(int from) {
+    int index = blocks.next(from);
+    while (index >= 0 && get(index) == 0) {
+      index = blocks.next(index + 1);
+    }
+    return index;
+  }
+
   /** All counts added up. */
   long sum() {
     long sum = 0;

@@ -1,6 +1,7 @@
 package io.faultline.actors.observe;
 
 import java.util.Objects;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Counts by row and column, of which most stay 0. */
@@ -11,6 +12,16 @@ final class SparseMatrix {
   long get(int row, int column) {
     SparseCounts counts = row(row);
     return counts == null ? 0 : counts.get(column);
+  }
+
+  /** The columns in which a row has a count, ascending. */
+  int[] columns(int row) {
+    SparseCounts counts = row(row);
+    return counts == null
+        ? new int[0]
+        : IntStream.iterate(
+                counts.next(0), column -> column >= 0, column -> counts.next(column + 1))
+            .toArray();
   }
 
   /** All of a row added up. */

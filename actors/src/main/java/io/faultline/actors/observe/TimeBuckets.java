@@ -1,6 +1,8 @@
 package io.faultline.actors.observe;
 
-import java.util.Arrays;
+import java.util.AbstractList;
+import java.util.Collections;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -131,8 +133,21 @@ final class TimeBuckets {
   }
 
   /** Counts of a lane, one a bucket up to a given number of buckets. */
-  long[] lane(int lane, int buckets) {
+  List<Long> lane(int lane, int buckets) {
     long[] counts = counts(lane);
-    return counts == null ? new long[buckets] : Arrays.copyOf(counts, buckets);
+    if (counts == null) {
+      return Collections.nCopies(buckets, 0L);
+    }
+    return new AbstractList<>() {
+      @Override
+      public Long get(int bucket) {
+        return counts[Objects.checkIndex(bucket, buckets)];
+      }
+
+      @Override
+      public int size() {
+        return buckets;
+      }
+    };
   }
 }

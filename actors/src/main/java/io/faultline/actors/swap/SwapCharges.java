@@ -32,8 +32,10 @@ public final class SwapCharges {
 
   /** Sets {@code memory.swap.max} of a group, in pages; groups ascend. */
   public void limit(int group, long pages) {
-    limits = Arrays.copyOf(limits, group + 1);
-    used = Arrays.copyOf(used, group + 1);
+    if (group >= limits.length) {
+      limits = Arrays.copyOf(limits, 2 * group + 1);
+      used = Arrays.copyOf(used, limits.length);
+    }
     limits[group] = pages;
     limited.set(group);
   }

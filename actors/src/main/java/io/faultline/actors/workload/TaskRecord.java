@@ -1,7 +1,9 @@
 package io.faultline.actors.workload;
 
 import io.faultline.protocol.TaskMessage.Served;
+import java.util.Arrays;
 import org.HdrHistogram.Histogram;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a task experienced in the measured phase, as {@code getrusage} and a stopwatch would say.
@@ -10,7 +12,14 @@ public final class TaskRecord {
 
   private static final int SIGNIFICANT_DIGITS = 3;
 
-  private final Histogram faultLatency = new Histogram(SIGNIFICANT_DIGITS);
+  /**
+   * A histogram takes about 100 KB, so a task with no more faults than this keeps a list instead.
+   */
+  private static final int MOST_LISTED = 4096;
+
+  private long[] latencies = {};
+  private int listed;
+  private @Nullable Histogram faultLatency;
   private long accesses;
   private long minorFaults;
   private long majorFaults;
@@ -52,17 +61,32 @@ public final class TaskRecord {
     switch (served) {
       case RESIDENT -> {}
       case MINOR -> minorFaults++;
-      case FILE -> faultLatency.recordValue(latencyNanos);
+      case FILE -> waited(latencyNanos);
       case SWAP_CACHE -> {
         minorFaults++;
         swapCacheNanos += latencyNanos;
-        faultLatency.recordValue(latencyNanos);
+        waited(latencyNanos);
       }
       case MAJOR -> {
         majorFaults++;
         majorNanos += latencyNanos;
-        faultLatency.recordValue(latencyNanos);
+        waited(latencyNanos);
       }
+    }
+  }
+
+  private void waited(long nanos) {
+    if (faultLatency != null) {
+      faultLatency.recordValue(nanos);
+      return;
+    }
+    if (listed == latencies.length) {
+      latencies = Arrays.copyOf(latencies, Math.max(16, 2 * listed));
+    }
+    latencies[listed++] = nanos;
+    if (listed == MOST_LISTED) {
+      faultLatency = faultLatency();
+      latencies = new long[0];
     }
   }
 
@@ -136,7 +160,19 @@ public final class TaskRecord {
 
   /** Latency in nanoseconds of every fault that found a swap entry, swap-cache hits included. */
   public Histogram faultLatency() {
-    return faultLatency;
+    if (faultLatency != null) {
+      return faultLatency;
+    }
+    Histogram histogram = new Histogram(SIGNIFICANT_DIGITS);
+    for (int i = 0; i < listed; i++) {
+      histogram.recordValue(latencies[i]);
+    }
+    return histogram;
+  }
+
+  /** The number of faults in {@link #faultLatency}. */
+  public long swapFaults() {
+    return faultLatency == null ? listed : faultLatency.getTotalCount();
   }
 
   /** Accesses made. */

@@ -4,8 +4,6 @@ import io.faultline.app.chart.Histogram.Bar;
 import io.faultline.app.chart.LineChart;
 import java.util.ArrayList;
 import java.util.List;
-import org.HdrHistogram.Histogram;
-import org.HdrHistogram.HistogramIterationValue;
 
 /** Durations in nanoseconds, counted in classes that each power of ten has the same number of. */
 final class Decades {
@@ -23,15 +21,12 @@ final class Decades {
     counts = new long[DECADES * perDecade];
   }
 
-  void add(Histogram histogram) {
-    for (HistogramIterationValue value : histogram.recordedValues()) {
-      long nanos = Math.max(1, histogram.medianEquivalentValue(value.getValueIteratedTo()));
-      int index = (int) Math.floor(Math.log10((double) nanos) * perDecade + 1e-9);
-      counts[index] += value.getCountAddedInThisIterationStep();
-      count += value.getCountAddedInThisIterationStep();
-      first = Math.min(first, index);
-      last = Math.max(last, index);
-    }
+  void add(long nanos, long times) {
+    int index = (int) Math.floor(Math.log10((double) Math.max(1, nanos)) * perDecade + 1e-9);
+    counts[index] += times;
+    count += times;
+    first = Math.min(first, index);
+    last = Math.max(last, index);
   }
 
   /** How many durations there are. */

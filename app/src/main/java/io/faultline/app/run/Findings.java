@@ -4,10 +4,11 @@ import io.faultline.actors.observe.VmstatItem;
 import io.faultline.app.console.Figures;
 import io.faultline.config.SwapoffSpec.Variant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.TreeSet;
 
 /** What a run's readahead figures say, in plain sentences. */
 public final class Findings {
@@ -25,13 +26,29 @@ public final class Findings {
   private static final Set<String> WITHOUT_HITS =
       Set.of(Variant.VANILLA.word(), Variant.LOOKUP_WITHOUT_HITS.word());
 
+  /** A sentence names at most this many of the tasks whose hits another one spends. */
+  private static final int MOST_PARTNERS = 8;
+
   private final Summary summary;
 
   private final List<AlikeTasks> tasks;
 
+  /**
+   * For each hit counter, the positions in {@link #tasks} of those that use it and are not
+   * scattered.
+   */
+  private final Map<String, Set<Integer>> earners = new HashMap<>();
+
   Findings(Summary summary, boolean all) {
     this.tasks = AlikeTasks.of(summary, all);
     this.summary = summary;
+    for (int i = 0; i < tasks.size(); i++) {
+      if (!SCATTERED.contains(tasks.get(i).pattern())) {
+        for (Summary.Task task : tasks.get(i).tasks()) {
+          earners.computeIfAbsent(counter(task), any -> new TreeSet<>()).add(i);
+        }
+      }
+    }
   }
 
   /** One sentence or two on each line. */
@@ -53,7 +70,7 @@ public final class Findings {
     List<AlikeTasks> scattered =
         tasks.stream().filter(task -> SCATTERED.contains(task.pattern())).toList();
     for (AlikeTasks task : tasks) {
-      if (!scattered.contains(task) && !task.windows().isEmpty()) {
+      if (!SCATTERED.contains(task.pattern()) && !task.windows().isEmpty()) {
         sentences.add(ordered(task));
       }
     }
@@ -143,11 +160,7 @@ public final class Findings {
             + ") chose a window of 2 pages or more in "
             + Figures.percent(share)
             + (task.many() ? " of their readahead decisions" : " of its readahead decisions");
-    String partners =
-        tasks.stream()
-            .filter(other -> !SCATTERED.contains(other.pattern()) && shareCounter(task, other))
-            .map(AlikeTasks::name)
-            .collect(Collectors.joining(" and "));
+    String partners = partners(task);
     if (share < UNDISTURBED) {
       return said
           + (task.many() ? ". Each reads" : ". It reads")
@@ -163,13 +176,26 @@ public final class Findings {
             + " earned.";
   }
 
-  private boolean shareCounter(AlikeTasks some, AlikeTasks others) {
-    return some.tasks().stream()
-        .anyMatch(one -> others.tasks().stream().anyMatch(other -> shareCounter(one, other)));
+  private String partners(AlikeTasks some) {
+    List<String> names =
+        some.tasks().stream()
+            .map(this::counter)
+            .distinct()
+            .flatMap(
+                counter ->
+                    earners.getOrDefault(counter, Set.of()).stream().limit(MOST_PARTNERS + 1))
+            .distinct()
+            .sorted()
+            .map(i -> tasks.get(i).name())
+            .toList();
+    return names.size() <= MOST_PARTNERS
+        ? String.join(" and ", names)
+        : String.join(", ", names.subList(0, MOST_PARTNERS)) + " and other tasks";
   }
 
-  private boolean shareCounter(Summary.Task one, Summary.Task other) {
-    return isGlobal() || (one.process().equals(other.process()) && one.vma().equals(other.vma()));
+  /** A key that is equal for the tasks that share a hit counter. */
+  private String counter(Summary.Task task) {
+    return isGlobal() ? "" : task.process() + "." + task.vma();
   }
 
   private static String pages(String window) {

@@ -7,6 +7,8 @@ import io.faultline.app.chart.LineChart.Scale;
 import io.faultline.app.console.CsvText;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
 import org.HdrHistogram.HistogramIterationValue;
 
@@ -22,7 +24,7 @@ final class LatencyFigure {
 
   private final List<String> names = new ArrayList<>();
   private final List<Integer> rows = new ArrayList<>();
-  private final List<Histogram> latencies = new ArrayList<>();
+  private final List<List<TaskRecord>> records = new ArrayList<>();
 
   private LatencyFigure(MachineReport report) {
     int row = 0;
@@ -35,18 +37,24 @@ final class LatencyFigure {
     }
   }
 
-  private void add(String name, int row, List<TaskRecord> records) {
-    Histogram first = records.get(0).faultLatency();
-    Histogram all = first;
-    if (records.size() > 1) { // a copy of one would double what many tasks take
-      all = new Histogram(first); // of its precision, and empty
-      for (TaskRecord record : records) {
-        all.add(record.faultLatency());
-      }
+  private void add(String name, int row, List<TaskRecord> own) {
+    if (own.stream().anyMatch(record -> record.swapFaults() > 0)) {
+      names.add(name);
+      rows.add(row);
+      records.add(own);
     }
-    names.add(name);
-    rows.add(row);
-    latencies.add(all);
+  }
+
+  /** Histograms are large, so that of a row is built when it is needed. */
+  private Histogram latency(int index) {
+    List<TaskRecord> own = records.get(index);
+    Histogram first = own.get(0).faultLatency();
+    if (own.size() == 1) {
+      return first;
+    }
+    Histogram all = new Histogram(first); // of its precision, and empty
+    own.forEach(record -> all.add(record.faultLatency()));
+    return all;
   }
 
   /**
@@ -60,7 +68,32 @@ final class LatencyFigure {
 
   private Figure figure(Cast cast) {
     Decades all = new Decades(PER_DECADE);
-    latencies.forEach(all::add);
+    List<Decades> parts =
+        Stream.generate(() -> new Decades(FINE_PER_DECADE)).limit(cast.size()).toList();
+    CsvText csv = CsvText.stamped(List.of("task", "from_ns", "to_ns", "faults"));
+    for (int i = 0; i < names.size(); i++) {
+      Histogram histogram = latency(i);
+      Decades part = parts.get(cast.part(rows.get(i)));
+      for (HistogramIterationValue value : histogram.recordedValues()) {
+        long upper = value.getValueIteratedTo();
+        long faults = value.getCountAddedInThisIterationStep();
+        all.add(histogram.medianEquivalentValue(upper), faults);
+        part.add(histogram.medianEquivalentValue(upper), faults);
+        csv.row(
+            List.of(
+                names.get(i),
+                histogram.lowestEquivalentValue(upper),
+                histogram.nextNonEquivalentValue(upper),
+                faults));
+      }
+    }
+    List<Integer> present =
+        IntStream.range(0, parts.size())
+            .filter(part -> parts.get(part).count() > 0)
+            .boxed()
+            .toList();
+    List<LineChart.Line> lines =
+        present.stream().map(part -> parts.get(part).cumulative(part)).toList();
     boolean nothing = all.count() == 0;
     return new Figure(
         "latency",
@@ -70,7 +103,7 @@ final class LatencyFigure {
             : "Swap cache hits are on the left, and faults that waited for the device are on"
                 + " the right. A line that rises early belongs to a task whose pages were usually"
                 + " in memory before it needed them.",
-        nothing ? List.of() : keys(cast),
+        present.stream().map(cast.keys()::get).toList(),
         nothing
             ? List.of()
             : List.of(
@@ -87,58 +120,9 @@ final class LatencyFigure {
                     320,
                     narrow ->
                         LineChart.of(
-                            lines(cast),
+                            lines,
                             Scale.durations("latency", all.from(), all.to()),
                             Scale.percentages("% of the task's faults")))),
-        new Figure.Source("latency.csv", COLUMNS, csv()));
-  }
-
-  private List<Figure.Key> keys(Cast cast) {
-    boolean[] present = new boolean[cast.size()];
-    for (int i = 0; i < rows.size(); i++) {
-      if (latencies.get(i).getTotalCount() > 0) {
-        present[cast.part(rows.get(i))] = true;
-      }
-    }
-    List<Figure.Key> keys = new ArrayList<>();
-    for (int part = 0; part < present.length; part++) {
-      if (present[part]) {
-        keys.add(cast.keys().get(part));
-      }
-    }
-    return keys;
-  }
-
-  private List<LineChart.Line> lines(Cast cast) {
-    List<LineChart.Line> lines = new ArrayList<>();
-    for (int part = 0; part < cast.size(); part++) {
-      Decades decades = new Decades(FINE_PER_DECADE);
-      for (int i = 0; i < latencies.size(); i++) {
-        if (cast.part(rows.get(i)) == part) {
-          decades.add(latencies.get(i));
-        }
-      }
-      if (decades.count() > 0) {
-        lines.add(decades.cumulative(part));
-      }
-    }
-    return lines;
-  }
-
-  private String csv() {
-    CsvText csv = CsvText.stamped(List.of("task", "from_ns", "to_ns", "faults"));
-    for (int i = 0; i < names.size(); i++) {
-      Histogram histogram = latencies.get(i);
-      for (HistogramIterationValue value : histogram.recordedValues()) {
-        long upper = value.getValueIteratedTo();
-        csv.row(
-            List.of(
-                names.get(i),
-                histogram.lowestEquivalentValue(upper),
-                histogram.nextNonEquivalentValue(upper),
-                value.getCountAddedInThisIterationStep()));
-      }
-    }
-    return csv.render();
+        new Figure.Source("latency.csv", COLUMNS, csv.render()));
   }
 }

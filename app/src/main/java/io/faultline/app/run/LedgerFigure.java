@@ -65,7 +65,7 @@ final class LedgerFigure {
     long[][] counts = new long[rows.size()][columns.size()];
     for (int from = 0; from <= ledger.boot(); from++) {
       int row = from == ledger.boot() ? cast.size() : cast.part(from);
-      for (int spender = 0; spender < ledger.boot(); spender++) {
+      for (int spender : LedgerSummary.spenders(ledger, providers, from)) {
         long hits = spent(providers, from, spender);
         if (hits > 0) {
           counts[row][cast.part(spender)] += hits;
@@ -111,7 +111,7 @@ final class LedgerFigure {
       String matrix = providers ? "provided" : "earned";
       for (int from = 0; from <= ledger.boot(); from++) {
         String name = from == ledger.boot() ? LedgerRows.BOOT : ledger.names().get(from);
-        for (int spender = 0; spender < ledger.boot(); spender++) {
+        for (int spender : LedgerSummary.spenders(ledger, providers, from)) {
           cell(csv, matrix, name, ledger.names().get(spender), spent(providers, from, spender));
         }
         cell(csv, matrix, name, PENDING, pending(providers, from));

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 
 /**
  * The hit ledger: who earned, who provided and who spent the hits of the measured phase.
@@ -113,7 +114,7 @@ record LedgerSummary(
     List<Series> series = new ArrayList<>();
     int count = ledger.names().size();
     for (int row = 0; row < count; row++) {
-      for (int spender = 0; spender < count; spender++) {
+      for (int spender : count <= FEW ? everybody(ledger) : ledger.spenders(row)) {
         long hits = ledger.spent(row, spender);
         if (spender != row && (hits > 0 || count <= FEW)) {
           directions.add(
@@ -143,7 +144,7 @@ record LedgerSummary(
     boolean all = ledger.names().size() < MANY;
     for (int row = 0; row <= ledger.boot(); row++) {
       Map<String, Long> cells = new LinkedHashMap<>();
-      for (int spender = 0; spender < ledger.boot(); spender++) {
+      for (int spender : all ? everybody(ledger) : spenders(ledger, providers, row)) {
         long hits = providers ? ledger.spentOfProvider(row, spender) : ledger.spent(row, spender);
         if (all || hits > 0) {
           cells.put(ledger.names().get(spender), hits);
@@ -154,6 +155,14 @@ record LedgerSummary(
       matrix.put(row == ledger.boot() ? LedgerRows.BOOT : ledger.names().get(row), cells);
     }
     return matrix;
+  }
+
+  private static int[] everybody(LedgerReport ledger) {
+    return IntStream.range(0, ledger.boot()).toArray();
+  }
+
+  static int[] spenders(LedgerReport ledger, boolean providers, int row) {
+    return providers ? ledger.spendersOfProvider(row) : ledger.spenders(row);
   }
 
   private static Row row(LedgerReport ledger, int row) {

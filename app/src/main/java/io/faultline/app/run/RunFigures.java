@@ -42,6 +42,6 @@ public final class RunFigures {
   }
 
   private static long faults(TaskRecord record) {
-    return record.faultLatency().getTotalCount();
+    return record.swapFaults();
   }
 }

@@ -29,16 +29,17 @@ class NodeReclaimRulesTest {
 
     memcgs.makeYoung(idle);
     memcgs.skip(root);
-    assertThat(memcgs.old()).containsExactlyInAnyOrder(root, busy);
+    assertThat(memcgs.old().stream().mapToObj(groups::get)).containsExactlyInAnyOrder(root, busy);
     memcgs.skip(root);
-    assertThat(memcgs.old()).containsExactly(busy);
+    assertThat(memcgs.old().stream().mapToObj(groups::get)).containsExactly(busy);
     memcgs.makeYoung(busy);
-    assertThat(memcgs.old()).containsExactlyInAnyOrder(root, idle, busy);
+    assertThat(memcgs.old().stream().mapToObj(groups::get))
+        .containsExactlyInAnyOrder(root, idle, busy);
   }
 
   @Test
   void laggingStatisticsChangeOnlyAtThePeriodicFlush() {
-    LruvecStats stats = new LruvecStats(groups, () -> now, true);
+    LruvecStats stats = new LruvecStats(state, () -> now, true, group -> {});
     stats.restart(0.5);
     activePages(idle, 10);
 
@@ -56,7 +57,7 @@ class NodeReclaimRulesTest {
 
   @Test
   void aPageThatTheNodeEvictedCompetesWithThePagesOfAllCgroups() {
-    LruvecStats stats = new LruvecStats(groups, () -> now, false);
+    LruvecStats stats = new LruvecStats(state, () -> now, false, group -> {});
     Workingset workingset = new Workingset(root, stats);
     activePages(idle, 100);
     stats.beforeNodePass();
@@ -70,7 +71,7 @@ class NodeReclaimRulesTest {
 
   @Test
   void anonymousPagesDoNotCountAsCompetitorsWhileSwapIsFull() {
-    LruvecStats stats = new LruvecStats(groups, () -> now, false);
+    LruvecStats stats = new LruvecStats(state, () -> now, false, group -> {});
     activePages(busy, 100);
     busy.growOlder(50);
     root.freeSlots(0);
