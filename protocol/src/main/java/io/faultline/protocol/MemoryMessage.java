@@ -395,15 +395,11 @@ public sealed interface MemoryMessage {
   /** Pages of a file have been read. */
   record FileRead(int[] frames) implements MemoryMessage {}
 
-  /** A task has written to a clean page of a file. */
+  /** A task has dirtied a page of a file. A page under writeback then counts twice. */
   record Dirtied(int frame, int task) implements MemoryMessage {}
 
-  /**
-   * The writes of dirty pages of a file have begun or ended.
-   *
-   * @param more 1 if they have begun, -1 if they have ended
-   */
-  record FileWrites(int[] frames, int more) implements MemoryMessage {}
+  /** The writes of dirty pages of a file have begun. */
+  record FileWrites(int[] frames) implements MemoryMessage {}
 
   /** The pause of a task that dirtied too many pages is over. Memory sends this to itself. */
   record PauseEnded(int task) implements MemoryMessage {}
@@ -411,8 +407,8 @@ public sealed interface MemoryMessage {
   /**
    * Pages of a file have been written back.
    *
-   * @param frames those that are clean now
-   * @param wanted those of them that reclaim has met ({@code PG_reclaim})
+   * @param frames all of them, including those that were dirtied again meanwhile
+   * @param wanted the clean ones that reclaim has met ({@code PG_reclaim})
    */
   record Cleaned(int[] frames, int[] wanted) implements MemoryMessage {}
 

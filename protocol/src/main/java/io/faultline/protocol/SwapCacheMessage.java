@@ -267,9 +267,9 @@ public sealed interface SwapCacheMessage
 
   /**
    * Memory has nothing to reclaim, unless pages are being read. Answered with {@link
-   * MemoryMessage.ReadsAwaited}: at once if none is, else after a time.
+   * MemoryMessage.ReadsAwaited}: after {@code nanos} if any is, else after {@code leastNanos}.
    *
    * @param group whose pages count; -1 for those of all
    */
-  record AwaitReads(int group, long nanos) implements SwapCacheMessage {}
+  record AwaitReads(int group, long nanos, long leastNanos) implements SwapCacheMessage {}
 }

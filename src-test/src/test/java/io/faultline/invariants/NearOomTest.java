@@ -7,6 +7,7 @@ import io.faultline.actors.machine.MachineReport;
 import io.faultline.config.ExperimentReader;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -63,5 +64,18 @@ class NearOomTest {
   @Test
   void theKillComesWhenSwapIsFull() {
     assertThat(run("slow-until-killed").killed().get(0).why()).endsWith("swap was full");
+  }
+
+  @Test
+  void framesThatAreChargedButNotYetMappedKillNobody() {
+    assertThat(run("killed-in-parallel-populate").killed()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"exact-rescans-writeback", "file-writer-starves", "memory-high-swapoff-spins"})
+  @Timeout(120)
+  void aRunThatMostlyWaitsSendsFewMessages(String name) {
+    assertThat(run(name).messages()).isLessThan(50_000);
   }
 }

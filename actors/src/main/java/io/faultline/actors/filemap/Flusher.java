@@ -57,8 +57,8 @@ final class Flusher {
     pages.vmstat().count(VmstatItem.NR_DIRTIED);
     if (!pages.has(page, FilePages.WRITEBACK)) {
       dirty.add(page);
-      outside.memory().tell(new Dirtied(pages.frame(page), task));
     }
+    outside.memory().tell(new Dirtied(pages.frame(page), task));
     if (!expires) {
       expires = true;
       outside.clock().tellAfter(EXPIRE_NANOS, self, new Sync(true));
@@ -99,30 +99,27 @@ final class Flusher {
     atDevice += plug.length;
     due = Math.max(0, due - plug.length);
     pages.vmstat().count(VmstatItem.PGPGOUT, 4L * plug.length);
-    outside.memory().tell(new FileWrites(framesOf(plug), 1));
+    outside.memory().tell(new FileWrites(framesOf(plug)));
     outside.device().tell(new Write(0, plug, new int[plug.length], self));
   }
 
   /** The device has written pages; those that were written to meanwhile are dirty still. */
   void written(int[] onDevice) {
-    IntStream.Builder clean = IntStream.builder();
+
     IntStream.Builder wanted = IntStream.builder();
     for (int address : onDevice) {
       int page = address - outside.firstPage();
       if (isDirty(page)) {
         dirty.add(page);
-      } else {
-        clean.add(pages.frame(page));
-        if (pages.has(page, FilePages.RECLAIM)) {
-          wanted.add(pages.frame(page));
-        }
+      } else if (pages.has(page, FilePages.RECLAIM)) {
+        wanted.add(pages.frame(page));
       }
       pages.clear(page, FilePages.WRITEBACK | FilePages.RECLAIM);
     }
     atDevice -= onDevice.length;
-    outside.memory().tell(new FileWrites(framesOf(onDevice), -1));
+
     pages.vmstat().count(VmstatItem.NR_WRITTEN, onDevice.length);
-    outside.memory().tell(new Cleaned(clean.build().toArray(), wanted.build().toArray()));
+    outside.memory().tell(new Cleaned(framesOf(onDevice), wanted.build().toArray()));
     goOn();
   }
 

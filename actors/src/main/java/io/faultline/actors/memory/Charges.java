@@ -55,6 +55,7 @@ final class Charges {
   private final ArrayDeque<PendingCharge> stalled = new ArrayDeque<>();
   private final List<ActorRef<? super GiveUp>> swapoffs = new ArrayList<>();
   private int stallsInVain;
+  private long lastAnswerAt = -1;
 
   Charges(
       MemoryState state,
@@ -264,6 +265,7 @@ final class Charges {
         charged.length * (charge.pastCache() ? costs.pastCacheNanos() : costs.allocateNanos())
             + readNanos;
     long delay = outside.jitter().apply(outside.clock().now(), cpuNanos);
+    lastAnswerAt = Math.max(lastAnswerAt, outside.clock().now() + delay);
     outside.clock().tellAfter(delay, charge.replyTo(), new Charged(charge.requestId(), charged));
   }
 
@@ -357,6 +359,7 @@ final class Charges {
       reclaimedHigh(job, charge);
       return;
     }
+    charge.nothingIsRead &= job.reclaimed == 0;
     if (job.reclaimed > 0
         || hasRoom(charge)
         || charge.retries(KernelRule.LIMIT_RETRIES.in(outside.kernel()))) {
@@ -383,7 +386,8 @@ final class Charges {
       swapoffsGiveUp();
     } else {
       stalled.add(charge);
-      if (stallsInVain >= MOST_STALLS_IN_VAIN || !shortage.awaitsReads(job, charge)) {
+      if (stallsInVain >= MOST_STALLS_IN_VAIN
+          || !shortage.awaitsReads(job, charge, lastAnswerAt + 1)) {
         shortage.declare(job, charge);
       }
     }

@@ -73,10 +73,14 @@ final class ExactLru implements LruPolicy {
     return job.group().age();
   }
 
-  /** One scan meets every page, so it is not repeated at other priorities while swap is full. */
+  /**
+   * One scan meets every page. If it frees none, it is repeated only at the last priority, and not
+   * at all while swap is full.
+   */
   @Override
   public void begin(ReclaimJob job) {
-    job.toScan = job.maySwap(1) && !job.noSlots ? job.group().anon().inactive().size() : 0;
+    boolean due = job.priority == ReclaimJob.DEF_PRIORITY || job.priority == 0 || job.reclaimed > 0;
+    job.toScan = due && job.maySwap(1) && !job.noSlots ? job.group().anon().inactive().size() : 0;
   }
 
   @Override

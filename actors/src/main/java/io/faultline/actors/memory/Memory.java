@@ -240,7 +240,7 @@ public final class Memory extends MachineActor<MemoryMessage> {
     } else if (message instanceof Cleaned cleaned) {
       cleaned(cleaned);
     } else if (message instanceof FileWrites writes) {
-      writeback.writing(writes.frames(), writes.more());
+      writeback.writing(writes.frames());
     } else if (message instanceof PauseEnded ended) {
       writeback.pauseEnded(ended.task());
     } else if (message instanceof SwapUses uses) {

@@ -85,14 +85,11 @@ final class PageWriteback {
     }
   }
 
-  void writing(int[] frames, int more) {
+  void writing(int[] frames) {
     for (int frame : frames) {
-      machine.addWriteback(more);
-      domains.get(state.frames().group(frame)).addWriteback(more);
+      countWriteback(state.frames().group(frame), 1);
     }
-    if (more > 0) {
-      updateThresholds();
-    }
+    updateThresholds();
   }
 
   /** {@code balance_dirty_pages_ratelimited}. */
@@ -117,6 +114,7 @@ final class PageWriteback {
     for (int frame : frames) {
       int group = state.frames().group(frame);
       count(group, -1);
+      countWriteback(group, -1);
       rates.get(group).written(jiffies());
     }
     updateThresholds();
@@ -147,6 +145,11 @@ final class PageWriteback {
       }
     }
     return false;
+  }
+
+  private void countWriteback(int group, int pages) {
+    machine.addWriteback(pages);
+    domains.get(group).addWriteback(pages);
   }
 
   private void count(int group, int pages) {

@@ -43,14 +43,16 @@ final class Shortage {
    * reclaim_throttle} with {@code VMSCAN_THROTTLE_NOPROGRESS} in mm/vmscan.c; here for all
    * kernels).
    *
+   * @param mappedAt when the frames that other charges have got will have been mapped
    * @return whether it waits for the swap cache's answer
    */
-  boolean awaitsReads(ReclaimJob job, PendingCharge charge) {
+  boolean awaitsReads(ReclaimJob job, PendingCharge charge, long mappedAt) {
     if (!job.metBusy || job.noSlots || job.refused || charge.nothingIsRead) {
       return false;
     }
     int group = job.isGlobal() ? -1 : charge.nextGroup();
-    neighbours.swapCache().tell(new AwaitReads(group, PendingCharge.TICK_NANOS));
+    long untilMapped = Math.max(0, mappedAt - outside.clock().now());
+    neighbours.swapCache().tell(new AwaitReads(group, PendingCharge.TICK_NANOS, untilMapped));
     return true;
   }
 

@@ -365,7 +365,7 @@ final class Swapin {
             .entries()
             .filter(entry -> slots.locked(entry) && slots.frame(entry) >= 0)
             .anyMatch(entry -> asked.group() < 0 || slots.group(entry) == asked.group());
-    clock.tellAfter(any ? asked.nanos() : 0, memory, new ReadsAwaited(any));
+    clock.tellAfter(any ? asked.nanos() : asked.leastNanos(), memory, new ReadsAwaited(any));
   }
 
   /** Pages have been read. */

@@ -67,6 +67,8 @@ public final class Swapoff extends MachineActor<SwapoffMessage> {
   /** Pause between two passes, in which the holders of the last slots can make progress. */
   private static final long PASS_NANOS = 10_000;
 
+  private static final long LONGEST_PASS_NANOS = 1_000_000;
+
   /**
    * Consecutive passes that bring pages in but free no slot, after which the user interrupts
    * swapoff. This happens to pages that several processes share when memory is short: before the
@@ -93,6 +95,7 @@ public final class Swapoff extends MachineActor<SwapoffMessage> {
   private long fewestSlots = Long.MAX_VALUE;
   private long pagesBefore;
   private int passesInVain;
+  private long progressAt;
 
   private int vma;
   private int nextPage;
@@ -186,6 +189,7 @@ public final class Swapoff extends MachineActor<SwapoffMessage> {
     if (!running) {
       running = true;
       record.started(outside.clock().now());
+      progressAt = outside.clock().now();
       outside.memory().tell(new SwapoffBegan(self));
     }
     runsOn(dispatched.cpu(), dispatched.sliceEnd());
@@ -227,6 +231,9 @@ public final class Swapoff extends MachineActor<SwapoffMessage> {
   }
 
   private boolean inVain(long slots) {
+    if (slots < fewestSlots || record.pages() > pagesBefore) {
+      progressAt = outside.clock().now();
+    }
     if (slots < fewestSlots) {
       fewestSlots = slots;
       passesInVain = 0;
@@ -269,7 +276,13 @@ public final class Swapoff extends MachineActor<SwapoffMessage> {
 
   private void countAgainAfter(long owedNanos) {
     outside.swapCache().tell(new FreeUnreferenced(area, cpu));
-    continueAfter(owedNanos + PASS_NANOS, this::countInUse);
+    continueAfter(owedNanos + pauseNanos(), this::countInUse);
+  }
+
+  /** Passes that only wait for a task become rarer, which adds at most 2 % to that wait. */
+  private long pauseNanos() {
+    long waited = record.pages() == pagesBefore ? outside.clock().now() - progressAt : 0;
+    return Math.max(PASS_NANOS, Math.min(waited / 64, LONGEST_PASS_NANOS));
   }
 
   private void onNextSlot(long found) {
