@@ -42,6 +42,10 @@ class TextDialectsTest {
           Time (mS)               | 2000000
           elapsed_ms              | 2000000
           Wall time <msec>        | 2000000
+          time_since_start_ms     | 2000000
+          Time Elapsed (ms)       | 2000000
+          start_time_us           | 2000
+          uptime_s                | 2000000000
           time_s                  | 2000000000
           Time (seconds)          | 2000000000
           """)
@@ -100,6 +104,12 @@ class TextDialectsTest {
           ```csv~page,op~1,R~```                              !                          ! r1
           Where,How~page,op~1,R                               !                          ! r1
           \u00ef\u00bb\u00bfpage,op (\u8bfb\u5199),times~5,W,3  !                          ! w5
+          page,write~5,False~6,True                           !                          ! r5 w6
+          page,R or W~5,R~6,W                                 !                          ! r5 w6
+          page,write~5,300~6,0                                !                          ! r5 r6
+          id,pages~1,5~2,6                                    !                          ! r5 r6
+          page,time_offset_us~5,9~6,3                         !                          ! r5 r6
+          '#addr op~00401000 R~00402000 W'                    !                          ! r401 w402
           address|op~0x1000|W                                 !                          ! w1
           Time (us)  op  address~1 W 0x1000                   !                          ! w1
           "Time~(us)",page~1,5                                !                          ! r5
@@ -145,6 +155,13 @@ class TextDialectsTest {
           time_ns;page~1.000;1                     !                 ! could separate thousands
           obj_id~7~1.39E+14                        !                 ! :3: obj_id must be
           obj_id~7~8~9~Total                       !                 ! :5: obj_id must be
+          offset,pages~4096,1~8192,1               !                 ! 'offset' or 'pages'
+          id,object~7,heap~8,heap~7,heap           !                 ! 'id' or 'object'
+          time_us;page~0;1~1.000;2                 !                 ! could separate thousands
+          address,mem_type~4096,anon               !                 ! --columns op=none
+          address,proc~4096,firefox                !                 ! --columns pid=none
+          0x2000d5c0 READ 0~0x2000e5c0 WRITE 30    !                 ! --columns
+          0x2000d5c0 R 17000000~0x2000e5c0 W 17000090 !              ! --columns
           page~139637976731648                     !                 ! --columns address=NAME
           139637976731648~139637976735744          !                 ! --columns address
           4096 R~8192 W                            !                 ! --base 10 or --base 16
@@ -186,6 +203,17 @@ class TextDialectsTest {
   void thousandsAreReadWhereDecimalsFollow(String time) {
     assertThat(detected("time_us;page~999;1~" + time + ";2", null).all())
         .isEqualTo("1/1: r1 +1500 r2");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "t_s,page~0.0,1~1e-05,2",
+        "elapsed_s;page~0,00E+00;1~1,00E-05;2",
+        "elapsed_us;page~995,0;1~1.005,0;2"
+      })
+  void aClockIsFoundInAnyNotation(String trace) {
+    assertThat(detected(trace, null).all()).isEqualTo("1/1: r1 +10000 r2");
   }
 
   @Test

@@ -75,9 +75,19 @@ final class AccessLines {
     return switch (order) {
       case ADDRESS_FIRST -> size == NO_SIZE || (size > 0 && size <= PAGE && !afterColon());
       case PIN ->
-          line.text(0, addressFrom).matches("(?i)([0-9a-fx]+:|0x[0-9a-f]{4}|[0-9a-f]{6}).*");
+          line.text(0, addressFrom).matches("(?i)([0-9a-fx]+:|0x[0-9a-f]{4}|[0-9a-f]{6}).*")
+              && !mayBeCount();
       default -> true;
     };
+  }
+
+  /** Whether Pin's address may instead be a cycle or a value, as in "0x2000d5c0 READ 0". */
+  private boolean mayBeCount() {
+    String before = line.text(0, addressFrom);
+    boolean prefixed = AddressDigits.isPrefixed(before);
+    boolean small = addressTo - addressFrom < FEWEST_DIGITS;
+    return AddressDigits.isDigits(addressText())
+        && (before.contains(":") ? prefixed && small : prefixed || small);
   }
 
   private boolean afterColon() {

@@ -30,6 +30,13 @@ record ColumnName(String written, String words, String letters) {
 
   private static final Pattern SHORT_TIME = Pattern.compile("(?:t|ts|clock|elapsed)(?:_(.*))?");
 
+  /** Several words that describe a clock and no duration, and what follows them. */
+  private static final Pattern DESCRIBED_TIME =
+      Pattern.compile(
+          "(?:(?:time|timestamp|stamp|ts|uptime|clock|elapsed|monotonic|wall|unix|epoch|utc|rel|relative|abs"
+              + "|absolute|offset|since|start|begin|boot|arrival|issue|event|sample|zeit|zeitstempel)_){1,5}"
+              + "(?:in_)?(.*)");
+
   /** What follows a word for time and can only be meant as its unit. */
   private static final Pattern OTHER_UNIT =
       Pattern.compile(
@@ -66,7 +73,7 @@ record ColumnName(String written, String words, String letters) {
     }
     String rest = time.group(2);
     return rest.isEmpty()
-        || clockUnit() != null
+        || plainUnit() != null
         || OTHER_UNIT.matcher(rest).matches()
         || written.matches("(?is)\\W*time[ _-]?(stamp)?s?\\s*[(\\[{</].*");
   }
@@ -74,6 +81,9 @@ record ColumnName(String written, String words, String letters) {
   /** Whether it may be a time, as "ts", "elapsed_ms" and "clock_time" may. */
   boolean mayBeTime() {
     Matcher time = TIME.matcher(letters);
+    if (describedUnit() != null) {
+      return true;
+    }
     return time.matches()
         ? time.group(2).isEmpty() || clockUnit() != null
         : SHORT_TIME.matcher(words).matches()
@@ -82,6 +92,17 @@ record ColumnName(String written, String words, String letters) {
 
   /** The unit of time that the name ends with; null if there is none, or more than a unit. */
   @Nullable ClockUnit clockUnit() {
+    ClockUnit plain = plainUnit();
+    return plain != null ? plain : describedUnit();
+  }
+
+  /** Of a name such as "time_since_start_ms". */
+  private @Nullable ClockUnit describedUnit() {
+    Matcher time = DESCRIBED_TIME.matcher(words);
+    return time.matches() ? ClockUnit.spelled(time.group(1).replace("_", "")) : null;
+  }
+
+  private @Nullable ClockUnit plainUnit() {
     Matcher time = TIME.matcher(letters);
     Matcher brief = SHORT_TIME.matcher(words);
     String rest;

@@ -59,12 +59,24 @@ final class CsvFormat implements TraceFormat {
       Row first = findHeader(rows, StatedColumns.of(TraceOptions.NONE)) ? rows.next() : null;
       return first != null
           && rows.names().size() > 1
-          && first.cells().size() == rows.names().size();
+          && first.cells().size() == rows.names().size()
+          && !describesCourse(rows);
     } catch (TraceError noTable) {
       return false;
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  /** A comment such as "#addr op" adds nothing to a course trace, which is rarely decimal. */
+  private static boolean describesCourse(TableRows rows) {
+    List<ColumnName> names = rows.names();
+    return Character.isWhitespace(rows.separator())
+        && names.size() == 2
+        && names.get(0).written().startsWith("#")
+        && ColumnRole.ADDRESS.rank(names.get(0)) >= 0
+        && names.get(0).base() == 0
+        && ColumnRole.OP.rank(names.get(1)) >= 0;
   }
 
   private static boolean isNameless(byte[] head) {

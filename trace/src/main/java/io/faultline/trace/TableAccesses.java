@@ -32,9 +32,11 @@ final class TableAccesses {
 
   static final Pattern WHOLE = Pattern.compile("-?[0-9]{1,20}(\\.0)?|0[xX]\\p{XDigit}{1,16}");
 
+  static final Pattern TRUTH = Pattern.compile("(?i)[01]|true|false|yes|no");
+
   private final TableColumns columns;
   private final Recording to;
-  private final boolean commaSeparated;
+  private final char separator;
   private final ClockedThreads threads;
   private final ObjectPages objects;
   private final long sizeUnit;
@@ -48,12 +50,15 @@ final class TableAccesses {
   /** Whether a time has shown that its comma or point is a decimal mark. */
   private boolean decimals;
 
+  /** Whether a time between semicolons had only digits. */
+  private boolean wholeTimes;
+
   private List<String> row = List.of();
 
   TableAccesses(TableColumns columns, Recording to, char separator) {
     this.columns = columns;
     this.to = to;
-    this.commaSeparated = separator == ',';
+    this.separator = separator;
     this.threads = new ClockedThreads(to);
     this.objects = new ObjectPages(to);
     this.sizeUnit = columns.sizeUnit();
@@ -178,11 +183,9 @@ final class TableAccesses {
   }
 
   private long nanos(ClockUnit clock) {
-    String text = cell(ColumnRole.TIME);
-    Matcher grouped = GROUPED.matcher(text);
-    if (grouped.matches()) {
-      text = text.replace(grouped.group(1), "");
-    } else if (!decimals && mayGroupThousands(text, clock)) {
+    String text = withoutThousands(cell(ColumnRole.TIME));
+    wholeTimes = wholeTimes || (separator == ';' && AddressDigits.isDigits(text));
+    if (!decimals && mayGroupThousands(text, clock)) {
       if (THOUSANDS.matcher(text).matches()) {
         throw wrong(ColumnRole.TIME, "a number without a mark that could separate thousands");
       }
@@ -201,10 +204,20 @@ final class TableAccesses {
     throw wrong(ColumnRole.TIME, "a number");
   }
 
-  /** A file with decimal commas has another separator, and nanoseconds rarely have decimals. */
+  /** A time without the marks between its thousands, if its decimals show which those are. */
+  static String withoutThousands(String time) {
+    Matcher grouped = GROUPED.matcher(time);
+    return grouped.matches() ? time.replace(grouped.group(1), "") : time;
+  }
+
+  /**
+   * A file with decimal commas has another separator, and nanoseconds rarely have decimals. A
+   * spreadsheet that separates with semicolons writes 0, 1.000 and 2.000 for whole numbers.
+   */
   private boolean mayGroupThousands(String time, ClockUnit clock) {
     boolean comma = time.indexOf(',') >= 0;
-    return (comma && commaSeparated)
+    return (comma && separator == ',')
+        || (wholeTimes && time.indexOf('.') >= 0)
         || (clock.nanos().compareTo(BigDecimal.ONE) == 0 && (comma || time.indexOf('.') >= 0));
   }
 
@@ -216,7 +229,7 @@ final class TableAccesses {
     }
     String name = columns.name(ColumnRole.OP).letters();
     String lower = word.toLowerCase(Locale.ROOT);
-    if (name.matches("(is)?(write|store|read|load)") && lower.matches("[01]|true|false|yes|no")) {
+    if (name.matches("(is)?(write|store|read|load)") && TRUTH.matcher(word).matches()) {
       return lower.matches("1|true|yes") == name.matches(".*(write|store)");
     }
     return switch (lower) {
@@ -243,6 +256,9 @@ final class TableAccesses {
             + right
             + ", not '"
             + (cell.indexOf(ColourCodes.ESCAPE) >= 0 ? cell : TraceColumn.shown(cell))
-            + "'");
+            + "'"
+            + (role.locates() || name.isEmpty()
+                ? ""
+                : "; to ignore the column, add --columns " + role.word() + "=none"));
   }
 }

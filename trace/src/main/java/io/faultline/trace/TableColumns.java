@@ -40,12 +40,17 @@ final class TableColumns {
           "(.*_)?(ip|pc|rip|eip|inst|instr|instruction|code|mac|email|client|value|val|data|flags?|mask|hash)(_.*)?");
 
   private static final Pattern MAYBE_OPERATION =
-      Pattern.compile("mode|kind|action|event|cmd|command|opcode|method|request|ops|operations");
+      Pattern.compile(
+          "mode|kind|action|event|cmd|command|opcode|method|request|ops|operations|rorw|wr");
 
   private static final Pattern NUMBER =
       Pattern.compile("(?i)(0x)?(?=[a-f]*+[0-9])[0-9a-f]++(\\.0)?|0x[0-9a-f]++");
 
-  private static final Pattern TIME = Pattern.compile("-?[0-9]{1,30}([.,][0-9]{1,30})?");
+  private static final Pattern TIME =
+      Pattern.compile("-?[0-9]{1,30}([.,][0-9]{1,30})?([eE][-+]?[0-9]{1,2})?");
+
+  /** Names that as well describe what another column identifies, or count it. */
+  private static final Pattern VAGUE = Pattern.compile("pages|block|blk|object|obj|item");
 
   private final List<ColumnName> names;
   private final List<Row> first;
@@ -176,6 +181,7 @@ final class TableColumns {
         || takeByName(ColumnRole.ADDRESS)
         || takeByName(ColumnRole.PAGE)
         || takeByName(ColumnRole.KEY)) {
+      refuseIfVague();
       return;
     }
     int id = free(i -> names.get(i).letters().equals(ID)).findFirst().orElse(-1);
@@ -190,6 +196,31 @@ final class TableColumns {
     } else {
       take(ColumnRole.PAGE, id);
     }
+  }
+
+  /** In "id,object" the object may be a kind, and in "offset,pages" the pages are a length. */
+  private void refuseIfVague() {
+    for (Map.Entry<ColumnRole, Integer> taken : places.entrySet()) {
+      String name = names.get(taken.getValue()).letters();
+      if (taken.getKey().locates() && VAGUE.matcher(name).matches()) {
+        int rival = free(i -> isRival(i, name.equals("pages"))).findFirst().orElse(-1);
+        if (rival >= 0) {
+          throw choose(
+              quoted(rival) + " or " + quoted(taken.getValue()) + " could say what is accessed");
+        }
+      }
+    }
+  }
+
+  private boolean isRival(int place, boolean ofCount) {
+    ColumnName name = names.get(place);
+    if (name.letters().equals(ID)) {
+      return cells(place).stream().distinct().count() < first.size();
+    }
+    return ofCount
+        && (locates(name)
+            || looksLikeAddresses(place)
+            || name.letters().matches("(start|first)(page|vpn|pfn)?|(page|vpn|pfn)start|sector"));
   }
 
   private boolean looksLikeAddresses(int place) {
@@ -212,6 +243,9 @@ final class TableColumns {
   }
 
   private boolean hasOperations(int place) {
+    if (names.get(place).letters().matches("write|store|read")) {
+      return cells(place).stream().allMatch(TableAccesses.TRUTH.asMatchPredicate());
+    }
     return MAYBE_OPERATION.matcher(names.get(place).letters()).matches()
         && cells(place).stream().allMatch(cell -> Operation.of(cell) != Operation.UNKNOWN);
   }
@@ -281,7 +315,7 @@ final class TableColumns {
     Map<List<String>, BigDecimal> before = new HashMap<>();
     boolean risen = false;
     for (Row row : first) {
-      String cell = row.cells().get(place);
+      String cell = TableAccesses.withoutThousands(row.cells().get(place));
       if (!TIME.matcher(cell).matches()) {
         return false;
       }
