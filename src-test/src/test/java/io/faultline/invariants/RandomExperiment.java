@@ -20,8 +20,8 @@ import java.util.stream.IntStream;
  */
 public final class RandomExperiment {
 
-  /** Every build runs the seeds from 0 to below this number. */
-  public static final int BATCH = 200;
+  /** CI runs the seeds from 0 to below this number. */
+  public static final int BATCH = 300;
 
   private final Dice dice;
   private final Kernel kernel;

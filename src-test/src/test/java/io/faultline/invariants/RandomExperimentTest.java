@@ -15,6 +15,7 @@ import io.faultline.config.Interleaving;
 import java.util.Optional;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -47,6 +48,7 @@ class RandomExperimentTest {
         first, first + Long.getLong("faultline.test.seeds", RandomExperiment.BATCH));
   }
 
+  @Tag("campaign")
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
   void everyRunEndsAndKeepsTheRules(long seed) {

@@ -238,16 +238,34 @@ final class RandomWorkload {
   }
 
   private void trace() {
-    boolean recorded = dice.percent(40);
-    pages += recorded ? 1000 : 10;
+    boolean recorded = dice.percent(30);
+    pages += recorded ? 1000 : 20;
     lines.add(
         block(
             "processes.traced",
             group(),
             recorded
-                ? all("trace = \"example:database\"", dice.set("accesses", "100 1500"))
-                : "trace = \"src/test/resources/traces/lackey.txt\", format = lackey",
-            dice.maybe(40, "slowdown", "0.1 3"),
+                ? all(
+                    "trace = \"example:database\"",
+                    dice.set("accesses", "100 1500"),
+                    dice.maybe(40, "slowdown", "0.1 3"))
+                : table(),
             dice.maybe(40, "start", "0us 2ms")));
+  }
+
+  /**
+   * The addresses in this file are valid in both bases. Seconds are scaled down, because each time
+   * slice takes messages that the bound does not allow for.
+   */
+  private String table() {
+    String unit = dice.word("ns us ms s");
+    return all(
+        "trace = \"src/test/resources/cases/two-threads.csv\"",
+        "columns = \"time=at,tid=who,op=what,address=where\"",
+        dice.maybe(50, "format", "csv"),
+        "time-unit = " + unit,
+        unit.equals("s") ? "slowdown = 0.001" : "",
+        dice.set("base", "10 16"),
+        dice.maybe(50, "max-trace-accesses", "1000"));
   }
 }
