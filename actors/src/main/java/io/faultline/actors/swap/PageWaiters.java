@@ -1,7 +1,7 @@
 package io.faultline.actors.swap;
 
 import io.faultline.protocol.SwapFault;
-import java.util.Arrays;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The faults that wait for cached pages, by slot ({@code folio_waitqueue}). */
@@ -16,10 +16,20 @@ final class PageWaiters {
 
   private final SlotTable slots;
 
-  /** The slots whose pages faults wait for, in no order; and for each who waits, latest first. */
-  private long[] entries = new long[16];
+  /** A slot whose page faults wait for. */
+  private static final class Awaited {
+    final long entry;
+    @Nullable Waiter latest;
+    @Nullable Awaited nextInBucket;
 
-  private @Nullable Waiter[] waiters = new Waiter[16];
+    Awaited(long entry) {
+      this.entry = entry;
+    }
+  }
+
+  /** A hash table like {@code folio_wait_table}. Its length is a power of two. */
+  private @Nullable Awaited[] buckets = new Awaited[16];
+
   private int count;
 
   PageWaiters(SlotTable slots) {
@@ -28,18 +38,18 @@ final class PageWaiters {
 
   void add(SwapFault fault, boolean major, boolean runs) {
     long entry = fault.entry();
-    if (slots.awaited(entry)) {
-      int place = placeOf(entry);
-      waiters[place] = new Waiter(fault, major, runs, waiters[place]);
-      return;
+    if (!slots.awaited(entry)) {
+      slots.setAwaited(entry);
+      if (++count > buckets.length) {
+        grow();
+      }
+      link(new Awaited(entry));
     }
-    slots.setAwaited(entry);
-    if (count == waiters.length) {
-      waiters = Arrays.copyOf(waiters, 2 * count);
-      entries = Arrays.copyOf(entries, 2 * count);
+    Awaited awaited = Objects.requireNonNull(buckets[bucket(entry)]);
+    while (awaited.entry != entry) {
+      awaited = Objects.requireNonNull(awaited.nextInBucket);
     }
-    entries[count] = entry;
-    waiters[count++] = new Waiter(fault, major, runs, null);
+    awaited.latest = new Waiter(fault, major, runs, awaited.latest);
   }
 
   /** The faults that wait for a page, latest first; they wait no longer. */
@@ -48,19 +58,40 @@ final class PageWaiters {
       return null;
     }
     slots.clearAwaited(entry);
-    int place = placeOf(entry);
-    Waiter taken = waiters[place];
-    waiters[place] = waiters[--count];
-    entries[place] = entries[count];
-    waiters[count] = null;
-    return taken;
+    count--;
+    Awaited before = null;
+    Awaited awaited = Objects.requireNonNull(buckets[bucket(entry)]);
+    while (awaited.entry != entry) {
+      before = awaited;
+      awaited = Objects.requireNonNull(awaited.nextInBucket);
+    }
+    if (before == null) {
+      buckets[bucket(entry)] = awaited.nextInBucket;
+    } else {
+      before.nextInBucket = awaited.nextInBucket;
+    }
+    return awaited.latest;
   }
 
-  private int placeOf(long entry) {
-    int place = 0;
-    while (entries[place] != entry) {
-      place++;
+  private int bucket(long entry) {
+    return (Long.hashCode(entry) * 0x9e3779b9) >>> Integer.numberOfLeadingZeros(buckets.length - 1);
+  }
+
+  private void link(Awaited awaited) {
+    int bucket = bucket(awaited.entry);
+    awaited.nextInBucket = buckets[bucket];
+    buckets[bucket] = awaited;
+  }
+
+  private void grow() {
+    @Nullable Awaited[] old = buckets;
+    buckets = new Awaited[2 * old.length];
+    for (Awaited first : old) {
+      for (Awaited each = first; each != null; ) {
+        Awaited next = each.nextInBucket;
+        link(each);
+        each = next;
+      }
     }
-    return place;
   }
 }
