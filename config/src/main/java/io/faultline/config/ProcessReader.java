@@ -1,7 +1,6 @@
 package io.faultline.config;
 
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -22,7 +21,7 @@ final class ProcessReader {
   private final TaskReader taskReader;
 
   /** Forks read so far, by the process that they are of. */
-  private final Map<String, Integer> forks = new HashMap<>();
+  private final Map<String, Integer> forks = new TreeMap<>();
 
   /**
    * A reader.

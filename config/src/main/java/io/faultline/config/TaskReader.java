@@ -5,14 +5,13 @@ import io.faultline.config.TaskLife.Phase;
 import io.faultline.config.TaskSpec.Target;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** Reads tasks; the bounds of their keys stand here. */
@@ -104,8 +103,8 @@ final class TaskReader {
 
   /** The tasks that wait for themselves, given the task that each waits for. */
   private static Set<String> circular(Map<String, String> after) {
-    Set<String> circular = new HashSet<>();
-    Map<String, String> reachedFrom = new HashMap<>();
+    Set<String> circular = new TreeSet<>();
+    Map<String, String> reachedFrom = new TreeMap<>();
     for (String first : after.keySet()) {
       String task = first;
       while (task != null && reachedFrom.putIfAbsent(task, first) == null) {
