@@ -105,6 +105,9 @@ class TextDialectsTest {
           Where,How~page,op~1,R                               !                          ! r1
           \u00ef\u00bb\u00bfpage,op (\u8bfb\u5199),times~5,W,3  !                          ! w5
           page,write~5,False~6,True                           !                          ! r5 w6
+          address,mem_type,proc,len~4096,anon,firefox,        !                          ! r1
+          address,mem_size~4096,1048576                       !                          ! r1
+          page,wr~5,False~6,True                              !                          ! r5 w6
           page,R or W~5,R~6,W                                 !                          ! r5 w6
           page,write~5,300~6,0                                !                          ! r5 r6
           id,pages~1,5~2,6                                    !                          ! r5 r6
@@ -158,8 +161,11 @@ class TextDialectsTest {
           offset,pages~4096,1~8192,1               !                 ! 'offset' or 'pages'
           id,object~7,heap~8,heap~7,heap           !                 ! 'id' or 'object'
           time_us;page~0;1~1.000;2                 !                 ! could separate thousands
-          address,mem_type~4096,anon               !                 ! --columns op=none
-          address,proc~4096,firefox                !                 ! --columns pid=none
+          address,type~4096,anon                   !                 ! --columns op=none
+          address,proc~4096,7~8192,firefox         !                 ! --columns pid=none
+          sec,usec,page~0,0,1~0,500,2              !                 ! two parts of one time
+          1700000000 W 3~170000013a R 5~1700000274 R 6 !             ! expected a usual access size
+          0x7f3a1000 W 0x400000~0x7f3a2008 R 0x400001 !              ! --columns
           0x2000d5c0 READ 0~0x2000e5c0 WRITE 30    !                 ! --columns
           0x2000d5c0 R 17000000~0x2000e5c0 W 17000090 !              ! --columns
           page~139637976731648                     !                 ! --columns address=NAME

@@ -30,7 +30,7 @@ final class AccessLines {
     }
   }
 
-  private record Sampled(long label, long address, String text) {}
+  private record Sampled(long label, long address, String text, boolean mayBeReversed) {}
 
   /** Above what any instruction accesses. */
   private static final int MOST = 1 << 16;
@@ -41,12 +41,16 @@ final class AccessLines {
   /** Decimal numbers with fewer digits are as likely to be pages as addresses. */
   private static final int FEWEST_DIGITS = 7;
 
+  /** Programs that are not position-independent have their code below this address. */
+  private static final long ABOVE_FIXED_CODE = 1L << 28;
+
   private static final long NO_SIZE = -2;
 
   private final TraceLines line;
   private final Order order;
   private Operation operation = Operation.UNKNOWN;
   private long label;
+  private long code;
   private long address;
   private int addressFrom;
   private int addressTo;
@@ -61,7 +65,9 @@ final class AccessLines {
   static @Nullable Order order(byte[] head) {
     for (Order order : Order.values()) {
       if (TraceLines.begin(head, line -> new AccessLines(line, order).beginsTrace())) {
-        return order != Order.DINERO || isDinero(head) ? order : null;
+        return (order != Order.DINERO || isDinero(head)) && (order != Order.PIN || isPin(head))
+            ? order
+            : null;
       }
     }
     return null;
@@ -90,6 +96,21 @@ final class AccessLines {
         && (before.contains(":") ? prefixed && small : prefixed || small);
   }
 
+  /**
+   * Whether the first number of a Pin line has no colon, and looks more like data than the second.
+   */
+  private boolean mayBeReversed() {
+    String before = line.text(0, addressFrom);
+    return code > Math.max(address, ABOVE_FIXED_CODE)
+        && AddressDigits.isPrefixed(before)
+        && !before.contains(":");
+  }
+
+  /** Code mostly lies below data. Otherwise the address may come first, and the code last. */
+  private static boolean isPin(byte[] head) {
+    return !sample(head, Order.PIN).stream().allMatch(Sampled::mayBeReversed);
+  }
+
   private boolean afterColon() {
     return line.text(addressTo, addressTo + 1).equals(":");
   }
@@ -113,7 +134,7 @@ final class AccessLines {
         line -> {
           AccessLines one = new AccessLines(line, order);
           if (one.parse()) {
-            first.add(new Sampled(one.label, one.address, one.addressText()));
+            first.add(new Sampled(one.label, one.address, one.addressText(), one.mayBeReversed()));
           }
         });
     return first;
@@ -126,12 +147,7 @@ final class AccessLines {
           case ADDRESS_FIRST -> address() && line.separator() && operation();
           case OPERATION_FIRST -> operation() && line.separator() && address();
           case DINERO -> label() && line.separator() && address();
-          case PIN ->
-              line.hexadecimal() != -1
-                  && line.separator()
-                  && operation()
-                  && line.separator()
-                  && address();
+          case PIN -> code() && line.separator() && operation() && line.separator() && address();
         };
     if (!parsed) {
       return false;
@@ -146,6 +162,11 @@ final class AccessLines {
       size = -1;
     }
     return separated;
+  }
+
+  private boolean code() {
+    code = line.hexadecimal();
+    return code != -1;
   }
 
   private boolean address() {
@@ -198,7 +219,8 @@ final class AccessLines {
    */
   private void read(TraceInput in, Recording to, int known) throws IOException {
     int base = known;
-    boolean sized = false;
+    long sizes = 0;
+    long oddSizes = 0;
     to.thread(1, 1);
     while (line.next()) {
       if (!parse()) {
@@ -209,7 +231,8 @@ final class AccessLines {
       } else if (base == 0 && !AddressDigits.isDigits(addressText())) {
         base = 16;
       }
-      sized |= size != NO_SIZE;
+      sizes += size == NO_SIZE ? 0 : 1;
+      oddSizes += size > 0 && Long.bitCount(size) > 1 ? 1 : 0;
       to.time(1);
       if (!Addresses.access(to, address, bytes(), MOST, operation == Operation.WRITE)) {
         throw line.wrong(base == 0 ? AddressDigits.AMBIGUOUS : Addresses.RIGHT);
@@ -220,7 +243,11 @@ final class AccessLines {
       throw in.wrongLine(
           AddressDigits.AMBIGUOUS + " (for page numbers, add --columns " + columns("page") + ")");
     }
-    describe(to, base, sized);
+    if (order != Order.PIN && oddSizes > 1 && 2 * oddSizes > sizes) { // as in "TIME W PAGE"
+      in.atLine(1);
+      throw in.wrongLine(unusualSize());
+    }
+    describe(to, base, sizes > 0);
   }
 
   private long decimalAddress() {
@@ -239,17 +266,20 @@ final class AccessLines {
     }
     boolean usual = size <= CACHE_LINE || (size <= PAGE && Long.bitCount(size) == 1);
     if (size <= 0 || !(usual || order == Order.PIN)) {
-      String columns = columns("address");
-      throw line.wrong(
-          "expected a usual access size in column "
-              + sizeColumn()
-              + " (to ignore that column add --columns "
-              + columns
-              + ",- and to read it as a size add --columns "
-              + columns
-              + ",size)");
+      throw line.wrong(unusualSize());
     }
     return size;
+  }
+
+  private String unusualSize() {
+    String columns = columns("address");
+    return "expected a usual access size in column "
+        + sizeColumn()
+        + " (to ignore that column add --columns "
+        + columns
+        + ",- and to read it as a size add --columns "
+        + columns
+        + ",size)";
   }
 
   private int sizeColumn() {

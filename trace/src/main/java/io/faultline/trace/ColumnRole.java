@@ -44,7 +44,7 @@ enum ColumnRole {
   SIZE(
       "size",
       "bytes",
-      "(access|request|req|data|mem)?(size|length|len)(in)?(b|bytes?|sectors|pages|[kmg]i?b|k|bits|words)?",
+      "(access|request|req|data)?(size|length|len)(in)?(b|bytes?|sectors|pages|[kmg]i?b|k|bits|words)?",
       "(n|num)bytes"),
   TIME(),
   TID("tid", "thread", "threadid", "thread" + Parts.NUMBER),
@@ -80,6 +80,11 @@ enum ColumnRole {
   /** How sure it is that a column of this name has this role: 0 is surest, -1 is not at all. */
   int rank(ColumnName name) {
     return name.rank(names);
+  }
+
+  /** Whether a name is one of the plain words for this role, and not only like them. */
+  boolean isNamedPlainly(ColumnName name) {
+    return names.stream().anyMatch(each -> each.pattern().equals(name.letters()));
   }
 
   /** Whether it says what is accessed. */

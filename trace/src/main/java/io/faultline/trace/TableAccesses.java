@@ -82,7 +82,7 @@ final class TableAccesses {
     to.lacks(
         has(ColumnRole.TIME)
             ? "All time between two accesses of a thread counts as CPU time."
-            : "There is no column time_ns, time_us, time_ms or time_s, so each access counts as one nanosecond.");
+            : "No column was taken as the time, so each access counts as one nanosecond. To choose one, add --columns time=NAME.");
     if (!has(ColumnRole.OP)) {
       to.lacks("There is no op column, so all accesses count as reads.");
     }
@@ -229,8 +229,8 @@ final class TableAccesses {
     }
     String name = columns.name(ColumnRole.OP).letters();
     String lower = word.toLowerCase(Locale.ROOT);
-    if (name.matches("(is)?(write|store|read|load)") && TRUTH.matcher(word).matches()) {
-      return lower.matches("1|true|yes") == name.matches(".*(write|store)");
+    if (name.matches("(is)?(write|wr|store|read|load)") && TRUTH.matcher(word).matches()) {
+      return lower.matches("1|true|yes") == name.matches(".*(write|wr|store)");
     }
     return switch (lower) {
       // SCSI commands, as in libCacheSim's cloudPhysicsIO.csv

@@ -161,14 +161,35 @@ final class TableColumns {
       return false;
     }
     int best =
-        free(i -> true).map(i -> role.rank(names.get(i))).filter(r -> r >= 0).min().orElse(-1);
-    int[] found = free(i -> best >= 0 && role.rank(names.get(i)) == best).toArray();
+        free(i -> mayHave(role, i))
+            .map(i -> role.rank(names.get(i)))
+            .filter(r -> r >= 0)
+            .min()
+            .orElse(-1);
+    int[] found =
+        free(i -> best >= 0 && role.rank(names.get(i)) == best && mayHave(role, i)).toArray();
     if (found.length > 1 && role.locates()) {
       throw choose(
           "both " + quoted(found[0]) + " and " + quoted(found[1]) + " could be the " + role.word());
     }
     take(role, found.length == 0 ? -1 : found[0]);
     return found.length > 0;
+  }
+
+  /** A column such as "request_type" or "proc" may be about something else: its cells decide. */
+  private boolean mayHave(ColumnRole role, int place) {
+    if (role.locates()
+        || role.rank(names.get(place)) < 0
+        || role.isNamedPlainly(names.get(place))) {
+      return true;
+    }
+    return cells(place).stream()
+        .anyMatch(
+            cell ->
+                TableAccesses.WHOLE.matcher(cell).matches()
+                    || (role == ColumnRole.OP
+                        && (Operation.of(cell) != Operation.UNKNOWN
+                            || TableAccesses.TRUTH.matcher(cell).matches())));
   }
 
   private boolean hasName(List<String> known) {
@@ -243,8 +264,9 @@ final class TableColumns {
   }
 
   private boolean hasOperations(int place) {
-    if (names.get(place).letters().matches("write|store|read")) {
-      return cells(place).stream().allMatch(TableAccesses.TRUTH.asMatchPredicate());
+    if (names.get(place).letters().matches("write|wr|store|read")
+        && cells(place).stream().allMatch(TableAccesses.TRUTH.asMatchPredicate())) {
+      return true;
     }
     return MAYBE_OPERATION.matcher(names.get(place).letters()).matches()
         && cells(place).stream().allMatch(cell -> Operation.of(cell) != Operation.UNKNOWN);
@@ -292,6 +314,7 @@ final class TableColumns {
               .boxed()
               .min(longestUnit)
               .orElseGet(() -> free(likely).filter(this::rises).findFirst().orElse(-1)));
+      refuseSplitTime();
     }
     if (place(ColumnRole.TIME) < 0) {
       if (typed != null) {
@@ -308,6 +331,32 @@ final class TableColumns {
               + " such as 0.4ns, or ignore the time with --columns time=none");
     }
     return unit;
+  }
+
+  /** In "sec,usec" neither column is the whole time. */
+  private void refuseSplitTime() {
+    int seconds =
+        IntStream.range(0, names.size())
+            .filter(i -> isClock(i, true) && cells(i).stream().allMatch(AddressDigits::isDigits))
+            .findFirst()
+            .orElse(-1);
+    int fraction =
+        IntStream.range(0, names.size()).filter(i -> isClock(i, false)).findFirst().orElse(-1);
+    if (seconds >= 0 && fraction >= 0) {
+      throw new TraceLimit(
+          quoted(seconds)
+              + " and "
+              + quoted(fraction)
+              + " may be two parts of one time; add them up in one column, or choose one with --columns time=NAME");
+    }
+  }
+
+  private boolean isClock(int place, boolean inSeconds) {
+    ColumnName name = names.get(place);
+    ClockUnit unit = name.clockUnit();
+    return unit != null
+        && (name.isTime() || name.mayBeTime())
+        && (unit.nanos().compareTo(BigDecimal.valueOf(1_000_000_000)) == 0) == inSeconds;
   }
 
   /** Whether a column is a clock and not a latency: it never falls within a thread. */

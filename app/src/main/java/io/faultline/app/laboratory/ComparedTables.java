@@ -74,7 +74,7 @@ public final class ComparedTables {
         + compared.experiment()
         + ": "
         + compared.seeds()
-        + " seeds"
+        + (compared.seeds() == 1 ? " seed" : " seeds")
         + (orders ? ", each in " + compared.interleavings() + " interleavings" : "")
         + "\n"
         + method(shown);
