@@ -66,9 +66,10 @@ class NearOomTest {
     assertThat(run("slow-until-killed").killed().get(0).why()).endsWith("swap was full");
   }
 
-  @Test
-  void framesThatAreChargedButNotYetMappedKillNobody() {
-    assertThat(run("killed-in-parallel-populate").killed()).isEmpty();
+  @ParameterizedTest
+  @ValueSource(strings = {"killed-in-parallel-populate", "killed-with-window-and-file-read"})
+  void framesThatAreChargedButNotYetUsedKillNobody(String name) {
+    assertThat(run(name).killed()).isEmpty();
   }
 
   @ParameterizedTest

@@ -19,7 +19,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Allocates frames and charges them to their groups, with direct reclaim if a group is at its limit
@@ -376,7 +376,7 @@ final class Charges {
     } else if (charge.request.mayFail() || charge.isWindow()) {
       fail(charge);
       serveStalled();
-    } else if (failStalled(PendingCharge::isWindow)) {
+    } else if (takeBackFrames()) {
       charge.tryAfresh();
       serve(charge);
       serveStalled();
@@ -414,29 +414,43 @@ final class Charges {
   }
 
   private void fail(PendingCharge charge) {
+    release(charge);
+    charge.request.replyTo().tell(new Charged(charge.request.requestId(), new int[0]));
+  }
+
+  private void release(PendingCharge charge) {
     for (int i = 0; i < charge.allocated(); i++) {
       state.group(charge.frames[i]).uncharge();
       frames.release(charge.frames[i]);
     }
-    charge.request.replyTo().tell(new Charged(charge.request.requestId(), new int[0]));
+    charge.forgetFrames();
   }
 
   /** Swapoff causes the shortage: its charges fail, and its area is used again. */
   private void swapoffsGiveUp() {
     swapoffs.forEach(swapoff -> swapoff.tell(new GiveUp()));
-    failStalled(charge -> charge.request.mayFail());
+    for (int waiting = stalled.size(); waiting > 0; waiting--) {
+      PendingCharge charge = stalled.remove();
+      if (charge.request.mayFail()) {
+        fail(charge);
+      } else {
+        stalled.add(charge);
+      }
+    }
   }
 
   /**
-   * Fails some of the stalled charges, and returns whether there were any. A window holds its
-   * frames until it has all of them. The kernel reads each page at once, and can reclaim it for the
-   * next. So here a window that does not fit is given up before any process is killed.
+   * Takes back the frames of readahead windows that wait, and returns whether there were any. A
+   * window holds its frames until it has all of them. The kernel reads each page at once, and can
+   * reclaim it for the next. So here windows give way before any process is killed.
    */
-  private boolean failStalled(Predicate<PendingCharge> chosen) {
-    List<PendingCharge> failed = stalled.stream().filter(chosen).toList();
-    stalled.removeIf(chosen);
-    failed.forEach(this::fail);
-    return !failed.isEmpty();
+  private boolean takeBackFrames() {
+    List<PendingCharge> holders =
+        Stream.concat(stalled.stream(), jobs.chargesWaitingForCpu())
+            .filter(charge -> charge.allocated() > 0)
+            .toList();
+    holders.forEach(this::release);
+    return !holders.isEmpty();
   }
 
   /** The OOM killer has done what it could: everybody tries anew. */

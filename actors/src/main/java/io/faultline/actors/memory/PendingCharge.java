@@ -170,6 +170,11 @@ final class PendingCharge {
     return pays ? request.groups()[count] : ROOT;
   }
 
+  /** Its frames were taken back, so it begins again. */
+  void forgetFrames() {
+    count = 0;
+  }
+
   void add(int frame) {
     frames[count++] = frame;
     tryAfresh();

@@ -5,6 +5,7 @@ import io.faultline.protocol.WorkloadMessage.PushedOut;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The reclaims under way, each by the number that answers to its questions carry. */
@@ -103,5 +104,12 @@ final class ReclaimJobs {
     jobs.set(job.number, null);
     taken.clear(job.number);
     underWay--;
+  }
+
+  /** The charges whose direct reclaim waits for a CPU. */
+  Stream<PendingCharge> chargesWaitingForCpu() {
+    return jobs.stream()
+        .flatMap(
+            job -> job != null && job.waitsForCpu ? Stream.ofNullable(job.charge) : Stream.empty());
   }
 }
