@@ -75,12 +75,13 @@ final class ExactLru implements LruPolicy {
 
   /**
    * One scan meets every page. If it frees none, it is repeated only at the last priority, and not
-   * at all while swap is full.
+   * at all while swap is full or refuses pages.
    */
   @Override
   public void begin(ReclaimJob job) {
     boolean due = job.priority == ReclaimJob.DEF_PRIORITY || job.priority == 0 || job.reclaimed > 0;
-    job.toScan = due && job.maySwap(1) && !job.noSlots ? job.group().anon().inactive().size() : 0;
+    boolean full = !job.maySwap(1) || job.noSlots || job.refused;
+    job.toScan = due && !full ? job.group().anon().inactive().size() : 0;
   }
 
   @Override

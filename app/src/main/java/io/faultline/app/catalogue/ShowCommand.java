@@ -68,7 +68,7 @@ public final class ShowCommand implements Callable<Integer> {
 
   private static String rules(Kernel kernel) {
     TextTable table =
-        new TextTable().left("behaviour of kernel " + kernel.release()).left("").left("source");
+        new TextTable().left("behavior of kernel " + kernel.release()).left("").left("source");
     for (KernelRule<?> rule : KernelRule.all()) {
       table.row(rule.name(), rule.words(kernel), rule.source());
     }

@@ -381,7 +381,7 @@ class RunCommandTest {
     Typed typed = typed("show", "kernel:5.6");
 
     assertThat(typed.exitCode()).isZero();
-    assertThat(typed.out()).startsWith(" behaviour of kernel 5.6 ");
+    assertThat(typed.out()).startsWith(" behavior of kernel 5.6 ");
     assertThat(typed.out())
         .containsPattern(
             "(?m)^ swapoff for each page +reads ahead without lookup \\(vanilla-5\\.6\\) +unuse_pte_range")
