@@ -198,6 +198,11 @@ public final class Memory extends MachineActor<MemoryMessage> {
       reclaim.walked(jobs.get(walked.job()), walked);
     } else if (message instanceof BatchEnded ended) {
       batchEnded(jobs.get(ended.job()));
+    } else if (message instanceof ReclaimRuns runs) {
+      ReclaimJob job = jobs.get(runs.job());
+      job.cpu = runs.cpu();
+      job.waitsForCpu = false;
+      reclaim.step(job);
     } else if (message instanceof SlotsAllocated allocated) {
       folioList.slotsAllocated(jobs.get(allocated.job()), allocated.entries());
     } else if (message instanceof WritebackEnded ended) {
@@ -249,10 +254,7 @@ public final class Memory extends MachineActor<MemoryMessage> {
       groups.get(0).freeSlots(left.slots());
     } else if (message instanceof Congested drive) {
       congestion.changed(drive.congested());
-    } else if (message instanceof ReclaimRuns runs) {
-      jobs.get(runs.job()).cpu = runs.cpu();
-      jobs.get(runs.job()).waitsForCpu = false;
-      reclaim.step(jobs.get(runs.job()));
+
     } else if (message instanceof AddDrive added) {
       neighbours.add(added);
     } else if (message instanceof Settle settle) {
