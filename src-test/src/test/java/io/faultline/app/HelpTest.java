@@ -41,6 +41,13 @@ class HelpTest {
         .containsExactlyInAnyOrderElementsOf(commands());
   }
 
+  @Test
+  void onlyAnOptionalExperimentIsInBrackets() {
+    assertThat(command("advise").getHelp().synopsis(0))
+        .containsPattern("\\[PRESET\\|FILE]\\s+\\[PASTED");
+    assertThat(command("run").getHelp().synopsis(0)).containsPattern("\\sPRESET\\|FILE\\s");
+  }
+
   @ParameterizedTest
   @MethodSource("commands")
   void theHelpHasExitCodesAndExamples(String name) {

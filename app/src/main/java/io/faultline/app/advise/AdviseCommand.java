@@ -34,6 +34,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
@@ -55,9 +56,10 @@ import picocli.CommandLine.Spec;
           + " settings, the model error, and the commands that try, persist and undo the change."
           + " It does not run these commands. With --goal, it can instead keep one process"
           + " responsive, or find out how little memory it needs.",
-      "Without arguments, it takes a snapshot of this machine. For a snapshot, it first compares"
-          + " the emulation with what the machine did. If the machine is not under pressure, it"
-          + " says what happens when the load grows.",
+      "Without arguments, it takes a snapshot of this machine and writes it to this-machine.conf"
+          + " in the current directory. For a snapshot, it first compares the emulation with what"
+          + " the machine did. If the machine is not under pressure, it says what happens when the"
+          + " load grows. An answer can take a few minutes.",
       "'faultline list' shows the bundled scenarios. If zstd compresses your pages 4 to 1, add"
           + " --set machine.compression-ratio=4. The ratios of the other compressors follow from it."
     },
@@ -75,6 +77,9 @@ public final class AdviseCommand implements Callable<Integer> {
 
   /** The same for the settings that run on the larger machine with each seed. */
   private static final int USUAL_FINALISTS = 6;
+
+  /** The same for the loads that the search for the headroom tries. */
+  private static final int USUAL_LOADS = 16;
 
   private static final int USUAL_SEEDS = 8;
 
@@ -127,7 +132,8 @@ public final class AdviseCommand implements Callable<Integer> {
       description =
           "Read the kernel version, memory, swap areas and settings from /proc and /sys. A bundled"
               + " scenario is scaled to this memory. A trace gets no limit unless --memory sets one."
-              + " Writes the resulting experiment to this-machine.conf.")
+              + " Writes the resulting experiment to this-machine.conf, or to a numbered file if that"
+              + " name is taken.")
   private boolean thisMachine;
 
   @Mixin private final GoalChoice aim = new GoalChoice();
@@ -150,7 +156,8 @@ public final class AdviseCommand implements Callable<Integer> {
       names = "--verify",
       description =
           "Also run the current and the recommended settings on a real kernel in QEMU, and say"
-              + " whether it agrees. Takes minutes, and needs what 'faultline record' needs.")
+              + " whether it agrees. Takes minutes, and has the requirements and size limits of"
+              + " 'faultline record'.")
   private boolean verify;
 
   @Option(
@@ -262,8 +269,24 @@ public final class AdviseCommand implements Callable<Integer> {
       return new Advice(null, null, premises, check, null, 1);
     }
     tell("the machine is not under pressure; emulating larger loads");
-    Headroom headroom =
-        Headroom.of(current, load -> load == 1 ? now : emulated(subject.loaded(load)));
+    AtomicLong done = new AtomicLong();
+    Headroom headroom;
+    try (Progress progress =
+        Progress.of(
+            err(),
+            "loads",
+            USUAL_LOADS,
+            () -> Math.min(USUAL_LOADS - 1, done.get()),
+            () -> " (the total is an estimate)")) {
+      headroom =
+          Headroom.of(
+              current,
+              load -> {
+                Rates.Run run = load == 1 ? now : emulated(subject.loaded(load));
+                done.incrementAndGet();
+                return run;
+              });
+    }
     return new Advice(
         null, null, premises, check, headroom, Objects.requireNonNullElse(headroom.trouble(), 1.0));
   }

@@ -3,6 +3,7 @@ package io.faultline.app.advise;
 import io.faultline.app.advise.Verdict.Alternative;
 import io.faultline.app.advise.Verdict.Effect;
 import io.faultline.app.advise.Verdict.Sensitivity;
+import io.faultline.app.record.Recorder;
 import io.faultline.config.Experiment;
 import java.util.ArrayList;
 import java.util.List;
@@ -219,7 +220,10 @@ final class Adviser {
     List<String> notes = new ArrayList<>();
     if (trials.stated.kernel().since(6, 13)) {
       notes.add(
-          "Emulated times are less reliable on kernels newer than 6.12. Confirm this answer with --verify before you follow it.");
+          "Emulated times are less reliable on kernels newer than 6.12."
+              + (Recorder.supports(trials.stated)
+                  ? " Confirm this answer with --verify before you follow it."
+                  : " --verify cannot record this experiment, so measure the effect on your machine."));
     }
     notes.addAll(trials.host.notes(trials.stated));
     return notes;

@@ -21,6 +21,9 @@ final class GoalChoice {
   /** In percent of the run. */
   private static final double USUAL_PRESSURE = 1;
 
+  /** What may follow the name of a process in the names of its copies. */
+  private static final String COPY = "(-[0-9]+)?( .*)?";
+
   record Asked(Goal.Kind kind, String process) {}
 
   /** The bundled scenarios that ask for something other than speed. */
@@ -43,7 +46,8 @@ final class GoalChoice {
   @Option(
       names = "--for",
       paramLabel = "PROCESS",
-      description = "The process to optimize for. Default with --goal fast: all processes equally.")
+      description =
+          "The process to optimize for. In a snapshot, redis stands for p2-redis if no other process has that name. Default with --goal fast: all processes equally.")
   private @Nullable String favoured;
 
   @Option(
@@ -111,13 +115,15 @@ final class GoalChoice {
     if (names.isEmpty() && chosen != Goal.Kind.FAST) {
       throw new ConfigError("--goal " + chosen + " needs a process with tasks; a build is not one");
     }
-    String wanted = favoured != null ? favoured : names.size() == 1 ? names.get(0) : usual.process;
+    String wanted =
+        favoured != null
+            ? numbered(favoured, names)
+            : names.size() == 1 ? names.get(0) : usual.process;
     if (favoured == null && wanted.isEmpty()) {
       throw new ConfigError(
           "--goal " + chosen + " needs --for PROCESS; choose from " + String.join(", ", names));
     }
-    Predicate<String> meant =
-        Pattern.compile(Pattern.quote(wanted) + "(-[0-9]+)?( .*)?").asMatchPredicate();
+    Predicate<String> meant = Pattern.compile(Pattern.quote(wanted) + COPY).asMatchPredicate();
     if (names.stream().noneMatch(meant)) {
       throw new ConfigError(
           "--for "
@@ -132,5 +138,15 @@ final class GoalChoice {
               .formatted(wanted));
     }
     return goal;
+  }
+
+  /** A snapshot numbers its processes, and the user cannot know the numbers before it is taken. */
+  private static String numbered(String typed, List<String> names) {
+    Pattern own = Pattern.compile(Pattern.quote(typed) + COPY);
+    List<String> found =
+        names.stream().filter(name -> name.matches("p[0-9]+-" + Pattern.quote(typed))).toList();
+    return found.size() == 1 && names.stream().noneMatch(own.asMatchPredicate())
+        ? found.get(0)
+        : typed;
   }
 }

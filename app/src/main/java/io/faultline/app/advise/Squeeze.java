@@ -192,6 +192,11 @@ final class Squeeze {
                     .formatted(group, Sizes.inWords(used))));
     notes.add(
         "It is at least a tenth above the lowest limit that passed, to allow for model error.");
+    if (!trials.host.examined()) {
+      notes.add(
+          "The percentage refers to %s of memory. On a smaller machine, it gives a lower limit."
+              .formatted(Sizes.inWords(stated.machine().memoryPages())));
+    }
     if (!MachineKnob.onZram(advised).isEmpty()) {
       notes.add("Memory used by zram is not charged to a cgroup, so it comes on top of the limit.");
     }

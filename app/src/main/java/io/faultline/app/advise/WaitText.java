@@ -86,7 +86,9 @@ record WaitText(Verdict verdict) {
     List<String> said = new ArrayList<>();
     String wait = Figures.duration(Objects.requireNonNull(advised.waitNanos()));
     String counted = Figures.duration(Objects.requireNonNull(advised.stallNanos()));
-    if (compared) {
+    if (compared && advised.waitNanos() == 0 && Objects.requireNonNull(now.waitNanos()) == 0) {
+      said.add(process() + " does not wait, with or without the change.");
+    } else if (compared) {
       said.add(
           "%s waits for %s instead of %s. PSI counts %s instead of %s of that as stall time."
               .formatted(

@@ -22,7 +22,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "show",
     description = {
-      "Print a preset, curve or sweep definition.",
+      "Print a preset, curve, sweep or pasted machine.",
       "",
       "'show reference' lists every configuration key with its default and meaning."
           + " 'show kernel:5.6' lists what is emulated for that kernel version. For a"
@@ -33,7 +33,7 @@ import picocli.CommandLine.Spec;
     footer = {
       "  faultline show mixed > mine.conf",
       "  faultline show reference",
-      "  faultline show kernel:6.12"
+      "  faultline show meminfo.txt zramctl.txt > host.conf"
     })
 public final class ShowCommand implements Callable<Integer> {
 

@@ -263,7 +263,19 @@ public final class ExperimentChoice {
   public static void makeOptional(CommandLine command) {
     CommandSpec spec = command.getCommandSpec();
     PositionalParamSpec named = spec.positionalParameters().get(0);
-    spec.remove(named).addPositional(named.toBuilder().arity("0..1").required(false).build());
+    // toBuilder() would keep the old capacity, which decides about the brackets in the usage line.
+    spec.remove(named)
+        .addPositional(
+            PositionalParamSpec.builder()
+                .index(named.index())
+                .arity("0..1")
+                .paramLabel(named.paramLabel())
+                .description(named.description())
+                .type(named.type())
+                .getter(named.getter())
+                .setter(named.setter())
+                .initialValue("")
+                .build());
   }
 
   /** Whether the argument is a trace, and not an experiment that replays one. */

@@ -113,4 +113,14 @@ public final class Recorder {
   static String count(int number, String noun) {
     return number + " " + noun + (number == 1 ? "" : "s");
   }
+
+  /** Whether the features and sizes of an experiment are within the recorder's limits. */
+  public static boolean supports(Experiment experiment) {
+    try {
+      Enactable.check(experiment);
+      return true;
+    } catch (ConfigError refused) {
+      return false;
+    }
+  }
 }

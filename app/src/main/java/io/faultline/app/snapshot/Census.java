@@ -144,7 +144,7 @@ final class Census {
     if (!unread.isEmpty()) {
       notes.add(
           ("Cannot read smaps of %s. The sizes come from status, and the hot sets are assumed."
-                  + " The owner of a process and root can read its smaps.")
+                  + " Only the owner of a process and root can read its smaps, and only until it exits.")
               .formatted(unread));
     }
   }

@@ -51,7 +51,7 @@ public final class SnapshotCommand implements Callable<Integer> {
   @Option(
       names = "--pid",
       paramLabel = "PID",
-      description = "Include this process even if it is not among the largest. Can be repeated.")
+      description = "Include this process in addition to the largest ones. Can be repeated.")
   private List<Long> pids = new ArrayList<>();
 
   @Option(
@@ -78,7 +78,7 @@ public final class SnapshotCommand implements Callable<Integer> {
       description =
           "Measure working sets over four intervals. This writes to /proc/PID/clear_refs, which"
               + " disturbs the kernel's page aging. With --pid or --cgroup, only those processes"
-              + " are affected.")
+              + " are affected. Otherwise the eight largest are.")
   private boolean measure;
 
   @Option(

@@ -62,7 +62,10 @@ final class SnapshotText {
                     Sizes.inWords(totalKib / 4), Sizes.inWords((totalKib - memoryKib) / 4))));
     text.add(new ThisMachine(files).cpus());
     kernel.forEach(text::add);
-    text.heading("Swap, in the order in which the kernel uses the areas.");
+    text.heading(
+        files.swaps().isEmpty()
+            ? "No swap area was found."
+            : "Swap, in the order in which the kernel uses the areas.");
     swap.settings().forEach(text::add);
     if (swap.settings().stream().noneMatch(each -> each.key().endsWith("compression-ratio"))) {
       text.add(

@@ -2,6 +2,7 @@ package io.faultline.app.advise;
 
 import static io.faultline.app.Typed.typed;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.faultline.app.Typed;
 import io.faultline.app.advise.Verdict.Change;
@@ -15,6 +16,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import picocli.CommandLine;
 
 /** The goals {@code responsive} and {@code small}, on machines of 4 MiB. */
 class GoalsTest {
@@ -156,6 +158,35 @@ class GoalsTest {
     assertThat(advised.cgroupSome()).isLessThanOrEqualTo(0.2);
     assertThat(loose.sizes()).anyMatch(size -> Objects.requireNonNull(size.some()) > 0);
     assertThat(loose.sizes()).anyMatch(size -> Objects.requireNonNull(size.addedWait()) > 0.2);
+    assertThat(new VerdictText(tight).render())
+        .contains("p does not wait, with or without", "The percentage refers to 4 MiB of memory.");
+  }
+
+  @Test
+  void verificationIsSuggestedOnlyIfTheRecorderCanDoIt() {
+    assertThat(Adviser.caveats(trials(Goal.Kind.FAST, "kernel = \"7.3\"")))
+        .anyMatch(note -> note.contains("Confirm this answer with --verify"));
+    assertThat(Adviser.caveats(trials(Goal.Kind.FAST, "kernel = \"7.3\", machine.memory = 8GiB")))
+        .anyMatch(note -> note.contains("--verify cannot record this experiment"));
+  }
+
+  private static Goal favouring(String typed, String... processes) {
+    StringBuilder text = new StringBuilder(MACHINE);
+    for (String name : processes) {
+      text.append(
+          "processes.%s { vmas.v.pages = 8, tasks.t { vma = v, pattern = sequential } }\n"
+              .formatted(name));
+    }
+    return CommandLine.populateCommand(new GoalChoice(), "--for", typed)
+        .goal("", ExperimentReader.text("named", text.toString()).read());
+  }
+
+  @Test
+  void theNumberOfASnapshotsProcessIsNeededOnlyIfTheNameIsAmbiguous() {
+    assertThat(favouring("db", "p1-db", "p2-web").counts()).accepts("p1-db").rejects("p2-web");
+    assertThat(favouring("db", "p1-db", "db").counts()).accepts("db").rejects("p1-db");
+    assertThatThrownBy(() -> favouring("db", "p1-db", "p2-db"))
+        .hasMessageContaining("p1-db, p2-db");
   }
 
   @ParameterizedTest

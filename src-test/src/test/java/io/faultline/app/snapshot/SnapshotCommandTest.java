@@ -61,6 +61,14 @@ class SnapshotCommandTest {
   }
 
   @Test
+  void theFileSaysThatThereIsNoSwap() throws IOException {
+    Files.writeString(copies.after().resolve("proc/swaps"), "Filename Type Size Used Priority\n");
+
+    assertThat(snapshot("--root AFTER").exitCode()).isZero();
+    assertThat(out).content().contains("# No swap area was found.");
+  }
+
+  @Test
   void anExistingFileIsNeverOverwritten() throws IOException {
     Files.writeString(out, "mine");
 
