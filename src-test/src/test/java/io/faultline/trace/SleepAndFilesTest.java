@@ -6,10 +6,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.faultline.app.Typed;
+import io.faultline.app.laboratory.Scales;
+import io.faultline.config.Experiment;
+import io.faultline.config.ExperimentReader;
 import io.faultline.trace.Recording.Kind;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -103,6 +107,29 @@ class SleepAndFilesTest {
         .containsExactly(new TraceMapping("table", true, 4, true));
     assertThat(TraceSteps.of(trace, "main")).endsWith("table by calls w0 w1", "table r1 r3");
     assertThat(trace.peakPages()).isEqualTo(1 + 4);
+    assertThat(trace.gapPages()).isOne();
+  }
+
+  @Test
+  void aCurveTellsTheWorkingSetFromWhatIsReadAhead() throws IOException {
+    TraceWriter writer = program("charged").maps(Kind.SHARED_FILE, 1000, 513, 0, "/srv/table");
+    writer.reads(LongStream.rangeClosed(0, 256).map(page -> 1000 + 2 * page).toArray());
+
+    assertThat(typed("curve", writer.save(directory).toString()).out())
+        .contains("Its working set is 1.01 MiB. The other 1 MiB of the peak are file pages");
+  }
+
+  @Test
+  void largeDataFilesAreScaledDownTo32MiB() throws IOException {
+    Path trace = program("charged").readsFile("/srv/table", 0, 65_536).save(directory);
+    Experiment experiment =
+        ExperimentReader.text(
+                "large",
+                "machine.memory = 1GiB, devices.d.model = nvme, swap.a { device = d, size = 8MiB }"
+                    + ", processes.p.trace = \"%s\"".formatted(trace))
+            .read();
+
+    assertThat(Scales.automatic(List.of(experiment)).search()).isEqualTo(8);
   }
 
   @Test

@@ -91,6 +91,7 @@ final class AddressSpaces implements Recording {
   /** Ends the recording. */
   PackedTrace.Packed finish() {
     long cached = spaces.stream().filter(Space::charged).mapToLong(Space::cachedPages).sum();
+    long used = spaces.stream().filter(Space::charged).mapToLong(Space::usedPages).sum();
     reading.reached(accesses, peakPages + cached);
     long[][] chunks = new long[threads.size()][];
     for (TracedThread thread : threads) {
@@ -98,7 +99,13 @@ final class AddressSpaces implements Recording {
     }
     MappingLayout layout = new MappingLayout(spaces, threads);
     return new PackedTrace.Packed(
-        file, chunks, layout.ranges(), layout.mappings(), layout.threads(), peakPages + cached);
+        file,
+        chunks,
+        layout.ranges(),
+        layout.mappings(),
+        layout.threads(),
+        peakPages + cached,
+        cached - used);
   }
 
   private TracedThread running() {

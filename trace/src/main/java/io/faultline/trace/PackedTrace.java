@@ -23,7 +23,8 @@ final class PackedTrace implements Trace {
       PageRanges[] spaces,
       List<TraceMapping> mappings,
       List<TraceThread> threads,
-      long peakPages) {}
+      long peakPages,
+      long gapPages) {}
 
   PackedTrace(
       String format, String sha256, List<String> lacks, List<TraceColumn> columns, Packed packed) {
@@ -72,6 +73,11 @@ final class PackedTrace implements Trace {
   @Override
   public long peakPages() {
     return packed.peakPages();
+  }
+
+  @Override
+  public long gapPages() {
+    return packed.gapPages();
   }
 
   @Override

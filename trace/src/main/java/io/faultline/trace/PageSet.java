@@ -27,6 +27,15 @@ final class PageSet {
     return true;
   }
 
+  /** The number of pages in it. */
+  long count() {
+    long count = 0;
+    for (int at = 1; at < groups.length; at += 2) {
+      count += Long.bitCount(groups[at]);
+    }
+    return count;
+  }
+
   private int find(long key) {
     int at = slot(groups, key);
     if (groups[at] == key) {

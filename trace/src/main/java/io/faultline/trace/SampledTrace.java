@@ -113,13 +113,14 @@ public final class SampledTrace {
     }
     file.seal();
     long peak = Math.max(1, Math.round(share * (double) whole.peakPages()));
+    long gaps = (long) (share * (double) whole.gapPages());
     return new PackedTrace(
         whole.format(),
         sha256(),
         whole.lacks(),
         whole.columns(),
         new PackedTrace.Packed(
-            file, chunks, spaces, List.copyOf(mappings), List.copyOf(threads), peak));
+            file, chunks, spaces, List.copyOf(mappings), List.copyOf(threads), peak, gaps));
   }
 
   /** Returns the CPU time of the steps. */

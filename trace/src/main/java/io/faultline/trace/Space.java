@@ -77,6 +77,11 @@ final class Space {
     return touched.add(place);
   }
 
+  /** Pages that were used. */
+  long usedPages() {
+    return touched.count();
+  }
+
   /** Pages of a file that were used, with the small gaps between them that readahead fills. */
   long cachedPages() {
     long[] ranges = touched.ranges(READAHEAD, new long[0]);

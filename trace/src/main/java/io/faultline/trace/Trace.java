@@ -29,8 +29,11 @@ public interface Trace {
   /** Accesses of all threads. */
   long accesses();
 
-  /** Most anonymous pages that it had at once, plus the pages that it used of charged files. */
+  /** Most anonymous pages that it had at once, plus the pages that it cached of charged files. */
   long peakPages();
+
+  /** The part of {@link #peakPages} that it never accessed: gaps in files that readahead fills. */
+  long gapPages();
 
   /**
    * A thread's way through the trace from its beginning.

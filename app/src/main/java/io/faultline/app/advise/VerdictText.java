@@ -216,6 +216,11 @@ record VerdictText(Verdict verdict) {
             .formatted(
                 whole(verdict.modelError().median()),
                 whole(verdict.modelError().ninetiethPercentile())));
+    Shift overall = verdict.overall();
+    if (overall != null && isConstant(overall)) {
+      said.add(
+          "All seeds give the same result, so they say nothing about its accuracy. A real run will vary.");
+    }
     ScaleError scale = verdict.scale();
     if (scale != null) {
       said.addAll(scale.sentences());
@@ -313,7 +318,15 @@ record VerdictText(Verdict verdict) {
             shift(new Shift(effect.change(), effect.low(), effect.high()), TIME, ""));
   }
 
+  /** Whether all seeds agree, as in a replay. Rounding errors can still leave a tiny interval. */
+  private static boolean isConstant(Shift shift) {
+    return shift.high() - shift.low() < 1e-9;
+  }
+
   private static String shift(Shift shift, String measure, String against) {
+    if (isConstant(shift)) {
+      return time(shift.change(), measure) + against + " (no CI, because all seeds agree)";
+    }
     return String.format(
         Locale.ROOT,
         "%s%s (95 %% CI %+.1f to %+.1f %%)",

@@ -8,6 +8,7 @@ import io.faultline.app.run.Amounts;
 import io.faultline.app.run.AnswerText;
 import io.faultline.config.ProcessSpec;
 import io.faultline.config.Sizes;
+import io.faultline.trace.Trace;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param time virtual time over memory
  * @param program its name
  * @param peakPages pages that it uses at most
+ * @param accessedPages those of them that it accesses; readahead brings in the others
  * @param majorFaults major faults, one a point; null where there was not memory enough to run
  * @param needs the least memory with which it takes hardly longer than with enough; null if no
  *     point has a value
@@ -32,6 +34,7 @@ public record MemoryCurve(
     @JsonUnwrapped Curve time,
     String program,
     long peakPages,
+    long accessedPages,
     List<@Nullable Double> majorFaults,
     @Nullable Need needs,
     @Nullable Need doublesBelow) {
@@ -87,10 +90,12 @@ public record MemoryCurve(
     Curve time = line(plan, "virtual time", METRICS.get(0), measurement, Unit.TIME);
     Curve faults = faults(plan, measurement);
     List<Curve.Point> points = time.lines().get(0).points();
+    Trace trace = process.trace().orElseThrow().trace();
     return new MemoryCurve(
         time,
         process.name(),
-        process.trace().orElseThrow().trace().peakPages(),
+        trace.peakPages(),
+        trace.peakPages() - trace.gapPages(),
         faults.lines().get(0).points().stream()
             .map(Curve.Point::average)
             .collect(Collectors.toList()),
@@ -168,7 +173,16 @@ public record MemoryCurve(
           faults == null ? "out of memory" : String.valueOf(Math.round(faults)),
           faults == null ? 0 : faults / faultsAcross);
     }
-    return sentence() + "\n\n" + time.title() + "\n" + table.render(terminal);
+    return sentence() + workingSet() + "\n\n" + time.title() + "\n" + table.render(terminal);
+  }
+
+  /** Says how much of the peak the program accesses, if readahead adds 1 % or more. */
+  private String workingSet() {
+    if (100 * (peakPages - accessedPages) < peakPages) {
+      return "";
+    }
+    return "\nIts working set is %s. The other %s of the peak are file pages that it never accesses, but that the kernel reads ahead."
+        .formatted(Sizes.inWords(accessedPages), Sizes.inWords(peakPages - accessedPages));
   }
 
   private static double median(List<Curve.Point> points) {

@@ -1,8 +1,10 @@
 package io.faultline.app.laboratory;
 
 import io.faultline.config.Experiment;
+import io.faultline.config.FileSpec;
 import io.faultline.config.Footprint;
 import io.faultline.config.SenpaiSpec;
+import io.faultline.config.TracedFiles;
 import java.util.List;
 
 /**
@@ -61,9 +63,18 @@ public record Scales(int search, int confirmation) {
               Math.min(pages / WORKLOAD_PAGES, footprint.tightestLimitPages() / LIMIT_PAGES));
     }
     long wanted = Math.max(pages / TRACE_PAGES, experiment.totalAccesses() / TRACE_ACCESSES);
+    // A miss in a mapped file reads a whole readahead window, which is slow to emulate.
+    wanted = Math.max(wanted, tracedFilePages(experiment) / LEAST_TRACE_PAGES);
     // A trace is often tried with a tenth of its peak, which must not rule out scaling.
     long allowed = footprint.tightestLimitPages() / (LEAST_TRACE_PAGES / 16);
     return Math.min(wanted, Math.min(traced / LEAST_TRACE_PAGES, allowed));
+  }
+
+  private static long tracedFilePages(Experiment experiment) {
+    return experiment.processes().stream()
+        .flatMap(process -> TracedFiles.of(experiment, process).stream())
+        .mapToLong(FileSpec::pages)
+        .sum();
   }
 
   /** Whether a daemon acts on PSI averages, whose lengths of 10 s and more cannot be scaled. */

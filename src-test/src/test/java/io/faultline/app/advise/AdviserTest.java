@@ -42,6 +42,15 @@ class AdviserTest {
   }
 
   @Test
+  void seedsThatAgreeAreNotShownAsAnInterval() throws InterruptedException {
+    Trials trials = trials("processes.p.tasks.t.pattern = sequential");
+
+    assertThat(new VerdictText(new Adviser(trials, KNOBS, ERROR, 2).verdict()).render())
+        .contains("(no CI, because all seeds agree)", "they say nothing about its accuracy")
+        .doesNotContain("95 % CI");
+  }
+
+  @Test
   void theRunnerUpIsTheBestOtherCompressorAtItsBestSize() throws InterruptedException {
     Trials trials = trials("");
     Verdict verdict = new Adviser(trials, KNOBS, ERROR, 2).verdict();
