@@ -136,6 +136,13 @@ final class Census {
                 notes.add(
                     "--pid %d is left out. It has exited, is hidden, or is a kernel thread."
                         .formatted(pid)));
+    chosen.stream()
+        .filter(each -> after.files().text("proc/" + each.pid() + "/cgroup").contains("\uFFFD"))
+        .forEach(
+            process ->
+                notes.add(
+                    "The name of the cgroup of %s is not UTF-8, so its limits are left out."
+                        .formatted(process.label())));
     String unread =
         members.stream()
             .filter(member -> member.footprint().referenced().isEmpty())

@@ -36,7 +36,7 @@ record Footprint(
   /** Reads /proc/PID/smaps; empty if that is not permitted or the process has exited. */
   static Optional<Footprint> read(SystemFiles files, long pid) {
     String smaps = files.text("proc/" + pid + "/smaps");
-    if (smaps.isEmpty()) {
+    if (!smaps.contains("\nRss:")) {
       return Optional.empty();
     }
     long resident = 0;

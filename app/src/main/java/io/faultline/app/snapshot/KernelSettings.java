@@ -46,10 +46,10 @@ final class KernelSettings {
   private void version() {
     Optional<String> release = files.find(RELEASE, "^([1-9]\\.[0-9]{1,2})");
     if (release.isEmpty()) {
-      notes.add("Cannot read the kernel version from /" + RELEASE + ". The default is emulated.");
-      return;
+      notes.add(
+          "Cannot read the kernel version from /" + RELEASE + ". The emulated one is a guess.");
     }
-    String own = release.get();
+    String own = release.orElse(Kernel.V6_1.release());
     List<Feature> newer =
         List.of(
                 new Feature("swap", Kernel.V3_6, true),
@@ -66,11 +66,13 @@ final class KernelSettings {
             .filter(feature -> feature.present && order(own) < order(feature.since.release()))
             .toList();
     if (newer.isEmpty()) {
-      settings.add(measured("kernel", '"' + own + '"', "/" + RELEASE));
+      release.ifPresent(read -> settings.add(measured("kernel", '"' + read + '"', "/" + RELEASE)));
       return;
     }
     Feature newest = newer.get(newer.size() - 1);
-    String reason = "Linux %s on this machine has %s".formatted(own, newest.name);
+    String reason =
+        "Linux%s on this machine has %s"
+            .formatted(release.map(" "::concat).orElse(""), newest.name);
     settings.add(inferred("kernel", '"' + newest.since.release() + '"', reason));
     notes.add(reason + ", so it is emulated as " + newest.since + ".");
   }

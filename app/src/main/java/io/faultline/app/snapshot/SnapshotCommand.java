@@ -1,5 +1,6 @@
 package io.faultline.app.snapshot;
 
+import io.faultline.app.console.ResultDirectory;
 import io.faultline.app.console.ShellWords;
 import io.faultline.app.console.UnwritableOutput;
 import io.faultline.config.ConfigError;
@@ -155,9 +156,8 @@ public final class SnapshotCommand implements Callable<Integer> {
       writer.write(text);
     } catch (IOException e) {
       boolean left = created && !file.toFile().delete();
-      throw new UnwritableOutput(
-          "cannot write " + file + (left ? ", which is incomplete" : "") + ": " + e.getMessage(),
-          e);
+      UnwritableOutput failure = ResultDirectory.unwritable(file, e);
+      throw left ? new UnwritableOutput(failure.getMessage() + "; it is incomplete", e) : failure;
     }
   }
 

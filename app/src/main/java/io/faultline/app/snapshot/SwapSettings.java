@@ -38,7 +38,8 @@ final class SwapSettings {
     this.files = files;
     this.reads = reads;
     this.notes = notes;
-    if (!files.exists("proc/swaps")) {
+    if (!files.exists("proc/swaps")
+        || (files.swaps().isEmpty() && files.counters("proc/meminfo").get("SwapTotal") > 0)) {
       notes.add("Cannot read /proc/swaps. The machine is emulated without swap.");
     }
     // /proc/swaps is in the order of the kernel's table. An experiment ranks areas by name.

@@ -1,6 +1,7 @@
 package io.faultline.app.snapshot;
 
 import java.io.BufferedReader;
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
@@ -51,12 +52,12 @@ public record SystemFiles(Path root) {
   }
 
   public Optional<Long> memoryKib() {
-    return find("proc/meminfo", "MemTotal: *([0-9]+)").map(Long::parseLong);
+    return find("proc/meminfo", "MemTotal:\\s*([1-9][0-9]{0,14}) kB").map(Long::parseLong);
   }
 
   /** A column of a zram device's {@code mm_stat}; 0 if there is none. */
   public long mmStat(String drive, int column) {
-    return find("sys/block/" + drive + "/mm_stat", "^(?:[0-9]+ +){" + column + "}([0-9]+)")
+    return find("sys/block/" + drive + "/mm_stat", "^(?:[0-9]+ +){" + column + "}([0-9]{1,18})\\b")
         .map(Long::parseLong)
         .orElse(0L);
   }
@@ -72,12 +73,17 @@ public record SystemFiles(Path root) {
   }
 
   public boolean exists(String file) {
-    return Files.exists(root.resolve(file));
+    return named(file).exists();
   }
 
   public List<String> names(String directory) {
-    String[] names = root.resolve(directory).toFile().list();
+    String[] names = named(directory).list();
     return names == null ? List.of() : Arrays.stream(names).sorted().toList();
+  }
+
+  /** Unlike a path, it accepts any name that a damaged file gives. */
+  private File named(String file) {
+    return new File(root.toAbsolutePath().toFile(), file);
   }
 
   /** The first group of the first match of a pattern. */
@@ -110,6 +116,9 @@ public record SystemFiles(Path root) {
 
   /** Uses a single read, because a sysctl does not answer a second one. */
   public String text(String file) {
+    if (!named(file).isFile()) {
+      return ""; // a pipe or a device in a copy might never end
+    }
     try (BufferedReader reader =
         new BufferedReader(
             new InputStreamReader(

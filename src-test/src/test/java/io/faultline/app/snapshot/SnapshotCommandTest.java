@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.faultline.app.Typed;
 import io.faultline.config.ExperimentReader;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -92,6 +93,26 @@ class SnapshotCommandTest {
     assertThat(typed.exitCode()).isEqualTo(2);
     assertThat(typed.err()).contains(message).hasLineCount(1);
     assertThat(out).doesNotExist();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "proc/meminfo, MemTotal: 9999999999999999999999 kB, 2, cannot read MemTotal",
+    "proc/meminfo, MemTotal: 163, 2, cannot read MemTotal",
+    "proc/swaps, Filename Type, 0, Cannot read /proc/swaps",
+    "proc/sys/kernel/osrelease, '', 0, The emulated one is a guess",
+    "proc/1300/smaps, garbage, 0, Cannot read smaps of java",
+    "proc/1300/cgroup, 0::/caf\u00e9, 0, is not UTF-8"
+  })
+  void aDamagedFileIsNamed(String file, String text, int exitCode, String message)
+      throws IOException {
+    Files.writeString(copies.after().resolve(file), text, StandardCharsets.ISO_8859_1);
+
+    Typed typed = snapshot("--root AFTER");
+
+    assertThat(typed.exitCode()).isEqualTo(exitCode);
+    assertThat(typed.err()).contains(message).doesNotContain("cannot be emulated");
+    assertThat(Files.exists(out)).isEqualTo(exitCode == 0);
   }
 
   @Test
