@@ -7,6 +7,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
@@ -36,6 +37,7 @@ final class MemoryReport {
       Pattern.compile("([^0-9:：]+)[:：]\\s*(-?%1$s(?:\\s+-?%1$s){1,6})".formatted(PastedLine.SIZE));
   private static final Pattern UNIT_OPTION =
       Pattern.compile(" (?:-[a-z]*([bkmg])[a-z]*|--(bytes|kibi|mebi|gibi|kilo|mega|giga))\\b");
+  private static final Pattern COMMAND = Pattern.compile("(?<![^ /;&])free(?![^ ;&|])([^;&|]*)");
 
   private MemoryReport() {}
 
@@ -124,7 +126,7 @@ final class MemoryReport {
   private static void free(String header, List<PastedLine> rows, PastedFacts facts) {
     PastedLine line = rows.get(0);
     List<String> cells = cells(line);
-    int base = line.command().matches(".* --(si|kilo|mega|giga)\\b.*") ? 1000 : 1024;
+    int base = options(line).orElse("").matches(".* --(si|kilo|mega|giga)\\b.*") ? 1000 : 1024;
     long unit = unit(line, base, facts);
     long[] bytes = cells.stream().mapToLong(cell -> line.bytes(cell, unit, base)).toArray();
     boolean old =
@@ -136,9 +138,25 @@ final class MemoryReport {
     facts.add(MEMORY, TOTAL, bytes[0], line, rank);
     facts.add(MEMORY, FREE, bytes[2], line, rank);
     facts.add(MEMORY, USED, Math.max(0, bytes[0] - bytes[2] - cache + bytes[3]), line, rank);
+    if (unit > KIB * KIB && bytes[0] < 10 * unit) {
+      String coarse = "free has rounded the sizes down to whole GiB; paste the output of free -m";
+      if (bytes[0] == 0) {
+        throw line.error(coarse);
+      }
+      facts.note(line.place() + ": " + coarse + " for a better result");
+    }
     for (PastedLine row : rows) {
+      if (cells(row).size() == 2 && !row.text().startsWith("-/+")) {
+        throw row.cutOff();
+      }
+    }
+    List<PastedLine> others = rows.stream().filter(row -> cells(row).size() == 3).toList();
+    // -l puts low and high memory first; without it, a second row is a total that includes memory
+    boolean split =
+        others.size() > 2 && line.bytes(cells(others.get(1)).get(0), unit, base) < bytes[0];
+    for (PastedLine row : others.subList(split ? 2 : 0, others.size())) {
       List<String> swap = cells(row);
-      if (swap.size() == 3 && !row.text().matches("(Low|High|Total|Comm):.*")) {
+      if (!row.text().matches("(Low|High|Total|Comm):.*")) {
         facts.add(MEMORY, SWAP_TOTAL, row.bytes(swap.get(0), unit, base), row, rank);
         facts.add(MEMORY, SWAP_USED, row.bytes(swap.get(1), unit, base), row, rank);
         break;
@@ -146,15 +164,25 @@ final class MemoryReport {
     }
   }
 
+  /** The options of free; empty unless the command above the line runs it exactly once. */
+  private static Optional<String> options(PastedLine line) {
+    List<String> all = COMMAND.matcher(line.command()).results().map(run -> run.group(1)).toList();
+    return all.size() == 1 ? Optional.of(all.get(0)) : Optional.empty();
+  }
+
   /** The bytes that a plain number counts: as the command says, or else as is plausible. */
   private static long unit(PastedLine line, int base, PastedFacts facts) {
     List<String> cells = cells(line);
-    Matcher option = UNIT_OPTION.matcher(line.command());
+    Optional<String> options = options(line);
+    Matcher option = UNIT_OPTION.matcher(options.orElse(""));
     if (PastedLine.isRounded(cells.get(0))) {
       return 1;
-    } else if (line.command().matches("(.*[ /])?free( [^;&]*)?")) {
-      char letter = option.find() ? option.group(option.group(1) != null ? 1 : 2).charAt(0) : 'k';
+    } else if (option.find()) {
+      char letter = option.group(option.group(1) != null ? 1 : 2).charAt(0);
       return (long) Math.pow(base, "bkmg".indexOf(letter));
+    } else if (options.isPresent()
+        && (base != KIB || cells.stream().allMatch(cell -> line.bytes(cell, 1) % 4 == 0))) {
+      return base; // KiB are whole pages; other numbers come from an alias such as free -m
     }
     long total = line.bytes(cells.get(0), 1);
     if (cells.stream().allMatch(cell -> line.bytes(cell, 1) % KIB == 0) && total >= 1 << 24) {

@@ -50,9 +50,15 @@ final class PastedFacts {
   /** How far two sizes may differ and still agree. {@code free -h} prints 10.9 GiB as 10Gi. */
   static final double ROUNDING = 0.1;
 
+  /** Enough for the pods of a full node. */
+  private static final int MOST_SUBJECTS = 300;
+
+  private static final int MOST_FACTS = 2000;
+
   private final Map<String, Map<String, List<Fact>>> subjects = new TreeMap<>();
   private final Set<String> notes = new LinkedHashSet<>();
   private final List<SkippedSetting> skipped = new ArrayList<>();
+  private int added;
 
   /**
    * Adds what a line says about something.
@@ -63,6 +69,14 @@ final class PastedFacts {
     about(subject)
         .computeIfAbsent(key, absent -> new ArrayList<>())
         .add(new Fact(value.toString(), line, rank));
+    if (++added > MOST_FACTS || subjects.size() > MOST_SUBJECTS) {
+      throw line.error(
+          "the pasted files exceed the limit of %s; paste only a part"
+              .formatted(
+                  added > MOST_FACTS
+                      ? MOST_FACTS + " values"
+                      : MOST_SUBJECTS + " units, pods and swap areas"));
+    }
   }
 
   /** All that was said about a subject, by key. The subject exists from then on. */
@@ -155,7 +169,8 @@ final class PastedFacts {
   /** A name that an experiment accepts for a device or a cgroup. */
   static String name(String any) {
     String name = any.replaceAll("[^A-Za-z0-9_-]+", "-").replaceAll("^[^A-Za-z]+|-+$", "");
-    return name.isEmpty() ? "unnamed" : name.substring(0, Math.min(name.length(), 30));
+    // long paths and the names of pods differ at their ends
+    return name.isEmpty() ? "unnamed" : name.replaceFirst("^(.{19}).{2,}(.{10})$", "$1-$2");
   }
 
   void note(String note) {

@@ -1,5 +1,6 @@
 package io.faultline.config;
 
+import io.faultline.trace.Pipes;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -60,11 +61,12 @@ public final class PastedFiles {
     return head.whole() && content(head.lines()).isEmpty();
   }
 
-  /** A pipe could not be read again. */
   private static boolean isFile(String typed) {
-    return !Presets.names().contains(typed)
-        && Files.isRegularFile(ExperimentReader.pathOf(typed))
-        && Files.isReadable(Path.of(typed));
+    if (Presets.names().contains(typed)) {
+      return false;
+    }
+    Path file = ExperimentReader.pathOf(typed);
+    return Pipes.isPipe(file) || (Files.isRegularFile(file) && Files.isReadable(file));
   }
 
   private static List<PastedLine> content(List<PastedLine> lines) {
@@ -79,16 +81,21 @@ public final class PastedFiles {
   static PastedFacts read(List<Path> files) {
     PastedFacts facts = new PastedFacts();
     for (Path file : files) {
-      PastedText text = PastedText.read(file, MOST_BYTES);
-      if (!text.whole()) {
+      if (PastedText.head(file, MOST_BYTES + 1).length > MOST_BYTES) {
         throw new ConfigError(file + ": exceeds the limit of 1 MiB for a pasted file");
       }
+      PastedText text = PastedText.read(file, MOST_BYTES);
       List<PastedLine> unread = new ArrayList<>();
       for (List<PastedLine> output : text.outputs()) {
-        int yaml = PodYaml.start(output);
-        unread.addAll(read(output.subList(0, yaml), facts));
-        if (yaml < output.size()) {
-          PodYaml.read(output.subList(yaml, output.size()), facts);
+        for (int next = 0; next < output.size(); ) {
+          List<PastedLine> rest = output.subList(next, output.size());
+          int start = PodYaml.start(rest);
+          int end = PodYaml.end(rest, start);
+          unread.addAll(read(rest.subList(0, start), facts));
+          if (start < end) {
+            PodYaml.read(rest.subList(start, end), facts);
+          }
+          next += end;
         }
       }
       if (content(text.lines()).isEmpty()) {

@@ -19,10 +19,13 @@ record PastedLine(Path file, int number, String indented, String command) {
   /** A size as the tools print it, in any locale: 512, 2.3G, 2,3Gi or 0B. */
   static final String SIZE = "[0-9]{1,19}(?:[.,][0-9]{1,9})?(?:[KMGTPkmgtp]i?B?|B)?";
 
+  /** Except in YAML, no longer line says anything about memory. */
+  static final int LONGEST = 2000;
+
   private static final Pattern PARTS = Pattern.compile("([0-9.,]+)([A-Za-z]*)");
 
   String text() {
-    return indented.strip();
+    return indented.substring(0, Math.min(indented.length(), LONGEST)).strip();
   }
 
   List<String> words() {
@@ -39,6 +42,10 @@ record PastedLine(Path file, int number, String indented, String command) {
 
   ConfigError error(String what) {
     return new ConfigError(place() + ": " + what);
+  }
+
+  ConfigError cutOff() {
+    return error("the row ends too early; paste the whole output");
   }
 
   /** Whether a size has a unit, which means that a tool has rounded it. */

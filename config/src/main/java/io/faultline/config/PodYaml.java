@@ -4,6 +4,8 @@ import io.faultline.config.PastedFacts.Rank;
 import java.io.StringReader;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,13 +38,15 @@ final class PodYaml {
 
   private static final Pattern START =
       Pattern.compile(
-          "---|(- +)?((apiVersion|kind): +\\S+|name: +\\S+|(metadata|spec|containers|limits|requests):"
+          "---|(- +)?((apiVersion|kind): +\\S+|name: +\\S+|(metadata|spec|containers|limits|requests):( +&\\S+)?"
               + "|resources:( *\\{.*)?)( +#.*)?");
   private static final Pattern SURE =
       Pattern.compile("(- +)?\"?(apiVersion\"?:.*|(containers|resources|limits|requests):.*)");
-  private static final Map<String, Integer> PRIORITIES =
-      Map.of(
-          "system-node-critical", PodSpec.NODE_CRITICAL, "system-cluster-critical", 2_000_000_000);
+  private static final Pattern OUTERMOST =
+      Pattern.compile("|[#\"'{}\\]].*|(-|---|\\.\\.\\.|[\\w./<-]+ *:)(\\s.*)?");
+  private static final Pattern OF_MEMORY =
+      Pattern.compile("total\\s+used\\s+free.*|(Mem|Swap)Total:.*");
+  private static final int CLUSTER_CRITICAL = 2_000_000_000;
   private static final List<String> OF_KUBELET =
       List.of(
           "memorySwap swapBehavior",
@@ -74,6 +78,23 @@ final class PodYaml {
     return lines.size();
   }
 
+  /** The index of the first line after that YAML, where prose or another output follows. */
+  static int end(List<PastedLine> lines, int start) {
+    for (int i = start + 1; i < lines.size(); i++) {
+      PastedLine line = lines.get(i);
+      boolean outermost = indentation(line) <= indentation(lines.get(start));
+      if (OF_MEMORY.matcher(line.text()).matches()
+          || (outermost && !OUTERMOST.matcher(line.text()).matches())) {
+        return i;
+      }
+    }
+    return lines.size();
+  }
+
+  private static int indentation(PastedLine line) {
+    return line.indented().length() - line.indented().stripLeading().length();
+  }
+
   /**
    * Reads YAML documents.
    *
@@ -83,7 +104,6 @@ final class PodYaml {
     PodYaml yaml = new PodYaml(lines, facts);
     String text = lines.stream().map(PastedLine::indented).collect(Collectors.joining("\n"));
     LoaderOptions options = new LoaderOptions();
-    options.setMergeOnCompose(true);
     try {
       Composer documents =
           new Composer(
@@ -157,11 +177,13 @@ final class PodYaml {
     add(pod, "priority", at(spec, "priority"));
     Optional<Node> className = at(spec, "priorityClassName");
     if (className.isPresent() && at(spec, "priority").isEmpty()) {
-      Integer priority = PRIORITIES.get(text(className).orElse(""));
-      if (priority == null) {
-        facts.skip(line(className.get()), "priorityClassName");
-      } else {
-        facts.add(pod, "priority", priority, line(className.get()), Rank.CONFIGURED);
+      PastedLine line = line(className.get());
+      switch (text(className).orElse("")) {
+        case "system-node-critical" ->
+            facts.add(pod, "priority", PodSpec.NODE_CRITICAL, line, Rank.CONFIGURED);
+        case "system-cluster-critical" ->
+            facts.add(pod, "priority", CLUSTER_CRITICAL, line, Rank.CONFIGURED);
+        default -> facts.skip(line, "priorityClassName");
       }
     }
   }
@@ -170,11 +192,19 @@ final class PodYaml {
     facts.add(pod, path + EXISTS, "", line(container), Rank.CONFIGURED);
     Node resources = at(container, "resources").orElse(container);
     for (String block : List.of("requests", "limits")) {
-      for (NodeTuple resource : entries(at(resources, block))) {
+      Optional<Node> listed = at(resources, block);
+      if (!text(listed).orElse("").matches("|null|~")) {
+        throw line(listed.orElseThrow())
+            .error(block + " must list resources, as in \"memory: 512Mi\"");
+      }
+      for (NodeTuple resource : entries(listed)) {
         String name = text(Optional.of(resource.getKeyNode())).orElse("");
         PastedLine line = line(resource.getKeyNode());
         String value = text(Optional.of(resource.getValueNode())).orElse("");
         if (name.equals("memory") || name.equals("cpu")) {
+          if (resource.getValueNode() instanceof MappingNode) {
+            throw line.error(name + " is a template; paste the manifest with its values filled in");
+          }
           String quantity = name.equals("cpu") ? value : wholeBytes(value);
           facts.add(pod, path + block + "." + name, quantity, line, Rank.CONFIGURED);
         } else {
@@ -218,13 +248,34 @@ final class PodYaml {
           entries(node).stream()
               .filter(entry -> text(Optional.of(entry.getKeyNode())).equals(Optional.of(key)))
               .map(NodeTuple::getValueNode)
-              .reduce((earlier, later) -> later);
+              .findFirst();
     }
     return node;
   }
 
   private static List<NodeTuple> entries(Optional<Node> node) {
-    return node.orElse(null) instanceof MappingNode mapping ? mapping.getValue() : List.of();
+    Map<String, NodeTuple> entries = new LinkedHashMap<>();
+    node.ifPresent(mapping -> collect(mapping, entries, new ArrayList<>()));
+    return List.copyOf(entries.values());
+  }
+
+  /** Follows merge keys. The library would never return from a mapping that merges itself. */
+  private static void collect(Node node, Map<String, NodeTuple> entries, List<Node> seen) {
+    if (!(node instanceof MappingNode mapping) || seen.contains(node)) {
+      return;
+    }
+    seen.add(node);
+    Map<String, NodeTuple> own = new LinkedHashMap<>();
+    mapping
+        .getValue()
+        .forEach(entry -> own.put(text(Optional.of(entry.getKeyNode())).orElse(""), entry));
+    NodeTuple merge = own.remove("<<");
+    own.forEach(entries::putIfAbsent);
+    if (merge != null) {
+      Node merged = merge.getValueNode();
+      (merged instanceof SequenceNode several ? several.getValue() : List.of(merged))
+          .forEach(each -> collect(each, entries, seen));
+    }
   }
 
   private static List<Node> list(Optional<Node> node) {

@@ -81,6 +81,9 @@ final class SwapTables {
   }
 
   private static void area(PastedLine line, List<String> columns, long unit, PastedFacts facts) {
+    if (line.words().size() <= columns.indexOf("PRIO")) {
+      throw line.cutOff();
+    }
     Map<String, String> cells = cells(columns, line.words());
     String subject = AREA + " " + name(line);
     String size = cells.getOrDefault("SIZE", "");
@@ -99,6 +102,9 @@ final class SwapTables {
 
   private static void zram(PastedLine line, List<String> header, PastedFacts facts) {
     List<String> words = line.words();
+    if (words.get(words.size() - 1).matches("\\[[A-Z]*")) {
+      throw line.cutOff();
+    }
     List<String> columns = new ArrayList<>(header);
     boolean mounted = words.get(words.size() - 1).matches("[\\[/].*");
     if (words.size() < columns.size() - (mounted || !header.contains("MOUNTPOINT") ? 0 : 1)) {

@@ -4,6 +4,7 @@ import io.faultline.config.PastedFacts.Rank;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -20,6 +21,7 @@ final class SysctlLines {
   private static final String NAME =
       "((?:abi|crypto|debug|dev|fs|kernel|net|sunrpc|user|vm)[./][\\w./*:@-]+)";
   private static final Pattern SETTING = Pattern.compile("(-?)" + NAME + "\\s*(?:=\\s*(.*))?");
+  private static final Pattern VM_NAME = Pattern.compile("(?i)^vm\\.[\\w-]+");
   private static final Pattern FILE = Pattern.compile("(/proc/sys/[\\w/-]+|/sys/[\\w/]+):(.*)");
   private static final Pattern CAT = Pattern.compile(".*\\bcat +(/proc/sys/\\S+|/sys/\\S+)");
   private static final Pattern UNAME =
@@ -112,7 +114,8 @@ final class SysctlLines {
   }
 
   private static boolean read(PastedLine line, Rank rank, PastedFacts facts) {
-    String text = line.text();
+    String text =
+        VM_NAME.matcher(line.text()).replaceFirst(name -> name.group().toLowerCase(Locale.ROOT));
     Matcher setting = SETTING.matcher(text);
     Matcher file = FILE.matcher(text);
     Matcher cat = CAT.matcher(line.command());

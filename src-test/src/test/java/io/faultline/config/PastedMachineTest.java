@@ -57,6 +57,15 @@ class PastedMachineTest {
           total used free shared buffers cache available~Mem: 2048 1024 4 0 20 1000 900~Swap: 0 0 0     | processes.programs.vmas.heap.pages | 262144
           gesamt benutzt frei gemns. Puffer/Cache verfügbar~Speicher: 7,5Gi 1Gi 5Gi 0B 1,5Gi 6Gi~Swap: 2,5Gi 0B 2,5Gi | swap.drive.size | 2560MiB
           me@host:/tmp$ free -g~total used free shared buff/cache available~Mem: 512 1 500 0 11 500 | machine.memory | 512GiB
+          $ free -m && uptime~Mem: 512000 12000 234 292 2200 1900 | machine.memory | 524288000KiB
+          $ free~Mem: 2048 1001 47 0 1000 900 | machine.memory | 2GiB
+          free -ml~gesamt benutzt frei gemns. Puffer/Cache verfügbar~Speicher: 2048 9 9 0 9 9~Niedrig: 2048 9 9~Hoch: 0 0 0~Swap: 1024 0 1024 | swap.drive.size | 1GiB
+          /var/lib/some/very/long/directory/swap1 file 1020 0 -2~/var/lib/some/very/long/directory/swap2 file 2044 0 -3 | swap.var-lib-some-very-l-tory-swap1.size | 1MiB
+          VM.SWAPPINESS = 7 | machine.swappiness | 7
+          [zram0]~# free memory is used for this~zram-size = 1024 | swap.zram0.size | 1GiB
+          limits: { memory: 1Gi }~MemTotal: 2097152 kB | machine.memory | 2GiB
+          resources:~  requests: &r { memory: 1Gi, cpu: 1 }~  limits: { cpu: 2, <<: *r } | kubelet.pods.pod.limits.memory | 1Gi
+          limits: &self~  <<: *self~  memory: 1Gi | kubelet.pods.pod.limits.memory | 1Gi
           Mem: 1073741824 1024 1073740800 0 0 1073740800 | machine.memory | 1GiB
           Filename Type Size Used Priority~/dev/nvme0n1p3 partition 1048572 0 -2 | swap.nvme0n1p3.size | 1GiB
           NAME TYPE SIZE USED PRIO~/dev/mmcblk0p2 partition 1,5G 0B 7 | devices.mmcblk0p2.model | sd-card
@@ -111,6 +120,12 @@ class PastedMachineTest {
           vm.swappiness=999                   | 1 | swappiness
           MemTotal: lots                      | 1 | expected a number of kB
           MemTotal: 8 kB                      | 1 | between 4 MiB and 4 TiB
+          $ free -g~Mem: 0 0 0 0 0 0          | 2 | paste the output of free -m
+          Mem: 8G 1G 7G 0B 0B 7G~Swap: 8G 2G  | 2 | the row ends too early
+          /swapfile file 20971                | 1 | the row ends too early
+          /dev/zram0 lz4 8G 2G 1G 1G 8 [SW    | 1 | the row ends too early
+          resources:~  limits:~    mem        | 3 | limits must list resources
+          limits:~  memory: {{ .Values.m }}   | 2 | memory is a template
           [zram0]~zram-size = min(ram / 2     | 2 | it ends too early
           [zram0]~zram-size = 8G              | 2 | counted in MiB
           [Service]~MemoryMax=big             | 2 | a percentage or infinity
@@ -165,6 +180,38 @@ class PastedMachineTest {
     assertThat(PastedFiles.isPasted(file.toString())).isTrue();
     assertThat(PastedMachine.of(List.of(file), Optional.empty(), false, List.of()).reader().read())
         .isEqualTo(paste(MEMINFO, ZRAMCTL).read());
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "Somebody wrote:~ | '> > '   | ~Thanks",
+        "```yaml~         | ''       | ~```~Any idea?",
+        "```              | ''       | ```",
+        "[code]           | ''       | [/code]",
+        "''               | '\u200b' | ~sh-5.1#",
+        "'    $ cat a~'   | '    '   | ~    me@pc:/$"
+      })
+  void aQuotationReadsLikeTheText(String before, String prefix, String after) throws IOException {
+    for (String text : List.of(MEMINFO + ZRAMCTL, GENERATOR, "limits:~  memory: 1Gi~")) {
+      String quoted = prefix + text.substring(0, text.length() - 1).replace("~", "~" + prefix);
+
+      assertThat(paste(before + quoted + after).read()).isEqualTo(paste(text).read());
+    }
+  }
+
+  @Test
+  void aLongLineOfYamlIsReadToItsEnd() throws IOException {
+    ExperimentReader reader = paste("limits:~  a: '" + "x".repeat(3000) + "'~  memory: 1Gi");
+
+    assertThat(reader.layered().getString("kubelet.pods.pod.limits.memory")).isEqualTo("1Gi");
+  }
+
+  @Test
+  void tooManyValuesAreRefused() {
+    assertThatThrownBy(() -> paste("MemoryMax=1G~".repeat(2001)))
+        .hasMessageContaining("line 2001: the pasted files exceed the limit of 2000 values");
   }
 
   @Test

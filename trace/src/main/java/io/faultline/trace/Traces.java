@@ -1,7 +1,5 @@
 package io.faultline.trace;
 
-import java.io.FileDescriptor;
-import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -34,8 +32,6 @@ public final class Traces {
   /** What {@link Trace#lacks} says of a trace in version 1 of the own format. */
   public static final String LACKS_OF_FORMAT_1 =
       "The trace has format 1, which records no sleep and no system time, and its files use no memory. Record it again to include them.";
-
-  private static final Path STANDARD_INPUT = Path.of("-");
 
   /** A file as it was when it was read. */
   private record Version(
@@ -117,7 +113,7 @@ public final class Traces {
   }
 
   private static Version version(Path file, TraceOptions options) throws IOException {
-    if (file.equals(STANDARD_INPUT)) {
+    if (file.equals(Pipes.STANDARD_INPUT)) {
       return new Version(file.toString(), 0, null, options);
     }
     BasicFileAttributes attributes = Files.readAttributes(file, BasicFileAttributes.class);
@@ -132,10 +128,10 @@ public final class Traces {
   }
 
   private static Trace open(Path file, long size, TraceOptions options) throws IOException {
-    if (file.equals(STANDARD_INPUT)) {
-      return read("standard input", new FileInputStream(FileDescriptor.in), 0, options);
+    if (file.equals(Pipes.STANDARD_INPUT)) {
+      return read("standard input", Pipes.open(file), 0, options);
     }
-    try (InputStream from = Files.newInputStream(file)) {
+    try (InputStream from = Pipes.open(file)) {
       return read(file.toString(), from, size, options);
     }
   }

@@ -3,9 +3,11 @@ package io.faultline.app.sweeps;
 import io.faultline.app.console.Version;
 import io.faultline.app.laboratory.MetricNames;
 import io.faultline.config.ConfigError;
+import io.faultline.config.PastedFiles;
 import io.faultline.config.SweepReader;
 import io.faultline.config.SweepSpec;
 import io.faultline.sweep.SweepPlan;
+import java.io.File;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -56,7 +58,19 @@ final class SweepRequest {
   }
 
   private static SweepSpec checked(String presetOrFile) throws InterruptedException {
-    SweepSpec read = SweepReader.read(presetOrFile);
+    SweepSpec read;
+    try {
+      read = SweepReader.read(presetOrFile);
+    } catch (ConfigError e) {
+      if (new File(presetOrFile).isFile() && PastedFiles.isPasted(presetOrFile)) {
+        throw new ConfigError(
+            presetOrFile
+                + " describes a machine, not a sweep. Save the output of 'faultline show' for it as"
+                + " a file, and name that as the experiment of a sweep.",
+            e);
+      }
+      throw e;
+    }
     try {
       MetricNames.check(read.metrics(), read.asItIs());
     } catch (ConfigError e) {
