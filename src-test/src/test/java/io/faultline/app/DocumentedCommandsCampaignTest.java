@@ -49,7 +49,7 @@ class DocumentedCommandsCampaignTest {
   private static final String LAUNCHER =
       """
       #!/bin/sh
-      exec java -XX:+UseSerialGC -XX:TieredStopAtLevel=$TESTED_TIER $FAULTLINE_JAVA_OPTS \\
+      exec java $TESTED_OPTIONS $FAULTLINE_JAVA_OPTS \\
         -Dfaultline.home="$PWD" -cp "$TESTED_CLASSES" io.faultline.app.Main "$@"
       """;
 
@@ -182,7 +182,9 @@ class DocumentedCommandsCampaignTest {
     Map<String, String> environment = builder.environment();
     environment.put("PATH", System.getProperty("java.home") + "/bin:" + System.getenv("PATH"));
     environment.put("TESTED_CLASSES", System.getProperty("java.class.path", ""));
-    environment.put("TESTED_TIER", LONG ? "4" : "1"); // optimizing pays only in long runs
+    // optimizing pays only in long runs
+    environment.put(
+        "TESTED_OPTIONS", LONG ? "-XX:+UseSerialGC" : String.join(" ", Program.SHORT_LIVED));
     environment.put(Program.KEY_STORE_PASSWORD, Program.PASSWORD);
     Process shell = builder.start();
     try {

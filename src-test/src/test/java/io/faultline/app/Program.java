@@ -20,6 +20,26 @@ public final class Program implements AutoCloseable {
 
   public static final String PASSWORD = "of-the-tests";
 
+  /**
+   * Options for a JVM that lives for seconds. Few repay the second compiler, and the bytecode is
+   * verified by the JVM of the tests.
+   */
+  public static final List<String> SHORT_LIVED =
+      List.of(
+          "-XX:+UseSerialGC",
+          "-XX:TieredStopAtLevel=1",
+          "-XX:+UnlockDiagnosticVMOptions",
+          "-XX:-BytecodeVerificationRemote");
+
+  /** Options to add for a long run: the second compiler, which waits as in {@code ./faultline}. */
+  public static final List<String> OPTIMIZING =
+      List.of(
+          "-XX:TieredStopAtLevel=4",
+          "-XX:Tier4InvocationThreshold=30000",
+          "-XX:Tier4MinInvocationThreshold=4000",
+          "-XX:Tier4CompileThreshold=90000",
+          "-XX:Tier4BackEdgeThreshold=240000");
+
   private static final long PATIENCE_SECONDS = 300;
 
   private final Process process;
@@ -62,9 +82,7 @@ public final class Program implements AutoCloseable {
   static ProcessBuilder builder(List<String> jvm, String... arguments) {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.add("-XX:+UseSerialGC");
-    command.add("-XX:TieredStopAtLevel=1"); // few live long enough to repay the second compiler
-
+    command.addAll(SHORT_LIVED);
     command.addAll(jvm);
     command.add("-cp");
     command.add(

@@ -103,6 +103,7 @@ class PresetDeterminismTest {
     Process other =
         new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
                 "-XX:+UnlockExperimentalVMOptions",
                 "-XX:hashCode=2", // one identity hash for all objects: nothing may depend on it
                 "-cp",

@@ -135,6 +135,8 @@ class ConservationTest {
   void thinkingLongerThanAnythingElseTakes(String interleaving) {
     CheckedRun.of(
         PAIR,
+        // The reader is done after 6 s. Each further second of the writer is a thousand instants.
+        "processes.p2.tasks.w={ vma = v, pattern = random, write = true, accesses = 64 }",
         "interleaving=\"" + interleaving + "\"",
         "processes.p1.tasks.r.think=5ms",
         "processes.p2.tasks.w.think=1s");

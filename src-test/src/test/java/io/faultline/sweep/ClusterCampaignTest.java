@@ -15,15 +15,12 @@ class ClusterCampaignTest {
 
   private static final int FROZEN_SECONDS = 30;
 
-  /** Points of a {@link SmallSweep} for each seed. */
-  private static final int POINTS_OF_A_SEED = 4;
-
   @TempDir private Path directory;
 
   @Test
   void aKilledWorkerChangesNoByteAndCostsOnePoint() throws Exception {
-    int seeds = 100;
-    Path file = SmallSweep.file(directory, 1024, seeds);
+    SmallSweep small = SmallSweep.BRIEF;
+    Path file = small.file(directory);
     Path out = directory.resolve("out");
     try (Nodes nodes = Nodes.onFreePorts(directory, 3)) {
       nodes.begin(0, "--dir", directory.resolve("journal").toString());
@@ -35,14 +32,15 @@ class ClusterCampaignTest {
       killed.kill();
 
       assertThat(sweep.exitCode()).as(sweep.said()).isZero();
-      assertThat(nodes.begun()).isBetween(POINTS_OF_A_SEED * seeds, POINTS_OF_A_SEED * seeds + 1);
-      SmallSweep.assertSame(out, nodes.reference(file));
+      assertThat(nodes.begun()).isBetween(small.points(), small.points() + 1);
+      small.assertUndisturbedResults(out);
     }
   }
 
   @Test
   void aNodeThatIsFrozenForHalfAMinuteChangesNoByte() throws Exception {
-    Path file = SmallSweep.file(directory, 2048, 400);
+    SmallSweep small = SmallSweep.LASTING;
+    Path file = small.file(directory);
     Path out = directory.resolve("out");
     try (Nodes nodes = Nodes.onFreePorts(directory, 3)) {
       nodes.begin(0, "--dir", directory.resolve("journal").toString());
@@ -58,14 +56,14 @@ class ClusterCampaignTest {
       frozen.until(() -> frozen.said().contains("; rejoining"));
 
       assertThat(sweep.exitCode()).as(sweep.said()).isZero();
-      SmallSweep.assertSame(out, nodes.reference(file));
+      small.assertUndisturbedResults(out);
     }
   }
 
   @Test
   void ofFiveNodesAWorkerAndThenTheCoordinatorAreKilled() throws Exception {
-    int seeds = 200;
-    Path file = SmallSweep.file(directory, 1024, seeds);
+    SmallSweep small = new SmallSweep(1024, 200);
+    Path file = small.file(directory);
     Path out = directory.resolve("out");
     String journal = Nodes.emptySharedJournal("killed");
     try (Nodes nodes = Nodes.onFreePorts(directory, 5)) {
@@ -85,8 +83,8 @@ class ClusterCampaignTest {
 
       assertThat(sweep.exitCode()).as(sweep.said()).isZero();
       int begun = nodes.begun();
-      assertThat(begun - POINTS_OF_A_SEED * seeds).isBetween(0, 2 * 5);
-      SmallSweep.assertSame(out, nodes.reference(file));
+      assertThat(begun - small.points()).isBetween(0, 2 * 5);
+      small.assertUndisturbedResults(out);
     }
   }
 }

@@ -56,7 +56,8 @@ class CutNetworkCampaignTest {
 
   @Test
   void theSideOfTheCoordinatorIsTheSmallerAndTheOtherGoesOn() throws Exception {
-    Path file = SmallSweep.file(directory, 2048, 500);
+    SmallSweep small = SmallSweep.LASTING;
+    Path file = small.file(directory);
     Path out = directory.resolve("out");
     String journal = Nodes.emptySharedJournal("cut");
     try (Network network = new Network();
@@ -107,7 +108,7 @@ class CutNetworkCampaignTest {
       coordinator.until(() -> joined(coordinator) == 2);
 
       assertThat(sweep.exitCode()).as(sweep.said()).isZero();
-      SmallSweep.assertSame(out, nodes.reference(file));
+      small.assertUndisturbedResults(out);
     }
   }
 }

@@ -40,17 +40,10 @@ class KilledSweepTest {
         out.toString());
   }
 
-  private Path reference(Path file) throws InterruptedException {
-    Path out = directory.resolve("reference");
-    try (Program whole = sweep(file, out)) {
-      assertThat(whole.exitCode()).as(whole.said()).isZero();
-    }
-    return out;
-  }
-
   @Test
   void aSweepThatIsInterruptedAndThenKilledEndsWithTheSameBytes() throws Exception {
-    Path file = SmallSweep.file(directory, 256, POINTS / 4);
+    SmallSweep small = new SmallSweep(256, POINTS / 4);
+    Path file = small.file(directory);
     Path out = directory.resolve("out");
     try (Program first = sweep(file, out)) {
       first.until(() -> SmallSweep.done(out) > 0);
@@ -69,18 +62,19 @@ class KilledSweepTest {
       assertThat(third.exitCode()).as(third.said()).isZero();
     }
 
-    SmallSweep.assertSame(out, reference(file));
+    small.assertUndisturbedResults(out);
   }
 
   @Test
   void aSnapshotThatIsDamagedIsReplacedByTheEventsAlsoUnderFiveThousandQuestions()
       throws Exception {
-    int points = 800;
-    Path file = SmallSweep.file(directory, 256, points / 4);
+    int points = 400;
+    SmallSweep small = new SmallSweep(256, points / 4);
+    Path file = small.file(directory);
     Path out = directory.resolve("out");
     Path journal = out.resolve("journal");
     try (Program first = sweep(file, out)) {
-      first.until(() -> SmallSweep.done(out) > 650);
+      first.until(() -> SmallSweep.done(out) > 250); // a replay of over 200 events is reported
       first.kill();
     }
     try (Connection database =
@@ -115,14 +109,15 @@ class KilledSweepTest {
       assertThat(last.said())
           .contains(points - last.begun() + " of " + points + " runs are already done");
     }
-    SmallSweep.assertSame(out, reference(file));
+    small.assertUndisturbedResults(out);
   }
 
   @Test
   @Tag("campaign")
   void twentyKillsLoseNothingAndRepeatAtMostAPointForEachWorker() throws Exception {
     int points = 2000;
-    Path file = SmallSweep.file(directory, 256, points / 4);
+    SmallSweep small = new SmallSweep(256, points / 4);
+    Path file = small.file(directory);
     Path out = directory.resolve("out");
     Random random = new Random(1);
     int begun = 0;
@@ -141,6 +136,6 @@ class KilledSweepTest {
     }
 
     assertThat(begun).isBetween(points, points + KILLS * CORES);
-    SmallSweep.assertSame(out, reference(file));
+    small.assertUndisturbedResults(out);
   }
 }

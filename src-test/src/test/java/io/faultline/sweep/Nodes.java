@@ -1,7 +1,5 @@
 package io.faultline.sweep;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import io.faultline.app.Program;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -97,14 +95,6 @@ final class Nodes implements AutoCloseable {
 
   private String all() {
     return String.join(",", addresses);
-  }
-
-  /** The same sweep in one process. */
-  Path reference(Path file) throws InterruptedException {
-    Path out = directory.resolve("reference");
-    Program whole = start("reference", "sweep", file.toString(), "--out", out.toString());
-    assertThat(whole.exitCode()).as(whole.said()).isZero();
-    return out;
   }
 
   /** How often nodes have begun a point. */

@@ -4,21 +4,40 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.faultline.app.Program;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** A sweep of small machines: of 1024 pages each takes about a tenth of a second. */
-final class SmallSweep {
+record SmallSweep(int pages, int seeds) {
+
+  /** Lasts for some seconds. */
+  static final SmallSweep BRIEF = new SmallSweep(1024, 100);
+
+  /** Keeps two workers busy for longer than the half minute in which a node is taken for lost. */
+  static final SmallSweep LASTING = new SmallSweep(4096, 200);
 
   private static final ObjectMapper MAPPER = new ObjectMapper();
 
-  private SmallSweep() {}
+  private static final List<String> RESULTS = List.of("results.csv", "results.parquet");
 
-  static Path file(Path directory, int pages, int seeds) throws IOException {
+  /** From this many points on, a sweep repays the second compiler. */
+  private static final int LONG = 800;
+
+  /** The bytes of {@link #RESULTS} of each sweep that has run undisturbed. */
+  private static final Map<SmallSweep, List<byte[]>> UNDISTURBED = new ConcurrentHashMap<>();
+
+  int points() {
+    return 4 * seeds;
+  }
+
+  Path file(Path directory) throws IOException {
     return Files.writeString(
         directory.resolve("small.conf"),
         """
@@ -46,11 +65,36 @@ final class SmallSweep {
     }
   }
 
-  /** Every point is there once, and the results are those of another run, byte for byte. */
-  static void assertSame(Path out, Path reference) throws IOException {
-    assertThat(out.resolve("results.csv")).hasSameBinaryContentAs(reference.resolve("results.csv"));
-    assertThat(out.resolve("results.parquet"))
-        .hasSameBinaryContentAs(reference.resolve("results.parquet"));
+  /** The results of this sweep in one process, which is run once for all tests. */
+  private List<byte[]> undisturbed(Path directory) throws IOException, InterruptedException {
+    List<byte[]> results = UNDISTURBED.get(this);
+    if (results == null) {
+      Path out = directory.resolve("reference");
+      try (Program whole =
+          Program.start(
+              directory.resolve("reference.log"),
+              points() >= LONG ? Program.OPTIMIZING : List.of(),
+              "sweep",
+              file(directory).toString(),
+              "--out",
+              out.toString())) {
+        assertThat(whole.exitCode()).as(whole.said()).isZero();
+      }
+      results = new ArrayList<>();
+      for (String name : RESULTS) {
+        results.add(Files.readAllBytes(out.resolve(name)));
+      }
+      UNDISTURBED.put(this, results);
+    }
+    return results;
+  }
+
+  /** Every point is there once, and the results are those of an undisturbed run, byte for byte. */
+  void assertUndisturbedResults(Path out) throws IOException, InterruptedException {
+    List<byte[]> expected = undisturbed(out.resolveSibling("."));
+    for (int i = 0; i < RESULTS.size(); i++) {
+      assertThat(out.resolve(RESULTS.get(i))).hasBinaryContent(expected.get(i));
+    }
     Map<Integer, Integer> recorded = new TreeMap<>();
     for (JsonNode run : runs(out)) {
       if (!run.get("outcome").asText().equals("dropped")) {

@@ -66,7 +66,8 @@ class TlsCampaignTest {
 
   @Test
   void nodesWithCertificatesOfOneAuthorityRunASweepAndNobodyElseJoinsThem() throws Exception {
-    Path file = SmallSweep.file(directory, 1024, 100);
+    SmallSweep small = SmallSweep.BRIEF;
+    Path file = small.file(directory);
     Path out = directory.resolve("out");
     String tls = settings("authority").toString();
     String foreign = settings("foreign").toString();
@@ -81,11 +82,11 @@ class TlsCampaignTest {
       Program sweep = nodes.submit(file, out, "--akka-config", tls);
 
       assertThat(sweep.exitCode()).as(sweep.said()).isZero();
+      small.assertUndisturbedResults(out); // while the refused one waits for its minute to end
       assertThat(refused.exitCode()).as(refused.said()).isEqualTo(2);
       assertThat(refused.said()).contains("no cluster answers at 127.0.0.1:");
       assertThat(plain.said()).doesNotContain("joined");
       assertThat(stranger.said()).doesNotContain("joined");
-      SmallSweep.assertSame(out, nodes.reference(file));
     }
   }
 }

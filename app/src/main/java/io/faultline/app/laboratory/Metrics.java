@@ -232,6 +232,9 @@ public final class Metrics {
   }
 
   private static Predicate<String> meant(String pattern) {
+    if (!pattern.contains("*")) {
+      return pattern::equals; // each run of a sweep tests hundreds of names
+    }
     String quoted =
         java.util.Arrays.stream(pattern.split("\\*", -1))
             .map(Pattern::quote)

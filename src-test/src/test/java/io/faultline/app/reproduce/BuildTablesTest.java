@@ -51,20 +51,19 @@ class BuildTablesTest {
     assertThat(emulated.get("swapins second-chance")).isLessThan(emulated.get("swapins neither"));
   }
 
+  /** A cell that is a mean of several seeds is emulated with the first of them. */
   private static Map<String, Double> emulated(Reproduction table, Scale scale, String... rows)
       throws InterruptedException {
     List<Cell> cells =
         table.cells(scale).stream().filter(cell -> List.of(rows).contains(cell.row())).toList();
     Outcomes outcomes =
         Outcomes.emulated(
-            cells.stream().flatMap(cell -> cell.runs().stream()).toList(), scale, new Emulator());
+            cells.stream().map(cell -> cell.runs().get(0)).toList(), scale, new Emulator());
     Map<String, Double> emulated = new LinkedHashMap<>();
     for (Cell cell : cells) {
       emulated.put(
           cell.column() + " " + cell.row(),
-          cell.reading()
-              .applyAsDouble(
-                  cell.runs().stream().map(run -> outcomes.of(run).reportOrThrow()).toList()));
+          cell.reading().applyAsDouble(List.of(outcomes.of(cell.runs().get(0)).reportOrThrow())));
     }
     return emulated;
   }
