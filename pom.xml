@@ -163,13 +163,14 @@
             <excludedGroups>${excluded.tests}</excludedGroups>
             <excludedEnvironmentVariables><variable>COLUMNS</variable></excludedEnvironmentVariables>
             <!-- Akka and Scala use Unsafe, which newer JDKs warn of; older ones do not know the option.
-                 Huge pages and a compiler that waits longer are as in ./faultline, which says why. -->
+                 Huge pages and a compiler that waits longer and inlines less are as in ./faultline, which says why. -->
             <argLine>
               -XX:+UseSerialGC -XX:+IgnoreUnrecognizedVMOptions --sun-misc-unsafe-memory-access=allow
               -Xlog:disable -XX:+UseTransparentHugePages
               -XX:Tier4InvocationThreshold=30000 -XX:Tier4MinInvocationThreshold=4000
               -XX:Tier4CompileThreshold=90000 -XX:Tier4BackEdgeThreshold=240000
               -XX:Tier2BackedgeNotifyFreqLog=21 -XX:Tier3BackedgeNotifyFreqLog=21
+              -XX:InlineSmallCode=1500 -XX:FreqInlineSize=200
             </argLine>
           </configuration>
         </plugin>

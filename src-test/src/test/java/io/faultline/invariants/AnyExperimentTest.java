@@ -22,6 +22,7 @@ import net.jqwik.api.Combinators;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.Tag;
 
 /**
  * Whatever the machine, its tasks and their interleaving: the run ends, every task has made all its
@@ -105,6 +106,7 @@ class AnyExperimentTest {
   }
 
   @Property(tries = 40)
+  @Tag("campaign")
   void everyRunWithZswapEndsAndConserves(@ForAll("compressed") SmallExperiment experiment) {
     endsAndConserves(experiment.read());
   }
@@ -161,6 +163,7 @@ class AnyExperimentTest {
   }
 
   @Property(tries = 30)
+  @Tag("campaign")
   void everyForkFamilyEndsAndConserves(@ForAll("families") SmallExperiment experiment) {
     endsAndConserves(experiment.read());
   }

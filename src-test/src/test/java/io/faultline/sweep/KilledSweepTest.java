@@ -66,6 +66,7 @@ class KilledSweepTest {
   }
 
   @Test
+  @Tag("campaign")
   void aSnapshotThatIsDamagedIsReplacedByTheEventsAlsoUnderFiveThousandQuestions()
       throws Exception {
     int points = 400;

@@ -6,6 +6,7 @@ import io.faultline.app.emulate.Emulator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The published builds, at a fraction of their size. */
@@ -45,6 +46,7 @@ class BuildTablesTest {
   }
 
   @Test
+  @Tag("campaign")
   void aSecondChanceKeepsInZswapWhatIsNeededAgain() throws InterruptedException {
     Map<String, Double> emulated =
         emulated(PhamZswap.twoGigabytes(), new Scale(16), "neither", "second-chance");
