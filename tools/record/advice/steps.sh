@@ -30,7 +30,7 @@ set_up() {
   put "$vm/min_free_kbytes" 1024
 }
 
-# Starts the workload, and lets it warm up. The drive takes no time while the workload fills its memory.
+# Starts the workload, and lets it do $1 units of work. The drive takes no time while the workload fills its memory.
 warm_up() {
   put "$module/instant" 1
   : >/units
@@ -38,7 +38,7 @@ warm_up() {
   worker=$!
   until [ -s /units ]; do pause; done
   put "$module/instant" 0
-  work 100
+  work "$1"
 }
 
 stop() {
@@ -47,7 +47,7 @@ stop() {
 }
 
 pause() {
-  [ -e "/proc/$worker/exe" ] || fail "the workload has ended"
+  [ -e "/proc/$worker/exe" ] || fail "the workload has ended: $(dmesg | tail -n 90)"
   sleep 0.03
 }
 
@@ -82,7 +82,7 @@ copy_files() {
 # Prints two copies of /proc and /sys that are at least a second and 300 units of work apart.
 observe() {
   set_up
-  warm_up
+  warm_up 100
   copy_files before
   first=$(wc -l </units)
   sleep 1
@@ -100,24 +100,30 @@ settings() {
   grep -H '[1-9]' /sys/block/zram*/disksize 2>/dev/null
 }
 
-# measure NAME UNITS prints the time per unit of work, and the counters so far.
+# measure NAME UNITS prints the time per unit of work. The counters so far follow, with the pages that each device has
+# read and written.
 measure() {
   work "$2"
-  echo "TIME $1 $nanos $(grep -E '^(pgmajfault|z?p?swp(in|out)) ' /proc/vmstat | xargs)"
+  echo "TIME $1 $nanos units $(wc -l </units) $(awk '/^(pgmajfault|zswpin|zswpout) / { printf "%s ", $0 }
+    NF > 10 && $6 { printf "%s %d %d ", $3, $6 / 8, $10 / 8 }' /proc/vmstat /proc/diskstats)"
 }
 
-# Measures the workload before /apply, directly after it, and after a restart, which leaves no page in the old swap area.
+# Measures the workload before /apply, in three windows after it, and after a restart, which leaves no page in the old
+# swap area. A workload slows down in its first few hundred units, while the order of its pages on the drive decays.
 # The workload is stopped before /undo, which does not empty a zram device while memory is short.
 compare() {
   set_up
   settings >/settings
-  warm_up
+  warm_up 300
+  measure warming 200
   measure before 200
   PATH=/usr/sbin:/bin /usr/sbin/dash /apply
   settings | diff /settings - | sed -n 's/^+\([^+]\)/CHANGED \1/p'
-  measure running 100
+  measure first 100
+  measure settling 200
+  measure settled 200
   stop
-  warm_up
+  warm_up 200
   measure restarted 200
   stop
   PATH=/usr/sbin:/bin /usr/sbin/dash /undo

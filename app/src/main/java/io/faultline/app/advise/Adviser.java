@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Searches for a setting, decides whether to recommend it, and collects the evidence. */
 final class Adviser {
@@ -43,7 +44,8 @@ final class Adviser {
             ? preferringTargeted(selection.from(fastest))
             : selection.from(fastest);
     Finalists finalists = trials.scales.isFull() ? null : finalists(selected);
-    Map<Knob, String> winner = finalists == null ? selected : finalists.winner();
+    Map<Knob, String> leader = finalists == null ? selected : finalists.winner();
+    Map<Knob, String> winner = preferringZswap(leader, finalists);
     Map<Knob, String> best =
         Contrast.of(trials.larger(), Map.of(), winner, seeds).confirms(selection.error())
             ? winner
@@ -67,6 +69,10 @@ final class Adviser {
             ? null
             : alternative(best, candidate);
     List<Knob> indifferent = pressed ? descent.indifferent(best) : List.of();
+    List<String> notes = notes(best, advised, contrast, pressed);
+    if (!best.isEmpty() && !best.equals(leader)) {
+      notes.add(0, ZswapPreference.NOTE);
+    }
     Commands commands =
         best.isEmpty() ? null : Commands.of(best, trials.stated, advised, trials.host);
     return new Verdict(
@@ -77,7 +83,7 @@ final class Adviser {
         Contrast.killed(contrast.after()),
         contrast.causes(),
         indifferent.stream().map(knob -> knob.word()).toList(),
-        notes(best, advised, contrast, pressed),
+        notes,
         trials.settings(best),
         commands == null ? List.of() : commands.tryNow(),
         trials.runs(),
@@ -113,6 +119,20 @@ final class Adviser {
       }
     }
     return new Finalists(trials, settings);
+  }
+
+  private Map<Knob, String> preferringZswap(Map<Knob, String> leader, @Nullable Finalists finalists)
+      throws InterruptedException {
+    ZswapPreference preference = new ZswapPreference(trials, error);
+    if (!preference.concerns(leader)) {
+      return leader;
+    }
+    List<Map<Knob, String>> rivals =
+        finalists == null
+            ? List.of(selection.pruned(descent.otherKind(leader).orElse(Map.of())).kept())
+            : finalists.settings();
+    Map<Knob, String> zswap = preference.among(rivals).orElse(leader);
+    return Contrast.of(trials.larger(), Map.of(), zswap, seeds).confirms(error) ? zswap : leader;
   }
 
   /**

@@ -228,8 +228,10 @@ record ZramChange(Optional<Device> wanted, List<String> existing, Host host) {
     }
     if (host.examined() && stated.swapAreas().size() > existing.size()) {
       warnings.add(
-          "Pages that are already on a drive stay there, while zram takes memory. A process can"
-              + " therefore get slower at first. Restart it after step 1 to see the full effect.");
+          "Restart the processes that swap after step 1. A page that has been on a drive can keep"
+              + " going back there, while zram takes memory. Until its restart, a process may gain"
+              + " nothing or get slower. This lasts as long as USED of the drive does not fall in"
+              + " swapon --show.");
     }
     if (!existing.isEmpty()) {
       warnings.add(

@@ -93,6 +93,24 @@ class AdviserTest {
   }
 
   @Test
+  void aRealMachineThatSwapsToADriveGetsZswapIfThatHelps() throws InterruptedException {
+    Subject real = Subject.of(ExperimentReader.text("small", SMALL + "observed.seconds = 1"));
+    Trials trials = new Trials(real.reader(), emulator, Goal.FASTEST, real.host());
+    Verdict verdict = new Adviser(trials, KNOBS, ERROR, 2).verdict();
+    assertThat(verdict.set().get(0).advised()).startsWith("zswap");
+    assertThat(verdict.notes()).contains(ZswapPreference.NOTE);
+
+    Map<Knob, String> zswap =
+        Map.of(MachineKnob.COMPRESSION, "zswap with lz4", MachineKnob.SIZE, "50");
+    assertThat(new ZswapPreference(trials, ERROR).among(List.of(ZRAM, zswap))).contains(zswap);
+    assertThat(new ZswapPreference(trials, new ModelError(0.99, 0.99)).among(List.of(zswap)))
+        .isEmpty();
+    assertThat(new ZswapPreference(trials(""), ERROR).concerns(ZRAM)).isFalse();
+    assertThat(Commands.of(ZRAM, trials.stated, trials.experiment(ZRAM), trials.host).warnings())
+        .anyMatch(warning -> warning.startsWith("Restart the processes that swap"));
+  }
+
+  @Test
   void aGainWithinTheModelErrorIsNotRecommended() throws InterruptedException {
     Trials trials = trials("");
     assertThat(selection(trials, ERROR).pruned(ZRAM).kept()).isEqualTo(ZRAM);
