@@ -3,10 +3,12 @@ package io.faultline.config;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.TreeSet;
 
 /**
  * An experiment, complete and checked: every default filled in, every name resolved. {@link
@@ -37,6 +39,7 @@ import java.util.OptionalLong;
  * @param interleaving the order of actors within an instant
  * @param jitter how CPU times vary
  * @param deviceJitter how device times vary
+ * @param parameters the parameters of user classes, in the order of classes and names
  */
 public record Experiment(
     String name,
@@ -62,7 +65,8 @@ public record Experiment(
     long seed,
     Interleaving interleaving,
     JitterSpec jitter,
-    JitterSpec deviceJitter) {
+    JitterSpec deviceJitter,
+    List<ClassParameter> parameters) {
 
   /** Copies the lists. */
   public Experiment {
@@ -76,6 +80,20 @@ public record Experiment(
     memoryReclaims = List.copyOf(memoryReclaims);
     senpais = List.copyOf(senpais);
     swapoffs = List.copyOf(swapoffs);
+    parameters = List.copyOf(parameters);
+  }
+
+  /** The names of the user classes that the experiment selects, sorted. */
+  public List<String> userClasses() {
+    List<String> selected = new ArrayList<>();
+    selected.add(readahead.algorithm());
+    selected.removeIf(value -> !UserClasses.isName(value));
+    return List.copyOf(new TreeSet<>(selected));
+  }
+
+  /** This with the parameters of its user classes. */
+  Experiment withParameters(List<ClassParameter> others) {
+    return with(machine, groups, processes, seed, interleaving, others);
   }
 
   /** The hierarchy of the cgroups. Each call builds it anew. */
@@ -193,7 +211,8 @@ public record Experiment(
             .toList(),
         processes,
         seed,
-        interleaving);
+        interleaving,
+        parameters);
   }
 
   private static ProcessSpec reseeded(ProcessSpec process, long seed) {
@@ -211,7 +230,7 @@ public record Experiment(
   }
 
   private Experiment with(List<ProcessSpec> others, long otherSeed, Interleaving order) {
-    return with(machine, groups, others, otherSeed, order);
+    return with(machine, groups, others, otherSeed, order, parameters);
   }
 
   private Experiment with(
@@ -219,7 +238,8 @@ public record Experiment(
       List<GroupSpec> otherGroups,
       List<ProcessSpec> others,
       long otherSeed,
-      Interleaving order) {
+      Interleaving order,
+      List<ClassParameter> otherParameters) {
     return new Experiment(
         name,
         kernel,
@@ -244,7 +264,8 @@ public record Experiment(
         otherSeed,
         order,
         jitter,
-        deviceJitter);
+        deviceJitter,
+        otherParameters);
   }
 
   /**

@@ -99,7 +99,8 @@ final class ExperimentAssembly {
             seed,
             interleaving(),
             jitter(root.section("jitter")),
-            deviceJitter(root.section("jitter")));
+            deviceJitter(root.section("jitter")),
+            List.of());
     PeriodicWork.check(root, experiment);
     return experiment;
   }

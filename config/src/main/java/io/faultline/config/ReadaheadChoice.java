@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.regex.Pattern;
 
 /** Resolves the key {@code readahead}: what it does not state the kernel decides. */
 final class ReadaheadChoice {
@@ -29,9 +28,6 @@ final class ReadaheadChoice {
 
   /** The words that stand for an object. */
   private static final Map<String, ConfigObject> WORDS = words();
-
-  private static final Pattern CLASS_NAME =
-      Pattern.compile("[\\p{L}_$][\\p{L}\\p{N}_$]*(\\.[\\p{L}_$][\\p{L}\\p{N}_$]*)+");
 
   private final Section section;
   private final ReadaheadSpec kernels;
@@ -96,7 +92,7 @@ final class ReadaheadChoice {
     if (text.equals(KERNEL)) {
       return kernels.algorithm();
     }
-    if (names.contains(text) || CLASS_NAME.matcher(text).matches()) {
+    if (names.contains(text) || UserClasses.isName(text, names)) {
       return text;
     }
     throw section.error(

@@ -85,7 +85,8 @@ public final class Scaling {
         full.seed(),
         full.interleaving(),
         jitter(full.jitter()),
-        jitter(full.deviceJitter()));
+        jitter(full.deviceJitter()),
+        full.parameters());
   }
 
   private ProcessSpec sampled(ProcessSpec process) {

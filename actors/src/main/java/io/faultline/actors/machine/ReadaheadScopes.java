@@ -7,7 +7,6 @@ import io.faultline.actors.readahead.Heuristics;
 import io.faultline.actors.readahead.ReadaheadHeuristic;
 import io.faultline.actors.readahead.ReadaheadScope;
 import io.faultline.actors.readahead.ReadaheadState;
-import io.faultline.config.ConfigError;
 import io.faultline.config.Experiment;
 import io.faultline.config.InitialReadahead;
 import io.faultline.config.MachineSpec;
@@ -90,7 +89,7 @@ final class ReadaheadScopes {
     if (spec.algorithm().equals(ReadaheadSpec.LI_2012)) {
       return Heuristics.named(ReadaheadSpec.FIXED); // an object has no anon_vma to count its misses
     }
-    return bySlots ? heuristic(experiment) : Heuristics.named(ReadaheadSpec.HITS);
+    return bySlots ? Heuristics.of(experiment) : Heuristics.named(ReadaheadSpec.HITS);
   }
 
   /** Whether a scope's windows lie around addresses. */
@@ -100,7 +99,7 @@ final class ReadaheadScopes {
   }
 
   private ReadaheadScope newScope() {
-    ReadaheadHeuristic heuristic = heuristic(experiment);
+    ReadaheadHeuristic heuristic = Heuristics.of(experiment);
     return newScope(
         experiment.readahead().placement() == ReadaheadSpec.Placement.ADDRESSES
             ? heuristic.byAddresses()
@@ -119,19 +118,6 @@ final class ReadaheadScopes {
                 initial.lastWindow(machine.pageCluster()));
     return new ReadaheadScope(
         heuristic, state, new WindowHistogram(runnables), new HitLedger(ledgerRows, 1));
-  }
-
-  /**
-   * The heuristic that an experiment names.
-   *
-   * @throws ConfigError if there is no such class, or it is no heuristic
-   */
-  private static ReadaheadHeuristic heuristic(Experiment experiment) {
-    try {
-      return Heuristics.named(experiment.readahead().algorithm());
-    } catch (IllegalArgumentException e) {
-      throw new ConfigError("readahead.algorithm: " + e.getMessage(), e);
-    }
   }
 
   /** Name of the actor that has a scope's statistics. */

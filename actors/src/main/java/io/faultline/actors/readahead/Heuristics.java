@@ -1,14 +1,15 @@
 package io.faultline.actors.readahead;
 
+import io.faultline.config.Experiment;
 import io.faultline.config.NearestName;
-import io.faultline.config.OwnClasses;
-import java.lang.reflect.InvocationTargetException;
+import io.faultline.config.UserClasses;
 import java.util.List;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /** The readahead heuristics that an experiment can name. */
 public final class Heuristics {
+
+  private static final String KIND = "heuristic";
 
   private record Named(String name, Supplier<ReadaheadHeuristic> heuristic) {}
 
@@ -37,18 +38,29 @@ public final class Heuristics {
    * The heuristic of a name, in its form for windows that lie around slots ({@link
    * ReadaheadHeuristic#byAddresses} gives the other).
    *
-   * @param name one of {@link #names()}; or, if there is a dot in it, a public class that
-   *     implements {@link ReadaheadHeuristic} and has a public constructor without parameters, of
-   *     which each call makes an instance
+   * @param name one of {@link #names()}, or a user class, which gets its default parameters
    * @throws IllegalArgumentException if there is no such heuristic or it can't be made; says in one
    *     line why
    */
   public static ReadaheadHeuristic named(String name) {
-    return isClassName(name) ? instanceOf(name) : builtIn(name).heuristic().get();
+    return UserClasses.isName(name, NAMES)
+        ? UserClasses.create(List.of(), KIND, name, ReadaheadHeuristic.class)
+        : builtIn(name).heuristic().get();
   }
 
-  private static boolean isClassName(String name) {
-    return name.indexOf('.') >= 0;
+  /**
+   * The heuristic that an experiment selects. Each call makes a new instance of a user class.
+   *
+   * @throws io.faultline.config.ConfigError if there is no such class, or it cannot be used
+   */
+  public static ReadaheadHeuristic of(Experiment experiment) {
+    String name = experiment.readahead().algorithm();
+    if (NAMES.contains(name)) {
+      return builtIn(name).heuristic().get();
+    }
+    ReadaheadHeuristic user =
+        UserClasses.create(experiment, "readahead.algorithm", KIND, name, ReadaheadHeuristic.class);
+    return new GuardedHeuristic(user, user);
   }
 
   private static Named builtIn(String name) {
@@ -65,46 +77,5 @@ public final class Heuristics {
             + "? The bundled heuristics are "
             + String.join(", ", NAMES)
             + "; you can also give a fully qualified class name");
-  }
-
-  private static ReadaheadHeuristic instanceOf(String className) {
-    Class<?> found = load(className);
-    if (!ReadaheadHeuristic.class.isAssignableFrom(found)) {
-      throw unusable(className, "does not implement " + ReadaheadHeuristic.class.getName(), null);
-    }
-    try {
-      return (ReadaheadHeuristic) found.getConstructor().newInstance();
-    } catch (NoSuchMethodException e) {
-      throw unusable(className, "has no public constructor without parameters", e);
-    } catch (IllegalAccessException e) {
-      throw unusable(className, "is not public", e);
-    } catch (InstantiationException e) {
-      throw unusable(className, "is abstract", e);
-    } catch (InvocationTargetException e) {
-      throw unusable(className, "cannot be instantiated: " + why(e), e);
-    } catch (LinkageError e) {
-      throw unusable(className, "cannot be instantiated: " + why(e), e);
-    }
-  }
-
-  private static Class<?> load(String className) {
-    try {
-      return Class.forName(className, true, OwnClasses.loader());
-    } catch (ClassNotFoundException e) {
-      throw unusable(className, "is not on the class path", e);
-    } catch (LinkageError e) {
-      throw unusable(className, "cannot be loaded: " + why(e), e);
-    }
-  }
-
-  private static IllegalArgumentException unusable(
-      String className, String reason, @Nullable Throwable cause) {
-    return new IllegalArgumentException("heuristic " + className + " " + reason, cause);
-  }
-
-  private static String why(Throwable thrown) {
-    Throwable cause = thrown.getCause();
-    String text = (cause == null ? thrown : cause).toString();
-    return text.lines().findFirst().orElse(text);
   }
 }

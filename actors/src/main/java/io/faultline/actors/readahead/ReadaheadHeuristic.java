@@ -10,8 +10,8 @@ package io.faultline.actors.readahead;
  * class and makes its own in {@link #newState(int, long, int)}.
  *
  * <p>Only {@link #window} must be written; the rest defaults to what the kernel does now. A class
- * of the user's is public, has a public constructor without parameters, and is chosen by its name
- * ({@link Heuristics#named}).
+ * of the user's is public, is chosen by its name, and has a public constructor that takes {@link
+ * io.faultline.protocol.Parameters} or nothing.
  */
 public interface ReadaheadHeuristic {
 

@@ -3,6 +3,7 @@ package io.faultline.actors.readahead;
 import akka.actor.typed.Behavior;
 import io.faultline.protocol.CpusMessage.HitsCounted;
 import io.faultline.protocol.MachineActor;
+import io.faultline.protocol.PolicyFailure;
 import io.faultline.protocol.ReadaheadMessage;
 import io.faultline.protocol.ReadaheadMessage.AddHit;
 import io.faultline.protocol.ReadaheadMessage.ChooseWindow;
@@ -130,8 +131,10 @@ public final class ReadaheadStatistics extends MachineActor<ReadaheadMessage> {
     int largest = 1 << pageCluster;
     boolean placed = stride != 0;
     if (window < 1 || window > largest || (!placed && Integer.bitCount(window) != 1)) {
-      throw new IllegalStateException(
-          "the heuristic chose a window of "
+      throw new PolicyFailure(
+          GuardedHeuristic.author(heuristic),
+          "window",
+          "chose a window of "
               + window
               + " pages, but it must be "
               + (placed ? "" : "a power of two ")
@@ -139,8 +142,10 @@ public final class ReadaheadStatistics extends MachineActor<ReadaheadMessage> {
               + largest);
     }
     if (placed && (behind < 0 || behind >= window)) {
-      throw new IllegalStateException(
-          "the heuristic put "
+      throw new PolicyFailure(
+          GuardedHeuristic.author(heuristic),
+          "behind",
+          "put "
               + behind
               + " pages of a window of "
               + window
@@ -148,8 +153,10 @@ public final class ReadaheadStatistics extends MachineActor<ReadaheadMessage> {
               + (window - 1));
     }
     if (stride < -ReadaheadHeuristic.LARGEST_STRIDE || stride > ReadaheadHeuristic.LARGEST_STRIDE) {
-      throw new IllegalStateException(
-          "the heuristic chose a stride of " + stride + " pages, but it must be at most 2^62");
+      throw new PolicyFailure(
+          GuardedHeuristic.author(heuristic),
+          "stride",
+          "chose a stride of " + stride + " pages, but it must be at most 2^62");
     }
   }
 

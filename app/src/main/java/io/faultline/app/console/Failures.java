@@ -2,6 +2,7 @@ package io.faultline.app.console;
 
 import io.faultline.actors.memory.OutOfMemory;
 import io.faultline.config.ConfigError;
+import io.faultline.protocol.PolicyFailure;
 import java.io.EOFException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
@@ -63,6 +64,11 @@ public final class Failures {
     }
     if (root instanceof OutOfMemory) {
       return oneLine(root.getMessage()); // which actor found out does not matter
+    }
+    for (Throwable each = failure; each != null; each = each.getCause()) {
+      if (each instanceof PolicyFailure) {
+        return oneLine(each.getMessage());
+      }
     }
     String message = oneLine(Objects.requireNonNullElse(failure.getMessage(), failure.toString()));
     String cause = oneLine(Objects.requireNonNullElse(root.getMessage(), root.toString()));

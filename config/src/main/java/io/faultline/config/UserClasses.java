@@ -1,0 +1,153 @@
+package io.faultline.config;
+
+import io.faultline.protocol.Parameters;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Modifier;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Instantiates the user classes that an experiment selects, for every extension point. A key that
+ * selects one tests its value with {@link #isName} and is listed in {@link Experiment#userClasses}.
+ */
+public final class UserClasses {
+
+  private static final Pattern NAME =
+      Pattern.compile("[\\p{L}_$][\\p{L}\\p{N}_$]*+(\\.[\\p{L}_$][\\p{L}\\p{N}_$]*+)*+");
+
+  private UserClasses() {}
+
+  /** Whether a value names a class: it has a dot or begins with an upper-case letter. */
+  public static boolean isName(String value) {
+    return !value.isEmpty()
+        && (value.indexOf('.') >= 0 || Character.isUpperCase(value.codePointAt(0)))
+        && NAME.matcher(value).matches();
+  }
+
+  /**
+   * The same for a key that also has built-in values. {@code MGLRU} is a misspelled built-in value,
+   * unless such a class exists.
+   */
+  public static boolean isName(String value, Collection<String> builtIn) {
+    return isName(value)
+        && (builtIn.stream().noneMatch(value::equalsIgnoreCase) || find(value).isPresent());
+  }
+
+  /**
+   * A new instance with the experiment's parameters.
+   *
+   * @param key the key that selects the class, such as {@code readahead.algorithm}
+   * @param kind what messages call the class, such as {@code heuristic}
+   * @throws ConfigError if the class is missing or cannot be used; one line says why
+   */
+  public static <T> T create(
+      Experiment experiment, String key, String kind, String className, Class<T> type) {
+    try {
+      return create(experiment.parameters(), kind, className, type);
+    } catch (IllegalArgumentException e) {
+      throw new ConfigError(key + ": " + e.getMessage(), e);
+    }
+  }
+
+  /**
+   * A new instance with given parameters.
+   *
+   * @throws IllegalArgumentException if the class is missing or cannot be used
+   */
+  public static <T> T create(
+      List<ClassParameter> parameters, String kind, String className, Class<T> type) {
+    String subject = kind + " " + className;
+    Class<?> found = load(subject, className);
+    if (!type.isAssignableFrom(found)) {
+      throw unusable(subject, "does not implement " + type.getName(), null);
+    }
+    return type.cast(instantiate(subject, found, ParameterDeclarations.of(className, parameters)));
+  }
+
+  /** A class of the class path. It is not initialized, so none of its code runs. */
+  static Optional<Class<?>> find(String className) {
+    try {
+      return Optional.of(Class.forName(className, false, OwnClasses.loader()));
+    } catch (ClassNotFoundException | LinkageError e) {
+      return Optional.empty();
+    }
+  }
+
+  /** Whether a class has a constructor that takes {@link Parameters}, public or not. */
+  static boolean takesParameters(Class<?> found) {
+    for (Constructor<?> constructor : found.getDeclaredConstructors()) {
+      if (List.of(constructor.getParameterTypes()).equals(List.of(Parameters.class))) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /**
+   * Calls the constructor that takes parameters, or else the one without arguments.
+   *
+   * @param subject how messages begin
+   * @throws ConfigError if the value of a parameter is invalid
+   * @throws IllegalArgumentException if the class cannot be used
+   */
+  static Object instantiate(String subject, Class<?> found, ParameterDeclarations parameters) {
+    try {
+      if (!takesParameters(found)) {
+        return found.getConstructor().newInstance();
+      }
+      Constructor<?> constructor = found.getDeclaredConstructor(Parameters.class);
+      if (!Modifier.isPublic(constructor.getModifiers())) {
+        throw unusable(subject, "has a constructor that takes Parameters but is not public", null);
+      }
+      return constructor.newInstance(parameters);
+    } catch (NoSuchMethodException e) {
+      throw unusable(
+          subject,
+          Modifier.isPublic(found.getModifiers())
+              ? "has no public constructor without parameters"
+              : "is not public",
+          e);
+    } catch (IllegalAccessException e) {
+      throw unusable(subject, "is not public", e);
+    } catch (InstantiationException e) {
+      throw unusable(subject, "is abstract", e);
+    } catch (InvocationTargetException | LinkageError e) {
+      if (e.getCause() instanceof ConfigError invalid) {
+        throw invalid;
+      }
+      throw unusable(subject, "cannot be instantiated: " + why(e), e);
+    } finally {
+      parameters.close();
+    }
+  }
+
+  /**
+   * Loads and initializes a class.
+   *
+   * @throws IllegalArgumentException if it is missing or broken
+   */
+  static Class<?> load(String subject, String className) {
+    try {
+      return Class.forName(className, true, OwnClasses.loader());
+    } catch (ClassNotFoundException e) {
+      throw unusable(subject, "is not on the class path", e);
+    } catch (LinkageError e) {
+      throw unusable(subject, "cannot be loaded: " + why(e), e);
+    }
+  }
+
+  private static IllegalArgumentException unusable(
+      String subject, String reason, @Nullable Throwable cause) {
+    return new IllegalArgumentException(subject + " " + reason, cause);
+  }
+
+  private static String why(Throwable thrown) {
+    Throwable cause = thrown.getCause();
+    String text = (cause == null ? thrown : cause).toString();
+    return text.lines().findFirst().orElse(text);
+  }
+}

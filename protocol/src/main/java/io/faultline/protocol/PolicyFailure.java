@@ -1,0 +1,62 @@
+package io.faultline.protocol;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Ends a run because a policy, such as a user's heuristic, broke a rule or threw an exception. The
+ * message is one line that names the class and the method. The user sees that line alone.
+ *
+ * <pre>{@code
+ * try {
+ *   slot = policy.allocate();
+ * } catch (RuntimeException | Error e) {
+ *   throw PolicyFailure.thrown(policy, "allocate", e);
+ * }
+ * if (slot < 0) {
+ *   throw new PolicyFailure(policy, "allocate", "returned " + slot + ", but it must be at least 0");
+ * }
+ * }</pre>
+ */
+public final class PolicyFailure extends IllegalStateException {
+
+  private static final long serialVersionUID = 1L;
+
+  /**
+   * A broken rule.
+   *
+   * @param problem what the method did and what would be correct, beginning with a verb
+   */
+  public PolicyFailure(Object policy, String method, String problem) {
+    this(policy, method, problem, null);
+  }
+
+  private PolicyFailure(Object policy, String method, String problem, @Nullable Throwable cause) {
+    super(policy.getClass().getName() + "." + method + " " + problem, cause);
+  }
+
+  /** An exception from a method of a policy. A failure that names its policy is kept as it is. */
+  public static PolicyFailure thrown(Object policy, String method, Throwable thrown) {
+    return thrown instanceof PolicyFailure named
+        ? named
+        : new PolicyFailure(policy, method, "threw " + describe(thrown, policy.getClass()), thrown);
+  }
+
+  /** The first line of an exception, and the innermost line of a class's source that led to it. */
+  public static String describe(Throwable thrown, Class<?> culprit) {
+    String text = thrown.toString().lines().findFirst().orElse("");
+    String outermost = outermost(culprit.getName());
+    for (StackTraceElement frame : thrown.getStackTrace()) {
+      if (outermost(frame.getClassName()).equals(outermost)
+          && frame.getFileName() != null
+          && frame.getLineNumber() > 0) {
+        return text + " (" + frame.getFileName() + ":" + frame.getLineNumber() + ")";
+      }
+    }
+    return text;
+  }
+
+  private static String outermost(String className) {
+    int nested = className.indexOf('$');
+    return nested < 0 ? className : className.substring(0, nested);
+  }
+}
