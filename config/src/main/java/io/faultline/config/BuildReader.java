@@ -38,6 +38,7 @@ final class BuildReader {
             hotShare,
             section.real("hot-revisits", 0, false, 1),
             section.real("writes", 0, false, 1),
+            section.real("zero-filled", 0, false, 1),
             part(section, "sources", objects),
             headers(section, objects),
             part(section, "output", objects));

@@ -23,6 +23,7 @@ import java.util.Optional;
  * @param hotShare share of its pages, from the first on, that are hot, above 0 and below 1
  * @param hotRevisits share of the revisits that go there, 0 to 1; the others go anywhere
  * @param writes share of the revisits that store, 0 to 1
+ * @param zeroFilled share of its pages that hold only zeros, 0 to 1
  * @param sources what it reads once, each process its own part; none if empty
  * @param headers what all processes read; none if empty
  * @param output what it writes at its end, each process its own part; none if empty
@@ -42,6 +43,7 @@ public record BuildSpec(
     double hotShare,
     double hotRevisits,
     double writes,
+    double zeroFilled,
     Optional<Sources> sources,
     Optional<Headers> headers,
     Optional<Sources> output) {

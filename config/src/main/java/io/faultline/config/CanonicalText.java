@@ -134,6 +134,9 @@ final class CanonicalText {
               node.put("cpus", Integer.toString(hibernation.cpus()));
             });
     experiment.zswap().ifPresent(zswap -> zswap(root.child("zswap"), zswap));
+    if (experiment.patches().any()) {
+      experiment.patches().print(root.child(PatchesSpec.KEY)::put);
+    }
     root.put("seed", Long.toString(experiment.seed()));
     root.put("interleaving", quoted(experiment.interleaving().toString()));
     Node jitter = root.child("jitter");
@@ -382,6 +385,9 @@ final class CanonicalText {
     node.put("hot-share", Quantity.ofReal(build.hotShare()));
     node.put("hot-revisits", Quantity.ofReal(build.hotRevisits()));
     node.put("writes", Quantity.ofReal(build.writes()));
+    if (build.zeroFilled() > 0) {
+      node.put("zero-filled", Quantity.ofReal(build.zeroFilled()));
+    }
     build.sources().ifPresent(sources -> part(node.child("sources"), sources));
     build.output().ifPresent(output -> part(node.child("output"), output));
     if (build.headers().isPresent()) {

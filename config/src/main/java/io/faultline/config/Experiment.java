@@ -35,6 +35,7 @@ import java.util.TreeSet;
  * @param hibernation the hibernation before the measured phase, in place of the push-out; empty for
  *     none
  * @param zswap the compressed cache in front of swap; empty where it is off
+ * @param patches pending patches that are applied to the kernel
  * @param seed what every generator of the machine is derived from
  * @param interleaving the order of actors within an instant
  * @param jitter how CPU times vary
@@ -62,6 +63,7 @@ public record Experiment(
     boolean pushOut,
     Optional<HibernationSpec> hibernation,
     Optional<ZswapSpec> zswap,
+    PatchesSpec patches,
     long seed,
     Interleaving interleaving,
     JitterSpec jitter,
@@ -261,6 +263,7 @@ public record Experiment(
         pushOut,
         hibernation,
         zswap,
+        patches,
         otherSeed,
         order,
         jitter,

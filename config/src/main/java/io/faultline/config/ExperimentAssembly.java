@@ -96,6 +96,7 @@ final class ExperimentAssembly {
             root.flag("push-out"),
             hibernation(machine),
             ZswapChoice.read(root, kernel),
+            PatchesSpec.read(root),
             seed,
             interleaving(),
             jitter(root.section("jitter")),

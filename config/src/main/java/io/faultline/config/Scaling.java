@@ -82,6 +82,7 @@ public final class Scaling {
         full.hibernation()
             .map(each -> new HibernationSpec(factor.pages(each.imagePages()), each.cpus())),
         full.zswap(),
+        full.patches(),
         full.seed(),
         full.interleaving(),
         jitter(full.jitter()),

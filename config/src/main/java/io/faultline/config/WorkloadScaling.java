@@ -56,6 +56,7 @@ record WorkloadScaling(Factor factor, Experiment full) {
         build.hotShare(),
         build.hotRevisits(),
         build.writes(),
+        build.zeroFilled(),
         build.sources().map(this::part),
         build.headers().map(this::headers),
         build.output().map(this::part));

@@ -31,6 +31,7 @@ public sealed interface SwapCacheMessage
         SwapCacheMessage.ReclaimSlots,
         SwapCacheMessage.Stored,
         SwapCacheMessage.Loaded,
+        SwapCacheMessage.InZswap,
         SwapCacheMessage.WriteBack,
         SwapCacheMessage.BeginZramRequests,
         SwapCacheMessage.ZramRequestDue,
@@ -259,6 +260,9 @@ public sealed interface SwapCacheMessage
    */
   record Loaded(int requestId, boolean[] found, int[] contents, boolean dirty)
       implements SwapCacheMessage {}
+
+  /** Answers {@link ZswapMessage.IsPresent}. It is a hint: the entry may be gone by now. */
+  record InZswap(SwapFault fault, boolean present) implements SwapCacheMessage {}
 
   /**
    * Takes a page of zswap into the swap cache and writes it to its slot, unless the swap cache has

@@ -46,6 +46,10 @@ public sealed interface ZswapMessage {
       ActorRef<? super SwapCacheMessage.Loaded> replyTo)
       implements ZswapMessage {}
 
+  /** Asks whether zswap has the page of a fault ({@code zswap_is_present}). */
+  record IsPresent(SwapFault fault, ActorRef<? super SwapCacheMessage.InZswap> replyTo)
+      implements ZswapMessage {}
+
   /** A slot is free: what zswap has of it is worth nothing ({@code zswap_invalidate}). */
   record Invalidate(long entry) implements ZswapMessage {}
 

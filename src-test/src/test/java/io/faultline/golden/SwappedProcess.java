@@ -156,7 +156,14 @@ abstract class SwappedProcess implements AutoCloseable {
                 new SwapCache.Surroundings(
                     List.of(new SwapCache.Backing(device, 0, null)),
                     new SwapCache.Readahead(
-                        vmaReadahead, 1, List.of(statistics), Marking.NEW, false, false, false),
+                        vmaReadahead,
+                        1,
+                        List.of(statistics),
+                        Marking.NEW,
+                        false,
+                        false,
+                        false,
+                        false),
                     swapAreas,
                     memory,
                     cpus,

@@ -74,7 +74,14 @@ final class ZswapStage implements AutoCloseable {
                 new SwapCache.Surroundings(
                     List.of(new SwapCache.Backing(device.ref(), 0, null)),
                     new SwapCache.Readahead(
-                        false, 1, List.of(readahead.ref()), Marking.NEW, false, false, false),
+                        false,
+                        1,
+                        List.of(readahead.ref()),
+                        Marking.NEW,
+                        false,
+                        false,
+                        false,
+                        false),
                     swapAreas.ref(),
                     memory.ref(),
                     cpus.ref(),

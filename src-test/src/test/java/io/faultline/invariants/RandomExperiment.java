@@ -92,6 +92,7 @@ public final class RandomExperiment {
     lines.addAll(RandomKills.of(dice, lines, scarce));
     lines.addAll(RandomReclaim.of(dice, kernel, groups, pages, lines.contains("push-out = true")));
     observed();
+    patches();
     return lines.stream()
         .filter(line -> !line.isEmpty() && !line.endsWith("{  }"))
         .collect(Collectors.joining("\n", "", "\n"));
@@ -282,6 +283,10 @@ public final class RandomExperiment {
               dice.maybe(40, "exclusive-loads", "kernel true false"),
               dice.maybe(30, "same-filled-pages-enabled", "true false")));
     }
+  }
+
+  private void patches() {
+    lines.add(dice.maybe(40, "patches.zswap-readahead-bypass", "true true true false"));
   }
 
   private void endOfSetup(int memory) {

@@ -113,6 +113,7 @@ final class RandomWorkload {
             dice.maybe(40, "hot-share", "0.05 0.9"),
             dice.maybe(40, "hot-revisits", "0 0.5 1"),
             dice.maybe(40, "writes", "0 0.2 1"),
+            dice.maybe(30, "zero-filled", "0 0.3 1"),
             partOfBuild("sources", dice.set("pages", "1 10")),
             partOfBuild("headers", all(dice.set("reads", "1 20"), dice.set("exponent", "0.8 2"))),
             partOfBuild("output", dice.set("pages", "1 9"))));

@@ -108,7 +108,14 @@ class SwapCacheTest {
                 new SwapCache.Surroundings(
                     List.of(new SwapCache.Backing(device.ref(), ON_DEVICE, atOnce)),
                     new SwapCache.Readahead(
-                        vmaReadahead, 1, List.of(readahead.ref()), marking, false, false, false),
+                        vmaReadahead,
+                        1,
+                        List.of(readahead.ref()),
+                        marking,
+                        false,
+                        false,
+                        false,
+                        false),
                     swapAreas.ref(),
                     memory.ref(),
                     cpus.ref(),

@@ -138,7 +138,14 @@ class ZswapTest {
                 new SwapCache.Surroundings(
                     List.of(new SwapCache.Backing(device.ref(), 0, null)),
                     new SwapCache.Readahead(
-                        false, 1, List.of(readahead.ref()), Marking.NEW, false, false, false),
+                        false,
+                        1,
+                        List.of(readahead.ref()),
+                        Marking.NEW,
+                        false,
+                        false,
+                        false,
+                        false),
                     swapAreas.ref(),
                     memory.ref(),
                     cpus.ref(),

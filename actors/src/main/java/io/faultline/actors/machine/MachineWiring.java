@@ -238,7 +238,8 @@ record MachineWiring(
         spec.marking(),
         everyHit,
         evictions,
-        experiment.machine().pageCluster() == 0);
+        experiment.machine().pageCluster() == 0,
+        experiment.patches().zswapReadaheadBypass());
   }
 
   private List<ActorRef<BlockDeviceMessage>> devices(ActorContext<?> context) {

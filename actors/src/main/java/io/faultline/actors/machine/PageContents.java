@@ -25,8 +25,11 @@ final class PageContents {
     experiment.processes().stream()
         .flatMap(process -> process.vmas().stream())
         .forEach(vma -> contents.add(vma.content()));
-    int jobs = experiment.builds().stream().mapToInt(BuildSpec::jobs).sum();
-    contents.addAll(Collections.nCopies(jobs + experiment.objects().size(), ContentSpec.PROGRAM));
+    for (BuildSpec build : experiment.builds()) {
+      ContentSpec content = new ContentSpec(ContentSpec.Kind.PROGRAM, 0, 0, build.zeroFilled());
+      contents.addAll(Collections.nCopies(build.jobs(), content));
+    }
+    contents.addAll(Collections.nCopies(experiment.objects().size(), ContentSpec.PROGRAM));
     for (int vma = 0; vma < contents.size(); vma++) {
       byFirstTag.put(Integer.toUnsignedLong(PageTable.firstTag(vma)), contents.get(vma));
     }

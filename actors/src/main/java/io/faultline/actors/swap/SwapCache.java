@@ -31,6 +31,7 @@ import io.faultline.protocol.SwapCacheMessage.Evict;
 import io.faultline.protocol.SwapCacheMessage.FreeEntries;
 import io.faultline.protocol.SwapCacheMessage.FreeSlots;
 import io.faultline.protocol.SwapCacheMessage.FreeUnreferenced;
+import io.faultline.protocol.SwapCacheMessage.InZswap;
 import io.faultline.protocol.SwapCacheMessage.Loaded;
 import io.faultline.protocol.SwapCacheMessage.Lookup;
 import io.faultline.protocol.SwapCacheMessage.LookupFolio;
@@ -122,6 +123,7 @@ public final class SwapCache extends MachineActor<SwapCacheMessage> {
    * @param evictions whether they hear of pages that are written to swap or dropped unused
    * @param off whether {@code page-cluster} is 0: then {@code swap_vma_readahead} reads the page
    *     alone, without asking the VMA
+   * @param bypassesZswap whether a fault on an anonymous page in zswap reads the page alone
    */
   public record Readahead(
       boolean perVma,
@@ -130,7 +132,8 @@ public final class SwapCache extends MachineActor<SwapCacheMessage> {
       Marking marking,
       boolean everyHit,
       boolean evictions,
-      boolean off) {}
+      boolean off,
+      boolean bypassesZswap) {}
 
   /**
    * The neighbours of the swap cache, and its settings.
@@ -171,6 +174,9 @@ public final class SwapCache extends MachineActor<SwapCacheMessage> {
   private final LargeFolios folios;
   private final ZramPostProcessing zram;
 
+  /** The zswap whose pages are read without readahead; null without that patch. */
+  private final @Nullable ActorRef<ZswapMessage> bypassed;
+
   private SwapCache(SwapCacheState state, Surroundings outside, ActorRef<SwapCacheMessage> self) {
     this.slots = state.slots();
     this.plugs = state.plugs();
@@ -192,6 +198,7 @@ public final class SwapCache extends MachineActor<SwapCacheMessage> {
     swapAreas = outside.swapAreas();
     swapAreas.tell(new WatchFull(self));
     ActorRef<ZswapMessage> zswap = outside.zswap();
+    bypassed = readahead.bypassesZswap() ? zswap : null;
     if (zswap != null) {
       zswap.tell(new ZswapMessage.AddSwapCache(self));
     }
@@ -285,6 +292,8 @@ public final class SwapCache extends MachineActor<SwapCacheMessage> {
       zram.due(due);
     } else if (message instanceof BeginZramRequests begin) {
       zram.begin(begin);
+    } else if (message instanceof InZswap answer) {
+      inZswap(answer);
     } else {
       throw unhandled(message);
     }
@@ -366,7 +375,28 @@ public final class SwapCache extends MachineActor<SwapCacheMessage> {
       swapin.readPastCache(fault, fault.entry(), 1);
     } else if (atOnce != null && atOnce.readsAlone()) {
       swapin.readAlone(fault);
-    } else if (!vmaDecides(fault)) {
+    } else if (bypassed != null && (fault.cause() == Cause.LOAD || fault.cause() == Cause.STORE)) {
+      bypassed.tell(new ZswapMessage.IsPresent(fault, self));
+    } else {
+      readAhead(fault);
+    }
+  }
+
+  /**
+   * {@code swap_entry_synchronous} of "mm: bypass swap readahead for zswap", v4. Only {@code
+   * do_swap_page} calls it, so tmpfs and swapoff read ahead as before.
+   */
+  private void inZswap(InZswap answer) {
+    if (answer.present()) {
+      swapin.readAlone(answer.fault());
+    } else {
+      readAhead(answer.fault());
+    }
+  }
+
+  /** {@code swapin_readahead}. */
+  private void readAhead(SwapFault fault) {
+    if (!vmaDecides(fault)) {
       statistics(fault).tell(new ChooseWindow(fault, false, self));
     } else if (readahead.off()) {
       swapin.readAlone(fault);

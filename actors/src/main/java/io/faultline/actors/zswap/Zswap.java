@@ -11,6 +11,7 @@ import io.faultline.protocol.MemoryMessage;
 import io.faultline.protocol.MemoryMessage.AddZswap;
 import io.faultline.protocol.MemoryMessage.Shrunk;
 import io.faultline.protocol.MemoryMessage.ZswapUses;
+import io.faultline.protocol.SwapCacheMessage.InZswap;
 import io.faultline.protocol.SwapCacheMessage.Loaded;
 import io.faultline.protocol.SwapCacheMessage.Stored;
 import io.faultline.protocol.VirtualClock;
@@ -101,6 +102,9 @@ public final class Zswap extends MachineActor<ZswapMessage> {
       worker.congested(drives.congested());
     } else if (message instanceof PoolShort shortage) {
       pool.shortOfFrames(shortage.isShort());
+    } else if (message instanceof ZswapMessage.IsPresent asked) {
+      boolean present = pool.entries().find(asked.fault().entry()) != ZswapEntries.NONE;
+      asked.replyTo().tell(new InZswap(asked.fault(), present));
     } else if (message instanceof AddSwapCache added) {
       writebacks.swapCache(added.replyTo());
     } else {

@@ -53,6 +53,7 @@ final class Enactable {
         reasons,
         experiment.groups().stream().anyMatch(group -> group.file().isPresent()),
         "groups.NAME.file (use a file and a task instead)");
+    add(reasons, experiment.patches().any(), "pending kernel patches (the block patches)");
     add(reasons, machine.lru() == Lru.EXACT, "machine.lru = exact");
     add(reasons, machine.folioSizes() != 0, "large folios (machine.hugepages)");
     for (DeviceSpec device : experiment.devices()) {

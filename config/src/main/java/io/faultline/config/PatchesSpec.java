@@ -1,0 +1,31 @@
+package io.faultline.config;
+
+import java.util.function.BiConsumer;
+
+/**
+ * Patches that were posted to linux-mm and are in no emulated kernel. Each applies on top of any
+ * kernel version, and does nothing where the experiment lacks what it changes.
+ *
+ * @param zswapReadaheadBypass whether a fault on a page in zswap reads that page alone
+ */
+public record PatchesSpec(boolean zswapReadaheadBypass) {
+
+  static final String KEY = "patches";
+
+  static PatchesSpec read(Section root) {
+    Section section = root.section(KEY);
+    return new PatchesSpec(section.flag("zswap-readahead-bypass"));
+  }
+
+  /** Whether any patch is applied. */
+  public boolean any() {
+    return zswapReadaheadBypass;
+  }
+
+  /** Prints the patches that are applied, so that a new one changes no other experiment's text. */
+  void print(BiConsumer<String, String> keys) {
+    if (zswapReadaheadBypass) {
+      keys.accept("zswap-readahead-bypass", "true");
+    }
+  }
+}
