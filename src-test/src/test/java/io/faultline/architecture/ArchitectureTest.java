@@ -61,6 +61,11 @@ class ArchitectureTest {
   }
 
   @Test
+  void memoryKnowsTheLruPoliciesOnlyThroughItsInterfaces() {
+    classes().should(Directions.below("io.faultline.actors.memory", "", "lru")).check(PRODUCTION);
+  }
+
+  @Test
   void aFeatureOfTheProgramUsesOnlyWhatStandsBeforeIt() {
     classes()
         .should(

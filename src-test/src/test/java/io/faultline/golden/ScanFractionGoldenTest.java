@@ -2,7 +2,7 @@ package io.faultline.golden;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.faultline.actors.memory.ScanBalance;
+import io.faultline.actors.memory.lru.ScanBalance;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;

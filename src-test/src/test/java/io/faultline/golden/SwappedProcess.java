@@ -7,6 +7,7 @@ import io.faultline.actors.cpu.Psi;
 import io.faultline.actors.memory.Memory;
 import io.faultline.actors.memory.MemoryState;
 import io.faultline.actors.memory.Watermarks;
+import io.faultline.actors.memory.lru.Lrus;
 import io.faultline.actors.observe.HitLedger;
 import io.faultline.actors.observe.LedgerRows;
 import io.faultline.actors.observe.Vmstat;
@@ -120,7 +121,8 @@ abstract class SwappedProcess implements AutoCloseable {
             "cpus");
     swapAreas = scene.spawn(SwapAreas.create(new SwapSlots(areas, 1, true, true)), "swap-areas");
     MemoryState memoryState =
-        MemoryState.free(2L * pages + 64, Watermarks.withMinFree(0, pages, 10));
+        MemoryState.free(
+            2L * pages + 64, Watermarks.withMinFree(0, pages, 10), Lrus.of(Lru.CLASSIC));
     memory =
         scene.spawn(
             Memory.create(
@@ -129,7 +131,7 @@ abstract class SwappedProcess implements AutoCloseable {
                     scene.clock(),
                     Kernel.V6_1,
                     60,
-                    Lru.CLASSIC,
+                    memoryState.lru().traits(Kernel.V6_1),
                     0,
                     Map.of(),
                     false,

@@ -9,6 +9,7 @@ import io.faultline.actors.memory.Memory;
 import io.faultline.actors.memory.MemoryState;
 import io.faultline.actors.memory.OutOfMemory;
 import io.faultline.actors.memory.Watermarks;
+import io.faultline.actors.memory.lru.Lrus;
 import io.faultline.actors.observe.VmstatItem;
 import io.faultline.actors.virtualtime.MachineFailure;
 import io.faultline.config.CpuCosts;
@@ -91,7 +92,8 @@ class MemoryTest {
   }
 
   private static MemoryState limitedTo(int pages) {
-    MemoryState state = MemoryState.free(1_000, new Watermarks(0, 20, 40, 60));
+    MemoryState state =
+        MemoryState.free(1_000, new Watermarks(0, 20, 40, 60), Lrus.of(Lru.CLASSIC));
     state.addGroup("t", pages);
     return state;
   }
@@ -105,7 +107,7 @@ class MemoryTest {
                     scene.clock(),
                     kernel,
                     60,
-                    Lru.CLASSIC,
+                    state.lru().traits(kernel),
                     0,
                     Map.of(),
                     false,
@@ -523,7 +525,7 @@ class MemoryTest {
 
   @Test
   void kswapdWakesBelowLowWorksBatchByBatchAndSleepsAtHigh() {
-    MemoryState state = MemoryState.free(100, new Watermarks(0, 10, 20, 40));
+    MemoryState state = MemoryState.free(100, new Watermarks(0, 10, 20, 40), Lrus.of(Lru.CLASSIC));
     ActorRef<MemoryMessage> memory = memory(state);
     everyPageMeets(memory, Reference.OLD_WITH_SLOT, Fate.FREED);
     fill(memory, ROOT, 80);
@@ -560,7 +562,7 @@ class MemoryTest {
 
   @Test
   void kswapdThatFindsNothingToReclaimGoesBackToSleep() {
-    MemoryState state = MemoryState.free(100, new Watermarks(0, 10, 20, 40));
+    MemoryState state = MemoryState.free(100, new Watermarks(0, 10, 20, 40), Lrus.of(Lru.CLASSIC));
     ActorRef<MemoryMessage> memory = memory(state);
     everyPageMeets(memory, Reference.BUSY, Fate.BUSY);
     cpus.answering(
@@ -579,7 +581,7 @@ class MemoryTest {
 
   @Test
   void aChargeThatStalledWhileKswapdWorkedIsServedWithWhatKswapdFrees() {
-    MemoryState state = MemoryState.free(20, new Watermarks(0, 10, 15, 18));
+    MemoryState state = MemoryState.free(20, new Watermarks(0, 10, 15, 18), Lrus.of(Lru.CLASSIC));
     ActorRef<MemoryMessage> memory = memory(state);
     fill(memory, ROOT, 10);
     cpus.next(Ready.class);
@@ -605,7 +607,8 @@ class MemoryTest {
 
   @Test
   void aChargeThatStalledWhileKswapdWorkedInVainIsOutOfMemory() {
-    ActorRef<MemoryMessage> memory = memory(MemoryState.free(20, new Watermarks(0, 10, 15, 18)));
+    ActorRef<MemoryMessage> memory =
+        memory(MemoryState.free(20, new Watermarks(0, 10, 15, 18), Lrus.of(Lru.CLASSIC)));
     fill(memory, ROOT, 10);
     scene.tell(memory, new Dispatched(KernelThreads.KSWAPD, 0, 0));
     Age kswapds = age();
@@ -628,7 +631,7 @@ class MemoryTest {
 
   @Test
   void belowMinAFaultReclaimsItself() {
-    MemoryState state = MemoryState.free(20, new Watermarks(0, 10, 15, 18));
+    MemoryState state = MemoryState.free(20, new Watermarks(0, 10, 15, 18), Lrus.of(Lru.CLASSIC));
     ActorRef<MemoryMessage> memory = memory(state);
     fill(memory, ROOT, 10);
 

@@ -72,7 +72,7 @@ public record Layout(List<long[]> entriesByVma, long[] stillCached) {
   void keepCached(MachineState state) {
     for (long entry : stillCached) {
       int group = state.swapCache.slots().group(entry);
-      int frame = state.memory.layOutCached(group, state.experiment.machine().lru());
+      int frame = state.memory.layOutCached(group);
       state.swapCache.slots().layOutCached(entry, frame, state.swapDevices.content(entry));
     }
   }

@@ -92,7 +92,7 @@ public final class Machine {
     boolean even = experiment.seed() % 2 == 0;
     for (int i = 0; i < state.memory.groups().size(); i++) {
       Group group = state.memory.groups().get(i);
-      group.resumeGenerations(before.state.memory.groups().get(i), even);
+      group.lruvec().resume(before.state.memory.groups().get(i).lruvec(), even);
     }
     for (int vma = 0; vma < state.vmas.size(); vma++) {
       PageTable table = state.vmas.get(vma).table();

@@ -6,6 +6,7 @@ import io.faultline.actors.daemon.Inaction;
 import io.faultline.actors.daemon.SenpaiRecord;
 import io.faultline.actors.memory.MemoryState;
 import io.faultline.actors.memory.Watermarks;
+import io.faultline.actors.memory.lru.Lrus;
 import io.faultline.actors.observe.DecisionLog;
 import io.faultline.actors.observe.HitLedger;
 import io.faultline.actors.observe.LedgerListener;
@@ -135,7 +136,9 @@ final class MachineState {
     PageContents contents = new PageContents(experiment);
     boolean zeroMap = KernelRule.ZERO_MAP.in(kernel) && contents.anyZero();
     swapCache = zeroMap ? empty.withZeroMap(contents::isZero) : empty;
-    memory = MemoryState.free(machine.memoryPages(), Watermarks.of(machine, kernel));
+    memory =
+        MemoryState.free(
+            machine.memoryPages(), Watermarks.of(machine, kernel), Lrus.of(machine.lru()));
     swapDevices.chargeZram(swapCache.charges(), contents);
     Cgroups.add(experiment, memory, swapCache.charges());
     addProcesses();

@@ -6,6 +6,7 @@ import akka.actor.typed.javadsl.ActorContext;
 import io.faultline.actors.cpu.Cpus;
 import io.faultline.actors.cpu.Turn;
 import io.faultline.actors.filemap.PageCache;
+import io.faultline.actors.memory.LruTraits;
 import io.faultline.actors.memory.Memory;
 import io.faultline.actors.readahead.ReadaheadScope;
 import io.faultline.actors.readahead.ReadaheadStatistics;
@@ -24,7 +25,6 @@ import io.faultline.config.JitterSource;
 import io.faultline.config.Kernel;
 import io.faultline.config.KernelRule;
 import io.faultline.config.KubeletSpec;
-import io.faultline.config.Lru;
 import io.faultline.config.MachineSpec;
 import io.faultline.config.ObjectSpec;
 import io.faultline.config.ReadaheadSpec;
@@ -80,6 +80,7 @@ record MachineWiring(
     }
     ActorRef<SwapAreasMessage> swapAreas =
         actor(context, SwapAreas.create(state.slots), "swap-areas");
+    LruTraits lru = state.memory.lru().traits(experiment.kernel());
     ActorRef<MemoryMessage> memory =
         actor(
             context,
@@ -89,7 +90,7 @@ record MachineWiring(
                     runtime,
                     experiment.kernel(),
                     machine.swappiness(),
-                    machine.lru(),
+                    lru,
                     machine.minTtlMillis(),
                     experiment
                         .kubelet()
@@ -146,8 +147,8 @@ record MachineWiring(
                             !KernelRule.CHARGES_WINDOW_WHEN_ALLOCATED.in(experiment.kernel()),
                             !KernelRule.WRITE_FAULT_FREES_SLOT_BEFORE_MAPPING.in(
                                 experiment.kernel()),
-                            machine.lru() == Lru.EXACT,
-                            Memory.hearsOfMapping(experiment.kernel(), machine.lru()),
+                            lru.hearsOfAccesses(),
+                            lru.hearsOfMapping(),
                             folios(),
                             swapCache,
                             memory,

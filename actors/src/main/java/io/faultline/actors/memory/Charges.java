@@ -332,9 +332,7 @@ final class Charges {
     int page = charge.filePage();
     frames.holdsFile(frame, Frames.NONE, page);
     lru.fileRead(group, frame, files.holds(page, frame), false);
-    if (frames.list(frame) != group.file().active()) {
-      lru.accessed(group, frame);
-    }
+    lru.accessedAfterMiss(group, frame);
     vmstat.count(VmstatItem.PGPGIN, KIB_A_PAGE);
     charge.hasRead(files.readNanos());
   }

@@ -64,7 +64,7 @@ final class Congestion {
     if (job.kswapd()) {
       kswapd.block();
     } else if (task(job) != MemoryMessage.NO_TASK) {
-      cpus.tell(new Sleep(task(job), job.writer == null ? Reason.RECLAIM : Reason.IO));
+      cpus.tell(new Sleep(task(job), job.isProactive() ? Reason.IO : Reason.RECLAIM));
     }
     return true;
   }
@@ -145,9 +145,11 @@ final class Congestion {
   }
 
   private static int task(ReclaimJob job) {
-    if (job.writer != null) {
-      return job.writer.thread;
+    if (job.requester instanceof ReclaimWriter writer) {
+      return writer.thread;
     }
-    return job.charge == null ? MemoryMessage.NO_TASK : job.charge.request.task();
+    return job.requester instanceof PendingCharge charge
+        ? charge.request.task()
+        : MemoryMessage.NO_TASK;
   }
 }

@@ -2,7 +2,6 @@ package io.faultline.actors.memory;
 
 import io.faultline.config.Kernel;
 import io.faultline.config.KernelRule;
-import io.faultline.config.Lru;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -18,23 +17,23 @@ import java.util.List;
  */
 final class CpuBatches {
 
-  /** Where a page was: its list, or how far below the youngest generation. */
-  private record Hidden(int frame, FrameList list, int below) {}
+  /** A page and its place, as {@link Lruvec#hide} has returned it. */
+  private record Hidden(int frame, int place) {}
 
   private final MemoryState state;
   private final Frames frames;
   private final boolean inUse;
-  private final boolean amongGenerations;
+
   private final int size;
   private final List<List<Integer>> ofCpu = new ArrayList<>();
   private final BitSet waiting = new BitSet();
   private final List<Hidden> hidden = new ArrayList<>();
 
-  CpuBatches(MemoryState state, Kernel kernel, Lru lru) {
+  CpuBatches(MemoryState state, Kernel kernel, LruTraits lru) {
     this.state = state;
     this.frames = state.frames();
-    this.inUse = !KernelRule.WINDOW_DRAINS_BATCH.in(kernel) && lru != Lru.EXACT;
-    this.amongGenerations = lru == Lru.MULTI_GENERATION;
+    this.inUse = lru.batchesPerCpu();
+
     this.size = KernelRule.PAGEVEC_SIZE.in(kernel);
   }
 
@@ -76,7 +75,7 @@ final class CpuBatches {
       }
       for (int frame : batch) {
         if (frames.onList(frame) && state.group(frame).equals(job.group())) {
-          hide(frame);
+          hidden.add(new Hidden(frame, job.group().lruvec().hide(frame)));
           job.missedWaiting = true;
         }
       }
@@ -95,32 +94,12 @@ final class CpuBatches {
     return first;
   }
 
-  private void hide(int frame) {
-    FrameList list = frames.list(frame);
-    if (amongGenerations) {
-      hidden.add(new Hidden(frame, list, generations(frame).below(frame)));
-      generations(frame).remove(frame);
-    } else {
-      hidden.add(new Hidden(frame, list, 0));
-      list.remove(frame);
-    }
-  }
-
   /** The scan has chosen. */
   void putBack() {
     for (Hidden page : hidden) {
-      if (amongGenerations) {
-        Generations own = generations(page.frame());
-        own.addHead(page.frame(), Math.max(own.maxSeq() - page.below(), own.minSeq()));
-      } else {
-        page.list().addHead(page.frame());
-      }
+      state.group(page.frame()).lruvec().unhide(page.frame(), page.place());
     }
     hidden.clear();
-  }
-
-  private Generations generations(int frame) {
-    return state.group(frame).generations(frames.file(frame));
   }
 
   private void drain(List<Integer> batch) {

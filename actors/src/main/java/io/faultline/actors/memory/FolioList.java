@@ -9,7 +9,7 @@ import java.util.Arrays;
  * taken off their list, and what has come of each. There are at most 64, so a set of them is a
  * {@code long} with a bit for each place in the batch.
  */
-final class FolioList {
+public final class FolioList {
 
   private final Frames frames;
   private final int[] isolated = new int[Long.SIZE];
@@ -33,20 +33,20 @@ final class FolioList {
   }
 
   /** Place of the first page of a set. */
-  static int first(long set) {
+  public static int first(long set) {
     return Long.numberOfTrailingZeros(set);
   }
 
   /** A set without its first page. */
-  static long rest(long set) {
+  public static long rest(long set) {
     return set & (set - 1);
   }
 
-  int size() {
+  public int size() {
     return size;
   }
 
-  int frame(int place) {
+  public int frame(int place) {
     return isolated[place];
   }
 
@@ -62,13 +62,13 @@ final class FolioList {
   }
 
   /** Takes a frame that is off its list. */
-  void add(int frame) {
+  public void add(int frame) {
     frames.isolate(frame, size);
     isolated[size++] = frame;
   }
 
   /** Makes the empty batch of the last frames of a list. */
-  void takeTail(FrameList list, int most) {
+  public void takeTail(FrameList list, int most) {
     size = Math.min(most, list.size());
     list.cutTail(isolated, size);
   }
@@ -92,11 +92,11 @@ final class FolioList {
   }
 
   /** The pages that have an outcome. */
-  long with(Outcome outcome) {
+  public long with(Outcome outcome) {
     return byOutcome[outcome.ordinal()];
   }
 
-  boolean has(int place, Outcome outcome) {
+  public boolean has(int place, Outcome outcome) {
     return (with(outcome) >>> place & 1) != 0;
   }
 

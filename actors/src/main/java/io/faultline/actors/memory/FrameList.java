@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * tail. They lie side by side in a ring, so that a batch is read off it in one go, where links
  * would have to be followed one cache miss after the other. A frame that is removed leaves a gap.
  */
-final class FrameList {
+public final class FrameList {
 
   private static final int[] NO_RING = {};
   private static final int SMALLEST = 16;
@@ -30,26 +30,26 @@ final class FrameList {
   private int size;
 
   /** A list that belongs to no cgroup. */
-  FrameList(Frames frames) {
+  public FrameList(Frames frames) {
     this(frames, null);
   }
 
-  FrameList(Frames frames, NodeLists.@Nullable Share share) {
+  public FrameList(Frames frames, NodeLists.@Nullable Share share) {
     this.frames = frames;
     this.share = share;
     this.number = frames.add(this);
   }
 
-  int size() {
+  public int size() {
     return size;
   }
 
-  int tail() {
+  public int tail() {
     return size == 0 ? Frames.NONE : at(tail);
   }
 
   /** How many consecutive frames at the tail are under writeback, up to a limit. */
-  int underWritebackAtTail(int most) {
+  public int underWritebackAtTail(int most) {
     int count = 0;
     for (int position = tail; position != pastHead && count < most; position++) {
       int frame = at(position);
@@ -67,14 +67,14 @@ final class FrameList {
     return ring[position & (ring.length - 1)];
   }
 
-  void addHead(int frame) {
+  public void addHead(int frame) {
     makeRoom(1);
     put(frame, pastHead++);
     resize(1);
   }
 
   /** Adds a set of pages of a batch, in their order. */
-  void addHead(FolioList batch, long set) {
+  public void addHead(FolioList batch, long set) {
     int count = Long.bitCount(set);
     makeRoom(count);
     int position = pastHead;
@@ -85,7 +85,7 @@ final class FrameList {
     resize(count);
   }
 
-  void addTail(int frame) {
+  public void addTail(int frame) {
     makeRoom(1);
     put(frame, --tail);
     resize(1);
@@ -146,7 +146,7 @@ final class FrameList {
     trim();
   }
 
-  void remove(int frame) {
+  public void remove(int frame) {
     ring[frames.position(frame) & (ring.length - 1)] = Frames.NONE;
     frames.noList(frame);
     resize(-1);
@@ -154,7 +154,7 @@ final class FrameList {
   }
 
   /** {@link #remove} and {@link #addHead} in one, which need not look at the frame itself. */
-  void moveToHead(int frame) {
+  public void moveToHead(int frame) {
     makeRoom(1);
     ring[frames.position(frame) & (ring.length - 1)] = Frames.NONE;
     ring[pastHead & (ring.length - 1)] = frame;

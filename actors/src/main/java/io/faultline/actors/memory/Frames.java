@@ -39,7 +39,7 @@ public final class Frames {
   private static final int GENERATION_MASK = 3 << GENERATION_SHIFT;
 
   /** What the generations remember of a page while it is in memory. */
-  enum Mark {
+  public enum Mark {
     /** It was found young once ({@code PG_referenced}). */
     SEEN,
     /** It was found young since, but by no walk. */
@@ -260,21 +260,21 @@ public final class Frames {
   }
 
   /** Sets PG_referenced and says whether it was set. */
-  boolean setReferenced(int frame) {
+  public boolean setReferenced(int frame) {
     boolean was = flag(frame, REFERENCED);
     raise(frame, REFERENCED);
     return was;
   }
 
-  boolean referenced(int frame) {
+  public boolean referenced(int frame) {
     return flag(frame, REFERENCED);
   }
 
-  void clearReferenced(int frame) {
+  public void clearReferenced(int frame) {
     clear(frame, REFERENCED);
   }
 
-  boolean writeback(int frame) {
+  public boolean writeback(int frame) {
     return flag(frame, WRITEBACK);
   }
 
@@ -351,11 +351,11 @@ public final class Frames {
     return used() - leaving;
   }
 
-  boolean marked(int frame, Mark mark) {
+  public boolean marked(int frame, Mark mark) {
     return flag(frame, mark.bit());
   }
 
-  void mark(int frame, Mark mark, boolean set) {
+  public void mark(int frame, Mark mark, boolean set) {
     if (set) {
       raise(frame, mark.bit());
     } else {
@@ -364,11 +364,11 @@ public final class Frames {
   }
 
   /** Generation of a frame that is on a list, modulo their greatest number. */
-  int generation(int frame) {
+  public int generation(int frame) {
     return (get(frame, FLAGS) & GENERATION_MASK) >> GENERATION_SHIFT;
   }
 
-  void generation(int frame, int generation) {
+  public void generation(int frame, int generation) {
     set(frame, FLAGS, (get(frame, FLAGS) & ~GENERATION_MASK) | generation << GENERATION_SHIFT);
   }
 
@@ -391,7 +391,7 @@ public final class Frames {
     return get(frame, PLACE) > NO_LIST;
   }
 
-  FrameList list(int frame) {
+  public FrameList list(int frame) {
     return lists[get(frame, PLACE)];
   }
 

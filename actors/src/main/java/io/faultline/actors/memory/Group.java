@@ -2,19 +2,22 @@ package io.faultline.actors.memory;
 
 import io.faultline.config.GroupLimits;
 import io.faultline.config.MemoryProtection;
+import io.faultline.protocol.MemoryMessage;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A memory control group: its limit, what it uses, its LRU lists and what their reclaim has cost
- * ({@code struct lruvec}). Usage and limits cover its descendants. The lists hold only its own
- * pages.
+ * A memory control group: its limit, what it uses and its LRU lists. Usage and limits cover its
+ * descendants. The lists hold only its own pages.
  */
 public final class Group {
 
   /** Limit of the root group. */
   public static final long UNLIMITED = Long.MAX_VALUE;
+
+  /** The bits of an eviction age. */
+  public static final int AGE_MASK = (1 << MemoryMessage.TIER_SHIFT) - 1;
 
   private final String name;
   private final int index;
@@ -25,10 +28,7 @@ public final class Group {
   private final PageCounter counter;
   private final long[] events = new long[MemoryEvent.values().length];
   private final NodeLists.Share share;
-  private final ListPair anon;
-  private final ListPair file;
-  private final Generations generations;
-  private final Generations fileGenerations;
+  private final Lruvec lruvec;
   private final MemoryHigh high = new MemoryHigh(this);
   private long swapMax = UNLIMITED;
   private long swapUsed;
@@ -47,17 +47,21 @@ public final class Group {
    * @param limit {@code memory.max} in pages
    * @param root null for the root cgroup itself
    */
-  Group(String name, int index, @Nullable Group root, long limit, Frames frames, NodeLists node) {
+  Group(
+      String name,
+      int index,
+      @Nullable Group root,
+      long limit,
+      Frames frames,
+      NodeLists node,
+      LruKind lru) {
     this.index = index;
     this.root = root;
     this.name = name;
     this.parent = root;
     counter = new PageCounter(this, limit);
     share = node.shareOf(this);
-    anon = new ListPair(frames, share);
-    file = new ListPair(frames, share);
-    generations = new Generations(frames, share);
-    fileGenerations = new Generations(frames, share);
+    lruvec = lru.newLruvec(frames, share);
   }
 
   /** The group's name; empty for the root group. */
@@ -66,16 +70,16 @@ public final class Group {
   }
 
   /** The position of this cgroup in {@link MemoryState#groups}. */
-  int index() {
+  public int index() {
     return index;
   }
 
-  boolean isRoot() {
+  public boolean isRoot() {
     return root == null;
   }
 
   /** The parent; null for the root. */
-  @Nullable Group parent() {
+  public @Nullable Group parent() {
     return parent;
   }
 
@@ -89,12 +93,12 @@ public final class Group {
     }
   }
 
-  boolean hasChildren() {
+  public boolean hasChildren() {
     return !children.isEmpty();
   }
 
   /** The number of its ancestors, including the root. */
-  int depth() {
+  public int depth() {
     return parent == null ? 0 : parent.depth() + 1;
   }
 
@@ -123,7 +127,7 @@ public final class Group {
   }
 
   /** The effective {@code memory.min} and {@code memory.low} in a reclaim of an ancestor. */
-  MemoryProtection protection(Group target) {
+  public MemoryProtection protection(Group target) {
     return counter.effective(target.counter, recursiveProtection);
   }
 
@@ -139,7 +143,7 @@ public final class Group {
   }
 
   /** Whether any protection can apply to it. */
-  boolean isProtected() {
+  public boolean isProtected() {
     return counter.isProtected();
   }
 
@@ -172,7 +176,7 @@ public final class Group {
     return events[event.ordinal()];
   }
 
-  void count(MemoryEvent event, long times) {
+  public void count(MemoryEvent event, long times) {
     events[event.ordinal()] += times;
   }
 
@@ -187,41 +191,36 @@ public final class Group {
 
   /** Pages on the inactive anonymous list, or in the older generations. */
   public int inactivePages() {
-    return anon.inactive().size() + generations.size() - generations.active();
+    return lruvec.pages(false) - activePages();
   }
 
   /** Pages on the active anonymous list, or in the two youngest generations. */
   public int activePages() {
-    return anon.active().size() + generations.active();
+    return lruvec.activePages(false);
   }
 
   /** Pages on the inactive file list. */
   public int inactiveFilePages() {
-    return file.inactive().size() + fileGenerations.size() - fileGenerations.active();
+    return filePages() - activeFilePages();
   }
 
   /** Pages on the active file list. */
   public int activeFilePages() {
-    return file.active().size() + fileGenerations.active();
+    return lruvec.activePages(true);
   }
 
-  /** The lists of anonymous pages. */
-  ListPair anon() {
-    return anon;
-  }
-
-  /** The lists of file pages. */
-  ListPair file() {
-    return file;
+  /** Its LRU lists, which the policy has made. */
+  public Lruvec lruvec() {
+    return lruvec;
   }
 
   /** Pages on any list. */
-  int listed() {
-    return anon.size() + filePages() + generations.size();
+  public int listed() {
+    return lruvec.pages(false) + filePages();
   }
 
-  int filePages() {
-    return file.size() + fileGenerations.size();
+  public int filePages() {
+    return lruvec.pages(true);
   }
 
   /** The file pages that its tasks read; null if they read none. */
@@ -232,19 +231,6 @@ public final class Group {
   /** Has its tasks read file pages. */
   public void reads(FileSet set) {
     files = set;
-  }
-
-  /** Those of its anonymous pages. */
-  Generations generations() {
-    return generations;
-  }
-
-  Generations generations(boolean ofFiles) {
-    return ofFiles ? fileGenerations : generations;
-  }
-
-  Generations fileGenerations() {
-    return fileGenerations;
   }
 
   /** Sets {@code memory.high}, {@code memory.swap.high} and {@code memory.swap.max}. */
@@ -279,7 +265,7 @@ public final class Group {
   /**
    * {@code mem_cgroup_get_nr_swap_pages}: the slots that both its limit and the swap areas allow.
    */
-  long slotsLeft() {
+  public long slotsLeft() {
     return Math.min(swapLeft(), root == null ? freeSlots : root.freeSlots);
   }
 
@@ -289,7 +275,7 @@ public final class Group {
   }
 
   /** The least {@code memory.swap.max} on the way up. */
-  long swapMax() {
+  public long swapMax() {
     return parent == null ? swapMax : Math.min(swapMax, parent.swapMax());
   }
 
@@ -340,12 +326,12 @@ public final class Group {
   }
 
   /** {@code nonresident_age}: evictions and activations so far, modulo 2^29. */
-  int age() {
+  public int age() {
     return age;
   }
 
-  void growOlder(int pages) {
-    age = age + pages & Workingset.AGE;
+  public void growOlder(int pages) {
+    age = age + pages & AGE_MASK;
     if (parent != null) {
       parent.growOlder(pages);
     }
@@ -359,17 +345,7 @@ public final class Group {
   public int layOut() {
     int evictionAge = age;
     growOlder(1);
-    generations.walkedBefore();
+    lruvec.evictedBeforeStart();
     return evictionAge;
-  }
-
-  /**
-   * Has its generations go on where those of a group left off whose pages were all pushed out.
-   *
-   * @param even whether the youngest has an even number; if need be one more has come and gone
-   */
-  public void resumeGenerations(Group pushedOut, boolean even) {
-    generations.resume(pushedOut.generations, even);
-    fileGenerations.resume(pushedOut.fileGenerations, even);
   }
 }

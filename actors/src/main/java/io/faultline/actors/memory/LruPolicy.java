@@ -7,7 +7,10 @@ import io.faultline.actors.memory.ReclaimJob.Outcome;
  * between the two lists of old and the generations. {@link Reclaim} does the rest with the pages
  * that it is given.
  */
-interface LruPolicy {
+public interface LruPolicy {
+
+  /** The state that a policy keeps for one reclaim; see {@link LruKind#newScan}. */
+  interface Scan {}
 
   /** What a scan does next. */
   enum Next {
@@ -52,8 +55,13 @@ interface LruPolicy {
   /** A page has been read or written through a file ({@code mark_page_accessed}). */
   void accessed(Group group, int frame);
 
+  /** The task that missed a page of a {@link FileSet} reads it, after {@link #fileRead}. */
+  default void accessedAfterMiss(Group group, int frame) {
+    accessed(group, frame);
+  }
+
   /** Several ptes of a page that is looked at were young: as if it had been marked before. */
-  void accessedInSeveral(int frame);
+  default void accessedInSeveral(int frame) {}
 
   /** A page that nobody has any more leaves its list. */
   void removed(Group group, int frame);
@@ -113,22 +121,13 @@ interface LruPolicy {
   Next next(ReclaimJob job);
 
   /** The VMAs that a walk asked have all answered. */
-  void walked(ReclaimJob job);
-
-  /** Whether the page tables around a young page are looked at as well. */
-  boolean looksAround();
-
-  /**
-   * Whether what a batch writes reaches the device when all of it has been looked at and unmapped,
-   * rather than when the batch begins.
-   */
-  boolean writesBehindBatch();
+  default void walked(ReclaimJob job) {}
 
   /** Pages that were found young on the way; they need not be of the batch. */
-  void foundYoung(ReclaimJob job, int[] young, int vma, int[] densePmds);
+  default void foundYoung(ReclaimJob job, int[] young, int vma, int[] densePmds) {}
 
   /** Pages that wait to be put elsewhere are ({@code lru_add_drain}). */
-  void drain();
+  default void drain() {}
 
   /**
    * What becomes of a page of the batch that is young, locked, or of the active list.

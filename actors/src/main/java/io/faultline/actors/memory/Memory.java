@@ -10,7 +10,6 @@ import io.faultline.config.DirtyRatios;
 import io.faultline.config.JitterSource;
 import io.faultline.config.Kernel;
 import io.faultline.config.KernelRule;
-import io.faultline.config.Lru;
 import io.faultline.protocol.CpusMessage;
 import io.faultline.protocol.Dispatched;
 import io.faultline.protocol.KernelThreads;
@@ -85,7 +84,10 @@ import java.util.Map;
 public final class Memory extends MachineActor<MemoryMessage> {
 
   /** Pages in a batch of reclaim, and the smallest goal of a direct reclaim. */
-  static final int SWAP_CLUSTER_MAX = 32;
+  public static final int SWAP_CLUSTER_MAX = 32;
+
+  /** A timer tick where {@code HZ} is 250. */
+  public static final long TICK_NANOS = 4_000_000;
 
   /** How often a machine that is not yet at rest is looked at again. */
   private static final long SETTLE_NANOS = 200_000_000;
@@ -95,7 +97,7 @@ public final class Memory extends MachineActor<MemoryMessage> {
       VirtualClock clock,
       Kernel kernel,
       int swappiness,
-      Lru lru,
+      LruTraits lru,
       int minTtlMillis,
       Map<String, String> whyNoSwap,
       boolean switchesInAging,
@@ -118,7 +120,6 @@ public final class Memory extends MachineActor<MemoryMessage> {
   private final LruPolicy lru;
   private final LruAddBatch adds;
   private final CpuBatches batches;
-  private final MmList mmList;
   private final PoolFrames pool;
   private final ReclaimJobs jobs;
   private final ShrinkFolioList folioList;
@@ -141,38 +142,16 @@ public final class Memory extends MachineActor<MemoryMessage> {
     this.vmstat = state.vmstat();
     Kernel kernel = outside.kernel();
     faultTakesReclaimMark = KernelRule.FAULT_TAKES_RECLAIM_MARK.in(kernel);
-    mmList = new MmList(groups, neighbours, outside.clock(), outside.switchesInAging());
     pool = new PoolFrames(frames, groups.get(0), neighbours);
-    jobs = new ReclaimJobs(state, outside.lru() == Lru.EXACT ? 1 : SWAP_CLUSTER_MAX);
+    jobs = new ReclaimJobs(state, outside.lru().directGoal());
     shortage = new Shortage(state, outside, pool, neighbours);
-    lru =
-        switch (outside.lru()) {
-          case CLASSIC -> new ClassicLru(state, kernel, outside.swappiness(), outside.clock()::now);
-          case MULTI_GENERATION ->
-              new MultiGenerationLru(
-                  state,
-                  kernel,
-                  outside.swappiness(),
-                  mmList::walk,
-                  new MinTtl(
-                      state,
-                      kernel,
-                      outside.swappiness(),
-                      outside.minTtlMillis(),
-                      clock::now,
-                      shortage::declareMinTtl));
-          case EXACT -> new ExactLru(state);
-        };
-    int batch = outside.lru() == Lru.MULTI_GENERATION ? KernelRule.PAGEVEC_SIZE.in(kernel) : 1;
-    adds = new LruAddBatch(state, lru, batch);
+    lru = state.lru().newPolicy(state, outside, neighbours, shortage::declareMinTtl);
+    adds = new LruAddBatch(state, lru, outside.lru().addBatch());
     batches = new CpuBatches(state, kernel, outside.lru());
     folioList = new ShrinkFolioList(state, lru, neighbours, outside, self);
     reclaim = new Reclaim(state, lru, adds, batches, folioList, neighbours, outside, this, self);
     kswapd = new Kswapd(state, jobs, reclaim, outside, self);
-    Bios bios =
-        outside.lru() == Lru.MULTI_GENERATION && KernelRule.SWAP_WRITE_TAKES_BIO.in(kernel)
-            ? new Bios(frames, state.watermarks().min())
-            : null;
+    Bios bios = outside.lru().takesBios() ? new Bios(frames, state.watermarks().min()) : null;
     congestion = new Congestion(reclaim, kswapd, bios, neighbours, outside.cpus(), self);
     proactive = new ProactiveReclaim(state, jobs, reclaim, neighbours, outside, self);
     memoryReclaim = new MemoryReclaim(state, jobs, reclaim, congestion, outside);
@@ -193,14 +172,6 @@ public final class Memory extends MachineActor<MemoryMessage> {
   public static Behavior<MemoryMessage> create(MemoryState state, Surroundings outside) {
     return Behaviors.setup(
         context -> new Memory(state, outside, outside.clock().shortcut(context.getSelf())));
-  }
-
-  /**
-   * Whether VMAs tell memory of each page from swap that they map, since the order of its lists
-   * depends on it. Elsewhere memory asks the swap cache when it wants to reclaim such a page.
-   */
-  public static boolean hearsOfMapping(Kernel kernel, Lru lru) {
-    return lru != Lru.CLASSIC || KernelRule.FAULT_ACTIVATES.in(kernel);
   }
 
   @Override
@@ -376,7 +347,6 @@ public final class Memory extends MachineActor<MemoryMessage> {
    * @param activate whether the frame is in use, whatever the kernel does at a fault
    */
   void mapped(int frame, int vma, int page, boolean activate) {
-    mmList.ran(vma);
     frames.mapped(frame, vma, page);
     lru.mapped(state.group(frame), frame, activate, neighbours.vma(vma).object());
   }
@@ -446,7 +416,7 @@ public final class Memory extends MachineActor<MemoryMessage> {
       folioList.pageOut(job);
       return;
     }
-    boolean ofWriter = job.writer != null;
+    boolean ofWriter = job.requester instanceof ReclaimWriter;
 
     if (congestion.blocks(job)) {
       if (job.kswapd()) {
@@ -455,9 +425,9 @@ public final class Memory extends MachineActor<MemoryMessage> {
     } else if (job.kswapd()) {
       kswapd.batchEnded(job);
       charges.kswapdPauses();
-    } else if (job.shrinking != null) {
-      shrinkAll.batchEnded(job, job.shrinking);
-    } else if (job.pushOut != null) {
+    } else if (job.requester instanceof Shrinking shrinking) {
+      shrinkAll.batchEnded(job, shrinking);
+    } else if (job.requester instanceof Requester.PushOut) {
       proactive.batchEnded(job);
     } else {
       congestion.condResched(job);
@@ -485,15 +455,15 @@ public final class Memory extends MachineActor<MemoryMessage> {
 
   /** {@link Reclaim} has reached the goal of a job, or has scanned everything. */
   void finished(ReclaimJob job) {
-    if (job.pushOut != null) {
-      proactive.finished(job, job.pushOut);
-    } else if (job.shrinking != null) {
-      shrinkAll.finished(job, job.shrinking);
-    } else if (job.writer != null) {
-      memoryReclaim.finished(job, job.writer);
+    if (job.requester instanceof Requester.PushOut pushOut) {
+      proactive.finished(job, pushOut.replyTo());
+    } else if (job.requester instanceof Shrinking shrinking) {
+      shrinkAll.finished(job, shrinking);
+    } else if (job.requester instanceof ReclaimWriter writer) {
+      memoryReclaim.finished(job, writer);
       charges.kswapdPauses();
-    } else if (job.charge != null) {
-      charges.reclaimed(job, job.charge);
+    } else if (job.requester instanceof PendingCharge charge) {
+      charges.reclaimed(job, charge);
     } else {
       kswapd.finished(job);
       charges.kswapdPauses();

@@ -1,7 +1,6 @@
 package io.faultline.actors.memory;
 
 import io.faultline.actors.observe.Vmstat;
-import io.faultline.config.Lru;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -11,6 +10,7 @@ public final class MemoryState {
 
   private final Frames frames;
   private final Watermarks watermarks;
+  private final LruKind lru;
   private final Vmstat vmstat = new Vmstat();
   private final NodeLists node = new NodeLists();
   private final List<Group> groups = new ArrayList<>();
@@ -20,9 +20,10 @@ public final class MemoryState {
   /** The same without a list's checks: it is asked for every page. */
   private Group[] byIndex = new Group[1];
 
-  private MemoryState(Frames frames, Watermarks watermarks) {
+  private MemoryState(Frames frames, Watermarks watermarks, LruKind lru) {
     this.frames = frames;
     this.watermarks = watermarks;
+    this.lru = lru;
   }
 
   /** All page frames. */
@@ -49,8 +50,13 @@ public final class MemoryState {
     reclaimWriters.add(new ReclaimWriter(thread, groups.get(group)));
   }
 
-  NodeLists node() {
+  public NodeLists node() {
     return node;
+  }
+
+  /** The LRU policy that has made the lists of its cgroups. */
+  public LruKind lru() {
+    return lru;
   }
 
   /** Free-page levels of the machine. */
@@ -64,8 +70,8 @@ public final class MemoryState {
   }
 
   /** Free memory with a root group alone. */
-  public static MemoryState free(long frames, Watermarks watermarks) {
-    MemoryState state = new MemoryState(new Frames(frames), watermarks);
+  public static MemoryState free(long frames, Watermarks watermarks, LruKind lru) {
+    MemoryState state = new MemoryState(new Frames(frames), watermarks, lru);
     state.addGroup("", Group.UNLIMITED);
     return state;
   }
@@ -81,7 +87,8 @@ public final class MemoryState {
     if (index == byIndex.length) {
       byIndex = Arrays.copyOf(byIndex, 2 * index);
     }
-    byIndex[index] = new Group(name, index, index == 0 ? null : byIndex[0], limit, frames, node);
+    byIndex[index] =
+        new Group(name, index, index == 0 ? null : byIndex[0], limit, frames, node, lru);
     groups.add(byIndex[index]);
     return index;
   }
@@ -92,15 +99,11 @@ public final class MemoryState {
    *
    * @return the frame
    */
-  public int layOutCached(int group, Lru lru) {
+  public int layOutCached(int group) {
     Group payer = groups.get(group);
     payer.charge();
     int frame = frames.allocate(group);
-    if (lru != Lru.MULTI_GENERATION) {
-      payer.anon().inactive().addTail(frame);
-    } else {
-      payer.generations().addTail(frame, payer.generations().minSeq());
-    }
+    payer.lruvec().layOut(frame);
     return frame;
   }
 

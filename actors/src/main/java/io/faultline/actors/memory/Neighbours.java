@@ -20,10 +20,10 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Who has made itself known to memory: the VMAs, the swap cache, zswap. */
-final class Neighbours {
+public final class Neighbours {
 
   /** The group of a file: each page is of whoever brought it in. */
-  static final int ANY_GROUP = -1;
+  public static final int ANY_GROUP = -1;
 
   private final List<AddVma> vmas = new ArrayList<>();
   private final Map<Integer, SortedMap<Integer, AddVma>> byGroup = new TreeMap<>();
@@ -80,7 +80,7 @@ final class Neighbours {
   }
 
   /** The VMAs of a cgroup, or the files for {@link #ANY_GROUP}, in the order of their numbers. */
-  Collection<AddVma> vmasOf(int group) {
+  public Collection<AddVma> vmasOf(int group) {
     return byGroup.getOrDefault(group, Collections.emptySortedMap()).values();
   }
 

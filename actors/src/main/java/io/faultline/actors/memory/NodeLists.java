@@ -8,10 +8,10 @@ import java.util.List;
  * The sizes of all cgroups' LRU lists together, as {@code node_page_state} returns them. A query
  * takes time only for the cgroups whose lists have changed since the last one.
  */
-final class NodeLists {
+public final class NodeLists {
 
   /** One cgroup's part of the sums. Its lists report their changes here. */
-  final class Share {
+  public final class Share {
     private final Group group;
     private boolean stale;
     private int ofInactiveAnon;
@@ -22,7 +22,7 @@ final class NodeLists {
       this.group = group;
     }
 
-    void changed() {
+    public void changed() {
       if (!stale) {
         stale = true;
         staleShares.add(this);
@@ -31,12 +31,15 @@ final class NodeLists {
 
     private void count() {
       stale = false;
-      inactiveAnon += group.inactivePages() - ofInactiveAnon;
-      inactiveFile += group.inactiveFilePages() - ofInactiveFile;
-      file += group.filePages() - ofFile;
+      inactiveAnon -= ofInactiveAnon;
+      inactiveFile -= ofInactiveFile;
+      file -= ofFile;
       ofInactiveAnon = group.inactivePages();
-      ofInactiveFile = group.inactiveFilePages();
       ofFile = group.filePages();
+      ofInactiveFile = ofFile - group.activeFilePages();
+      inactiveAnon += ofInactiveAnon;
+      inactiveFile += ofInactiveFile;
+      file += ofFile;
       for (int i = 0; i < watchers.size(); i++) {
         watchers.get(i).set(group.index());
       }
@@ -57,31 +60,31 @@ final class NodeLists {
    * Returns a set to which {@link #catchUp} adds the index of each cgroup that has changed. At
    * first it has all of them.
    */
-  BitSet watch(int groups) {
+  public BitSet watch(int groups) {
     BitSet changed = new BitSet();
     changed.set(0, groups);
     watchers.add(changed);
     return changed;
   }
 
-  void catchUp() {
+  public void catchUp() {
     for (int i = 0; i < staleShares.size(); i++) {
       staleShares.get(i).count();
     }
     staleShares.clear();
   }
 
-  long inactiveAnon() {
+  public long inactiveAnon() {
     catchUp();
     return inactiveAnon;
   }
 
-  long inactiveFile() {
+  public long inactiveFile() {
     catchUp();
     return inactiveFile;
   }
 
-  long file() {
+  public long file() {
     catchUp();
     return file;
   }

@@ -13,13 +13,10 @@ import org.jspecify.annotations.Nullable;
  * A charge that is being served: frames are added one by one, with reclaim in between. It is for
  * new frames, or for one that is in use and not paid for.
  */
-final class PendingCharge {
+final class PendingCharge implements Requester {
 
   private static final int ROOT = 0;
   private static final int[] NO_PAGES = {};
-
-  /** A timer tick where {@code HZ} is 250. */
-  static final long TICK_NANOS = 4_000_000;
 
   final Charge request;
   final int[] frames;
@@ -213,7 +210,7 @@ final class PendingCharge {
    */
   boolean ranAgain(long now) {
     boolean first = ranAt == Long.MIN_VALUE;
-    if (!first && now - ranAt < TICK_NANOS) {
+    if (!first && now - ranAt < Memory.TICK_NANOS) {
       return false;
     }
     ranAt = now;

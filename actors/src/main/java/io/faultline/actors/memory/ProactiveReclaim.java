@@ -4,7 +4,6 @@ import akka.actor.typed.ActorRef;
 import io.faultline.actors.memory.Memory.Surroundings;
 import io.faultline.config.Kernel;
 import io.faultline.config.KernelRule;
-import io.faultline.config.Lru;
 import io.faultline.protocol.CpusMessage;
 import io.faultline.protocol.CpusMessage.Ready;
 import io.faultline.protocol.CpusMessage.Reason;
@@ -39,7 +38,7 @@ final class ProactiveReclaim {
   private final ReclaimJobs jobs;
   private final Reclaim reclaim;
   private final Kernel kernel;
-  private final Lru lru;
+  private final LruTraits lru;
   private final Neighbours neighbours;
   private final ActorRef<CpusMessage> cpus;
   private final VirtualClock clock;
@@ -90,9 +89,7 @@ final class ProactiveReclaim {
    * zswap if it has a shrinker, and would begin more generations, which changes later walks.
    */
   private boolean inCalls() {
-    return neighbours.shrinker()
-        || (lru == Lru.MULTI_GENERATION
-            && KernelRule.GROUP_RECLAIM_OF_GENERATIONS_GOES_ON.in(kernel));
+    return neighbours.shrinker() || lru.pushesOutInCalls();
   }
 
   /** A batch is over; with zswap, so may be the time slice. */

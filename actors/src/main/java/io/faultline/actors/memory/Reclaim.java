@@ -6,7 +6,6 @@ import io.faultline.actors.observe.Vmstat;
 import io.faultline.actors.observe.VmstatItem;
 import io.faultline.config.Kernel;
 import io.faultline.config.KernelRule;
-import io.faultline.config.Lru;
 import io.faultline.protocol.MemoryMessage;
 import io.faultline.protocol.MemoryMessage.Walked;
 import io.faultline.protocol.ZswapMessage;
@@ -60,9 +59,7 @@ final class Reclaim {
     this.folioList = folioList;
     this.pteScanNanos = outside.costs().pteScanNanos();
     Kernel kernel = outside.kernel();
-    // Only shrink_inactive_list counts nr.immediate, evict_folios does not.
-    this.kswapdRests =
-        KernelRule.KSWAPD_RESTS_IN_WRITEBACK.in(kernel) && outside.lru() != Lru.MULTI_GENERATION;
+    this.kswapdRests = outside.lru().kswapdRests();
     this.kswapdHoldsPriority = KernelRule.KSWAPD_HOLDS_PRIORITY.in(kernel);
     this.kswapdLeavesCacheTrim = KernelRule.KSWAPD_LEAVES_CACHE_TRIM.in(kernel);
     this.walksPartly = KernelRule.DIRECT_RECLAIM_STOPS_BETWEEN_GROUPS.in(kernel);
@@ -192,7 +189,7 @@ final class Reclaim {
     if (job.isOfSubtree() ? job.walksPartly() && job.satisfied() : enough) {
       return endPass(job);
     }
-    if (idle && job.target().isRoot() && job.groups.size() > 1 && job.shrinking == null) {
+    if (idle && job.target().isRoot() && job.groups.size() > 1 && !job.shrinksAll()) {
       passOverIdleGroups(job);
     }
     return !job.nextGroup() && endPass(job);
@@ -221,7 +218,7 @@ final class Reclaim {
    */
   private boolean endPass(ReclaimJob job) {
     job.endPass();
-    job.cacheTrimFailed |= job.reclaimedInPass == 0 && job.control.trimsCache();
+    job.cacheTrimFailed |= job.reclaimedInPass == 0 && job.trimsCache;
     if (!job.kswapd() || job.reclaimedInPass == 0 || job.scannedInPass < job.goal) {
       job.priority--;
     }

@@ -1,9 +1,7 @@
 package io.faultline.actors.memory;
 
-import akka.actor.typed.ActorRef;
 import io.faultline.config.MemoryProtection;
 import io.faultline.protocol.MemoryMessage.WriteReclaim;
-import io.faultline.protocol.WorkloadMessage;
 import java.util.BitSet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -14,13 +12,13 @@ import org.jspecify.annotations.Nullable;
  * priority, from 12 down to 0, and stops once it has reclaimed what it was started for ({@code
  * do_try_to_free_pages}).
  */
-final class ReclaimJob {
+public final class ReclaimJob {
 
   /** {@code DEF_PRIORITY}: scan a 4096th of each list. */
-  static final int DEF_PRIORITY = 12;
+  public static final int DEF_PRIORITY = 12;
 
   /** What became of an isolated page. */
-  enum Outcome {
+  public enum Outcome {
     KEEP,
     ACTIVATE,
     DEACTIVATE,
@@ -28,8 +26,8 @@ final class ReclaimJob {
     FREED
   }
 
-  final int number;
-  final List<Group> groups;
+  public final int number;
+  public final List<Group> groups;
 
   /** Whether the machine is short of memory, as opposed to one cgroup being at its limit. */
   private final boolean global;
@@ -48,22 +46,24 @@ final class ReclaimJob {
   /** {@code memcg_full_walk}: whether partial walks have freed nothing. */
   private boolean fullWalk;
 
-  long goal;
-  final @Nullable PendingCharge charge;
-  final @Nullable ActorRef<? super WorkloadMessage.PushedOut> pushOut;
-  final @Nullable Shrinking shrinking;
-  @Nullable ReclaimWriter writer;
+  public long goal;
+  final Requester requester;
+
+  /** The state that the LRU policy keeps for this reclaim. */
+  public final LruPolicy.Scan scan;
+
   int cpu;
 
   /** Whether its task has asked for a CPU and has no answer yet. */
   boolean waitsForCpu;
 
-  int priority = DEF_PRIORITY;
+  public int priority = DEF_PRIORITY;
   private int groupIndex;
   private Group group;
   boolean scanning;
-  ScanControl control = ScanControl.NONE;
-  boolean agesFirst;
+
+  /** {@code cache_trim_mode}: whether the present pass prefers inactive file pages. */
+  public boolean trimsCache;
 
   /**
    * Whether a pass that scanned only file pages freed nothing, and whether kswapd then gave that
@@ -71,21 +71,17 @@ final class ReclaimJob {
    */
   boolean cacheTrimFailed;
 
-  boolean noCacheTrim;
-  boolean skippedDeactivate;
-  boolean forceDeactivate;
+  public boolean noCacheTrim;
+  public boolean skippedDeactivate;
+  public boolean forceDeactivate;
 
-  /** Whether kswapd may age cgroups in this pass, and in the next ({@code memcgs_need_aging}). */
-  boolean agesInPass;
-
-  boolean agesInNextPass;
   long scannedInPass;
 
   /** Pages scanned since {@link Vmpressure} last counted them. */
   int scannedForVmpressure;
 
-  long reclaimedInPass;
-  long reclaimedInScan;
+  public long reclaimedInPass;
+  public long reclaimedInScan;
 
   /** The pages that the present or the last batch has written, and those that went to a drive. */
   int written;
@@ -95,21 +91,8 @@ final class ReclaimJob {
   /** Whether the present scan has submitted writes, which share a plug. */
   boolean plugged;
 
-  final long[] targets = new long[4];
-  final long[] left = new long[4];
-  int turn;
-  boolean adjusted;
-  boolean rebalanced;
-  long scanned;
-  long toScan;
-  long evicted;
-  boolean aged;
-
   /** Whether pages were out of its reach, in the batch of another processor. */
   boolean missedWaiting;
-
-  /** Whether no batch has followed the last new generation yet. */
-  boolean justAged;
 
   /** Whether {@code memory.low} has spared pages, and whether it does so no more. */
   private boolean lowSkipped;
@@ -117,16 +100,16 @@ final class ReclaimJob {
   private boolean lowReclaim;
 
   /** Whether it found swap full, and whether zram or zswap refused a page. */
-  boolean noSlots;
+  public boolean noSlots;
 
-  boolean refused;
+  public boolean refused;
 
   /** Whether it met pages that nobody maps and that are busy all the same. */
   boolean metBusy;
 
   int slotsReserved;
-  int walksAwaited;
-  long reclaimed;
+  public int walksAwaited;
+  public long reclaimed;
   long reclaimedThisRound;
   int fruitlessRounds;
   int fruitlessInCall;
@@ -138,9 +121,9 @@ final class ReclaimJob {
   long underWriteback;
   long immediate;
 
-  boolean agingActive;
-  boolean ofFiles;
-  final FolioList batch;
+  public boolean agingActive;
+  public boolean ofFiles;
+  public final FolioList batch;
   int answersAwaited;
   boolean paid;
 
@@ -151,9 +134,8 @@ final class ReclaimJob {
       boolean global,
       long goal,
       int cpu,
-      @Nullable PendingCharge charge,
-      @Nullable ActorRef<? super WorkloadMessage.PushedOut> pushOut,
-      @Nullable Shrinking shrinking) {
+      Requester requester,
+      LruPolicy.Scan scan) {
     this.number = number;
     this.batch = batch;
     this.groups = groups;
@@ -161,9 +143,8 @@ final class ReclaimJob {
     this.group = groups.get(0);
     this.goal = goal;
     this.cpu = cpu;
-    this.charge = charge;
-    this.pushOut = pushOut;
-    this.shrinking = shrinking;
+    this.requester = requester;
+    this.scan = scan;
   }
 
   /** Whether it has gone through all priorities. */
@@ -177,28 +158,58 @@ final class ReclaimJob {
     reclaimedThisRound = 0;
   }
 
-  boolean kswapd() {
-    return charge == null && pushOut == null && shrinking == null && writer == null;
+  public boolean kswapd() {
+    return requester instanceof Requester.Background;
+  }
+
+  /** Whether it is a part of {@code shrink_all_memory}. */
+  public boolean shrinksAll() {
+    return requester instanceof Shrinking;
+  }
+
+  /** Whether it is a push-out or a hibernation, which take any page that they can get. */
+  private boolean takesAll() {
+    return requester instanceof Requester.PushOut || shrinksAll();
+  }
+
+  /** Whether it serves a write to {@code memory.reclaim}. */
+  public boolean isOfWriter() {
+    return requester instanceof ReclaimWriter;
+  }
+
+  /** Whether a task reclaims for its own charge. */
+  public boolean isOfCharge() {
+    return requester instanceof PendingCharge;
+  }
+
+  /** Whether the OOM killer is invoked if it frees nothing. */
+  public boolean isLastAttempt() {
+    return requester instanceof PendingCharge charge && charge.lastAttempt;
+  }
+
+  /** See {@link PendingCharge#ranAgain}; false unless it reclaims for a charge. */
+  public boolean taskRanAgain(long now) {
+    return requester instanceof PendingCharge charge && charge.ranAgain(now);
   }
 
   /** Whether it is one call of {@code do_try_to_free_pages}, with all its retries. */
-  boolean isDirect() {
-    return charge != null || writer != null;
+  public boolean isDirect() {
+    return isOfCharge() || isOfWriter();
   }
 
   /** {@code sc->proactive}. */
-  boolean isProactive() {
-    return pushOut != null || writer != null;
+  public boolean isProactive() {
+    return requester instanceof Requester.PushOut || isOfWriter();
   }
 
   /** {@code root_reclaim}: for the machine, or through the root's {@code memory.reclaim}. */
-  boolean isOfRoot() {
-    return global || (writer != null && target().isRoot());
+  public boolean isOfRoot() {
+    return global || (isOfWriter() && target().isRoot());
   }
 
   /** {@code sc_swappiness}: the argument of a write to {@code memory.reclaim} takes precedence. */
-  int swappiness(int vmSwappiness) {
-    WriteReclaim write = writer == null ? null : writer.write;
+  public int swappiness(int vmSwappiness) {
+    WriteReclaim write = requester instanceof ReclaimWriter writer ? writer.write : null;
     return write == null || write.swappiness() == WriteReclaim.VM_SWAPPINESS
         ? vmSwappiness
         : write.swappiness();
@@ -206,18 +217,18 @@ final class ReclaimJob {
 
   /** {@code lru_add_drain_all}: whether it reaches the pages that wait on any processor. */
   boolean drainsAll() {
-    if (writer != null) {
+    if (requester instanceof ReclaimWriter writer) {
       return writer.retries == 0;
     }
-    return charge == null ? !kswapd() : charge.drainsAll;
+    return requester instanceof PendingCharge charge ? charge.drainsAll : !kswapd();
   }
 
-  Group group() {
+  public Group group() {
     return group;
   }
 
   /** The cgroup whose shortage the job relieves: {@code target_mem_cgroup}. */
-  Group target() {
+  public Group target() {
     return groups.get(0);
   }
 
@@ -237,7 +248,7 @@ final class ReclaimJob {
   }
 
   /** Whether it reclaims a cgroup that has children, other than the root. */
-  boolean isOfSubtree() {
+  public boolean isOfSubtree() {
     return target().hasChildren() && !target().isRoot();
   }
 
@@ -269,7 +280,7 @@ final class ReclaimJob {
   }
 
   /** Makes the pass visit these cgroups instead, or all if they are null, from one of them on. */
-  void visit(@Nullable BitSet those, int first) {
+  public void visit(@Nullable BitSet those, int first) {
     inPass = true;
     members = those;
     firstIndex = first;
@@ -278,7 +289,7 @@ final class ReclaimJob {
   }
 
   /** The first position from a given one on that the pass visits, or the number of cgroups. */
-  int memberFrom(int index) {
+  public int memberFrom(int index) {
     int member = members == null ? index : members.nextSetBit(index);
     return member < 0 ? groups.size() : member;
   }
@@ -313,12 +324,12 @@ final class ReclaimJob {
     inPass = false;
   }
 
-  boolean isGlobal() {
+  public boolean isGlobal() {
     return global;
   }
 
   /** {@code shrink_node_memcgs}: whether the present group has no more than it may keep. */
-  boolean spares() {
+  public boolean spares() {
     long kept = protection();
     if (kept > 0 && group.usage() <= kept) {
       return true;
@@ -330,7 +341,7 @@ final class ReclaimJob {
   }
 
   /** {@code apply_proportional_protection}: how many of so many pages of the group count. */
-  long unprotected(long pages) {
+  public long unprotected(long pages) {
     long kept = protection();
     return kept == 0
         ? pages
@@ -339,10 +350,8 @@ final class ReclaimJob {
   }
 
   /** The protection of the present cgroup. A push-out and a hibernation ignore all protection. */
-  MemoryProtection effective() {
-    return shrinking != null || pushOut != null
-        ? MemoryProtection.NONE
-        : group.protection(target());
+  public MemoryProtection effective() {
+    return takesAll() ? MemoryProtection.NONE : group.protection(target());
   }
 
   private long protection() {
@@ -384,18 +393,18 @@ final class ReclaimJob {
    *
    * @param leastSlots the number of free slots that anonymous reclaim needs
    */
-  boolean maySwap(int leastSlots) {
+  public boolean maySwap(int leastSlots) {
     if (group.swapMax() == 0) {
       return false;
     }
-    boolean lastResort = charge == null && !kswapd() && writer == null;
+
     return (!noSlots && group.slotsLeft() >= leastSlots)
-        || (lastResort && (priority == 0 || group.filePages() == 0));
+        || (takesAll() && (priority == 0 || group.filePages() == 0));
   }
 
   /** Whether a frame may be isolated; a shrinking of all memory takes no more than has to go. */
-  boolean chooses(Frames frames, int frame) {
-    if (shrinking != null && !frames.leaves(frame)) {
+  public boolean chooses(Frames frames, int frame) {
+    if (shrinksAll() && !frames.leaves(frame)) {
       if (!wantsMore()) {
         return false;
       }
@@ -405,17 +414,17 @@ final class ReclaimJob {
   }
 
   /** Whether there is use in another frame that nobody has chosen yet. */
-  boolean wantsMore() {
-    return shrinking == null || shrinking.wantsMore();
+  public boolean wantsMore() {
+    return !(requester instanceof Shrinking shrinking) || shrinking.wantsMore();
   }
 
   /** Whether the job has freed what it was started for. kswapd goes by the watermarks instead. */
-  boolean satisfied() {
+  public boolean satisfied() {
     if (kswapd()) {
       return false;
     }
-    return shrinking == null
-        ? reclaimed >= goal || reclaimedThisRound >= roundGoal
-        : shrinking.fits();
+    return requester instanceof Shrinking shrinking
+        ? shrinking.fits()
+        : reclaimed >= goal || reclaimedThisRound >= roundGoal;
   }
 }

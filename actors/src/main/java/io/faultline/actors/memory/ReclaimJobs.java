@@ -13,6 +13,7 @@ final class ReclaimJobs {
 
   private final List<Group> allGroups;
   private final Frames frames;
+  private final LruKind lru;
   private final int directGoal;
 
   /** One for each number, which outlasts its jobs. */
@@ -30,6 +31,7 @@ final class ReclaimJobs {
   ReclaimJobs(MemoryState state, int directGoal) {
     this.allGroups = state.groups();
     this.frames = state.frames();
+    this.lru = state.lru();
     this.directGoal = directGoal;
   }
 
@@ -54,64 +56,48 @@ final class ReclaimJobs {
 
   /** A direct reclaim in the subtree of a cgroup that is at its limit. */
   ReclaimJob direct(PendingCharge charge, Group full) {
-    return begin(full.subtree(), directGoal, charge.request.cpu(), charge, null, null);
+    return begin(full.subtree(), directGoal, charge.request.cpu(), charge);
   }
 
   /** A direct reclaim in all groups, since the machine is short of frames. */
   ReclaimJob direct(PendingCharge charge) {
-    return begin(allGroups, directGoal, charge.request.cpu(), charge, null, null);
+    return begin(allGroups, directGoal, charge.request.cpu(), charge);
   }
 
   /** A run of kswapd that aims to free so many pages in each pass. */
   ReclaimJob kswapd(long goal) {
-    return begin(allGroups, goal, 0, null, null, null);
+    return begin(allGroups, goal, 0, new Requester.Background());
   }
 
   /** A push-out of so many pages. */
   ReclaimJob pushOut(long goal, ActorRef<? super PushedOut> replyTo) {
-    return begin(allGroups, goal, 0, null, replyTo, null);
+    return begin(allGroups, goal, 0, new Requester.PushOut(replyTo));
   }
 
   /** One call of {@code try_to_free_mem_cgroup_pages} for a write to {@code memory.reclaim}. */
   ReclaimJob proactive(ReclaimWriter writer, long goal, int cpu) {
     List<Group> groups = writer.group.isRoot() ? allGroups : writer.group.subtree();
-    return begin(groups, Math.max(goal, directGoal), cpu, null, null, null, writer);
+    return begin(groups, Math.max(goal, directGoal), cpu, writer);
   }
 
   /** What one processor does of a shrinking of all memory. */
   ReclaimJob shrinking(Shrinking shrinking, int cpu) {
-    return begin(allGroups, Long.MAX_VALUE, cpu, null, null, shrinking);
+    return begin(allGroups, Long.MAX_VALUE, cpu, shrinking);
   }
 
-  private ReclaimJob begin(
-      List<Group> groups,
-      long goal,
-      int cpu,
-      @Nullable PendingCharge charge,
-      @Nullable ActorRef<? super PushedOut> pushOut,
-      @Nullable Shrinking shrinking) {
-    return begin(groups, goal, cpu, charge, pushOut, shrinking, null);
-  }
-
-  private ReclaimJob begin(
-      List<Group> groups,
-      long goal,
-      int cpu,
-      @Nullable PendingCharge charge,
-      @Nullable ActorRef<? super PushedOut> pushOut,
-      @Nullable Shrinking shrinking,
-      @Nullable ReclaimWriter writer) {
+  private ReclaimJob begin(List<Group> groups, long goal, int cpu, Requester requester) {
     int number = taken.nextClearBit(0);
     taken.set(number);
     if (number == jobs.size()) {
       jobs.add(null);
       batches.add(new FolioList(frames));
     }
-    boolean global = groups.size() == allGroups.size() && pushOut == null && writer == null;
+    boolean global =
+        groups.size() == allGroups.size()
+            && !(requester instanceof Requester.PushOut || requester instanceof ReclaimWriter);
     ReclaimJob job =
         new ReclaimJob(
-            number, batches.get(number), groups, global, goal, cpu, charge, pushOut, shrinking);
-    job.writer = writer;
+            number, batches.get(number), groups, global, goal, cpu, requester, lru.newScan());
     jobs.set(number, job);
     underWay++;
     return job;
@@ -128,6 +114,9 @@ final class ReclaimJobs {
   Stream<PendingCharge> chargesWaitingForCpu() {
     return jobs.stream()
         .flatMap(
-            job -> job != null && job.waitsForCpu ? Stream.ofNullable(job.charge) : Stream.empty());
+            job ->
+                job != null && job.waitsForCpu && job.requester instanceof PendingCharge charge
+                    ? Stream.of(charge)
+                    : Stream.empty());
   }
 }

@@ -1,7 +1,6 @@
 package io.faultline.actors.memory;
 
 import akka.actor.typed.ActorRef;
-import io.faultline.config.Lru;
 import io.faultline.config.Sizes;
 import io.faultline.protocol.MemoryMessage;
 import io.faultline.protocol.OomMessage;
@@ -18,6 +17,7 @@ final class Shortage {
   private final MemoryState state;
   private final Memory.Surroundings outside;
   private final PoolFrames pool;
+  private final int leastSlots;
   private final Neighbours neighbours;
   private @Nullable ActorRef<OomMessage> killer;
   private @Nullable PendingCharge caller;
@@ -28,6 +28,7 @@ final class Shortage {
     this.state = state;
     this.outside = outside;
     this.pool = pool;
+    this.leastSlots = outside.lru().leastSlots();
     this.neighbours = neighbours;
   }
 
@@ -54,7 +55,7 @@ final class Shortage {
     }
     int group = job.target().index();
     long untilMapped = Math.max(0, mappedAt - outside.clock().now());
-    neighbours.swapCache().tell(new AwaitReads(group, PendingCharge.TICK_NANOS, untilMapped));
+    neighbours.swapCache().tell(new AwaitReads(group, Memory.TICK_NANOS, untilMapped));
     return true;
   }
 
@@ -64,14 +65,9 @@ final class Shortage {
    */
   boolean writesHelp(ReclaimJob job) {
     return state.frames().underWriteback() > 0
-        && (outside.lru() == Lru.EXACT
+        && (outside.lru().awaitsWrites()
             || job.groups.stream()
-                .anyMatch(group -> group.filePages() > 0 || group.slotsLeft() >= leastSlots()));
-  }
-
-  /** The free slots that reclaim needs to scan anonymous pages ({@code get_swappiness}). */
-  private int leastSlots() {
-    return outside.lru() == Lru.MULTI_GENERATION ? GenerationScan.BATCH : 1;
+                .anyMatch(group -> group.filePages() > 0 || group.slotsLeft() >= leastSlots));
   }
 
   /** {@code out_of_memory}. */
@@ -111,12 +107,12 @@ final class Shortage {
 
   private String cause(ReclaimJob job, boolean atLimit) {
     Group largest = Collections.max(job.groups, Comparator.comparingInt(Group::listed));
-    boolean swapIsFull = job.noSlots || state.groups().get(0).slotsLeft() < leastSlots();
+    boolean swapIsFull = job.noSlots || state.groups().get(0).slotsLeft() < leastSlots;
     if (state.groups().get(0).swapMax() == 0) {
       return "there is no swap";
     } else if (!atLimit && pool.ofZram() > largest.listed() && !swapIsFull && !job.refused) {
       return "zram used " + Sizes.inWords(pool.ofZram()) + " of it";
-    } else if (largest.swapLeft() < leastSlots()) {
+    } else if (largest.swapLeft() < leastSlots) {
       String limiter = largest.swapLimiter().name();
       String reason = outside.whyNoSwap().get(limiter);
       return "memory.swap.max of cgroup "

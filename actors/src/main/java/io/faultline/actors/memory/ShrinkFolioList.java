@@ -56,6 +56,8 @@ final class ShrinkFolioList {
   private final Neighbours neighbours;
   private final ActorRef<MemoryMessage> self;
   private final boolean hearsOfMapping;
+  private final boolean looksAround;
+  private final boolean writesAfterBatch;
   private final boolean pastBatch;
   private final ReclaimCounters counters;
   private boolean nodeUnderWriteback;
@@ -83,7 +85,9 @@ final class ShrinkFolioList {
     this.counters =
         new ReclaimCounters(vmstat, KernelRule.LIMIT_RECLAIM_COUNTS_AS_DIRECT.in(kernel));
     this.pastBatch = KernelRule.GENERATIONS_COUNT_SIGHTINGS.in(kernel);
-    this.hearsOfMapping = Memory.hearsOfMapping(kernel, outside.lru());
+    this.hearsOfMapping = outside.lru().hearsOfMapping();
+    this.looksAround = outside.lru().looksAround();
+    this.writesAfterBatch = outside.lru().writesAfterBatch();
   }
 
   /** {@code PGDAT_WRITEBACK}: whether kswapd has met a list with nothing but writeback. */
@@ -136,7 +140,7 @@ final class ShrinkFolioList {
       int[] dropped = batch.frames(batch.pending() & unmapped);
       neighbours.swapCache().tell(new Drop(job.number, dropped, evictionAge, tiers(dropped)));
     }
-    boolean lookAround = lru.looksAround() && !job.agingActive;
+    boolean lookAround = looksAround && !job.agingActive;
     for (long rest = batch.pending() & ~unmapped; rest != 0; ) {
       long part = batch.ofFirstVma(rest);
       int[] mapped = batch.frames(part);
@@ -160,8 +164,8 @@ final class ShrinkFolioList {
   private boolean unmapsAtOnce(ReclaimJob job) {
     return !job.agingActive
         && !job.ofFiles
-        && !lru.looksAround()
-        && !lru.writesBehindBatch()
+        && !looksAround
+        && !writesAfterBatch
         && neighbours.zswap() == null
         && !anyRefused
         && clock.quietNanos() > 0;
@@ -195,7 +199,7 @@ final class ShrinkFolioList {
     }
     job.answersAwaited--;
     if (job.answersAwaited == 0 && batch.old != 0) {
-      if (lru.writesBehindBatch()) {
+      if (writesAfterBatch) {
         long cpuNanos = job.unbilledNanos + Long.bitCount(batch.old) * costs.reclaimPageNanos();
         job.unbilledNanos = 0;
         job.paid = true; // for the mapped pages
@@ -228,7 +232,7 @@ final class ShrinkFolioList {
 
   /** Whether the look around another page found this one young. */
   private boolean foundYoung(int frame) {
-    return lru.looksAround() && frames.referenced(frame);
+    return looksAround && frames.referenced(frame);
   }
 
   /** Unmaps and writes the old pages of a batch, after the time that this takes. */
@@ -262,8 +266,8 @@ final class ShrinkFolioList {
       } else {
         batch.settle(first(rest), Outcome.ACTIVATE);
         countSwapEvent(job, MemoryEvent.SWAP_FAIL, 1);
-        if (job.shrinking != null) {
-          job.shrinking.noSlots();
+        if (job.requester instanceof Shrinking shrinking) {
+          shrinking.noSlots();
         }
       }
     }
@@ -276,7 +280,7 @@ final class ShrinkFolioList {
 
   /** The kernel does not make the last attempt before a kill, so that leaves no events. */
   private static void countSwapEvent(ReclaimJob job, MemoryEvent event, int pages) {
-    if (job.charge == null || !job.charge.lastAttempt) {
+    if (!job.isLastAttempt()) {
       job.group().count(event, pages);
     }
   }

@@ -10,7 +10,7 @@ import java.util.List;
  * frame that one of them isolates counts as leaving until it is freed or found to be in use, so
  * that together they choose no more frames than have to leave.
  */
-final class Shrinking {
+final class Shrinking implements Requester {
 
   private final long imagePages;
   private final ActorRef<? super ImageFits> replyTo;

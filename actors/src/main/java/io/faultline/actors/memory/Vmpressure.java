@@ -2,7 +2,6 @@ package io.faultline.actors.memory;
 
 import io.faultline.actors.memory.Memory.Surroundings;
 import io.faultline.config.KernelRule;
-import io.faultline.config.Lru;
 
 /**
  * The work item that reclaim queues for cgroup v1's pressure notifications, also on cgroup v2
@@ -20,9 +19,7 @@ final class Vmpressure {
 
   Vmpressure(int groups, Surroundings outside) {
     queuesWork = KernelRule.VMPRESSURE_QUEUES_WORK.in(outside.kernel());
-    // lru_gen_shrink_node returns before shrink_node counts.
-    countsGlobalReclaim =
-        outside.lru() != Lru.MULTI_GENERATION || !KernelRule.MEMCG_LRU.in(outside.kernel());
+    countsGlobalReclaim = outside.lru().countsNodePressure();
     scanned = new int[groups];
   }
 
@@ -30,7 +27,7 @@ final class Vmpressure {
   boolean queuesWork(ReclaimJob job) {
     int pages = job.scannedForVmpressure;
     job.scannedForVmpressure = 0;
-    boolean proactive = !job.kswapd() && job.charge == null;
+    boolean proactive = job.isProactive() || job.shrinksAll();
     if (!queuesWork || proactive || (job.isGlobal() && !countsGlobalReclaim)) {
       return false;
     }

@@ -3,7 +3,9 @@ package io.faultline.actors.memory;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import io.faultline.actors.memory.lru.Lrus;
 import io.faultline.config.GroupLimits;
+import io.faultline.config.Lru;
 import io.faultline.config.MemoryProtection;
 import io.faultline.protocol.GroupReading;
 import io.faultline.protocol.MemoryMessage.Charge;
@@ -21,7 +23,8 @@ class GroupHierarchyTest {
 
   private static final long NONE = Group.UNLIMITED;
 
-  private final MemoryState state = MemoryState.free(4096, new Watermarks(0, 0, 0, 0));
+  private final MemoryState state =
+      MemoryState.free(4096, new Watermarks(0, 0, 0, 0), Lrus.of(Lru.CLASSIC));
   private final Group root = state.groups().get(0);
   private final Group top = child(root, "top", 3000);
   private final Group middle = child(top, "middle", 2500);
@@ -114,14 +117,19 @@ class GroupHierarchyTest {
   @Test
   void aDaemonReadsTheSumsOfASubtree() {
     charge(first, 30);
-    IntStream.range(0, 20)
-        .forEach(page -> first.file().inactive().addHead(state.frames().allocate(first.index())));
+    IntStream.range(0, 20).forEach(page -> readFilePage(first));
     first.noteScanned(5);
     second.noteScanned(6);
     SwapCounted swap = new SwapCounted(new ReadGroup(top.index(), null), 7, 100, 90);
 
     assertThat(GroupFiles.read(state, swap))
         .isEqualTo(new GroupReading(top.index(), 30, 7, 0, 20, 20, 11, 4076, 4096, 100, 90));
+  }
+
+  private void readFilePage(Group group) {
+    int frame = state.frames().allocate(group.index());
+    state.frames().holdsFile(frame, Frames.NONE, frame);
+    group.lruvec().unhide(frame, 0);
   }
 
   @Test
@@ -162,22 +170,5 @@ class GroupHierarchyTest {
       visited.add(job.group());
     }
     return visited;
-  }
-
-  @Test
-  void aPageThatAnAncestorEvictedCompetesWithThePagesOfItsSubtree() {
-    Workingset workingset =
-        new Workingset(state.groups(), new LruvecStats(state, () -> 0, false, group -> {}));
-    IntStream.range(0, 100)
-        .forEach(page -> second.anon().active().addHead(state.frames().allocate(second.index())));
-    second.growOlder(7);
-    int byTop = workingset.evictionAge(first, top);
-    int byItself = workingset.evictionAge(first, first);
-
-    first.growOlder(100);
-    assertThat(workingset.isRecent(first, true, byTop)).isTrue();
-    assertThat(workingset.isRecent(first, true, byItself)).isFalse();
-    second.growOlder(1);
-    assertThat(workingset.isRecent(first, true, byTop)).isFalse();
   }
 }

@@ -1,0 +1,31 @@
+package io.faultline.actors.memory.lru;
+
+import io.faultline.actors.memory.LruPolicy;
+import io.faultline.actors.memory.ReclaimJob;
+
+/** How far one reclaim has come in MGLRU. */
+final class GenerationProgress implements LruPolicy.Scan {
+
+  /** Whether kswapd may age cgroups in this pass, and in the next ({@code memcgs_need_aging}). */
+  boolean agesInPass;
+
+  boolean agesInNextPass;
+
+  /** The pages of the present cgroup that are to be scanned, and those that have been. */
+  long toScan;
+
+  long scanned;
+
+  /** The pages that the last eviction looked at. 0 ends the scan. */
+  long evicted;
+
+  /** Whether the scan has begun a generation. */
+  boolean aged;
+
+  /** Whether no batch has followed the last new generation yet. */
+  boolean justAged;
+
+  static GenerationProgress progress(ReclaimJob job) {
+    return (GenerationProgress) job.scan;
+  }
+}

@@ -1,0 +1,335 @@
+package io.faultline.actors.memory.lru;
+
+import static io.faultline.actors.memory.lru.GenerationLruvec.anon;
+import static io.faultline.actors.memory.lru.GenerationLruvec.file;
+import static io.faultline.actors.memory.lru.GenerationLruvec.generations;
+import static io.faultline.actors.memory.lru.GenerationProgress.progress;
+
+import io.faultline.actors.memory.FrameList;
+import io.faultline.actors.memory.Frames;
+import io.faultline.actors.memory.Frames.Mark;
+import io.faultline.actors.memory.Group;
+import io.faultline.actors.memory.LruPolicy.Next;
+import io.faultline.actors.memory.MemoryState;
+import io.faultline.actors.memory.ReclaimJob;
+import io.faultline.actors.memory.lru.MultiGenerationLru.Walks;
+import io.faultline.actors.observe.Vmstat;
+import io.faultline.actors.observe.VmstatItem;
+import io.faultline.config.Kernel;
+import io.faultline.config.KernelRule;
+import io.faultline.config.MemoryReclaimSpec;
+import java.util.BitSet;
+
+/** Which pages a reclaim takes from the generations of a group, and when it begins a new one. */
+final class GenerationScan {
+
+  /** {@code MIN_LRU_BATCH}: pages that are isolated at once. */
+  static final int BATCH = 64;
+
+  /** {@code MAX_LRU_BATCH}: pages that are looked at for a batch. */
+  private static final int MOST_SORTED = 64 * BATCH;
+
+  private final Frames frames;
+  private final long highWatermark;
+  private final boolean hasMemcgLru;
+  private final Vmstat vmstat;
+  private final Kernel kernel;
+  private final int swappiness;
+  private final Walks walks;
+  private final boolean countsSightings;
+  private final boolean oneShare;
+  private final Sightings sightings;
+  private final BitSet refaulted;
+  private final ActivateBatch activates;
+  private final MinTtl minTtl;
+
+  /** A scan; pages among {@code refaulted} are spared once. */
+  GenerationScan(
+      MemoryState state,
+      Kernel kernel,
+      int swappiness,
+      Walks walks,
+      Sightings sightings,
+      BitSet refaulted,
+      ActivateBatch activates,
+      MinTtl minTtl) {
+    this.minTtl = minTtl;
+    this.frames = state.frames();
+    this.highWatermark = state.watermarks().high();
+    this.hasMemcgLru = KernelRule.MEMCG_LRU.in(kernel);
+    this.vmstat = state.vmstat();
+    this.kernel = kernel;
+    this.swappiness = swappiness;
+    this.walks = walks;
+    this.countsSightings = KernelRule.GENERATIONS_COUNT_SIGHTINGS.in(kernel);
+    this.oneShare = KernelRule.GENERATIONS_SCAN_ONE_SHARE.in(kernel);
+    this.sightings = sightings;
+    this.refaulted = refaulted;
+    this.activates = activates;
+  }
+
+  private Evictable evictable(ReclaimJob job) {
+    Group group = job.group();
+    int wanted = job.swappiness(swappiness);
+    return new Evictable(
+        anon(group),
+        file(group),
+        wanted == MemoryReclaimSpec.ANON_ONLY || job.maySwap(BATCH) ? wanted : 0,
+        countsSightings);
+  }
+
+  void begin(ReclaimJob job) {
+    GenerationProgress progress = progress(job);
+    progress.scanned = 0;
+    progress.toScan = oneShare ? share(job) : 0;
+    progress.evicted = 1;
+    progress.aged = false;
+    progress.justAged = false;
+  }
+
+  /** {@code try_to_shrink_lruvec}, from one batch to the next. */
+  Next next(ReclaimJob job) {
+    GenerationProgress progress = progress(job);
+    Evictable generations = evictable(job);
+    if ((oneShare && progress.toScan == 0)
+        || (generations.swappiness() == 0 && generations.size() == 0)
+        || (generations.anonOnly() && !job.maySwap(1))) {
+      return Next.OVER;
+    }
+    while (!isOver(job)) {
+      if (wantsAging(job, generations)) {
+        if (generations.anon().walking() || leavesAgingToNextPass(job)) {
+          return Next.OVER;
+        }
+        progress.aged = true;
+        progress.justAged = true;
+        if (walks.walk(job)) {
+          return Next.WALK;
+        }
+        walked(job);
+      } else if (!evict(job)) {
+        return Next.OVER;
+      } else if (job.batch.size() > 0) {
+        return Next.BATCH;
+      }
+    }
+    return Next.OVER;
+  }
+
+  private boolean wantsAging(ReclaimJob job, Evictable generations) {
+    GenerationProgress progress = progress(job);
+    if (progress.justAged) {
+      return false;
+    } else if (oneShare && generations.usedUp()) {
+      return true;
+    }
+    if (kswapdAgesByPass(job)) {
+      return (job.priority < ReclaimJob.DEF_PRIORITY || progress.agesInPass)
+          && generations.wantsAging();
+    }
+    return (oneShare || !progress.aged)
+        && job.priority < ReclaimJob.DEF_PRIORITY
+        && generations.wantsAging();
+  }
+
+  /** Whether a cgroup wants aging, either with or without swap. */
+  boolean mightAge(Group group) {
+    Generations anon = anon(group);
+    Generations file = file(group);
+    return new Evictable(anon, file, 1, countsSightings).wantsAging()
+        || (file.size() > 0 && new Evictable(anon, file, 0, countsSightings).wantsAging());
+  }
+
+  /** Whether the present pass may age a cgroup that is too small to be scanned. */
+  boolean agesSmallGroups(ReclaimJob job) {
+    return !oneShare
+        && (kswapdAgesByPass(job)
+            ? progress(job).agesInPass
+            : job.priority < ReclaimJob.DEF_PRIORITY);
+  }
+
+  private boolean kswapdAgesByPass(ReclaimJob job) {
+    return !hasMemcgLru && job.kswapd();
+  }
+
+  /**
+   * In Linux 6.1, kswapd ages a cgroup only before it evicts from it, and only if no cgroup had
+   * enough cold pages in the previous pass ({@code memcgs_need_aging}).
+   */
+  private boolean leavesAgingToNextPass(ReclaimJob job) {
+    GenerationProgress progress = progress(job);
+    return kswapdAgesByPass(job)
+        && (!progress.agesInPass
+            || progress.aged
+            || progress.scanned > 0
+            || minTtl.isYoung(job.group()));
+  }
+
+  /** Whether the scan that is over freed a batch of pages without running out of cold ones. */
+  boolean foundColdPages(ReclaimJob job) {
+    return job.reclaimedInScan >= BATCH
+        && progress(job).evicted > 0
+        && !evictable(job).wantsAging();
+  }
+
+  /** {@code lruvec_is_sizable}: whether the cgroup has anything to scan at the job's priority. */
+  boolean isSizable(ReclaimJob job) {
+    return evictable(job).size() >> job.priority > 0;
+  }
+
+  /** {@code should_abort_scan}. */
+  boolean hasEnough(ReclaimJob job) {
+    if (!job.kswapd()) {
+      return job.satisfied();
+    }
+    boolean reachedGoal = job.reclaimedInPass >= job.goal;
+    return hasMemcgLru
+        ? reachedGoal || frames.free() >= highWatermark + BATCH
+        : reachedGoal
+            && job.priority <= ReclaimJob.DEF_PRIORITY - 2
+            && frames.free() >= highWatermark;
+  }
+
+  /** The walk before a new generation is over: the generation begins. */
+  void walked(ReclaimJob job) {
+    anon(job.group()).walking(false);
+    anon(job.group()).begin();
+    file(job.group()).begin();
+    minTtl.born(job.group());
+    if (KernelRule.GROUP_RECLAIM_OF_GENERATIONS_GOES_ON.in(kernel) && !oneShare) {
+      progress(job).evicted = 0; // this scan is over: the group is low on cold pages
+    }
+  }
+
+  private boolean isOver(ReclaimJob job) {
+    GenerationProgress progress = progress(job);
+    boolean stopsAtGoal =
+        !KernelRule.GROUP_RECLAIM_OF_GENERATIONS_GOES_ON.in(kernel)
+            || KernelRule.GENERATIONS_STOP_AT_GOAL.in(kernel)
+            || job.isOfRoot();
+    return progress.evicted == 0
+        || (progress.scanned > 0 && progress.scanned >= progress.toScan)
+        || ((job.shrinksAll() || stopsAtGoal) && progress.scanned > 0 && hasEnough(job))
+        || (oneShare && progress.aged && !progress.justAged && job.isOfRoot());
+  }
+
+  /** {@code get_nr_to_scan} and {@code evict_folios}; false where there is nothing to scan. */
+  private boolean evict(ReclaimJob job) {
+    GenerationProgress progress = progress(job);
+    Evictable generations = evictable(job);
+    if (oneShare) {
+      generations.dropEmpty();
+    }
+    if (generations.usedUp()) {
+      return false;
+    }
+    if (!oneShare) {
+      progress.toScan = share(job);
+    }
+    if (progress.toScan == 0) {
+      return false;
+    }
+    job.ofFiles = generations.filesFirst();
+    long scanned = isolate(job, generations.highestTier(job.ofFiles, true));
+    if (scanned == 0 && generations.swappiness() > 0 && !generations.anonOnly()) {
+      job.ofFiles = !job.ofFiles;
+      scanned = isolate(job, generations.highestTier(job.ofFiles, false));
+    }
+    if (generations.dropEmpty() && !oneShare) {
+      scanned++;
+    }
+    if (!oneShare && generations.usedUp()) {
+      scanned = 0;
+    }
+    progress.evicted = scanned;
+    progress.justAged = false;
+    progress.scanned += scanned;
+    job.agingActive = false;
+    return true;
+  }
+
+  private long share(ReclaimJob job) {
+    long pages = evictable(job).size();
+    boolean scaled = KernelRule.GENERATIONS_PROTECT_IN_PROPORTION.in(kernel);
+    return (scaled ? job.unprotected(pages) : pages) >> job.priority;
+  }
+
+  private long mostLookedAt(ReclaimJob job) {
+    GenerationProgress progress = progress(job);
+    if (oneShare) {
+      return Math.min(progress.toScan - progress.scanned, BATCH);
+    }
+    return KernelRule.GENERATIONS_LOOK_AT_SHARE_ALONE.in(kernel)
+        ? Math.min(progress.toScan, MOST_SORTED)
+        : MOST_SORTED;
+  }
+
+  /** {@code scan_folios}. */
+  private long isolate(ReclaimJob job, int highestTier) {
+    Generations generations = generations(job.group(), job.ofFiles);
+    if (generations.usedUp()) {
+      return 0;
+    }
+    long most = mostLookedAt(job);
+    long scanned = 0;
+    int sorted = 0;
+    FrameList oldest = generations.oldest();
+
+    while (oldest.size() > 0 && scanned < most && job.batch.size() < BATCH) {
+      int frame = oldest.tail();
+      if (generations.sortPromoted(frame)) {
+        sorted++;
+      } else if (refaulted.get(frame)) { // all its LRU_REFS_MASK is set
+        refaulted.clear(frame);
+        generations.remove(frame);
+        generations.addTail(frame, generations.minSeq() + 1);
+        countProtected(job);
+        sorted++;
+      } else if (sightings.saturated(frame)) {
+        passOn(generations, frame);
+        countProtected(job);
+        sorted++;
+      } else if (sightings.tier(frame) > highestTier) {
+        generations.tiers().met(sightings.tier(frame));
+        passOn(generations, frame);
+        countProtected(job);
+        sorted++;
+      } else if (frames.writeback(frame) && KernelRule.GENERATIONS_PASS_WRITEBACK_ON.in(kernel)) {
+        passOn(generations, frame);
+        sorted++;
+      } else if (job.chooses(frames, frame)) {
+        generations.remove(frame);
+        frames.clearReferenced(frame);
+        // Its batch has hold of it, so it cannot be freed. In recordings of 7.2 and 7.3 it gets
+        // its slot in its turn all the same: since 6.14 it goes as any other.
+        if (activates.holds(frame) && !countsSightings) {
+          frames.setReferenced(frame);
+        }
+        job.batch.add(frame);
+      } else {
+        break;
+      }
+      scanned++;
+    }
+    vmstat.count(VmstatItem.PGREFILL, sorted);
+    return oneShare || job.batch.size() > 0 || scanned == most ? scanned : 0;
+  }
+
+  /** Linux 6.1 counts an activation in {@code sort_folio}; later kernels, at the refault. */
+  private void countProtected(ReclaimJob job) {
+    if (!KernelRule.GROUP_RECLAIM_OF_GENERATIONS_GOES_ON.in(kernel)) {
+      vmstat.count(
+          job.ofFiles ? VmstatItem.WORKINGSET_ACTIVATE_FILE : VmstatItem.WORKINGSET_ACTIVATE_ANON);
+    }
+  }
+
+  /** {@code folio_inc_gen}. */
+  private void passOn(Generations generations, int frame) {
+    sightings.forget(frame);
+    if (!countsSightings) {
+      frames.mark(frame, Mark.WORKINGSET, false);
+    }
+    generations.remove(frame);
+    generations.addHead(frame, generations.minSeq() + 1);
+  }
+}

@@ -1,0 +1,66 @@
+package io.faultline.actors.memory;
+
+import io.faultline.protocol.MemoryMessage.Charge;
+
+/** Does for the tests of the LRU policies what only the memory actor may do. */
+public final class MemoryFixtures {
+
+  private MemoryFixtures() {}
+
+  /** Takes a free frame for a cgroup. */
+  public static int allocate(MemoryState state, int group) {
+    return state.frames().allocate(group);
+  }
+
+  /** Puts a frame under writeback. */
+  public static void beginWriteback(MemoryState state, int frame) {
+    state.frames().beginWriteback(frame);
+  }
+
+  /** Leaves no slot on swap. */
+  public static void fillSwap(MemoryState state) {
+    state.groups().get(0).freeSlots(0);
+  }
+
+  /** A run of kswapd. */
+  public static ReclaimJob kswapd(MemoryState state, long goal) {
+    return new ReclaimJobs(state, Memory.SWAP_CLUSTER_MAX).kswapd(goal);
+  }
+
+  /** A direct reclaim of the whole machine. */
+  @SuppressWarnings("NullAway") // nobody is answered here
+  public static ReclaimJob direct(MemoryState state) {
+    return new ReclaimJobs(state, Memory.SWAP_CLUSTER_MAX)
+        .direct(PendingCharge.of(Charge.ofTask(0, new int[1], new int[1], 0, null), true));
+  }
+
+  /** A reclaim of one cgroup. */
+  public static ReclaimJob ofGroup(MemoryState state, Group group, int goal) {
+    return new ReclaimJob(
+        0,
+        new FolioList(state.frames()),
+        group.subtree(),
+        false,
+        goal,
+        0,
+        new Requester.Background(),
+        state.lru().newScan());
+  }
+
+  /** Begins a pass of a reclaim at a priority. */
+  public static void beginPass(ReclaimJob job, int priority) {
+    job.priority = priority;
+    job.beginPass();
+  }
+
+  /** Counts the pages of a batch as freed, and empties the batch. */
+  public static void freeBatch(ReclaimJob job) {
+    job.reclaimed += job.batch.size();
+    job.batch.clear();
+  }
+
+  /** The frames of the present batch. */
+  public static int[] batch(ReclaimJob job) {
+    return job.batch.frames(job.batch.all());
+  }
+}

@@ -1,0 +1,151 @@
+package io.faultline.actors.memory.lru;
+
+import static io.faultline.actors.memory.lru.GenerationLruvec.anon;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.faultline.actors.memory.Frames;
+import io.faultline.actors.memory.Group;
+import io.faultline.actors.memory.LruPolicy.Next;
+import io.faultline.actors.memory.MemoryFixtures;
+import io.faultline.actors.memory.MemoryState;
+import io.faultline.actors.memory.ReclaimJob;
+import io.faultline.actors.memory.Watermarks;
+import io.faultline.config.Kernel;
+import io.faultline.config.Lru;
+import io.faultline.golden.GoldenRow;
+import io.faultline.protocol.MemoryMessage;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Where the generations put a page, and how far a scan of them goes, from 6.12 to 7.3. */
+class GenerationRulesTest {
+
+  private static final int PAGES = 262_144;
+  private static final int[] NONE = {};
+
+  private final MemoryState state =
+      MemoryState.free(2 * PAGES, new Watermarks(0, 0, 0, 0), Lrus.of(Lru.MULTI_GENERATION));
+  private boolean aged;
+
+  private MultiGenerationLru lru(String release) {
+    return new MultiGenerationLru(
+        state,
+        Kernel.named(release),
+        60,
+        walked -> {
+          aged = true;
+          return false;
+        });
+  }
+
+  private Group limitedGroup() {
+    return state.groups().get(state.addGroup("t", PAGES));
+  }
+
+  private int page(MultiGenerationLru lru, Group group, int evictionAge) {
+    int frame = MemoryFixtures.allocate(state, 1);
+    lru.charged(group, frame, evictionAge, true);
+    return frame;
+  }
+
+  private static long generation(Group group, int frame) {
+    return anon(group).maxSeq() - anon(group).below(frame);
+  }
+
+  /** Has generations up to a number, the oldest with a page. */
+  private void beginGenerations(Group group, int oldest, int youngest) {
+    while (anon(group).maxSeq() < youngest) {
+      anon(group).begin();
+    }
+    int frame = MemoryFixtures.allocate(state, 1);
+    anon(group).addHead(frame, oldest);
+    anon(group).dropBefore(anon(group).oldestInUse());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"6.12", "6.18", "7.3"})
+  void aPageOfAFaultBeginsLowerFromOneKernelToTheNext(String kernel) {
+    MultiGenerationLru lru = lru(kernel);
+    Group group = limitedGroup();
+    beginGenerations(group, 5, 7);
+    int evictedBefore = 4;
+
+    assertThat("generation " + generation(group, page(lru, group, evictedBefore)))
+        .isEqualTo(GoldenRow.expected("G-1", "a read fault brings", kernel));
+    assertThat("generation " + generation(group, page(lru, group, MemoryMessage.NEVER_EVICTED)))
+        .isEqualTo(GoldenRow.expected("G-1", "new anonymous page", kernel));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"6.18", "7.3"})
+  void theFirstSightingMarksAPageOrMakesItYoung(String kernel) {
+    MultiGenerationLru lru = lru(kernel);
+    Group group = limitedGroup();
+    beginGenerations(group, 4, kernel.equals("6.18") ? 5 : 6);
+    int frame = page(lru, group, 3);
+    while (anon(group).maxSeq() < 6) {
+      anon(group).begin();
+    }
+    assertThat(generation(group, frame)).isEqualTo(4);
+
+    ReclaimJob job = MemoryFixtures.kswapd(state, Long.MAX_VALUE);
+    job.walksAwaited = 1;
+    lru.foundYoung(job, new int[] {frame}, 0, NONE);
+    String found =
+        generation(group, frame) == 4 ? "stays in 4 and is marked referenced" : "promoted to 6";
+    assertThat(found).isEqualTo(GoldenRow.expected("G-2", "finds it young", kernel));
+
+    lru.foundYoung(job, new int[] {frame}, 0, NONE);
+    assertThat(generation(group, frame)).isEqualTo(6);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "7.0, 6, 25600, 0, four generations",
+    "7.1, 6, 25600, 0, four generations",
+    "7.3, 6, 25600, 0, four generations",
+    "7.1, 11, 262144, 1, three generations",
+    "7.3, 11, 262144, 1, three generations"
+  })
+  void aScanAtAGroupsLimitEndsSoonerAndAgesOnItsWay(
+      String kernel, int priority, int pages, int oldest, String situation) {
+    MultiGenerationLru lru = lru(kernel);
+    Group group = limitedGroup();
+    for (int i = 0; i < pages; i++) {
+      int frame = MemoryFixtures.allocate(state, 1);
+      anon(group).addHead(frame, i < 1_000 ? oldest : oldest + 1 + i % (3 - oldest));
+    }
+    anon(group).dropBefore(anon(group).oldestInUse());
+    ReclaimJob job = MemoryFixtures.ofGroup(state, group, 64);
+    job.priority = priority;
+
+    lru.begin(job);
+    while (lru.next(job) == Next.BATCH) {
+      MemoryFixtures.freeBatch(job);
+    }
+
+    String evicted = job.reclaimed + " evicted";
+    String said = aged ? "a generation begins and " + job.reclaimed + " are evicted" : evicted;
+    assertThat(said).isEqualTo(GoldenRow.expected("G-3", situation, kernel));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"63, 1", "64, 0"})
+  void theWorkingSetIsSparedOnceEnoughOfItHasComeBack(int refaults, int evicted) {
+    MultiGenerationLru lru = lru("7.3");
+    Group group = limitedGroup();
+    int frame = MemoryFixtures.allocate(state, 1);
+    state.frames().mark(frame, Frames.Mark.WORKINGSET, true);
+    anon(group).addHead(frame, 0);
+    for (int i = 0; i < refaults; i++) {
+      page(lru, group, Tiers.WORKINGSET << MemoryMessage.TIER_SHIFT);
+    }
+    ReclaimJob job = MemoryFixtures.ofGroup(state, group, 64);
+    job.priority = 6;
+
+    lru.begin(job);
+    lru.next(job);
+
+    assertThat(job.batch.size()).isEqualTo(evicted);
+  }
+}
