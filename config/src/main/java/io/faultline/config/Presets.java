@@ -37,7 +37,8 @@ public final class Presets {
           "righi",
           "khlebnikov-2012",
           "pham-2g",
-          "pham-3g-cold");
+          "pham-3g-cold",
+          "song-2026");
 
   /** Experiments that stand for what administrators ask; docs/questions.md has the answers. */
   public static final List<String> QUESTIONS =

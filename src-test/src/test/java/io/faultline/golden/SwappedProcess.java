@@ -135,6 +135,7 @@ abstract class SwappedProcess implements AutoCloseable {
                     0,
                     Map.of(),
                     false,
+                    false,
                     DirtyRatios.DEFAULT,
                     COSTS,
                     steady,

@@ -287,6 +287,7 @@ public final class RandomExperiment {
 
   private void patches() {
     lines.add(dice.maybe(40, "patches.zswap-readahead-bypass", "true true true false"));
+    lines.add(dice.maybe(40, "patches.mglru-swappiness", "true true true false"));
   }
 
   private void endOfSetup(int memory) {

@@ -111,6 +111,7 @@ class MemoryTest {
                     0,
                     Map.of(),
                     false,
+                    false,
                     DirtyRatios.DEFAULT,
                     COSTS,
                     JitterSpec.NONE.source(1, "memory"),

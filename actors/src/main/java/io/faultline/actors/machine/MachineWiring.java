@@ -97,6 +97,7 @@ record MachineWiring(
                         .map(KubeletSpec::withoutSwap)
                         .orElse(Collections.emptySortedMap()),
                     machine.cpu().switchesInAging(),
+                    experiment.patches().mglruSwappiness(),
                     machine.dirty(),
                     machine.cpu().costs(),
                     jitter("memory"),

@@ -101,6 +101,7 @@ public final class Memory extends MachineActor<MemoryMessage> {
       int minTtlMillis,
       Map<String, String> whyNoSwap,
       boolean switchesInAging,
+      boolean mglruSwappiness,
       DirtyRatios dirty,
       CpuCosts costs,
       JitterSource jitter,

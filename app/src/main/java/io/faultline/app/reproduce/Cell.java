@@ -9,7 +9,7 @@ import java.util.function.ToDoubleFunction;
  *
  * @param row what distinguishes it within its column
  * @param column the group it is ranked in: figures of one kind and unit
- * @param published the figure, not 0
+ * @param published the figure; a cell with 0 has no relative error
  * @param role what it was used for
  * @param runs the experiments that it is read from, at least one
  * @param reading reads it from their reports, in the order of {@code runs}, in the published unit

@@ -71,7 +71,11 @@ public final class ReproductionChart {
     for (String column : columns) { // both series of a column, one after the other
       for (ReproductionResult.CellResult cell : result.cells()) {
         if (cell.column().equals(column)) {
-          values.addValue(cell.published(), column + " published", cell.row());
+          boolean drawable = !(style.logarithmic() && cell.published() <= 0);
+          values.addValue(
+              drawable ? Double.valueOf(cell.published()) : null,
+              column + " published",
+              cell.row());
         }
       }
       for (ReproductionResult.CellResult cell : result.cells()) {

@@ -42,7 +42,8 @@ public record ReproductionResult(
    * A cell.
    *
    * @param emulated in the published unit; null if a run failed
-   * @param relativeError (emulated - published) / published: negative if the emulation is below
+   * @param relativeError (emulated - published) / published: negative if the emulation is below;
+   *     null if a run failed or the published figure is 0
    * @param role {@code calibrated} or {@code predicted}
    */
   public record CellResult(
@@ -104,7 +105,9 @@ public record ReproductionResult(
         cell.column(),
         cell.published(),
         emulated,
-        emulated == null ? null : (emulated - cell.published()) / cell.published(),
+        emulated == null || cell.published() == 0
+            ? null
+            : (emulated - cell.published()) / cell.published(),
         cell.role().word());
   }
 

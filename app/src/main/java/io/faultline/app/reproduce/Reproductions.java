@@ -18,7 +18,8 @@ public final class Reproductions {
           new Li2012(),
           PhamZswap.twoGigabytes(),
           PhamZswap.coldData(),
-          new Huang2017());
+          new Huang2017(),
+          new Song2026());
 
   private Reproductions() {}
 

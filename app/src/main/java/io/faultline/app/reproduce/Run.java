@@ -41,8 +41,9 @@ public record Run(String preset, List<String> settings) {
    * @throws ConfigError if there is no such preset or something is wrong with it
    */
   public Experiment experiment(Scale scale) {
-    Experiment full = reader(settings).read();
-    return scale.isFull() ? full : reader(with(scale.settings(full)).settings()).read();
+    ExperimentReader reader = reader(settings);
+    Experiment full = reader.read();
+    return scale.isFull() ? full : reader(with(scale.settings(full, reader)).settings()).read();
   }
 
   private ExperimentReader reader(List<String> assignments) {

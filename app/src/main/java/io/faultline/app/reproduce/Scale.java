@@ -2,6 +2,7 @@ package io.faultline.app.reproduce;
 
 import io.faultline.config.BuildSpec;
 import io.faultline.config.Experiment;
+import io.faultline.config.ExperimentReader;
 import io.faultline.config.FileSpec;
 import io.faultline.config.GroupSpec;
 import io.faultline.config.ObjectSpec;
@@ -43,7 +44,7 @@ public record Scale(int divisor) {
   }
 
   /** What to override so that an experiment has this scale. */
-  List<String> settings(Experiment full) {
+  List<String> settings(Experiment full, ExperimentReader reader) {
     List<String> settings = new ArrayList<>();
     settings.add("machine.memory=" + size(full.machine().memoryPages()));
     for (GroupSpec group : full.groups()) {
@@ -56,19 +57,13 @@ public record Scale(int divisor) {
         .ifPresent(
             hibernation -> settings.add("hibernation.image=" + size(hibernation.imagePages())));
     for (ProcessSpec process : full.processes()) {
+      String key = reader.keyOf(process);
       for (VmaSpec vma : process.vmas()) {
-        settings.add(
-            "processes." + process.name() + ".vmas." + vma.name() + ".pages=" + count(vma.pages()));
+        settings.add(key + ".vmas." + vma.name() + ".pages=" + count(vma.pages()));
       }
       for (TaskSpec task : process.tasks()) {
         if (task.life().repeat() > 1) {
-          settings.add(
-              "processes."
-                  + process.name()
-                  + ".tasks."
-                  + task.name()
-                  + ".repeat="
-                  + count(task.life().repeat()));
+          settings.add(key + ".tasks." + task.name() + ".repeat=" + count(task.life().repeat()));
         }
       }
     }

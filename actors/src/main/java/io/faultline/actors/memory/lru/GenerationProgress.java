@@ -2,6 +2,7 @@ package io.faultline.actors.memory.lru;
 
 import io.faultline.actors.memory.LruPolicy;
 import io.faultline.actors.memory.ReclaimJob;
+import org.jspecify.annotations.Nullable;
 
 /** How far one reclaim has come in MGLRU. */
 final class GenerationProgress implements LruPolicy.Scan {
@@ -24,6 +25,9 @@ final class GenerationProgress implements LruPolicy.Scan {
 
   /** Whether no batch has followed the last new generation yet. */
   boolean justAged;
+
+  /** The present scan with {@code patches.mglru-swappiness}; null without the patch. */
+  BalancedScan.@Nullable Rounds rounds;
 
   static GenerationProgress progress(ReclaimJob job) {
     return (GenerationProgress) job.scan;

@@ -68,7 +68,7 @@ final class GenerationScan {
     this.activates = activates;
   }
 
-  private Evictable evictable(ReclaimJob job) {
+  Evictable evictable(ReclaimJob job) {
     Group group = job.group();
     int wanted = job.swappiness(swappiness);
     return new Evictable(
@@ -248,7 +248,7 @@ final class GenerationScan {
     return true;
   }
 
-  private long share(ReclaimJob job) {
+  long share(ReclaimJob job) {
     long pages = evictable(job).size();
     boolean scaled = KernelRule.GENERATIONS_PROTECT_IN_PROPORTION.in(kernel);
     return (scaled ? job.unprotected(pages) : pages) >> job.priority;
@@ -264,38 +264,46 @@ final class GenerationScan {
         : MOST_SORTED;
   }
 
-  /** {@code scan_folios}. */
   private long isolate(ReclaimJob job, int highestTier) {
     Generations generations = generations(job.group(), job.ofFiles);
     if (generations.usedUp()) {
       return 0;
     }
     long most = mostLookedAt(job);
+    long scanned = isolate(job, generations, generations.minSeq(), most, highestTier);
+    return oneShare || job.batch.size() > 0 || scanned == most ? scanned : 0;
+  }
+
+  /** {@code scan_folios}: looks at so many pages of a generation at most, and returns how many. */
+  long isolate(ReclaimJob job, Generations generations, long seq, long most, int highestTier) {
     long scanned = 0;
     int sorted = 0;
-    FrameList oldest = generations.oldest();
+    FrameList oldest = generations.list(seq);
+    boolean mayPassOn = seq < generations.maxSeq();
 
     while (oldest.size() > 0 && scanned < most && job.batch.size() < BATCH) {
       int frame = oldest.tail();
-      if (generations.sortPromoted(frame)) {
+      if (generations.sortPromoted(frame, seq)) {
         sorted++;
-      } else if (refaulted.get(frame)) { // all its LRU_REFS_MASK is set
+      } else if (mayPassOn && refaulted.get(frame)) { // all its LRU_REFS_MASK is set
         refaulted.clear(frame);
         generations.remove(frame);
-        generations.addTail(frame, generations.minSeq() + 1);
+        generations.addTail(frame, seq + 1);
         countProtected(job);
         sorted++;
-      } else if (sightings.saturated(frame)) {
-        passOn(generations, frame);
+      } else if (mayPassOn && sightings.saturated(frame)) {
+        passOn(generations, frame, seq);
         countProtected(job);
         sorted++;
-      } else if (sightings.tier(frame) > highestTier) {
+      } else if (mayPassOn && sightings.tier(frame) > highestTier) {
         generations.tiers().met(sightings.tier(frame));
-        passOn(generations, frame);
+        passOn(generations, frame, seq);
         countProtected(job);
         sorted++;
-      } else if (frames.writeback(frame) && KernelRule.GENERATIONS_PASS_WRITEBACK_ON.in(kernel)) {
-        passOn(generations, frame);
+      } else if (mayPassOn
+          && frames.writeback(frame)
+          && KernelRule.GENERATIONS_PASS_WRITEBACK_ON.in(kernel)) {
+        passOn(generations, frame, seq);
         sorted++;
       } else if (job.chooses(frames, frame)) {
         generations.remove(frame);
@@ -312,7 +320,7 @@ final class GenerationScan {
       scanned++;
     }
     vmstat.count(VmstatItem.PGREFILL, sorted);
-    return oneShare || job.batch.size() > 0 || scanned == most ? scanned : 0;
+    return scanned;
   }
 
   /** Linux 6.1 counts an activation in {@code sort_folio}; later kernels, at the refault. */
@@ -324,12 +332,12 @@ final class GenerationScan {
   }
 
   /** {@code folio_inc_gen}. */
-  private void passOn(Generations generations, int frame) {
+  private void passOn(Generations generations, int frame, long seq) {
     sightings.forget(frame);
     if (!countsSightings) {
       frames.mark(frame, Mark.WORKINGSET, false);
     }
     generations.remove(frame);
-    generations.addHead(frame, generations.minSeq() + 1);
+    generations.addHead(frame, seq + 1);
   }
 }

@@ -84,6 +84,10 @@ final class Generations {
     return lists[slot(minSeq)];
   }
 
+  FrameList list(long seq) {
+    return lists[slot(seq)];
+  }
+
   private static int slot(long seq) {
     return (int) (seq % MAX);
   }
@@ -134,10 +138,10 @@ final class Generations {
     return (slot(maxSeq) - frames.generation(frame) + MAX) % MAX;
   }
 
-  /** Whether a page on the oldest list was promoted since; then it goes to where it belongs. */
-  boolean sortPromoted(int frame) {
+  /** Whether a page on the list of a generation was promoted; then it goes to where it belongs. */
+  boolean sortPromoted(int frame, long seq) {
     int generation = frames.generation(frame);
-    if (generation == slot(minSeq)) {
+    if (generation == slot(seq)) {
       return false;
     }
     frames.list(frame).remove(frame);
@@ -178,7 +182,7 @@ final class Generations {
     FrameList oldest = oldest();
     while (oldest.size() > 0) {
       int frame = oldest.tail();
-      if (!sortPromoted(frame)) {
+      if (!sortPromoted(frame, minSeq)) {
         remove(frame);
         addHead(frame, minSeq + 1);
       }

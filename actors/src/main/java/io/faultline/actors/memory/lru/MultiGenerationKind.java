@@ -61,11 +61,7 @@ final class MultiGenerationKind implements LruKind {
         swappiness,
         new MmList(state.groups(), neighbours, outside.clock(), outside.switchesInAging()),
         new MinTtl(
-            state,
-            kernel,
-            swappiness,
-            outside.minTtlMillis(),
-            outside.clock()::now,
-            minTtlExpired));
+            state, kernel, swappiness, outside.minTtlMillis(), outside.clock()::now, minTtlExpired),
+        outside.mglruSwappiness());
   }
 }

@@ -22,6 +22,7 @@ import io.faultline.config.KernelRule;
 import io.faultline.protocol.MemoryMessage;
 import java.util.BitSet;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The multi-generational LRU of {@code mm/vmscan.c}, since v6.1: two to four generations of pages,
@@ -65,6 +66,10 @@ final class MultiGenerationLru implements LruPolicy {
   private final Walks walks;
   private final GenerationScan scan;
   private final GenerationPass pass;
+
+  /** Replaces the loop of {@link #scan} with {@code patches.mglru-swappiness}. */
+  private final @Nullable BalancedScan balanced;
+
   private final boolean countsSightings;
   private final boolean startsLow;
 
@@ -82,10 +87,17 @@ final class MultiGenerationLru implements LruPolicy {
         kernel,
         swappiness,
         walks,
-        new MinTtl(state, kernel, swappiness, 0, () -> 0, () -> {}));
+        new MinTtl(state, kernel, swappiness, 0, () -> 0, () -> {}),
+        false);
   }
 
-  MultiGenerationLru(MemoryState state, Kernel kernel, int swappiness, Walks walks, MinTtl minTtl) {
+  MultiGenerationLru(
+      MemoryState state,
+      Kernel kernel,
+      int swappiness,
+      Walks walks,
+      MinTtl minTtl,
+      boolean patched) {
     this.frames = state.frames();
     this.groups = state.groups();
     this.vmstat = state.vmstat();
@@ -100,6 +112,7 @@ final class MultiGenerationLru implements LruPolicy {
     this.scan =
         new GenerationScan(
             state, kernel, swappiness, walks, sightings, refaulted, activates, minTtl);
+    this.balanced = patched ? new BalancedScan(scan, walks) : null;
     this.pass = new GenerationPass(state, kernel, scan, minTtl);
   }
 
@@ -249,12 +262,16 @@ final class MultiGenerationLru implements LruPolicy {
 
   @Override
   public void begin(ReclaimJob job) {
-    scan.begin(job);
+    if (balanced == null) {
+      scan.begin(job);
+    } else {
+      balanced.begin(job);
+    }
   }
 
   @Override
   public Next next(ReclaimJob job) {
-    return scan.next(job);
+    return balanced == null ? scan.next(job) : balanced.next(job);
   }
 
   @Override
@@ -335,16 +352,18 @@ final class MultiGenerationLru implements LruPolicy {
     int frame = batch.frame(place);
     refaulted.clear(frame);
     Generations generations = of(frame);
+    long least =
+        generations.maxSeq() - (balanced != null && balanced.returnsToYoungest(frame) ? 0 : 1);
     if (batch.has(place, Outcome.WRITEBACK)) {
       if (frames.writeback(frame)) {
-        generations.addHead(frame, generations.maxSeq() - 1);
+        generations.addHead(frame, least);
       } else { // written already
         generations.addTail(frame, generations.minSeq());
       }
     } else {
       vmstat.count(VmstatItem.PGACTIVATE, batch.has(place, Outcome.ACTIVATE) ? 1 : 0);
       boolean kept = countsSightings && batch.has(place, Outcome.KEEP);
-      generations.addHead(frame, kept ? generations.maxSeq() - 1 : activated(generations, frame));
+      generations.addHead(frame, kept ? least : Math.max(least, activated(generations, frame)));
     }
   }
 

@@ -50,6 +50,12 @@ final class Tiers {
                 * (ScanBalance.MAX_SWAPPINESS - swappiness);
   }
 
+  /** Refaults per 4096 evictions of all tiers, 1 to 4096. Without evictions it is 4096. */
+  long rate() {
+    long back = sum(refaulted, refaulted.length) + FEW;
+    return Math.max(1, Math.min(4096, back * 4096 / (sum(total, total.length) + FEW)));
+  }
+
   private static long sum(long[] counts, int tiers) {
     return Arrays.stream(counts, 0, tiers).sum();
   }
