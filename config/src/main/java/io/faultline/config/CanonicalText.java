@@ -191,7 +191,9 @@ final class CanonicalText {
     node.put("max-pool-percent", Integer.toString(zswap.maxPoolPercent()));
     node.put("accept-threshold-percent", Integer.toString(zswap.acceptThresholdPercent()));
     node.put("shrinker-enabled", Boolean.toString(zswap.shrinkerEnabled()));
-    node.put("shrinker-protection", zswap.protection().word());
+    String protection = zswap.protection().word();
+    node.put(
+        "shrinker-protection", UserClasses.isName(protection) ? quoted(protection) : protection);
     node.put("exclusive-loads", Boolean.toString(zswap.exclusiveLoads()));
     node.put("same-filled-pages-enabled", Boolean.toString(zswap.sameFilled()));
     node.put("compress", Quantity.ofNanos(zswap.compressNanos()));
@@ -229,6 +231,9 @@ final class CanonicalText {
     node.put("lru", machine.lru().word());
     if (machine.minTtlMillis() > 0) {
       node.put("min-ttl-ms", Integer.toString(machine.minTtlMillis()));
+    }
+    if (!machine.slotAllocator().isDefault()) {
+      node.put(SlotAllocatorSpec.KEY, quoted(machine.slotAllocator().word()));
     }
     node.put("initial-readahead", machine.initialReadahead().word());
     node.put("run-quantum", Quantity.ofNanos(machine.runQuantumNanos()));

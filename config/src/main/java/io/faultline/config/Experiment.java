@@ -89,6 +89,8 @@ public record Experiment(
   public List<String> userClasses() {
     List<String> selected = new ArrayList<>();
     selected.add(readahead.algorithm());
+    selected.add(machine.slotAllocator().word());
+    zswap.ifPresent(spec -> selected.add(spec.protection().word()));
     selected.removeIf(value -> !UserClasses.isName(value));
     return List.copyOf(new TreeSet<>(selected));
   }
@@ -190,6 +192,7 @@ public record Experiment(
             machine.recursiveProtection(),
             machine.lru(),
             0,
+            machine.slotAllocator(),
             machine.initialReadahead(),
             machine.cpu(),
             machine.runQuantumNanos(),

@@ -195,6 +195,7 @@ final class ExperimentAssembly {
         section.flag("memory-recursiveprot"),
         lru,
         section.count("min-ttl-ms", 0, 3_600_000),
+        SlotAllocatorSpec.read(section),
         section.choice(
             "initial-readahead", InitialReadahead::word, Arrays.asList(InitialReadahead.values())),
         cpu(section.section("cpu")),

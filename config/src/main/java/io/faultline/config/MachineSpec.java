@@ -22,6 +22,7 @@ import java.util.OptionalLong;
  * @param recursiveProtection whether cgroup v2 is mounted with {@code memory_recursiveprot}
  * @param lru how pages are kept in order of use
  * @param minTtlMillis {@code /sys/kernel/mm/lru_gen/min_ttl_ms}; 0 for off. Only MGLRU uses it.
+ * @param slotAllocator what chooses the slots of the swap areas
  * @param initialReadahead the readahead state before the measured phase
  * @param cpu time slice and costs
  * @param runQuantumNanos virtual time after which a run of resident accesses ends, at least 1
@@ -44,6 +45,7 @@ public record MachineSpec(
     boolean recursiveProtection,
     Lru lru,
     int minTtlMillis,
+    SlotAllocatorSpec slotAllocator,
     InitialReadahead initialReadahead,
     CpuSpec cpu,
     long runQuantumNanos,

@@ -144,6 +144,7 @@ public final class Scaling {
         machine.recursiveProtection(),
         machine.lru(),
         (int) factor.of(machine.minTtlMillis(), 1, MOST_TTL_MILLIS),
+        machine.slotAllocator(),
         machine.initialReadahead(),
         machine.cpu(),
         machine.runQuantumNanos(),

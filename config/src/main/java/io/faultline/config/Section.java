@@ -129,6 +129,11 @@ final class Section {
     asked.addAll(keys);
   }
 
+  /** Whether a key is the only one of this section. */
+  boolean hasOnly(String key) {
+    return object.size() == 1 && object.containsKey(key);
+  }
+
   boolean has(String key) {
     asked.add(key);
     ConfigValue value = object.get(key);

@@ -1,5 +1,6 @@
 package io.faultline.config;
 
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -8,6 +9,7 @@ import java.util.Optional;
 final class ZswapChoice {
 
   private static final String KERNEL = "kernel";
+  private static final String PROTECTION = "shrinker-protection";
 
   /** 0.34 + 0.56 + 0.1 is more than 1 in doubles. */
   private static final double ROUNDING = 1e-12;
@@ -19,8 +21,11 @@ final class ZswapChoice {
     if (!root.has("zswap")) {
       return Optional.empty();
     }
-    Section section = root.section("zswap").overTemplate("zswap");
-    boolean enabled = section.flag("enabled") && KernelRule.ZSWAP.in(kernel);
+    Section stated = root.section("zswap");
+    // One protection can be set for a whole suite, in which some workloads have no zswap.
+    boolean wanted = !stated.hasOnly(PROTECTION);
+    Section section = stated.overTemplate("zswap");
+    boolean enabled = section.flag("enabled") && wanted && KernelRule.ZSWAP.in(kernel);
     boolean shrinker = section.flag("shrinker-enabled");
     if (shrinker && !KernelRule.ZSWAP_SHRINKER.in(kernel)) {
       throw section.error(
@@ -62,13 +67,22 @@ final class ZswapChoice {
   }
 
   private static ZswapSpec.Protection protection(Section section, Kernel kernel) {
-    List<ZswapSpec.Protection> all = Arrays.asList(ZswapSpec.Protection.values());
-    List<String> words = List.of(KERNEL, all.get(0).word(), all.get(1).word(), all.get(2).word());
-    String word = section.choice("shrinker-protection", each -> each, words);
-    return all.stream()
-        .filter(protection -> protection.word().equals(word))
-        .findFirst()
-        .orElse(KernelRule.ZSWAP_PROTECTION.in(kernel));
+    List<String> words = new ArrayList<>(List.of(KERNEL));
+    ZswapSpec.Protection.BUILT_IN.forEach(each -> words.add(each.word()));
+    String expected = String.join(", ", words) + " or the name of a class";
+    String word = section.text(PROTECTION, expected);
+    if (!words.contains(word) && !UserClasses.isName(word, words)) {
+      throw section.error(
+          PROTECTION,
+          "must be "
+              + expected
+              + ", not "
+              + section.shown(PROTECTION)
+              + Section.meant(word, words));
+    }
+    return word.equals(KERNEL)
+        ? KernelRule.ZSWAP_PROTECTION.in(kernel)
+        : new ZswapSpec.Protection(word);
   }
 
   private static boolean exclusive(Section section, Kernel kernel) {

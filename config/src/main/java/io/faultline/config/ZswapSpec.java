@@ -2,6 +2,7 @@ package io.faultline.config;
 
 import io.faultline.device.Zram;
 import java.util.Arrays;
+import java.util.List;
 
 /**
  * The compressed cache in front of swap ({@code mm/zswap.c}), switched on.
@@ -93,29 +94,24 @@ public record ZswapSpec(
     }
   }
 
-  /** What shields entries from the shrinker: the three states compared in August 2024. */
-  public enum Protection {
+  /**
+   * What shields entries from the shrinker.
+   *
+   * @param word the value as it is written in an experiment: a built-in one, or a user class
+   */
+  public record Protection(String word) {
+
     /** {@code nr_zswap_protected}, raised by stores and swap-ins: 6.8 to 6.11. */
-    COUNTER("counter"),
+    public static final Protection COUNTER = new Protection("counter");
+
     /** A referenced bit, and swap-ins counted at the faulted page. */
-    SECOND_CHANCE("second-chance"),
+    public static final Protection SECOND_CHANCE = new Protection("second-chance");
+
     /** A referenced bit, and every page read from the device counted: since 6.12. */
-    SECOND_CHANCE_ALL("second-chance-all");
+    public static final Protection SECOND_CHANCE_ALL = new Protection("second-chance-all");
 
-    private final String word;
-
-    Protection(String word) {
-      this.word = word;
-    }
-
-    /** The value as it is written in an experiment. */
-    public String word() {
-      return word;
-    }
-
-    /** Whether a referenced bit gives entries a second chance. */
-    public boolean secondChance() {
-      return this != COUNTER;
-    }
+    /** The three schemes that were compared in August 2024. */
+    public static final List<Protection> BUILT_IN =
+        List.of(COUNTER, SECOND_CHANCE, SECOND_CHANCE_ALL);
   }
 }

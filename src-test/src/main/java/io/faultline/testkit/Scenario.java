@@ -3,7 +3,9 @@ package io.faultline.testkit;
 import io.faultline.actors.machine.Machine;
 import io.faultline.actors.machine.MachineReport;
 import io.faultline.actors.readahead.ReadaheadHeuristic;
+import io.faultline.actors.swap.SlotAllocator;
 import io.faultline.actors.virtualtime.Delivery;
+import io.faultline.actors.zswap.ShrinkerProtection;
 import io.faultline.config.ExperimentReader;
 
 /** A whole machine as a test states it; {@link RunAssert#assertThatRun} runs it. Immutable. */
@@ -42,6 +44,16 @@ public final class Scenario {
    */
   public Scenario decidedBy(Class<? extends ReadaheadHeuristic> heuristic) {
     return set("readahead.algorithm=\"" + heuristic.getName() + "\"");
+  }
+
+  /** This with the slots of all swap areas chosen by a class. */
+  public Scenario slotsChosenBy(Class<? extends SlotAllocator> allocator) {
+    return set("machine.slot-allocator=\"" + allocator.getName() + "\"");
+  }
+
+  /** This with a class as the protection from the zswap shrinker. It enables neither of the two. */
+  public Scenario zswapProtectedBy(Class<? extends ShrinkerProtection> protection) {
+    return set("zswap.shrinker-protection=\"" + protection.getName() + "\"");
   }
 
   /** This with the invariants checked at every instant, not only at the end: for small machines. */

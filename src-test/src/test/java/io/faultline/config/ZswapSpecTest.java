@@ -37,11 +37,11 @@ class ZswapSpecTest {
 
   @ParameterizedTest
   @CsvSource({
-    "4.14, ZBUD, COUNTER, false, false",
-    "6.1, ZBUD, COUNTER, false, true",
-    "6.8, ZSMALLOC, COUNTER, false, true",
-    "6.12, ZSMALLOC, SECOND_CHANCE_ALL, true, false",
-    "6.15, ZSMALLOC, SECOND_CHANCE_ALL, true, false"
+    "4.14, ZBUD, counter, false, false",
+    "6.1, ZBUD, counter, false, true",
+    "6.8, ZSMALLOC, counter, false, true",
+    "6.12, ZSMALLOC, second-chance-all, true, false",
+    "6.15, ZSMALLOC, second-chance-all, true, false"
   })
   void theKernelChoosesWhatIsNotStated(
       String kernel,

@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.actors.observe.VmstatItem;
 import io.faultline.actors.swap.ActiveAreas;
-import io.faultline.actors.swap.ClusterLists;
+import io.faultline.actors.swap.AreaSlots;
 import io.faultline.actors.swap.ClusterLists.Search;
-import io.faultline.actors.swap.SlotAllocator;
 import io.faultline.actors.zswap.ZswapPool.GroupLimit;
 import io.faultline.config.Kernel;
 import io.faultline.config.ZswapSpec.Protection;
 import io.faultline.protocol.SwapEntry;
+import io.faultline.swap.Areas;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -27,7 +27,7 @@ class GenerationsGoldenTest {
   @ParameterizedTest
   @CsvSource({"6.15", "6.18"})
   void clustersWithHolesAreFilledBeforeFreeOnes(String kernel) {
-    ClusterLists slots = ClusterLists.forCpus(16_384, 1, search(kernel)); // a cluster a column
+    AreaSlots slots = Areas.lists(16_384, 1, search(kernel)); // a cluster a column
     for (int slot = 1; slot < 9 * 512; slot++) {
       slots.take(slot);
     }
@@ -65,10 +65,10 @@ class GenerationsGoldenTest {
   @ParameterizedTest
   @CsvSource({"6.15", "6.18"})
   void aFreshAreaGivesOutItsClustersInTheKernelsOrder(String kernel) {
-    ClusterLists small = ClusterLists.forCpus(2_000, 1, search(kernel));
+    AreaSlots small = Areas.lists(2_000, 1, search(kernel));
     assertThat(text(draw(small, 1_999))).isEqualTo(GoldenRow.expected("G-7", "2000 pages", kernel));
 
-    List<Integer> slots = draw(ClusterLists.forCpus(65_536, 1, search(kernel)), 1_535);
+    List<Integer> slots = draw(Areas.lists(65_536, 1, search(kernel)), 1_535);
     int second = kernel.equals("6.15") ? 512 : 511; // the header is in the first of 6.18
     assertThat(slots.get(0) + " " + slots.get(second) + " " + slots.get(second + 512))
         .isEqualTo(GoldenRow.expected("G-7", "65536 pages", kernel));
@@ -162,17 +162,17 @@ class GenerationsGoldenTest {
     return String.join(" ", runs);
   }
 
-  private static SlotAllocator area(boolean rotational) {
+  private static AreaSlots area(boolean rotational) {
     return rotational
-        ? ClusterLists.rotational(65_536, Search.SINCE_6_18)
-        : ClusterLists.forCpus(65_536, 1, Search.SINCE_6_18);
+        ? Areas.rotationalLists(65_536, Search.SINCE_6_18)
+        : Areas.lists(65_536, 1, Search.SINCE_6_18);
   }
 
   private static int slot(long entry) {
     return SwapEntry.slot(entry);
   }
 
-  private static List<Integer> draw(SlotAllocator slots, int wanted) {
+  private static List<Integer> draw(AreaSlots slots, int wanted) {
     List<Integer> drawn = new ArrayList<>();
     int[] out = new int[1];
     while (drawn.size() < wanted && slots.allocate(0, 1, out) == 1) {

@@ -2,8 +2,9 @@ package io.faultline.golden;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.faultline.actors.swap.AreaSlots;
 import io.faultline.actors.swap.HddSlots;
-import io.faultline.actors.swap.SlotAllocator;
+import io.faultline.swap.Areas;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -20,10 +21,10 @@ class HddSlotsGoldenTest {
   @ParameterizedTest(name = "{0}")
   @MethodSource("rows")
   void slotsAreHandedOutInTheOrderOfTheScan(GoldenRow row) {
-    HddSlots slots = new HddSlots(row.integer("si_max"));
+    AreaSlots slots = Areas.hdd(row.integer("si_max"));
     SlotRuns.expand(row.text("used")).forEach(slots::take);
 
-    int[] out = new int[SlotAllocator.BATCH];
+    int[] out = new int[AreaSlots.BATCH];
     List<List<Integer>> handedOut = new ArrayList<>();
     for (int n : row.integers("requests")) {
       int found = slots.allocate(0, n, out);
@@ -35,8 +36,10 @@ class HddSlotsGoldenTest {
             .map(SlotRuns::expand)
             .toList();
     assertThat(handedOut).isEqualTo(expected);
-    assertThat(slots.clusterNext()).isEqualTo(row.integer("final_cluster_next"));
-    assertThat(slots.clusterNr()).isEqualTo(row.integer("final_cluster_nr"));
+    assertThat(((HddSlots) slots.allocator()).clusterNext())
+        .isEqualTo(row.integer("final_cluster_next"));
+    assertThat(((HddSlots) slots.allocator()).clusterNr())
+        .isEqualTo(row.integer("final_cluster_nr"));
     assertThat(slots.lowest()).isEqualTo(row.integer("final_lowest"));
     assertThat(slots.highest()).isEqualTo(row.integer("final_highest"));
   }

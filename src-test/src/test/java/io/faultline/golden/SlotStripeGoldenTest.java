@@ -3,10 +3,10 @@ package io.faultline.golden;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.actors.swap.ActiveAreas;
+import io.faultline.actors.swap.AreaSlots;
 import io.faultline.actors.swap.ClusterLists;
-import io.faultline.actors.swap.HddSlots;
-import io.faultline.actors.swap.SlotAllocator;
 import io.faultline.protocol.SwapEntry;
+import io.faultline.swap.Areas;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -54,17 +54,16 @@ class SlotStripeGoldenTest {
   }
 
   /** An area with so many free slots; those in clusters begin where a cluster does. */
-  private static SlotAllocator slots(int free, int turn) {
+  private static AreaSlots slots(int free, int turn) {
     if (turn <= SLOT_CACHE) {
-      return new HddSlots(free + 1);
+      return Areas.hdd(free + 1);
     }
     int clusters = 1 + (free + turn - 1) / turn;
-    ClusterLists slots =
-        ClusterLists.forCpus(clusters * turn, 1, ClusterLists.Search.SINCE_6_14, turn);
+    AreaSlots slots = Areas.lists(clusters * turn, 1, ClusterLists.Search.SINCE_6_14, turn);
     for (int slot = 1; slot < turn; slot++) {
       slots.take(slot);
     }
-    for (int slot = turn + free; slot < slots.max(); slot++) {
+    for (int slot = turn + free; slot < slots.size(); slot++) {
       slots.take(slot);
     }
     return slots;

@@ -18,7 +18,6 @@ import io.faultline.actors.readahead.ReadaheadScope;
 import io.faultline.actors.readahead.ReadaheadState;
 import io.faultline.actors.readahead.ReadaheadStatistics;
 import io.faultline.actors.swap.ActiveAreas;
-import io.faultline.actors.swap.HddSlots;
 import io.faultline.actors.swap.SwapAreas;
 import io.faultline.actors.swap.SwapCache;
 import io.faultline.actors.swap.SwapCacheState;
@@ -47,6 +46,7 @@ import io.faultline.protocol.SwapAreasMessage;
 import io.faultline.protocol.SwapCacheMessage;
 import io.faultline.protocol.SwapEntry;
 import io.faultline.protocol.VmaMessage;
+import io.faultline.swap.Areas;
 import io.faultline.testkit.Scene;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -100,7 +100,7 @@ abstract class SwappedProcess implements AutoCloseable {
     swapCacheState = SwapCacheState.empty(new int[] {areaPages});
     vmaState = new VmaState(VMA, "v", ROOT_GROUP, new PageTable(VMA, pages, 1), rows, firstPage);
     ActiveAreas areas = new ActiveAreas();
-    areas.add(HddSlots.since58(areaPages), 0);
+    areas.add(Areas.hddSince58(areaPages), 0);
     DeviceQueue<BlockDeviceMessage> disk =
         new DeviceQueue<>(new NullBlk(10_000), (now, n) -> n, 16);
     row.words("ptes_page_colon_slot").forEach(pte -> layOut(pte, areas, disk));

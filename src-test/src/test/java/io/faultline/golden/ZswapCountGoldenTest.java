@@ -2,8 +2,11 @@ package io.faultline.golden;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.faultline.actors.zswap.GroupShrinker;
+import io.faultline.actors.zswap.ProtectedCount;
+import io.faultline.actors.zswap.SecondChance;
+import io.faultline.actors.zswap.SecondChanceAll;
 import io.faultline.actors.zswap.ShrinkerProtection;
-import io.faultline.config.ZswapSpec.Protection;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,13 +21,16 @@ class ZswapCountGoldenTest {
   @ParameterizedTest(name = "{0}")
   @MethodSource("rows")
   void theShrinkerCountsWhatIsNotProtectedWeighedByTheCompression(GoldenRow row) {
-    List<Protection> variants =
+    List<ShrinkerProtection> variants =
         row.text("variant").equals("old")
-            ? List.of(Protection.COUNTER)
-            : List.of(Protection.SECOND_CHANCE, Protection.SECOND_CHANCE_ALL);
-    for (Protection variant : variants) {
-      ShrinkerProtection protection =
-          new ShrinkerProtection(variant, row.integer("counter_before"));
+            ? List.of(new ProtectedCount())
+            : List.of(new SecondChance(), new SecondChanceAll());
+    for (ShrinkerProtection variant : variants) {
+      GroupShrinker protection = new GroupShrinker(variant);
+      for (int i = row.integer("counter_before"); i > 0; i--) {
+        protection.swappedIn(); // each variant counts one of the two
+        protection.readFromDevice();
+      }
 
       boolean scans = protection.allowsScan(row.integer("lru_size"), row.integer("nr_to_scan"));
       long count =
@@ -32,8 +38,13 @@ class ZswapCountGoldenTest {
               row.integer("lru_size"), row.integer("backing_pages"), row.integer("stored_pages"));
 
       assertThat(count).isEqualTo(row.integer("expected_count"));
-      assertThat(protection.counter()).isEqualTo(row.integer("expected_counter_after"));
+      assertThat(counter(variant)).isEqualTo(row.integer("expected_counter_after"));
       assertThat(scans).isEqualTo(row.integer("expected_scan_allowed") == 1);
     }
+  }
+
+  /** What a protection takes off a list that is longer than any counter. */
+  static long counter(ShrinkerProtection protection) {
+    return Integer.MAX_VALUE - protection.unprotected(Integer.MAX_VALUE);
   }
 }

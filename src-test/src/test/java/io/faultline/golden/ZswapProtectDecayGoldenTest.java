@@ -2,8 +2,8 @@ package io.faultline.golden;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.faultline.actors.zswap.ProtectedCount;
 import io.faultline.actors.zswap.ShrinkerProtection;
-import io.faultline.config.ZswapSpec.Protection;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -19,13 +19,15 @@ class ZswapProtectDecayGoldenTest {
   @ParameterizedTest(name = "{0}")
   @MethodSource("rows")
   void aStoreProtectsOneMoreAndHalvesBeyondAQuarterOfTheList(GoldenRow row) {
-    ShrinkerProtection protection =
-        new ShrinkerProtection(Protection.COUNTER, row.integer("protected_before"));
+    ShrinkerProtection protection = new ProtectedCount();
+    for (int i = row.integer("protected_before"); i > 0; i--) {
+      protection.swappedIn();
+    }
     List<Integer> sequence = new ArrayList<>();
 
     for (int size : row.integers("lru_sizes_after_each_add")) {
       protection.stored(size);
-      sequence.add((int) protection.counter());
+      sequence.add((int) ZswapCountGoldenTest.counter(protection));
     }
 
     assertThat(sequence).isEqualTo(row.integers("expected_protected_sequence"));

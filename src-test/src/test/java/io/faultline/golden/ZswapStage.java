@@ -5,6 +5,7 @@ import io.faultline.actors.observe.VmstatItem;
 import io.faultline.actors.swap.SwapCache;
 import io.faultline.actors.swap.SwapCacheState;
 import io.faultline.actors.zswap.PoolLimit;
+import io.faultline.actors.zswap.Protections;
 import io.faultline.actors.zswap.Zsmalloc;
 import io.faultline.actors.zswap.Zswap;
 import io.faultline.actors.zswap.ZswapEntries;
@@ -59,7 +60,8 @@ final class ZswapStage implements AutoCloseable {
             new ZswapEntries(new int[] {AREA_PAGES}),
             new Zsmalloc(8),
             PoolLimit.since610(100_000, 20, 90),
-            new ZswapPool.GroupLimit[] {group});
+            new ZswapPool.GroupLimit[] {group},
+            () -> Protections.builtIn(protection));
     ActorRef<ZswapMessage> zswap =
         scene.spawn(
             Zswap.create(pool, new Zswap.Surroundings(memory.ref(), scene.clock(), null)), "zswap");

@@ -93,6 +93,7 @@ public final class RandomExperiment {
     lines.addAll(RandomReclaim.of(dice, kernel, groups, pages, lines.contains("push-out = true")));
     observed();
     patches();
+    lines.addAll(RandomSwapPolicies.lines(dice));
     return lines.stream()
         .filter(line -> !line.isEmpty() && !line.endsWith("{  }"))
         .collect(Collectors.joining("\n", "", "\n"));

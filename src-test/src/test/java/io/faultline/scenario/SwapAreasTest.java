@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import akka.actor.testkit.typed.javadsl.BehaviorTestKit;
 import akka.actor.testkit.typed.javadsl.TestInbox;
 import io.faultline.actors.swap.ActiveAreas;
-import io.faultline.actors.swap.HddSlots;
 import io.faultline.actors.swap.SwapAreas;
 import io.faultline.actors.swap.SwapSlots;
 import io.faultline.protocol.MemoryMessage.SlotsAllocated;
@@ -21,6 +20,7 @@ import io.faultline.protocol.SwapCacheMessage.SwapFull;
 import io.faultline.protocol.SwapEntry;
 import io.faultline.protocol.SwapoffMessage;
 import io.faultline.protocol.SwapoffMessage.InUse;
+import io.faultline.swap.Areas;
 import org.junit.jupiter.api.Test;
 
 /** One area of ten slots and a header, too small for the slot caches of the CPUs. */
@@ -32,7 +32,7 @@ class SwapAreasTest {
 
   private static BehaviorTestKit<SwapAreasMessage> areas() {
     ActiveAreas areas = new ActiveAreas();
-    areas.add(new HddSlots(11), 0);
+    areas.add(Areas.hdd(11), 0);
     return BehaviorTestKit.create(SwapAreas.create(new SwapSlots(areas, 1, true, true)));
   }
 
@@ -138,7 +138,7 @@ class SwapAreasTest {
   void theSlotCachesOfTheCpusStopForAsLongAsAnySwapoffLasts() {
     ActiveAreas areas = new ActiveAreas();
     for (int area = 0; area < 3; area++) {
-      areas.add(new HddSlots(1001), 5);
+      areas.add(Areas.hdd(1001), 5);
     }
     SwapSlots slots = new SwapSlots(areas, 1, true, true);
     BehaviorTestKit<SwapAreasMessage> three = BehaviorTestKit.create(SwapAreas.create(slots));

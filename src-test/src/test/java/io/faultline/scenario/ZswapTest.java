@@ -7,6 +7,7 @@ import io.faultline.actors.observe.VmstatItem;
 import io.faultline.actors.swap.SwapCache;
 import io.faultline.actors.swap.SwapCacheState;
 import io.faultline.actors.zswap.PoolLimit;
+import io.faultline.actors.zswap.Protections;
 import io.faultline.actors.zswap.Zbud;
 import io.faultline.actors.zswap.Zswap;
 import io.faultline.actors.zswap.ZswapEntries;
@@ -115,7 +116,8 @@ class ZswapTest {
         new ZswapEntries(new int[] {AREA_PAGES}),
         new Zbud(),
         limit,
-        new ZswapPool.GroupLimit[] {groupLimit});
+        new ZswapPool.GroupLimit[] {groupLimit},
+        () -> Protections.builtIn(protection));
   }
 
   private static PoolLimit pages(int most, int acceptPercent) {

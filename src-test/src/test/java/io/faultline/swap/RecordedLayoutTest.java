@@ -3,8 +3,6 @@ package io.faultline.swap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.actors.swap.ActiveAreas;
-import io.faultline.actors.swap.HddSlots;
-import io.faultline.actors.swap.SsdClusters;
 import io.faultline.actors.swap.SwapSlots;
 import io.faultline.protocol.SwapEntry;
 import java.io.IOException;
@@ -40,7 +38,7 @@ class RecordedLayoutTest {
   void pagesGoWhereARealKernelPutThem(String run, String kind, int areaCount, int max) {
     ActiveAreas areas = new ActiveAreas();
     for (int i = 0; i < areaCount; i++) {
-      areas.add(kind.equals("ssd") ? new SsdClusters(max, 1, 1, 512) : HddSlots.since58(max), 5);
+      areas.add(kind.equals("ssd") ? Areas.ssd(max, 1, 1, 512) : Areas.hddSince58(max), 5);
     }
     SwapSlots slots = new SwapSlots(areas, 1, true, true);
     List<Long> recorded = recordedLayout(run);

@@ -3,11 +3,8 @@ package io.faultline.swap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.actors.swap.ActiveAreas;
-import io.faultline.actors.swap.ClusterLists;
+import io.faultline.actors.swap.AreaSlots;
 import io.faultline.actors.swap.ClusterLists.Search;
-import io.faultline.actors.swap.HddSlots;
-import io.faultline.actors.swap.SlotAllocator;
-import io.faultline.actors.swap.SsdClusters;
 import io.faultline.actors.swap.SwapSlots;
 import io.faultline.protocol.SwapEntry;
 import java.util.ArrayList;
@@ -36,17 +33,17 @@ class SlotAllocatorPropertyTest {
     LISTS_SINCE_618,
     LISTS_ROTATIONAL;
 
-    SlotAllocator create(int max, int cpus, int start) {
+    AreaSlots create(int max, int cpus, int start) {
       return switch (this) {
-        case HDD_TO_57 -> new HddSlots(max);
-        case HDD_SINCE_58 -> HddSlots.since58(max);
-        case SSD_512 -> new SsdClusters(max, cpus, 1 + start % (max - 1), 512);
-        case SSD_256 -> new SsdClusters(max, cpus, 1 + start % (max - 1), 256);
-        case SSD_BEFORE_312 -> HddSlots.withoutSeeks(max, 1 + start % (max - 1));
-        case LISTS_SINCE_612 -> ClusterLists.forCpus(max, cpus, Search.SINCE_6_12);
-        case LISTS_SINCE_614 -> ClusterLists.forCpus(max, cpus, Search.SINCE_6_14);
-        case LISTS_SINCE_618 -> ClusterLists.forCpus(max, cpus, Search.SINCE_6_18);
-        case LISTS_ROTATIONAL -> ClusterLists.rotational(max, Search.SINCE_6_18);
+        case HDD_TO_57 -> Areas.hdd(max);
+        case HDD_SINCE_58 -> Areas.hddSince58(max);
+        case SSD_512 -> Areas.ssd(max, cpus, 1 + start % (max - 1), 512);
+        case SSD_256 -> Areas.ssd(max, cpus, 1 + start % (max - 1), 256);
+        case SSD_BEFORE_312 -> Areas.withoutSeeks(max, 1 + start % (max - 1));
+        case LISTS_SINCE_612 -> Areas.lists(max, cpus, Search.SINCE_6_12);
+        case LISTS_SINCE_614 -> Areas.lists(max, cpus, Search.SINCE_6_14);
+        case LISTS_SINCE_618 -> Areas.lists(max, cpus, Search.SINCE_6_18);
+        case LISTS_ROTATIONAL -> Areas.rotationalLists(max, Search.SINCE_6_18);
       };
     }
   }
@@ -58,15 +55,15 @@ class SlotAllocatorPropertyTest {
       @ForAll @IntRange(min = 1, max = 4) int cpus,
       @ForAll @IntRange(min = 1, max = 100_000) int start,
       @ForAll long seed) {
-    SlotAllocator slots = kind.create(max, cpus, start);
+    AreaSlots slots = kind.create(max, cpus, start);
     Random random = new Random(seed);
     BitSet model = new BitSet(max);
     List<Integer> mine = new ArrayList<>();
-    int[] out = new int[SlotAllocator.BATCH];
+    int[] out = new int[AreaSlots.BATCH];
 
     for (int step = 0; step < 300; step++) {
       if (random.nextInt(100) < 60) {
-        int n = 1 + random.nextInt(SlotAllocator.BATCH);
+        int n = 1 + random.nextInt(AreaSlots.BATCH);
         int found = slots.allocate(random.nextInt(cpus), n, out);
         assertThat(found).isBetween(mine.size() < max - 1 ? 1 : 0, n);
         for (int i = 0; i < found; i++) {
@@ -141,10 +138,10 @@ class SlotAllocatorPropertyTest {
     return element;
   }
 
-  private static void checkBounds(SlotAllocator slots, BitSet model) {
+  private static void checkBounds(AreaSlots slots, BitSet model) {
     int firstFree = model.nextClearBit(1);
-    int lastFree = model.previousClearBit(slots.max() - 1);
-    if (firstFree >= slots.max()) {
+    int lastFree = model.previousClearBit(slots.size() - 1);
+    if (firstFree >= slots.size()) {
       assertThat(slots.highest()).isZero();
     } else {
       assertThat(slots.lowest()).isLessThanOrEqualTo(firstFree);

@@ -3,11 +3,9 @@ package io.faultline.swap;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.faultline.actors.swap.ClusterLists;
+import io.faultline.actors.swap.AreaSlots;
 import io.faultline.actors.swap.ClusterLists.Search;
 import io.faultline.actors.swap.HddSlots;
-import io.faultline.actors.swap.SlotAllocator;
-import io.faultline.actors.swap.SsdClusters;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -15,19 +13,19 @@ import org.junit.jupiter.api.Test;
 
 class SlotAllocatorTest {
 
-  private final int[] out = new int[SlotAllocator.BATCH];
+  private final int[] out = new int[AreaSlots.BATCH];
 
-  private List<Integer> allocate(SlotAllocator slots, int cpu, int n) {
+  private List<Integer> allocate(AreaSlots slots, int cpu, int n) {
     int found = slots.allocate(cpu, n, out);
     return Arrays.stream(out, 0, found).boxed().toList();
   }
 
-  private List<Integer> fill(SlotAllocator slots) {
+  private List<Integer> fill(AreaSlots slots) {
     List<Integer> all = new ArrayList<>();
-    List<Integer> batch = allocate(slots, 0, SlotAllocator.BATCH);
+    List<Integer> batch = allocate(slots, 0, AreaSlots.BATCH);
     while (!batch.isEmpty()) {
       all.addAll(batch);
-      batch = allocate(slots, 0, SlotAllocator.BATCH);
+      batch = allocate(slots, 0, AreaSlots.BATCH);
     }
     return all;
   }
@@ -42,14 +40,14 @@ class SlotAllocatorTest {
 
   @Test
   void anSsdBeginsInTheSecondClusterBecauseTheHeaderSpoilsTheFirst() {
-    SsdClusters slots = new SsdClusters(131_072, 1, 1, 512);
+    AreaSlots slots = Areas.ssd(131_072, 1, 1, 512);
 
     assertThat(allocate(slots, 0, 64)).isEqualTo(run(16_384, 16_447));
   }
 
   @Test
   void clustersOfAnSsdFollowEachOther16384SlotsApart() {
-    SsdClusters slots = new SsdClusters(131_072, 1, 1, 512);
+    AreaSlots slots = Areas.ssd(131_072, 1, 1, 512);
 
     List<Integer> firstOfCluster = new ArrayList<>();
     for (int batch = 0; batch < 9 * 8; batch++) {
@@ -65,14 +63,14 @@ class SlotAllocatorTest {
 
   @Test
   void theColumnOfAnSsdsStartComesFirst() {
-    SsdClusters slots = new SsdClusters(131_072, 1, 100 * 512 + 7, 512);
+    AreaSlots slots = Areas.ssd(131_072, 1, 100 * 512 + 7, 512);
 
     assertThat(allocate(slots, 0, 1)).containsExactly(100 % 32 * 512);
   }
 
   @Test
   void clustersOf256SlotsStandIn64Columns() {
-    SsdClusters slots = new SsdClusters(65_536, 1, 300, 256);
+    AreaSlots slots = Areas.ssd(65_536, 1, 300, 256);
 
     assertThat(allocate(slots, 0, 1)).containsExactly(256);
     for (int batch = 0; batch < 4; batch++) {
@@ -83,7 +81,7 @@ class SlotAllocatorTest {
 
   @Test
   void eachCpuFillsAClusterOfItsOwn() {
-    SsdClusters slots = new SsdClusters(131_072, 2, 1, 512);
+    AreaSlots slots = Areas.ssd(131_072, 2, 1, 512);
 
     assertThat(allocate(slots, 0, 2)).containsExactly(16_384, 16_385);
     assertThat(allocate(slots, 1, 2)).containsExactly(32_768, 32_769);
@@ -92,7 +90,7 @@ class SlotAllocatorTest {
 
   @Test
   void aClusterWhoseLastSlotIsFreedWaitsAtTheTail() {
-    SsdClusters slots = new SsdClusters(5 * 512, 1, 1, 512);
+    AreaSlots slots = Areas.ssd(5 * 512, 1, 1, 512);
     assertThat(allocate(slots, 0, 1)).containsExactly(512);
 
     slots.free(512);
@@ -104,7 +102,7 @@ class SlotAllocatorTest {
 
   @Test
   void aFullSsdHasGivenTheHeadersClusterAndTheRaggedEndLast() {
-    SsdClusters slots = new SsdClusters(2 * 512 + 100, 1, 1, 512);
+    AreaSlots slots = Areas.ssd(2 * 512 + 100, 1, 1, 512);
 
     List<Integer> all = fill(slots);
 
@@ -112,12 +110,12 @@ class SlotAllocatorTest {
     assertThat(all.subList(0, 512)).isEqualTo(run(512, 1023));
     assertThat(all.subList(512, all.size())).containsAll(run(1024, 1123)).containsAll(run(1, 511));
     assertThat(slots.highest()).isZero();
-    assertThat(slots.lowest()).isEqualTo(slots.max());
+    assertThat(slots.lowest()).isEqualTo(slots.size());
   }
 
   @Test
   void aDiskSincev58BeginsAClusterWithABatchOfThree() {
-    HddSlots slots = HddSlots.since58(131_072);
+    AreaSlots slots = Areas.hddSince58(131_072);
 
     assertThat(allocate(slots, 0, 64)).isEqualTo(run(1, 3));
     for (int batch = 0; batch < 8; batch++) {
@@ -128,8 +126,8 @@ class SlotAllocatorTest {
 
   @Test
   void aTakenLayoutIsGoneRoundWhateverTheOrderItWasTakenIn() {
-    HddSlots ascending = new HddSlots(1000);
-    HddSlots descending = new HddSlots(1000);
+    AreaSlots ascending = Areas.hdd(1000);
+    AreaSlots descending = Areas.hdd(1000);
     for (int i = 0; i < 10; i++) {
       ascending.take(1 + i);
       descending.take(10 - i);
@@ -137,7 +135,7 @@ class SlotAllocatorTest {
       descending.take(999 - i);
     }
 
-    for (HddSlots slots : List.of(ascending, descending)) {
+    for (AreaSlots slots : List.of(ascending, descending)) {
       assertThat(slots.lowest()).isEqualTo(11);
       assertThat(slots.highest()).isEqualTo(989);
       assertThat(slots.inUse()).isEqualTo(20);
@@ -147,7 +145,7 @@ class SlotAllocatorTest {
 
   @Test
   void aTakenSlotTakesItsClusterOffTheFreeList() {
-    SsdClusters slots = new SsdClusters(5 * 512, 1, 1, 512);
+    AreaSlots slots = Areas.ssd(5 * 512, 1, 1, 512);
     slots.take(1024 + 5);
 
     List<Integer> all = fill(slots);
@@ -157,18 +155,18 @@ class SlotAllocatorTest {
 
   @Test
   void aSearchNamesTheSlotsThatItPassesWhileSwapIsFull() {
-    HddSlots slots = new HddSlots(8);
+    AreaSlots slots = Areas.hdd(8);
     assertThat(fill(slots)).isEqualTo(run(1, 7));
     slots.free(7);
     boolean[] full = {false};
     List<Integer> passed = new ArrayList<>();
     slots.reclaimInPassing(() -> full[0], passed::add);
-    slots.resumeAt(2, 9);
+    ((HddSlots) slots.allocator()).resumeAt(2, 9);
 
     assertThat(allocate(slots, 0, 1)).containsExactly(7);
     slots.free(7);
     full[0] = true;
-    slots.resumeAt(2, 9);
+    ((HddSlots) slots.allocator()).resumeAt(2, 9);
 
     assertThat(allocate(slots, 0, 1)).containsExactly(7);
     assertThat(passed).containsExactly(2, 3, 4, 5, 6);
@@ -176,7 +174,7 @@ class SlotAllocatorTest {
 
   @Test
   void freeClustersFollowEachOtherBefore4_11() {
-    SsdClusters slots = new SsdClusters(65_536, 1, 300, 256, false);
+    AreaSlots slots = Areas.ssd(65_536, 1, 300, 256, false);
     for (int i = 0; i < 4; i++) {
       allocate(slots, 0, 64);
     }
@@ -186,7 +184,7 @@ class SlotAllocatorTest {
 
   @Test
   void theLargestAreaIsSearchedWordByWord() {
-    HddSlots slots = new HddSlots(Integer.MAX_VALUE);
+    AreaSlots slots = Areas.hdd(Integer.MAX_VALUE);
     slots.take(Integer.MAX_VALUE - 1);
 
     assertThat(slots.highest()).isEqualTo(Integer.MAX_VALUE - 2);
@@ -195,21 +193,21 @@ class SlotAllocatorTest {
 
   @Test
   void whatCannotBeFreedOrTakenIsNamed() {
-    HddSlots slots = new HddSlots(100);
+    AreaSlots slots = Areas.hdd(100);
     slots.take(5);
 
     assertThatThrownBy(() -> slots.take(5)).hasMessage("slot 5 is taken twice");
     assertThatThrownBy(() -> slots.free(6)).hasMessage("slot 6 is freed but was not allocated");
     assertThatThrownBy(() -> slots.free(0)).hasMessage("slot 0 is not on this area of 1 to 99");
     assertThatThrownBy(() -> slots.free(100)).hasMessage("slot 100 is not on this area of 1 to 99");
-    assertThatThrownBy(() -> new HddSlots(1)).hasMessageContaining("at least 2 pages, got 1");
+    assertThatThrownBy(() -> Areas.hdd(1)).hasMessageContaining("at least 2 pages, got 1");
     assertThat(slots.isAllocated(0)).isFalse();
     assertThat(slots.isAllocated(100)).isFalse();
   }
 
   @Test
   void before3_12ASolidStateAreaIsFilledFromADrawnSlotOn() {
-    HddSlots slots = HddSlots.withoutSeeks(4_096, 2_000);
+    AreaSlots slots = Areas.withoutSeeks(4_096, 2_000);
     int[] out = new int[1];
 
     assertThat(slots.allocate(0, 1, out)).isOne();
@@ -227,7 +225,7 @@ class SlotAllocatorTest {
 
   @Test
   void since6_12EachCpuGoesOnInAClusterOfItsOwn() {
-    ClusterLists slots = ClusterLists.forCpus(131_072, 2, Search.SINCE_6_18);
+    AreaSlots slots = Areas.lists(131_072, 2, Search.SINCE_6_18);
 
     assertThat(one(slots, 0)).isEqualTo(1); // the header's cluster is one that has room
     assertThat(one(slots, 1)).isEqualTo(512);
@@ -237,7 +235,7 @@ class SlotAllocatorTest {
 
   @Test
   void allCpusShareTheClusterOfARotationalArea() {
-    ClusterLists slots = ClusterLists.rotational(131_072, Search.SINCE_6_18);
+    AreaSlots slots = Areas.rotationalLists(131_072, Search.SINCE_6_18);
 
     assertThat(one(slots, 0)).isEqualTo(1);
     assertThat(one(slots, 1)).isEqualTo(2);
@@ -246,7 +244,7 @@ class SlotAllocatorTest {
 
   @Test
   void aClusterThatWasBegunIsTheLastResort() {
-    ClusterLists slots = ClusterLists.forCpus(3 * 512, 2, Search.SINCE_6_18);
+    AreaSlots slots = Areas.lists(3 * 512, 2, Search.SINCE_6_18);
     one(slots, 0); // 1
     one(slots, 1); // 512
     for (int i = 0; i < 512; i++) {
@@ -259,7 +257,7 @@ class SlotAllocatorTest {
     assertThat(one(slots, 1)).isEqualTo(2); // of the cluster that CPU 0 fills
   }
 
-  private static int one(SlotAllocator slots, int cpu) {
+  private static int one(AreaSlots slots, int cpu) {
     int[] out = new int[1];
     assertThat(slots.allocate(cpu, 1, out)).isOne();
     return out[0];

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.faultline.actors.swap.ActiveAreas;
 import io.faultline.actors.swap.ClusterLists;
 import io.faultline.actors.swap.HddSlots;
-import io.faultline.actors.swap.SsdClusters;
 import io.faultline.actors.swap.SwapSlots;
 import io.faultline.protocol.SwapEntry;
 import org.junit.jupiter.api.Test;
@@ -16,7 +15,7 @@ class SwapAreasTest {
   private final ActiveAreas areas = new ActiveAreas();
 
   private void add(int slots, int priority) {
-    areas.add(new HddSlots(slots + 1), priority);
+    areas.add(Areas.hdd(slots + 1), priority);
   }
 
   /** Areas and numbers of slots, refill by refill, such as {@code 0*64 1*64}. */
@@ -75,7 +74,7 @@ class SwapAreasTest {
 
   @Test
   void oneRotationalAreaIsCounted() {
-    areas.add(new SsdClusters(2000, 1, 1, 512), 0);
+    areas.add(Areas.ssd(2000, 1, 1, 512), 0);
     assertThat(areas.rotational()).isZero();
     add(10, 0);
     assertThat(areas.rotational()).isOne();
@@ -91,7 +90,7 @@ class SwapAreasTest {
     add(8, 0);
     draw(8, 8);
     areas.free(SwapEntry.of(0, 8));
-    ((HddSlots) areas.slots(0)).resumeAt(6, 100);
+    ((HddSlots) areas.slots(0).allocator()).resumeAt(6, 100);
 
     long[] out = new long[1];
     assertThat(areas.allocate(0, 1, out)).isOne();
@@ -103,7 +102,7 @@ class SwapAreasTest {
   @Test
   void thirtyTwoAreasAreEnough() {
     for (int i = 0; i < SwapEntry.MAX_AREAS; i++) {
-      assertThat(areas.add(new HddSlots(2), 0)).isEqualTo(i);
+      assertThat(areas.add(Areas.hdd(2), 0)).isEqualTo(i);
     }
     assertThatThrownBy(() -> add(1, 0)).hasMessage("more than 32 swap areas");
   }
@@ -111,8 +110,8 @@ class SwapAreasTest {
   @Test
   void since6_15EqualAreasTakeTurnsAfterACluster() {
     ActiveAreas areas = new ActiveAreas();
-    areas.add(ClusterLists.forCpus(131_072, 1, ClusterLists.Search.SINCE_6_18), 0);
-    areas.add(ClusterLists.forCpus(131_072, 1, ClusterLists.Search.SINCE_6_18), 0);
+    areas.add(Areas.lists(131_072, 1, ClusterLists.Search.SINCE_6_18), 0);
+    areas.add(Areas.lists(131_072, 1, ClusterLists.Search.SINCE_6_18), 0);
     long[] out = new long[1];
 
     for (int slot = 1; slot < 512; slot++) { // the header's cluster
@@ -126,8 +125,8 @@ class SwapAreasTest {
   @Test
   void withoutSlotCachesEqualAreasTakeTurnsAfterASlot() {
     ActiveAreas areas = new ActiveAreas();
-    areas.add(new HddSlots(10_000), 0);
-    areas.add(new HddSlots(10_000), 0);
+    areas.add(Areas.hdd(10_000), 0);
+    areas.add(Areas.hdd(10_000), 0);
     SwapSlots slots = new SwapSlots(areas, 1, false, false);
 
     assertThat(slots.allocate(0)).isEqualTo(SwapEntry.of(0, 1));
@@ -139,7 +138,7 @@ class SwapAreasTest {
   @Test
   void aFreedSlotIsFreeAtOnceWhereNoneGather() {
     ActiveAreas areas = new ActiveAreas();
-    areas.add(new HddSlots(10_000), 0);
+    areas.add(Areas.hdd(10_000), 0);
     SwapSlots slots = new SwapSlots(areas, 1, true, false);
     long entry = slots.allocate(0);
     assertThat(areas.freeSlots()).isEqualTo(9_999 - 64);

@@ -3,7 +3,6 @@ package io.faultline.swap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.actors.swap.ActiveAreas;
-import io.faultline.actors.swap.HddSlots;
 import io.faultline.actors.swap.SwapSlots;
 import io.faultline.protocol.SwapEntry;
 import java.util.ArrayList;
@@ -16,7 +15,7 @@ class SwapSlotsTest {
 
   private static SwapSlots slots(int pages, int cpus) {
     ActiveAreas areas = new ActiveAreas();
-    areas.add(new HddSlots(pages + 1), 0);
+    areas.add(Areas.hdd(pages + 1), 0);
     return new SwapSlots(areas, cpus, true, true);
   }
 

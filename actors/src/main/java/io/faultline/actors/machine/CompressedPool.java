@@ -1,6 +1,7 @@
 package io.faultline.actors.machine;
 
 import io.faultline.actors.zswap.PoolLimit;
+import io.faultline.actors.zswap.Protections;
 import io.faultline.actors.zswap.Zbud;
 import io.faultline.actors.zswap.Zpool;
 import io.faultline.actors.zswap.Zsmalloc;
@@ -37,7 +38,13 @@ final class CompressedPool {
         spec.zpool() == ZswapSpec.ZpoolKind.ZBUD
             ? new Zbud()
             : new Zsmalloc(KernelRule.ZSMALLOC_CHAIN.in(kernel));
-    return new ZswapPool(rules, new ZswapEntries(areaPages), zpool, limit, limits(experiment));
+    return new ZswapPool(
+        rules,
+        new ZswapEntries(areaPages),
+        zpool,
+        limit,
+        limits(experiment),
+        () -> Protections.of(experiment, spec.protection()));
   }
 
   private static PoolLimit limit(Kernel kernel, ZswapSpec spec, long ram) {

@@ -4,8 +4,8 @@ import io.faultline.actors.filemap.FilePages;
 import io.faultline.actors.memory.FileSet;
 import io.faultline.actors.memory.Frames;
 import io.faultline.actors.memory.Group;
+import io.faultline.actors.swap.AreaSlots;
 import io.faultline.actors.swap.CachedFrames;
-import io.faultline.actors.swap.SlotAllocator;
 import io.faultline.actors.swap.SlotTable;
 import io.faultline.actors.vma.PageTable;
 import io.faultline.actors.vma.VmaState;
@@ -214,7 +214,7 @@ final class Invariants {
     machine.slots.forEachCached(e -> withCpu[SwapEntry.area(e)].set(SwapEntry.slot(e)));
     machine.slots.forEachReturning(e -> withCpu[SwapEntry.area(e)].set(SwapEntry.slot(e)));
     for (int area = 0; area < references.length; area++) {
-      SlotAllocator allocator = machine.slots.areas().slots(area);
+      AreaSlots allocator = machine.slots.areas().slots(area);
       if (withCpu[area].length() > references[area].length) {
         violated(
             SwapEntry.of(area, withCpu[area].length() - 1), " is with a CPU but not allocated");
@@ -244,7 +244,7 @@ final class Invariants {
       int settled,
       int references,
       boolean withCpu,
-      SlotAllocator allocator) {
+      AreaSlots allocator) {
     if (table.count(entry) < settled || table.count(entry) > references) {
       violated(
           entry, " counts " + table.count(entry) + " ptes, but " + references + " refer to it");

@@ -45,7 +45,7 @@ public record Layout(List<long[]> entriesByVma, long[] stillCached) {
       }
     }
     for (int area = 0; area < last.length; area++) {
-      if (state.slots.areas().slots(area) instanceof HddSlots hdd) {
+      if (state.slots.areas().slots(area).allocator() instanceof HddSlots hdd) {
         hdd.resumeAt(last[area] + 1, 0);
       }
     }

@@ -28,7 +28,7 @@ final class PlacementSamples {
     this.survey = survey;
     long pages = machine.vmas.stream().mapToLong(vma -> vma.table().pages()).sum();
     for (int area = 0; area < machine.areas.size(); area++) {
-      pages += machine.slots.areas().slots(area).max();
+      pages += machine.slots.areas().slots(area).size();
     }
     messagesBetween = MESSAGES_PER_PAGE * pages;
   }

@@ -42,7 +42,7 @@ final class PlacementSurvey {
     numberOnSlot = new int[machine.areas.size()][];
     slotsMet = new int[numberOnSlot.length];
     for (int area = 0; area < numberOnSlot.length; area++) {
-      numberOnSlot[area] = new int[machine.slots.areas().slots(area).max()];
+      numberOnSlot[area] = new int[machine.slots.areas().slots(area).size()];
     }
   }
 

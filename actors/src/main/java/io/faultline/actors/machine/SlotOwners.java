@@ -43,7 +43,7 @@ public final class SlotOwners {
   static SlotOwners of(String moment, MachineState machine) {
     int[][] owners = new int[machine.areas.size()][];
     for (int area = 0; area < owners.length; area++) {
-      owners[area] = new int[machine.slots.areas().slots(area).max()];
+      owners[area] = new int[machine.slots.areas().slots(area).size()];
       Arrays.fill(owners[area], FREE);
     }
     for (int vma = 0; vma < machine.vmas.size(); vma++) {

@@ -3,11 +3,8 @@ package io.faultline.actors.machine;
 import akka.actor.typed.ActorRef;
 import io.faultline.actors.filemap.FilePages;
 import io.faultline.actors.swap.ActiveAreas;
+import io.faultline.actors.swap.AreaSlots;
 import io.faultline.actors.swap.BackingBlocks;
-import io.faultline.actors.swap.ClusterLists;
-import io.faultline.actors.swap.HddSlots;
-import io.faultline.actors.swap.SlotAllocator;
-import io.faultline.actors.swap.SsdClusters;
 import io.faultline.actors.swap.SwapCharges;
 import io.faultline.actors.swap.ZramDevice;
 import io.faultline.actors.swap.ZramPool;
@@ -16,12 +13,9 @@ import io.faultline.config.DeviceSpec;
 import io.faultline.config.Experiment;
 import io.faultline.config.FileSpec;
 import io.faultline.config.JitterSource;
-import io.faultline.config.Kernel;
 import io.faultline.config.KernelRule;
 import io.faultline.config.PostProcessingSpec;
 import io.faultline.config.PostProcessingSpec.BackingDev;
-import io.faultline.config.Seeds;
-import io.faultline.config.SplitMix64;
 import io.faultline.config.SwapAreaSpec;
 import io.faultline.config.TracedFiles;
 import io.faultline.config.ZswapSpec;
@@ -215,52 +209,18 @@ final class SwapDevices {
           && KernelRule.AUTOMATIC_PRIORITIES_DESCEND.in(experiment.kernel())) {
         automatic--;
       }
-      active.add(allocator(area), priority);
+      active.add(slots(area), priority);
     }
     return active;
   }
 
-  private SlotAllocator allocator(AreaPlace area) {
-    int pages = Math.toIntExact(area.spec().pages());
-    int cpus = experiment.machine().cpus();
-    Kernel kernel = experiment.kernel();
+  private AreaSlots slots(AreaPlace area) {
     boolean rotational = devices.get(area.device()).spec().rotational();
-    if (rotational && KernelRule.ROTATIONAL_AREAS_HAVE_CLUSTER_LISTS.in(kernel)) {
-      return ClusterLists.rotational(pages, search(kernel));
-    } else if (!rotational && KernelRule.CLUSTER_LISTS.in(kernel)) {
-      return ClusterLists.forCpus(pages, cpus, search(kernel));
-    } else if (rotational) {
-      return KernelRule.HDD_SCAN_SINCE_5_8.in(kernel)
-          ? HddSlots.since58(pages)
-          : new HddSlots(pages, KernelRule.SLOT_CLUSTER_PAGES.in(kernel));
-    } else if (KernelRule.SSD_CLUSTERS_PER_CPU.in(kernel)) {
-      return new SsdClusters(
-          pages,
-          cpus,
-          firstSlot(area),
-          KernelRule.SLOT_CLUSTER_PAGES.in(kernel),
-          KernelRule.FREE_CLUSTERS_IN_COLUMNS.in(kernel));
-    }
-    return HddSlots.withoutSeeks(pages, firstSlot(area));
-  }
-
-  private static ClusterLists.Search search(Kernel kernel) {
-    if (KernelRule.CLUSTERS_WITH_ROOM_FIRST.in(kernel)) {
-      return ClusterLists.Search.SINCE_6_18;
-    }
-    return KernelRule.ROTATIONAL_AREAS_HAVE_CLUSTER_LISTS.in(kernel)
-        ? ClusterLists.Search.SINCE_6_14
-        : ClusterLists.Search.SINCE_6_12;
-  }
-
-  /** {@code cluster_next} after {@code swapon} on a device that does not rotate. */
-  private int firstSlot(AreaPlace area) {
-    if (!KernelRule.SWAPON_DRAWS_FIRST_SLOT.in(experiment.kernel())) {
-      return 1;
-    }
-    String drawer = "swapon-" + area.spec().name();
-    long seed = Seeds.derive(experiment.seed(), drawer);
-    return 1 + new SplitMix64(seed).nextBelow(Math.toIntExact(area.spec().pages()) - 1);
+    return new AreaSlots(
+        Math.toIntExact(area.spec().pages()),
+        experiment.machine().cpus(),
+        rotational,
+        SlotAllocators.of(experiment, area.spec(), rotational));
   }
 
   /** Slots of each area. */

@@ -20,7 +20,7 @@ public final class ActiveAreas {
   private final List<Area> areas = new ArrayList<>();
   private final List<Area> line = new ArrayList<>();
   private final List<Area> attempt = new ArrayList<>();
-  private final int[] slots = new int[SlotAllocator.BATCH];
+  private final int[] slots = new int[AreaSlots.BATCH];
   private int[] lastAreaOfCpu = new int[0];
   private final BitSet inactive = new BitSet();
   private final long[] passed = new long[ClusterLists.CLUSTER];
@@ -29,7 +29,7 @@ public final class ActiveAreas {
   private long usedSlots;
   private int rotational;
 
-  private record Area(int index, SlotAllocator slots, int priority) {}
+  private record Area(int index, AreaSlots slots, int priority) {}
 
   /**
    * Adds an area, as {@code swapon} does.
@@ -39,7 +39,7 @@ public final class ActiveAreas {
    * @return its index, the area of its swap entries
    * @throws IllegalStateException if there are 32 areas already
    */
-  public int add(SlotAllocator slots, int priority) {
+  public int add(AreaSlots slots, int priority) {
     int index = areas.size();
     if (index == SwapEntry.MAX_AREAS) {
       throw new IllegalStateException("more than " + SwapEntry.MAX_AREAS + " swap areas");
@@ -67,12 +67,12 @@ public final class ActiveAreas {
    * @return how many were found; 0 if swap is full or absent
    */
   public int allocate(int cpu, int n, long[] out) {
-    int goal = (int) Math.min(Math.min(n, SlotAllocator.BATCH), freeSlots());
+    int goal = (int) Math.min(Math.min(n, AreaSlots.BATCH), freeSlots());
     if (goal <= 0) {
       return 0;
     }
     int last = cpu < lastAreaOfCpu.length ? lastAreaOfCpu[cpu] : 0;
-    if (!inactive.get(last) && areas.get(last).slots.goesOn(cpu)) {
+    if (!inactive.get(last) && areas.get(last).slots.keepsCpu(cpu)) {
       return allocateOn(areas.get(last), cpu, goal, out);
     }
     attempt.clear();
@@ -199,7 +199,7 @@ public final class ActiveAreas {
   }
 
   /** The slots of an area, to look at; allocate and free through this object. */
-  public SlotAllocator slots(int area) {
+  public AreaSlots slots(int area) {
     return areas.get(area).slots;
   }
 

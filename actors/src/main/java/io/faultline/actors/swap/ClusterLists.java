@@ -12,7 +12,7 @@ import java.util.Arrays;
  *
  * <p>Source: mm/swapfile.c, 6.12.0, 6.14.0, 6.15.4, 6.18.4, 7.3.4 [V].
  */
-public final class ClusterLists extends SlotAllocator {
+public final class ClusterLists implements SlotAllocator {
 
   /** Which cluster is next. */
   public enum Search {
@@ -34,30 +34,44 @@ public final class ClusterLists extends SlotAllocator {
   private static final int FULL = 3;
 
   private final int clusterSlots;
-  private final int[] used;
-  private final int[] list;
-  private final int[] next;
-  private final int[] previous;
+  private int[] used = {};
+  private int[] list = {};
+  private int[] next = {};
+  private int[] previous = {};
   private final int[] head = {NONE, NONE, NONE, NONE};
   private final int[] tail = {NONE, NONE, NONE, NONE};
 
   private final Search search;
-  private final boolean rotational;
+  private boolean rotational;
 
-  /** Where each CPU goes on, or all do; NOTHING if its cluster has no more room. */
-  private final int[] nextSlot;
+  /** Where each CPU goes on, or all do; SwapMap.NONE if its cluster has no more room. */
+  private int[] nextSlot = {};
 
-  private ClusterLists(int max, int cpus, boolean rotational, int clusterSlots, Search search) {
-    super(max, 1);
+  /**
+   * An allocator for one area.
+   *
+   * @param clusterSlots slots of a cluster, which divide 16384: {@link #CLUSTER}, or 256 where huge
+   *     pages cannot be swapped
+   */
+  public ClusterLists(Search search, int clusterSlots) {
+    if (clusterSlots < 1 || SsdClusters.ADDRESS_SPACE % clusterSlots != 0) {
+      throw new IllegalArgumentException(
+          "a cluster has a number of slots that divides 16384, got " + clusterSlots);
+    }
     this.search = search;
-    this.rotational = rotational;
     this.clusterSlots = clusterSlots;
+  }
+
+  @Override
+  public void swapon(SwapMap area) {
+    rotational = area.rotational();
+    int max = area.size();
     int clusters = (max - 1) / clusterSlots + 1;
     used = new int[clusters];
     list = new int[clusters];
     next = new int[clusters];
     previous = new int[clusters];
-    nextSlot = new int[rotational ? 1 : cpus];
+    nextSlot = new int[rotational ? 1 : area.cpus()];
     Arrays.fill(list, NONE);
 
     used[0] = 1; // the header
@@ -70,60 +84,23 @@ public final class ClusterLists extends SlotAllocator {
     }
   }
 
-  /**
-   * An area without allocated slots on a device that does not rotate: a cluster for each CPU.
-   *
-   * @param max size in pages, header included, at least 2
-   * @param cpus number of CPUs, at least 1
-   */
-  public static ClusterLists forCpus(int max, int cpus, Search search) {
-    return forCpus(max, cpus, search, CLUSTER);
+  @Override
+  public int choose(SwapMap area, int cpu) {
+    int slot = find(area, cpu);
+    if (slot != SwapMap.NONE) {
+      nextSlot[current(cpu)] = slot % clusterSlots == clusterSlots - 1 ? SwapMap.NONE : slot + 1;
+    }
+    return slot;
   }
 
-  /**
-   * The same with clusters of another size.
-   *
-   * @param clusterSlots slots of a cluster, which divide 16384: 256 where huge pages cannot be
-   *     swapped
-   */
-  public static ClusterLists forCpus(int max, int cpus, Search search, int clusterSlots) {
-    if (cpus < 1) {
-      throw new IllegalArgumentException("a machine has at least one CPU, got " + cpus);
-    }
-    if (clusterSlots < 1 || SsdClusters.ADDRESS_SPACE % clusterSlots != 0) {
-      throw new IllegalArgumentException(
-          "a cluster has a number of slots that divides 16384, got " + clusterSlots);
-    }
-    return new ClusterLists(max, cpus, false, clusterSlots, search);
-  }
-
-  /**
-   * An area without allocated slots on a rotational device: one cluster for all CPUs.
-   *
-   * @param max size in pages, header included, at least 2
-   */
-  public static ClusterLists rotational(int max, Search search) {
-    return new ClusterLists(max, 1, true, CLUSTER, search);
+  /** It searches a full area too, which reclaims from the oldest full cluster. */
+  @Override
+  public int chooseInBatch(SwapMap area, int cpu, int last) {
+    return choose(area, cpu);
   }
 
   @Override
-  public int allocate(int cpu, int n, int[] out) {
-    int found = 0;
-    while (found < n) {
-      int slot = find(cpu);
-      if (slot == NOTHING) {
-        break;
-      }
-      markUsed(slot);
-      nextSlot[current(cpu)] = slot % clusterSlots == clusterSlots - 1 ? NOTHING : slot + 1;
-      out[found++] = slot;
-    }
-    return found;
-  }
-
-  @Override
-  public void free(int slot) {
-    super.free(slot);
+  public void freed(SwapMap area, int slot) {
     int cluster = slot / clusterSlots;
     used[cluster]--;
     if (used[cluster] == 0) {
@@ -135,7 +112,7 @@ public final class ClusterLists extends SlotAllocator {
 
   /** {@code relocate_cluster}. */
   @Override
-  void onUsed(int slot) {
+  public void allocated(SwapMap area, int slot) {
     int cluster = slot / clusterSlots;
     used[cluster]++;
     if (used[cluster] == clusterSlots) {
@@ -147,83 +124,79 @@ public final class ClusterLists extends SlotAllocator {
     }
   }
 
-  @Override
-  public boolean rotational() {
-    return rotational;
-  }
-
   /** The line of areas turns at each slot of a rotational one, and at each refill of a cache. */
   @Override
-  boolean goesOn(int cpu) {
+  public boolean keepsCpu(SwapMap area, int cpu) {
     if (rotational || search == Search.SINCE_6_12) {
       return false;
     }
     int from = nextSlot[cpu];
-    return from != NOTHING && nextFree(from, lastSlot(from / clusterSlots)) != NOTHING;
+    return from != SwapMap.NONE
+        && area.firstFree(from, lastSlot(area, from / clusterSlots)) != SwapMap.NONE;
   }
 
   private int current(int cpu) {
     return rotational ? 0 : cpu;
   }
 
-  private int lastSlot(int cluster) {
-    return (int) Math.min(max(), (cluster + 1L) * clusterSlots) - 1;
+  private int lastSlot(SwapMap area, int cluster) {
+    return (int) Math.min(area.size(), (cluster + 1L) * clusterSlots) - 1;
   }
 
-  private int find(int cpu) {
-    int slot = findInCurrent(nextSlot[current(cpu)]);
+  private int find(SwapMap area, int cpu) {
+    int slot = findInCurrent(area, nextSlot[current(cpu)]);
     boolean roomFirst = search == Search.SINCE_6_18;
-    if (slot == NOTHING) {
-      slot = findInFirst(roomFirst ? WITH_ROOM : FREE);
+    if (slot == SwapMap.NONE) {
+      slot = findInFirst(area, roomFirst ? WITH_ROOM : FREE);
     }
-    if (slot == NOTHING && roomFirst) {
-      slot = findInFirst(FREE);
+    if (slot == SwapMap.NONE && roomFirst) {
+      slot = findInFirst(area, FREE);
     }
-    if (slot == NOTHING) {
-      slot = reclaimFromFirstFull();
+    if (slot == SwapMap.NONE) {
+      slot = reclaimFromFirstFull(area);
     }
-    if (slot == NOTHING && !roomFirst) {
-      slot = findInFirst(WITH_ROOM);
+    if (slot == SwapMap.NONE && !roomFirst) {
+      slot = findInFirst(area, WITH_ROOM);
     }
-    if (slot == NOTHING) {
-      slot = findInFirst(FRAGMENTED);
+    if (slot == SwapMap.NONE) {
+      slot = findInFirst(area, FRAGMENTED);
     }
     return slot;
   }
 
-  private int findInCurrent(int from) {
-    if (from == NOTHING) {
-      return NOTHING;
+  private int findInCurrent(SwapMap area, int from) {
+    if (from == SwapMap.NONE) {
+      return SwapMap.NONE;
     }
     int cluster = from / clusterSlots;
-    return findIn(cluster, list[cluster] == FREE ? 0 : from);
+    return findIn(area, cluster, list[cluster] == FREE ? 0 : from);
   }
 
   /** Takes the oldest cluster of a list; with a slot less it is a fragmented one. */
-  private int findInFirst(int which) {
+  private int findInFirst(SwapMap area, int which) {
     int cluster = head[which];
     if (cluster == NONE) {
-      return NOTHING;
+      return SwapMap.NONE;
     }
     if (which != FREE) {
       move(cluster, FRAGMENTED);
     }
-    return findIn(cluster, 0);
+    return findIn(area, cluster, 0);
   }
 
   /** Looks upwards only: what was freed below is found when the cluster has its turn again. */
-  private int findIn(int cluster, int from) {
-    return firstUsable(Math.max(from, Math.max(1, cluster * clusterSlots)), lastSlot(cluster));
+  private int findIn(SwapMap area, int cluster, int from) {
+    return area.scan(Math.max(from, Math.max(1, cluster * clusterSlots)), lastSlot(area, cluster));
   }
 
   /** {@code swap_reclaim_full_clusters}: while swap is full, the oldest full cluster is tried. */
-  private int reclaimFromFirstFull() {
+  private int reclaimFromFirstFull(SwapMap area) {
     if (head[FULL] == NONE) {
-      return NOTHING;
+      return SwapMap.NONE;
     }
     int cluster = head[FULL];
     move(cluster, FULL);
-    return findIn(cluster, 0);
+    return findIn(area, cluster, 0);
   }
 
   /** Moves a cluster to the end of a list. */

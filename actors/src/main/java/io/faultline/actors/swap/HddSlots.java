@@ -12,7 +12,7 @@ package io.faultline.actors.swap;
  * search scanned is taken off the {@code LATENCY_LIMIT} of the batch that follows it: a fresh
  * cluster of 512 begins with a batch of 3.
  */
-public final class HddSlots extends SlotAllocator {
+public final class HddSlots implements SlotAllocator {
 
   /** {@code SWAPFILE_CLUSTER} of a kernel that cannot swap huge pages. */
   public static final int CLUSTER = 256;
@@ -20,69 +20,64 @@ public final class HddSlots extends SlotAllocator {
   /** {@code SWAPFILE_CLUSTER} where huge pages can be swapped, as x86-64 distributions build it. */
   public static final int HUGE_PAGE_CLUSTER = 512;
 
+  /** Steps of a search before the kernel pauses, {@code LATENCY_LIMIT}. */
+  static final int LATENCY_LIMIT = 256;
+
   private final int cluster;
   private final boolean countsLatency;
   private final boolean seeks;
+  private int clusterNext;
   private int clusterNr;
+  private int base;
   private int latency;
   private boolean scannedMany;
 
-  /**
-   * An area without allocated slots, as after {@code swapon} up to v5.7 with clusters of 256.
-   *
-   * @param max size in pages, header included, at least 2
-   */
-  public HddSlots(int max) {
-    this(max, CLUSTER);
+  /** The form up to v5.7, with clusters of so many slots. */
+  public HddSlots(int cluster) {
+    this(1, cluster, false, true);
   }
 
-  /** The same with clusters of so many slots. */
-  public HddSlots(int max, int cluster) {
-    this(max, 1, cluster, false, true);
-  }
-
-  private HddSlots(int max, int clusterNext, int cluster, boolean countsLatency, boolean seeks) {
-    super(max, clusterNext);
+  private HddSlots(int clusterNext, int cluster, boolean countsLatency, boolean seeks) {
+    this.clusterNext = clusterNext;
     this.seeks = seeks;
     this.cluster = cluster;
     this.countsLatency = countsLatency;
   }
 
-  /**
-   * An area without allocated slots, as after {@code swapon} in v5.8 to v6.11 with clusters of 512.
-   *
-   * @param max size in pages, header included, at least 2
-   */
-  public static HddSlots since58(int max) {
-    return new HddSlots(max, 1, HUGE_PAGE_CLUSTER, true, true);
+  /** The form of v5.8 to v6.11, with clusters of 512. */
+  public static HddSlots since58() {
+    return new HddSlots(1, HUGE_PAGE_CLUSTER, true, true);
   }
 
   /**
-   * An area without allocated slots on a device that does not seek, up to v3.11, where it has no
-   * clusters of CPUs yet. An empty run is looked for from where the last allocation ended, then
-   * from the bottom, so that all parts of a flash device wear alike.
+   * The form for a device that does not seek, up to v3.11, where it has no clusters of CPUs yet. An
+   * empty run is looked for from where the last allocation ended, then from the bottom, so that all
+   * parts of a flash device wear alike.
    *
-   * @param max size in pages, header included, at least 2
-   * @param clusterNext slot where the first scan starts, 1 to {@code max - 1}: {@code swapon} draws
-   *     it
+   * @param clusterNext slot where the first scan starts: {@code swapon} draws it
    */
-  public static HddSlots withoutSeeks(int max, int clusterNext) {
-    return new HddSlots(max, clusterNext, CLUSTER, false, false);
+  public static HddSlots withoutSeeks(int clusterNext) {
+    return new HddSlots(clusterNext, CLUSTER, false, false);
   }
 
   /**
-   * Continues an area whose slots were {@linkplain #take taken} one by one.
+   * Continues an area whose slots were {@linkplain AreaSlots#take taken} one by one.
    *
-   * @param clusterNext slot where the next scan starts, 1 to {@link #max()}
+   * @param clusterNext slot where the next scan starts, from 1 to one past the last slot
    * @param clusterNr slots left before an empty run is looked for, 0 to one less than a cluster
    */
   public void resumeAt(int clusterNext, int clusterNr) {
-    if (clusterNext < 1 || clusterNext > max() || clusterNr < 0 || clusterNr >= cluster) {
+    if (clusterNext < 1 || clusterNr < 0 || clusterNr >= cluster) {
       throw new IllegalArgumentException(
           "cannot resume at slot " + clusterNext + " with " + clusterNr + " slots left");
     }
-    clusterNext(clusterNext);
+    this.clusterNext = clusterNext;
     this.clusterNr = clusterNr;
+  }
+
+  /** Where the next scan starts, {@code cluster_next}; may be one past the last slot. */
+  public int clusterNext() {
+    return clusterNext;
   }
 
   /** Slots left before the next look for an empty run, {@code cluster_nr}. */
@@ -91,72 +86,69 @@ public final class HddSlots extends SlotAllocator {
   }
 
   @Override
-  public int allocate(int cpu, int n, int[] out) {
+  public int choose(SwapMap area, int cpu) {
     latency = LATENCY_LIMIT;
     scannedMany = false;
-    int base = clusterNext();
-    int offset = base;
-    if (clusterNr == 0) {
-      clusterNr = cluster - 1;
-      if (pages() - inUse() >= cluster) {
-        base = seeks ? lowest() : base;
-        int run = seeks ? lowestEmptyRun() : nextEmptyRun(base);
-        if (run == NOTHING) {
-          offset = base;
-        } else {
-          offset = run;
-          clusterNext(run);
-        }
-      }
-    } else {
+    base = clusterNext;
+    if (clusterNr > 0) {
       clusterNr--;
+      return scanFrom(area, base);
     }
-
-    int found = 0;
-    while (highest() != 0) {
-      if (offset > highest()) {
-        base = lowest();
-        offset = base;
-      }
-      if (passes(offset)) {
-        int from = offset;
-        offset = scan(from, base);
-        if (offset == NOTHING) {
-          break;
-        }
-        countScan(from, offset);
-      }
-      markUsed(offset);
-      clusterNext(offset + 1);
-      out[found++] = offset;
-      if (found == n || offset >= highest()) {
-        break;
-      }
-      offset = nextOfBatch(offset, base);
-      if (offset == NOTHING) {
-        break;
-      }
+    clusterNr = cluster - 1;
+    int run = SwapMap.NONE;
+    if (area.freeSlots() >= cluster) {
+      base = seeks ? area.lowest() : base;
+      run = seeks ? lowestEmptyRun(area) : nextEmptyRun(area);
     }
-    return found;
+    return scanFrom(area, run == SwapMap.NONE ? base : run);
   }
 
-  private int nextOfBatch(int taken, int base) {
+  @Override
+  public int chooseInBatch(SwapMap area, int cpu, int previous) {
+    int offset = previous >= area.highest() ? SwapMap.NONE : nextOfBatch(area, previous);
+    return offset == SwapMap.NONE ? SwapMap.NONE : scanFrom(area, offset);
+  }
+
+  private int scanFrom(SwapMap area, int wanted) {
+    int from = wanted;
+    if (from > area.highest()) {
+      base = area.lowest();
+      from = base;
+    }
+    int slot = scanAround(area, from, base);
+    if (slot != from) {
+      countScan(area, from, slot);
+    }
+    clusterNext = slot + 1;
+    return slot;
+  }
+
+  /**
+   * The part of {@code scan_swap_map_slots} after its label {@code scan}: upwards, then from the
+   * bottom to where the search began.
+   */
+  static int scanAround(SwapMap area, int from, int base) {
+    int slot = area.scan(from, area.highest());
+    return slot != SwapMap.NONE ? slot : area.scan(area.lowest(), base - 1);
+  }
+
+  private int nextOfBatch(SwapMap area, int taken) {
     if (countsLatency && --latency < 0) {
-      return NOTHING;
+      return SwapMap.NONE;
     }
     int offset = taken;
     if (clusterNr > 0) {
       offset++;
-      if (!isUsed(offset)) {
+      if (area.isFree(offset)) {
         clusterNr--;
         return offset;
       }
     }
     if (!countsLatency || scannedMany) {
-      return NOTHING;
+      return SwapMap.NONE;
     }
-    int limit = offset < base ? base : highest();
-    int free = nextFree(offset, (int) Math.min(limit, (long) offset + latency - 2));
+    int limit = offset < base ? base : area.highest();
+    int free = area.firstFree(offset, (int) Math.min(limit, (long) offset + latency - 2));
     latency -= free - offset + 1;
     return free;
   }
@@ -165,53 +157,48 @@ public final class HddSlots extends SlotAllocator {
    * First slot of the lowest run of free slots as long as a cluster. It looks at a run from its
    * end: whatever run holds an allocated slot can be passed as far as that slot.
    */
-  private int lowestEmptyRun() {
-    int start = emptyRun(lowest(), highest());
-    if (start == NOTHING) {
-      countFailedSearch();
+  private int lowestEmptyRun(SwapMap area) {
+    int start = emptyRun(area, area.lowest(), area.highest());
+    if (start == SwapMap.NONE) {
+      countFailedSearch(area);
     } else {
-      countLatency(start + cluster - 1 - lowest());
+      countLatency(start + cluster - 1 - area.lowest());
     }
     return start;
   }
 
   /** Start of the first empty run from a slot to the last, or else of the first that ends below. */
-  private int nextEmptyRun(int base) {
-    int run = emptyRun(base, highest());
-    return run != NOTHING ? run : emptyRun(lowest(), base - 1);
+  private int nextEmptyRun(SwapMap area) {
+    int run = emptyRun(area, base, area.highest());
+    return run != SwapMap.NONE ? run : emptyRun(area, area.lowest(), base - 1);
   }
 
-  private int emptyRun(int from, int last) {
+  private int emptyRun(SwapMap area, int from, int last) {
     int start = from;
     while (start <= last - (cluster - 1)) {
-      int used = lastUsed(start, start + cluster - 1);
-      if (used == NOTHING) {
+      int used = area.lastUsed(start, start + cluster - 1);
+      if (used == SwapMap.NONE) {
         return start;
       }
       start = used + 1;
     }
-    return NOTHING;
-  }
-
-  @Override
-  public boolean rotational() {
-    return seeks;
+    return SwapMap.NONE;
   }
 
   /** The kernel gives up at the first allocated slot behind which no run fits any more. */
-  private void countFailedSearch() {
-    int slot = highest() - cluster + 1;
-    if (slot >= lowest()) {
-      while (!isUsed(slot)) {
+  private void countFailedSearch(SwapMap area) {
+    int slot = area.highest() - cluster + 1;
+    if (slot >= area.lowest()) {
+      while (area.isFree(slot)) {
         slot++;
       }
-      countLatency(slot - lowest() + 1);
+      countLatency(slot - area.lowest() + 1);
     }
   }
 
   /** The scan passed the slots above {@code from}, and from the bottom if it had to turn round. */
-  private void countScan(int from, int found) {
-    int passed = found > from ? found - from - 1 : highest() - from + found - lowest();
+  private void countScan(SwapMap area, int from, int found) {
+    int passed = found > from ? found - from - 1 : area.highest() - from + found - area.lowest();
     if (passed > latency) {
       scannedMany = true;
     }

@@ -11,7 +11,7 @@ import java.util.Arrays;
  * address spaces of the swap cache. The header's cluster and an incomplete last one are never on
  * the list; their slots are found by the scan that is left when the list is empty.
  */
-public final class SsdClusters extends SlotAllocator {
+public final class SsdClusters implements SlotAllocator {
 
   /** Slots of one address space of the swap cache, {@code SWAP_ADDRESS_SPACE_PAGES}. */
   public static final int ADDRESS_SPACE = 16384;
@@ -19,48 +19,49 @@ public final class SsdClusters extends SlotAllocator {
   private static final int NONE = -1;
 
   private final int clusterSlots;
-  private final int[] used;
-  private final boolean[] listed;
-  private final int[] next;
-  private final int[] previous;
+  private final boolean inColumns;
+  private int[] used = {};
+  private boolean[] listed = {};
+  private int[] next = {};
+  private int[] previous = {};
   private int head = NONE;
   private int tail = NONE;
-  private final int[] cpuCluster;
-  private final int[] cpuNext;
+  private int[] cpuCluster = {};
+  private int[] cpuNext = {};
+  private int clusterNext;
+  private int base;
+  private int latency;
 
   /**
-   * An area without allocated slots, as after {@code swapon}.
+   * An allocator for one area.
    *
-   * @param max size in pages, header included, at least 2
-   * @param cpus number of CPUs, at least 1
-   * @param clusterNext slot whose column comes first, 1 to {@code max - 1}; 1 since v5.8, where
-   *     {@code swapon} puts its random draw elsewhere, as all recorded layouts show
+   * @param clusterNext slot whose column comes first; 1 since v5.8, where {@code swapon} puts its
+   *     random draw elsewhere, as all recorded layouts show
    * @param clusterSlots slots of a cluster, {@code SWAPFILE_CLUSTER}: 512, or 256 without huge
    *     pages on swap
+   * @param inColumns whether free clusters are in columns, or as before v4.11 one behind the other
    */
-  public SsdClusters(int max, int cpus, int clusterNext, int clusterSlots) {
-    this(max, cpus, clusterNext, clusterSlots, true);
-  }
-
-  /** The same with free clusters in columns, or as before v4.11 one behind the other. */
-  public SsdClusters(int max, int cpus, int clusterNext, int clusterSlots, boolean inColumns) {
-    super(max, clusterNext);
-    if (cpus < 1) {
-      throw new IllegalArgumentException("a machine has at least one CPU, got " + cpus);
-    }
+  public SsdClusters(int clusterNext, int clusterSlots, boolean inColumns) {
     if (clusterSlots < 1 || ADDRESS_SPACE % clusterSlots != 0) {
       throw new IllegalArgumentException(
           "a cluster has a number of slots that divides 16384, got " + clusterSlots);
     }
+    this.clusterNext = clusterNext;
     this.clusterSlots = clusterSlots;
+    this.inColumns = inColumns;
+  }
+
+  @Override
+  public void swapon(SwapMap area) {
+    int max = area.size();
     int clusters = (max - 1) / clusterSlots + 1;
     used = new int[clusters];
     listed = new boolean[clusters];
     next = new int[clusters];
     previous = new int[clusters];
-    cpuCluster = new int[cpus];
+    cpuCluster = new int[area.cpus()];
     Arrays.fill(cpuCluster, NONE);
-    cpuNext = new int[cpus];
+    cpuNext = new int[area.cpus()];
 
     used[0] = 1; // the header
     used[clusters - 1] += (int) ((long) clusters * clusterSlots - max);
@@ -76,57 +77,42 @@ public final class SsdClusters extends SlotAllocator {
   }
 
   @Override
-  public int allocate(int cpu, int n, int[] out) {
-    if (highest() == 0) {
-      return 0;
-    }
-    int base = clusterNext();
-    int offset = nextInCluster(cpu);
-    if (offset != NOTHING) {
-      base = offset;
+  public int choose(SwapMap area, int cpu) {
+    latency = HddSlots.LATENCY_LIMIT;
+    int slot = nextInCluster(area, cpu);
+    if (slot != SwapMap.NONE) {
+      base = slot;
     } else {
-      offset = base;
-      if (offset > highest()) {
-        base = lowest();
-        offset = base;
-      }
-      if (passes(offset)) {
-        offset = scan(offset, base);
-      }
-      if (offset == NOTHING) {
-        return 0;
-      }
+      base = clusterNext > area.highest() ? area.lowest() : clusterNext;
+      slot = HddSlots.scanAround(area, base, base);
     }
-
-    int found = 0;
-    int latency = LATENCY_LIMIT;
-    while (true) {
-      markUsed(offset);
-      out[found++] = offset;
-      clusterNext(offset + 1);
-      if (found == n || offset >= highest()) {
-        return found;
-      }
-      latency--;
-      int inCluster = nextInCluster(cpu);
-      if (inCluster != NOTHING) {
-        offset = inCluster;
-        base = inCluster;
-      } else {
-        int limit = offset < base ? base : highest();
-        int from = offset;
-        offset = nextFree(from, (int) Math.min(limit, (long) from + latency - 2));
-        if (offset == NOTHING) {
-          return found;
-        }
-        latency -= offset - from + 1;
-      }
-    }
+    clusterNext = slot + 1;
+    return slot;
   }
 
   @Override
-  public void free(int slot) {
-    super.free(slot);
+  public int chooseInBatch(SwapMap area, int cpu, int last) {
+    if (last >= area.highest()) {
+      return SwapMap.NONE;
+    }
+    latency--;
+    int slot = nextInCluster(area, cpu);
+    if (slot != SwapMap.NONE) {
+      base = slot;
+    } else {
+      int limit = last < base ? base : area.highest();
+      slot = area.firstFree(last, (int) Math.min(limit, (long) last + latency - 2));
+      if (slot == SwapMap.NONE) {
+        return SwapMap.NONE;
+      }
+      latency -= slot - last + 1;
+    }
+    clusterNext = slot + 1;
+    return slot;
+  }
+
+  @Override
+  public void freed(SwapMap area, int slot) {
     int cluster = slot / clusterSlots;
     if (--used[cluster] == 0) {
       append(cluster);
@@ -134,7 +120,7 @@ public final class SsdClusters extends SlotAllocator {
   }
 
   @Override
-  void onUsed(int slot) {
+  public void allocated(SwapMap area, int slot) {
     int cluster = slot / clusterSlots;
     used[cluster]++;
     if (listed[cluster]) {
@@ -142,8 +128,10 @@ public final class SsdClusters extends SlotAllocator {
     }
   }
 
-  /** The next free slot of the CPU's cluster, or of the first free cluster, or {@link #NOTHING}. */
-  private int nextInCluster(int cpu) {
+  /**
+   * The next free slot of the CPU's cluster, or of the first free cluster, or {@link SwapMap#NONE}.
+   */
+  private int nextInCluster(SwapMap area, int cpu) {
     while (true) {
       int cluster = cpuCluster[cpu];
       if (cluster != NONE && listed[cluster] && cluster != head) {
@@ -155,14 +143,14 @@ public final class SsdClusters extends SlotAllocator {
         cluster = head;
         if (cluster == NONE) {
           cpuCluster[cpu] = NONE;
-          return NOTHING;
+          return SwapMap.NONE;
         }
         cpuCluster[cpu] = cluster;
         cpuNext[cpu] = cluster * clusterSlots;
       }
-      int last = (int) Math.min(max(), (cluster + 1L) * clusterSlots) - 1;
-      int slot = nextFree(Math.max(cpuNext[cpu], 1), last);
-      if (slot != NOTHING) {
+      int last = (int) Math.min(area.size(), (cluster + 1L) * clusterSlots) - 1;
+      int slot = area.firstFree(Math.max(cpuNext[cpu], 1), last);
+      if (slot != SwapMap.NONE) {
         cpuNext[cpu] = slot + 1;
         return slot;
       }

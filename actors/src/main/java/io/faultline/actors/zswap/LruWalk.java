@@ -43,7 +43,7 @@ public final class LruWalk implements Walk {
 
   /** A step of writeback from a group, as {@code shrink_memcg} makes it. */
   static LruWalk step(ZswapPool pool, int group) {
-    boolean secondChance = pool.rules().spec().protection().secondChance();
+    boolean secondChance = pool.secondChance(group);
     return new LruWalk(pool.lru(), group, pool.rules().walkEntries(), secondChance, false);
   }
 

@@ -1,99 +1,59 @@
 package io.faultline.actors.zswap;
 
-import io.faultline.config.ZswapSpec.Protection;
-
 /**
- * What keeps the shrinker from a group's entries ({@code struct zswap_lruvec_state}), in the three
- * forms compared in August 2024: a number of protected entries, raised by stores and swap-ins; or a
- * number of swap-ins from disk, which the next count uses up, beside a referenced bit on each
- * entry.
+ * Decides how many of a cgroup's zswap entries the shrinker may write back ({@code struct
+ * zswap_lruvec_state} in {@code mm/zswap.c}). This interface is stable; see docs/own-shrinker.md.
  *
- * <p>Source: mm/zswap.c, 6.8 cycle and 6.12, and the mails of the series.
+ * <p>Each cgroup has its own instance. Its entries are on an LRU list, and the shrinker writes back
+ * the oldest first.
  */
-public final class ShrinkerProtection {
+public interface ShrinkerProtection {
 
-  private final Protection kind;
-  private long counter;
+  /**
+   * Counts the entries that may be written back ({@code zswap_shrinker_count}). It is called once
+   * each time reclaim calls the shrinker, unless the list is empty. Faultline divides the result by
+   * the compression ratio, and scans the share of it that the reclaim priority gives.
+   *
+   * @param lruSize the entries on the list, at least 1
+   * @return 0 to {@code lruSize}
+   */
+  long unprotected(long lruSize);
 
-  /** A group that nothing protects yet. */
-  public ShrinkerProtection(Protection kind) {
-    this(kind, 0);
+  /**
+   * Called when an entry has become the youngest of the list: after a store, and after a load that
+   * keeps the entry.
+   *
+   * @param lruSize the entries on the list, including this one
+   */
+  default void stored(long lruSize) {}
+
+  /**
+   * Called when a fault reads its page without a readahead window, from zswap or from the device.
+   * Linux 6.8 to 6.11 count a swap-in there.
+   */
+  default void swappedIn() {}
+
+  /**
+   * Called for each page that is not in zswap and is read from the device, including readahead.
+   * Linux counts a swap-in there since 6.12.
+   */
+  default void readFromDevice() {}
+
+  /**
+   * Whether the shrinker goes on with its next batch ({@code zswap_shrinker_scan}).
+   *
+   * @param lruSize the entries on the list
+   * @param toScan the size of the batch, 1 to 128, which may exceed {@code lruSize}
+   */
+  default boolean allowsScan(long lruSize, long toScan) {
+    return true;
   }
 
   /**
-   * A group in a given state.
-   *
-   * @param counter {@code nr_zswap_protected} or {@code nr_disk_swapins}
+   * Whether a new entry has a referenced bit, so that writeback passes over it once, as since Linux
+   * 6.12. That includes writeback from a full pool. It is called once, before any other method.
    */
-  public ShrinkerProtection(Protection kind, long counter) {
-    this.kind = kind;
-    this.counter = counter;
-  }
-
-  /** {@code nr_zswap_protected} or {@code nr_disk_swapins}. */
-  public long counter() {
-    return counter;
-  }
-
-  /**
-   * A compressed entry has been stored.
-   *
-   * @param lruSize entries on the list, this one included
-   */
-  public void stored(long lruSize) {
-    if (kind == Protection.COUNTER) {
-      counter++;
-      if (counter > lruSize / 4) {
-        counter /= 2;
-      }
-    }
-  }
-
-  /** A fault has read its page alone: where the kernel counts behind the window. */
-  public void swappedIn() {
-    if (kind != Protection.SECOND_CHANCE_ALL) {
-      counter++;
-    }
-  }
-
-  /** A page was not found in zswap and is read from the device. */
-  public void readFromDevice() {
-    if (kind == Protection.SECOND_CHANCE_ALL) {
-      counter++;
-    }
-  }
-
-  /**
-   * {@code zswap_shrinker_count}.
-   *
-   * @param lruSize entries on the group's list
-   * @param backingPages what the group's entries take, in whole pages
-   * @param storedPages entries of the group, same-filled ones included
-   * @return what may be freed, weighed by how well it is compressed
-   */
-  public long count(long lruSize, long backingPages, long storedPages) {
-    if (storedPages == 0 || lruSize == 0) {
-      return 0;
-    }
-    long unprotected;
-    if (kind == Protection.COUNTER) {
-      unprotected = Math.max(0, lruSize - counter);
-    } else {
-      long taken = Math.min(lruSize, counter);
-      counter -= taken;
-      unprotected = lruSize - taken;
-    }
-    return Math.multiplyExact(unprotected, backingPages) / storedPages;
-  }
-
-  /**
-   * Whether {@code zswap_shrinker_scan} goes ahead. The kernel's subtraction is unsigned: a scan
-   * for more than the list holds always does.
-   *
-   * @param lruSize entries on the group's list
-   * @param toScan entries to scan
-   */
-  public boolean allowsScan(long lruSize, long toScan) {
-    return kind != Protection.COUNTER || Long.compareUnsigned(counter, lruSize - toScan) < 0;
+  default boolean secondChance() {
+    return true;
   }
 }

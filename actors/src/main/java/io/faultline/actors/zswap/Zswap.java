@@ -219,7 +219,7 @@ public final class Zswap extends MachineActor<ZswapMessage> {
         if (shrinking.toScan == 0 || !pool.allowsScan(group, shrinking.toScan)) {
           break;
         }
-        boolean secondChance = rules.spec().protection().secondChance();
+        boolean secondChance = pool.secondChance(group);
         walk = new LruWalk(pool.lru(), group, shrinking.toScan, secondChance, true);
         shrinking.walk = walk;
       }

@@ -7,6 +7,7 @@ import io.faultline.config.KernelRule;
 import io.faultline.config.ZswapSpec;
 import java.util.Arrays;
 import java.util.function.IntUnaryOperator;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -90,7 +91,7 @@ public final class ZswapPool {
   private final long[] groupBytes;
   private final long[] subtreeBytes;
   private final long[] groupStored;
-  private final ShrinkerProtection[] protections;
+  private final GroupShrinker[] shrinkers;
   private final long[] deferred;
   private final ZswapCounters counters = new ZswapCounters();
   private final Vmstat vmstat = new Vmstat();
@@ -102,9 +103,15 @@ public final class ZswapPool {
    * An empty pool.
    *
    * @param groups what each group may do, the root group first
+   * @param protections makes the protection of each group
    */
   public ZswapPool(
-      Rules rules, ZswapEntries entries, Zpool zpool, PoolLimit limit, GroupLimit[] groups) {
+      Rules rules,
+      ZswapEntries entries,
+      Zpool zpool,
+      PoolLimit limit,
+      GroupLimit[] groups,
+      Supplier<ShrinkerProtection> protections) {
     this.rules = rules;
     this.entries = entries;
     this.zpool = zpool;
@@ -116,8 +123,8 @@ public final class ZswapPool {
     subtreeBytes = new long[groups.length];
     groupStored = new long[groups.length];
     deferred = new long[groups.length];
-    protections = new ShrinkerProtection[groups.length];
-    Arrays.setAll(protections, group -> new ShrinkerProtection(rules.spec().protection()));
+    shrinkers = new GroupShrinker[groups.length];
+    Arrays.setAll(shrinkers, group -> new GroupShrinker(protections.get()));
   }
 
   Rules rules() {
@@ -250,8 +257,8 @@ public final class ZswapPool {
       sameFilled++;
     } else {
       charge(group, Math.max(1, bytes));
-      lru.add(entry, group, rules.spec().protection().secondChance());
-      protections[group].stored(lru.size(group));
+      lru.add(entry, group, secondChance(group));
+      shrinkers[group].stored(lru.size(group));
       if (listsPages) {
         zbudPages.add(handle, entry);
       }
@@ -289,7 +296,7 @@ public final class ZswapPool {
   int load(long slot, int group) {
     int entry = entries.find(slot);
     if (entry == ZswapEntries.NONE) {
-      protections[group].readFromDevice();
+      shrinkers[group].readFromDevice();
       return entry;
     }
     vmstat.count(VmstatItem.ZSWPIN);
@@ -298,14 +305,14 @@ public final class ZswapPool {
     } else if (rules.loadRenews() && entries.bytes(entry) > 0) {
       lru.moveToTail(entry);
       int owner = entries.group(entry);
-      protections[owner].stored(lru.size(owner));
+      shrinkers[owner].stored(lru.size(owner));
     }
     return entry;
   }
 
   /** A fault reads its page alone. */
   void swappedIn(int group) {
-    protections[group].swappedIn();
+    shrinkers[group].swappedIn();
   }
 
   /** An entry is on its way to the device. */
@@ -335,12 +342,17 @@ public final class ZswapPool {
   /** {@code zswap_shrinker_count} for a group. */
   long freeable(int group) {
     return mayWriteBack(group)
-        ? protections[group].count(lru.size(group), groupBytes[group] / PAGE, groupStored[group])
+        ? shrinkers[group].count(lru.size(group), groupBytes[group] / PAGE, groupStored[group])
         : 0;
   }
 
+  /** Whether a group's entries have a referenced bit. */
+  boolean secondChance(int group) {
+    return shrinkers[group].secondChance();
+  }
+
   boolean allowsScan(int group, long toScan) {
-    return groupLimits[group].writeback() && protections[group].allowsScan(lru.size(group), toScan);
+    return groupLimits[group].writeback() && shrinkers[group].allowsScan(lru.size(group), toScan);
   }
 
   long deferred(int group) {

@@ -55,6 +55,14 @@ final class Enactable {
         "groups.NAME.file (use a file and a task instead)");
     add(reasons, experiment.patches().any(), "pending kernel patches (the block patches)");
     add(reasons, machine.lru() == Lru.EXACT, "machine.lru = exact");
+    for (String name : experiment.userClasses()) {
+      reasons.add("the class " + name + ", which a real kernel cannot run");
+    }
+    add(
+        reasons,
+        machine.slotAllocator().builtIn(experiment.kernel()).orElse(experiment.kernel())
+            != experiment.kernel(),
+        "the slot allocator of another kernel (machine.slot-allocator)");
     add(reasons, machine.folioSizes() != 0, "large folios (machine.hugepages)");
     for (DeviceSpec device : experiment.devices()) {
       if (device.figures() instanceof Zram zram) {

@@ -1,0 +1,62 @@
+package io.faultline.actors.machine;
+
+import io.faultline.actors.swap.ClusterLists;
+import io.faultline.actors.swap.HddSlots;
+import io.faultline.actors.swap.SlotAllocator;
+import io.faultline.actors.swap.SsdClusters;
+import io.faultline.config.Experiment;
+import io.faultline.config.Kernel;
+import io.faultline.config.KernelRule;
+import io.faultline.config.Seeds;
+import io.faultline.config.SlotAllocatorSpec;
+import io.faultline.config.SplitMix64;
+import io.faultline.config.SwapAreaSpec;
+import io.faultline.config.UserClasses;
+
+/** Makes the slot allocator that an experiment selects. */
+final class SlotAllocators {
+
+  private SlotAllocators() {}
+
+  /** A new allocator for an area. */
+  static SlotAllocator of(Experiment experiment, SwapAreaSpec area, boolean rotational) {
+    SlotAllocatorSpec spec = experiment.machine().slotAllocator();
+    Kernel kernel = spec.builtIn(experiment.kernel()).orElse(null);
+    if (kernel == null) {
+      return UserClasses.create(
+          experiment, "machine.slot-allocator", "allocator", spec.word(), SlotAllocator.class);
+    } else if (rotational
+        ? KernelRule.ROTATIONAL_AREAS_HAVE_CLUSTER_LISTS.in(kernel)
+        : KernelRule.CLUSTER_LISTS.in(kernel)) {
+      return new ClusterLists(search(kernel), ClusterLists.CLUSTER);
+    } else if (rotational) {
+      return KernelRule.HDD_SCAN_SINCE_5_8.in(kernel)
+          ? HddSlots.since58()
+          : new HddSlots(KernelRule.SLOT_CLUSTER_PAGES.in(kernel));
+    } else if (KernelRule.SSD_CLUSTERS_PER_CPU.in(kernel)) {
+      return new SsdClusters(
+          firstSlot(kernel, experiment.seed(), area),
+          KernelRule.SLOT_CLUSTER_PAGES.in(kernel),
+          KernelRule.FREE_CLUSTERS_IN_COLUMNS.in(kernel));
+    }
+    return HddSlots.withoutSeeks(firstSlot(kernel, experiment.seed(), area));
+  }
+
+  private static ClusterLists.Search search(Kernel kernel) {
+    if (KernelRule.CLUSTERS_WITH_ROOM_FIRST.in(kernel)) {
+      return ClusterLists.Search.SINCE_6_18;
+    }
+    return KernelRule.ROTATIONAL_AREAS_HAVE_CLUSTER_LISTS.in(kernel)
+        ? ClusterLists.Search.SINCE_6_14
+        : ClusterLists.Search.SINCE_6_12;
+  }
+
+  /** {@code cluster_next} after {@code swapon} on a device that does not rotate. */
+  private static int firstSlot(Kernel kernel, long seed, SwapAreaSpec area) {
+    if (!KernelRule.SWAPON_DRAWS_FIRST_SLOT.in(kernel)) {
+      return 1;
+    }
+    SplitMix64 draws = new SplitMix64(Seeds.derive(seed, "swapon-" + area.name()));
+    return 1 + draws.nextBelow(Math.toIntExact(area.pages()) - 1);
+  }
+}

@@ -1,0 +1,29 @@
+package io.faultline.invariants;
+
+import io.faultline.config.Kernel;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Draws the slot allocator, and sometimes a user class for the zswap shrinker. */
+final class RandomSwapPolicies {
+
+  private RandomSwapPolicies() {}
+
+  static List<String> lines(Dice dice) {
+    List<String> lines = new ArrayList<>();
+    if (dice.percent(15)) {
+      select("machine.slot-allocator", RandomSlots.class, lines);
+    } else if (dice.percent(20)) {
+      String version = dice.of(List.of(Kernel.values())).release();
+      lines.add(dice.set("machine.slot-allocator", "kernel " + version + " " + version));
+    }
+    if (dice.percent(20)) {
+      select("zswap.shrinker-protection", RandomProtection.class, lines);
+    }
+    return lines;
+  }
+
+  private static void select(String key, Class<?> policy, List<String> lines) {
+    lines.add(key + " = " + policy.getName());
+  }
+}
