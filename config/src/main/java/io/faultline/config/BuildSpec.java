@@ -1,6 +1,10 @@
 package io.faultline.config;
 
+import io.faultline.config.hocon.Node;
+import io.faultline.config.hocon.Section;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * A build, {@code make -j}: many short-lived processes, each of which reads its sources and headers
@@ -51,6 +55,11 @@ public record BuildSpec(
   /** Largest size of a process as a multiple of the mean. */
   public static final int LARGEST_SIZE = 8;
 
+  private static final long MOST_PAGES = Integer.MAX_VALUE / LARGEST_SIZE;
+
+  /** A worker has the accesses of a burst in hand, so it has room for no more of them. */
+  private static final long MOST_ACCESSES_IN_A_BURST = 100_000_000;
+
   /** Pages of the largest process. */
   public int mostPages() {
     return spread == 0 ? pages : Math.multiplyExact(LARGEST_SIZE, pages);
@@ -63,7 +72,13 @@ public record BuildSpec(
    * @param object name of the object
    * @param pages of a process, at least 1
    */
-  public record Sources(String object, int pages) {}
+  public record Sources(String object, int pages) {
+
+    void print(Node node) {
+      node.text("object", object);
+      node.whole("pages", pages);
+    }
+  }
 
   /**
    * What all processes read.
@@ -73,5 +88,109 @@ public record BuildSpec(
    * @param exponent of the Zipf distribution of a page's popularity, above 0, at most 10; the order
    *     of popularity is shuffled over the object
    */
-  public record Headers(String object, int reads, double exponent) {}
+  public record Headers(String object, int reads, double exponent) {
+
+    void print(Node node) {
+      node.text("object", object);
+      node.whole("reads", reads);
+      node.real("exponent", exponent);
+    }
+  }
+
+  static BuildSpec read(String name, Section stated, Set<String> groups, List<ObjectSpec> objects) {
+    Section section = stated.overTemplate("build");
+    double hotShare = section.real("hot-share", 0, true, 1);
+    if (hotShare == 1) {
+      throw section.error("hot-share", "must be a number above 0 and below 1, not 1");
+    }
+    BuildSpec build =
+        new BuildSpec(
+            name,
+            section.has("group")
+                ? Optional.of(section.reference("group", "cgroup", groups))
+                : Optional.empty(),
+            section.nanos("start", 0),
+            section.count("jobs", 1, 4096),
+            section.count("units", 1, MOST_PAGES),
+            section.nanos("cpu", 0),
+            section.count("pages", 1, MOST_PAGES),
+            section.real("spread", 0, false, 2),
+            section.count("bursts", 1, MOST_PAGES),
+            section.count("revisits", 0, MOST_PAGES),
+            section.count("run", 1, MOST_PAGES),
+            hotShare,
+            section.real("hot-revisits", 0, false, 1),
+            section.real("writes", 0, false, 1),
+            section.real("zero-filled", 0, false, 1),
+            readPart(section, "sources", objects),
+            readHeaders(section, objects),
+            readPart(section, "output", objects));
+    long revisits = ofLargest(build, build.revisits());
+    long inABurst = (revisits + build.bursts() - 1) / build.bursts();
+    long accesses = inABurst * Math.min(build.run(), ofLargest(build, build.pages()));
+    if (accesses > MOST_ACCESSES_IN_A_BURST) {
+      throw section.error(
+          "revisits",
+          "and run must give at most "
+              + MOST_ACCESSES_IN_A_BURST
+              + " accesses in one of the "
+              + build.bursts()
+              + " bursts, not "
+              + accesses);
+    }
+    return build;
+  }
+
+  private static long ofLargest(BuildSpec build, int mean) {
+    return build.spread() == 0 ? mean : (long) LARGEST_SIZE * mean;
+  }
+
+  private static Optional<Sources> readPart(Section section, String key, List<ObjectSpec> objects) {
+    if (!section.has(key)) {
+      return Optional.empty();
+    }
+    Section part = section.section(key);
+    String object = part.reference("object", "object", names(objects));
+    return Optional.of(new Sources(object, part.count("pages", 1, MOST_PAGES)));
+  }
+
+  private static Optional<Headers> readHeaders(Section section, List<ObjectSpec> objects) {
+    if (!section.has("headers")) {
+      return Optional.empty();
+    }
+    Section headers = section.section("headers");
+    return Optional.of(
+        new Headers(
+            headers.reference("object", "object", names(objects)),
+            headers.count("reads", 1, MOST_PAGES),
+            headers.real("exponent", 0, true, 10)));
+  }
+
+  private static List<String> names(List<ObjectSpec> objects) {
+    return objects.stream().map(ObjectSpec::name).toList();
+  }
+
+  void print(Node node) {
+    group.ifPresent(cgroup -> node.text("group", cgroup));
+    if (startNanos > 0) {
+      node.nanos("start", startNanos);
+    }
+    node.whole("jobs", jobs);
+    node.whole("units", units);
+    node.nanos("cpu", cpuNanos);
+    node.whole("pages", pages);
+    node.real("spread", spread);
+    node.whole("bursts", bursts);
+    node.whole("revisits", revisits);
+    node.whole("run", run);
+    node.real("hot-share", hotShare);
+    node.real("hot-revisits", hotRevisits);
+    node.real("writes", writes);
+    if (zeroFilled > 0) {
+      node.real("zero-filled", zeroFilled);
+    }
+    sources.ifPresent(part -> part.print(node.child("sources")));
+    output.ifPresent(part -> part.print(node.child("output")));
+    headers.ifPresent(shared -> shared.print(node.child("headers")));
+  }
 }

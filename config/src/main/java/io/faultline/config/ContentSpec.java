@@ -1,5 +1,10 @@
 package io.faultline.config;
 
+import io.faultline.config.hocon.Node;
+import io.faultline.config.hocon.Section;
+import io.faultline.config.pattern.SplitMix64;
+import java.util.Arrays;
+
 /**
  * What the pages of a VMA hold, as far as a compressor sees it.
  *
@@ -19,6 +24,9 @@ public record ContentSpec(Kind kind, double sameFilled, double incompressible, d
 
   /** The most that a machine may say. */
   public static final double LARGEST_RATIO = 100;
+
+  /** 0.34 + 0.56 + 0.1 is more than 1 in doubles. */
+  private static final double ROUNDING = 1e-12;
 
   /** A class of contents; sizes are of one page of 4096 bytes, compressed. */
   public enum Kind {
@@ -103,5 +111,33 @@ public record ContentSpec(Kind kind, double sameFilled, double incompressible, d
       factor *= USUAL_RATIO / ratio;
     }
     return (int) Math.max(1, Math.min(PAGE, Math.round(kind.meanBytes(compressor) * factor)));
+  }
+
+  /** What the pages of a VMA hold. */
+  static ContentSpec read(Section vma) {
+    ContentSpec content =
+        new ContentSpec(
+            vma.choice("content", Kind::word, Arrays.asList(Kind.values())),
+            vma.real("same-filled", 0, false, 1),
+            vma.real("incompressible", 0, false, 1),
+            vma.real("zero-filled", 0, false, 1));
+    if (content.sameFilled() + content.incompressible() > 1) {
+      throw vma.error("incompressible", "and same-filled must add up to at most 1");
+    }
+    if (content.sameFilled() + content.incompressible() + content.zeroFilled() > 1 + ROUNDING) {
+      throw vma.error("zero-filled", "plus same-filled and incompressible must be at most 1");
+    }
+    return content;
+  }
+
+  void print(Node node) {
+    if (!equals(PROGRAM)) {
+      node.put("content", kind.word());
+      node.real("same-filled", sameFilled);
+      node.real("incompressible", incompressible);
+    }
+    if (zeroFilled > 0) {
+      node.real("zero-filled", zeroFilled);
+    }
   }
 }

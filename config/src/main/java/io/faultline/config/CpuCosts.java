@@ -1,5 +1,10 @@
 package io.faultline.config;
 
+import io.faultline.config.hocon.Node;
+import io.faultline.config.hocon.Quantity;
+import io.faultline.config.hocon.Schema;
+import io.faultline.config.hocon.Section;
+
 /**
  * What the kernel's work costs a CPU, in nanoseconds a piece. Each figure falls where the kernel
  * does the work: a fault that opens a window pays for allocating, charging and submitting all of
@@ -38,5 +43,46 @@ public record CpuCosts(
   /** What it takes to allocate a page that does not enter the swap cache. */
   public long pastCacheNanos() {
     return Math.max(0, allocateNanos - swapCacheNanos);
+  }
+
+  /** Reads the section {@code machine.cpu.costs}. */
+  public static CpuCosts read(Section section) {
+    return new CpuCosts(
+        section.nanos("access", 1),
+        section.nanos("fault-entry", 0),
+        section.nanos("allocate", 0),
+        section.nanos("unplug", 0),
+        section.nanos("map", 0),
+        section.nanos("copy", 0),
+        section.nanos("reclaim-scan", 0),
+        section.nanos("reclaim-page", 0),
+        section.nanos("window-slot", 0),
+        section.nanos("pte-scan", 0),
+        section.nanos("swapoff-lookup", 0),
+        section.nanos("swap-cache", 0),
+        section.nanos("pageout", 0));
+  }
+
+  void print(Node node) {
+    node.nanos("access", accessNanos);
+    node.nanos("fault-entry", faultEntryNanos);
+    node.nanos("allocate", allocateNanos);
+    node.nanos("map", mapNanos);
+    node.nanos("copy", copyNanos);
+    node.nanos("reclaim-scan", reclaimScanNanos);
+    node.nanos("reclaim-page", reclaimPageNanos);
+    node.nanos("window-slot", windowSlotNanos);
+    node.nanos("pte-scan", pteScanNanos);
+    String swapCache = Quantity.ofNanos(swapCacheNanos);
+    if (!swapCache.equals(Schema.defaults().getString("machine.cpu.costs.swap-cache"))) {
+      node.put("swap-cache", swapCache);
+    }
+    node.nanos("pageout", pageoutNanos);
+    if (unplugNanos > 0) {
+      node.nanos("unplug", unplugNanos);
+    }
+    if (swapoffLookupNanos > 0) {
+      node.nanos("swapoff-lookup", swapoffLookupNanos);
+    }
   }
 }

@@ -1,5 +1,9 @@
 package io.faultline.config;
 
+import io.faultline.config.hocon.Node;
+import io.faultline.config.hocon.Section;
+import java.util.Arrays;
+
 /**
  * The CPUs as the tasks feel them.
  *
@@ -14,4 +18,29 @@ public record CpuSpec(
     long timeSliceNanos,
     CpuCosts costs,
     boolean emulated,
-    boolean switchesInAging) {}
+    boolean switchesInAging) {
+
+  static CpuSpec read(Section section) {
+    Section costs = section.section("costs");
+    return new CpuSpec(
+        section.choice("scheduler", CpuScheduler::word, Arrays.asList(CpuScheduler.values())),
+        section.nanos("time-slice", 1),
+        CpuCosts.read(costs),
+        section.flag("emulated"),
+        section.flag("switches-in-aging"));
+  }
+
+  void print(Node node) {
+    if (scheduler != CpuScheduler.KERNEL) {
+      node.put("scheduler", scheduler.word());
+    }
+    if (switchesInAging) {
+      node.flag("switches-in-aging", true);
+    }
+    if (emulated) {
+      node.flag("emulated", true);
+    }
+    node.nanos("time-slice", timeSliceNanos);
+    costs.print(node.child("costs"));
+  }
+}

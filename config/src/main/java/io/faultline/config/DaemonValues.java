@@ -1,15 +1,17 @@
 package io.faultline.config;
 
+import io.faultline.config.hocon.Quantity;
+import io.faultline.config.hocon.Section;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Reads values as systemd and Kubernetes spell them, so that they can be copied from a host. */
-final class DaemonValues {
+public final class DaemonValues {
 
   /** The permyriad of 100 %. */
-  static final int WHOLE = 10_000;
+  public static final int WHOLE = 10_000;
 
   private static final String NUMBER = "([0-9]{1,15}(?:\\.[0-9]{1,9})?)";
   private static final Pattern SHARE = Pattern.compile(NUMBER + " ?([%‰‱])");
@@ -33,7 +35,7 @@ final class DaemonValues {
     throw wrong(section, key, what);
   }
 
-  static String ofPermyriad(int permyriad) {
+  public static String ofPermyriad(int permyriad) {
     return BigDecimal.valueOf(permyriad, 2).stripTrailingZeros().toPlainString() + "%";
   }
 

@@ -1,6 +1,9 @@
 package io.faultline.config;
 
 import com.typesafe.config.ConfigValueFactory;
+import io.faultline.config.hocon.Node;
+import io.faultline.config.hocon.Schema;
+import io.faultline.config.hocon.Section;
 import io.faultline.device.DeviceFigures;
 import io.faultline.device.DeviceModel;
 import io.faultline.device.IoScheduler;
@@ -60,5 +63,17 @@ public record DeviceSpec(
         model.queued()
             ? device.choice("scheduler", IoScheduler::word, List.of(IoScheduler.values()))
             : IoScheduler.NONE);
+  }
+
+  void print(Node node, Kernel kernel) {
+    node.put("model", model.word());
+    if (model.mayRotate()) {
+      node.flag("rotational", rotational);
+    }
+    if (model.queued() && scheduler != of(model).scheduler()) {
+      node.put("scheduler", scheduler.word());
+    }
+    figures.print(new FiguresOfDevice.Printer(node));
+    postProcessing.print(node, kernel);
   }
 }

@@ -12,9 +12,21 @@ import com.typesafe.config.ConfigUtil;
 import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueFactory;
 import com.typesafe.config.ConfigValueType;
+import io.faultline.config.hocon.BundledFiles;
+import io.faultline.config.hocon.BundledResources;
+import io.faultline.config.hocon.ForeignFile;
+import io.faultline.config.hocon.HoconFile;
+import io.faultline.config.hocon.InputLimits;
+import io.faultline.config.hocon.Place;
+import io.faultline.config.hocon.RepeatedBlocks;
+import io.faultline.config.hocon.Schema;
+import io.faultline.config.hocon.Section;
+import io.faultline.config.hocon.SkippedSetting;
+import io.faultline.config.hocon.StrictIncluder;
+import io.faultline.config.hocon.SysctlFilter;
+import io.faultline.config.hocon.SysctlNames;
 import io.faultline.trace.TraceOptions;
 import java.nio.file.Files;
-import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -65,7 +77,10 @@ public final class ExperimentReader {
     this.name = name;
     this.source = source;
     this.input =
-        SysctlNames.translated(source, input.withoutPath(IGNORED), List.copyOf(origin.files()));
+        SysctlNames.translated(
+            source,
+            KubeletSpec.withSignalsAsPaths(input.withoutPath(IGNORED)),
+            List.copyOf(origin.files()));
     this.settings = settings;
     this.origin = origin;
   }
@@ -81,14 +96,14 @@ public final class ExperimentReader {
   }
 
   /** The same with the presets of any version. */
-  static ExperimentReader of(String presetOrFile, BundledFiles bundled) {
+  public static ExperimentReader of(String presetOrFile, BundledFiles bundled) {
     if (Presets.names().contains(presetOrFile)) {
       return preset(presetOrFile, bundled);
     }
     if (TraceExperiment.isTrace(presetOrFile)) {
       return TraceExperiment.of(presetOrFile, TraceOptions.NONE, null).reader();
     }
-    Path path = pathOf(presetOrFile);
+    Path path = HoconFile.pathOf(presetOrFile);
     boolean meansAFile =
         presetOrFile.contains("/") || presetOrFile.contains(".") || Files.exists(path);
     return meansAFile ? file(path, bundled) : preset(presetOrFile, bundled);
@@ -159,30 +174,12 @@ public final class ExperimentReader {
   private static List<SkippedSetting> skippedSysctls(Set<Path> files) {
     return files.stream()
         .filter(Files::isRegularFile)
-        .flatMap(file -> SysctlLines.filter(file, textOf(file)).skipped().stream())
+        .flatMap(file -> SysctlFilter.filter(file, textOf(file)).skipped().stream())
         .toList();
   }
 
-  /**
-   * What somebody typed as a path.
-   *
-   * @throws ConfigError if it is none
-   */
-  static Path pathOf(String typed) {
-    Path path;
-    try {
-      path = Path.of(typed);
-    } catch (InvalidPathException e) {
-      throw new ConfigError("there is no preset or file named " + typed, e);
-    }
-    if (typed.isBlank()) {
-      throw new ConfigError("the name of the preset or file is empty");
-    }
-    return path;
-  }
-
   /** What an experiment or a sweep in a file is called. */
-  static String nameOf(Path file) {
+  public static String nameOf(Path file) {
     Path last = file.getFileName();
     return last == null ? file.toString() : last.toString().replaceFirst("\\.conf$", "");
   }
@@ -192,7 +189,7 @@ public final class ExperimentReader {
    *
    * @throws ConfigError if it cannot be read wholly or has a syntax error
    */
-  static Config parseFile(Path file, BundledFiles bundled) {
+  public static Config parseFile(Path file, BundledFiles bundled) {
     Set<Path> files = new LinkedHashSet<>(List.of(file));
     Config parsed = parseFile(file, files::add, bundled, options(file.toString()));
     List<SkippedSetting> skipped = skippedSysctls(files);
@@ -342,7 +339,7 @@ public final class ExperimentReader {
   }
 
   /** The experiment's name. */
-  String name() {
+  public String name() {
     return name;
   }
 
@@ -350,12 +347,12 @@ public final class ExperimentReader {
    * All that differs from the documented defaults, as HOCON on one line: what {@link #text} reads
    * as the same experiment, also where the files that this was read from are not.
    */
-  String flat() {
+  public String flat() {
     return renderable(layered().root()).render(ConfigRenderOptions.concise());
   }
 
   /** An experiment whose kernel version survives rendering. */
-  static ConfigObject renderable(ConfigObject experiment) {
+  public static ConfigObject renderable(ConfigObject experiment) {
     ConfigValue kernel = experiment.get(KERNEL);
     return kernel == null ? experiment : experiment.withValue(KERNEL, renderable(KERNEL, kernel));
   }
@@ -363,7 +360,7 @@ public final class ExperimentReader {
   /**
    * The value of a key. A kernel version such as 6.10 is quoted, or it would be rendered as 6.1.
    */
-  static ConfigValue renderable(String key, ConfigValue value) {
+  public static ConfigValue renderable(String key, ConfigValue value) {
     if (!key.equals(KERNEL) || value.valueType() != ConfigValueType.NUMBER) {
       return value;
     }
@@ -378,13 +375,13 @@ public final class ExperimentReader {
   }
 
   /** This with the defaults of any version. */
-  ExperimentReader withDefaults(BundledFiles bundled) {
+  public ExperimentReader withDefaults(BundledFiles bundled) {
     Origin changed = new Origin(origin.files(), origin.notes(), bundled.reference());
     return new ExperimentReader(name, source, input, settings, changed);
   }
 
   /** This with other keys, which more files have contributed to. */
-  ExperimentReader replaced(Config keys, List<Path> more, List<String> moreNotes) {
+  public ExperimentReader replaced(Config keys, List<Path> more, List<String> moreNotes) {
     Set<Path> files = new LinkedHashSet<>(origin.files());
     files.addAll(more);
     List<String> notes = new ArrayList<>(origin.notes());
@@ -394,7 +391,7 @@ public final class ExperimentReader {
   }
 
   /** All that differs from the documented defaults. */
-  Config layered() {
+  public Config layered() {
     return Layers.over(input, settings);
   }
 
@@ -413,7 +410,7 @@ public final class ExperimentReader {
    *
    * @throws ConfigError if it has a syntax error
    */
-  static Config parseText(String source, String hocon, BundledFiles bundled) {
+  public static Config parseText(String source, String hocon, BundledFiles bundled) {
     ConfigParseOptions options = options(source).setIncluder(new StrictIncluder(bundled));
     return translated(
         source,
@@ -472,7 +469,7 @@ public final class ExperimentReader {
         object = child;
       }
     }
-    return SysctlNames.translated(source, config);
+    return SysctlNames.translated(source, KubeletSpec.withSignalsAsPaths(config));
   }
 
   private static ConfigParseOptions options(String source) {

@@ -1,9 +1,12 @@
 package io.faultline.config;
 
+import io.faultline.config.hocon.Node;
+import io.faultline.config.hocon.Quantity;
+import io.faultline.config.hocon.Section;
 import io.faultline.device.DeviceFigures;
 import java.util.List;
 
-/** Reads the figures of a device. */
+/** Reads and prints the figures of a device. */
 record FiguresOfDevice(Section device) implements DeviceFigures.Reader {
 
   @Override
@@ -45,5 +48,34 @@ record FiguresOfDevice(Section device) implements DeviceFigures.Reader {
   @Override
   public boolean has(String key) {
     return device.has(key);
+  }
+
+  /** Prints the figures. */
+  record Printer(Node node) implements DeviceFigures.Printer {
+
+    @Override
+    public void nanos(String key, long nanos) {
+      node.nanos(key, nanos);
+    }
+
+    @Override
+    public void count(String key, int count) {
+      node.whole(key, count);
+    }
+
+    @Override
+    public void real(String key, double number) {
+      node.real(key, number);
+    }
+
+    @Override
+    public void pages(String key, long pages) {
+      node.pages(key, pages);
+    }
+
+    @Override
+    public void word(String key, String word) {
+      node.put(key, word);
+    }
   }
 }

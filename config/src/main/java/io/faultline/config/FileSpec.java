@@ -1,5 +1,7 @@
 package io.faultline.config;
 
+import io.faultline.config.hocon.Node;
+import io.faultline.config.hocon.Section;
 import io.faultline.device.Zram;
 import java.util.ArrayList;
 import java.util.List;
@@ -62,5 +64,11 @@ public record FileSpec(String name, String device, int pages, int readAheadPages
   static int defaultReadAhead(Kernel kernel, boolean rotational) {
     boolean large = rotational && KernelRule.ROTATIONAL_READAHEAD_FOLLOWS_REQUESTS.in(kernel);
     return (large ? 2 * KernelRule.LARGEST_REQUEST_KIB.in(kernel) : 128) / 4;
+  }
+
+  void print(Node node) {
+    node.text("device", device);
+    node.pages("size", pages);
+    node.pages("read-ahead", readAheadPages);
   }
 }

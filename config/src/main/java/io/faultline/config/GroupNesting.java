@@ -1,5 +1,6 @@
 package io.faultline.config;
 
+import io.faultline.config.hocon.Section;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,10 @@
 package io.faultline.config;
 
+import io.faultline.config.hocon.Node;
+import io.faultline.config.hocon.Quantity;
+import io.faultline.config.hocon.Section;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * A memory cgroup.
@@ -24,4 +28,68 @@ public record GroupSpec(
     MemoryProtection protection,
     GroupLimits limits,
     Optional<String> parent,
-    boolean oomGroup) {}
+    boolean oomGroup) {
+
+  static GroupSpec read(String name, Section stated, MachineSpec machine, Set<String> names) {
+    Section section = stated.overTemplate("group");
+    long limit = limit(section, "memory-max", 1);
+    long pages = limit == Long.MAX_VALUE ? machine.memoryPages() : limit;
+    if (pages > machine.memoryPages()) {
+      throw section.error(
+          "memory-max",
+          "must be at most machine.memory, "
+              + Quantity.ofPages(machine.memoryPages())
+              + ", not "
+              + section.shown("memory-max"));
+    }
+    return new GroupSpec(
+        name,
+        pages,
+        section.flag("unlimited-when-measuring"),
+        limit(section, "zswap-max", 0),
+        section.flag("zswap-writeback"),
+        FileSetSpec.read(section, machine),
+        new MemoryProtection(
+            section.pages("memory-min", 0, MachineSpec.MOST_PAGES),
+            section.pages("memory-low", 0, MachineSpec.MOST_PAGES)),
+        new GroupLimits(
+            limit(section, "memory-high", 1),
+            limit(section, "swap-max", 0),
+            limit(section, "swap-high", 0)),
+        section.has("parent")
+            ? Optional.of(section.reference("parent", "cgroup", names))
+            : Optional.empty(),
+        section.flag("memory-oom-group"));
+  }
+
+  /**
+   * A limit in pages; {@link Long#MAX_VALUE} where it is left out or is {@code max}, as in
+   * cgroupfs, or {@code infinity}, as in systemd.
+   */
+  private static long limit(Section group, String key, long least) {
+    return group.has(key) && !group.shown(key).matches("(?i)max|infinity")
+        ? group.pages(key, least, MachineSpec.MOST_PAGES)
+        : Long.MAX_VALUE;
+  }
+
+  void print(Node node) {
+    node.pages("memory-max", memoryMaxPages);
+    node.flag("unlimited-when-measuring", unlimitedWhenMeasuring);
+    node.limit("zswap-max", zswapMaxPages);
+    file.ifPresent(set -> set.print(node.child("file")));
+    if (!protection.equals(MemoryProtection.NONE)) {
+      node.pages("memory-min", protection.minPages());
+      node.pages("memory-low", protection.lowPages());
+    }
+    node.limit("memory-high", limits.highPages());
+    node.limit("swap-max", limits.swapMaxPages());
+    node.limit("swap-high", limits.swapHighPages());
+    parent.ifPresent(other -> node.text("parent", other));
+    if (oomGroup) {
+      node.flag("memory-oom-group", true);
+    }
+    if (!zswapWriteback) {
+      node.flag("zswap-writeback", false);
+    }
+  }
+}

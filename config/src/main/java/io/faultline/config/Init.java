@@ -1,5 +1,9 @@
 package io.faultline.config;
 
+import io.faultline.config.hocon.Section;
+import java.util.Arrays;
+import java.util.List;
+
 /** How the tasks store every page of their regions once before the measured phase. */
 public enum Init {
   /** One task after the other, in the order of the names of processes and tasks. */
@@ -18,5 +22,32 @@ public enum Init {
   /** The value as it is written in an experiment. */
   public String word() {
     return word;
+  }
+
+  static Init read(Section root, List<ProcessSpec> processes, List<ObjectSpec> objects) {
+    Init init = root.choice("init", Init::word, Arrays.asList(Init.values()));
+    for (ObjectSpec object : objects) {
+      if (init == Init.NONE && object.populate()) {
+        throw root.error(
+            "init",
+            "must be serial or parallel because objects."
+                + object.name()
+                + " is populated; init = none leaves memory empty");
+      }
+    }
+    for (ProcessSpec process : processes) {
+      for (VmaSpec vma : process.vmas()) {
+        if (init == Init.NONE && vma.populate()) {
+          throw root.error(
+              "init",
+              "must be serial or parallel because processes."
+                  + process.name()
+                  + ".vmas."
+                  + vma.name()
+                  + " is populated; init = none leaves memory empty");
+        }
+      }
+    }
+    return init;
   }
 }

@@ -1,5 +1,6 @@
 package io.faultline.config;
 
+import io.faultline.config.hocon.Section;
 import java.util.OptionalLong;
 
 /** The order in which actors that are runnable at the same virtual time take their turns. */
@@ -91,5 +92,19 @@ public sealed interface Interleaving {
                 + text);
       }
     };
+  }
+
+  /** Reads the key {@code interleaving}. */
+  static Interleaving read(Section root) {
+    try {
+      return parse(
+          root.text(
+              "interleaving", "fifo, shuffled, \"shuffled:SEED\", parallel or \"parallel:N\""));
+    } catch (IllegalArgumentException e) {
+      throw root.error(
+          "interleaving",
+          "must be fifo, shuffled, \"shuffled:SEED\", parallel or \"parallel:N\", not "
+              + root.shown("interleaving"));
+    }
   }
 }

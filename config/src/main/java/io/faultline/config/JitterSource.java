@@ -1,5 +1,7 @@
 package io.faultline.config;
 
+import io.faultline.config.pattern.SplitMix64;
+
 /** Stretches the times of one actor. Stateful, for that actor alone. */
 public abstract sealed class JitterSource {
 

@@ -1,5 +1,9 @@
 package io.faultline.config;
 
+import io.faultline.config.hocon.Node;
+import io.faultline.config.hocon.Section;
+import java.util.Arrays;
+
 /**
  * By what factor device and CPU times vary, so that a deterministic machine can still show a
  * distribution. The mean factor is 1.
@@ -80,5 +84,35 @@ public record JitterSpec(Distribution distribution, double share, double drift, 
    */
   public JitterSource source(long seed, String actor) {
     return JitterSource.of(this, Seeds.derive(seed, actor + "/jitter"));
+  }
+
+  static JitterSpec read(Section section) {
+    Distribution distribution =
+        section.choice("distribution", Distribution::word, Arrays.asList(Distribution.values()));
+    boolean none = distribution == Distribution.NONE;
+    double largest = none ? Distribution.LOGNORMAL.largestShare() : distribution.largestShare();
+    double share = section.real("share", 0, false, largest);
+    double drift = section.real("drift", 0, false, largest);
+    long period = section.nanos("period", 0);
+    if (drift > 0 && period == 0) {
+      throw section.error("period", "must be above 0us when drift is set");
+    }
+    return none ? NONE : new JitterSpec(distribution, share, drift, period);
+  }
+
+  /** What is not said of devices in particular holds for them as for processors. */
+  static JitterSpec readForDevices(Section jitter) {
+    if (!jitter.has("devices")) {
+      return read(jitter);
+    }
+    Section devices = jitter.section("devices");
+    return read(devices.over(jitter));
+  }
+
+  void print(Node node) {
+    node.put("distribution", distribution.word());
+    node.real("share", share);
+    node.real("drift", drift);
+    node.nanos("period", periodNanos);
   }
 }

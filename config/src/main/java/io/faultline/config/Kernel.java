@@ -153,7 +153,7 @@ public enum Kernel {
     return major > otherMajor || (major == otherMajor && minor >= otherMinor);
   }
 
-  static int position(String release) {
+  public static int position(String release) {
     Matcher matcher = RELEASE.matcher(release);
     return matcher.matches()
         ? position(Integer.parseInt(matcher.group(1)), Integer.parseInt(matcher.group(2)))
@@ -163,7 +163,7 @@ public enum Kernel {
   /**
    * Releases since 3.0. A number beyond its series is the first of the next, as 6.20 became 7.0.
    */
-  static int position(int major, int minor) {
+  public static int position(int major, int minor) {
     int releases = Math.min(minor, releasesOf(major));
     for (int earlier = 3; earlier < major; earlier++) {
       releases += releasesOf(earlier);

@@ -3,6 +3,7 @@ package io.faultline.config;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigValue;
+import io.faultline.config.hocon.Schema;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;

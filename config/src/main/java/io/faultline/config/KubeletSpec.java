@@ -4,12 +4,15 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigUtil;
 import com.typesafe.config.ConfigValue;
+import io.faultline.config.hocon.InputLimits;
+import io.faultline.config.hocon.Node;
+import io.faultline.config.hocon.Quantity;
+import io.faultline.config.hocon.Section;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.BiConsumer;
 
 /**
  * The kubelet and its pods. The cgroup settings that follow from them are already part of the
@@ -41,7 +44,7 @@ public record KubeletSpec(
   /** The cgroup that contains all pods. */
   public static final String KUBEPODS = "kubepods";
 
-  static final String KEY = "kubelet";
+  public static final String KEY = "kubelet";
 
   private static final String SIGNAL = "memory.available";
   private static final String HARD = "evictionHard";
@@ -203,16 +206,25 @@ public record KubeletSpec(
     return nanos;
   }
 
-  /** Prints all keys but the pods. */
-  void print(BiConsumer<String, String> keys) {
-    keys.accept(HARD + "." + SIGNAL, hard.text());
-    keys.accept(SOFT + "." + SIGNAL, soft.text());
-    keys.accept(GRACE + "." + SIGNAL, Quantity.ofNanos(graceNanos));
-    keys.accept(MINIMUM + "." + SIGNAL, minimumReclaim.text());
-    keys.accept("kubeReserved.memory", DaemonValues.ofBytes(kubeReservedBytes));
-    keys.accept("systemReserved.memory", DaemonValues.ofBytes(systemReservedBytes));
-    keys.accept("memorySwap.swapBehavior", behavior(limitedSwap));
-    keys.accept("singleProcessOOMKill", Boolean.toString(singleProcessOomKill));
-    keys.accept("monitoring-period", Quantity.ofNanos(periodNanos));
+  /**
+   * Prints the section, and marks what it implies for the cgroups and processes already printed.
+   */
+  void print(Node root, Experiment experiment) {
+    new PodGroups(this, experiment.machine(), experiment.swapAreas())
+        .mark(root, experiment.processes());
+    Node node = root.child(KEY);
+    Node children = node.child("pods");
+    for (PodSpec pod : pods) {
+      pod.print(children.child(pod.name()));
+    }
+    node.put(HARD + "." + SIGNAL, hard.text());
+    node.put(SOFT + "." + SIGNAL, soft.text());
+    node.nanos(GRACE + "." + SIGNAL, graceNanos);
+    node.put(MINIMUM + "." + SIGNAL, minimumReclaim.text());
+    node.put("kubeReserved.memory", DaemonValues.ofBytes(kubeReservedBytes));
+    node.put("systemReserved.memory", DaemonValues.ofBytes(systemReservedBytes));
+    node.put("memorySwap.swapBehavior", behavior(limitedSwap));
+    node.flag("singleProcessOOMKill", singleProcessOomKill);
+    node.nanos("monitoring-period", periodNanos);
   }
 }

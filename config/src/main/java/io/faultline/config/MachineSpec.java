@@ -1,5 +1,8 @@
 package io.faultline.config;
 
+import io.faultline.config.hocon.Node;
+import io.faultline.config.hocon.Section;
+import java.util.Arrays;
 import java.util.OptionalLong;
 
 /**
@@ -49,4 +52,103 @@ public record MachineSpec(
     InitialReadahead initialReadahead,
     CpuSpec cpu,
     long runQuantumNanos,
-    long tasksPerInstant) {}
+    long tasksPerInstant) {
+
+  /** Pages of the largest memory. */
+  static final long MOST_PAGES = Integer.MAX_VALUE;
+
+  static MachineSpec read(Section section, Kernel kernel, String release) {
+    Lru lru = section.choice("lru", Lru::word, Arrays.asList(Lru.values()));
+    // by the release itself: 5.10 and 5.15 are taken for 6.1
+    if (lru == Lru.MULTI_GENERATION && Kernel.position(release) < Kernel.position(6, 1)) {
+      throw section.error(
+          "lru", "must be classic with kernel " + release + "; mglru needs 6.1 or later");
+    }
+    int swappiness = section.count("swappiness", 0, 200);
+    if (swappiness > KernelRule.LARGEST_SWAPPINESS.in(kernel)) {
+      throw section.error(
+          "swappiness",
+          "must be at most "
+              + KernelRule.LARGEST_SWAPPINESS.in(kernel)
+              + " with kernel "
+              + kernel
+              + ", not "
+              + section.shown("swappiness"));
+    }
+    long pages = section.pages("memory", 1, MOST_PAGES);
+    return new MachineSpec(
+        section.count("cpus", 1, 1024),
+        pages,
+        section.count("page-cluster", 0, 31),
+        swappiness,
+        section.count("watermark-scale-factor", 1, KernelRule.LARGEST_SCALE_FACTOR.in(kernel)),
+        section.count("watermark-gap", 0, 3000),
+        section.has("min-free-kbytes")
+            ? OptionalLong.of(section.whole("min-free-kbytes", 0, 2 * pages))
+            : OptionalLong.empty(),
+        section.flag("transparent-hugepage"),
+        readFolioSizes(section),
+        new DirtyRatios(
+            section.count("dirty-background-ratio", 0, 100), section.count("dirty-ratio", 0, 100)),
+        section.real("compression-ratio", 1, false, ContentSpec.LARGEST_RATIO),
+        section.flag("vma-ra-enabled"),
+        section.flag("memory-recursiveprot"),
+        lru,
+        section.count("min-ttl-ms", 0, 3_600_000),
+        SlotAllocatorSpec.read(section),
+        section.choice(
+            "initial-readahead", InitialReadahead::word, Arrays.asList(InitialReadahead.values())),
+        CpuSpec.read(section.section("cpu")),
+        section.nanos("run-quantum", 1),
+        section.whole("tasks-per-instant", 1, Long.MAX_VALUE));
+  }
+
+  private static int readFolioSizes(Section machine) {
+    Section sizes = machine.section("hugepages");
+    int enabled = 0;
+    for (int pages = 4; pages <= 256; pages *= 2) {
+      enabled |= sizes.flag(4 * pages + "kB") ? pages : 0;
+    }
+    return enabled;
+  }
+
+  void print(Node node) {
+    node.whole("cpus", cpus);
+    node.pages("memory", memoryPages);
+    node.whole("page-cluster", pageCluster);
+    node.whole("swappiness", swappiness);
+    node.whole("watermark-scale-factor", watermarkScaleFactor);
+    if (watermarkGap > 0) {
+      node.whole("watermark-gap", watermarkGap);
+    }
+    minFreeKib.ifPresent(kib -> node.whole("min-free-kbytes", kib));
+    if (!hugePages) {
+      node.flag("transparent-hugepage", false);
+    }
+    for (int sizes = folioSizes; sizes != 0; sizes &= sizes - 1) {
+      node.flag("hugepages." + Node.quoted(4 * Integer.lowestOneBit(sizes) + "kB"), true);
+    }
+    if (!dirty.equals(DirtyRatios.DEFAULT)) {
+      node.whole("dirty-background-ratio", dirty.background());
+      node.whole("dirty-ratio", dirty.limit());
+    }
+    if (compressionRatio != ContentSpec.USUAL_RATIO) {
+      node.real("compression-ratio", compressionRatio);
+    }
+    node.flag("vma-ra-enabled", vmaRaEnabled);
+    if (!recursiveProtection) {
+      node.flag("memory-recursiveprot", false);
+    }
+    node.put("lru", lru.word());
+    if (minTtlMillis > 0) {
+      node.whole("min-ttl-ms", minTtlMillis);
+    }
+    if (!slotAllocator.isDefault()) {
+      node.text(SlotAllocatorSpec.KEY, slotAllocator.word());
+    }
+    node.put("initial-readahead", initialReadahead.word());
+    node.nanos("run-quantum", runQuantumNanos);
+    node.whole("tasks-per-instant", tasksPerInstant);
+    cpu.print(node.child("cpu"));
+  }
+}

@@ -1,12 +1,15 @@
 package io.faultline.config;
 
+import io.faultline.config.hocon.InputLimits;
+import io.faultline.config.hocon.Node;
+import io.faultline.config.hocon.Quantity;
+import io.faultline.config.hocon.Section;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
-import java.util.function.BiConsumer;
 
 /**
  * A write to {@code memory.reclaim}, which may be repeated.
@@ -31,7 +34,7 @@ public record MemoryReclaimSpec(
   public static final int ANON_ONLY = 201;
 
   /** The shortest pause of a writer. It bounds the work of a run whose tasks mostly sleep. */
-  static final long SHORTEST_PAUSE_NANOS = 1_000_000;
+  public static final long SHORTEST_PAUSE_NANOS = 1_000_000;
 
   private static final String KEY = "memory-reclaim";
 
@@ -110,12 +113,12 @@ public record MemoryReclaimSpec(
     }
   }
 
-  void print(BiConsumer<String, String> keys) {
-    group.ifPresent(target -> keys.accept("group", '"' + target + '"'));
-    keys.accept("amount", Quantity.ofPages(pages));
-    keys.accept("at", inSetup() ? "setup" : Quantity.ofNanos(atNanos.getAsLong()));
-    everyNanos.ifPresent(nanos -> keys.accept("every", Quantity.ofNanos(nanos)));
+  void print(Node node) {
+    group.ifPresent(target -> node.text("group", target));
+    node.pages("amount", pages);
+    node.put("at", inSetup() ? "setup" : Quantity.ofNanos(atNanos.getAsLong()));
+    everyNanos.ifPresent(nanos -> node.nanos("every", nanos));
     swappiness.ifPresent(
-        value -> keys.accept("swappiness", value == ANON_ONLY ? "max" : Integer.toString(value)));
+        value -> node.put("swappiness", value == ANON_ONLY ? "max" : Integer.toString(value)));
   }
 }

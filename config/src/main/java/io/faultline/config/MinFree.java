@@ -4,7 +4,7 @@ package io.faultline.config;
 public final class MinFree {
 
   /** The least that the kernel chooses. */
-  static final long FLOOR_KIB = 128;
+  public static final long FLOOR_KIB = 128;
 
   private static final int KIB_A_PAGE = 4;
 

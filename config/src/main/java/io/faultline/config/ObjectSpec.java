@@ -1,6 +1,9 @@
 package io.faultline.config;
 
+import io.faultline.config.hocon.Node;
+import io.faultline.config.hocon.Section;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * A tmpfs object, a file in shared memory: its pages belong to it and not to a process.
@@ -11,4 +14,22 @@ import java.util.Optional;
  * @param populate whether every page is written once before the measured phase, and before anything
  *     else is
  */
-public record ObjectSpec(String name, Optional<String> group, int pages, boolean populate) {}
+public record ObjectSpec(String name, Optional<String> group, int pages, boolean populate) {
+
+  static ObjectSpec read(String name, Section stated, Set<String> groups) {
+    Section section = stated.overTemplate("object");
+    return new ObjectSpec(
+        name,
+        section.has("group")
+            ? Optional.of(section.reference("group", "cgroup", groups))
+            : Optional.empty(),
+        section.count("pages", 1, VmaSpec.MOST_PAGES),
+        section.flag("populate"));
+  }
+
+  void print(Node node) {
+    group.ifPresent(cgroup -> node.text("group", cgroup));
+    node.whole("pages", pages);
+    node.flag("populate", populate);
+  }
+}

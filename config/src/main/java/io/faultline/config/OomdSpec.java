@@ -1,12 +1,13 @@
 package io.faultline.config;
 
 import com.typesafe.config.Config;
+import io.faultline.config.hocon.Node;
+import io.faultline.config.hocon.Section;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BiConsumer;
 
 /**
  * systemd-oomd, as configured by oomd.conf and the {@code ManagedOOM} settings of its units. Shares
@@ -25,7 +26,7 @@ public record OomdSpec(
     boolean rootKillsOnSwap,
     List<Unit> units) {
 
-  static final String KEY = "systemd-oomd";
+  public static final String KEY = "systemd-oomd";
 
   private static final String SWAP_LIMIT = "SwapUsedLimit";
   private static final String DEFAULT_LIMIT = "DefaultMemoryPressureLimit";
@@ -79,16 +80,16 @@ public record OomdSpec(
           section.choice(PREFERENCE, Preference::word, List.of(Preference.values())));
     }
 
-    void print(BiConsumer<String, String> keys) {
-      keys.accept(PRESSURE, mode(killsOnPressure));
+    void print(Node node) {
+      node.put(PRESSURE, mode(killsOnPressure));
       if (pressureLimit > 0) {
-        keys.accept(LIMIT, DaemonValues.ofPermyriad(pressureLimit));
+        node.put(LIMIT, DaemonValues.ofPermyriad(pressureLimit));
       }
       if (durationNanos > 0) {
-        keys.accept(DURATION, Quantity.ofNanos(durationNanos));
+        node.nanos(DURATION, durationNanos);
       }
-      keys.accept(SWAP, mode(killsOnSwap));
-      keys.accept(PREFERENCE, preference.word());
+      node.put(SWAP, mode(killsOnSwap));
+      node.put(PREFERENCE, preference.word());
     }
   }
 
@@ -161,10 +162,14 @@ public record OomdSpec(
     return nanos;
   }
 
-  void print(BiConsumer<String, String> keys) {
-    keys.accept(SWAP_LIMIT, DaemonValues.ofPermyriad(swapUsedLimit));
-    keys.accept(DEFAULT_LIMIT, DaemonValues.ofPermyriad(defaultPressureLimit));
-    keys.accept(DEFAULT_DURATION, Quantity.ofNanos(defaultDurationNanos));
-    keys.accept(SWAP, mode(rootKillsOnSwap));
+  void print(Node root) {
+    for (Unit unit : units) {
+      unit.print(root.at("groups").at(unit.group()));
+    }
+    Node node = root.child(KEY);
+    node.put(SWAP_LIMIT, DaemonValues.ofPermyriad(swapUsedLimit));
+    node.put(DEFAULT_LIMIT, DaemonValues.ofPermyriad(defaultPressureLimit));
+    node.nanos(DEFAULT_DURATION, defaultDurationNanos);
+    node.put(SWAP, mode(rootKillsOnSwap));
   }
 }

@@ -1,5 +1,7 @@
 package io.faultline.config;
 
+import io.faultline.config.hocon.Quantity;
+import io.faultline.config.hocon.Section;
 import io.faultline.protocol.Parameters;
 import java.math.BigDecimal;
 import java.math.BigInteger;

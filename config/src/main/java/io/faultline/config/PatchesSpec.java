@@ -1,6 +1,7 @@
 package io.faultline.config;
 
-import java.util.function.BiConsumer;
+import io.faultline.config.hocon.Node;
+import io.faultline.config.hocon.Section;
 
 /**
  * Patches that were posted to linux-mm and are in no emulated kernel. Each applies on top of any
@@ -25,12 +26,12 @@ public record PatchesSpec(boolean zswapReadaheadBypass, boolean mglruSwappiness)
   }
 
   /** Prints the patches that are applied, so that a new one changes no other experiment's text. */
-  void print(BiConsumer<String, String> keys) {
+  void print(Node node) {
     if (zswapReadaheadBypass) {
-      keys.accept("zswap-readahead-bypass", "true");
+      node.flag("zswap-readahead-bypass", true);
     }
     if (mglruSwappiness) {
-      keys.accept("mglru-swappiness", "true");
+      node.flag("mglru-swappiness", true);
     }
   }
 }

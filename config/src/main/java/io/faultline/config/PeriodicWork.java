@@ -1,5 +1,7 @@
 package io.faultline.config;
 
+import io.faultline.config.hocon.Quantity;
+import io.faultline.config.hocon.Section;
 import java.util.List;
 import java.util.stream.LongStream;
 

@@ -4,6 +4,9 @@ import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigValueFactory;
 import io.faultline.config.PodSpec.Container;
 import io.faultline.config.PodSpec.Qos;
+import io.faultline.config.hocon.Node;
+import io.faultline.config.hocon.Quantity;
+import io.faultline.config.hocon.Section;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -64,7 +67,7 @@ final class PodGroups {
   }
 
   /** The value of a key that the canonical text leaves out. */
-  static String unset(String key) {
+  private static String unset(String key) {
     return key.equals(OOM_SCORE_ADJ) ? "0" : key.equals(OOM_GROUP) ? "false" : "max";
   }
 
@@ -163,5 +166,28 @@ final class PodGroups {
 
   private long machineBytes() {
     return machinePages * Quantity.PAGE_BYTES;
+  }
+
+  /**
+   * Turns each printed key into a comment if it has the value that the kubelet gives it. It then
+   * still follows the kubelet's settings when the text is read with changes.
+   */
+  void mark(Node root, List<ProcessSpec> processes) {
+    groups()
+        .forEach(
+            (name, settings) ->
+                settings.forEach((key, value) -> mark(root.at("groups").at(name), key, value)));
+    for (ProcessSpec process : processes) {
+      if (process.forkOf().isEmpty() && process.group().isPresent()) {
+        Node stated = root.at("processes").at(process.name());
+        oomScoreAdj(process.group().get())
+            .ifPresent(score -> mark(stated, OOM_SCORE_ADJ, Integer.toString(score)));
+      }
+    }
+  }
+
+  private static void mark(Node node, String key, String value) {
+    node.putIfAbsent(key, unset(key));
+    node.commentOutIf(key, value, "set by the kubelet");
   }
 }

@@ -1,8 +1,9 @@
 package io.faultline.config;
 
+import io.faultline.config.hocon.Node;
+import io.faultline.config.hocon.Section;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.BiConsumer;
 import java.util.function.ToLongBiFunction;
 
 /**
@@ -18,7 +19,7 @@ public record PodSpec(String name, int priority, List<Container> containers) {
   private static final int CRITICAL = 2_000_000_000;
 
   /** The priority of {@code system-node-critical}, the highest that there is. */
-  static final int NODE_CRITICAL = 2_000_001_000;
+  public static final int NODE_CRITICAL = 2_000_001_000;
 
   private static final String CONTAINERS = "containers";
 
@@ -96,11 +97,11 @@ public record PodSpec(String name, int priority, List<Container> containers) {
           && requestMilliCpus == limitMilliCpus;
     }
 
-    private void print(String path, BiConsumer<String, String> keys) {
-      keys.accept(path + "requests.memory", DaemonValues.ofBytes(requestBytes));
-      keys.accept(path + "requests.cpu", requestMilliCpus + "m");
-      keys.accept(path + "limits.memory", DaemonValues.ofBytes(limitBytes));
-      keys.accept(path + "limits.cpu", limitMilliCpus + "m");
+    private void print(String path, Node node) {
+      node.put(path + "requests.memory", DaemonValues.ofBytes(requestBytes));
+      node.put(path + "requests.cpu", requestMilliCpus + "m");
+      node.put(path + "limits.memory", DaemonValues.ofBytes(limitBytes));
+      node.put(path + "limits.cpu", limitMilliCpus + "m");
     }
   }
 
@@ -142,14 +143,14 @@ public record PodSpec(String name, int priority, List<Container> containers) {
     return new PodSpec(name, priority, listed.isEmpty() ? List.of(own) : listed);
   }
 
-  void print(BiConsumer<String, String> keys) {
-    keys.accept("priority", Integer.toString(priority));
+  void print(Node node) {
+    node.whole("priority", priority);
     for (Container container : containers) {
       container.print(
           listsContainers()
               ? CONTAINERS + ".\"" + container.group().substring(name.length() + 1) + "\"."
               : "",
-          keys);
+          node);
     }
   }
 }

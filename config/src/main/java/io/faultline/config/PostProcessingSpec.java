@@ -1,13 +1,15 @@
 package io.faultline.config;
 
 import io.faultline.config.ZswapSpec.Compressor;
+import io.faultline.config.hocon.InputLimits;
+import io.faultline.config.hocon.Node;
+import io.faultline.config.hocon.Section;
 import io.faultline.device.Zram;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.BiConsumer;
 
 /**
  * Writeback and recompression of a zram device, which its driver calls post-processing.
@@ -149,23 +151,29 @@ public record PostProcessingSpec(
   }
 
   /** Prints all but the requests. A kernel's own batch size is left out. */
-  void print(Kernel kernel, BiConsumer<String, String> to) {
+  void print(Node node, Kernel kernel) {
+    if (!requests.isEmpty()) {
+      Node children = node.child("requests");
+      for (ZramRequestSpec request : requests) {
+        request.print(children.child(request.name()));
+      }
+    }
     backing.ifPresent(
         dev -> {
-          to.accept("backing-dev", '"' + dev.device() + '"');
-          to.accept("backing-size", Quantity.ofPages(dev.pages()));
+          node.text("backing-dev", dev.device());
+          node.pages("backing-size", dev.pages());
           if (dev.limitPages() < Long.MAX_VALUE) {
-            to.accept("writeback-limit", Long.toString(dev.limitPages()));
+            node.whole("writeback-limit", dev.limitPages());
           }
           if (dev.batchSize() != KernelRule.ZRAM_WRITEBACK_BATCH.in(kernel)) {
-            to.accept("writeback-batch-size", Integer.toString(dev.batchSize()));
+            node.whole("writeback-batch-size", dev.batchSize());
           }
         });
     secondary.ifPresent(
         algorithm -> {
-          to.accept("recomp-algorithm", algorithm.compressor());
-          to.accept("recomp-compress", Quantity.ofNanos(algorithm.compressNanos()));
-          to.accept("recomp-decompress", Quantity.ofNanos(algorithm.decompressNanos()));
+          node.put("recomp-algorithm", algorithm.compressor());
+          node.nanos("recomp-compress", algorithm.compressNanos());
+          node.nanos("recomp-decompress", algorithm.decompressNanos());
         });
   }
 }

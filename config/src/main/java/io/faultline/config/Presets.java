@@ -1,9 +1,7 @@
 package io.faultline.config;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
+import io.faultline.config.hocon.BundledFiles;
+import io.faultline.config.hocon.NearestName;
 import java.util.List;
 
 /** The experiments that ship inside the jar. */
@@ -75,7 +73,7 @@ public final class Presets {
    * @throws ConfigError if there is no such preset; the message says which there are
    */
   public static String text(String name) {
-    return resource(path(name));
+    return BundledFiles.resource(path(name));
   }
 
   /**
@@ -83,7 +81,7 @@ public final class Presets {
    *
    * @throws ConfigError if there is no such preset
    */
-  static String path(String name) {
+  public static String path(String name) {
     if (QUESTIONS.contains(name)) {
       return "questions/" + name + ".conf";
     }
@@ -110,18 +108,6 @@ public final class Presets {
               + nearest
               + "\nthe presets are "
               + String.join(", ", NAMES));
-    }
-  }
-
-  /** The text of a file beside this class in the jar. */
-  static String resource(String path) {
-    try (InputStream in = Presets.class.getResourceAsStream(path)) {
-      if (in == null) {
-        throw new IllegalStateException("the jar lacks " + path);
-      }
-      return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
     }
   }
 }

@@ -1,5 +1,7 @@
 package io.faultline.config;
 
+import io.faultline.config.hocon.InputLimits;
+import io.faultline.config.hocon.Section;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -189,7 +191,7 @@ final class ProcessReader {
               Section vma = stated.overTemplate("vma");
               boolean sized = vma.has("pages");
               boolean populate = vma.flag("populate");
-              var content = ZswapChoice.content(vma);
+              var content = ContentSpec.read(vma);
               if (!sized) {
                 stated.refuseUnasked("set the size of a VMA with pages, a number of 4KiB pages");
               }

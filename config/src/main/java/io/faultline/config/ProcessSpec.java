@@ -1,5 +1,6 @@
 package io.faultline.config;
 
+import io.faultline.config.hocon.Node;
 import java.util.List;
 import java.util.Optional;
 
@@ -63,7 +64,7 @@ public record ProcessSpec(
     this(name, group, vmas, tasks, forkOf, exits, Optional.empty());
   }
 
-  ProcessSpec withOomScoreAdj(int adjustment) {
+  public ProcessSpec withOomScoreAdj(int adjustment) {
     return new ProcessSpec(name, group, vmas, tasks, forkOf, exits, trace, adjustment);
   }
 
@@ -78,5 +79,38 @@ public record ProcessSpec(
         .findFirst()
         .orElseThrow(
             () -> new IllegalArgumentException("process " + name + " has no VMA " + vmaName));
+  }
+
+  /**
+   * Prints what a fork does not inherit from its parent.
+   *
+   * @param paths whether to print the path of a trace
+   */
+  void print(Node node, Experiment experiment, boolean paths) {
+    if (oomScoreAdj != (forkOf.isPresent() ? experiment.process(forkOf.get()).oomScoreAdj : 0)) {
+      node.whole("oom-score-adj", oomScoreAdj);
+    }
+    if (group.isPresent() && forkOf.isEmpty()) {
+      node.text("group", group.get());
+    }
+    if (trace.isPresent()) {
+      trace.get().print(node, paths);
+      return;
+    }
+    if (exits) {
+      node.flag("exits", true);
+    }
+    if (forkOf.isPresent()) {
+      node.text("fork-of", forkOf.get());
+    } else {
+      Node mappings = node.child("vmas");
+      for (VmaSpec vma : vmas) {
+        vma.print(mappings.child(vma.name()));
+      }
+    }
+    Node threads = node.child("tasks");
+    for (TaskSpec task : tasks) {
+      task.print(threads.child(task.name()));
+    }
   }
 }

@@ -6,6 +6,7 @@ import com.typesafe.config.ConfigValue;
 import io.faultline.config.ReadaheadSpec.Marking;
 import io.faultline.config.ReadaheadSpec.Placement;
 import io.faultline.config.ReadaheadSpec.Scope;
+import io.faultline.config.hocon.Section;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -15,10 +16,10 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /** Resolves the key {@code readahead}: what it does not state the kernel decides. */
-final class ReadaheadChoice {
+public final class ReadaheadChoice {
 
   /** The key. */
-  static final String KEY = "readahead";
+  public static final String KEY = "readahead";
 
   private static final String KERNEL = "kernel";
   private static final String ALGORITHM = "algorithm";

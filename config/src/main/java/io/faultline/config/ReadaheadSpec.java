@@ -1,5 +1,7 @@
 package io.faultline.config;
 
+import io.faultline.config.hocon.Node;
+import io.faultline.config.hocon.Section;
 import java.util.List;
 
 /**
@@ -154,5 +156,29 @@ public record ReadaheadSpec(String algorithm, Scope scope, Placement placement, 
       case NO_READAHEAD, FIXED, LI_2012 -> List.of(Placement.SLOTS);
       default -> List.of(Placement.values());
     };
+  }
+
+  static ReadaheadSpec read(
+      Section root,
+      Kernel kernel,
+      MachineSpec machine,
+      List<SwapAreaSpec> areas,
+      List<DeviceSpec> devices) {
+    return ReadaheadChoice.read(
+        root, kernel.readahead(machine.vmaRaEnabled(), rotating(areas, devices)));
+  }
+
+  /** {@code nr_rotate_swap}. */
+  private static int rotating(List<SwapAreaSpec> areas, List<DeviceSpec> devices) {
+    List<String> names =
+        devices.stream().filter(DeviceSpec::rotational).map(DeviceSpec::name).toList();
+    return (int) areas.stream().filter(area -> names.contains(area.device())).count();
+  }
+
+  void print(Node node) {
+    node.text("algorithm", algorithm);
+    node.put("scope", scope.word());
+    node.put("placement", placement.word());
+    node.put("marking", marking.word());
   }
 }

@@ -1,5 +1,6 @@
 package io.faultline.config;
 
+import io.faultline.config.pattern.SplitMix64;
 import java.nio.charset.StandardCharsets;
 
 /** Seeds of the generators: one an actor, all from the experiment's seed. */

@@ -1,9 +1,11 @@
 package io.faultline.config;
 
+import io.faultline.config.hocon.InputLimits;
+import io.faultline.config.hocon.Node;
+import io.faultline.config.hocon.Section;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.function.BiConsumer;
 
 /**
  * A Senpai controller, which shrinks a cgroup through {@code memory.reclaim} while its memory
@@ -86,16 +88,16 @@ public record SenpaiSpec(
         section.real("swap-threshold", 0, false, 1));
   }
 
-  void print(BiConsumer<String, String> keys) {
-    keys.accept("group", '"' + group + '"');
-    keys.accept("formula", formula.word());
-    keys.accept("tick", Quantity.ofNanos(tickNanos));
-    keys.accept("interval", Integer.toString(interval));
-    keys.accept("pressure-pct", Quantity.ofReal(pressurePct));
-    keys.accept("max-probe", Quantity.ofReal(maxProbe));
-    keys.accept("reclaim-ratio", Quantity.ofReal(reclaimRatio));
-    keys.accept("limit-min-bytes", Quantity.ofPages(limitMinPages));
-    keys.accept("swap-validation", Boolean.toString(swapValidation));
-    keys.accept("swap-threshold", Quantity.ofReal(swapThreshold));
+  void print(Node node) {
+    node.text("group", group);
+    node.put("formula", formula.word());
+    node.nanos("tick", tickNanos);
+    node.whole("interval", interval);
+    node.real("pressure-pct", pressurePct);
+    node.real("max-probe", maxProbe);
+    node.real("reclaim-ratio", reclaimRatio);
+    node.pages("limit-min-bytes", limitMinPages);
+    node.flag("swap-validation", swapValidation);
+    node.real("swap-threshold", swapThreshold);
   }
 }

@@ -1,5 +1,6 @@
 package io.faultline.config;
 
+import io.faultline.config.hocon.Quantity;
 import java.util.Locale;
 
 /** Amounts of memory as people say them. */

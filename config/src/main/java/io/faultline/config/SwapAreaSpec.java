@@ -1,5 +1,10 @@
 package io.faultline.config;
 
+import io.faultline.config.hocon.Node;
+import io.faultline.config.hocon.Section;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import java.util.OptionalInt;
 
 /**
@@ -11,4 +16,45 @@ import java.util.OptionalInt;
  * @param priority as given to {@code swapon -p}, 0 to 32767; empty when the kernel chooses one
  *     below all others, in the order of the areas
  */
-public record SwapAreaSpec(String name, String device, long pages, OptionalInt priority) {}
+public record SwapAreaSpec(String name, String device, long pages, OptionalInt priority) {
+
+  /** Pages of the largest swap area, 4 TiB. */
+  private static final long MOST_AREA_PAGES = 1 << 30;
+
+  /** {@code MAX_SWAPFILES}, less what a kernel may set aside for migration and poisoned pages. */
+  private static final int MOST_AREAS = 23;
+
+  /** The enabled areas, in the order of their names. */
+  static List<SwapAreaSpec> read(Section root, List<String> devices) {
+    List<SwapAreaSpec> areas = new ArrayList<>();
+    for (Map.Entry<String, Section> entry : root.named("swap").entrySet()) {
+      Section area = entry.getValue();
+      areas.add(
+          new SwapAreaSpec(
+              entry.getKey(),
+              area.reference("device", "device", devices),
+              area.pages("size", 2, MOST_AREA_PAGES),
+              area.has("priority")
+                  ? swaponPriority(area.count("priority", -1, 32_767))
+                  : OptionalInt.empty()));
+      if (area.has("enabled") && !area.flag("enabled")) {
+        areas.remove(areas.size() - 1);
+      }
+      if (areas.size() > MOST_AREAS) {
+        throw area.error("is one swap area too many; the maximum is " + MOST_AREAS);
+      }
+    }
+    return areas;
+  }
+
+  /** -1 is what {@code swapon} passes on when it is given no priority. */
+  private static OptionalInt swaponPriority(int stated) {
+    return stated < 0 ? OptionalInt.empty() : OptionalInt.of(stated);
+  }
+
+  void print(Node node) {
+    node.text("device", device);
+    node.pages("size", pages);
+    priority.ifPresent(stated -> node.whole("priority", stated));
+  }
+}

@@ -1,5 +1,10 @@
 package io.faultline.config;
 
+import io.faultline.config.hocon.Node;
+import io.faultline.config.hocon.Section;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -79,5 +84,69 @@ public record SwapoffSpec(
     public String word() {
       return word;
     }
+  }
+
+  /** The swapoffs of an experiment, in the order of their names. */
+  static List<SwapoffSpec> read(Section root, List<SwapAreaSpec> areas, Kernel kernel) {
+    List<String> names = areas.stream().map(SwapAreaSpec::name).toList();
+    List<SwapoffSpec> swapoffs = new ArrayList<>();
+    root.named("swapoff")
+        .forEach(
+            (name, stated) -> {
+              SwapoffSpec swapoff =
+                  swapoff(name, stated.overTemplate("swapoff"), names, before(swapoffs), kernel);
+              for (SwapoffSpec other : swapoffs) {
+                if (other.area().equals(swapoff.area())) {
+                  throw stated.error(
+                      "area",
+                      "names "
+                          + other.area()
+                          + ", which swapoff "
+                          + other.name()
+                          + " already disables");
+                }
+              }
+              swapoffs.add(swapoff);
+            });
+    return swapoffs;
+  }
+
+  private static List<String> before(List<SwapoffSpec> swapoffs) {
+    return swapoffs.stream().map(SwapoffSpec::name).toList();
+  }
+
+  /** A swapoff; it may wait for one of those before it, so that none waits for itself. */
+  private static SwapoffSpec swapoff(
+      String name, Section section, List<String> areas, List<String> before, Kernel kernel) {
+    Order order = section.choice("order", Order::word, Arrays.asList(Order.values()));
+    if (order == Order.KERNEL) {
+      order = KernelRule.SWAPOFF_ORDER.in(kernel);
+    }
+    Variant variant = section.choice("variant", Variant::word, Arrays.asList(Variant.values()));
+    if (order == Order.SLOTS && variant != Variant.KERNEL) {
+      throw section.error(
+          "variant",
+          "applies only to the page table walk, but the order is slots; set variant = kernel or order = page-tables");
+    }
+    if (order == Order.PAGE_TABLES && variant == Variant.KERNEL) {
+      variant = KernelRule.SWAPOFF_VARIANT.in(kernel);
+    }
+    return new SwapoffSpec(
+        name,
+        section.reference("area", "swap area", areas),
+        section.has("after")
+            ? Optional.of(section.reference("after", "preceding swapoff", before))
+            : Optional.empty(),
+        section.nanos("start", 0),
+        variant,
+        order);
+  }
+
+  void print(Node node) {
+    node.text("area", area);
+    after.ifPresent(other -> node.text("after", other));
+    node.nanos("start", startNanos);
+    node.put("variant", variant.word());
+    node.put("order", order.word());
   }
 }

@@ -1,5 +1,9 @@
 package io.faultline.config;
 
+import io.faultline.config.hocon.Node;
+import io.faultline.config.pattern.AccessPattern;
+import io.faultline.config.pattern.PatternSpec;
+import io.faultline.config.pattern.SplitMix64;
 import java.util.List;
 
 /**
@@ -100,7 +104,7 @@ public record TaskSpec(
   }
 
   /** The task whose first phase this is. */
-  TaskSpec living(TaskLife whole, long allAccesses) {
+  public TaskSpec living(TaskLife whole, long allAccesses) {
     return new TaskSpec(
         name,
         vma,
@@ -138,5 +142,47 @@ public record TaskSpec(
   /** A fresh walk through the region; its pages count from {@link #firstPage()}. */
   public AccessPattern startPattern() {
     return pattern.walk(pages, new SplitMix64(seed));
+  }
+
+  void print(Node node) {
+    node.whole("seed", seed);
+    if (background) {
+      node.flag("background", true);
+    }
+    if (life.startNanos() > 0) {
+      node.nanos("start", life.startNanos());
+    }
+    life.after().ifPresent(other -> node.text("after", other));
+    if (life.phases().isEmpty()) {
+      printWork(node);
+    } else {
+      node.whole("repeat", life.repeat());
+      node.put("phases", life.phases().stream().map(TaskSpec::printed).toList().toString());
+    }
+  }
+
+  private static String printed(TaskLife.Phase phase) {
+    Node node = new Node();
+    phase.work().printWork(node);
+    node.nanos("sleep", phase.sleepNanos());
+    node.put("give-back", phase.giveBack().word());
+    return node.inLine();
+  }
+
+  private void printWork(Node node) {
+    node.text(target.key(), vma);
+    if (target != Target.VMA) {
+      node.put("access", target.byCalls() ? "file" : "map");
+    }
+    node.whole("first-page", firstPage);
+    node.whole("pages", pages);
+    node.put("pattern", pattern.word());
+    pattern.print(node);
+    node.flag("write", write);
+    node.whole("accesses", accesses);
+    node.nanos("think", thinkNanos);
+    if (burst > 1) {
+      node.whole("burst", burst);
+    }
   }
 }

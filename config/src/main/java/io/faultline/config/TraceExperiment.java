@@ -1,6 +1,8 @@
 package io.faultline.config;
 
 import com.typesafe.config.ConfigUtil;
+import io.faultline.config.hocon.HoconFile;
+import io.faultline.config.hocon.Quantity;
 import io.faultline.trace.TextFile;
 import io.faultline.trace.Trace;
 import io.faultline.trace.TraceColumn;
@@ -65,7 +67,7 @@ public final class TraceExperiment {
     if (Presets.names().contains(typed) || typed.endsWith(".conf") || typed.isBlank()) {
       return false;
     }
-    Path file = ExperimentReader.pathOf(typed);
+    Path file = HoconFile.pathOf(typed);
     if (Files.isRegularFile(file)) {
       return Traces.recognises(file) || isBinaryOrBlank(file);
     }
@@ -101,7 +103,7 @@ public final class TraceExperiment {
    */
   public static TraceExperiment of(String typed, TraceOptions options, @Nullable String memory) {
     boolean piped = typed.equals(STANDARD_INPUT);
-    Path path = ExperimentReader.pathOf(typed);
+    Path path = HoconFile.pathOf(typed);
     String file = piped ? typed : path.toAbsolutePath().normalize().toString();
     Trace trace;
     try {

@@ -6,6 +6,9 @@ import com.typesafe.config.ConfigUtil;
 import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueFactory;
 import com.typesafe.config.ConfigValueType;
+import io.faultline.config.hocon.HoconFile;
+import io.faultline.config.hocon.Section;
+import io.faultline.config.pattern.Recorded;
 import io.faultline.trace.Trace;
 import io.faultline.trace.TraceError;
 import io.faultline.trace.TraceMapping;
@@ -22,7 +25,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** Reads a process that is a recorded program. */
-final class TraceReader {
+public final class TraceReader {
 
   private static final String KEY = "trace";
   private static final String STANDARD_INPUT = "-";
@@ -71,7 +74,7 @@ final class TraceReader {
   }
 
   /** The same for a trace that has been checked. */
-  static ProcessSpec process(String name, Optional<String> group, TraceSpec recorded) {
+  public static ProcessSpec process(String name, Optional<String> group, TraceSpec recorded) {
     List<VmaSpec> vmas =
         recorded.trace().mappings().stream()
             .filter(mapping -> !mapping.file())
@@ -183,7 +186,7 @@ final class TraceReader {
             && file.unwrapped() != null
             && !file.unwrapped().toString().startsWith(EXAMPLE)) {
           files.add(
-              ExperimentReader.pathOf(
+              HoconFile.pathOf(
                   file.valueType() == ConfigValueType.NUMBER
                       ? Section.written(file)
                       : file.unwrapped().toString()));

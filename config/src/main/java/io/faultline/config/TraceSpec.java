@@ -1,5 +1,7 @@
 package io.faultline.config;
 
+import com.typesafe.config.ConfigUtil;
+import io.faultline.config.hocon.Node;
 import io.faultline.trace.Trace;
 import io.faultline.trace.TraceOptions;
 import io.faultline.trace.Traces;
@@ -26,5 +28,30 @@ public record TraceSpec(
   /** Whether it was recorded without sleep, system time and files. */
   public boolean hasFormat1() {
     return trace.lacks().contains(Traces.LACKS_OF_FORMAT_1);
+  }
+
+  void print(Node node, boolean paths) {
+    if (paths) {
+      node.put("trace", ConfigUtil.quoteString(file));
+    }
+    node.text("sha256", trace.sha256());
+    options
+        .stated()
+        .forEach(
+            (key, value) ->
+                node.put(
+                    key,
+                    key.equals(TraceOptions.FORMAT)
+                        ? Node.quoted(value)
+                        : ConfigUtil.quoteString(value)));
+    if (accesses < Long.MAX_VALUE) {
+      node.whole("accesses", accesses);
+    }
+    if (startNanos > 0) {
+      node.nanos("start", startNanos);
+    }
+    if (slowdown != 1) {
+      node.real("slowdown", slowdown);
+    }
   }
 }

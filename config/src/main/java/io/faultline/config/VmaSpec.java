@@ -1,5 +1,7 @@
 package io.faultline.config;
 
+import io.faultline.config.hocon.Node;
+
 /**
  * A private anonymous mapping, aligned to 2 MiB and merged with no other.
  *
@@ -14,7 +16,7 @@ public record VmaSpec(String name, int pages, boolean populate, ContentSpec cont
   /**
    * Pages of the largest mapping or object, 4 TiB less one: two words of a pte fit into an array.
    */
-  static final int MOST_PAGES = (1 << 30) - 1;
+  public static final int MOST_PAGES = (1 << 30) - 1;
 
   /** A mapping that holds what programs do. */
   public VmaSpec(String name, int pages, boolean populate) {
@@ -24,5 +26,11 @@ public record VmaSpec(String name, int pages, boolean populate, ContentSpec cont
   /** A mapping of which the tasks store what they work on. */
   public VmaSpec(String name, int pages) {
     this(name, pages, false);
+  }
+
+  void print(Node node) {
+    node.whole("pages", pages);
+    node.flag("populate", populate);
+    content.print(node);
   }
 }

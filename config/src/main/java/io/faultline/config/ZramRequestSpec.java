@@ -1,10 +1,12 @@
 package io.faultline.config;
 
+import io.faultline.config.hocon.Node;
+import io.faultline.config.hocon.Quantity;
+import io.faultline.config.hocon.Section;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.function.BiConsumer;
 
 /**
  * Writes to the sysfs files {@code idle}, {@code recompress} and {@code writeback} of a zram
@@ -129,19 +131,19 @@ public record ZramRequestSpec(
         : Optional.empty();
   }
 
-  void print(BiConsumer<String, String> to) {
-    to.accept("at", atNanos.isPresent() ? Quantity.ofNanos(atNanos.getAsLong()) : SETUP);
+  void print(Node node) {
+    node.put("at", atNanos.isPresent() ? Quantity.ofNanos(atNanos.getAsLong()) : SETUP);
     if (everyNanos > 0) {
-      to.accept("every", Quantity.ofNanos(everyNanos));
+      node.nanos("every", everyNanos);
     }
-    idleNanos.ifPresent(age -> to.accept("idle", age == 0 ? "all" : Quantity.ofNanos(age)));
-    recompress.ifPresent(pages -> to.accept("recompress", pages.word()));
+    idleNanos.ifPresent(age -> node.put("idle", age == 0 ? "all" : Quantity.ofNanos(age)));
+    recompress.ifPresent(pages -> node.put("recompress", pages.word()));
     if (thresholdBytes > 0) {
-      to.accept("threshold", Integer.toString(thresholdBytes));
+      node.whole("threshold", thresholdBytes);
     }
     if (maxPages < Long.MAX_VALUE) {
-      to.accept("max-pages", Long.toString(maxPages));
+      node.whole("max-pages", maxPages);
     }
-    writeback.ifPresent(pages -> to.accept("writeback", pages.word()));
+    writeback.ifPresent(pages -> node.put("writeback", pages.word()));
   }
 }

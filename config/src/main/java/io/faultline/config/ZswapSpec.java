@@ -1,8 +1,12 @@
 package io.faultline.config;
 
+import io.faultline.config.hocon.Node;
+import io.faultline.config.hocon.Section;
 import io.faultline.device.Zram;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The compressed cache in front of swap ({@code mm/zswap.c}), switched on.
@@ -33,6 +37,9 @@ public record ZswapSpec(
     long compressNanos,
     long decompressNanos,
     long writebackNanos) {
+
+  private static final String KERNEL = "kernel";
+  private static final String PROTECTION = "shrinker-protection";
 
   /** A compression algorithm. By default it costs the same in zswap as in {@link Zram}. */
   public enum Compressor {
@@ -113,5 +120,92 @@ public record ZswapSpec(
     /** The three schemes that were compared in August 2024. */
     public static final List<Protection> BUILT_IN =
         List.of(COUNTER, SECOND_CHANCE, SECOND_CHANCE_ALL);
+  }
+
+  /** The section {@code zswap}; empty if there is none, it is switched off, or too new. */
+  static Optional<ZswapSpec> read(Section root, Kernel kernel) {
+    if (!root.has("zswap")) {
+      return Optional.empty();
+    }
+    Section stated = root.section("zswap");
+    // One protection can be set for a whole suite, in which some workloads have no zswap.
+    boolean wanted = !stated.hasOnly(PROTECTION);
+    Section section = stated.overTemplate("zswap");
+    boolean enabled = section.flag("enabled") && wanted && KernelRule.ZSWAP.in(kernel);
+    boolean shrinker = section.flag("shrinker-enabled");
+    if (shrinker && !KernelRule.ZSWAP_SHRINKER.in(kernel)) {
+      throw section.error(
+          "shrinker-enabled",
+          "must be false with kernel " + kernel + "; the shrinker needs 6.8 or later");
+    }
+    Compressor compressor =
+        section.choice("compressor", Compressor::word, Arrays.asList(Compressor.values()));
+    ZswapSpec spec =
+        new ZswapSpec(
+            compressor,
+            readZpool(section, kernel),
+            section.count("max-pool-percent", 0, 100),
+            section.count("accept-threshold-percent", 0, 100),
+            shrinker,
+            readProtection(section, kernel),
+            readExclusive(section, kernel),
+            section.flag("same-filled-pages-enabled")
+                && KernelRule.ZSWAP_KNOWS_SAME_FILLED.in(kernel),
+            section.has("compress") ? section.nanos("compress", 0) : compressor.compressNanos(),
+            section.has("decompress")
+                ? section.nanos("decompress", 0)
+                : compressor.decompressNanos(),
+            section.nanos("writeback", 0));
+    return enabled ? Optional.of(spec) : Optional.empty();
+  }
+
+  private static ZpoolKind readZpool(Section section, Kernel kernel) {
+    String zbud = ZpoolKind.ZBUD.word();
+    String zsmalloc = ZpoolKind.ZSMALLOC.word();
+    String word = section.choice("zpool", each -> each, List.of(KERNEL, zbud, zsmalloc));
+    if (word.equals(KERNEL)) {
+      return KernelRule.ZSWAP_ZPOOL.in(kernel);
+    }
+    return word.equals(zbud) && KernelRule.ZBUD.in(kernel) ? ZpoolKind.ZBUD : ZpoolKind.ZSMALLOC;
+  }
+
+  private static Protection readProtection(Section section, Kernel kernel) {
+    List<String> words = new ArrayList<>(List.of(KERNEL));
+    Protection.BUILT_IN.forEach(each -> words.add(each.word()));
+    String expected = String.join(", ", words) + " or the name of a class";
+    String word = section.text(PROTECTION, expected);
+    if (!words.contains(word) && !UserClasses.isName(word, words)) {
+      throw section.error(
+          PROTECTION,
+          "must be "
+              + expected
+              + ", not "
+              + section.shown(PROTECTION)
+              + Section.meant(word, words));
+    }
+    return word.equals(KERNEL) ? KernelRule.ZSWAP_PROTECTION.in(kernel) : new Protection(word);
+  }
+
+  private static boolean readExclusive(Section section, Kernel kernel) {
+    String word = section.choice("exclusive-loads", each -> each, List.of(KERNEL, "true", "false"));
+    return word.equals(KERNEL)
+        ? KernelRule.ZSWAP_LOADS_EXCLUSIVELY.in(kernel)
+        : word.equals("true");
+  }
+
+  void print(Node node) {
+    node.flag("enabled", true);
+    node.put("compressor", compressor.word());
+    node.put("zpool", zpool.word());
+    node.whole("max-pool-percent", maxPoolPercent);
+    node.whole("accept-threshold-percent", acceptThresholdPercent);
+    node.flag("shrinker-enabled", shrinkerEnabled);
+    String word = protection.word();
+    node.put(PROTECTION, UserClasses.isName(word) ? Node.quoted(word) : word);
+    node.flag("exclusive-loads", exclusiveLoads);
+    node.flag("same-filled-pages-enabled", sameFilled);
+    node.nanos("compress", compressNanos);
+    node.nanos("decompress", decompressNanos);
+    node.nanos("writeback", writebackNanos);
   }
 }

@@ -1,6 +1,5 @@
 /**
- * An experiment as data: its records, reading and checking HOCON, the presets, and the exact
- * definition of every access pattern.
+ * An experiment as data: its records, the presets and the kernel versions.
  *
  * <p>Sizes are whole pages of 4096 bytes, times are nanoseconds of virtual time.
  */

@@ -39,6 +39,22 @@ class ArchitectureTest {
   }
 
   @Test
+  void aPartOfTheConfigurationUsesOnlyWhatStandsBeforeIt() {
+    classes()
+        .should(
+            Directions.below(
+                    "io.faultline.config",
+                    "hocon",
+                    "pattern",
+                    "", // Experiment and its records
+                    "scaling",
+                    "sweep",
+                    "pasted")
+                .sharing("io.faultline.config.ConfigError"))
+        .check(PRODUCTION);
+  }
+
+  @Test
   void aConcernOfTheMachineUsesOnlyWhatStandsBeforeIt() {
     classes()
         .should(

@@ -13,11 +13,13 @@ final class Directions extends ArchCondition<JavaClass> {
 
   private final String parent;
   private final List<String> rooms;
+  private final List<String> shared;
 
-  private Directions(String parent, List<String> rooms) {
+  private Directions(String parent, List<String> rooms, List<String> shared) {
     super("use only what stands before them in " + String.join(" <- ", rooms));
     this.parent = parent;
     this.rooms = rooms;
+    this.shared = shared;
   }
 
   /**
@@ -27,7 +29,12 @@ final class Directions extends ArchCondition<JavaClass> {
    * @param rooms the names of the packages directly below it, the most independent first
    */
   static Directions below(String parent, String... rooms) {
-    return new Directions(parent, List.of(rooms));
+    return new Directions(parent, List.of(rooms), List.of());
+  }
+
+  /** The same with one class that every room may use. */
+  Directions sharing(String className) {
+    return new Directions(parent, rooms, List.of(className));
   }
 
   @Override
@@ -42,8 +49,9 @@ final class Directions extends ArchCondition<JavaClass> {
       return;
     }
     for (Dependency dependency : user.getDirectDependenciesFromSelf()) {
-      String to = roomOf(dependency.getTargetClass().getBaseComponentType());
-      if (to != null && rooms.indexOf(to) > place) {
+      JavaClass used = dependency.getTargetClass().getBaseComponentType();
+      String to = roomOf(used);
+      if (to != null && rooms.indexOf(to) > place && !shared.contains(used.getName())) {
         violate(user, from + " must not use " + to + ": " + dependency.getDescription(), events);
       }
     }

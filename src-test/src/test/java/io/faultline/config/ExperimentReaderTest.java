@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.typesafe.config.ConfigFactory;
+import io.faultline.config.pattern.AccessPattern;
+import io.faultline.config.pattern.Sequential;
+import io.faultline.config.pattern.UniformRandom;
 import io.faultline.device.DeviceModel;
 import io.faultline.device.Disk;
 import io.faultline.device.IoScheduler;

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.faultline.actors.machine.Machine;
 import io.faultline.actors.machine.MachineReport;
+import io.faultline.config.pattern.Sequential;
+import io.faultline.config.pattern.UniformRandom;
 import io.faultline.device.VirtioBlk;
 import java.io.IOException;
 import java.nio.file.Files;

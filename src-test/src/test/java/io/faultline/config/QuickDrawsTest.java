@@ -2,6 +2,9 @@ package io.faultline.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.faultline.config.pattern.AccessPattern;
+import io.faultline.config.pattern.SplitMix64;
+import io.faultline.config.pattern.Zipf;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

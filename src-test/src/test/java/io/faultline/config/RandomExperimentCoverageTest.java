@@ -8,6 +8,7 @@ import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigValue;
 import io.faultline.config.KeyReference.Chapter;
 import io.faultline.config.KeyReference.Description;
+import io.faultline.config.pattern.PatternKind;
 import io.faultline.device.DeviceModel;
 import io.faultline.invariants.RandomExperiment;
 import java.util.ArrayList;

@@ -1,5 +1,7 @@
 package io.faultline.config;
 
+import io.faultline.config.hocon.BundledFiles;
+
 /** The presets at a size for tests: an overlay of each lies among the resources. */
 public final class SmallPresets {
 
@@ -8,6 +10,6 @@ public final class SmallPresets {
   /** A preset that makes at most 200 000 accesses. */
   public static ExperimentReader of(String name) {
     return ExperimentReader.text(
-        name, Presets.text(name) + Presets.resource("small/" + name + ".conf"));
+        name, Presets.text(name) + BundledFiles.resource("small/" + name + ".conf"));
   }
 }

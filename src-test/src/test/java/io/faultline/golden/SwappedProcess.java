@@ -26,6 +26,7 @@ import io.faultline.actors.vma.PageTable;
 import io.faultline.actors.vma.SwapinFolio;
 import io.faultline.actors.vma.Vma;
 import io.faultline.actors.vma.VmaState;
+import io.faultline.config.Costs;
 import io.faultline.config.CpuCosts;
 import io.faultline.config.CpuScheduler;
 import io.faultline.config.DirtyRatios;
@@ -69,7 +70,9 @@ abstract class SwappedProcess implements AutoCloseable {
   private static final long SLICE_NANOS = 3_000_000;
   private static final long QUANTUM_NANOS = 20_000;
   private static final CpuCosts COSTS =
-      new CpuCosts(20, 400, 350, 0, 250, 200, 60, 250, 0, 2, 0, 0, 0);
+      Costs.of(
+          "access = 20ns, fault-entry = 400ns, allocate = 350ns, map = 250ns,"
+              + " copy = 200ns, reclaim-scan = 60ns, reclaim-page = 250ns, pte-scan = 2ns");
 
   final Scene scene = new Scene().watchedBy(this::note);
   private final List<List<Integer>> reads = new ArrayList<>();

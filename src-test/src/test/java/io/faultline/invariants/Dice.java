@@ -1,6 +1,6 @@
 package io.faultline.invariants;
 
-import io.faultline.config.SplitMix64;
+import io.faultline.config.pattern.SplitMix64;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;

@@ -12,6 +12,7 @@ import io.faultline.actors.memory.Watermarks;
 import io.faultline.actors.memory.lru.Lrus;
 import io.faultline.actors.observe.VmstatItem;
 import io.faultline.actors.virtualtime.MachineFailure;
+import io.faultline.config.Costs;
 import io.faultline.config.CpuCosts;
 import io.faultline.config.DirtyRatios;
 import io.faultline.config.JitterSpec;
@@ -73,7 +74,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 class MemoryTest {
 
   private static final CpuCosts COSTS =
-      new CpuCosts(10, 100, 1_000, 0, 20, 5, 1, 10, 0, 0, 0, 0, 0);
+      Costs.of(
+          "access = 10ns, fault-entry = 100ns, allocate = 1us, map = 20ns,"
+              + " copy = 5ns, reclaim-scan = 1ns, reclaim-page = 10ns");
   private static final int ROOT = 0;
   private static final int T = 1;
   private static final long SLOT = SwapEntry.of(0, 1);

@@ -10,6 +10,7 @@ import io.faultline.actors.vma.PageTable;
 import io.faultline.actors.vma.SwapinFolio;
 import io.faultline.actors.vma.Vma;
 import io.faultline.actors.vma.VmaState;
+import io.faultline.config.Costs;
 import io.faultline.config.CpuCosts;
 import io.faultline.config.JitterSpec;
 import io.faultline.protocol.Charged;
@@ -70,7 +71,10 @@ import org.junit.jupiter.api.Test;
  */
 class VmaTest {
 
-  private static final CpuCosts COSTS = new CpuCosts(10, 100, 1_000, 0, 20, 5, 1, 1, 0, 0, 0, 0, 0);
+  private static final CpuCosts COSTS =
+      Costs.of(
+          "access = 10ns, fault-entry = 100ns, allocate = 1us, map = 20ns,"
+              + " copy = 5ns, reclaim-scan = 1ns, reclaim-page = 1ns");
   private static final long SLICE_END = 1_000_000;
   private static final int PAGES = 64;
 

@@ -1,7 +1,7 @@
 package io.faultline.actors.cpu;
 
 import io.faultline.actors.cpu.CfsRq.Entity;
-import io.faultline.config.SplitMix64;
+import io.faultline.config.pattern.SplitMix64;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 

@@ -9,9 +9,9 @@ import io.faultline.config.Kernel;
 import io.faultline.config.KernelRule;
 import io.faultline.config.Seeds;
 import io.faultline.config.SlotAllocatorSpec;
-import io.faultline.config.SplitMix64;
 import io.faultline.config.SwapAreaSpec;
 import io.faultline.config.UserClasses;
+import io.faultline.config.pattern.SplitMix64;
 
 /** Makes the slot allocator that an experiment selects. */
 final class SlotAllocators {

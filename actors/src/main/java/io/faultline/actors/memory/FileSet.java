@@ -1,7 +1,7 @@
 package io.faultline.actors.memory;
 
 import io.faultline.config.FileSetSpec;
-import io.faultline.config.SplitMix64;
+import io.faultline.config.pattern.SplitMix64;
 import io.faultline.protocol.MemoryMessage;
 import java.util.HashMap;
 import java.util.Map;

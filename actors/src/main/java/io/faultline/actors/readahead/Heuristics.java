@@ -1,8 +1,8 @@
 package io.faultline.actors.readahead;
 
 import io.faultline.config.Experiment;
-import io.faultline.config.NearestName;
 import io.faultline.config.UserClasses;
+import io.faultline.config.hocon.NearestName;
 import java.util.List;
 import java.util.function.Supplier;
 

@@ -1,6 +1,6 @@
 package io.faultline.actors.virtualtime;
 
-import io.faultline.config.SplitMix64;
+import io.faultline.config.pattern.SplitMix64;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 

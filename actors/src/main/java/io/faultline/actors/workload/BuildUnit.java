@@ -1,10 +1,10 @@
 package io.faultline.actors.workload;
 
-import io.faultline.config.AccessPattern;
 import io.faultline.config.BuildSpec;
 import io.faultline.config.Seeds;
-import io.faultline.config.SplitMix64;
-import io.faultline.config.Zipf;
+import io.faultline.config.pattern.AccessPattern;
+import io.faultline.config.pattern.SplitMix64;
+import io.faultline.config.pattern.Zipf;
 import java.util.Arrays;
 
 /**

@@ -2,7 +2,7 @@ package io.faultline.app.bench;
 
 import akka.actor.typed.ActorRef;
 import io.faultline.actors.virtualtime.VirtualRuntime;
-import io.faultline.config.SplitMix64;
+import io.faultline.config.pattern.SplitMix64;
 import io.faultline.protocol.MachineActor;
 import java.util.ArrayList;
 import java.util.List;

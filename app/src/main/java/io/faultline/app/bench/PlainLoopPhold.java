@@ -1,6 +1,6 @@
 package io.faultline.app.bench;
 
-import io.faultline.config.SplitMix64;
+import io.faultline.config.pattern.SplitMix64;
 import java.util.PriorityQueue;
 
 /** The events of {@link Phold} without actors, for comparison: a loop over a priority queue. */

@@ -2,7 +2,7 @@ package io.faultline.app.catalogue;
 
 import io.faultline.app.console.Failures;
 import io.faultline.config.ConfigError;
-import io.faultline.config.NearestName;
+import io.faultline.config.hocon.NearestName;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

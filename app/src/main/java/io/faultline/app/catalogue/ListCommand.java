@@ -5,7 +5,7 @@ import io.faultline.app.laboratory.CurvePlan;
 import io.faultline.app.reproduce.Reproduction;
 import io.faultline.app.reproduce.Reproductions;
 import io.faultline.config.Presets;
-import io.faultline.config.SweepPresets;
+import io.faultline.config.sweep.SweepPresets;
 import java.io.PrintWriter;
 import java.util.Objects;
 import java.util.concurrent.Callable;

@@ -7,7 +7,7 @@ import io.faultline.app.laboratory.CurvePlan;
 import io.faultline.config.ExperimentReader;
 import io.faultline.config.Kernel;
 import io.faultline.config.KernelRule;
-import io.faultline.config.SweepPresets;
+import io.faultline.config.sweep.SweepPresets;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;

@@ -1,7 +1,7 @@
 package io.faultline.app.console;
 
 import io.faultline.config.ConfigError;
-import io.faultline.config.SysctlNames;
+import io.faultline.config.hocon.SysctlNames;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;

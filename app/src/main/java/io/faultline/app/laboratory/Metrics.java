@@ -9,7 +9,7 @@ import io.faultline.app.emulate.Emulator;
 import io.faultline.app.run.MemorySummary;
 import io.faultline.app.run.Summary;
 import io.faultline.config.ConfigError;
-import io.faultline.config.NearestName;
+import io.faultline.config.hocon.NearestName;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;

@@ -2,7 +2,7 @@ package io.faultline.app.laboratory;
 
 import io.faultline.config.Experiment;
 import io.faultline.config.ExperimentReader;
-import io.faultline.config.SplitMix64;
+import io.faultline.config.pattern.SplitMix64;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -2,7 +2,7 @@ package io.faultline.app.laboratory;
 
 import io.faultline.app.console.Figures;
 import io.faultline.app.emulate.Emulator;
-import io.faultline.config.Scaling;
+import io.faultline.config.scaling.Scaling;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

@@ -5,7 +5,7 @@ import io.faultline.app.emulate.Emulator;
 import io.faultline.config.ConfigError;
 import io.faultline.config.Experiment;
 import io.faultline.config.Seeds;
-import io.faultline.config.SplitMix64;
+import io.faultline.config.pattern.SplitMix64;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;

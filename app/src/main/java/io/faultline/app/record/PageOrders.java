@@ -1,9 +1,9 @@
 package io.faultline.app.record;
 
-import io.faultline.config.AccessPattern;
-import io.faultline.config.PatternSpec;
 import io.faultline.config.TaskLife;
 import io.faultline.config.TaskSpec;
+import io.faultline.config.pattern.AccessPattern;
+import io.faultline.config.pattern.PatternSpec;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;

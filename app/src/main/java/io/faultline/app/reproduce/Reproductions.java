@@ -1,7 +1,7 @@
 package io.faultline.app.reproduce;
 
 import io.faultline.config.ConfigError;
-import io.faultline.config.NearestName;
+import io.faultline.config.hocon.NearestName;
 import java.util.List;
 
 /** The published tables that there are. */

@@ -9,7 +9,7 @@ import io.faultline.app.console.Failures;
 import io.faultline.app.console.ResultDirectory;
 import io.faultline.app.console.Version;
 import io.faultline.config.ConfigError;
-import io.faultline.config.SweepSpec;
+import io.faultline.config.sweep.SweepSpec;
 import io.faultline.sweep.NodeAddress;
 import io.faultline.sweep.NodeSettings;
 import io.faultline.sweep.PointRunner;

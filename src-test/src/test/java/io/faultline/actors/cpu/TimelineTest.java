@@ -3,7 +3,7 @@ package io.faultline.actors.cpu;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.actors.cpu.CfsRq.Entity;
-import io.faultline.config.SplitMix64;
+import io.faultline.config.pattern.SplitMix64;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

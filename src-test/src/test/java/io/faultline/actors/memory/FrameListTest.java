@@ -2,7 +2,7 @@ package io.faultline.actors.memory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.faultline.config.SplitMix64;
+import io.faultline.config.pattern.SplitMix64;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -7,7 +7,7 @@ import io.faultline.app.emulate.Emulator;
 import io.faultline.app.laboratory.Statistics.Difference;
 import io.faultline.config.Experiment;
 import io.faultline.config.ExperimentReader;
-import io.faultline.config.SplitMix64;
+import io.faultline.config.pattern.SplitMix64;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;

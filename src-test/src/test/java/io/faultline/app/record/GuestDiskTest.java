@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.faultline.config.SplitMix64;
+import io.faultline.config.pattern.SplitMix64;
 import io.faultline.device.Disk;
 import io.faultline.device.ServiceTimeModel;
 import java.nio.file.Files;

@@ -1,7 +1,7 @@
 package io.faultline.app.record;
 
 import io.faultline.config.Seeds;
-import io.faultline.config.SplitMix64;
+import io.faultline.config.pattern.SplitMix64;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -12,7 +12,7 @@ import io.faultline.actors.memory.ReclaimJob;
 import io.faultline.actors.memory.Watermarks;
 import io.faultline.config.Kernel;
 import io.faultline.config.Lru;
-import io.faultline.config.SplitMix64;
+import io.faultline.config.pattern.SplitMix64;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -1,0 +1,138 @@
+package io.faultline.config.hocon;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigObject;
+import com.typesafe.config.ConfigParseOptions;
+import com.typesafe.config.ConfigRenderOptions;
+import com.typesafe.config.ConfigValue;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** The documented defaults, and with them the keys there are. */
+public final class Schema {
+
+  /** Name of the documented defaults inside the jar. */
+  public static final String REFERENCE = "reference.conf";
+
+  /** The section of the defaults that named objects start from. */
+  private static final String TEMPLATES = "defaults";
+
+  /** This version's reference.conf. */
+  public static final Config CURRENT = parsed(text());
+
+  private final String source;
+  private final Config reference;
+
+  /**
+   * The schema for one input.
+   *
+   * @param source what the input is called when no line can be named
+   */
+  public Schema(String source) {
+    this(source, CURRENT);
+  }
+
+  /** The same with the defaults of {@link #reference}. */
+  public Schema(String source, Config reference) {
+    this.source = source;
+    this.reference = reference;
+  }
+
+  private static Config parsed(String text) {
+    return ConfigFactory.parseString(
+        text, ConfigParseOptions.defaults().setOriginDescription(REFERENCE));
+  }
+
+  /** This version's defaults on one line, without comments. */
+  static String values() {
+    return CURRENT.root().render(ConfigRenderOptions.concise());
+  }
+
+  /** The {@link #values} of any version. Keys that were added since have this version's default. */
+  static Config reference(String values) {
+    return parsed(values).withFallback(CURRENT);
+  }
+
+  String source() {
+    return source;
+  }
+
+  /** All keys and their defaults, as they are documented. */
+  public static String text() {
+    return BundledFiles.resource(REFERENCE);
+  }
+
+  /** What an experiment starts from in this version. */
+  public static Config defaults() {
+    return CURRENT.withoutPath(TEMPLATES);
+  }
+
+  /** An experiment with defaults for what it does not state. */
+  public Config completed(Config experiment) {
+    return experiment.withFallback(reference.withoutPath(TEMPLATES));
+  }
+
+  /** What a named object starts from, such as {@code device.nvme}. */
+  ConfigObject template(String path) {
+    return reference.getObject(TEMPLATES + "." + path);
+  }
+
+  /**
+   * What to say of an unknown key: the key that was meant, here or elsewhere, and if none is
+   * similar also which there are here.
+   *
+   * @param path where the unknown key was written
+   * @param key the unknown key
+   * @param known the keys allowed there
+   */
+  String hint(String path, String key, List<String> known) {
+    String prefix = path.isEmpty() ? "" : path + ".";
+    Optional<String> meant =
+        NearestName.similar(key, known).map(near -> prefix + near).or(() -> sameNameElsewhere(key));
+    if (meant.isPresent()) {
+      return "; the nearest known key is " + meant.get();
+    }
+    return NearestName.of(key, known)
+        .map(
+            near ->
+                "; the nearest known key is "
+                    + prefix
+                    + near
+                    + (known.size() == 1
+                        ? ""
+                        : "\nthe valid keys here are " + String.join(", ", known)))
+        .orElse("");
+  }
+
+  private static Optional<String> sameNameElsewhere(String key) {
+    return leaves().stream()
+        .filter(leaf -> NearestName.unlikeness(key, lastOf(leaf)) <= 2)
+        .min(Comparator.comparingInt(leaf -> NearestName.unlikeness(key, lastOf(leaf))));
+  }
+
+  private static String lastOf(String path) {
+    return path.substring(path.lastIndexOf('.') + 1);
+  }
+
+  private static List<String> leaves() {
+    List<String> leaves = new ArrayList<>();
+    collectLeaves("", defaults().root(), leaves);
+    return leaves;
+  }
+
+  private static void collectLeaves(String path, ConfigObject object, List<String> leaves) {
+    for (Map.Entry<String, ConfigValue> entry : new TreeMap<>(object).entrySet()) {
+      String key = path + entry.getKey();
+      if (entry.getValue() instanceof ConfigObject child) {
+        collectLeaves(key + ".", child, leaves);
+      } else {
+        leaves.add(key);
+      }
+    }
+  }
+}

@@ -1,0 +1,474 @@
+package io.faultline.config.hocon;
+
+import com.typesafe.config.ConfigList;
+import com.typesafe.config.ConfigObject;
+import com.typesafe.config.ConfigOrigin;
+import com.typesafe.config.ConfigValue;
+import com.typesafe.config.ConfigValueType;
+import io.faultline.config.ConfigError;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One object of an experiment's file while it is read: gives values by key or says what is wrong.
+ * It remembers the keys that were asked for, so that {@link #refuseOthers} finds those that nobody
+ * knows.
+ */
+public final class Section {
+
+  private static final Pattern NAME = Pattern.compile("[A-Za-z][A-Za-z0-9_-]{0,63}");
+
+  /** A message lists at most this many names. */
+  private static final int MOST_CHOICES = 30;
+
+  private final ConfigObject object;
+  private final String path;
+  private final Schema schema;
+
+  /** Keys that were asked for, in that order; all objects for this section have it in common. */
+  private final Set<String> asked;
+
+  /** The sections of the file that were opened, by their paths and in that order. */
+  private final Map<String, Section> opened;
+
+  /**
+   * A file's top section.
+   *
+   * @param schema knows all keys there are, for messages
+   */
+  public Section(ConfigObject object, Schema schema) {
+    this(object, "", schema, new LinkedHashSet<>(), new LinkedHashMap<>());
+    opened.put(path, this);
+  }
+
+  private Section(
+      ConfigObject object,
+      String path,
+      Schema schema,
+      Set<String> asked,
+      Map<String, Section> opened) {
+    this.object = object;
+    this.path = path;
+    this.schema = schema;
+    this.asked = asked;
+    this.opened = opened;
+  }
+
+  /**
+   * This with defaults for what it does not state. An object that was laid over a mere value would
+   * ignore a fallback.
+   */
+  public Section over(ConfigObject defaults) {
+    ConfigObject whole = object;
+    for (Map.Entry<String, ConfigValue> entry : new TreeMap<>(defaults).entrySet()) {
+      if (!object.containsKey(entry.getKey())) {
+        whole = whole.withValue(entry.getKey(), entry.getValue());
+      }
+    }
+    return new Section(whole, path, schema, asked, opened);
+  }
+
+  /** This with the defaults of a kind of named object, such as {@code device.nvme}. */
+  public Section overTemplate(String kind) {
+    return over(schema.template(kind));
+  }
+
+  /** This with what another section states as defaults. */
+  public Section over(Section defaults) {
+    return over(defaults.object);
+  }
+
+  /**
+   * Refuses each key of the file that nobody has asked for; a section never looked at may have any.
+   */
+  public void refuseOthers() {
+    for (Section section : opened.values()) {
+      for (Map.Entry<String, ConfigValue> entry : section.inOrder().entrySet()) {
+        String key = entry.getKey();
+        if (!section.asked.isEmpty() && !section.asked.contains(key)) {
+          throw new ConfigError(
+              place(entry.getValue())
+                  + ": unknown key "
+                  + section.pathOf(key)
+                  + schema.hint(section.path, key, List.copyOf(section.asked)));
+        }
+      }
+    }
+  }
+
+  /** Refuses a key of this section that nobody has asked for yet, with advice on what to write. */
+  public void refuseUnasked(String advice) {
+    for (Map.Entry<String, ConfigValue> entry : inOrder().entrySet()) {
+      if (!asked.contains(entry.getKey())) {
+        throw new ConfigError(
+            place(entry.getValue()) + ": unknown key " + pathOf(entry.getKey()) + "; " + advice);
+      }
+    }
+  }
+
+  /** Has {@link #refuseOthers} accept all keys of a section that is not used. */
+  public void acceptAll() {
+    accept(object.keySet());
+  }
+
+  /** Has {@link #refuseOthers} accept these keys, which are not asked for here. */
+  public void accept(Collection<String> keys) {
+    asked.addAll(keys);
+  }
+
+  /** Whether a key is the only one of this section. */
+  public boolean hasOnly(String key) {
+    return object.size() == 1 && object.containsKey(key);
+  }
+
+  public boolean has(String key) {
+    asked.add(key);
+    ConfigValue value = object.get(key);
+    return value != null && value.valueType() != ConfigValueType.NULL;
+  }
+
+  /** The object at a key that must be there. */
+  public Section section(String key) {
+    return asSection(key, value(key, "an object"));
+  }
+
+  /**
+   * The object at a key that must be there, or that which one of a few words stands for.
+   *
+   * @param words the words and the objects they stand for
+   */
+  public Section section(String key, Map<String, ConfigObject> words) {
+    String what = String.join(", ", words.keySet()) + " or an object { ... }";
+    ConfigValue value = value(key, what);
+    if (value instanceof ConfigObject) {
+      return asSection(key, value);
+    }
+    String text = scalar(key, what);
+    ConfigObject object = words.get(text);
+    if (object == null) {
+      throw error(
+          key,
+          "must be " + what + ", not " + shown(key) + meant(text, List.copyOf(words.keySet())));
+    }
+    return opened(object, key);
+  }
+
+  /** The objects below a key, in the order of their names, whose form is checked. */
+  public SortedMap<String, Section> named(String key) {
+    Section parent = section(key);
+    SortedMap<String, Section> sections = new TreeMap<>();
+    for (Map.Entry<String, ConfigValue> entry : parent.inOrder().entrySet()) {
+      String name = entry.getKey();
+      parent.asked.add(name);
+      if (!NAME.matcher(name).matches()) {
+        throw new ConfigError(
+            place(entry.getValue())
+                + ": "
+                + parent.path
+                + " has the name \""
+                + printable(name)
+                + "\"; a name must be a letter followed by letters, digits, _ or -, with at most 64 characters");
+      }
+      sections.put(name, parent.asSection(name, entry.getValue()));
+    }
+    return sections;
+  }
+
+  /** The objects of a list, at least one. */
+  public List<Section> list(String key) {
+    String what = "a non-empty list [ { ... }, { ... } ]";
+    if (!(value(key, what) instanceof ConfigList list) || list.isEmpty()) {
+      throw error(key, "must be " + what + ", not " + shown(key));
+    }
+    List<Section> sections = new ArrayList<>();
+    for (ConfigValue each : list) {
+      if (!(each instanceof ConfigObject child)) {
+        throw error(key, "must be " + what + ", with each element in braces");
+      }
+      String at = pathOf(key) + "[" + (sections.size() + 1) + "]";
+      sections.add(
+          opened.computeIfAbsent(
+              at, any -> new Section(child, at, schema, new LinkedHashSet<>(), opened)));
+    }
+    return sections;
+  }
+
+  public int count(String key, long min, long max) {
+    return (int) whole(key, min, max);
+  }
+
+  public long whole(String key, long min, long max) {
+    String what = "a whole number from " + min + " to " + max;
+    return inBounds(key, what, Quantity.whole(scalar(key, what)), min, max);
+  }
+
+  /** Any 64-bit number. */
+  public long seed(String key) {
+    return whole(key, Long.MIN_VALUE, Long.MAX_VALUE);
+  }
+
+  /** A size that is a whole number of pages. */
+  public long pages(String key, long min, long max) {
+    String what =
+        "a size from "
+            + Quantity.ofPages(min)
+            + (max == Integer.MAX_VALUE ? " to below 8TiB" : " to " + Quantity.ofPages(max))
+            + " such as 64MiB";
+    BigInteger bytes = Quantity.bytes(scalar(key, what));
+    BigInteger page = BigInteger.valueOf(Quantity.PAGE_BYTES);
+    if (bytes != null && bytes.mod(page).signum() != 0) {
+      BigInteger nearest =
+          bytes
+              .add(page.shiftRight(1))
+              .divide(page)
+              .max(BigInteger.valueOf(min))
+              .min(BigInteger.valueOf(max));
+      throw error(
+          key,
+          "must be a whole number of 4KiB pages, not "
+              + shown(key)
+              + "; the nearest is "
+              + Quantity.ofPages(nearest.longValue()));
+    }
+    return inBounds(key, what, bytes == null ? null : bytes.divide(page), min, max);
+  }
+
+  /** A duration of at most one hour. */
+  public long nanos(String key, long min) {
+    String what =
+        (min == 0 ? "a duration from 0us" : "a duration from " + Quantity.ofNanos(min))
+            + " to 3600s such as 50us";
+    return inBounds(key, what, Quantity.nanos(scalar(key, what)), min, Quantity.LONGEST_NANOS);
+  }
+
+  /** A number from min to max, min itself excluded if {@code above}. */
+  public double real(String key, double min, boolean above, double max) {
+    String what =
+        "a number "
+            + (above ? "above " : "from ")
+            + Quantity.ofReal(min)
+            + (above ? " and at most " : " to ")
+            + Quantity.ofReal(max);
+    BigDecimal number = Quantity.real(scalar(key, what));
+    double value = number == null ? Double.NaN : number.doubleValue();
+    if (!(value >= min && value <= max) || (above && value == min)) {
+      throw error(key, "must be " + what + ", not " + shown(key));
+    }
+    return value;
+  }
+
+  public boolean flag(String key) {
+    return switch (scalar(key, "true or false").toLowerCase(Locale.ROOT)) {
+      case "true", "yes", "on", "1" -> true;
+      case "false", "no", "off", "0" -> false;
+      default -> throw error(key, "must be true or false, not " + shown(key));
+    };
+  }
+
+  public String text(String key, String what) {
+    return scalar(key, what);
+  }
+
+  /** All values of this section as text, by their keys. */
+  public SortedMap<String, String> texts(String what) {
+    SortedMap<String, String> texts = new TreeMap<>();
+    inOrder().keySet().forEach(key -> texts.put(key, scalar(key, what)));
+    return texts;
+  }
+
+  /** One of a few values, told apart by their words. */
+  public <T> T choice(String key, Function<T, String> word, List<T> values) {
+    List<String> words = values.stream().map(word).toList();
+    String text = scalar(key, listed(words));
+    for (T value : values) {
+      if (word.apply(value).equals(text)) {
+        return value;
+      }
+    }
+    throw error(key, "must be " + listed(words) + ", not " + shown(key) + meant(text, words));
+  }
+
+  /** The name of one of the things that there are. */
+  public String reference(String key, String what, Collection<String> names) {
+    String text = scalar(key, "the name of a " + what);
+    if (names.contains(text)) {
+      return text;
+    }
+    String there =
+        names.isEmpty()
+            ? "none is defined"
+            : "the choices are " + choices(names) + meant(text, List.copyOf(names));
+    throw error(key, "names the " + what + " " + printable(text) + ", but " + there);
+  }
+
+  private static String choices(Collection<String> names) {
+    String first = String.join(", ", names.stream().limit(MOST_CHOICES).toList());
+    return names.size() <= MOST_CHOICES
+        ? first
+        : first + " and " + (names.size() - MOST_CHOICES) + " more";
+  }
+
+  /**
+   * The number of entries of the object at a key, without reading them; 0 if there is no object.
+   */
+  public int size(String key) {
+    return object.get(key) instanceof ConfigObject child ? child.size() : 0;
+  }
+
+  /** An error about the value of a key. */
+  public ConfigError error(String key, String problem) {
+    ConfigValue value = object.get(key);
+    return new ConfigError(
+        place(value == null ? object : value) + ": " + pathOf(key) + " " + problem);
+  }
+
+  /** An error about this section as a whole. */
+  public ConfigError error(String problem) {
+    return new ConfigError(place(object) + ": " + (path.isEmpty() ? "" : path + " ") + problem);
+  }
+
+  /** An error at the place of this section, in a sentence of its own. */
+  public ConfigError errorAt(String sentence) {
+    return new ConfigError((path.isEmpty() ? schema.source() : place(object)) + ": " + sentence);
+  }
+
+  /** The value as it was written, shortened. */
+  public String shown(String key) {
+    ConfigValue value = object.get(key);
+    if (value == null) {
+      return "nothing";
+    }
+    return switch (value.valueType()) {
+      case OBJECT -> "an object";
+      case LIST -> "a list";
+      case NULL -> "null";
+      case STRING, NUMBER, BOOLEAN -> {
+        String text = printable(written(value));
+        yield text.isEmpty() ? "an empty string" : text;
+      }
+    };
+  }
+
+  public static String listed(List<String> words) {
+    if (words.size() == 1) {
+      return words.get(0);
+    }
+    int last = words.size() - 1;
+    return String.join(", ", words.subList(0, last)) + " or " + words.get(last);
+  }
+
+  /** A question that names the word somebody meant, if one is similar. */
+  public static String meant(String text, List<String> words) {
+    return NearestName.similar(text, words).map(near -> "; did you mean " + near + "?").orElse("");
+  }
+
+  private long inBounds(String key, String what, @Nullable BigInteger number, long min, long max) {
+    if (number == null
+        || number.compareTo(BigInteger.valueOf(min)) < 0
+        || number.compareTo(BigInteger.valueOf(max)) > 0) {
+      throw error(key, "must be " + what + ", not " + shown(key));
+    }
+    return number.longValueExact();
+  }
+
+  private String scalar(String key, String what) {
+    ConfigValue value = value(key, what);
+    return switch (value.valueType()) {
+      case STRING, NUMBER, BOOLEAN -> written(value);
+      default -> throw error(key, "must be " + what + ", not " + shown(key));
+    };
+  }
+
+  private ConfigValue value(String key, String what) {
+    asked.add(key);
+    ConfigValue value = object.get(key);
+    if (value == null || value.valueType() == ConfigValueType.NULL) {
+      throw new ConfigError(
+          place(value == null ? object : value)
+              + ": "
+              + pathOf(key)
+              + " is missing; it must be "
+              + what
+              + (value == null ? misspelt(key) : ""));
+    }
+    return value;
+  }
+
+  private Section asSection(String key, ConfigValue value) {
+    if (value instanceof ConfigObject child) {
+      return opened(child, key);
+    }
+    throw error(key, "must be an object { ... }, not " + shown(key));
+  }
+
+  private Section opened(ConfigObject child, String key) {
+    return opened.computeIfAbsent(
+        pathOf(key), at -> new Section(child, at, schema, new LinkedHashSet<>(), opened));
+  }
+
+  private String pathOf(String key) {
+    String shown = NAME.matcher(key).matches() ? key : "\"" + printable(key) + "\"";
+    return path.isEmpty() ? shown : path + "." + shown;
+  }
+
+  /**
+   * A question after a key that nobody has asked for yet and that is a slip away from a missing
+   * one.
+   */
+  private String misspelt(String missing) {
+    return inOrder().keySet().stream()
+        .filter(key -> !asked.contains(key) && NearestName.unlikeness(missing, key) == 1)
+        .findFirst()
+        .map(near -> "; is " + near + " a misspelling of it?")
+        .orElse("");
+  }
+
+  private SortedMap<String, ConfigValue> inOrder() {
+    return new TreeMap<>(object);
+  }
+
+  public static String written(ConfigValue value) {
+    return value.atKey("it").getString("it");
+  }
+
+  public static String printable(String text) {
+    String plain = text.replaceAll("\\p{Cntrl}", "?");
+    return plain.length() <= 60 ? plain : plain.substring(0, 57) + "...";
+  }
+
+  /** File and line, preset and line, or the override a value came from. */
+  private String place(ConfigValue value) {
+    return Place.of(originOf(value)).orElse(schema.source());
+  }
+
+  /**
+   * Objects of several layers have a merged origin that names no place; the first value in it does.
+   */
+  private static ConfigOrigin originOf(ConfigValue value) {
+    if (value instanceof ConfigObject object
+        && !object.isEmpty()
+        && value.origin().description().startsWith("merge of ")) {
+      Optional<ConfigValue> first =
+          new ArrayList<>(new TreeMap<>(object).values())
+              .stream().filter(child -> Place.of(child.origin()).isPresent()).findFirst();
+      if (first.isPresent()) {
+        return originOf(first.get());
+      }
+    }
+    return value.origin();
+  }
+}

@@ -1,0 +1,184 @@
+package io.faultline.config.hocon;
+
+import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigIncludeContext;
+import com.typesafe.config.ConfigIncluder;
+import com.typesafe.config.ConfigIncluderClasspath;
+import com.typesafe.config.ConfigIncluderFile;
+import com.typesafe.config.ConfigIncluderURL;
+import com.typesafe.config.ConfigObject;
+import com.typesafe.config.ConfigOrigin;
+import com.typesafe.config.ConfigOriginFactory;
+import com.typesafe.config.ConfigParseOptions;
+import com.typesafe.config.ConfigParseable;
+import com.typesafe.config.ConfigSyntax;
+import io.faultline.config.ConfigError;
+import java.io.File;
+import java.net.URL;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Includes files and resources, which must be there: HOCON passes over a missing one in silence,
+ * and an experiment that was read in part is not the user's. Nothing is fetched from elsewhere.
+ */
+public final class StrictIncluder
+    implements ConfigIncluder, ConfigIncluderFile, ConfigIncluderClasspath, ConfigIncluderURL {
+
+  private static final List<String> EXTENSIONS = List.of(".conf", ".json", ".properties");
+
+  private final Consumer<Path> files;
+  private final BundledFiles bundled;
+  private final @Nullable Path from;
+  private final @Nullable ConfigIncluder standard;
+
+  /** One for a text that is no file's. */
+  public StrictIncluder(BundledFiles bundled) {
+    this(file -> {}, bundled, null, null);
+  }
+
+  /**
+   * One for a file.
+   *
+   * @param files is told of each file before it is looked for
+   * @param from the file, beside which others are looked for first
+   */
+  public StrictIncluder(Consumer<Path> files, BundledFiles bundled, Path from) {
+    this(files, bundled, from, null);
+  }
+
+  private StrictIncluder(
+      Consumer<Path> files,
+      BundledFiles bundled,
+      @Nullable Path from,
+      @Nullable ConfigIncluder standard) {
+    this.files = files;
+    this.bundled = bundled;
+    this.from = from;
+    this.standard = standard;
+  }
+
+  @Override
+  public ConfigIncluder withFallback(ConfigIncluder fallback) {
+    return fallback == this ? this : new StrictIncluder(files, bundled, from, fallback);
+  }
+
+  @Override
+  public ConfigObject include(ConfigIncludeContext context, String what) {
+    if (what.matches("[a-zA-Z]{2,}:.*")) {
+      throw refused(what);
+    }
+    return standard().include(new Required(context, files, bundled, from), what);
+  }
+
+  @Override
+  public ConfigObject includeFile(ConfigIncludeContext context, File what) {
+    Path file = what.toPath();
+    ConfigParseOptions options = context.parseOptions();
+    files.accept(file);
+    if (Files.exists(file)) {
+      return new HoconFile(file, files, bundled, options).parse(options);
+    }
+    // the standard includer would add these extensions too, and read the files unannounced
+    if (EXTENSIONS.stream().noneMatch(what.getName()::endsWith)) {
+      List<Path> named = EXTENSIONS.stream().map(extension -> Path.of(what + extension)).toList();
+      named.forEach(files);
+      Optional<ConfigObject> merged =
+          named.stream()
+              .filter(Files::exists)
+              .map(found -> new HoconFile(found, files, bundled, options).parse(options))
+              .reduce(ConfigObject::withFallback);
+      if (merged.isPresent()) {
+        return merged.get();
+      }
+    }
+    return ((ConfigIncluderFile) standard())
+        .includeFile(new Required(context, files, bundled, from), what);
+  }
+
+  @Override
+  public ConfigObject includeResources(ConfigIncludeContext context, String what) {
+    return Resource.of(what, bundled, context.parseOptions())
+        .map(resource -> resource.parse(resource.options()))
+        .orElseGet(
+            () ->
+                ((ConfigIncluderClasspath) standard())
+                    .includeResources(new Required(context, files, bundled, from), what));
+  }
+
+  @Override
+  public ConfigObject includeURL(ConfigIncludeContext context, URL what) {
+    throw refused(what.toString());
+  }
+
+  private ConfigIncluder standard() {
+    if (standard == null) {
+      throw new IllegalStateException("the parser gives its own includer as the fallback");
+    }
+    return standard;
+  }
+
+  private static ConfigError refused(String what) {
+    return new ConfigError(
+        "cannot include " + what + ": an experiment can include only files and bundled resources");
+  }
+
+  /** A bundled file, which messages call by the last part of its path. */
+  private record Resource(
+      String name, String text, BundledFiles bundled, ConfigParseOptions options)
+      implements ConfigParseable {
+
+    static Optional<ConfigParseable> of(
+        String path, BundledFiles bundled, ConfigParseOptions options) {
+      String name = path.substring(path.lastIndexOf('/') + 1);
+      return bundled.included(path).map(text -> new Resource(name, text, bundled, options));
+    }
+
+    @Override
+    public ConfigObject parse(ConfigParseOptions changed) {
+      return ConfigFactory.parseString(
+              text,
+              changed
+                  .setSyntax(ConfigSyntax.CONF)
+                  .setOriginDescription(name)
+                  .setIncluder(new StrictIncluder(bundled)))
+          .root();
+    }
+
+    @Override
+    public ConfigOrigin origin() {
+      return ConfigOriginFactory.newSimple(name);
+    }
+  }
+
+  private record Required(
+      ConfigIncludeContext context, Consumer<Path> files, BundledFiles bundled, @Nullable Path from)
+      implements ConfigIncludeContext {
+    @Override
+    public @Nullable ConfigParseable relativeTo(String filename) {
+      if (from != null) {
+        Path file = from.resolveSibling(HoconFile.pathOf(filename));
+        files.accept(file);
+        if (Files.exists(file)) {
+          return new HoconFile(file, files, bundled, parseOptions());
+        }
+      }
+      return Resource.of(filename.replaceFirst("^/", ""), bundled, parseOptions())
+          .orElseGet(() -> context.relativeTo(filename)); // another resource of the class path
+    }
+
+    @Override
+    public ConfigParseOptions parseOptions() {
+      return context.parseOptions().setAllowMissing(false);
+    }
+
+    @Override
+    public ConfigIncludeContext setParseOptions(ConfigParseOptions options) {
+      return new Required(context.setParseOptions(options), files, bundled, from);
+    }
+  }
+}

@@ -1,0 +1,214 @@
+package io.faultline.config.hocon;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigObject;
+import com.typesafe.config.ConfigUtil;
+import com.typesafe.config.ConfigValue;
+import com.typesafe.config.ConfigValueFactory;
+import io.faultline.config.ConfigError;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * The names that keys have on Linux: sysctls, zswap's module parameters, zram's sysfs files and
+ * Senpai's arguments. Each layer is translated before it is laid over another, so that the later
+ * wins however it spells a key.
+ */
+public final class SysctlNames {
+
+  /** Each is the key of the same name in {@code machine}. */
+  private static final List<String> SYSCTLS =
+      List.of(
+          "vm.page-cluster",
+          "vm.swappiness",
+          "vm.min_free_kbytes",
+          "vm.watermark_scale_factor",
+          "vm.dirty_ratio",
+          "vm.dirty_background_ratio",
+          "vm.vma_ra_enabled");
+
+  /** The keys of a zram device and of its requests that have underscores in sysfs. */
+  private static final List<String> ZRAM_FILES =
+      List.of(
+          "mem-limit",
+          "backing-dev",
+          "writeback-limit",
+          "writeback-batch-size",
+          "recomp-algorithm",
+          "max-pages");
+
+  private SysctlNames() {}
+
+  /** The key of an experiment that a name stands for; the name itself if it is none of Linux's. */
+  public static String key(String name) {
+    String key = name.replace('_', '-');
+    if (key.equals("vma-ra-enabled")
+        || SYSCTLS.stream().anyMatch(sysctl -> sysctl.replace('_', '-').equals(key))) {
+      return "machine." + last(key);
+    }
+    if (name.matches("senpai\\.[\\w-]+\\.[\\w-]+")
+        && Schema.CURRENT.getObject("defaults.senpai").containsKey(last(key))) {
+      return name.substring(0, name.lastIndexOf('.') + 1) + last(key);
+    }
+    if (name.startsWith("devices.") && isOfZram(last(key))) {
+      return name.substring(0, name.lastIndexOf('.') + 1) + last(key);
+    }
+    return key.equals("zswap." + last(key))
+            && Schema.CURRENT.getObject("defaults.zswap").containsKey(last(key))
+        ? key
+        : name;
+  }
+
+  /**
+   * A layer with the experiment's own keys alone.
+   *
+   * @param source what the layer is called
+   * @throws ConfigError if it has a sysctl that is not emulated, or two names of one key of which
+   *     neither is the later
+   */
+  public static Config translated(String source, Config layer) {
+    return translated(source, layer, List.of());
+  }
+
+  /**
+   * The same for a file that includes others.
+   *
+   * @param files in the order in which their reading began
+   */
+  public static Config translated(String source, Config layer, List<Path> files) {
+    Config translated = layer;
+    Map<String, ConfigValue> stated = new TreeMap<>(layer.root());
+    for (String section : List.of("vm", "zswap")) {
+      if (stated.get(section) instanceof ConfigObject object) {
+        object.forEach((name, value) -> stated.put(ConfigUtil.joinPath(section, name), value));
+      }
+    }
+    if (stated.get("senpai") instanceof ConfigObject controllers) {
+      controllers.forEach(
+          (controller, block) -> {
+            if (block instanceof ConfigObject object) {
+              object.forEach(
+                  (name, value) -> stated.put("senpai." + controller + "." + name, value));
+            }
+          });
+    }
+    if (stated.get("devices") instanceof ConfigObject devices) {
+      addZramFiles(List.of("devices"), devices, stated);
+    }
+    stated.keySet().removeIf(name -> name.contains(".") && layer.root().containsKey(name));
+    for (Map.Entry<String, ConfigValue> entry : stated.entrySet()) {
+      String name = entry.getKey();
+      String key = key(name);
+      ConfigValue value = asFlag(key, entry.getValue());
+      if (!key.equals(name)) {
+        if (translated.hasPath(key)) {
+          value = later(source, files, name, value, translated.getValue(key));
+        }
+        translated = translated.withoutPath(name).withValue(key, value);
+      } else if (name.startsWith("vm.")) {
+        throw new ConfigError(place(source, value) + ": unknown key " + name + hint(name));
+      } else if (name.startsWith("zswap.") && !value.equals(entry.getValue())) {
+        translated = translated.withValue(key, value);
+      }
+    }
+    return stated.get("vm") instanceof ConfigObject ? translated.withoutPath("vm") : translated;
+  }
+
+  private static boolean isOfZram(String key) {
+    return ZRAM_FILES.contains(key);
+  }
+
+  /** Adds the values below an object that are named like zram's files in sysfs. */
+  private static void addZramFiles(
+      List<String> path, ConfigObject object, Map<String, ConfigValue> to) {
+    object.forEach(
+        (name, value) -> {
+          List<String> below = Stream.concat(path.stream(), Stream.of(name)).toList();
+          if (value instanceof ConfigObject child) {
+            addZramFiles(below, child, to);
+          } else if (isOfZram(name.replace('_', '-'))) {
+            to.put(ConfigUtil.joinPath(below), value);
+          }
+        });
+  }
+
+  /** A switch as kstrtobool reads it. */
+  private static ConfigValue asFlag(String key, ConfigValue value) {
+    String word = String.valueOf(value.unwrapped());
+    return (key.endsWith("enabled") || key.endsWith("exclusive-loads")) && word.matches("[1Yy0Nn]")
+        ? ConfigValueFactory.fromAnyRef(word.matches("[1Yy]")).withOrigin(value.origin())
+        : value;
+  }
+
+  /** A file lies over what it includes, and a line over those above it. */
+  private static ConfigValue later(
+      String source, List<Path> files, String name, ConfigValue one, ConfigValue other) {
+    int order = Integer.compare(line(source, one), line(source, other));
+    if (order == 0) {
+      order = orderOfIncludes(files, index(files, one), index(files, other));
+    }
+    if (order == 0) {
+      throw new ConfigError(
+          place(source, one)
+              + ": "
+              + name
+              + " is another name for "
+              + key(name)
+              + ", which is also set; remove one of them");
+    }
+    return order > 0 ? one : other;
+  }
+
+  private static int orderOfIncludes(List<Path> files, int one, int other) {
+    int order = Integer.compare(one, other);
+    if (order == 0 || Math.min(one, other) < 0) {
+      return order;
+    }
+    Path first = files.get(Math.min(one, other));
+    String second = String.valueOf(files.get(Math.max(one, other)).getFileName());
+    boolean nested =
+        HoconFile.text(first)
+            .lines()
+            .anyMatch(line -> line.strip().startsWith("include") && line.contains(second));
+    return nested ? -order : order;
+  }
+
+  /** The index of the file that a value is in; -1 for a bundled one. */
+  private static int index(List<Path> files, ConfigValue value) {
+    return IntStream.range(0, files.size())
+        .filter(i -> line(files.get(i).toString(), value) > 0)
+        .findFirst()
+        .orElse(-1);
+  }
+
+  private static int line(String source, ConfigValue value) {
+    return Place.of(value.origin()).orElse("").startsWith(source + " line ")
+        ? value.origin().lineNumber()
+        : 0;
+  }
+
+  private static String place(String source, ConfigValue value) {
+    return Place.of(value.origin()).orElse(source);
+  }
+
+  /** Whether a sysctl is emulated, or so like an emulated one that it must be a typing error. */
+  public static boolean isEmulatedOrMisspelt(String name) {
+    return !key(name).equals(name)
+        || SYSCTLS.stream().anyMatch(sysctl -> NearestName.unlikeness(name, sysctl) <= 2);
+  }
+
+  public static String hint(String name) {
+    return NearestName.of(name, SYSCTLS)
+        .filter(near -> NearestName.unlikeness(name, near) <= 2)
+        .map(near -> "; the nearest known key is " + near)
+        .orElse("; the emulated sysctls are " + String.join(", ", SYSCTLS));
+  }
+
+  private static String last(String key) {
+    return key.substring(key.lastIndexOf('.') + 1);
+  }
+}

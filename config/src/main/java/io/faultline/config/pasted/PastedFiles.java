@@ -1,0 +1,130 @@
+package io.faultline.config.pasted;
+
+import io.faultline.config.ConfigError;
+import io.faultline.config.Presets;
+import io.faultline.config.TraceExperiment;
+import io.faultline.config.hocon.ForeignFile;
+import io.faultline.config.hocon.HoconFile;
+import io.faultline.trace.Pipes;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/** Recognizes the files that people paste by their content, and passes each part to its reader. */
+public final class PastedFiles {
+
+  /** How many bytes of a file decide whether it is a pasted one. */
+  private static final int HEAD = 1 << 15;
+
+  private static final int MOST_BYTES = 1 << 20;
+
+  /** A line that only an experiment, a sweep or a curve has. */
+  private static final Pattern OF_EXPERIMENT =
+      Pattern.compile(
+          "include\\s+[\"a-z].*|[{,]?\\s*\"?(kernel\"?\\s*[=:]|vm\"?\\s*[=:{]|(?!kernel|vm)("
+              + ForeignFile.SECTIONS
+              + "|kubelet|observed)\"?\\s*([.={]|:\\s*[{\"])).*");
+
+  private PastedFiles() {}
+
+  /**
+   * Whether what somebody typed names a file with something that is read here, and no experiment.
+   *
+   * @throws ConfigError if it is such a file, but has a line that cannot be used
+   */
+  public static boolean isPasted(String typed) {
+    if (!isFile(typed)) {
+      return false;
+    }
+    PastedText head = PastedText.read(Path.of(typed), HEAD);
+    List<PastedLine> content = content(head.lines());
+    if (content.stream().anyMatch(line -> line.text().matches("\"?apiVersion\"?:.*"))) {
+      return true;
+    } else if (content.stream().anyMatch(line -> OF_EXPERIMENT.matcher(line.text()).matches())) {
+      return false;
+    }
+    int unread = 0;
+    for (List<PastedLine> output : head.outputs()) {
+      if (PodYaml.start(output) < output.size()) {
+        return true;
+      }
+      unread += read(output, new PastedFacts()).size();
+    }
+    // a trace may start with a few lines about its machine
+    return unread < content.size()
+        && (2 * unread < content.size() || !TraceExperiment.isTrace(typed));
+  }
+
+  /** Whether it names a file with only comments and prompts, like an untouched sysctl.conf. */
+  public static boolean isBlank(String typed) {
+    if (!isFile(typed)) {
+      return false;
+    }
+    PastedText head = PastedText.read(Path.of(typed), HEAD);
+    return head.whole() && content(head.lines()).isEmpty();
+  }
+
+  private static boolean isFile(String typed) {
+    if (Presets.names().contains(typed)) {
+      return false;
+    }
+    Path file = HoconFile.pathOf(typed);
+    return Pipes.isPipe(file) || (Files.isRegularFile(file) && Files.isReadable(file));
+  }
+
+  private static List<PastedLine> content(List<PastedLine> lines) {
+    return lines.stream().filter(line -> !line.isComment()).toList();
+  }
+
+  /**
+   * What the files say.
+   *
+   * @throws ConfigError if one cannot be read, or has a line that cannot be used
+   */
+  static PastedFacts read(List<Path> files) {
+    PastedFacts facts = new PastedFacts();
+    for (Path file : files) {
+      if (PastedText.head(file, MOST_BYTES + 1).length > MOST_BYTES) {
+        throw new ConfigError(file + ": exceeds the limit of 1 MiB for a pasted file");
+      }
+      PastedText text = PastedText.read(file, MOST_BYTES);
+      List<PastedLine> unread = new ArrayList<>();
+      for (List<PastedLine> output : text.outputs()) {
+        for (int next = 0; next < output.size(); ) {
+          List<PastedLine> rest = output.subList(next, output.size());
+          int start = PodYaml.start(rest);
+          int end = PodYaml.end(rest, start);
+          unread.addAll(read(rest.subList(0, start), facts));
+          if (start < end) {
+            PodYaml.read(rest.subList(start, end), facts);
+          }
+          next += end;
+        }
+      }
+      if (content(text.lines()).isEmpty()) {
+        facts.note(file + " has no settings");
+      } else if (!unread.isEmpty()) {
+        PastedLine first = unread.get(0);
+        facts.note(
+            "%s: skipped a line that is not recognized (\"%s\")%s"
+                .formatted(
+                    first.place(),
+                    PastedLine.shortened(first.text().replaceAll("\\s+", " ")),
+                    unread.size() == 1 ? "" : " and " + (unread.size() - 1) + " more"));
+      }
+    }
+    return facts;
+  }
+
+  /** Reads one output, and returns the lines that no reader knows. */
+  private static List<PastedLine> read(List<PastedLine> output, PastedFacts facts) {
+    List<PastedLine> lines = new ArrayList<>(output);
+    SysctlLines.read(lines, facts);
+    SystemdFile.read(lines, facts);
+    MemoryReport.read(lines, facts);
+    SwapTables.read(lines, facts);
+    return lines;
+  }
+}

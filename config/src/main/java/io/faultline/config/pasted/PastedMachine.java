@@ -1,0 +1,189 @@
+package io.faultline.config.pasted;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigValueFactory;
+import io.faultline.config.ConfigError;
+import io.faultline.config.Experiment;
+import io.faultline.config.ExperimentReader;
+import io.faultline.config.Kernel;
+import io.faultline.config.Lru;
+import io.faultline.config.ReadaheadChoice;
+import io.faultline.config.hocon.Quantity;
+import io.faultline.config.hocon.Schema;
+import io.faultline.config.hocon.SkippedSetting;
+import io.faultline.config.pasted.PastedFacts.Fact;
+import io.faultline.config.scaling.Scaling;
+import java.math.BigInteger;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * The experiment that {@link PastedFiles} stand for: their machine, with the workload of another
+ * experiment or with an assumed one.
+ */
+public final class PastedMachine {
+
+  private static final String MEMORY = "machine.memory";
+  private static final long USUAL_BYTES = 16L << 30;
+  private static final long LEAST_BYTES = 4L << 20;
+  private static final long MOST_BYTES = 4L << 40;
+
+  private final ExperimentReader reader;
+  private final List<SkippedSetting> skipped;
+
+  private PastedMachine(ExperimentReader reader, List<SkippedSetting> skipped) {
+    this.reader = reader;
+    this.skipped = skipped;
+  }
+
+  /**
+   * Combines files, whose order does not matter.
+   *
+   * @param experiment supplies the workload, and whatever the files leave open
+   * @param scenario whether the experiment is a scaled-down model that is to grow with the memory
+   * @param overrides the settings that the caller will lay over the result
+   * @throws ConfigError if a file cannot be used
+   */
+  public static PastedMachine of(
+      List<Path> files,
+      Optional<ExperimentReader> experiment,
+      boolean scenario,
+      List<String> overrides) {
+    List<Path> sorted = files.stream().distinct().sorted().toList();
+    PastedFacts facts = PastedFiles.read(sorted);
+    Optional<Fact> total =
+        facts.size(MemoryReport.MEMORY, MemoryReport.TOTAL).map(PastedMachine::checked);
+    Config base = experiment.map(ExperimentReader::layered).orElse(ConfigFactory.empty());
+    if (experiment.isPresent() && scenario && total.isPresent()) {
+      base = scaled(experiment.get(), total.get().number(), facts);
+    }
+    ExperimentReader overridden = ExperimentReader.text("overrides", "");
+    for (String setting : overrides) {
+      overridden = overridden.set(setting);
+    }
+    PastedSettings settings = new PastedSettings(base, overridden.layered());
+    boolean hasWorkload = base.hasPath("processes") || base.hasPath("builds");
+    total.ifPresent(fact -> settings.put(MEMORY, PastedSettings.size(fact.number()), fact));
+    for (String key : List.copyOf(facts.about(SysctlLines.KEYS).keySet())) {
+      settings.put(key, facts.get(SysctlLines.KEYS, key).orElseThrow());
+    }
+    if (!hasWorkload) {
+      assumeMachine(settings);
+    }
+    long pasted = settings.bytes(MEMORY).orElse(Schema.defaults().getBytes(MEMORY));
+    long memory =
+        PastedSettings.text(overridden.layered(), MEMORY)
+            .map(Quantity::bytes)
+            .map(BigInteger::longValue)
+            .orElse(pasted);
+    PastedSwap swap = new PastedSwap(facts, settings);
+    swap.apply(memory, hasWorkload);
+    fit(settings, memory);
+    PastedUnits units = new PastedUnits(facts, settings, memory, swap.bytes());
+    List<PastedUnits.Leaf> leaves = units.apply();
+    if (hasWorkload) {
+      units.placeProcesses();
+      facts.note(
+          "the workload, and all that the pasted files leave open, is from "
+              + experiment.orElseThrow().name());
+    } else {
+      facts.note(
+          new PlainWorkload(facts, settings, swap, total.isPresent() ? pasted : memory)
+              .add(leaves));
+    }
+    List<String> notes = new ArrayList<>(SkippedSetting.notes(facts.skipped()));
+    notes.addAll(facts.notes());
+    if (!settings.assumptions().isEmpty()) {
+      notes.add(
+          "assumed " + String.join(", ", settings.assumptions()) + "; use --set to change that");
+    }
+    ExperimentReader from = experiment.orElseGet(() -> ExperimentReader.text("pasted", ""));
+    return new PastedMachine(from.replaced(settings.config(), sorted, notes), facts.skipped());
+  }
+
+  private static Fact checked(Fact total) {
+    if (total.number() < LEAST_BYTES || total.number() > MOST_BYTES) {
+      throw total
+          .line()
+          .error(
+              "the memory must be between 4 MiB and 4 TiB, not "
+                  + PastedFacts.inWords(total.number()));
+    }
+    return total;
+  }
+
+  private static void assumeMachine(PastedSettings settings) {
+    settings.assume("kernel", Kernel.V6_12.release());
+    settings.assume("machine.cpus", 4);
+    settings.assume(MEMORY, PastedSettings.size(USUAL_BYTES));
+    settings.assume("machine.lru", Lru.CLASSIC.word());
+    for (String key : List.of("machine.swappiness", "machine.page-cluster")) {
+      settings.assume(key, Schema.defaults().getString(key));
+    }
+    settings.assume("zswap.enabled", false);
+  }
+
+  private static Config scaled(ExperimentReader scenario, long memoryBytes, PastedFacts facts) {
+    Experiment small = scenario.read();
+    double factor = (double) memoryBytes / Quantity.PAGE_BYTES / small.machine().memoryPages();
+    String source = String.format(Locale.ROOT, "%s, scaled by %.4g", scenario.name(), factor);
+    facts.note(
+        String.format(
+            Locale.ROOT,
+            "scaled %s by a factor of %.4g to fit the memory",
+            scenario.name(),
+            factor));
+    Config large = ExperimentReader.text(source, new Scaling(factor).of(small).render()).layered();
+    // these follow from the kernel and the drives, which may be others now
+    for (String key :
+        List.of(ReadaheadChoice.KEY, "machine.cpu", "machine.min-free-kbytes", "jitter")) {
+      large = scenario.layered().hasPath(key) ? large : large.withoutPath(key);
+    }
+    return ConfigValueFactory.fromMap(large.root().unwrapped(), source).toConfig();
+  }
+
+  /** Removes what an experiment asks for, but the pasted machine cannot have. */
+  private static void fit(PastedSettings settings, long memoryBytes) {
+    for (String group : settings.paths("groups")) {
+      if (settings.bytes(group + ".memory-max").orElse(0L) > memoryBytes) {
+        settings.remove(group + ".memory-max");
+      }
+    }
+    int kernel = settings.text("kernel").map(Kernel::position).orElse(-1);
+    if (kernel >= 0
+        && kernel < Kernel.position(6, 1)
+        && settings.text("machine.lru").equals(Optional.of(Lru.MULTI_GENERATION.word()))) {
+      settings.remove("machine.lru");
+      settings.assume("machine.lru", Lru.CLASSIC.word());
+    }
+  }
+
+  /** The experiment. Its notes say what was assumed, skipped and decided. */
+  public ExperimentReader reader() {
+    return reader;
+  }
+
+  /**
+   * An experiment file that gives the source of each value, and lists every skipped setting.
+   *
+   * @param overridden {@link #reader} with the overrides
+   * @throws ConfigError if the experiment is not valid
+   */
+  public String text(ExperimentReader overridden) {
+    overridden.read();
+    return PastedSettings.comment(
+            "Each comment gives the source of a value. All other keys have their defaults.")
+        + PastedSettings.withSources(overridden.layered())
+        + skipped.stream()
+            .map(
+                each ->
+                    "skipped: " + each.name() + " (" + each.file() + " line " + each.line() + ")")
+            .map(PastedSettings::comment)
+            .collect(Collectors.joining());
+  }
+}

@@ -1,0 +1,236 @@
+package io.faultline.config.scaling;
+
+import io.faultline.config.ConfigError;
+import io.faultline.config.DeviceSpec;
+import io.faultline.config.Experiment;
+import io.faultline.config.FileSetSpec;
+import io.faultline.config.GroupLimits;
+import io.faultline.config.GroupSpec;
+import io.faultline.config.HibernationSpec;
+import io.faultline.config.JitterSpec;
+import io.faultline.config.Kernel;
+import io.faultline.config.MachineSpec;
+import io.faultline.config.MemoryProtection;
+import io.faultline.config.MinFree;
+import io.faultline.config.PostProcessingSpec;
+import io.faultline.config.PostProcessingSpec.BackingDev;
+import io.faultline.config.ProcessSpec;
+import io.faultline.config.SwapAreaSpec;
+import io.faultline.config.TraceReader;
+import io.faultline.config.TraceSpec;
+import io.faultline.device.Zram;
+import io.faultline.trace.SampledTrace;
+import io.faultline.trace.Trace;
+import io.faultline.trace.TraceError;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Makes an experiment larger or smaller, so that it behaves alike and its run is longer or shorter
+ * by the same factor.
+ *
+ * <p>Amounts of memory and numbers of accesses are multiplied. So are the times that place an event
+ * in the run: starts, sleeps and the periods of daemons. What belongs to a single access or request
+ * stays: windows, clusters, batches, think times and latencies. So does systemd-oomd, whose
+ * pressure averages have fixed lengths.
+ *
+ * <p>The canonical text of the result is an ordinary experiment, unless it has a {@link
+ * SampledTrace}.
+ */
+public final class Scaling {
+
+  /** A smaller limit would be used up by one charge batch and one readahead window. */
+  private static final long LEAST_LIMIT_PAGES = 256;
+
+  private static final long MOST_AREA_PAGES = 1 << 30;
+  private static final long MOST_TTL_MILLIS = 3_600_000;
+
+  private final Factor factor;
+  private final DaemonScaling daemons;
+
+  /** Sampling reads a whole trace, so it is done once for all experiments. */
+  private final Map<String, Trace> samples = new ConcurrentHashMap<>();
+
+  /**
+   * Scaling by a factor: 0.25 gives a quarter of the size.
+   *
+   * @throws IllegalArgumentException unless it is finite and above 0
+   */
+  public Scaling(double factor) {
+    if (!(factor > 0 && Double.isFinite(factor))) {
+      throw new IllegalArgumentException("a factor must be above 0, not " + factor);
+    }
+    this.factor = new Factor(factor);
+    this.daemons = new DaemonScaling(this.factor);
+  }
+
+  /**
+   * The machine and its workload at the other size.
+   *
+   * @throws ConfigError if the factor is above 1 and a process replays a trace
+   */
+  public Experiment of(Experiment full) {
+    if (factor.value() == 1) {
+      return full;
+    }
+    WorkloadScaling workload = new WorkloadScaling(factor, full);
+    return new Experiment(
+        full.name(),
+        full.kernel(),
+        machine(full.machine(), full.kernel()),
+        full.groups().stream().map(this::group).toList(),
+        full.devices().stream().map(this::device).toList(),
+        full.swapAreas().stream().map(this::area).toList(),
+        full.processes().stream()
+            .map(each -> each.trace().isPresent() ? sampled(each) : workload.process(each))
+            .toList(),
+        full.objects().stream().map(workload::object).toList(),
+        full.files().stream().map(workload::file).toList(),
+        full.builds().stream().map(workload::build).toList(),
+        full.readahead(),
+        full.swapoffs().stream().map(daemons::swapoff).toList(),
+        full.memoryReclaims().stream().map(daemons::write).toList(),
+        full.senpais().stream().map(daemons::senpai).toList(),
+        full.oomd(),
+        full.kubelet().map(daemons::kubelet),
+        full.init(),
+        full.pushOut(),
+        full.hibernation()
+            .map(each -> new HibernationSpec(factor.pages(each.imagePages()), each.cpus())),
+        full.zswap(),
+        full.patches(),
+        full.seed(),
+        full.interleaving(),
+        jitter(full.jitter()),
+        jitter(full.deviceJitter()),
+        full.parameters());
+  }
+
+  private ProcessSpec sampled(ProcessSpec process) {
+    if (factor.value() > 1) {
+      throw new ConfigError(process.name() + " replays a trace, which cannot be made larger");
+    }
+    TraceSpec whole = process.trace().orElseThrow();
+    Trace sample =
+        samples.computeIfAbsent(
+            whole.trace().sha256() + whole.options().stated() + whole.accesses(),
+            key -> sample(whole));
+    return TraceReader.process(
+            process.name(),
+            process.group(),
+            new TraceSpec(
+                whole.file(),
+                whole.options(),
+                Long.MAX_VALUE,
+                whole.slowdown(),
+                factor.nanos(whole.startNanos()),
+                sample))
+        .withOomScoreAdj(process.oomScoreAdj());
+  }
+
+  private Trace sample(TraceSpec whole) {
+    try {
+      return SampledTrace.of(whole.trace(), factor.value(), whole.accesses());
+    } catch (TraceError e) {
+      throw new ConfigError(String.valueOf(e.getMessage()), e);
+    }
+  }
+
+  private MachineSpec machine(MachineSpec machine, Kernel kernel) {
+    long pages = limit(machine.memoryPages());
+    // The kernel's choice grows with the root of the memory. A model of a larger machine must keep
+    // that machine's share, and a machine that really is larger chooses anew.
+    OptionalLong minFree =
+        factor.value() < 1 || machine.minFreeKib().isPresent()
+            ? OptionalLong.of(factor.of(MinFree.of(machine, kernel), MinFree.FLOOR_KIB, 2 * pages))
+            : OptionalLong.empty();
+    return new MachineSpec(
+        machine.cpus(),
+        pages,
+        machine.pageCluster(),
+        machine.swappiness(),
+        machine.watermarkScaleFactor(),
+        machine.watermarkGap(),
+        minFree,
+        machine.hugePages(),
+        machine.folioSizes(),
+        machine.dirty(),
+        machine.compressionRatio(),
+        machine.vmaRaEnabled(),
+        machine.recursiveProtection(),
+        machine.lru(),
+        (int) factor.of(machine.minTtlMillis(), 1, MOST_TTL_MILLIS),
+        machine.slotAllocator(),
+        machine.initialReadahead(),
+        machine.cpu(),
+        machine.runQuantumNanos(),
+        machine.tasksPerInstant());
+  }
+
+  private long limit(long pages) {
+    return factor.of(pages, LEAST_LIMIT_PAGES, Integer.MAX_VALUE);
+  }
+
+  private GroupSpec group(GroupSpec group) {
+    GroupLimits limits = group.limits();
+    return new GroupSpec(
+        group.name(),
+        limit(group.memoryMaxPages()),
+        group.unlimitedWhenMeasuring(),
+        factor.pages(group.zswapMaxPages()),
+        group.zswapWriteback(),
+        group
+            .file()
+            .map(
+                set -> new FileSetSpec(factor.count(set.pages()), set.accesses(), set.readNanos())),
+        new MemoryProtection(
+            factor.pages(group.protection().minPages()),
+            factor.pages(group.protection().lowPages())),
+        new GroupLimits(
+            limit(limits.highPages()),
+            factor.pages(limits.swapMaxPages()),
+            factor.pages(limits.swapHighPages())),
+        group.parent(),
+        group.oomGroup());
+  }
+
+  private SwapAreaSpec area(SwapAreaSpec area) {
+    return new SwapAreaSpec(
+        area.name(), area.device(), factor.of(area.pages(), 2, MOST_AREA_PAGES), area.priority());
+  }
+
+  private DeviceSpec device(DeviceSpec device) {
+    if (!(device.figures() instanceof Zram zram)) {
+      return device;
+    }
+    PostProcessingSpec later = device.postProcessing();
+    return new DeviceSpec(
+        device.name(),
+        device.rotational(),
+        device.model(),
+        new Zram(
+            zram.compressNanos(),
+            zram.decompressNanos(),
+            zram.compressor(),
+            factor.pages(zram.limitPages())),
+        device.scheduler(),
+        new PostProcessingSpec(
+            later.backing().map(this::backing),
+            later.secondary(),
+            later.requests().stream().map(daemons::request).toList()));
+  }
+
+  private BackingDev backing(BackingDev backing) {
+    return new BackingDev(
+        backing.device(),
+        factor.count(backing.pages()),
+        factor.pages(backing.limitPages()),
+        backing.batchSize());
+  }
+
+  private JitterSpec jitter(JitterSpec jitter) {
+    return new JitterSpec(
+        jitter.distribution(), jitter.share(), jitter.drift(), factor.nanos(jitter.periodNanos()));
+  }
+}

@@ -1,0 +1,194 @@
+package io.faultline.config.scaling;
+
+import io.faultline.config.BuildSpec;
+import io.faultline.config.Experiment;
+import io.faultline.config.FileSpec;
+import io.faultline.config.ObjectSpec;
+import io.faultline.config.ProcessSpec;
+import io.faultline.config.TaskLife;
+import io.faultline.config.TaskLife.GiveBack;
+import io.faultline.config.TaskLife.Phase;
+import io.faultline.config.TaskSpec;
+import io.faultline.config.VmaSpec;
+import io.faultline.config.pattern.PatternSpec;
+import io.faultline.config.pattern.Strided;
+import io.faultline.config.pattern.Zipf;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The part of {@link Scaling} for processes, tmpfs objects, files and builds. */
+record WorkloadScaling(Factor factor, Experiment full) {
+
+  /** Fewer repetitions would no longer look like a periodic task. */
+  private static final int LEAST_REPEATS = 8;
+
+  private static final long MOST_REPEATS = 100_000_000;
+
+  /** The smallest region that every pattern accepts. */
+  private static final int LEAST_PAGES = 2;
+
+  ProcessSpec process(ProcessSpec process) {
+    ProcessSpec owner = process.forkOf().map(full::process).orElse(process);
+    return new ProcessSpec(
+        process.name(),
+        process.group(),
+        process.vmas().stream()
+            .map(vma -> new VmaSpec(vma.name(), size(vma.pages()), vma.populate(), vma.content()))
+            .toList(),
+        process.tasks().stream().map(task -> task(task, owner)).toList(),
+        process.forkOf(),
+        process.exits(),
+        process.trace(),
+        process.oomScoreAdj());
+  }
+
+  ObjectSpec object(ObjectSpec object) {
+    return new ObjectSpec(object.name(), object.group(), size(object.pages()), object.populate());
+  }
+
+  FileSpec file(FileSpec file) {
+    return new FileSpec(file.name(), file.device(), size(file.pages()), file.readAheadPages());
+  }
+
+  /** The same number of processes, each smaller and shorter. */
+  BuildSpec build(BuildSpec build) {
+    return new BuildSpec(
+        build.name(),
+        build.group(),
+        factor.nanos(build.startNanos()),
+        build.jobs(),
+        build.units(),
+        factor.nanos(build.cpuNanos()),
+        size(build.pages()),
+        build.spread(),
+        factor.count(build.bursts()),
+        factor.count(build.revisits()),
+        build.run(),
+        build.hotShare(),
+        build.hotRevisits(),
+        build.writes(),
+        build.zeroFilled(),
+        build.sources().map(this::part),
+        build.headers().map(this::headers),
+        build.output().map(this::part));
+  }
+
+  private BuildSpec.Sources part(BuildSpec.Sources part) {
+    return new BuildSpec.Sources(part.object(), factor.count(part.pages()));
+  }
+
+  private BuildSpec.Headers headers(BuildSpec.Headers headers) {
+    int pages = objectPages(headers.object());
+    return new BuildSpec.Headers(
+        headers.object(),
+        factor.count(headers.reads()),
+        new Zipf(headers.exponent()).resized(pages, size(pages)).exponent());
+  }
+
+  private int size(int pages) {
+    return (int) factor.of(pages, LEAST_PAGES, VmaSpec.MOST_PAGES);
+  }
+
+  /**
+   * A task that repeats short steps keeps them, and changes their number. Any other task changes
+   * the accesses and the sleep of each step.
+   */
+  private TaskSpec task(TaskSpec task, ProcessSpec owner) {
+    TaskLife life = task.life();
+    long repeat =
+        life.repeat() > 1 && task.phases().stream().allMatch(this::isShort)
+            ? factor.of(life.repeat(), LEAST_REPEATS, MOST_REPEATS)
+            : life.repeat();
+    Factor rest = new Factor(factor.value() * (double) life.repeat() / (double) repeat);
+    List<Phase> phases = new ArrayList<>();
+    long accesses = 0;
+    for (Phase phase : task.phases()) {
+      TaskSpec work = work(phase.work(), owner, rest);
+      phases.add(new Phase(work, rest.nanos(phase.sleepNanos()), phase.giveBack()));
+      accesses += repeat * work.accesses();
+    }
+    return phases
+        .get(0)
+        .work()
+        .living(
+            new TaskLife(
+                factor.nanos(life.startNanos()),
+                life.after(),
+                life.phases().isEmpty() ? List.of() : phases,
+                repeat),
+            accesses);
+  }
+
+  private boolean isShort(Phase phase) {
+    return phase.giveBack() == GiveBack.NOTHING
+        && phase.work().accesses() < Math.min(phase.work().pages(), size(phase.work().pages()));
+  }
+
+  /** Both ends of a region move, so regions that adjoin or overlap still do. */
+  private TaskSpec work(TaskSpec work, ProcessSpec owner, Factor ofAccesses) {
+    int whole = wholePages(work, owner);
+    int room = size(whole);
+    int first = (int) ((long) work.firstPage() * room / whole);
+    int end = (int) (((long) work.firstPage() + work.pages()) * room / whole);
+    int pages = Math.max(Math.min(work.pages(), Math.min(room, LEAST_PAGES)), end - first);
+    PatternSpec pattern = work.pattern();
+    if (pattern instanceof Strided strided) {
+      int stride = stride(strided.stride(), work.pages(), pages);
+      pages -= pages % stride;
+      pattern = new Strided(stride);
+    } else if (pattern instanceof Zipf zipf) {
+      pattern = zipf.resized(work.pages(), pages);
+    }
+    // Whole passes stay whole passes, however the region was rounded.
+    boolean passes = work.accesses() % work.pages() == 0;
+    long accesses =
+        passes && Math.abs(pages - factor.value() * work.pages()) < 0.01 * pages
+            ? work.accesses() / work.pages() * pages
+            : ofAccesses.of(work.accesses());
+    return new TaskSpec(
+        work.name(),
+        work.vma(),
+        Math.min(first, room - pages),
+        pages,
+        pattern,
+        work.write(),
+        accesses,
+        work.seed(),
+        work.thinkNanos(),
+        work.burst(),
+        work.background(),
+        work.target(),
+        TaskLife.PLAIN);
+  }
+
+  /**
+   * A stride is to readahead what a window is, so it stays. One that would leave a large part of
+   * the region unused shrinks with the region.
+   */
+  private static int stride(int stride, int pages, int otherPages) {
+    return otherPages >= pages || otherPages % stride <= otherPages / 32
+        ? stride
+        : Math.max(1, otherPages / Math.min(pages / stride, 32));
+  }
+
+  private int wholePages(TaskSpec work, ProcessSpec owner) {
+    return switch (work.target()) {
+      case VMA -> owner.vma(work.vma()).pages();
+      case OBJECT, MAPPED_OBJECT -> objectPages(work.vma());
+      case FILE, MAPPED_FILE ->
+          full.files().stream()
+              .filter(file -> file.name().equals(work.vma()))
+              .findFirst()
+              .orElseThrow()
+              .pages();
+    };
+  }
+
+  private int objectPages(String name) {
+    return full.objects().stream()
+        .filter(object -> object.name().equals(name))
+        .findFirst()
+        .orElseThrow()
+        .pages();
+  }
+}

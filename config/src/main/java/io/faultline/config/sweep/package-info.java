@@ -1,0 +1,5 @@
+/** Sweeps: their files, axes and points. */
+@NullMarked
+package io.faultline.config.sweep;
+
+import org.jspecify.annotations.NullMarked;
