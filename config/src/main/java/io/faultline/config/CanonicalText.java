@@ -77,6 +77,10 @@ final class CanonicalText {
     if (!experiment.deviceJitter().equals(experiment.jitter())) {
       experiment.deviceJitter().print(jitter.child("devices"));
     }
+    if (!experiment.parameters().isEmpty()) {
+      Node classes = root.child(ParameterReader.KEY);
+      experiment.parameters().forEach(parameter -> parameter.print(classes));
+    }
     return root.render();
   }
 }

@@ -302,6 +302,11 @@ public final class ExperimentReader {
     }
     Section root = new Section(completed.root(), schema);
     Experiment experiment = new ExperimentAssembly(root).experiment(name);
+    List<String> selected = experiment.userClasses();
+    if (root.has(ParameterReader.KEY) || !selected.isEmpty()) {
+      experiment =
+          experiment.withParameters(ParameterReader.read(root, completed.root(), selected));
+    }
     Observed.read(root);
     root.refuseOthers();
     return experiment;

@@ -3,14 +3,19 @@ package io.faultline.config;
 import java.io.File;
 import java.io.IOException;
 import java.net.URL;
-import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import java.util.jar.JarFile;
 import java.util.stream.Stream;
 import java.util.zip.ZipException;
@@ -33,18 +38,35 @@ public final class OwnClasses {
   }
 
   /**
-   * Checks the user's class path and makes {@link #loader} use it.
+   * Checks the user's class path, compiles its source files and makes {@link #loader} use it.
    *
    * @param source the option or variable that gave the class path, for messages
-   * @param classPath jars, directories and wildcards, as for {@code java -cp}; may be empty
+   * @param classPath Java source files, and jars, directories and wildcards as for {@code java
+   *     -cp}; may be empty
    * @throws ConfigError if an entry cannot be used, which a class loader would silently ignore
    */
   public static void use(String source, String classPath) {
+    LOADER.set(loaderOf(source, List.of(classPath.split(File.pathSeparator, -1))));
+  }
+
+  /**
+   * A loader for the entries of a class path, which {@link #using} takes.
+   *
+   * @throws ConfigError as {@link #use} does
+   */
+  public static ClassLoader loaderOf(String source, List<String> entries) {
+    List<Path> libraries = new ArrayList<>();
     List<URL> urls = new ArrayList<>();
-    for (String entry : classPath.split(File.pathSeparator, -1)) {
+    Map<Path, SourceFile> sources = new LinkedHashMap<>();
+    for (String entry : entries) {
       try {
         for (Path file : files(source, entry)) {
-          urls.add(file.toFile().getCanonicalFile().toURI().toURL());
+          if (isSource(file)) {
+            sources.putIfAbsent(file.toRealPath(), SourceFile.read(file));
+          } else {
+            libraries.add(file);
+            urls.add(file.toFile().getCanonicalFile().toURI().toURL());
+          }
         }
       } catch (ZipException e) {
         throw new ConfigError(neitherJarNorDirectory(source, entry), e);
@@ -52,7 +74,48 @@ public final class OwnClasses {
         throw new ConfigError(source + ": cannot read " + entry + ": " + e.getMessage(), e);
       }
     }
-    LOADER.set(urls.isEmpty() ? BUNDLED : new URLClassLoader(urls.toArray(URL[]::new), BUNDLED));
+    if (sources.isEmpty()) {
+      return urls.isEmpty() ? BUNDLED : new OwnClassLoader(urls, new TreeMap<>(), BUNDLED);
+    }
+    List<SourceFile> files = List.copyOf(sources.values());
+    if (ModuleLayer.boot().findModule("jdk.compiler").isEmpty()) {
+      throw new ConfigError(
+          source
+              + ": cannot compile "
+              + files.get(0).path()
+              + ", because this Java runtime has no compiler. Install a JDK, such as Debian's"
+              + " default-jdk-headless, and set JAVA_HOME to it.");
+    }
+    return new OwnClassLoader(urls, SourceCompiler.compile(files, libraries), BUNDLED);
+  }
+
+  /** Does something with another class path. Only one such action runs at a time. */
+  public static synchronized <T> T using(ClassLoader other, Supplier<T> action) {
+    ClassLoader before = LOADER.getAndSet(other);
+    try {
+      return action.get();
+    } finally {
+      LOADER.set(before);
+    }
+  }
+
+  /**
+   * SHA-256 of a class and of all classes of the user's class path that it refers to. A source file
+   * counts by its text, so every JDK gives the same result.
+   *
+   * @return empty if the class is not on the user's class path
+   */
+  public static Optional<String> fingerprint(String className) {
+    return loader() instanceof OwnClassLoader own ? own.fingerprint(className) : Optional.empty();
+  }
+
+  /** The top-level classes of the source files on the class path. */
+  static List<String> sourceClasses() {
+    return loader() instanceof OwnClassLoader own ? own.sourceClasses() : List.of();
+  }
+
+  private static boolean isSource(Path file) {
+    return file.toString().toLowerCase(Locale.ROOT).endsWith(".java") && Files.isRegularFile(file);
   }
 
   private static List<Path> files(String source, String entry) throws IOException {
@@ -67,6 +130,9 @@ public final class OwnClasses {
       throw new ConfigError(source + ": no such file or directory: " + entry);
     }
     checkReadable(source, file);
+    if (isSource(file)) {
+      return List.of(file);
+    }
     if (Files.isRegularFile(file)) {
       new JarFile(file.toFile()).close();
     } else if (!Files.isDirectory(file)) {

@@ -43,25 +43,23 @@ final class ParameterDeclarations implements Parameters {
     this.values = values;
   }
 
-  /** With the values of an experiment that has been read. */
-  static ParameterDeclarations of(String className, List<ClassParameter> parameters) {
-    return new ParameterDeclarations(
-        className,
-        new Values() {
-          @Override
-          public Optional<String> text(String name, String accepted) {
-            return parameters.stream()
-                .filter(each -> each.className().equals(className) && each.name().equals(name))
-                .map(ClassParameter::value)
-                .findFirst();
-          }
+  /** The values of an experiment that has been read. */
+  static Values values(String className, List<ClassParameter> parameters) {
+    return new Values() {
+      @Override
+      public Optional<String> text(String name, String accepted) {
+        return parameters.stream()
+            .filter(each -> each.className().equals(className) && each.name().equals(name))
+            .map(ClassParameter::value)
+            .findFirst();
+      }
 
-          @Override
-          public ConfigError invalid(String name, String accepted, String advice) {
-            return new ConfigError(
-                "parameters." + className + "." + name + " must be " + accepted + advice);
-          }
-        });
+      @Override
+      public ConfigError invalid(String name, String accepted, String advice) {
+        return new ConfigError(
+            "parameters." + className + "." + name + " must be " + accepted + advice);
+      }
+    };
   }
 
   /** The parameters in the order of their names. */

@@ -1,9 +1,11 @@
 package io.faultline.config;
 
+import io.faultline.config.hocon.NearestName;
 import io.faultline.protocol.Parameters;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Modifier;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -33,8 +35,7 @@ public final class UserClasses {
    * unless such a class exists.
    */
   public static boolean isName(String value, Collection<String> builtIn) {
-    return isName(value)
-        && (builtIn.stream().noneMatch(value::equalsIgnoreCase) || find(value).isPresent());
+    return isName(value) && (builtIn.stream().noneMatch(value::equalsIgnoreCase) || exists(value));
   }
 
   /**
@@ -61,15 +62,60 @@ public final class UserClasses {
   public static <T> T create(
       List<ClassParameter> parameters, String kind, String className, Class<T> type) {
     String subject = kind + " " + className;
-    Class<?> found = load(subject, className);
+    Class<?> found = load(subject, className, List.of());
     if (!type.isAssignableFrom(found)) {
       throw unusable(subject, "does not implement " + type.getName(), null);
     }
-    return type.cast(instantiate(subject, found, ParameterDeclarations.of(className, parameters)));
+    ParameterDeclarations.Values values = ParameterDeclarations.values(className, parameters);
+    return type.cast(instantiate(subject, found, new ParameterDeclarations(className, values)));
+  }
+
+  /**
+   * The parameters that a class declares, with their defaults.
+   *
+   * @throws ConfigError if the class is missing or cannot be used
+   */
+  public static List<ClassParameter> parameters(String className) {
+    try {
+      return parameters(className, ParameterDeclarations.values(className, List.of()), List.of());
+    } catch (IllegalArgumentException e) {
+      throw new ConfigError(String.valueOf(e.getMessage()), e);
+    }
+  }
+
+  /**
+   * The same with given values.
+   *
+   * @param known classes to suggest if this one is missing
+   * @throws IllegalArgumentException if the class is missing or cannot be used
+   */
+  static List<ClassParameter> parameters(
+      String className, ParameterDeclarations.Values values, List<String> known) {
+    if (exists(className) && !declaresParameters(className)) {
+      return List.of();
+    }
+    String subject = "class " + className;
+    ParameterDeclarations declarations = new ParameterDeclarations(className, values);
+    instantiate(subject, load(subject, className, known), declarations);
+    return declarations.declared();
+  }
+
+  /** Whether a class exists and has a constructor that takes {@link Parameters}. */
+  static boolean declaresParameters(String className) {
+    try {
+      return find(className).filter(UserClasses::takesParameters).isPresent();
+    } catch (LinkageError e) {
+      return false; // a constructor needs a missing class, which create reports
+    }
+  }
+
+  /** Whether a class can be loaded. */
+  public static boolean exists(String className) {
+    return find(className).isPresent();
   }
 
   /** A class of the class path. It is not initialized, so none of its code runs. */
-  static Optional<Class<?>> find(String className) {
+  private static Optional<Class<?>> find(String className) {
     try {
       return Optional.of(Class.forName(className, false, OwnClasses.loader()));
     } catch (ClassNotFoundException | LinkageError e) {
@@ -78,7 +124,7 @@ public final class UserClasses {
   }
 
   /** Whether a class has a constructor that takes {@link Parameters}, public or not. */
-  static boolean takesParameters(Class<?> found) {
+  private static boolean takesParameters(Class<?> found) {
     for (Constructor<?> constructor : found.getDeclaredConstructors()) {
       if (List.of(constructor.getParameterTypes()).equals(List.of(Parameters.class))) {
         return true;
@@ -94,7 +140,8 @@ public final class UserClasses {
    * @throws ConfigError if the value of a parameter is invalid
    * @throws IllegalArgumentException if the class cannot be used
    */
-  static Object instantiate(String subject, Class<?> found, ParameterDeclarations parameters) {
+  private static Object instantiate(
+      String subject, Class<?> found, ParameterDeclarations parameters) {
     try {
       if (!takesParameters(found)) {
         return found.getConstructor().newInstance();
@@ -130,14 +177,36 @@ public final class UserClasses {
    *
    * @throws IllegalArgumentException if it is missing or broken
    */
-  static Class<?> load(String subject, String className) {
+  private static Class<?> load(String subject, String className, List<String> known) {
     try {
       return Class.forName(className, true, OwnClasses.loader());
     } catch (ClassNotFoundException e) {
-      throw unusable(subject, "is not on the class path", e);
+      throw unusable(subject, "is not on the class path" + meant(className, known), e);
     } catch (LinkageError e) {
       throw unusable(subject, "cannot be loaded: " + why(e), e);
     }
+  }
+
+  /** Suggests a class that differs in its package or in a few letters. */
+  private static String meant(String className, List<String> known) {
+    List<String> others = new ArrayList<>(known);
+    others.addAll(OwnClasses.sourceClasses());
+    others.removeIf(className::equals);
+    return others.stream()
+        .filter(other -> simple(other).equalsIgnoreCase(simple(className)))
+        .findFirst()
+        .or(() -> NearestName.similar(className, others))
+        .map(near -> "; did you mean " + near + "?")
+        .orElseGet(
+            () ->
+                OwnClasses.sourceClasses().isEmpty()
+                    ? ""
+                    : "; the source files declare "
+                        + String.join(", ", OwnClasses.sourceClasses()));
+  }
+
+  private static String simple(String className) {
+    return className.substring(className.lastIndexOf('.') + 1);
   }
 
   private static IllegalArgumentException unusable(

@@ -1,5 +1,6 @@
 package io.faultline.testkit;
 
+import com.typesafe.config.ConfigUtil;
 import io.faultline.actors.machine.Machine;
 import io.faultline.actors.machine.MachineReport;
 import io.faultline.actors.readahead.ReadaheadHeuristic;
@@ -7,6 +8,13 @@ import io.faultline.actors.swap.SlotAllocator;
 import io.faultline.actors.virtualtime.Delivery;
 import io.faultline.actors.zswap.ShrinkerProtection;
 import io.faultline.config.ExperimentReader;
+import io.faultline.config.OwnClasses;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** A whole machine as a test states it; {@link RunAssert#assertThatRun} runs it. Immutable. */
 public final class Scenario {
@@ -14,11 +22,20 @@ public final class Scenario {
   private final ExperimentReader reader;
   private final boolean checkedAlways;
   private final Delivery delivery;
+  private final List<String> sources;
+  private final @Nullable ClassLoader compiled;
 
-  private Scenario(ExperimentReader reader, boolean checkedAlways, Delivery delivery) {
+  private Scenario(
+      ExperimentReader reader,
+      boolean checkedAlways,
+      Delivery delivery,
+      List<String> sources,
+      @Nullable ClassLoader compiled) {
     this.reader = reader;
     this.checkedAlways = checkedAlways;
     this.delivery = delivery;
+    this.sources = sources;
+    this.compiled = compiled;
   }
 
   /**
@@ -26,22 +43,47 @@ public final class Scenario {
    * them.
    */
   public static Scenario of(String nameOrFile) {
-    return new Scenario(ExperimentReader.of(nameOrFile), false, Delivery.AKKA);
+    return new Scenario(ExperimentReader.of(nameOrFile), false, Delivery.AKKA, List.of(), null);
   }
 
   /** An experiment in HOCON. */
   public static Scenario text(String hocon) {
-    return new Scenario(ExperimentReader.text("scenario", hocon), false, Delivery.AKKA);
+    return new Scenario(
+        ExperimentReader.text("scenario", hocon), false, Delivery.AKKA, List.of(), null);
   }
 
   /** This with a key changed, as by {@code --set machine.page-cluster=0}. */
   public Scenario set(String assignment) {
-    return new Scenario(reader.set(assignment), checkedAlways, delivery);
+    return new Scenario(reader.set(assignment), checkedAlways, delivery, sources, compiled);
+  }
+
+  /** This with a parameter of a user class set, as by {@code --set parameters.CLASS.NAME=value}. */
+  public Scenario withParameter(Class<?> owner, String name, Object value) {
+    String text =
+        value instanceof Duration span
+            ? span.toNanos() + "ns"
+            : value instanceof Enum<?> constant ? constant.name() : value.toString();
+    List<String> path = new ArrayList<>(List.of("parameters"));
+    Collections.addAll(path, owner.getName().split("\\.", -1));
+    path.add(name);
+    return set(ConfigUtil.joinPath(path) + "=" + ConfigUtil.quoteString(text));
   }
 
   /**
-   * This with windows decided by a public class that has a public constructor without parameters.
+   * This with the classes of Java source files, as by {@code --class-path Mine.java}. They are
+   * compiled now, together with those of earlier calls. Select a class and set its parameters with
+   * {@link #set}. Scenarios with source files run one at a time.
    */
+  public Scenario withSource(Path... files) {
+    List<String> all = new ArrayList<>(sources);
+    for (Path file : files) {
+      all.add(file.toString());
+    }
+    return new Scenario(
+        reader, checkedAlways, delivery, List.copyOf(all), OwnClasses.loaderOf("withSource", all));
+  }
+
+  /** This with windows decided by a public class of yours. */
   public Scenario decidedBy(Class<? extends ReadaheadHeuristic> heuristic) {
     return set("readahead.algorithm=\"" + heuristic.getName() + "\"");
   }
@@ -58,7 +100,7 @@ public final class Scenario {
 
   /** This with the invariants checked at every instant, not only at the end: for small machines. */
   public Scenario checkedAlways() {
-    return new Scenario(reader, true, delivery);
+    return new Scenario(reader, true, delivery, sources, compiled);
   }
 
   /**
@@ -66,10 +108,14 @@ public final class Scenario {
    * results are the same.
    */
   public Scenario withFastDelivery() {
-    return new Scenario(reader, checkedAlways, Delivery.FAST);
+    return new Scenario(reader, checkedAlways, Delivery.FAST, sources, compiled);
   }
 
   MachineReport run() {
+    return compiled == null ? emulate() : OwnClasses.using(compiled, this::emulate);
+  }
+
+  private MachineReport emulate() {
     Machine machine = new Machine(reader.read()).deliveredBy(delivery).withEventHash();
     return (checkedAlways ? machine.checkingAlways() : machine).run();
   }

@@ -58,7 +58,7 @@ class OwnHeuristicTest {
 
   @Test
   void theExampleOnThePageRunsAsItStandsThere() throws Exception {
-    makeTheJarOfThePage(work.resolve("doubling.jar"));
+    saveTheFilesOfThePage();
     List<String> typed =
         block("sh")
             .lines()
@@ -115,10 +115,10 @@ class OwnHeuristicTest {
 
   @Test
   void aFileThatIsNoJarIsNamed() throws Exception {
-    Files.writeString(work.resolve("Doubling.java"), block("java"));
+    Files.writeString(work.resolve("Doubling.txt"), block("java"));
 
-    assertThat(launched(Map.of(), List.of("-cp", "Doubling.java", "run", "mixed")).err())
-        .isEqualTo("faultline: -cp: Doubling.java is neither a jar nor a directory\n");
+    assertThat(launched(Map.of(), List.of("-cp", "Doubling.txt", "run", "mixed")).err())
+        .isEqualTo("faultline: -cp: Doubling.txt is neither a jar nor a directory\n");
   }
 
   @Test
@@ -153,9 +153,13 @@ class OwnHeuristicTest {
         .contains("example.Doubling is not on the class path");
   }
 
-  private void makeTheJarOfThePage(Path jar) throws IOException {
+  private Path saveTheFilesOfThePage() throws IOException {
     Files.writeString(work.resolve("doubling.conf"), block("hocon"));
-    Path source = Files.writeString(work.resolve("Doubling.java"), block("java"));
+    return Files.writeString(work.resolve("Doubling.java"), block("java"));
+  }
+
+  private void makeTheJarOfThePage(Path jar) throws IOException {
+    Path source = saveTheFilesOfThePage();
     Path classes = work.resolve("compiled");
     int failed =
         Objects.requireNonNull(ToolProvider.getSystemJavaCompiler(), "this is no JDK")

@@ -8,6 +8,7 @@ import io.faultline.config.Kernel;
 import io.faultline.config.KernelRule;
 import io.faultline.config.ReadaheadSpec;
 import io.faultline.device.DeviceModel;
+import io.faultline.readahead.CappedHeuristic;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -92,11 +93,20 @@ public final class RandomExperiment {
     lines.addAll(RandomKills.of(dice, lines, scarce));
     lines.addAll(RandomReclaim.of(dice, kernel, groups, pages, lines.contains("push-out = true")));
     observed();
+    userHeuristic();
     patches();
     lines.addAll(RandomSwapPolicies.lines(dice));
     return lines.stream()
         .filter(line -> !line.isEmpty() && !line.endsWith("{  }"))
         .collect(Collectors.joining("\n", "", "\n"));
+  }
+
+  private void userHeuristic() {
+    if (lines.stream().noneMatch(line -> line.startsWith("readahead")) && dice.percent(20)) {
+      String name = CappedHeuristic.class.getName();
+      lines.add("readahead.algorithm = " + name);
+      lines.add(dice.maybe(80, "parameters." + name + ".order", "0 1 2 4"));
+    }
   }
 
   private void observed() {

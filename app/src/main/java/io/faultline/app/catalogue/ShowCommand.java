@@ -1,12 +1,16 @@
 package io.faultline.app.catalogue;
 
 import io.faultline.app.console.ExperimentChoice;
+import io.faultline.app.console.Failures;
 import io.faultline.app.console.Terminal;
 import io.faultline.app.console.TextTable;
 import io.faultline.app.laboratory.CurvePlan;
+import io.faultline.config.ClassParameter;
+import io.faultline.config.ConfigError;
 import io.faultline.config.ExperimentReader;
 import io.faultline.config.Kernel;
 import io.faultline.config.KernelRule;
+import io.faultline.config.UserClasses;
 import io.faultline.config.sweep.SweepPresets;
 import java.util.Objects;
 import java.util.concurrent.Callable;
@@ -25,7 +29,8 @@ import picocli.CommandLine.Spec;
       "Print a preset, curve, sweep or pasted machine.",
       "",
       "'show reference' lists every configuration key with its default and meaning."
-          + " 'show kernel:5.6' lists what is emulated for that kernel version. For a"
+          + " 'show kernel:5.6' lists what is emulated for that kernel version."
+          + " 'show class:NAME' lists the parameters of your own class. For a"
           + " trace, it prints the experiment that 'run' would use. For pasted files, such"
           + " as /proc/meminfo, it prints that experiment with the source of each value."
     },
@@ -36,6 +41,8 @@ import picocli.CommandLine.Spec;
       "  faultline show meminfo.txt zramctl.txt > host.conf"
     })
 public final class ShowCommand implements Callable<Integer> {
+
+  private static final String CLASS = "class:";
 
   @Mixin private final ExperimentChoice choice = new ExperimentChoice();
 
@@ -59,12 +66,28 @@ public final class ShowCommand implements Callable<Integer> {
       choice.refuseOverrides();
       return ExperimentReader.reference();
     }
+    if (name.startsWith(CLASS)) {
+      choice.refuseOverrides();
+      return parameters(Failures.oneLine(name.substring(CLASS.length())));
+    }
     if (CurvePlan.names().contains(name)) {
       return CurvePlan.text(name);
     }
     return SweepPresets.names().contains(name)
         ? SweepPresets.text(name)
         : choice.kernel().map(ShowCommand::rules).orElseGet(this::experiment);
+  }
+
+  /** Lines that can be pasted into an experiment. */
+  private static String parameters(String className) {
+    if (className.isEmpty()) {
+      throw new ConfigError("give the name of a class after the colon, as in class:Doubling");
+    }
+    StringBuilder text = new StringBuilder();
+    for (ClassParameter each : UserClasses.parameters(className)) {
+      text.append(each.assignment()).append("  # ").append(each.accepted()).append('\n');
+    }
+    return text.isEmpty() ? "# " + className + " declares no parameters.\n" : text.toString();
   }
 
   private static String rules(Kernel kernel) {

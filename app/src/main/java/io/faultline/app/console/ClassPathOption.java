@@ -25,7 +25,7 @@ public final class ClassPathOption {
       scope = ScopeType.INHERIT,
       paramLabel = "PATH",
       description =
-          "Load your own classes from these jars and directories, separated by colons."
+          "Load your own classes from these .java files, jars and directories, separated by colons."
               + " Default: $FAULTLINE_CLASSPATH.")
   @SuppressWarnings("UnusedVariable") // read from the parse result, which has both occurrences
   private @Nullable String path;

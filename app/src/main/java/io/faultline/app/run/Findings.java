@@ -57,6 +57,9 @@ public final class Findings {
   /** One sentence or two on each line. */
   List<String> sentences() {
     List<String> sentences = memoryAndReadahead();
+    for (ClassSummary each : summary.parameters()) {
+      sentences.add(each.sentence());
+    }
     PressureSummary.Scope pressure = summary.pressure().machine();
     if (pressure.someShare() >= VISIBLE) {
       sentences.add(

@@ -53,6 +53,7 @@ import org.jspecify.annotations.Nullable;
  * @param reclaim the writes to {@code memory.reclaim}; null, and not printed, without a writer
  * @param invariants what was checked at the end
  * @param traces how text traces were read; not printed where there are none
+ * @param parameters of user classes; not printed where there are none
  * @param answer what a recorded program takes and why; null, and not printed, where there is none
  */
 public record Summary(
@@ -85,6 +86,7 @@ public record Summary(
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable ReclaimSummary reclaim,
     List<Held> invariants,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<TextTrace> traces,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ClassSummary> parameters,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Answer answer) {
 
   /** Node counters of {@code /proc/vmstat}, which come before the events; levels aside. */
@@ -304,6 +306,7 @@ public record Summary(
         ReclaimSummary.of(report),
         report.invariants().stream().map(Summary::held).toList(),
         TextTrace.of(experiment),
+        experiment.parameters().isEmpty() ? List.of() : ClassSummary.of(experiment),
         answer);
   }
 

@@ -16,6 +16,7 @@ import io.faultline.sweep.SweepPlan;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
@@ -25,7 +26,8 @@ final class PointEmulation implements PointRunner {
   private final AtomicInteger running = new AtomicInteger();
   private volatile @Nullable Understood last;
 
-  private record Understood(String id, SweepSpec spec, List<String> metrics) {}
+  private record Understood(
+      String id, SweepSpec spec, List<String> metrics, SweepClasses classes) {}
 
   /** How many points are being run. */
   int running() {
@@ -44,6 +46,10 @@ final class PointEmulation implements PointRunner {
 
   private Outcome emulated(SweepPlan plan, int number) {
     Understood sweep = understood(plan);
+    Optional<String> difference = sweep.classes().difference();
+    if (difference.isPresent()) { // another node may have the right class
+      return new Outcome(PointRow.failed(number, "", "", "on a node, " + difference.get()), true);
+    }
     SweepPoint point = sweep.spec().point(number);
     Experiment experiment;
     try {
@@ -112,7 +118,8 @@ final class PointEmulation implements PointRunner {
           new Understood(
               plan.id(),
               spec,
-              spec.metrics().isEmpty() ? Metrics.USUAL : PressureMetrics.withKills(spec.metrics()));
+              spec.metrics().isEmpty() ? Metrics.USUAL : PressureMetrics.withKills(spec.metrics()),
+              SweepClasses.storedIn(plan.text()));
       last = known;
     }
     return known;

@@ -93,12 +93,24 @@ final class SweepRequest {
     if (current == null) {
       throw Objects.requireNonNull(invalid);
     }
+    SweepClasses classes = SweepClasses.namedIn(current.definition());
+    String text = classes.addedTo(current.text());
     return new Choice(
-        new SweepPlan(id(current), name(), Version.number(), current.points(), current.text()),
-        List.of());
+        new SweepPlan(id(current, classes), name(), Version.number(), current.points(), text),
+        SweepClasses.missing(current).stream()
+            .map(
+                name ->
+                    "class "
+                        + name
+                        + " is not on the class path, so Faultline cannot check that all runs use the same code")
+            .toList());
   }
 
-  /** A stored sweep as it was started; empty if the user's own files now define another one. */
+  /**
+   * A stored sweep as it was started; empty if the user's own files now define another one.
+   *
+   * @throws ConfigError if one of its user classes is missing or has changed
+   */
   Optional<Choice> resumed(SweepPlan plan) {
     SweepSpec stored = SweepSpec.parse(plan.text());
     List<String> notices = new ArrayList<>();
@@ -110,8 +122,22 @@ final class SweepRequest {
           "a bundled preset or profile has changed since this sweep was started; using the"
               + " experiment as it was then");
     }
+    SweepClasses classes = SweepClasses.storedIn(plan.text());
+    Optional<String> difference = classes.difference();
+    if (difference.isPresent()) {
+      throw new ConfigError(
+          difference.get() + "\npass the original class to resume, or use --fresh to start again");
+    }
+    for (String name : SweepClasses.namedIn(stored.definition()).fingerprints().keySet()) {
+      if (!classes.fingerprints().containsKey(name)) {
+        notices.add(
+            "the journal has no checksum of class "
+                + name
+                + "; if the class has changed since this sweep was started, use --fresh");
+      }
+    }
     String version = Version.number();
-    if (!plan.id().equals(id(stored))) {
+    if (!plan.id().equals(id(stored, classes))) {
       version = plan.version();
       notices.add(Version.resultsMayDiffer("sweep", version, "use --fresh"));
     }
@@ -120,8 +146,8 @@ final class SweepRequest {
             new SweepPlan(plan.id(), plan.name(), version, plan.points(), plan.text()), notices));
   }
 
-  private static String id(SweepSpec sweep) {
-    String text = "results " + Version.RESULTS + "\n" + sweep.definition();
+  private static String id(SweepSpec sweep, SweepClasses classes) {
+    String text = "results " + Version.RESULTS + "\n" + sweep.definition() + classes.identity();
     try {
       byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
       return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes));

@@ -1,0 +1,114 @@
+package io.faultline.app.sweeps;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigRenderOptions;
+import com.typesafe.config.ConfigValueFactory;
+import io.faultline.config.ConfigError;
+import io.faultline.config.OwnClasses;
+import io.faultline.config.UserClasses;
+import io.faultline.config.sweep.SweepAxis;
+import io.faultline.config.sweep.SweepSpec;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+
+/**
+ * The user classes of a sweep. Its plan stores their fingerprints, so that neither a resumed sweep
+ * nor another node runs other code under the same name.
+ *
+ * @param fingerprints by class name; see {@link OwnClasses#fingerprint}
+ */
+record SweepClasses(SortedMap<String, String> fingerprints) {
+
+  private static final String KEY = "user-classes";
+  private static final Pattern WORD = Pattern.compile("[\\p{L}\\p{N}_$.]++");
+
+  /**
+   * The classes of the user's class path that a definition names. Searching the text finds them
+   * without reading the experiment of every run.
+   */
+  static SweepClasses namedIn(String definition) {
+    SortedMap<String, String> found = new TreeMap<>();
+    WORD.matcher(definition)
+        .results()
+        .map(word -> word.group())
+        .filter(UserClasses::isName)
+        .forEach(name -> OwnClasses.fingerprint(name).ifPresent(print -> found.put(name, print)));
+    return new SweepClasses(found);
+  }
+
+  /** The classes that the experiment or a value of an axis selects, but that cannot be loaded. */
+  static List<String> missing(SweepSpec sweep) {
+    TreeSet<String> selected = new TreeSet<>(sweep.asItIs().userClasses());
+    int stride = sweep.points();
+    for (SweepAxis axis : sweep.axes()) {
+      stride /= axis.values().size();
+      for (int i = 0; i < axis.values().size(); i++) {
+        if (UserClasses.isName(axis.values().get(i).replace("\"", ""))) {
+          selected.addAll(selectedAt(sweep, i * stride));
+        }
+      }
+    }
+    return selected.stream().filter(name -> !UserClasses.exists(name)).toList();
+  }
+
+  private static List<String> selectedAt(SweepSpec sweep, int point) {
+    try {
+      return sweep.experiment(sweep.point(point)).userClasses();
+    } catch (ConfigError e) {
+      return List.of(); // that run reports its own error
+    }
+  }
+
+  /** Those of a plan's text. Plans of earlier versions have none. */
+  static SweepClasses storedIn(String plan) {
+    SortedMap<String, String> stored = new TreeMap<>();
+    Config parsed = ConfigFactory.parseString(plan);
+    if (parsed.hasPath(KEY)) {
+      for (Config each : parsed.getConfigList(KEY)) {
+        stored.put(each.getString("name"), each.getString("sha256"));
+      }
+    }
+    return new SweepClasses(stored);
+  }
+
+  /** A plan's text with these classes. It is unchanged if there are none. */
+  String addedTo(String plan) {
+    if (fingerprints.isEmpty()) {
+      return plan;
+    }
+    Iterable<Map<String, String>> list =
+        fingerprints.entrySet().stream()
+            .map(each -> Map.of("name", each.getKey(), "sha256", each.getValue()))
+            .toList();
+    return ConfigFactory.parseString(plan)
+        .root()
+        .withValue(KEY, ConfigValueFactory.fromIterable(list))
+        .render(ConfigRenderOptions.concise());
+  }
+
+  /** What these classes add to the text from which a sweep's ID is computed. */
+  String identity() {
+    return fingerprints.isEmpty() ? "" : "\n" + fingerprints;
+  }
+
+  /** How this process's classes differ from these; empty if they are the same. */
+  Optional<String> difference() {
+    for (Map.Entry<String, String> each : fingerprints.entrySet()) {
+      Optional<String> own = OwnClasses.fingerprint(each.getKey());
+      if (own.isEmpty()) {
+        return Optional.of("class " + each.getKey() + " is not on the class path");
+      }
+      if (!own.get().equals(each.getValue())) {
+        return Optional.of(
+            "class " + each.getKey() + " differs from the one that the sweep was started with");
+      }
+    }
+    return Optional.empty();
+  }
+}

@@ -1,0 +1,170 @@
+package io.faultline.app;
+
+import static io.faultline.app.Typed.typed;
+import static io.faultline.testkit.RunAssert.assertThatRun;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_16;
+import static java.nio.charset.StandardCharsets.UTF_16LE;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.faultline.config.OwnClasses;
+import io.faultline.readahead.CappedHeuristic;
+import io.faultline.testkit.Scenario;
+import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** User classes from source files, and from class files of earlier releases. */
+class SourceFileTest {
+
+  private static final String MINE =
+      """
+      import io.faultline.actors.readahead.*;
+      public class Mine implements ReadaheadHeuristic {
+        private final int pages;
+        public Mine(io.faultline.protocol.Parameters p) { pages = p.integer("pages", 1); }
+        public int window(ReadaheadState state, long position, int pageCluster) {
+          return 8 / (8 / pages);
+        }
+      }
+      """;
+
+  @TempDir private Path directory;
+
+  @AfterEach
+  void noClassPath() {
+    OwnClasses.use("test", "");
+  }
+
+  private Path file(String name, String text) throws IOException {
+    return Files.writeString(directory.resolve(name), text);
+  }
+
+  private static Scenario small() {
+    return Scenario.text(
+            """
+            include classpath("io/faultline/config/presets/mixed.conf")
+            include classpath("io/faultline/config/small/mixed.conf")
+            """)
+        .withFastDelivery();
+  }
+
+  private static Typed run(Path source, String pages) {
+    return Typed.runMixed(
+        "-cp",
+        source.toString(),
+        "--set",
+        "readahead.algorithm=Mine",
+        "--set",
+        "parameters.Mine.pages=" + pages);
+  }
+
+  @Test
+  void aFileOfAnyNameRunsWithItsParameterAndLeavesNothing() throws IOException {
+    Path source = file("my idea.java", MINE);
+
+    assertThat(run(source, "4").out())
+        .contains("Parameters of Mine: pages = 4.", "chose a window of 4 pages in 100.0 %");
+    try (Stream<Path> files = Files.list(directory)) {
+      assertThat(files).containsExactly(source);
+    }
+  }
+
+  @Test
+  void anExceptionNamesTheClassTheMethodAndTheLine() throws IOException {
+    assertThat(run(file("Mine.java", MINE), "0"))
+        .isEqualTo(
+            new Typed(
+                1,
+                "",
+                "faultline: the run failed: Mine.window threw java.lang.ArithmeticException:"
+                    + " / by zero (Mine.java:6)\n"));
+  }
+
+  @Test
+  void aCompilerErrorHasItsFileAndLine() throws IOException {
+    Path source = file("Mine.java", MINE.replace("8 / pages", "8 / page").replace("\n", "\r\n"));
+
+    assertThat(typed("list", "-cp", source.toString()))
+        .isEqualTo(
+            new Typed(
+                2,
+                "",
+                "faultline: "
+                    + source
+                    + ":6: cannot find symbol; symbol: variable page; location: class Mine\n"));
+  }
+
+  @Test
+  void aFileWithoutAClassOrWithoutTextIsNamed() throws IOException {
+    Path empty = file("Empty.java", "");
+    Path binary = file("Binary.java", "PK\3\4\0\0");
+
+    assertThat(typed("list", "-cp", empty.toString()).err())
+        .isEqualTo("faultline: " + empty + " declares no class\n");
+    assertThat(typed("list", "-cp", binary.toString()).err()).contains("is not a text file");
+  }
+
+  @Test
+  void everyEncodingGivesTheSameClass() throws IOException {
+    String mark = Character.toString(0xFEFF);
+    List<String> marks = List.of("", mark, "", mark, "", "");
+    List<Charset> charsets = List.of(UTF_8, UTF_8, UTF_16, UTF_16LE, UTF_16LE, ISO_8859_1);
+    StringBuilder path = new StringBuilder();
+    for (int i = 0; i < charsets.size(); i++) {
+      String text = "package p;\r\nclass C" + i + " { static final String S = \"é\"; }\r\n";
+      Path source = directory.resolve("C" + i + ".java");
+      Files.writeString(source, marks.get(i) + text, charsets.get(i));
+      path.append(source).append(':');
+    }
+    path.append(
+        file(
+            "All.java",
+            """
+            package p;
+            public class All {
+              public All(io.faultline.protocol.Parameters p) {
+                p.flag("same", (C0.S + C1.S + C2.S + C3.S + C4.S + C5.S).equals("éééééé"));
+              }
+            }
+            """));
+
+    assertThat(typed("show", "class:p.All", "-cp", path.toString()))
+        .isEqualTo(new Typed(0, "parameters.p.All.same = true  # true or false\n", ""));
+  }
+
+  @Test
+  void aScenarioTakesASourceFileAndParameters() throws IOException {
+    Scenario mine = small().withSource(file("Mine.java", MINE)).set("readahead.algorithm=Mine");
+    Scenario capped =
+        small().decidedBy(CappedHeuristic.class).withParameter(CappedHeuristic.class, "order", 1);
+
+    assertThatRun(mine.set("parameters.Mine.pages=2")).windows("p2.rnd").containsOnlyKeys(2);
+    assertThat(OwnClasses.fingerprint("Mine")).as("after the run").isEmpty();
+    assertThatRun(capped).windows("p1.seq").containsKey(2).doesNotContainKeys(4, 8);
+  }
+
+  /** Each jar was compiled against that commit, and also contains its source. */
+  @ParameterizedTest
+  @ValueSource(strings = {"92b1ed8", "7e50b6e"})
+  void aHeuristicCompiledAgainstAnEarlierReleaseStillRuns(String commit) {
+    Typed run =
+        Typed.runMixed(
+            "-cp",
+            "src/test/resources/released/heuristics/" + commit + ".jar",
+            "--set",
+            "readahead={ algorithm = released.Counting, placement = addresses }");
+
+    assertThat(run.exitCode()).as(run.err()).isZero();
+    assertThat(run.out()).contains("released.Counting", "chose a window of 4 pages in 9");
+  }
+}

@@ -1,0 +1,112 @@
+package io.faultline.app.sweeps;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.faultline.config.ConfigError;
+import io.faultline.config.OwnClasses;
+import io.faultline.config.sweep.SweepReader;
+import io.faultline.sweep.PointRunner;
+import io.faultline.sweep.SweepPlan;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A sweep never mixes the results of two versions of a user class. */
+class SweepClassesTest {
+
+  private static final String JARS = "src/test/resources/released/heuristics/";
+
+  @TempDir private Path directory;
+
+  @AfterEach
+  void noClassPath() {
+    OwnClasses.use("test", "");
+  }
+
+  private Path file(String name, String text) throws IOException {
+    return Files.writeString(directory.resolve(name), text);
+  }
+
+  private void useSources(int limit, String unrelated) throws IOException {
+    Path mine =
+        file(
+            "Mine.java",
+            """
+            import io.faultline.actors.readahead.*;
+            public class Mine implements ReadaheadHeuristic {
+              private final int pages;
+              public Mine(io.faultline.protocol.Parameters p) { pages = p.integer("pages", 1); }
+              public int window(ReadaheadState s, long at, int order) {
+                return Math.min(pages, Limit.PAGES);
+              }
+            }
+            """);
+    Path used = file("Limit.java", "class Limit { static final int PAGES = " + limit + "; }");
+    OwnClasses.use("test", mine + ":" + used + ":" + file("Other.java", unrelated));
+  }
+
+  private String sweep(String algorithm, String axes) throws IOException {
+    file(
+        "small.conf",
+        """
+        include classpath("io/faultline/config/presets/mixed.conf")
+        include classpath("io/faultline/config/small/mixed.conf")
+        """);
+    String text = "experiment = small.conf, set.readahead.algorithm = " + algorithm + "\n" + axes;
+    return file("s.conf", text).toString();
+  }
+
+  @Test
+  void aChangeInAClassThatIsUsedStopsAResumeAndANode() throws Exception {
+    String sweep = sweep("Mine", "axes.parameters.Mine.pages { from = 1, to = 2, step = 1 }");
+    useSources(8, "class Other {}");
+    SweepRequest request = SweepRequest.read(sweep, true);
+    SweepPlan plan = request.started().plan();
+
+    useSources(8, "class Other { int changed; }");
+    assertThat(request.resumed(plan).orElseThrow().notices()).isEmpty();
+    PointEmulation node = new PointEmulation();
+    assertThat(node.run(plan, 0).row().eventHash())
+        .isNotEmpty()
+        .isNotEqualTo(node.run(plan, 1).row().eventHash());
+
+    useSources(4, "class Other {}");
+    String differs = "class Mine differs from the one that the sweep was started with";
+    assertThatThrownBy(() -> request.resumed(plan))
+        .isInstanceOf(ConfigError.class)
+        .hasMessageContainingAll(differs, "--fresh");
+    assertThat(request.started().plan().id()).isNotEqualTo(plan.id());
+    PointRunner.Outcome outcome = node.run(plan, 0);
+    assertThat(outcome.row().error()).endsWith(differs);
+    assertThat(outcome.mayRetry()).isTrue();
+  }
+
+  @Test
+  void aSweepThatWasStartedWithoutChecksumsResumesWithANotice() throws Exception {
+    String sweep = sweep("released.Counting", "");
+    SweepRequest.Choice unchecked = SweepRequest.read(sweep, true).started();
+    assertThat(unchecked.plan().text()).isEqualTo(SweepReader.read(sweep).text());
+    assertThat(unchecked.notices()).singleElement().asString().contains("not on the class path");
+
+    OwnClasses.use("test", JARS + "92b1ed8.jar");
+    SweepRequest.Choice resumed =
+        SweepRequest.read(sweep, true).resumed(unchecked.plan()).orElseThrow();
+
+    assertThat(resumed.plan()).isEqualTo(unchecked.plan());
+    assertThat(resumed.notices()).singleElement().asString().contains("has no checksum of class");
+  }
+
+  @Test
+  void aChangeInANestedClassOfAJarIsNoticed() {
+    OwnClasses.use("test", JARS + "92b1ed8.jar");
+    SweepClasses first = SweepClasses.namedIn("\"released.Counting\"");
+    assertThat(first.difference()).isEmpty();
+
+    OwnClasses.use("test", JARS + "7e50b6e.jar");
+    assertThat(first.difference()).isPresent();
+  }
+}
