@@ -3,7 +3,13 @@ package io.faultline.swap;
 import static io.faultline.testkit.RunAssert.assertThatRun;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.contentOf;
 
+import io.faultline.actors.machine.Invariant;
+import io.faultline.actors.machine.Layout;
+import io.faultline.actors.machine.Machine;
+import io.faultline.actors.machine.MachineReport;
+import io.faultline.actors.observe.VmstatItem;
 import io.faultline.actors.swap.HddSlots;
 import io.faultline.actors.swap.SlotAllocator;
 import io.faultline.actors.swap.SwapMap;
@@ -13,8 +19,12 @@ import io.faultline.config.ExperimentReader;
 import io.faultline.invariants.RandomSlots;
 import io.faultline.protocol.Parameters;
 import io.faultline.protocol.PolicyFailure;
+import io.faultline.protocol.SwapEntry;
 import io.faultline.testkit.Scenario;
 import io.faultline.testkit.TestSwapArea;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -171,6 +181,30 @@ public class OwnAllocatorTest {
     Scenario scenario = Scenario.text(SMALL + change).slotsChosenBy(RandomSlots.class);
 
     assertThatRun(scenario).keepsInvariants().killsNobody().counter("pswpin").isPositive();
+  }
+
+  @Test
+  void aUserAllocatorGoesOnFromARecordedLayout() {
+    Experiment experiment =
+        small()
+            .set("machine.slot-allocator=" + RandomSlots.class.getName())
+            .set("processes.p.tasks.t.write=true")
+            .read();
+    long[] entries = new long[512];
+    Arrays.setAll(entries, page -> SwapEntry.of(0, 1 + page));
+
+    MachineReport report = new Machine(experiment).startingFrom(new Layout(List.of(entries))).run();
+
+    assertThat(report.invariants()).allMatch(Invariant::holds);
+    assertThat(report.vmstat().get(VmstatItem.PSWPOUT)).isPositive();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"own-allocator, Scatter.java", "own-shrinker, Weighted.java"})
+  void aPageShowsItsSample(String page, String sample) {
+    assertThat(Path.of("../docs", page + ".md"))
+        .content()
+        .contains(contentOf(Path.of("../docs/samples", page, sample).toFile()));
   }
 
   @Test
