@@ -36,6 +36,7 @@ public final class Presets {
           "khlebnikov-2012",
           "pham-2g",
           "pham-3g-cold",
+          "ghiti-2026",
           "song-2026");
 
   /** Experiments that stand for what administrators ask; docs/questions.md has the answers. */

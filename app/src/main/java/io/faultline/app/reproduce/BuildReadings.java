@@ -27,7 +27,7 @@ final class BuildReadings {
     };
   }
 
-  private static double realSeconds(MachineReport report) {
+  static double realSeconds(MachineReport report) {
     return report.builds().get(0).record().elapsedNanos() / NANOS_PER_SECOND;
   }
 

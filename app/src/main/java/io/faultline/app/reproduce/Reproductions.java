@@ -19,6 +19,7 @@ public final class Reproductions {
           PhamZswap.twoGigabytes(),
           PhamZswap.coldData(),
           new Huang2017(),
+          new Ghiti2026(),
           new Song2026());
 
   private Reproductions() {}

@@ -182,6 +182,7 @@ class EnactmentTest {
         "machine.slot-allocator=Mine | the class Mine, which a real kernel cannot run",
         "zswap {enabled=true, shrinker-protection=a.Mine} | the class a.Mine, which a real kernel",
         "machine.slot-allocator=3.6 | the slot allocator of another kernel",
+        "patches.zswap-readahead-bypass=true | pending kernel patches",
         "objects.o.pages=10 | tmpfs objects",
         "readahead.algorithm=leap | cannot use the readahead 'leap",
         "readahead=vma, devices.d.model=disk | cannot use the readahead 'vma'",
