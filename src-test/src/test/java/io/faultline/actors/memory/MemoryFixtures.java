@@ -59,6 +59,11 @@ public final class MemoryFixtures {
     job.batch.clear();
   }
 
+  /** Rejects all pages of a batch. */
+  public static void keepBatch(ReclaimJob job) {
+    job.batch.settleAll(job.batch.all(), ReclaimJob.Outcome.KEEP);
+  }
+
   /** The frames of the present batch. */
   public static int[] batch(ReclaimJob job) {
     return job.batch.frames(job.batch.all());

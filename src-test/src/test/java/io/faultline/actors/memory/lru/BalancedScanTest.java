@@ -25,6 +25,16 @@ class BalancedScanTest {
   private final Generations anon = anon(group);
   private final Generations file = GenerationLruvec.file(group);
   private boolean aged;
+  private final Kernel kernel = Kernel.named("7.3");
+  private final ReclaimJob job = MemoryFixtures.direct(state);
+  private final MultiGenerationLru lru =
+      new MultiGenerationLru(
+          state,
+          kernel,
+          60,
+          walking -> aged = true,
+          new MinTtl(state, kernel, 60, 0, () -> 0, () -> {}),
+          true);
 
   private void fill(Generations type, int belowYoungest, int pages) {
     for (int i = 0; i < pages; i++) {
@@ -38,16 +48,6 @@ class BalancedScanTest {
 
   /** The first step of a scan. A walk of the page tables does not end. */
   private Next scan(int priority) {
-    Kernel kernel = Kernel.named("7.3");
-    MultiGenerationLru lru =
-        new MultiGenerationLru(
-            state,
-            kernel,
-            60,
-            walking -> aged = true,
-            new MinTtl(state, kernel, 60, 0, () -> 0, () -> {}),
-            true);
-    ReclaimJob job = MemoryFixtures.direct(state);
     job.priority = priority;
     lru.begin(job);
     return lru.next(job);
@@ -96,6 +96,19 @@ class BalancedScanTest {
     fill(anon, belowYoungest, 4096);
     anon.walking(true);
     assertThat(scan(priority)).isEqualTo(expected);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2, 1", "1, 0", "0, 0"})
+  void aRejectedPageMovesAboveTheScannedGeneration(int scanned, int expected) {
+    fill(anon, scanned, 64);
+    anon.walking(true);
+    assertThat(scan(6)).isEqualTo(Next.BATCH);
+    int frame = job.batch.frame(0);
+
+    MemoryFixtures.keepBatch(job);
+    lru.putBack(group, job.batch, 1);
+    assertThat(anon.below(frame)).isEqualTo(expected);
   }
 
   @ParameterizedTest
