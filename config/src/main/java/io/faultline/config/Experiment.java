@@ -88,6 +88,7 @@ public record Experiment(
   /** The names of the user classes that the experiment selects, sorted. */
   public List<String> userClasses() {
     List<String> selected = new ArrayList<>();
+    selected.add(machine.lru().word());
     selected.add(readahead.algorithm());
     selected.add(machine.slotAllocator().word());
     zswap.ifPresent(spec -> selected.add(spec.protection().word()));

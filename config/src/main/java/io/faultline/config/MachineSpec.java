@@ -58,7 +58,7 @@ public record MachineSpec(
   static final long MOST_PAGES = Integer.MAX_VALUE;
 
   static MachineSpec read(Section section, Kernel kernel, String release) {
-    Lru lru = section.choice("lru", Lru::word, Arrays.asList(Lru.values()));
+    Lru lru = Lru.read(section);
     // by the release itself: 5.10 and 5.15 are taken for 6.1
     if (lru == Lru.MULTI_GENERATION && Kernel.position(release) < Kernel.position(6, 1)) {
       throw section.error(
@@ -139,7 +139,7 @@ public record MachineSpec(
     if (!recursiveProtection) {
       node.flag("memory-recursiveprot", false);
     }
-    node.put("lru", lru.word());
+    node.put("lru", lru.canonical());
     if (minTtlMillis > 0) {
       node.whole("min-ttl-ms", minTtlMillis);
     }

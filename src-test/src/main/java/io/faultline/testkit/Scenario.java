@@ -3,6 +3,7 @@ package io.faultline.testkit;
 import com.typesafe.config.ConfigUtil;
 import io.faultline.actors.machine.Machine;
 import io.faultline.actors.machine.MachineReport;
+import io.faultline.actors.memory.lru.EvictionPolicy;
 import io.faultline.actors.readahead.ReadaheadHeuristic;
 import io.faultline.actors.swap.SlotAllocator;
 import io.faultline.actors.virtualtime.Delivery;
@@ -50,6 +51,11 @@ public final class Scenario {
   public static Scenario text(String hocon) {
     return new Scenario(
         ExperimentReader.text("scenario", hocon), false, Delivery.AKKA, List.of(), null);
+  }
+
+  /** This with the pages that reclaim evicts chosen by a class. */
+  public Scenario evictedBy(Class<? extends EvictionPolicy> policy) {
+    return set("machine.lru=\"" + policy.getName() + "\"");
   }
 
   /** This with a key changed, as by {@code --set machine.page-cluster=0}. */

@@ -96,6 +96,7 @@ public final class RandomExperiment {
     userHeuristic();
     patches();
     lines.addAll(RandomSwapPolicies.lines(dice));
+    evictionPolicy();
     return lines.stream()
         .filter(line -> !line.isEmpty() && !line.endsWith("{  }"))
         .collect(Collectors.joining("\n", "", "\n"));
@@ -118,6 +119,18 @@ public final class RandomExperiment {
               "zswpout = 7, workingset-refault-file = 20, pressure-some = 1.5, pressure-full = 1",
               "mem-total = 8GiB, kernel-lacks = zswap, notes = \"The drive is a guess.\"",
               "cgroups { g0 = \"/system.slice/a.service\" }"));
+    }
+  }
+
+  private void evictionPolicy() {
+    if (lru.equals("classic") && dice.percent(25)) {
+      String name = RandomEviction.class.getName();
+      lines.add("machine.lru = " + name);
+      lines.add(
+          dice.set(
+              "parameters." + name + ".order",
+              "oldest-first oldest-first refaults-last newest-first"));
+      lines.add(dice.set("parameters." + name + ".chances", "0 1 1 3"));
     }
   }
 

@@ -138,7 +138,7 @@ final class MachineState {
     swapCache = zeroMap ? empty.withZeroMap(contents::isZero) : empty;
     memory =
         MemoryState.free(
-            machine.memoryPages(), Watermarks.of(machine, kernel), Lrus.of(machine.lru()));
+            machine.memoryPages(), Watermarks.of(machine, kernel), Lrus.of(experiment));
     swapDevices.chargeZram(swapCache.charges(), contents);
     Cgroups.add(experiment, memory, swapCache.charges());
     addProcesses();

@@ -66,6 +66,9 @@ public interface LruPolicy {
   /** A page that nobody has any more leaves its list. */
   void removed(Group group, int frame);
 
+  /** An isolated page is freed because its last owner has let go of it. */
+  default void dropped(int frame) {}
+
   /** Another group pays for a page from now on. */
   void paid(Group before, Group payer, int frame);
 
@@ -128,6 +131,14 @@ public interface LruPolicy {
 
   /** Pages that wait to be put elsewhere are ({@code lru_add_drain}). */
   default void drain() {}
+
+  /**
+   * Whether a page of the batch stays. A policy with {@link LruTraits#judgesEveryPage} is asked
+   * about each page that is neither locked nor under writeback.
+   */
+  default boolean keeps(ReclaimJob job, int frame, boolean young) {
+    return young;
+  }
 
   /**
    * What becomes of a page of the batch that is young, locked, or of the active list.

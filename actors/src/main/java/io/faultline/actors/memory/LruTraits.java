@@ -18,6 +18,7 @@ package io.faultline.actors.memory;
  * @param awaitsWrites whether a charge waits for pending writes although swap is full
  * @param countsNodePressure whether reclaim of the whole machine counts for {@link Vmpressure}
  * @param pushesOutInCalls whether a push-out asks for its pages in calls of 16 MiB
+ * @param judgesEveryPage whether {@link LruPolicy#keeps} decides about each page of a batch
  */
 public record LruTraits(
     int directGoal,
@@ -32,4 +33,5 @@ public record LruTraits(
     boolean kswapdRests,
     boolean awaitsWrites,
     boolean countsNodePressure,
-    boolean pushesOutInCalls) {}
+    boolean pushesOutInCalls,
+    boolean judgesEveryPage) {}

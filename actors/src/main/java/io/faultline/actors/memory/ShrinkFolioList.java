@@ -57,6 +57,7 @@ final class ShrinkFolioList {
   private final ActorRef<MemoryMessage> self;
   private final boolean hearsOfMapping;
   private final boolean looksAround;
+  private final boolean judgesEveryPage;
   private final boolean writesAfterBatch;
   private final boolean pastBatch;
   private final ReclaimCounters counters;
@@ -86,6 +87,7 @@ final class ShrinkFolioList {
         new ReclaimCounters(vmstat, KernelRule.LIMIT_RECLAIM_COUNTS_AS_DIRECT.in(kernel));
     this.pastBatch = KernelRule.GENERATIONS_COUNT_SIGHTINGS.in(kernel);
     this.hearsOfMapping = outside.lru().hearsOfMapping();
+    this.judgesEveryPage = outside.lru().judgesEveryPage();
     this.looksAround = outside.lru().looksAround();
     this.writesAfterBatch = outside.lru().writesAfterBatch();
   }
@@ -129,7 +131,11 @@ final class ShrinkFolioList {
     if (job.agingActive) {
       batch.settleAll(unmapped, Outcome.DEACTIVATE);
     } else {
-      batch.settleAll(job.ofFiles ? unmapped : 0, Outcome.FREED); // of a file set, which is clean
+      if (judgesEveryPage) {
+        judge(job, unmapped & ~batch.underWriteback());
+      }
+      // The pages of a file set are clean.
+      batch.settleAll(job.ofFiles ? unmapped & batch.pending() : 0, Outcome.FREED);
       long written = batch.underWriteback() & batch.pending();
       noteUnderWriteback(job, Long.bitCount(written));
       batch.settleAll(written, underWriteback);
@@ -156,6 +162,15 @@ final class ShrinkFolioList {
     endBatchIfSettled(job);
   }
 
+  /** Lets the policy spare pages that nobody maps. */
+  private void judge(ReclaimJob job, long unmapped) {
+    for (long rest = unmapped; rest != 0; rest = rest(rest)) {
+      if (lru.keeps(job, job.batch.frame(first(rest)), false)) {
+        job.batch.settle(first(rest), Outcome.KEEP);
+      }
+    }
+  }
+
   /**
    * Whether clean pages may be unmapped as they are found old: nobody else is about, and no time
    * lies between the two. A page that came from zswap, or that zram has refused, is clean to its
@@ -166,6 +181,7 @@ final class ShrinkFolioList {
         && !job.ofFiles
         && !looksAround
         && !writesAfterBatch
+        && !judgesEveryPage
         && neighbours.zswap() == null
         && !anyRefused
         && clock.quietNanos() > 0;
@@ -221,12 +237,21 @@ final class ShrinkFolioList {
     if (reference == Reference.YOUNG_IN_SEVERAL) {
       lru.accessedInSeveral(frame);
     }
-    if (job.agingActive || young || reference == Reference.BUSY || foundYoung(frame)) {
+    boolean keeps = young;
+    if (judgesEveryPage && reference != Reference.BUSY) {
+      // The answer for a page with several young ptes does not say whether it has a slot.
+      keeps = lru.keeps(job, frame, young) || reference == Reference.YOUNG_IN_SEVERAL;
+    }
+    if (job.agingActive || keeps || reference == Reference.BUSY || foundYoung(frame)) {
       job.batch.settle(place, lru.inUse(job, frame, young, reference == Reference.YOUNG_WITH_SLOT));
     } else {
       frames.clearReferenced(frame);
       job.batch.old |= 1L << place;
-      job.batch.withoutSlot |= reference == Reference.OLD_WITH_SLOT ? 0 : 1L << place;
+      boolean hasSlot =
+          reference == Reference.OLD_WITH_SLOT
+              || reference == Reference.YOUNG_WITH_SLOT
+              || job.ofFiles;
+      job.batch.withoutSlot |= hasSlot ? 0 : 1L << place;
     }
   }
 
@@ -422,6 +447,7 @@ final class ShrinkFolioList {
       frames.stay(frame);
     }
     if (frames.gone(frame) && !frames.writeback(frame)) {
+      lru.dropped(frame);
       frames.release(frame);
       group.uncharge();
     } else {
@@ -439,6 +465,8 @@ final class ShrinkFolioList {
         Objects.requireNonNull(group.files()).evicted(frames.page(frame), shadow);
       }
       lru.freed(group, frame);
+    } else {
+      lru.dropped(frame);
     }
     frames.release(frame);
     group.uncharge();

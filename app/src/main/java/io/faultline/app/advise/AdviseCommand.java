@@ -15,6 +15,7 @@ import io.faultline.config.ConfigError;
 import io.faultline.config.Experiment;
 import io.faultline.config.ExperimentReader;
 import io.faultline.config.Footprint;
+import io.faultline.config.Lru;
 import io.faultline.config.Observed;
 import io.faultline.config.Presets;
 import io.faultline.config.ProcessSpec;
@@ -183,7 +184,14 @@ public final class AdviseCommand implements Callable<Integer> {
     }
     double bound = aim.bound();
     Subject subject = subject().withCompressorsOfItsRelease();
-    Goal goal = aim.goal(isScenario() ? choice.typed() : "", subject.reader().read());
+    Experiment stated = subject.reader().read();
+    if (stated.machine().lru() instanceof Lru.UserClass own) {
+      throw new ConfigError(
+          "advise cannot use the eviction policy "
+              + own.word()
+              + ", because a real kernel cannot run it; use faultline compare or faultline search");
+    }
+    Goal goal = aim.goal(isScenario() ? choice.typed() : "", stated);
     Advice advice = examined(subject, goal);
     if ((advice.selfCheck != null && !advice.selfCheck.agrees())
         || (advice.headroom != null && advice.headroom.trouble() == null)) {

@@ -30,7 +30,8 @@ final class ClassicKind implements LruKind {
         /* kswapdRests= */ KernelRule.KSWAPD_RESTS_IN_WRITEBACK.in(kernel),
         /* awaitsWrites= */ false,
         /* countsNodePressure= */ true,
-        /* pushesOutInCalls= */ false);
+        /* pushesOutInCalls= */ false,
+        /* judgesEveryPage= */ false);
   }
 
   @Override

@@ -50,15 +50,12 @@ final class ClassicLru implements LruPolicy {
   private final boolean protectsInProportion;
   private final boolean balancesNode;
   private final int ioCost;
-  private final boolean walksPartly;
   private final boolean anySwapLimit;
   private final NodeLists node;
   private final ClassicCandidates candidates;
   private final LruvecStats stats;
   private final Workingset workingset;
-
-  /** Where the next direct reclaim of the node begins ({@code mem_cgroup_iter}). */
-  private int nextGroup;
+  private final GroupCursor cursor;
 
   ClassicLru(MemoryState state, Kernel kernel, int swappiness, LongSupplier now) {
     this.frames = state.frames();
@@ -66,7 +63,7 @@ final class ClassicLru implements LruPolicy {
     this.vmstat = state.vmstat();
     this.highWatermark = state.watermarks().high();
     this.vmSwappiness = swappiness;
-    this.walksPartly = KernelRule.DIRECT_RECLAIM_STOPS_BETWEEN_GROUPS.in(kernel);
+    this.cursor = new GroupCursor(groups.size(), kernel);
     this.anySwapLimit = groups.stream().anyMatch(group -> group.swapMax() != Group.UNLIMITED);
     this.node = state.node();
     this.candidates = new ClassicCandidates(state, this::isAlwaysVisited);
@@ -237,9 +234,7 @@ final class ClassicLru implements LruPolicy {
     ScanControl control = prepare(job, job.target());
     ClassicScan.of(job).control = control;
     job.trimsCache = control.trimsCache();
-    if (walksPartly && job.isDirect() && job.isOfRoot() && job.groups.size() > 1) {
-      job.visit(null, nextGroup);
-    }
+    cursor.beginPass(job);
   }
 
   /** {@code prepare_scan_control}. */
@@ -275,13 +270,7 @@ final class ClassicLru implements LruPolicy {
 
   @Override
   public boolean endScan(ReclaimJob job) {
-    if (!job.isDirect()) {
-      return job.satisfied();
-    }
-    if (job.isOfRoot()) {
-      nextGroup = (job.group().index() + 1) % groups.size();
-    }
-    return walksPartly && job.satisfied();
+    return cursor.endScan(job);
   }
 
   @Override
@@ -313,9 +302,7 @@ final class ClassicLru implements LruPolicy {
             agesFirst(job) ? 1 : ClassicCandidates.NEVER,
             leastFile,
             skipsActiveFile ? ClassicCandidates.NEVER : leastFile);
-    if (job.isDirect() && job.isOfRoot()) {
-      nextGroup = next;
-    }
+    cursor.goOnAt(job, next);
     return next;
   }
 

@@ -30,7 +30,8 @@ final class ExactKind implements LruKind {
         /* kswapdRests= */ KernelRule.KSWAPD_RESTS_IN_WRITEBACK.in(kernel),
         /* awaitsWrites= */ true,
         /* countsNodePressure= */ true,
-        /* pushesOutInCalls= */ false);
+        /* pushesOutInCalls= */ false,
+        /* judgesEveryPage= */ false);
   }
 
   @Override

@@ -34,7 +34,8 @@ final class MultiGenerationKind implements LruKind {
         /* kswapdRests= */ false,
         /* awaitsWrites= */ false,
         /* countsNodePressure= */ !KernelRule.MEMCG_LRU.in(kernel),
-        /* pushesOutInCalls= */ goesOn);
+        /* pushesOutInCalls= */ goesOn,
+        /* judgesEveryPage= */ false);
   }
 
   @Override

@@ -1,0 +1,56 @@
+package io.faultline.actors.memory.lru;
+
+import io.faultline.actors.memory.Frames;
+import io.faultline.actors.memory.LruKind;
+import io.faultline.actors.memory.LruPolicy;
+import io.faultline.actors.memory.LruTraits;
+import io.faultline.actors.memory.Lruvec;
+import io.faultline.actors.memory.Memory;
+import io.faultline.actors.memory.MemoryState;
+import io.faultline.actors.memory.Neighbours;
+import io.faultline.actors.memory.NodeLists;
+import io.faultline.config.Kernel;
+import io.faultline.config.KernelRule;
+import java.util.function.Supplier;
+
+/** {@code machine.lru = CLASS}. */
+record UserKind(Supplier<EvictionPolicy> policies) implements LruKind {
+
+  @Override
+  public LruTraits traits(Kernel kernel) {
+    return new LruTraits(
+        /* directGoal= */ Memory.SWAP_CLUSTER_MAX,
+        /* leastSlots= */ 1,
+        /* addBatch= */ 1,
+        /* batchesPerCpu= */ false,
+        /* hearsOfAccesses= */ false,
+        /* hearsOfMapping= */ true,
+        /* looksAround= */ false,
+        /* writesAfterBatch= */ false,
+        /* takesBios= */ false,
+        /* kswapdRests= */ KernelRule.KSWAPD_RESTS_IN_WRITEBACK.in(kernel),
+        /* awaitsWrites= */ false,
+        /* countsNodePressure= */ true,
+        /* pushesOutInCalls= */ false,
+        /* judgesEveryPage= */ true);
+  }
+
+  @Override
+  public Lruvec newLruvec(Frames frames, NodeLists.Share share) {
+    return new UserLruvec(frames, share);
+  }
+
+  @Override
+  public LruPolicy.Scan newScan() {
+    return new UserScan.Progress();
+  }
+
+  @Override
+  public LruPolicy newPolicy(
+      MemoryState state,
+      Memory.Surroundings outside,
+      Neighbours neighbours,
+      Runnable minTtlExpired) {
+    return new UserLru(state, outside.kernel(), outside.swappiness(), policies);
+  }
+}
