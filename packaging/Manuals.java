@@ -6,8 +6,9 @@ import io.faultline.app.reproduce.Reproduction;
 import io.faultline.app.reproduce.Reproductions;
 import io.faultline.config.ExperimentReader;
 import io.faultline.config.Presets;
-import io.faultline.config.SweepPresets;
-import io.faultline.config.SysctlNames;
+import io.faultline.config.hocon.SysctlNames;
+import io.faultline.config.sweep.Suites;
+import io.faultline.config.sweep.SweepPresets;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -92,12 +93,17 @@ final class Manuals {
     return switch (command) {
       case "sweep" -> SweepPresets.names().stream();
       case "reproduce", "calibrate" -> Reproductions.all().stream().map(Reproduction::name);
+      case "compare" ->
+          label.contains("PRESET")
+              ? Stream.concat(Suites.names().stream(), experiments())
+              : Stream.empty();
       case "curve" -> Stream.concat(CurvePlan.names().stream(), experiments());
       case "show" ->
           Stream.of(
                   List.of("reference"),
                   CurvePlan.names(),
                   SweepPresets.names(),
+                  Suites.names(),
                   experiments().toList())
               .flatMap(List::stream);
       default -> label.contains("PRESET") ? experiments() : Stream.empty();

@@ -148,6 +148,10 @@ public final class Main implements Callable<Integer> {
     if (record != null) {
       ExperimentChoice.hideTraces(record);
     }
+    CommandLine compare = program.getSubcommands().get(name(CompareCommand.class));
+    if (compare != null) {
+      ExperimentChoice.describeWorkloads(compare);
+    }
     CommandLine advise = program.getSubcommands().get(name(AdviseCommand.class));
     if (advise != null) {
       ExperimentChoice.makeOptional(advise);

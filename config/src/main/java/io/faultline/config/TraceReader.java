@@ -146,7 +146,7 @@ public final class TraceReader {
    * An experiment in which files of traces are where they were meant: a relative path counts from a
    * directory.
    */
-  static Config located(Config experiment, Path directory) {
+  public static Config located(Config experiment, Path directory) {
     Config located = experiment;
     if (experiment.root().get("processes") instanceof ConfigObject processes) {
       for (String name : processes.keySet()) {

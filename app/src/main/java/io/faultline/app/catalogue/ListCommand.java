@@ -5,6 +5,7 @@ import io.faultline.app.laboratory.CurvePlan;
 import io.faultline.app.reproduce.Reproduction;
 import io.faultline.app.reproduce.Reproductions;
 import io.faultline.config.Presets;
+import io.faultline.config.sweep.Suites;
 import io.faultline.config.sweep.SweepPresets;
 import java.io.PrintWriter;
 import java.util.Objects;
@@ -21,7 +22,7 @@ import picocli.CommandLine.Spec;
     description = {
       "List the bundled presets, scenarios and sweeps.",
       "",
-      "Also lists the bundled curves and the published benchmarks that Faultline can"
+      "Also lists the bundled suites and curves, and the published benchmarks that Faultline can"
           + " reproduce. Use 'faultline show NAME' to print a definition."
     },
     footerHeading = "%nExamples:%n",
@@ -50,10 +51,13 @@ public final class ListCommand implements Callable<Integer> {
     for (String name : SweepPresets.names()) {
       sweeps.row(name, SweepPresets.description(name));
     }
+    TextTable suites = new TextTable().left("").left("");
+    Suites.names().forEach(name -> suites.row(name, Suites.description(name)));
     PrintWriter out = Objects.requireNonNull(spec).commandLine().getOut();
     out.print("Scenarios, for faultline advise:\n" + questions.render());
     out.print("\nPresets, for faultline run:\n" + table.render());
     out.print("\nPublished benchmarks, for faultline reproduce:\n" + published.render());
+    out.print("\nSuites, for faultline compare:\n" + suites.render());
     out.print("\nCurves, for faultline curve:\n" + curves.render());
     out.print("\nSweeps, for faultline sweep:\n" + sweeps.render());
     return CommandLine.ExitCode.OK;

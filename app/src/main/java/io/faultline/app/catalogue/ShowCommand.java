@@ -11,6 +11,7 @@ import io.faultline.config.ExperimentReader;
 import io.faultline.config.Kernel;
 import io.faultline.config.KernelRule;
 import io.faultline.config.UserClasses;
+import io.faultline.config.sweep.Suites;
 import io.faultline.config.sweep.SweepPresets;
 import java.util.Objects;
 import java.util.concurrent.Callable;
@@ -26,7 +27,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "show",
     description = {
-      "Print a preset, curve, sweep or pasted machine.",
+      "Print a preset, suite, curve, sweep or pasted machine.",
       "",
       "'show reference' lists every configuration key with its default and meaning."
           + " 'show kernel:5.6' lists what is emulated for that kernel version."
@@ -69,6 +70,10 @@ public final class ShowCommand implements Callable<Integer> {
     if (name.startsWith(CLASS)) {
       choice.refuseOverrides();
       return parameters(Failures.oneLine(name.substring(CLASS.length())));
+    }
+    if (Suites.isBundled(name)) {
+      choice.refuseOverrides();
+      return Suites.text(name);
     }
     if (CurvePlan.names().contains(name)) {
       return CurvePlan.text(name);

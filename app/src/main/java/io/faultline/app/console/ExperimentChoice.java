@@ -8,6 +8,9 @@ import io.faultline.config.Presets;
 import io.faultline.config.TraceExperiment;
 import io.faultline.config.pasted.PastedFiles;
 import io.faultline.config.pasted.PastedMachine;
+import io.faultline.config.sweep.SuiteReader;
+import io.faultline.config.sweep.Suites;
+import io.faultline.config.sweep.Workload;
 import io.faultline.trace.TraceColumn;
 import io.faultline.trace.TraceOptions;
 import java.io.PrintWriter;
@@ -24,6 +27,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
@@ -101,11 +105,7 @@ public final class ExperimentChoice {
               + " (0.4ns).")
   private @Nullable String timeUnit;
 
-  @Option(
-      names = "--base",
-      paramLabel = "10|16",
-      description = "For a text trace: whether its addresses are decimal or hexadecimal.")
-  private @Nullable String base;
+  @Mixin private final AddressBase base;
 
   @Option(
       names = "--max-trace-accesses",
@@ -120,6 +120,30 @@ public final class ExperimentChoice {
 
   /** The arguments that are pasted files; null until they have been examined. */
   private @Nullable List<String> pasted;
+
+  /** For a command in which {@code --base} is only about traces. */
+  public ExperimentChoice() {
+    this.base = new AddressBase.Alone();
+  }
+
+  /** For a command that compares a base with a patch. This mixes their options in. */
+  public ExperimentChoice(PatchOrAddressBase patch) {
+    this.base = patch;
+  }
+
+  /** Makes the help of a command say that it takes several workloads. */
+  public static void describeWorkloads(CommandLine command) {
+    CommandSpec spec = command.getCommandSpec();
+    PositionalParamSpec more = spec.positionalParameters().get(1);
+    spec.remove(more)
+        .addPositional(
+            more.toBuilder()
+                .paramLabel("PRESET|FILE|PASTED")
+                .description(
+                    "More workloads, or files that describe the machine (see docs/pasted.md)."
+                        + " Any workload may be a suite, such as standard.")
+                .build());
+  }
 
   /** Leaves traces out of the help of a command that refuses them. Their flags are still parsed. */
   public static void hideTraces(CommandLine refusing) {
@@ -148,7 +172,67 @@ public final class ExperimentChoice {
     return overridden(hasPastedFiles() ? machine(other).reader() : stated(other));
   }
 
+  /** Whether the arguments are a suite, or more than one experiment or trace. */
+  public boolean namesSeveralWorkloads() {
+    List<String> named = notPasted();
+    return named.size() > 1 || named.stream().anyMatch(SuiteReader::isSuite);
+  }
+
+  /**
+   * All workloads, each on the machine of the pasted files and with all that was overridden. The
+   * options for traces apply to the arguments that are traces.
+   *
+   * @throws ConfigError if a workload is invalid in itself
+   */
+  public List<Workload> workloads() {
+    if (!namesSeveralWorkloads()) {
+      return List.of(new Workload(typed(), reader()));
+    }
+    List<Map.Entry<String, List<Workload>>> named = new ArrayList<>();
+    boolean anyTrace = false;
+    for (String argument : notPasted()) {
+      Optional<List<Workload>> suite = SuiteReader.read(argument);
+      boolean isTrace = suite.isEmpty() && !isScenario(argument) && isTrace(argument);
+      anyTrace |= isTrace;
+      named.add(
+          Map.entry(
+              argument,
+              suite.orElseGet(
+                  () ->
+                      List.of(
+                          new Workload(
+                              argument,
+                              isTrace ? stated(argument) : ExperimentReader.of(argument))))));
+    }
+    if (!anyTrace) {
+      refuseTraceFlags();
+    }
+    List<Workload> workloads = new ArrayList<>();
+    for (Workload workload : Workload.joined(named)) {
+      ExperimentReader reader =
+          overridden(
+              hasPastedFiles()
+                  ? machine(Optional.of(workload.reader()), workload.name()).reader()
+                  : workload.reader());
+      workload.readWithOrWithout(reader);
+      workloads.add(new Workload(workload.name(), reader));
+    }
+    return workloads;
+  }
+
+  private List<String> notPasted() {
+    return arguments().stream().filter(each -> !pasted().contains(each)).toList();
+  }
+
+  private static boolean isScenario(String named) {
+    return Presets.QUESTIONS.contains(named) && !Files.exists(Path.of(named));
+  }
+
   private ExperimentReader stated(String named) {
+    if (Suites.isBundled(named)) {
+      throw new ConfigError(
+          named + " is a suite of several workloads; use it with compare or in a sweep file");
+    }
     return trace(named).map(TraceExperiment::reader).orElseGet(() -> ExperimentReader.of(named));
   }
 
@@ -181,11 +265,12 @@ public final class ExperimentChoice {
     if (assumed) {
       refuseTraceFlags(workload);
     }
+    return machine(assumed ? Optional.empty() : Optional.of(stated(workload)), workload);
+  }
+
+  private PastedMachine machine(Optional<ExperimentReader> workload, String name) {
     return PastedMachine.of(
-        pasted().stream().map(Path::of).toList(),
-        assumed ? Optional.empty() : Optional.of(stated(workload)),
-        Presets.QUESTIONS.contains(workload) && !Files.exists(Path.of(workload)),
-        settings);
+        pasted().stream().map(Path::of).toList(), workload, isScenario(name), settings);
   }
 
   /** The experiment of the pasted files with the source of each value; empty if there are none. */
@@ -213,10 +298,8 @@ public final class ExperimentChoice {
    * @throws ConfigError if an option for traces comes with something else
    */
   private Optional<TraceExperiment> trace(String named) {
-    boolean written = Presets.names().contains(named) || named.endsWith(".conf");
-    TraceOptions options = options();
-    if (TraceExperiment.isTrace(named) || (!options.equals(TraceOptions.NONE) && !written)) {
-      TraceExperiment trace = TraceExperiment.of(named, options, memory);
+    if (isTrace(named)) {
+      TraceExperiment trace = TraceExperiment.of(named, options(), memory);
       if (!trace.columns().isEmpty()
           && !SHOW_COLUMNS.contains(Objects.requireNonNull(command).name())) {
         tell("columns of the trace: " + TraceColumn.inWords(trace.columns()));
@@ -225,6 +308,12 @@ public final class ExperimentChoice {
     }
     refuseTraceFlags(named);
     return Optional.empty();
+  }
+
+  private boolean isTrace(String named) {
+    boolean written = Presets.names().contains(named) || named.endsWith(".conf");
+    boolean hasOptions = !options().equals(TraceOptions.NONE);
+    return TraceExperiment.isTrace(named) || (hasOptions && !written);
   }
 
   private void refuseTraceFlags(String named) {
@@ -246,7 +335,7 @@ public final class ExperimentChoice {
     stated.put(TraceOptions.FORMAT, format);
     stated.put(TraceOptions.COLUMNS, columns);
     stated.put(TraceOptions.TIME_UNIT, timeUnit);
-    stated.put(TraceOptions.BASE, base);
+    stated.put(TraceOptions.BASE, base.typed());
     stated.put(TraceOptions.MAX_ACCESSES, mostAccesses);
     stated.values().removeIf(Objects::isNull);
     return TraceOptions.of(stated);
@@ -359,7 +448,7 @@ public final class ExperimentChoice {
    * @throws ConfigError if two arguments are something else than pasted files
    */
   public String typed() {
-    List<String> others = arguments().stream().filter(each -> !pasted().contains(each)).toList();
+    List<String> others = notPasted();
     if (others.size() > 1) {
       for (String other : others) {
         if (!Presets.names().contains(other) && !TraceExperiment.isTrace(other)) {

@@ -37,6 +37,12 @@ public enum ResultFiles {
       beside("compare\\.txt", "compare.json"),
       begins("runs\\.csv", "[^\n]*run\\.seed,run\\.interleaving,run\\.failure"),
       chart("distribution(-[0-9]+)?\\.svg")),
+  /** A comparison of base against patched. */
+  TABLE(
+      begins("table\\.json", "\\{\\s+\"seeds\" : [0-9]+,\\s+\"interleavings\" : "),
+      begins("table\\.(txt|md|mail)", "Patched(: |,\\s|\\s+\\()"),
+      begins("table\\.csv", "workload,settings,metric,unit,base,patched,"),
+      begins("runs\\.csv", "workload,side,settings,run\\.seed,")),
   CURVE(
       begins("curve\\.json", "\\{\\s+\"title\" : \"[^\n]*\",\\s+\"experiment\" : "),
       beside("curve\\.txt", "curve.json"),

@@ -22,6 +22,21 @@ import org.slf4j.LoggerFactory;
 public final class Emulator {
 
   private final AtomicInteger done = new AtomicInteger();
+  private final boolean reportsRefusals;
+
+  /** One that throws the {@link ConfigError} of an experiment that a machine refuses. */
+  public Emulator() {
+    this(false);
+  }
+
+  private Emulator(boolean reportsRefusals) {
+    this.reportsRefusals = reportsRefusals;
+  }
+
+  /** One that makes such an error the failure of that trial alone. */
+  public static Emulator reportingRefusals() {
+    return new Emulator(true);
+  }
 
   /**
    * What came of an experiment: a report or a failure.
@@ -90,6 +105,9 @@ public final class Emulator {
     try {
       return new Trial(experiment, new Machine(experiment).run(spares), null);
     } catch (ConfigError refused) {
+      if (reportsRefusals) {
+        return new Trial(experiment, null, refused);
+      }
       throw refused;
     } catch (RuntimeException | OutOfMemoryError e) {
       return new Trial(experiment, null, e);

@@ -39,6 +39,15 @@ public record Combination(Map<String, String> values, Experiment experiment) {
    */
   public static List<Combination> of(
       String option, ExperimentReader base, List<Variation> variations) {
+    return values(option, variations).stream().map(values -> of(option, base, values)).toList();
+  }
+
+  /**
+   * The values of every combination.
+   *
+   * @throws ConfigError if there are too many, or a key is varied twice
+   */
+  static List<Map<String, String>> values(String option, List<Variation> variations) {
     long count = 1;
     Set<String> keys = new LinkedHashSet<>();
     for (Variation variation : variations) {
@@ -67,7 +76,7 @@ public record Combination(Map<String, String> values, Experiment experiment) {
       }
       all = longer;
     }
-    return all.stream().map(values -> of(option, base, values)).toList();
+    return all;
   }
 
   /**

@@ -3,17 +3,20 @@ package io.faultline.app.laboratory;
 import io.faultline.app.console.ExperimentChoice;
 import io.faultline.app.console.Failures;
 import io.faultline.app.console.Json;
-import io.faultline.app.console.Printing;
+import io.faultline.app.console.PatchOrAddressBase;
 import io.faultline.app.console.Progress;
 import io.faultline.app.console.ResultDirectory;
 import io.faultline.app.console.ResultFiles;
+import io.faultline.app.console.ShellWords;
 import io.faultline.app.console.Terminal;
+import io.faultline.app.console.Version;
 import io.faultline.app.emulate.Emulator;
 import io.faultline.config.ConfigError;
 import io.faultline.config.Experiment;
 import io.faultline.config.JitterSpec;
 import io.faultline.config.TraceExperiment;
 import io.faultline.config.hocon.SysctlNames;
+import io.faultline.config.sweep.Workload;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -41,6 +44,10 @@ import picocli.CommandLine.Spec;
       "Compare settings and test the differences.",
       "Runs every combination of the --vary values with the same seeds, in parallel"
           + " on all cores, and reports which differences are statistically significant.",
+      "With several workloads or with --patched, it prints one table of base against"
+          + " patched and marks the regressions. --vary then varies the patched side, or else"
+          + " its first value is the base. For a text trace, --base 10 or --base 16 gives the"
+          + " base of its addresses.",
       "Seeds vary the workload and the device and CPU times. Interleavings vary the"
           + " order of events that occur at the same virtual time."
     },
@@ -48,7 +55,8 @@ import picocli.CommandLine.Spec;
     footerHeading = "%nExamples:%n",
     footer = {
       "  faultline compare mixed --vary readahead.scope=global,vma --seeds 5",
-      "  faultline compare mixed --vary vm.page-cluster=0,3 --metric pswpin"
+      "  faultline compare mixed --vary vm.page-cluster=0,3 --metric pswpin",
+      "  faultline compare standard --patched machine.lru=mglru --format mail"
     },
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
@@ -59,13 +67,22 @@ import picocli.CommandLine.Spec;
     })
 public final class CompareCommand implements Callable<Integer> {
 
-  private static final String VARY = "--vary";
+  private static final String VARY = Sides.VARY;
   private static final String BASELINE = "--baseline";
   private static final String JSON = "compare.json";
   private static final String TABLE = "compare.txt";
   private static final String RUNS = "runs.csv";
 
-  @Mixin private final ExperimentChoice choice = new ExperimentChoice();
+  private static final int SEEDS = 20;
+  private static final int SEEDS_PER_WORKLOAD = 10;
+
+  /** The counters that follow the time where there are rows to spare. */
+  private static final List<String> COUNTERS =
+      List.of(PatchTable.TIME, "pgmajfault", "pswpin", "pswpout");
+
+  private final PatchOrAddressBase patch = new PatchOrAddressBase();
+
+  @Mixin private final ExperimentChoice choice = new ExperimentChoice(patch);
 
   @Option(
       names = VARY,
@@ -79,8 +96,8 @@ public final class CompareCommand implements Callable<Integer> {
       names = "--seeds",
       paramLabel = "N",
       description =
-          "Number of random seeds per combination, at least 2. Default: 20, or 2 for a"
-              + " trace without jitter, which has no randomness.")
+          "Number of random seeds per combination, at least 2. Default: 20, or 10 with several"
+              + " workloads, or 2 for a trace without jitter, which has no randomness.")
   private @Nullable Integer seeds;
 
   @Option(
@@ -106,7 +123,8 @@ public final class CompareCommand implements Callable<Integer> {
       paramLabel = "NAME",
       description =
           "Metric to compare: any number in summary.json, named by its path, such as"
-              + " tasks.p1.seq.pgmajfault, or pressure or kills. * is a wildcard. May be repeated.")
+              + " tasks.p1.seq.pgmajfault, or pressure or kills. * is a wildcard. May be repeated."
+              + " Default with several workloads: the time of the swapoff, build or slowest task.")
   private List<String> metrics = new ArrayList<>();
 
   @Option(
@@ -122,6 +140,7 @@ public final class CompareCommand implements Callable<Integer> {
       paramLabel = "DIR",
       description = {
         "Write " + JSON + ", " + TABLE + " (the tables) and " + RUNS + " (one row per run) to DIR.",
+        "A table of base against patched is saved in every format as table.*, with " + RUNS + ".",
         "Histograms are saved as distribution.svg, numbered if there are several.",
         "Earlier Faultline results in DIR are replaced. Other files are never overwritten."
       })
@@ -134,21 +153,86 @@ public final class CompareCommand implements Callable<Integer> {
               + " confidence interval and coefficient of variation of each mean.")
   private boolean all;
 
-  @Mixin private final Printing printing = new Printing();
+  @Option(names = "--format", paramLabel = "FORMAT", description = TableFormat.HELP)
+  private TableFormat format = TableFormat.TABLE;
 
   @Spec private @Nullable CommandSpec spec;
 
   @Override
   public Integer call() throws InterruptedException {
     CommandLine commandLine = Objects.requireNonNull(spec).commandLine();
-    List<Combination> combinations =
-        Combination.of(
-            VARY,
-            choice.reader(),
-            variations.stream().map(typed -> Variation.parse(VARY, typed)).toList());
-    int base = baseline(combinations);
+    boolean several = choice.namesSeveralWorkloads();
+    boolean byMetric = format == TableFormat.TABLE || format == TableFormat.JSON;
+    return several || patch.isGiven() || !byMetric
+        ? compareWorkloads(several, commandLine)
+        : compareCombinations(commandLine);
+  }
+
+  private List<Variation> variations() {
+    return variations.stream().map(typed -> Variation.parse(VARY, typed)).toList();
+  }
+
+  /** Prints one table of base against patched. */
+  private int compareWorkloads(boolean several, CommandLine commandLine)
+      throws InterruptedException {
+    if (!distributions.isEmpty()) {
+      throw new ConfigError(
+          "--distribution needs one workload and --vary, without --base, --patched or --format");
+    }
+    if (baseline != null && patch.isGiven()) {
+      throw new ConfigError(BASELINE + " cannot be combined with --base or --patched");
+    }
+    List<Workload> workloads = choice.workloads();
+    List<Map<String, String>> values = Combination.values(VARY, variations());
+    Sides sides = Sides.of(patch, values, baseline(values));
+    Sampling sampling =
+        Sampling.of(
+            Objects.requireNonNullElse(seeds, several ? SEEDS_PER_WORKLOAD : SEEDS),
+            interleavings,
+            workloads.size() * sides.settings().size());
+    PatchTrial trial = new PatchTrial(workloads, sides.settings(), sides::option, sampling);
+    ResultDirectory directory = out == null ? null : ResultDirectory.at(out, ResultFiles.TABLE);
+    List<String> shown =
+        !metrics.isEmpty()
+            ? PressureMetrics.withKills(metrics)
+            : several && !all ? List.of(PatchTable.TIME) : COUNTERS;
+    List<String> kept = new ArrayList<>(shown);
+    kept.addAll(ElapsedTime.NEEDS);
+    List<WorkloadRuns> runs =
+        trial.run(
+            metrics,
+            directory == null ? Metrics.meantBy(kept) : metric -> true,
+            commandLine.getErr());
+    PatchTable table =
+        PatchTable.of(
+            runs, sides.settings(), shown, ShellWords.typed(commandLine), Version.number());
+    print(commandLine, format.render(table, Terminal.here()));
+    if (directory != null) {
+      Map<String, String> files = new LinkedHashMap<>();
+      for (TableFormat each : TableFormat.values()) {
+        files.put(each.file(), each.render(table, Terminal.UNBOUNDED));
+      }
+      files.put(RUNS, PatchCsv.runs(runs, sides.settings()));
+      directory.write(files);
+    }
+    return FailedRuns.told(runs, commandLine.getErr())
+        ? CommandLine.ExitCode.SOFTWARE
+        : CommandLine.ExitCode.OK;
+  }
+
+  private static void print(CommandLine commandLine, String text) {
+    commandLine.getOut().print(text);
+    commandLine.getOut().flush();
+  }
+
+  /** Prints a table for each metric of one workload. */
+  private int compareCombinations(CommandLine commandLine) throws InterruptedException {
+    List<Combination> combinations = Combination.of(VARY, choice.reader(), variations());
+    int base = baseline(combinations.stream().map(Combination::values).toList());
     int workloads =
-        seeds != null ? seeds : leavesNothingToChance(combinations.get(base).experiment()) ? 2 : 20;
+        seeds != null
+            ? seeds
+            : leavesNothingToChance(combinations.get(base).experiment()) ? 2 : SEEDS;
     Sampling sampling = Sampling.of(workloads, interleavings, combinations.size());
     ResultDirectory directory = out == null ? null : ResultDirectory.at(out, ResultFiles.COMPARE);
     List<String> patterns = metrics.isEmpty() ? Metrics.USUAL : PressureMetrics.withKills(metrics);
@@ -186,7 +270,11 @@ public final class CompareCommand implements Callable<Integer> {
                     .map(one -> one.text().apply(terminal))
                     .collect(Collectors.joining())
                 + claims.map(made -> ClaimsText.of(made, terminal)).orElse("");
-    printing.print(compared, text.apply(Terminal.here()));
+    print(
+        commandLine,
+        format == TableFormat.JSON
+            ? Json.text(compared)
+            : Terminal.here().wrap(text.apply(Terminal.here())));
     if (directory != null) {
       Map<String, String> files = new LinkedHashMap<>();
       files.put(JSON, Json.text(compared));
@@ -218,12 +306,12 @@ public final class CompareCommand implements Callable<Integer> {
     }
   }
 
-  private int baseline(List<Combination> combinations) {
+  private int baseline(List<Map<String, String>> combinations) {
     String typed = baseline;
     if (typed == null) {
       return 0;
     }
-    Map<String, String> wanted = new LinkedHashMap<>(combinations.get(0).values());
+    Map<String, String> wanted = new LinkedHashMap<>(combinations.get(0));
     for (String part : Variation.list(typed)) {
       int equals = part.indexOf('=');
       String name = equals < 0 ? part : part.substring(0, equals).strip();
@@ -245,7 +333,7 @@ public final class CompareCommand implements Callable<Integer> {
       wanted.put(key, part.substring(equals + 1).strip());
     }
     for (int i = 0; i < combinations.size(); i++) {
-      if (combinations.get(i).values().equals(wanted)) {
+      if (combinations.get(i).equals(wanted)) {
         return i;
       }
     }
@@ -256,8 +344,8 @@ public final class CompareCommand implements Callable<Integer> {
             + ": no combination has these values; spell them exactly as in --vary");
   }
 
-  private static String varied(List<Combination> combinations) {
-    Set<String> keys = new LinkedHashSet<>(combinations.get(0).values().keySet());
+  private static String varied(List<Map<String, String>> combinations) {
+    Set<String> keys = new LinkedHashSet<>(combinations.get(0).keySet());
     return keys.isEmpty()
         ? "there is no --vary option"
         : "the varied keys are " + String.join(", ", keys);

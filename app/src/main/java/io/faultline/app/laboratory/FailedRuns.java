@@ -1,11 +1,31 @@
 package io.faultline.app.laboratory;
 
 import java.io.PrintWriter;
+import java.util.List;
 
 /** Runs that failed, each on a line of standard error, and the number of runs with a kill. */
 final class FailedRuns {
 
   private FailedRuns() {}
+
+  /** Tells how many runs of these workloads failed, and whether any did. The table says why. */
+  static boolean told(List<WorkloadRuns> workloads, PrintWriter err) {
+    long failed =
+        workloads.stream()
+            .flatMap(workload -> workload.sides().stream())
+            .flatMap(side -> side.runs().stream())
+            .filter(run -> run.failure() != null || ElapsedTime.swapoffGaveUp(run.figures()))
+            .count();
+    if (failed > 0) {
+      err.println(
+          "faultline: "
+              + failed
+              + (failed == 1 ? " run" : " runs")
+              + " failed or had an OOM kill; see the table");
+      err.flush();
+    }
+    return failed > 0;
+  }
 
   /** Tells them, and whether any failed. */
   static boolean told(Measurement measurement, PrintWriter err) {

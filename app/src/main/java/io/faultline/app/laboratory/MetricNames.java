@@ -3,6 +3,8 @@ package io.faultline.app.laboratory;
 import io.faultline.app.emulate.Emulator;
 import io.faultline.config.ConfigError;
 import io.faultline.config.Experiment;
+import java.util.Iterator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
@@ -31,18 +33,35 @@ public final class MetricNames {
    * @throws ConfigError if something names no metric
    */
   public static void check(List<String> typed, Experiment experiment) throws InterruptedException {
+    check(typed, List.of(experiment).iterator());
+  }
+
+  /**
+   * Runs one experiment after the other until each name has been seen.
+   *
+   * @throws ConfigError if something names a metric of none of them
+   */
+  public static void check(List<String> typed, Iterator<Experiment> experiments)
+      throws InterruptedException {
     if (EVERY_RUN_HAS.containsAll(typed)) {
       return;
     }
-    Measurement.Reading first =
-        new Emulator()
-            .run(List.of(experiment), trial -> Metrics.reading(trial, metric -> true, true))
-            .get(0);
-    if (!first.figures().isEmpty()) {
-      boolean hasAll = first.figures().getOrDefault(PressureMetrics.KILLS, 0.0) == 0;
+    Set<String> names = new LinkedHashSet<>();
+    boolean hasAll = false;
+    while (experiments.hasNext()
+        && typed.stream().anyMatch(name -> Metrics.selected(List.of(name), names).isEmpty())) {
+      Measurement.Reading run =
+          new Emulator()
+              .run(
+                  List.of(experiments.next()),
+                  trial -> Metrics.reading(trial, metric -> true, true))
+              .get(0);
+      names.addAll(run.figures().keySet());
+      hasAll |= run.figures().getOrDefault(PressureMetrics.KILLS, 1.0) == 0;
+    }
+    if (!names.isEmpty()) {
       Metrics.check(
-          typed.stream().filter(name -> hasAll || PressureMetrics.includes(name)).toList(),
-          first.figures().keySet());
+          hasAll ? typed : typed.stream().filter(PressureMetrics::includes).toList(), names);
     }
   }
 }

@@ -3,6 +3,7 @@ package io.faultline.app.sweeps;
 import io.faultline.actors.machine.Machine;
 import io.faultline.app.console.Failures;
 import io.faultline.app.emulate.Emulator;
+import io.faultline.app.laboratory.ElapsedTime;
 import io.faultline.app.laboratory.Measurement;
 import io.faultline.app.laboratory.Metrics;
 import io.faultline.app.laboratory.PressureMetrics;
@@ -13,6 +14,7 @@ import io.faultline.config.sweep.SweepSpec;
 import io.faultline.sweep.PointRow;
 import io.faultline.sweep.PointRunner;
 import io.faultline.sweep.SweepPlan;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -114,12 +116,13 @@ final class PointEmulation implements PointRunner {
     Understood known = last;
     if (known == null || !known.id().equals(plan.id())) {
       SweepSpec spec = SweepSpec.parse(plan.text());
-      known =
-          new Understood(
-              plan.id(),
-              spec,
-              spec.metrics().isEmpty() ? Metrics.USUAL : PressureMetrics.withKills(spec.metrics()),
-              SweepClasses.storedIn(plan.text()));
+      List<String> metrics =
+          new ArrayList<>(
+              spec.metrics().isEmpty() ? Metrics.USUAL : PressureMetrics.withKills(spec.metrics()));
+      if (spec.variesExperiment()) {
+        metrics.addAll(ElapsedTime.NEEDS);
+      }
+      known = new Understood(plan.id(), spec, metrics, SweepClasses.storedIn(plan.text()));
       last = known;
     }
     return known;

@@ -146,8 +146,13 @@ public final class ResultTable implements AutoCloseable {
         case VARCHAR -> appender.append(value);
       }
     }
-    appender.append(point.seed().orElse(plainSeed));
-    appender.append(point.interleaving().map(Object::toString).orElse(plainInterleaving));
+    appender.append(point.seed().orElse(spec.ownSeed(point).orElse(plainSeed)));
+    appender.append(
+        point
+            .interleaving()
+            .or(() -> spec.ownInterleaving(point))
+            .map(Object::toString)
+            .orElse(plainInterleaving));
     appender.append(plan.version());
     text(row.kernel());
     appender.append(plan.id());
@@ -274,6 +279,9 @@ public final class ResultTable implements AutoCloseable {
   }
 
   private static AxisType type(SweepAxis axis) {
+    if (axis.key().equals(SweepSpec.EXPERIMENT)) {
+      return AxisType.VARCHAR;
+    }
     if (axis.values().stream().anyMatch(value -> value.matches("\"[0-9]+\\.[0-9]+0\""))) {
       return AxisType.VARCHAR; // as a number, the kernel version "6.10" would become 6.1
     }

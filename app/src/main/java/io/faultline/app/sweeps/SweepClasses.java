@@ -44,7 +44,8 @@ record SweepClasses(SortedMap<String, String> fingerprints) {
 
   /** The classes that the experiment or a value of an axis selects, but that cannot be loaded. */
   static List<String> missing(SweepSpec sweep) {
-    TreeSet<String> selected = new TreeSet<>(sweep.asItIs().userClasses());
+    TreeSet<String> selected = new TreeSet<>();
+    sweep.experiments().forEach(experiment -> selected.addAll(experiment.userClasses()));
     int stride = sweep.points();
     for (SweepAxis axis : sweep.axes()) {
       stride /= axis.values().size();

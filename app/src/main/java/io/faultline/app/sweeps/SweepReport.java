@@ -8,6 +8,7 @@ import io.faultline.app.laboratory.Metrics;
 import io.faultline.app.laboratory.PressureMetrics;
 import io.faultline.app.laboratory.Sample;
 import io.faultline.app.laboratory.Unit;
+import io.faultline.config.sweep.SweepSpec;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -19,9 +20,9 @@ import java.util.TreeMap;
 final class SweepReport {
 
   private static final String POINT = "run.point";
-  private static final String SEED = "run.seed";
-  private static final String INTERLEAVING = "run.interleaving";
-  private static final String ERROR = "run.error";
+  static final String SEED = "run.seed";
+  static final String INTERLEAVING = "run.interleaving";
+  static final String ERROR = "run.error";
 
   /** Columns that the table must have. */
   static final List<String> COLUMNS = List.of(POINT, SEED, INTERLEAVING, ERROR);
@@ -64,6 +65,25 @@ final class SweepReport {
     return List.copyOf(metrics);
   }
 
+  /** Whether the experiment is an axis. */
+  boolean variesExperiment() {
+    return axes.contains(SweepSpec.EXPERIMENT);
+  }
+
+  /** The rows by the value of each axis. */
+  Map<Map<String, String>, List<CsvFile.Row>> combinations() {
+    Map<Map<String, String>, List<CsvFile.Row>> byValues = new LinkedHashMap<>();
+    combinations.forEach(
+        (swept, rows) -> {
+          Map<String, String> byAxis = new LinkedHashMap<>();
+          for (int axis = 0; axis < axes.size(); axis++) {
+            byAxis.put(axes.get(axis), swept.get(axis));
+          }
+          byValues.put(byAxis, rows);
+        });
+    return byValues;
+  }
+
   /** The tables of some metrics. */
   String render(List<String> chosen) {
     StringBuilder text = new StringBuilder();
@@ -103,15 +123,12 @@ final class SweepReport {
     Unit unit = Metrics.unit(metric);
     List<Map<String, String>> values = new ArrayList<>();
     List<Sample> samples = new ArrayList<>();
-    combinations.forEach(
-        (swept, rows) -> {
-          Map<String, String> byAxis = new LinkedHashMap<>();
-          for (int axis = 0; axis < axes.size(); axis++) {
-            byAxis.put(axes.get(axis), swept.get(axis));
-          }
-          values.add(byAxis);
-          samples.add(sample(metric, unit, rows));
-        });
+    combinations()
+        .forEach(
+            (byAxis, rows) -> {
+              values.add(byAxis);
+              samples.add(sample(metric, unit, rows));
+            });
     return ComparedTables.table(
         Compared.metric(metric, values, samples, 0, swept -> true),
         values.get(0),
@@ -124,15 +141,19 @@ final class SweepReport {
     for (CsvFile.Row row : rows) {
       Integer seed = seeds.get(row.text(SEED));
       Integer interleaving = interleavings.get(row.text(INTERLEAVING));
-      String figure = row.text(metric);
-      if (seed != null && interleaving != null && !figure.isEmpty()) {
-        try {
-          figures[seed][interleaving] = Double.parseDouble(figure);
-        } catch (NumberFormatException e) {
-          throw row.wrong(metric, "a number");
-        }
+      if (seed != null && interleaving != null && !row.text(metric).isEmpty()) {
+        figures[seed][interleaving] = figure(row, metric);
       }
     }
     return new Sample(unit, figures);
+  }
+
+  /** The number in a cell that is not empty. */
+  static double figure(CsvFile.Row row, String metric) {
+    try {
+      return Double.parseDouble(row.text(metric));
+    } catch (NumberFormatException e) {
+      throw row.wrong(metric, "a number");
+    }
   }
 }

@@ -2,8 +2,12 @@ package io.faultline.app.sweeps;
 
 import io.faultline.app.console.CsvFile;
 import io.faultline.app.console.ResultDirectory;
+import io.faultline.app.console.ShellWords;
 import io.faultline.app.console.Terminal;
 import io.faultline.app.laboratory.Metrics;
+import io.faultline.app.laboratory.PatchTable;
+import io.faultline.app.laboratory.PressureMetrics;
+import io.faultline.app.laboratory.TableFormat;
 import io.faultline.config.ConfigError;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -27,13 +31,16 @@ import picocli.CommandLine.Spec;
       "Summarize the results of a finished sweep.",
       "Prints one table per metric. Each row is a combination of the swept values"
           + " with its mean over seeds. The interleavings of a seed share one workload, so"
-          + " they are averaged first."
+          + " they are averaged first.",
+      "If the experiment is an axis, or with --format, it prints one table of base against"
+          + " patched. The first combination of the other axes is the base."
     },
     sortOptions = false,
     footerHeading = "%nExamples:%n",
     footer = {
       "  faultline report results",
-      "  faultline report results --metric slowest --metric 'tasks.*'"
+      "  faultline report results --metric slowest --metric 'tasks.*'",
+      "  faultline report results --format mail"
     })
 public final class SweepReportCommand implements Callable<Integer> {
 
@@ -46,8 +53,11 @@ public final class SweepReportCommand implements Callable<Integer> {
       description =
           "Column of "
               + SweepDirectory.CSV
-              + " to report. * is a wildcard. May be repeated. Default: all.")
+              + " to report. * is a wildcard. May be repeated. Default: all, or each workload's time if the experiment is an axis.")
   private List<String> metrics = new ArrayList<>();
+
+  @Option(names = "--format", paramLabel = "FORMAT", description = TableFormat.HELP)
+  private TableFormat format = TableFormat.TABLE;
 
   @Spec private @Nullable CommandSpec spec;
 
@@ -64,10 +74,41 @@ public final class SweepReportCommand implements Callable<Integer> {
     }
     SweepReport report = new SweepReport();
     new CsvFile(csv).forEach(SweepReport.COLUMNS, report::add);
-    PrintWriter out = Objects.requireNonNull(spec).commandLine().getOut();
-    out.print(Terminal.here().wrap(report.render(chosen(report))));
+    CommandLine commandLine = Objects.requireNonNull(spec).commandLine();
+    PrintWriter out = commandLine.getOut();
+    out.print(text(report, String.valueOf(path.getFileName()), commandLine));
     out.flush();
     return CommandLine.ExitCode.OK;
+  }
+
+  private String text(SweepReport report, String name, CommandLine commandLine) {
+    if (format != TableFormat.TABLE || report.variesExperiment()) {
+      SweepWorkloads workloads = new SweepWorkloads(report, name);
+      if (workloads.hasVariant()) {
+        return format.render(
+            workloads.table(compared(report), ShellWords.typed(commandLine)), Terminal.here());
+      }
+      if (format != TableFormat.TABLE) {
+        throw new ConfigError(
+            "--format "
+                + format
+                + " compares a base with a variant, but this sweep varies no setting");
+      }
+    }
+    return Terminal.here().wrap(report.render(chosen(report)));
+  }
+
+  /** The metrics of a table of base against patched. Wildcards are left for each workload. */
+  private List<String> compared(SweepReport report) {
+    if (metrics.isEmpty()) {
+      return report.variesExperiment() ? List.of(PatchTable.TIME) : report.metrics();
+    }
+    if (!metrics.contains(PatchTable.TIME)) {
+      chosen(report); // refuses names that match no column
+    }
+    return report.metrics().contains(PressureMetrics.KILLS)
+        ? PressureMetrics.withKills(metrics)
+        : metrics;
   }
 
   private List<String> chosen(SweepReport report) {

@@ -11,8 +11,6 @@ import io.faultline.config.ConfigError;
 import io.faultline.config.Experiment;
 import io.faultline.config.ExperimentReader;
 import io.faultline.config.Interleaving;
-import io.faultline.config.TraceExperiment;
-import io.faultline.config.TraceSpec;
 import io.faultline.config.hocon.BundledFiles;
 import io.faultline.config.hocon.HoconFile;
 import io.faultline.config.hocon.NearestName;
@@ -32,8 +30,8 @@ import org.jspecify.annotations.Nullable;
 /** Reads a sweep: a file in HOCON, or a preset. */
 public final class SweepReader {
 
-  private static final String EXPERIMENT = "experiment";
-  private static final String SET = "set";
+  private static final String EXPERIMENT = SweepSpec.EXPERIMENT;
+  static final String SET = "set";
   private static final String AXES = "axes";
   private static final String SEEDS = "seeds";
   private static final String INTERLEAVINGS = "interleavings";
@@ -96,6 +94,12 @@ public final class SweepReader {
     }
     Path file = HoconFile.pathOf(presetOrFile);
     if (!presetOrFile.contains("/") && !presetOrFile.contains(".") && !file.toFile().exists()) {
+      if (Suites.isBundled(presetOrFile)) {
+        throw new ConfigError(
+            presetOrFile
+                + " is a suite, not a sweep; write a sweep file with axes.experiment = "
+                + presetOrFile);
+      }
       throw new ConfigError(
           "there is no preset or file named "
               + presetOrFile
@@ -114,14 +118,28 @@ public final class SweepReader {
   private SweepSpec spec(String name) {
     top.accept(List.of(EXPERIMENT, SET, AXES, SEEDS, INTERLEAVINGS, METRICS));
     top.refuseOthers();
-    ExperimentReader base = base().withDefaults(bundled);
-    for (SweepAxis fixed : leaves(SET, false)) {
-      base = base.set(fixed.key() + "=" + fixed.values().get(0));
+    List<String> settings = settings(source, root);
+    List<Workload> workloads = workloads();
+    List<SweepAxis> axes = new ArrayList<>();
+    List<SweepSpec.Member> members = members(workloads, settings);
+    List<ExperimentReader> bases =
+        members.isEmpty()
+            ? List.of(SuiteReader.set(base().withDefaults(bundled), settings))
+            : members.stream().map(SweepSpec.Member::reader).toList();
+    List<ExperimentReader> valid = valid(bases);
+    Experiment experiment = valid.get(0).read();
+    if (!workloads.isEmpty()) {
+      axes.add(
+          new SweepAxis(
+              EXPERIMENT,
+              workloads.stream().map(one -> ConfigUtil.quoteString(one.name())).toList()));
     }
-    Experiment experiment = base.read();
-    List<SweepAxis> axes = leaves(AXES, true);
-    List<Long> seeds = seeds(experiment.seed());
+    List<SweepAxis> keys = leaves(source, withoutExperimentAxis(), AXES, true);
+    axes.addAll(keys);
+    boolean areOffsets = !members.isEmpty() && isCount(root.get(SEEDS));
+    List<Long> seeds = seeds(areOffsets ? 0 : experiment.seed());
     List<Interleaving> interleavings = interleavings(experiment);
+    valid.stream().skip(1).forEach(other -> interleavings(other.read()));
     long points = SweepSpec.size(axes, seeds, interleavings);
     if (points > SweepSpec.MOST_POINTS) {
       throw new ConfigError(
@@ -131,37 +149,95 @@ public final class SweepReader {
               + " runs");
     }
     SweepSpec spec =
-        new SweepSpec(name, base, axes, seeds, interleavings, metrics(), bundled.used());
-    checkKeys(base, axes);
+        new SweepSpec(
+            name,
+            valid.get(0),
+            new SweepSpec.Members(members, areOffsets),
+            axes,
+            seeds,
+            interleavings,
+            metrics(),
+            bundled.used());
+    checkKeys(valid, keys);
     return spec;
   }
 
-  private ExperimentReader base() {
-    if (root.get(EXPERIMENT) instanceof ConfigObject inline) {
-      return ExperimentReader.text(
-          source, ExperimentReader.renderable(inline).render(ConfigRenderOptions.concise()));
-    }
-    String named = top.text(EXPERIMENT, "a preset, a file or an object { ... }");
-    boolean meansAFile = named.contains("/") || named.contains(".");
-    String located = meansAFile ? directory.resolve(named).toString() : named;
-    ExperimentReader reader = ExperimentReader.of(located, bundled);
-    return TraceExperiment.isTrace(located) ? ofTrace(reader) : reader;
+  private static boolean isCount(@Nullable ConfigValue seeds) {
+    return !(seeds instanceof ConfigList || seeds instanceof ConfigObject);
   }
 
-  /** The machine that a bare trace runs on is chosen by the program, so it counts as a preset. */
-  private ExperimentReader ofTrace(ExperimentReader current) {
-    TraceSpec trace = current.read().processes().get(0).trace().orElseThrow();
-    String key = "trace " + trace.trace().sha256() + " " + trace.file();
-    return ExperimentReader.text(current.name(), bundled.text(key, current::flat));
+  /** The values of the axis {@code experiment}; empty if the sweep has one experiment. */
+  private List<Workload> workloads() {
+    SuiteReader reader = new SuiteReader(source, directory, bundled);
+    ConfigValue stated = root.get(EXPERIMENT);
+    ConfigValue axis = root.get(AXES) instanceof ConfigObject axes ? axes.get(EXPERIMENT) : null;
+    if (axis == null) {
+      return stated != null && reader.isAxis(stated) ? reader.axis(EXPERIMENT, stated) : List.of();
+    }
+    if (stated != null) {
+      throw top.error(EXPERIMENT, "is also an axis; remove one of the two");
+    }
+    return reader.axis(AXES + "." + EXPERIMENT, axis);
+  }
+
+  private ConfigObject withoutExperimentAxis() {
+    return root.get(AXES) instanceof ConfigObject axes
+        ? root.withValue(AXES, axes.withoutKey(EXPERIMENT))
+        : root;
+  }
+
+  private List<SweepSpec.Member> members(List<Workload> workloads, List<String> settings) {
+    List<SweepSpec.Member> members = new ArrayList<>();
+    for (Workload workload : workloads) {
+      ExperimentReader stated = workload.reader().withDefaults(bundled);
+      ExperimentReader reader = SuiteReader.set(stated, settings);
+      Experiment experiment = new Workload(workload.name(), stated).readWithOrWithout(reader);
+      members.add(new SweepSpec.Member(reader, experiment.seed(), experiment.interleaving()));
+    }
+    return members;
+  }
+
+  /** The experiments that the shared settings apply to. The runs of the others fail. */
+  private static List<ExperimentReader> valid(List<ExperimentReader> bases) {
+    List<ExperimentReader> valid = new ArrayList<>();
+    List<ConfigError> errors = new ArrayList<>();
+    for (ExperimentReader base : bases) {
+      try {
+        base.read();
+        valid.add(base);
+      } catch (ConfigError e) {
+        errors.add(e);
+      }
+    }
+    if (valid.isEmpty()) {
+      throw errors.get(0);
+    }
+    return valid;
+  }
+
+  private ExperimentReader base() {
+    return root.get(EXPERIMENT) instanceof ConfigObject inline
+        ? SuiteReader.inline(source, inline)
+        : new SuiteReader(source, directory, bundled)
+            .experiment(top.text(EXPERIMENT, "a preset, a file or an object { ... }"));
+  }
+
+  /** The block {@code set} of a sweep, a suite or a workload, as {@code KEY=VALUE}. */
+  static List<String> settings(String source, ConfigObject owner) {
+    return leaves(source, owner, SET, false).stream()
+        .map(fixed -> fixed.key() + "=" + fixed.values().get(0))
+        .toList();
   }
 
   /** Keys of an experiment below a key of the sweep, in the order of their names. */
-  private List<SweepAxis> leaves(String key, boolean many) {
+  private static List<SweepAxis> leaves(
+      String source, ConfigObject root, String key, boolean many) {
     List<SweepAxis> found = new ArrayList<>();
     ConfigValue value = root.get(key);
     if (value instanceof ConfigObject object) {
-      collect(key, List.of(), object, many, found);
+      collect(source, key, List.of(), object, many, found);
     } else if (value != null) {
+      Section top = new Section(root, new Schema(source));
       throw top.error(key, "must be an object { ... }, not " + top.shown(key));
     }
     Set<String> seen = new LinkedHashSet<>();
@@ -178,24 +254,29 @@ public final class SweepReader {
     return found;
   }
 
-  private void collect(
-      String key, List<String> path, ConfigObject object, boolean many, List<SweepAxis> found) {
+  private static void collect(
+      String source,
+      String key,
+      List<String> path,
+      ConfigObject object,
+      boolean many,
+      List<SweepAxis> found) {
     for (Map.Entry<String, ConfigValue> entry : new TreeMap<>(object).entrySet()) {
       List<String> deeper = new ArrayList<>(path);
       deeper.addAll(ConfigUtil.splitPath(entry.getKey()));
       ConfigValue value = entry.getValue();
       String name = ConfigUtil.joinPath(deeper);
       if (value instanceof ConfigObject child && !(many && SweepRange.isRange(child))) {
-        collect(key, deeper, child, many, found);
+        collect(source, key, deeper, child, many, found);
       } else if (!many) {
         found.add(new SweepAxis(name, List.of(written(name, value))));
       } else {
-        found.add(new SweepAxis(name, values(name, key + "." + name, value)));
+        found.add(new SweepAxis(name, values(source, name, key + "." + name, value)));
       }
     }
   }
 
-  private List<String> values(String key, String shown, ConfigValue value) {
+  private static List<String> values(String source, String key, String shown, ConfigValue value) {
     List<String> values = new ArrayList<>();
     if (value instanceof ConfigObject range) {
       values.addAll(SweepRange.values(source + ": " + shown, range, MOST_VALUES));
@@ -230,8 +311,8 @@ public final class SweepReader {
       return List.of();
     }
     List<Long> seeds = new ArrayList<>();
-    if (value instanceof ConfigList || value instanceof ConfigObject) {
-      for (String text : values(SEEDS, SEEDS, value)) {
+    if (!isCount(value)) {
+      for (String text : values(source, SEEDS, SEEDS, value)) {
         try {
           seeds.add(Long.parseLong(text));
         } catch (NumberFormatException e) {
@@ -290,11 +371,12 @@ public final class SweepReader {
   }
 
   /** A key of which no value is any good is misspelt; a single bad value fails its points alone. */
-  private static void checkKeys(ExperimentReader base, List<SweepAxis> axes) {
+  private static void checkKeys(List<ExperimentReader> bases, List<SweepAxis> axes) {
     for (SweepAxis axis : axes) {
       ConfigError refused = null;
-      for (String value : axis.values()) {
-        refused = refusal(base, axes, axis, value);
+      for (int i = 0; i < axis.values().size() * bases.size(); i++) {
+        refused =
+            refusal(bases.get(i % bases.size()), axes, axis, axis.values().get(i / bases.size()));
         if (refused == null) {
           break;
         }

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 
 /**
  * A sweep, complete and checked: an experiment and all that is varied in it. {@link SweepReader}
@@ -32,12 +33,18 @@ public final class SweepSpec {
   /** Most points of one sweep. */
   public static final int MOST_POINTS = 10_000_000;
 
+  /** The key of the axis whose values are the names of workloads. It is the first axis. */
+  public static final String EXPERIMENT = "experiment";
+
+  private static final String WORKLOADS = "workloads";
+  private static final String SEEDS_ARE_OFFSETS = "seeds-are-offsets";
   private static final int SHOWN_DIGITS = 16;
   private static final String EXPERIMENT_NAME = "experiment-name";
   private static final String BUNDLED = "bundled";
 
   private final String name;
   private final ExperimentReader base;
+  private final Members members;
   private final List<SweepAxis> axes;
   private final List<Long> seeds;
   private final List<Interleaving> interleavings;
@@ -46,9 +53,21 @@ public final class SweepSpec {
   /** The bundled files that it was read with; empty if a release that stored none wrote it. */
   private final Map<String, String> bundled;
 
+  /** A value of the axis {@link #EXPERIMENT}, with the seed and the order that it has itself. */
+  record Member(ExperimentReader reader, long seed, Interleaving interleaving) {}
+
+  /**
+   * The values of that axis.
+   *
+   * @param all empty if there is no such axis
+   * @param seedsAreOffsets whether the sweep's seeds are added to each member's own
+   */
+  record Members(List<Member> all, boolean seedsAreOffsets) {}
+
   SweepSpec(
       String name,
       ExperimentReader base,
+      Members members,
       List<SweepAxis> axes,
       List<Long> seeds,
       List<Interleaving> interleavings,
@@ -56,6 +75,7 @@ public final class SweepSpec {
       Map<String, String> bundled) {
     this.name = name;
     this.base = base;
+    this.members = members;
     this.axes = List.copyOf(axes);
     this.seeds = List.copyOf(seeds);
     this.interleavings = List.copyOf(interleavings);
@@ -81,11 +101,24 @@ public final class SweepSpec {
             .getObject(BUNDLED)
             .forEach((key, file) -> bundled.put(key, String.valueOf(file.unwrapped())));
       }
+      List<Member> members = new ArrayList<>();
+      if (sweep.hasPath(WORKLOADS)) {
+        for (Config member : sweep.getConfigList(WORKLOADS)) {
+          String called = SweepAxis.plain(axes.get(0).values().get(members.size()));
+          members.add(
+              new Member(
+                  ExperimentReader.text(called, member.getString(EXPERIMENT))
+                      .withDefaults(BundledFiles.stored(bundled)),
+                  member.getLong("seed"),
+                  Interleaving.parse(member.getString("interleaving"))));
+        }
+      }
       String name = sweep.getString("name");
       return new SweepSpec(
           name,
           ExperimentReader.text(sweep.getString(EXPERIMENT_NAME), sweep.getString("experiment"))
               .withDefaults(BundledFiles.stored(bundled)),
+          new Members(members, !members.isEmpty() && sweep.getBoolean(SEEDS_ARE_OFFSETS)),
           axes,
           sweep.getLongList("seeds"),
           sweep.getStringList("interleavings").stream().map(Interleaving::parse).toList(),
@@ -153,7 +186,19 @@ public final class SweepSpec {
     sweep.put("seeds", seeds);
     sweep.put("interleavings", interleavings.stream().map(Interleaving::toString).toList());
     sweep.put("metrics", metrics);
+    if (variesExperiment()) {
+      sweep.put(SEEDS_ARE_OFFSETS, members.seedsAreOffsets());
+      sweep.put(WORKLOADS, members.all().stream().map(SweepSpec::fields).toList());
+    }
     return sweep;
+  }
+
+  private static Map<String, Object> fields(Member member) {
+    Map<String, Object> fields = new LinkedHashMap<>();
+    fields.put(EXPERIMENT, member.reader().flat());
+    fields.put("seed", member.seed());
+    fields.put("interleaving", member.interleaving().toString());
+    return fields;
   }
 
   private static String rendered(Map<String, Object> sweep) {
@@ -170,7 +215,12 @@ public final class SweepSpec {
     return axes;
   }
 
-  /** Seeds of the workloads; empty where the experiment is run as it is. */
+  /** Whether the first axis is {@link #EXPERIMENT}. */
+  public boolean variesExperiment() {
+    return !members.all().isEmpty();
+  }
+
+  /** Seeds of the workloads, or what is added to each one's own; empty if those are kept. */
   public List<Long> seeds() {
     return seeds;
   }
@@ -181,12 +231,42 @@ public final class SweepSpec {
   }
 
   /**
-   * The experiment without any axis.
+   * The experiment without any axis; of several, the first that is valid.
    *
    * @throws ConfigError if it is none
    */
   public Experiment asItIs() {
     return base.read();
+  }
+
+  /** Each valid experiment without any other axis. They are read as the stream advances. */
+  public Stream<Experiment> experiments() {
+    return !variesExperiment()
+        ? Stream.of(asItIs())
+        : members.all().stream()
+            .flatMap(
+                member -> {
+                  try {
+                    return Stream.of(member.reader().read());
+                  } catch (ConfigError e) {
+                    return Stream.empty(); // its rows will have the error
+                  }
+                });
+  }
+
+  /** The seed of a point's own experiment; empty unless the experiment is an axis. */
+  public Optional<Long> ownSeed(SweepPoint point) {
+    return member(point.number()).map(Member::seed);
+  }
+
+  /** The order of a point's own experiment; empty unless the experiment is an axis. */
+  public Optional<Interleaving> ownInterleaving(SweepPoint point) {
+    return member(point.number()).map(Member::interleaving);
+  }
+
+  private Optional<Member> member(int point) {
+    List<Member> all = members.all();
+    return all.isEmpty() ? Optional.empty() : Optional.of(all.get(point / (points() / all.size())));
   }
 
   /** Patterns for the names of the metrics that are kept; empty for the usual ones. */
@@ -222,7 +302,8 @@ public final class SweepSpec {
     }
     OptionalLong seed = OptionalLong.empty();
     if (!seeds.isEmpty()) {
-      seed = OptionalLong.of(seeds.get(rest % seeds.size()));
+      long first = members.seedsAreOffsets() ? member(number).orElseThrow().seed() : 0;
+      seed = OptionalLong.of(first + seeds.get(rest % seeds.size()));
       rest /= seeds.size();
     }
     String[] values = new String[axes.size()];
@@ -240,8 +321,8 @@ public final class SweepSpec {
    * @throws ConfigError if its values make no experiment
    */
   public Experiment experiment(SweepPoint point) {
-    ExperimentReader reader = base;
-    for (int i = 0; i < axes.size(); i++) {
+    ExperimentReader reader = member(point.number()).map(Member::reader).orElse(base);
+    for (int i = variesExperiment() ? 1 : 0; i < axes.size(); i++) {
       reader = reader.set(axes.get(i).key() + "=" + point.values().get(i));
     }
     Experiment experiment = reader.read();

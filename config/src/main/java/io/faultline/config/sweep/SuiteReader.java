@@ -1,0 +1,211 @@
+package io.faultline.config.sweep;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigList;
+import com.typesafe.config.ConfigObject;
+import com.typesafe.config.ConfigRenderOptions;
+import com.typesafe.config.ConfigValue;
+import com.typesafe.config.ConfigValueType;
+import io.faultline.config.ConfigError;
+import io.faultline.config.ExperimentReader;
+import io.faultline.config.Presets;
+import io.faultline.config.TraceExperiment;
+import io.faultline.config.TraceReader;
+import io.faultline.config.TraceSpec;
+import io.faultline.config.hocon.BundledFiles;
+import io.faultline.config.hocon.HoconFile;
+import io.faultline.config.hocon.Schema;
+import io.faultline.config.hocon.Section;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+
+/** Reads the workloads that a suite or a sweep lists. */
+public final class SuiteReader {
+
+  private static final String WORKLOADS = "workloads";
+  private static final String NAME = "name";
+  private static final String EXPERIMENT = SweepSpec.EXPERIMENT;
+
+  private final String source;
+  private final Path directory;
+  private final BundledFiles bundled;
+
+  /**
+   * A reader for one file.
+   *
+   * @param source what messages call the file
+   * @param directory where its relative paths start
+   */
+  SuiteReader(String source, Path directory, BundledFiles bundled) {
+    this.source = source;
+    this.directory = directory;
+    this.bundled = bundled;
+  }
+
+  /**
+   * The workloads of a bundled suite, or of a file that has the key {@code workloads}; empty for
+   * anything else.
+   *
+   * @throws ConfigError if it is a suite and anything is wrong with it
+   */
+  public static Optional<List<Workload>> read(String named) {
+    return read(named, BundledFiles.current());
+  }
+
+  private static Optional<List<Workload>> read(String named, BundledFiles bundled) {
+    return parsed(named, bundled)
+        .map(
+            suite -> {
+              Path parent = HoconFile.pathOf(named).getParent();
+              return new SuiteReader(
+                      Suites.isBundled(named) ? "suite " + named : named,
+                      Objects.requireNonNullElse(parent, Path.of("")),
+                      bundled)
+                  .suite(suite.root());
+            });
+  }
+
+  /** Whether {@link #read} takes something for a suite. */
+  public static boolean isSuite(String named) {
+    return parsed(named, BundledFiles.current()).isPresent();
+  }
+
+  private static Optional<Config> parsed(String named, BundledFiles bundled) {
+    if (Suites.isBundled(named)) {
+      String text = bundled.text(Suites.path(named), () -> Suites.text(named));
+      return Optional.of(ExperimentReader.parseText("suite " + named, text, bundled));
+    }
+    if (Presets.names().contains(named)
+        || !Files.isRegularFile(HoconFile.pathOf(named))
+        || TraceExperiment.isTrace(named)) {
+      return Optional.empty();
+    }
+    try {
+      return Optional.of(ExperimentReader.parseFile(Path.of(named), bundled))
+          .filter(file -> file.root().containsKey(WORKLOADS));
+    } catch (ConfigError e) {
+      return Optional.empty(); // reading it as an experiment reports the error
+    }
+  }
+
+  private List<Workload> suite(ConfigObject root) {
+    Section top = new Section(root, new Schema(source));
+    top.accept(List.of(WORKLOADS, SweepReader.SET));
+    top.refuseOthers();
+    ConfigValue workloads = Objects.requireNonNull(root.get(WORKLOADS));
+    return listed(WORKLOADS, workloads, SweepReader.settings(source, root), false);
+  }
+
+  /** The workloads of a sweep's axis: a suite, or a list that may also name suites. */
+  List<Workload> axis(String key, ConfigValue value) {
+    return listed(key, value, List.of(), true);
+  }
+
+  /** Whether the experiment of a sweep is several workloads. */
+  boolean isAxis(ConfigValue experiment) {
+    return experiment instanceof ConfigList
+        || (experiment.unwrapped() instanceof String named && isSuite(located(named)));
+  }
+
+  private List<Workload> listed(
+      String key, ConfigValue value, List<String> shared, boolean allowsSuites) {
+    List<ConfigValue> elements =
+        value instanceof ConfigList list ? list : allowsSuites ? List.of(value) : List.of();
+    if (elements.isEmpty() || elements.size() > Workload.MOST) {
+      throw new ConfigError(
+          "%s: %s must be a list [a, b, ...] of 1 to %d workloads"
+              .formatted(source, key, Workload.MOST));
+    }
+    List<Map.Entry<String, List<Workload>>> named = new ArrayList<>();
+    for (ConfigValue element : elements) {
+      if (element instanceof ConfigObject object) {
+        Workload workload = described(object, shared);
+        named.add(Map.entry(workload.name(), List.of(workload)));
+      } else if (element.valueType() == ConfigValueType.STRING) {
+        String name = String.valueOf(element.unwrapped());
+        Optional<List<Workload>> suite =
+            allowsSuites ? read(located(name), bundled) : Optional.empty();
+        named.add(
+            Map.entry(
+                name,
+                suite.orElseGet(() -> List.of(new Workload(name, set(member(name), shared))))));
+      } else {
+        throw new ConfigError(
+            source + ": each element of " + key + " must be a preset, a file or an object { ... }");
+      }
+    }
+    try {
+      return Workload.joined(named);
+    } catch (ConfigError e) {
+      throw new ConfigError(source + ": " + key + ": " + e.getMessage(), e);
+    }
+  }
+
+  private Workload described(ConfigObject object, List<String> shared) {
+    Section section = new Section(object, new Schema(source));
+    section.accept(List.of(NAME, EXPERIMENT, SweepReader.SET));
+    section.refuseOthers();
+    String name;
+    ExperimentReader reader;
+    if (object.get(EXPERIMENT) instanceof ConfigObject inline) {
+      name = section.text(NAME, "the name of the workload");
+      ConfigObject located = TraceReader.located(inline.toConfig(), directory).root();
+      reader = inline(source + " (" + name + ")", located);
+    } else {
+      String named = section.text(EXPERIMENT, "a preset, a file or an object { ... }");
+      name = object.containsKey(NAME) ? section.text(NAME, "the name of the workload") : named;
+      reader = member(named);
+    }
+    if (name.isBlank()) {
+      throw section.error(NAME, "must not be empty");
+    }
+    return new Workload(name, set(set(reader, shared), SweepReader.settings(source, object)));
+  }
+
+  private ExperimentReader member(String named) {
+    if (isSuite(located(named))) {
+      throw new ConfigError(
+          source + ": " + named + " is a suite, so it cannot be a workload; use include instead");
+    }
+    return experiment(named);
+  }
+
+  /** An experiment that is written as an object. */
+  static ExperimentReader inline(String name, ConfigObject experiment) {
+    return ExperimentReader.text(
+        name, ExperimentReader.renderable(experiment).render(ConfigRenderOptions.concise()));
+  }
+
+  /** A preset, an experiment file or a trace. */
+  ExperimentReader experiment(String named) {
+    String located = located(named);
+    ExperimentReader reader = ExperimentReader.of(located, bundled);
+    return TraceExperiment.isTrace(located) ? ofTrace(reader) : reader;
+  }
+
+  private String located(String named) {
+    boolean meansAFile = named.contains("/") || named.contains(".");
+    return meansAFile ? directory.resolve(HoconFile.pathOf(named)).toString() : named;
+  }
+
+  /** The machine that a bare trace runs on is chosen by the program, so it counts as a preset. */
+  private ExperimentReader ofTrace(ExperimentReader current) {
+    TraceSpec trace = current.read().processes().get(0).trace().orElseThrow();
+    String key = "trace " + trace.trace().sha256() + " " + trace.file();
+    return ExperimentReader.text(current.name(), bundled.text(key, current::flat));
+  }
+
+  /** An experiment with some {@code KEY=VALUE} applied in order. */
+  static ExperimentReader set(ExperimentReader experiment, List<String> settings) {
+    ExperimentReader reader = experiment;
+    for (String setting : settings) {
+      reader = reader.set(setting);
+    }
+    return reader;
+  }
+}

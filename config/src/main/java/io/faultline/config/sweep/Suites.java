@@ -1,0 +1,37 @@
+package io.faultline.config.sweep;
+
+import io.faultline.config.hocon.BundledFiles;
+import java.io.File;
+import java.util.List;
+
+/** The suites that ship inside the jar. */
+public final class Suites {
+
+  private static final List<String> NAMES = List.of("standard");
+
+  private Suites() {}
+
+  /** All names. */
+  public static List<String> names() {
+    return NAMES;
+  }
+
+  /** Whether an argument means a bundled suite. A user's file of the same name comes first. */
+  public static boolean isBundled(String typed) {
+    return NAMES.contains(typed) && !new File(typed).isFile();
+  }
+
+  /** What a suite covers, in one sentence: the comment that it begins with. */
+  public static String description(String name) {
+    return text(name).lines().findFirst().orElse("").replaceFirst("^#\\s*", "");
+  }
+
+  /** One of {@link #names} as it is written, with its comments. */
+  public static String text(String name) {
+    return BundledFiles.resource(path(name));
+  }
+
+  static String path(String name) {
+    return "suites/" + name + ".conf";
+  }
+}

@@ -1,0 +1,65 @@
+package io.faultline.config.sweep;
+
+import io.faultline.config.ConfigError;
+import io.faultline.config.Experiment;
+import io.faultline.config.ExperimentReader;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * One of several experiments that are run with the same settings.
+ *
+ * @param name what its rows are called
+ */
+public record Workload(String name, ExperimentReader reader) {
+
+  /** Most workloads of one suite, comparison or sweep. */
+  public static final int MOST = 1000;
+
+  /**
+   * Joins workloads that were named one by one or as suites. If a member of a suite has the name of
+   * another workload, it is called {@code SUITE/NAME}.
+   *
+   * @param named what each name stands for
+   * @throws ConfigError if a workload is listed twice, or there are too many
+   */
+  public static List<Workload> joined(List<Map.Entry<String, List<Workload>>> named) {
+    List<String> names =
+        named.stream().flatMap(entry -> entry.getValue().stream()).map(Workload::name).toList();
+    if (names.size() > MOST) {
+      throw new ConfigError(names.size() + " workloads are too many; the limit is " + MOST);
+    }
+    List<Workload> all = new ArrayList<>();
+    Set<String> seen = new HashSet<>();
+    for (Map.Entry<String, List<Workload>> entry : named) {
+      for (Workload workload : entry.getValue()) {
+        String name = workload.name();
+        if (!name.equals(entry.getKey()) && names.indexOf(name) != names.lastIndexOf(name)) {
+          name = entry.getKey() + "/" + name;
+        }
+        if (!seen.add(name)) {
+          throw new ConfigError(entry.getKey().replaceAll("\\p{Cntrl}", "?") + " is listed twice");
+        }
+        all.add(new Workload(name, workload.reader()));
+      }
+    }
+    return all;
+  }
+
+  /**
+   * The experiment with settings that all workloads share, or without them if they do not apply.
+   *
+   * @param changed this workload's reader with those settings
+   * @throws ConfigError if the workload is invalid either way
+   */
+  public Experiment readWithOrWithout(ExperimentReader changed) {
+    try {
+      return changed.read();
+    } catch (ConfigError e) {
+      return reader.read();
+    }
+  }
+}
