@@ -3,6 +3,7 @@ package io.faultline.testkit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.actors.machine.Invariant;
+import io.faultline.actors.machine.MachineMetrics;
 import io.faultline.actors.machine.MachineReport;
 import io.faultline.actors.observe.VmstatItem;
 import java.util.List;
@@ -66,6 +67,17 @@ public final class RunAssert {
     List<VmstatItem> all = List.of(VmstatItem.values());
     VmstatItem item = all.get(place(name, all.stream().map(VmstatItem::kernelName).toList()));
     return assertThat(report.vmstat().get(item)).as(name);
+  }
+
+  /**
+   * The value of a metric of the whole machine, such as {@code slowest} or {@code pswpin}. The
+   * names are those of {@code faultline search --metric}.
+   *
+   * @return NaN if this run has no value, such as a hit ratio without readahead
+   */
+  public double value(String metric) {
+    List<String> names = MachineMetrics.names();
+    return MachineMetrics.value(names.get(place(metric, names)), report);
   }
 
   /** How long a task took, in virtual nanoseconds. */

@@ -93,6 +93,7 @@ class ArchitectureTest {
                 "run",
                 "emulate",
                 "laboratory",
+                "search",
                 "record",
                 "snapshot",
                 "advise",

@@ -57,6 +57,9 @@ public enum ResultFiles {
       // SearchLog checks search.jsonl. The first wording of search.txt is that of earlier releases.
       begins("search\\.txt", "[0-9]+ mixtures drawn, |Tried [0-9]+ random workload"),
       begins("(vma|global)-faster-[0-9]+\\.conf", "# The slowest task is [0-9.]+ times as fast")),
+  LOSS_SEARCH(
+      begins("search\\.txt", "Tried [0-9]+ random workload"),
+      sealed("(loss|kill|failure)\\.conf|(Loss|Kill|Failure)Test\\.java")),
   SWEEP(
       begins("results\\.csv", "run\\.point,"),
       beside("results\\.parquet", "results.csv"),
@@ -117,8 +120,28 @@ public enum ResultFiles {
             return false;
           }
           Matcher hash = EXPERIMENT_HASH.matcher(beginning(summary));
-          return hash.find() && hash.group(1).equals(sha256(file));
+          return hash.find() && hash.group(1).equals(sha256(Files.readAllBytes(file)));
         });
+  }
+
+  private static Kind sealed(String name) {
+    return new Kind(
+        Pattern.compile(name),
+        file -> {
+          String text = beginning(file);
+          String body = text.substring(0, text.lastIndexOf('\n', text.length() - 2) + 1);
+          return text.equals(seal(body, "#")) || text.equals(seal(body, "//"));
+        });
+  }
+
+  /**
+   * A text of less than 16 KiB with a last line that shows whether it has been edited.
+   *
+   * @param comment what starts a comment in its language
+   */
+  public static String seal(String text, String comment) {
+    String hash = sha256(text.getBytes(StandardCharsets.UTF_8)).substring(0, 16);
+    return text + comment + " Faultline replaces this file only if it is unchanged: " + hash + "\n";
   }
 
   /** Whether a file has a name that is among these. */
@@ -158,10 +181,9 @@ public enum ResultFiles {
     }
   }
 
-  private static String sha256(Path file) throws IOException {
+  private static String sha256(byte[] bytes) {
     try {
-      return HexFormat.of()
-          .formatHex(MessageDigest.getInstance("SHA-256").digest(Files.readAllBytes(file)));
+      return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes));
     } catch (NoSuchAlgorithmException impossible) {
       throw new AssertionError("every Java platform has SHA-256", impossible);
     }

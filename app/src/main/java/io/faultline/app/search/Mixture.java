@@ -1,4 +1,4 @@
-package io.faultline.app.laboratory;
+package io.faultline.app.search;
 
 import io.faultline.config.Experiment;
 import io.faultline.config.ExperimentReader;
@@ -223,7 +223,7 @@ public record Mixture(
     return String.join(", ", words);
   }
 
-  private static <T> T one(List<T> of, SplitMix64 random) {
+  static <T> T one(List<T> of, SplitMix64 random) {
     return of.get(random.nextBelow(of.size()));
   }
 }

@@ -1,10 +1,10 @@
-package io.faultline.app.laboratory;
+package io.faultline.app.search;
 
 import io.faultline.actors.machine.MachineReport;
 import io.faultline.app.emulate.Emulator;
+import io.faultline.app.laboratory.Statistics;
 import io.faultline.config.ConfigError;
 import io.faultline.config.Experiment;
-import io.faultline.config.Seeds;
 import io.faultline.config.pattern.SplitMix64;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -24,10 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Search {
 
-  private static final int BATCH = 50;
-  private static final int ROUND = 20;
   private static final int PARENTS = 5;
-  private static final int MOST_DRAWS = 50;
   private static final int CANDIDATES = 15;
   private static final int CANDIDATE_BATCH = 5;
 
@@ -73,7 +70,11 @@ public final class Search {
     /** It was made of one of the best. */
     REFINED,
     /** It is one of the best, tried with many seeds. */
-    CONFIRMED
+    CONFIRMED,
+    /** It is a simpler form of one that was confirmed. */
+    SHRUNK,
+    /** It is the result of shrinking, tried with seeds that the shrinking did not use. */
+    CHECKED
   }
 
   /**
@@ -92,7 +93,8 @@ public final class Search {
       int seeds,
       long globalNanos,
       long vmaNanos,
-      @Nullable String failure) {
+      @Nullable String failure)
+      implements SearchLog.Numbered {
 
     /** By how much one counter for all is slower; NaN if a run failed. */
     public double globalToVma() {
@@ -129,36 +131,7 @@ public final class Search {
    * @return all that was tried
    */
   public List<Entry> run(Consumer<List<Entry>> tried) throws InterruptedException {
-    while (entries.size() < settings.mixtures()) {
-      List<Mixture> batch = new ArrayList<>();
-      int end = Math.min(settings.mixtures(), roundUp(entries.size(), BATCH));
-      for (int i = entries.size(); i < end; i++) {
-        batch.add(Mixture.drawn(generator("drawn", i)));
-      }
-      add(Phase.DRAWN, batch, 1, tried);
-    }
-    while (entries.size() < settings.tried()) {
-      int made = entries.size() - settings.mixtures();
-      int begin = settings.mixtures() + made / ROUND * ROUND; // all of a round have these parents
-      List<Mixture> parents =
-          Stream.concat(
-                  parents(entries.subList(0, begin), true),
-                  parents(entries.subList(0, begin), false))
-              .toList();
-      Set<Mixture> seen = new HashSet<>();
-      entries.forEach(entry -> seen.add(entry.mixture()));
-      List<Mixture> batch = new ArrayList<>();
-      int end = Math.min(settings.tried(), begin + ROUND);
-      for (int i = entries.size(); i < end; i++) {
-        SplitMix64 random = generator("refined", i);
-        Mixture child = child(parents, random);
-        for (int again = 0; again < MOST_DRAWS && !seen.add(child); again++) {
-          child = child(parents, random);
-        }
-        batch.add(child);
-      }
-      add(Phase.REFINED, batch, 1, tried);
-    }
+    new BothDirections(tried).explore(settings);
     List<Mixture> candidates = candidates();
     int confirmed = entries.size() - settings.tried();
     while (confirmed < candidates.size()) {
@@ -182,7 +155,7 @@ public final class Search {
         .toList();
   }
 
-  private static Stream<Mixture> parents(List<Entry> entries, boolean globalSlower) {
+  private static Stream<Mixture> bestMixtures(List<Entry> entries, boolean globalSlower) {
     return best(entries, globalSlower).map(Entry::mixture).distinct().limit(PARENTS);
   }
 
@@ -191,12 +164,6 @@ public final class Search {
     return Stream.of(Mixture.GLOBAL, Mixture.PER_VMA)
         .map(mixture::experiment)
         .flatMap(experiment -> IntStream.rangeClosed(1, seeds).mapToObj(experiment::reseeded));
-  }
-
-  private static Mixture child(List<Mixture> parents, SplitMix64 random) {
-    return parents.isEmpty()
-        ? Mixture.drawn(random)
-        : parents.get(random.nextBelow(parents.size())).mutated(random);
   }
 
   private List<Mixture> candidates() {
@@ -250,12 +217,40 @@ public final class Search {
     tried.accept(added);
   }
 
-  private SplitMix64 generator(String what, int number) {
-    return new SplitMix64(Seeds.derive(settings.seed(), "search/" + what + "/" + number));
-  }
+  /** Explores mixtures, and mutates those that most favor either kind of readahead. */
+  private final class BothDirections implements Exploration<Mixture> {
 
-  private static int roundUp(int done, int batch) {
-    return (done / batch + 1) * batch;
+    private final Consumer<List<Entry>> listener;
+
+    BothDirections(Consumer<List<Entry>> listener) {
+      this.listener = listener;
+    }
+
+    @Override
+    public Mixture drawn(SplitMix64 random) {
+      return Mixture.drawn(random);
+    }
+
+    @Override
+    public Mixture mutated(Mixture parent, SplitMix64 random) {
+      return parent.mutated(random);
+    }
+
+    @Override
+    public List<Mixture> tried() {
+      return entries.stream().map(Entry::mixture).toList();
+    }
+
+    @Override
+    public List<Mixture> parents(int count) {
+      List<Entry> first = entries.subList(0, count);
+      return Stream.concat(bestMixtures(first, true), bestMixtures(first, false)).toList();
+    }
+
+    @Override
+    public void tryOnce(Phase phase, List<Mixture> batch) throws InterruptedException {
+      add(phase, batch, 1, listener);
+    }
   }
 
   /** The virtual time of a run's slowest task. */

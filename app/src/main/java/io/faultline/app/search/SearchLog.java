@@ -1,4 +1,4 @@
-package io.faultline.app.laboratory;
+package io.faultline.app.search;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
@@ -22,8 +22,20 @@ import java.util.Optional;
 /**
  * What a search has tried, a line of JSON each behind a line with its settings; a search that is
  * given the same log goes on from there.
+ *
+ * @param <E> a line
  */
-final class SearchLog {
+final class SearchLog<E extends SearchLog.Numbered> {
+
+  /** The name of the file. */
+  static final String NAME = "search.jsonl";
+
+  /** A line of a log. */
+  interface Numbered {
+
+    /** Its place, from 1. */
+    int number();
+  }
 
   private static final ObjectMapper MAPPER =
       new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
@@ -31,12 +43,14 @@ final class SearchLog {
   /** The key of the first line for {@link Version#RESULTS}. Earlier releases do not write it. */
   private static final String RESULTS = "results";
 
+  /** The key of the first line for {@link LossSearch.Settings#classes}. */
+  private static final String CLASSES = "classes";
+
   private final Path file;
   private final JsonNode header;
-  private final List<Search.Entry> entries;
+  private final List<E> entries;
 
-  private SearchLog(Path file, String header, List<Search.Entry> entries)
-      throws JsonProcessingException {
+  private SearchLog(Path file, String header, List<E> entries) throws JsonProcessingException {
     this.file = file;
     this.header = MAPPER.readTree(header);
     this.entries = List.copyOf(entries);
@@ -49,7 +63,7 @@ final class SearchLog {
    * @throws ConfigError if it is of another search, or no log
    * @throws UnwritableOutput if it cannot be written
    */
-  static SearchLog open(Path file, Search.Settings settings) {
+  static <E extends Numbered> SearchLog<E> open(Path file, Record settings, Class<E> type) {
     try {
       String header =
           Json.firstLine(MAPPER.<ObjectNode>valueToTree(settings).put(RESULTS, Version.RESULTS));
@@ -64,46 +78,62 @@ final class SearchLog {
           throw new ConfigError(file + " is not a search log; choose another directory");
         }
         Files.writeString(file, header);
-        return new SearchLog(file, header, List.of());
+        return new SearchLog<>(file, header, List.of());
       }
       List<String> lines = whole.lines().toList();
       if (!hasSettings(lines.get(0), settings)) {
+        if (differsOnlyInClasses(lines.get(0), header, settings)) {
+          throw new ConfigError(
+              "your classes have changed since the search in "
+                  + file
+                  + " was started\nchoose another directory, or delete that file to start again");
+        }
         throw new ConfigError(
             file
                 + " belongs to a search with different settings: "
                 + Failures.oneLine(lines.get(0))
                 + "\nuse those settings or choose another directory");
       }
-      List<Search.Entry> entries = new ArrayList<>();
+      List<E> entries = new ArrayList<>();
       for (int i = 1; i < lines.size(); i++) {
-        entries.add(entry(file, i, lines.get(i)));
+        entries.add(entry(file, i, lines.get(i), type));
       }
       if (entries.isEmpty()) { // all results will be this version's
         Files.writeString(file, header);
-        return new SearchLog(file, header, entries);
+        return new SearchLog<>(file, header, entries);
       }
       if (whole.length() < text.length()) {
         Files.writeString(file, whole);
       }
-      return new SearchLog(file, lines.get(0), entries);
+      return new SearchLog<>(file, lines.get(0), entries);
     } catch (IOException e) {
       throw new UnwritableOutput("cannot write to " + file + ": " + e.getMessage(), e);
     }
   }
 
   /** Whoever began it: an earlier version may have. */
-  private static boolean hasSettings(String line, Search.Settings settings) {
+  private static boolean hasSettings(String line, Record settings) {
     try {
-      return settings.equals(MAPPER.readValue(line, Search.Settings.class));
+      return settings.equals(MAPPER.readValue(line, settings.getClass()));
     } catch (JsonProcessingException e) {
       return false;
     }
   }
 
-  private static Search.Entry entry(Path file, int number, String line) {
+  private static boolean differsOnlyInClasses(String line, String header, Record settings) {
     try {
-      Search.Entry entry = MAPPER.readValue(line, Search.Entry.class);
-      if (entry.number() == number) {
+      return MAPPER.readTree(line) instanceof ObjectNode stored
+          && hasSettings(
+              stored.set(CLASSES, MAPPER.readTree(header).get(CLASSES)).toString(), settings);
+    } catch (JsonProcessingException e) {
+      return false;
+    }
+  }
+
+  private static <E extends Numbered> E entry(Path file, int number, String line, Class<E> type) {
+    try {
+      E entry = MAPPER.readValue(line, type);
+      if (entry != null && entry.number() == number) {
         return entry;
       }
     } catch (JsonProcessingException e) {
@@ -116,7 +146,7 @@ final class SearchLog {
   }
 
   /** What was tried before. */
-  List<Search.Entry> entries() {
+  List<E> entries() {
     return entries;
   }
 
@@ -130,10 +160,10 @@ final class SearchLog {
   }
 
   /** Adds what was tried. */
-  void append(List<Search.Entry> tried) {
+  void append(List<E> tried) {
     StringBuilder text = new StringBuilder();
     try {
-      for (Search.Entry entry : tried) {
+      for (E entry : tried) {
         text.append(MAPPER.writeValueAsString(entry)).append('\n');
       }
       Files.writeString(file, text, StandardCharsets.UTF_8, StandardOpenOption.APPEND);

@@ -1,4 +1,4 @@
-package io.faultline.app.laboratory;
+package io.faultline.app.search;
 
 import static io.faultline.app.Typed.typed;
 import static org.assertj.core.api.Assertions.assertThat;

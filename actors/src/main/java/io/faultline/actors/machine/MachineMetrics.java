@@ -1,0 +1,95 @@
+package io.faultline.actors.machine;
+
+import io.faultline.actors.observe.VmstatItem;
+import io.faultline.config.ReadaheadSpec;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.Stream;
+import org.HdrHistogram.Histogram;
+
+/**
+ * The metrics that do not name a task, a cgroup or a device, so that they apply to any workload.
+ * They have the names and values that {@code faultline compare} gives them.
+ */
+public final class MachineMetrics {
+
+  private static final Map<String, ToDoubleFunction<MachineReport>> ALL = all();
+
+  private MachineMetrics() {}
+
+  /** Their names. The counters of {@code /proc/vmstat} come last. */
+  public static List<String> names() {
+    return new ArrayList<>(ALL.keySet());
+  }
+
+  /**
+   * The value of one of the {@link #names}.
+   *
+   * @return NaN if the run has none
+   */
+  public static double value(String name, MachineReport report) {
+    ToDoubleFunction<MachineReport> metric = ALL.get(name);
+    if (metric == null) {
+      throw new IllegalArgumentException("there is no metric " + name);
+    }
+    return metric.applyAsDouble(report);
+  }
+
+  private static Map<String, ToDoubleFunction<MachineReport>> all() {
+    Map<String, ToDoubleFunction<MachineReport>> all = new LinkedHashMap<>();
+    all.put("slowest", run -> slowest(run) == 0 ? run.virtualNanos() : slowest(run));
+    all.put("throughput", run -> ratio(accesses(run) * 1e9, (double) slowest(run)));
+    all.put("fault-latency", MachineMetrics::faultLatency);
+    all.put(
+        "hit-ratio",
+        run -> ratio(counter(run, VmstatItem.SWAP_RA_HIT), counter(run, VmstatItem.SWAP_RA)));
+    all.put("kills", run -> run.killed().size());
+    all.put("pressure", run -> share(run.pressure().machine().some().totalNanos(), run));
+    all.put("pressure.fullShare", run -> share(run.pressure().machine().full().totalNanos(), run));
+    all.put("pressure.someNanos", run -> run.pressure().machine().some().totalNanos());
+    all.put("pressure.fullNanos", run -> run.pressure().machine().full().totalNanos());
+    all.put("placement.adjacency", run -> run.placements().start().adjacency());
+    all.put("ledger.crossTalk", run -> run.ledger().crossTalk());
+    for (VmstatItem item : VmstatItem.values()) {
+      all.put(item.kernelName(), run -> counter(run, item));
+    }
+    return all;
+  }
+
+  private static Stream<MachineReport.TaskReport> foreground(MachineReport run) {
+    return run.tasks().stream().filter(task -> !task.spec().background());
+  }
+
+  private static long slowest(MachineReport run) {
+    return foreground(run).mapToLong(task -> task.record().virtualNanos()).max().orElse(0);
+  }
+
+  private static long accesses(MachineReport run) {
+    return foreground(run).mapToLong(task -> task.record().accesses()).sum();
+  }
+
+  private static double faultLatency(MachineReport run) {
+    Histogram faults = new Histogram(3);
+    run.tasks().forEach(task -> faults.add(task.record().faultLatency()));
+    return faults.getTotalCount() == 0 ? Double.NaN : faults.getMean();
+  }
+
+  private static double counter(MachineReport run, VmstatItem item) {
+    boolean isCounted =
+        item.isWrittenFor(run.experiment().kernel())
+            && !(item == VmstatItem.SWAP_RA_HIT
+                && run.experiment().readahead().marking() == ReadaheadSpec.Marking.NONE);
+    return isCounted ? run.vmstat().get(item) : Double.NaN;
+  }
+
+  private static double share(long nanos, MachineReport run) {
+    return run.virtualNanos() == 0 ? 0 : Math.min(1, (double) nanos / run.virtualNanos());
+  }
+
+  private static double ratio(double part, double whole) {
+    return whole == 0 ? Double.NaN : part / whole;
+  }
+}
