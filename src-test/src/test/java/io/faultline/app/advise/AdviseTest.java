@@ -9,6 +9,7 @@ import io.faultline.config.Experiment;
 import io.faultline.config.ExperimentReader;
 import io.faultline.config.Kernel;
 import io.faultline.config.SwapAreaSpec;
+import io.faultline.invariants.RandomEviction;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,6 +35,14 @@ class AdviseTest {
             Typed.typed("advise", "src/test/resources/cases/swap-max.conf", "--seeds", "2").out())
         .startsWith("Recommendation: none.")
         .contains("Swap cannot help cgroup c, because its memory.swap.max is 0.");
+  }
+
+  @Test
+  void aUsersEvictionPolicyIsRefused() {
+    Typed typed =
+        Typed.typed(
+            "advise", "raspberry-pi", "--set", "machine.lru=" + RandomEviction.class.getName());
+    assertThat(typed.err()).hasLineCount(1).contains("advise cannot use the eviction policy");
   }
 
   @Test

@@ -145,6 +145,29 @@ public class OwnEvictionPolicyTest {
     assertThatRun(stream).counter("pgsteal_file").isGreaterThan(1500);
   }
 
+  @Test
+  void swappinessDividesTheScanWhenBothTypesRefault() {
+    String alternating =
+        """
+        devices.e.model = nvme
+        files.f { device = e, size = 1600KiB }
+        processes.p { group = g, vmas.v.pages = 400 }
+        processes.p.tasks.both { repeat = 1000, phases = [
+          { vma = v, pattern = random, accesses = 2 }, { file = f, pattern = random, accesses = 2 }
+        ] }
+        """;
+    Scenario both =
+        Scenario.text(LOOP.substring(0, LOOP.indexOf("processes")) + alternating)
+            .evictedBy(RandomEviction.class)
+            .withFastDelivery();
+    assertThatRun(both.set("machine.swappiness=0")).counter("pgsteal_anon").isZero();
+    long low = assertThatRun(both.set("machine.swappiness=20")).counter("pgsteal_anon").actual();
+    assertThat(low).isPositive();
+    assertThatRun(both.set("machine.swappiness=180"))
+        .counter("pgsteal_anon")
+        .isGreaterThan(2 * low);
+  }
+
   @ParameterizedTest
   @CsvSource({
     "added, added threw java.lang.IllegalStateException: oops (OwnEvictionPolicyTest.java:",
