@@ -187,7 +187,13 @@ public final class CompareCommand implements Callable<Integer> {
     Sides sides = Sides.of(patch, values, baseline(values));
     Sampling sampling =
         Sampling.of(
-            Objects.requireNonNullElse(seeds, several ? SEEDS_PER_WORKLOAD : SEEDS),
+            several
+                ? Objects.requireNonNullElse(seeds, SEEDS_PER_WORKLOAD)
+                : seedsFor(
+                    Combination.of(
+                        key -> sides.option(0, key),
+                        workloads.get(0).reader(),
+                        sides.settings().get(0))),
             interleavings,
             workloads.size() * sides.settings().size());
     PatchTrial trial = new PatchTrial(workloads, sides.settings(), sides::option, sampling);
@@ -229,11 +235,8 @@ public final class CompareCommand implements Callable<Integer> {
   private int compareCombinations(CommandLine commandLine) throws InterruptedException {
     List<Combination> combinations = Combination.of(VARY, choice.reader(), variations());
     int base = baseline(combinations.stream().map(Combination::values).toList());
-    int workloads =
-        seeds != null
-            ? seeds
-            : leavesNothingToChance(combinations.get(base).experiment()) ? 2 : SEEDS;
-    Sampling sampling = Sampling.of(workloads, interleavings, combinations.size());
+    Sampling sampling =
+        Sampling.of(seedsFor(combinations.get(base)), interleavings, combinations.size());
     ResultDirectory directory = out == null ? null : ResultDirectory.at(out, ResultFiles.COMPARE);
     List<String> patterns = metrics.isEmpty() ? Metrics.USUAL : PressureMetrics.withKills(metrics);
     checkMetrics(combinations.get(base).experiment());
@@ -289,6 +292,10 @@ public final class CompareCommand implements Callable<Integer> {
     return FailedRuns.told(measurement, commandLine.getErr())
         ? CommandLine.ExitCode.SOFTWARE
         : CommandLine.ExitCode.OK;
+  }
+
+  private int seedsFor(Combination base) {
+    return seeds != null ? seeds : leavesNothingToChance(base.experiment()) ? 2 : SEEDS;
   }
 
   private static boolean leavesNothingToChance(Experiment experiment) {

@@ -4,7 +4,7 @@ import io.faultline.config.ConfigError;
 import io.faultline.config.Experiment;
 import io.faultline.config.ExperimentReader;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -33,7 +33,7 @@ public record Workload(String name, ExperimentReader reader) {
       throw new ConfigError(names.size() + " workloads are too many; the limit is " + MOST);
     }
     List<Workload> all = new ArrayList<>();
-    Set<String> seen = new HashSet<>();
+    Set<String> seen = new LinkedHashSet<>();
     for (Map.Entry<String, List<Workload>> entry : named) {
       for (Workload workload : entry.getValue()) {
         String name = workload.name();
