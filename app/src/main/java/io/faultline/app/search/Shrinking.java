@@ -42,7 +42,7 @@ final class Shrinking {
     // The steps were chosen for doing badly with their seeds, so only others give a fair result.
     for (Duel step : steps) {
       Duel checked = duels.of(Search.Phase.CHECKED, step.workload(), freshSeed, seeds);
-      if (shows(harm, checked, found, KEPT_ROUGHLY)) {
+      if (shows(harm, checked, found, KEPT_ROUGHLY) || keepsUp(harm, checked, found)) {
         return checked;
       }
       if (harm != Harm.LOSS) {
@@ -50,6 +50,15 @@ final class Shrinking {
       }
     }
     return found;
+  }
+
+  /** The new seeds may also give the original a smaller loss, which is no fault of a step. */
+  private boolean keepsUp(Harm harm, Duel checked, Duel found) throws InterruptedException {
+    if (harm != Harm.LOSS) {
+      return false;
+    }
+    Duel original = duels.of(Search.Phase.CHECKED, found.workload(), freshSeed, seeds);
+    return original.hasValues() && shows(harm, checked, original, KEPT_ROUGHLY);
   }
 
   /** The steps that were accepted, the last one first. */

@@ -51,6 +51,12 @@ record Workload(
     return new Workload(memoryPercent, cgroup, swapPercent, threads, others, tasks);
   }
 
+  /** A loss often depends on what just fits, which the same share of fewer pages would change. */
+  private Workload withTheSameMemory(List<Task> others) {
+    int percent = Math.min(100, memoryPercent * pages() / with(others).pages());
+    return new Workload(percent, cgroup, swapPercent, threads, settings, others);
+  }
+
   /** This with a change to every task. */
   Workload withEach(UnaryOperator<Task> change) {
     return with(tasks.stream().map(change).toList());
@@ -75,6 +81,7 @@ record Workload(
       List<Task> fewer = new ArrayList<>(tasks);
       fewer.remove(i);
       all.add(with(fewer));
+      all.add(withTheSameMemory(fewer));
     }
     all.add(withEach(Task::withHalfThePages));
     all.add(withEach(Task::withHalfThePasses));
@@ -91,6 +98,9 @@ record Workload(
         List<Task> changed = new ArrayList<>(tasks);
         changed.set(i, task);
         all.add(with(changed));
+        if (tasks.size() > 1) {
+          all.add(withTheSameMemory(changed));
+        }
       }
     }
     return all.stream().filter(other -> !other.equals(this)).distinct().toList();
