@@ -128,9 +128,11 @@ public record ZswapSpec(
       return Optional.empty();
     }
     Section stated = root.section("zswap");
-    // One protection can be set for a whole suite, in which some workloads have no zswap.
-    boolean wanted = !stated.hasOnly(PROTECTION);
     Section section = stated.overTemplate("zswap");
+    // A user's class can be set for several workloads, of which some have no zswap.
+    boolean wanted =
+        !stated.hasOnly(PROTECTION)
+            || Protection.BUILT_IN.contains(readProtection(section, kernel));
     boolean enabled = section.flag("enabled") && wanted && KernelRule.ZSWAP.in(kernel);
     boolean shrinker = section.flag("shrinker-enabled");
     if (shrinker && !KernelRule.ZSWAP_SHRINKER.in(kernel)) {

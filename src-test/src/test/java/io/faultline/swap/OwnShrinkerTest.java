@@ -154,11 +154,15 @@ public class OwnShrinkerTest {
     assertThat(list.size()).isZero();
   }
 
+  @Test
+  void aClassAloneDoesNotEnableZswap() {
+    assertThat(reader().set("zswap.shrinker-protection=Mine").read()).isEqualTo(reader().read());
+  }
+
   @ParameterizedTest
-  @ValueSource(strings = {"counter", "Mine"})
-  void theKeyAloneDoesNotEnableZswap(String value) {
-    assertThat(reader().set("zswap.shrinker-protection=" + value).read())
-        .isEqualTo(reader().read());
+  @ValueSource(strings = {"kernel", "counter"})
+  void aBundledSchemeEnablesZswapLikeAnyOtherKeyOfItsBlock(String value) {
+    assertThat(reader().set("zswap.shrinker-protection=" + value).read().zswap()).isPresent();
   }
 
   @Test
