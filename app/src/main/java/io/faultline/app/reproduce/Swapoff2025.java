@@ -30,14 +30,16 @@ public final class Swapoff2025 implements Reproduction {
     List<Cell> cells = new ArrayList<>();
     for (CSVRecord row : PublishedTable.rows("swapoff-2025.csv")) {
       String readahead = row.get("readahead");
+      boolean fixed = Boolean.parseBoolean(row.get("fixed"));
       cells.add(
           Cell.of(
-              row.get("kernel"),
+              row.get("kernel") + (fixed ? " with the fix" : ""),
               readahead + ", page-cluster " + row.get("page_cluster"),
               Double.parseDouble(row.get("reads")),
               Role.PREDICTED,
               RUN.with(
                   "kernel=\"" + row.get("kernel") + "\"",
+                  "swapoff.s.variant=" + (fixed ? "lookup-correct" : "kernel"),
                   "machine.vma-ra-enabled=" + readahead.equals("vma"),
                   "machine.page-cluster=" + row.get("page_cluster")),
               report -> (double) reads(report) * scale.divisor()));
@@ -54,7 +56,8 @@ public final class Swapoff2025 implements Reproduction {
   public List<String> remarks() {
     return List.of(
         "The kernels were recorded with tools/record. docs/findings.md explains the"
-            + " cause, and the cost on each kind of drive");
+            + " cause, and the cost on each kind of drive",
+        "A row with the fix is the median of three runs on 7.3-rc7 with the missing call added");
   }
 
   @Override
