@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 final class PatchEffect {
 
   static final String UNCHANGED = "unchanged";
+  static final String ONE_SEED = "too few seeds";
   static final String NOT_APPLICABLE = "not applicable";
   static final String FAILED = "failed";
   static final String OOM_KILL = "OOM kill";
@@ -136,7 +137,9 @@ final class PatchEffect {
     boolean counts = (significant || deterministic) && Math.abs(change) >= ComparedTables.ALIKE;
     Direction direction = Direction.of(metric);
     String result =
-        obstacle.map(Obstacle::result).orElse(counts ? direction.word(change) : UNCHANGED);
+        obstacle
+            .map(Obstacle::result)
+            .orElse(counts ? direction.word(change) : difference.isEmpty() ? ONE_SEED : UNCHANGED);
     Optional<Interval> interval =
         difference.filter(one -> varies(one) && before != 0).map(Difference::interval);
     return new PatchTable.Row(

@@ -133,6 +133,14 @@ class PatchTableTest {
   }
 
   @Test
+  void oneSeedDecidesNothing() {
+    Row row = table(TIME, workload("a", side(TIME, 100), side(TIME, 200))).rows().get(0);
+
+    assertThat(row.result()).isEqualTo("too few seeds");
+    assertThat(row.regression()).isFalse();
+  }
+
+  @Test
   void runsThatSurviveAreNotAveraged() {
     Side killed = withFailure("out of memory: p was killed because of its limit");
     Side gaveUp = side("swapoffs.s.slotsLeft", 7, 7);
