@@ -122,8 +122,9 @@ public final class CompareCommand implements Callable<Integer> {
       names = "--metric",
       paramLabel = "NAME",
       description =
-          "Metric to compare: any number in summary.json, named by its path, such as"
-              + " tasks.p1.seq.pgmajfault, or pressure or kills. * is a wildcard. May be repeated."
+          "Metric to compare: a counter of /proc/vmstat, slowest, pressure, kills, or the path of"
+              + " any number in summary.json, such as tasks.p1.seq.pgmajfault. * is a wildcard."
+              + " May be repeated."
               + " Default with several workloads: the time of the swapoff, build or slowest task.")
   private List<String> metrics = new ArrayList<>();
 
@@ -204,11 +205,11 @@ public final class CompareCommand implements Callable<Integer> {
             : several && !all ? List.of(PatchTable.TIME) : COUNTERS;
     List<String> kept = new ArrayList<>(shown);
     kept.addAll(ElapsedTime.NEEDS);
+    Predicate<String> needed = Metrics.meantBy(kept);
+    // The time series of a suite would give runs.csv more columns than a spreadsheet can open.
+    Predicate<String> saved = needed.or(metric -> !metric.contains(".inTime."));
     List<WorkloadRuns> runs =
-        trial.run(
-            metrics,
-            directory == null ? Metrics.meantBy(kept) : metric -> true,
-            commandLine.getErr());
+        trial.run(metrics, directory == null ? needed : saved, commandLine.getErr());
     PatchTable table =
         PatchTable.of(
             runs, sides.settings(), shown, ShellWords.typed(commandLine), Version.number());
@@ -218,7 +219,7 @@ public final class CompareCommand implements Callable<Integer> {
       for (TableFormat each : TableFormat.values()) {
         files.put(each.file(), each.render(table, Terminal.UNBOUNDED));
       }
-      files.put(RUNS, PatchCsv.runs(runs, sides.settings()));
+      files.put(RUNS, PatchCsv.runs(runs, sides.settings(), saved));
       directory.write(files);
     }
     return FailedRuns.told(runs, commandLine.getErr())

@@ -186,7 +186,14 @@ final class CurveTables {
 
   private TextTable points(boolean several) {
     TextTable table = new TextTable().right(curve.x());
-    curve.lines().forEach(line -> table.right(label(line)));
+    curve
+        .lines()
+        .forEach(
+            line ->
+                table.right(
+                    line.name().equals(Policy.UNCHANGED.name()) && !several
+                        ? "mean"
+                        : label(line)));
     if (!several) {
       table.bars();
     }

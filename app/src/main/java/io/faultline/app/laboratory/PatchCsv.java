@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -66,10 +67,13 @@ final class PatchCsv {
    * One line for each run.
    *
    * @param settings of the base, then of each variant
+   * @param saved the metrics that get a column
    */
-  static String runs(List<WorkloadRuns> workloads, List<Map<String, String>> settings) {
+  static String runs(
+      List<WorkloadRuns> workloads, List<Map<String, String>> settings, Predicate<String> saved) {
     Set<String> metrics = new LinkedHashSet<>();
     workloads.forEach(workload -> metrics.addAll(workload.metrics()));
+    metrics.removeIf(saved.negate());
     List<Object> header =
         new ArrayList<>(
             List.of("workload", "side", "settings", "run.seed", "run.interleaving", "run.failure"));

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 final class PatchEffect {
 
   static final String UNCHANGED = "unchanged";
+  static final String INCONCLUSIVE = "inconclusive";
   static final String ONE_SEED = "too few seeds";
   static final String NOT_APPLICABLE = "not applicable";
   static final String FAILED = "failed";
@@ -134,12 +135,12 @@ final class PatchEffect {
     double change = before == after ? 0 : (after - before) / Math.abs(before);
     boolean significant = adjustedP < LEVEL;
     boolean deterministic = difference.isPresent() && Double.isNaN(p());
-    boolean counts = (significant || deterministic) && Math.abs(change) >= ComparedTables.ALIKE;
+    boolean large = Math.abs(change) >= ComparedTables.ALIKE;
+    boolean counts = (significant || deterministic) && large;
+    String otherwise = difference.isEmpty() ? ONE_SEED : large ? INCONCLUSIVE : UNCHANGED;
     Direction direction = Direction.of(metric);
     String result =
-        obstacle
-            .map(Obstacle::result)
-            .orElse(counts ? direction.word(change) : difference.isEmpty() ? ONE_SEED : UNCHANGED);
+        obstacle.map(Obstacle::result).orElse(counts ? direction.word(change) : otherwise);
     Optional<Interval> interval =
         difference.filter(one -> varies(one) && before != 0).map(Difference::interval);
     return new PatchTable.Row(

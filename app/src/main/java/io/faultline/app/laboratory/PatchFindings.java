@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -57,18 +58,35 @@ final class PatchFindings {
         + " workloads.";
   }
 
-  /** A kill, or a rise from 0, has no relative size and outranks every change that has one. */
+  /** Names the largest regression, and an inconclusive loss if that is even larger. */
   private static String worst(List<Row> rows) {
-    return rows.stream()
-        .filter(Row::regression)
-        .max(
-            Comparator.comparingDouble(
-                row -> Math.abs(Objects.requireNonNullElse(row.change(), Double.MAX_VALUE))))
-        .map(
-            row ->
-                " It loses most on %s (%s)."
-                    .formatted(row.workload(), row.note().isEmpty() ? change(row) : row.result()))
-        .orElse("");
+    Optional<Row> regression =
+        rows.stream().filter(Row::regression).max(Comparator.comparingDouble(PatchFindings::size));
+    double known = regression.map(PatchFindings::size).orElse(0.0);
+    Optional<Row> possible =
+        rows.stream()
+            .filter(row -> isInconclusive(row) && size(row) > known)
+            .filter(row -> Direction.of(row.metric()).isLoss(relative(row)))
+            .max(Comparator.comparingDouble(PatchFindings::size));
+    return regression.map(row -> " It loses most on " + loss(row)).orElse("")
+        + possible.map(row -> " It may lose on " + loss(row)).orElse("");
+  }
+
+  private static String loss(Row row) {
+    return "%s (%s).".formatted(row.workload(), row.note().isEmpty() ? change(row) : row.result());
+  }
+
+  /** A kill, or a rise from 0, has no relative size and outranks every change that has one. */
+  private static double relative(Row row) {
+    return Objects.requireNonNullElse(row.change(), Double.MAX_VALUE);
+  }
+
+  private static double size(Row row) {
+    return Math.abs(relative(row));
+  }
+
+  private static boolean isInconclusive(Row row) {
+    return row.result().equals(PatchEffect.INCONCLUSIVE);
   }
 
   /** The change of a row as it is printed. */
@@ -186,17 +204,10 @@ final class PatchFindings {
           "An untested row had the same difference with every seed. That is one deterministic"
               + " outcome, not statistical evidence. It counts if it is at least 1 %.");
     }
-    long open =
-        tested.stream()
-            .filter(row -> !row.significant())
-            .filter(
-                row ->
-                    Math.abs(Objects.requireNonNullElse(row.change(), 1.0)) >= ComparedTables.ALIKE)
-            .count();
-    if (open > 0) {
+    if (tested.stream().anyMatch(PatchFindings::isInconclusive)) {
       lines.add(
-          (open == 1 ? "1 unchanged row differs" : open + " unchanged rows differ")
-              + " by 1 % or more, but not significantly. More seeds may show a change.");
+          "An inconclusive row differs by 1 % or more, but not significantly. More seeds may"
+              + " decide it.");
     }
     if (table.seeds() == 1) {
       lines.add("One seed allows no significance test, so no change counts. Use more seeds.");

@@ -77,10 +77,15 @@ public final class SearchCommand implements Callable<Integer> {
   private @Nullable String metric;
 
   @Option(
-      names = {"--workloads", "--mixtures"},
+      names = "--workloads",
       paramLabel = "N",
       description = "Number of random workloads to generate. Default: ${DEFAULT-VALUE}.")
   private int mixtures = 500;
+
+  @Option(names = "--mixtures", paramLabel = "N", hidden = true) // the earlier spelling
+  void mixtures(int count) {
+    mixtures = count;
+  }
 
   @Option(
       names = "--refinements",

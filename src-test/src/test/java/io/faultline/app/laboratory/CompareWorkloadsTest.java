@@ -77,6 +77,9 @@ class CompareWorkloadsTest {
     assertThat(directory.resolve("out/table.mail")).content().contains("emulated", "--patched");
     assertThat(Files.readAllLines(directory.resolve("out/table.csv"))).hasSize(4);
     assertThat(Files.readAllLines(directory.resolve("out/runs.csv"))).hasSize(19);
+    assertThat(Files.readAllLines(directory.resolve("out/runs.csv")).get(0))
+        .contains(",pswpin,")
+        .doesNotContain(".inTime.");
     assertThat(type(command).exitCode()).isZero();
     write("out/table.md", "my notes");
     assertThat(type(command).err()).contains("would replace");

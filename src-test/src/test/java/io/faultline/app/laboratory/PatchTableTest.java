@@ -70,10 +70,30 @@ class PatchTableTest {
 
     assertThat(text(table, TableFormat.TABLE))
         .startsWith(
-            "Patched: 1 faster, 2 slower, 1 unchanged of 4 workloads. It loses most on c (+40.0 %).")
+            "Patched: 1 faster, 2 slower, 0 unchanged, 1 inconclusive of 4 workloads."
+                + " It loses most on c (+40.0 %).\n")
         .containsPattern("(?m)^ c +115 ns +161 ns +\\+40.0 % .* REGRESSION$")
-        .contains("1 unchanged row differs by 1 % or more");
+        .contains("An inconclusive row differs by 1 % or more");
     assertThat(table.rows()).extracting(Row::regression).containsExactly(false, true, true, false);
+  }
+
+  @Test
+  void aLargeChangeThatIsNotSignificantIsNotCalledUnchanged() {
+    PatchTable table =
+        table(
+            PatchTable.TIME,
+            workload("loss", BASE, side(TIME, 90, 500, 110, 220)),
+            workload("gain", side(TIME, 90, 900, 110, 2000), BASE),
+            workload("same", BASE, side(TIME, 110, 100, 130, 121)));
+
+    assertThat(table.rows())
+        .extracting(Row::result)
+        .containsExactly("inconclusive", "inconclusive", "unchanged");
+    assertThat(table.rows()).noneMatch(Row::regression);
+    assertThat(text(table, TableFormat.TABLE))
+        .startsWith(
+            "Patched: 0 faster, 0 slower, 1 unchanged, 2 inconclusive of 3 workloads."
+                + " It may lose on loss (+100.0 %).");
   }
 
   @Test
