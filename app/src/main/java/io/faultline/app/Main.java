@@ -32,6 +32,7 @@ import io.faultline.app.sweeps.SweepCommand;
 import io.faultline.app.sweeps.SweepReportCommand;
 import io.faultline.app.sweeps.SweepStatusCommand;
 import io.faultline.config.ConfigError;
+import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.math.BigInteger;
 import java.util.Arrays;
@@ -98,6 +99,8 @@ public final class Main implements Callable<Integer> {
   private static final List<Class<?>> COMMANDS =
       GROUPS.stream().flatMap(group -> group.commands().stream()).toList();
 
+  private static final PrintStream STANDARD_OUTPUT = System.out;
+
   @SuppressWarnings("UnusedVariable") // picocli finds the options in it
   @Mixin
   private final Verbosity verbosity = new Verbosity();
@@ -117,6 +120,9 @@ public final class Main implements Callable<Integer> {
    */
   public static void main(String[] arguments) {
     CommandLine commandLine = commandLine(arguments);
+    // What a user class prints must not end up in JSON or CSV.
+    commandLine.setOut(commandLine.getOut());
+    System.setOut(System.err);
     TraceProgress.show(commandLine.getErr());
     System.exit(execute(commandLine, arguments));
   }
@@ -207,7 +213,7 @@ public final class Main implements Callable<Integer> {
       exitCode = Failures.report(e, commandLine);
     }
     // the former hides what became of the latter
-    if (commandLine.getOut().checkError() || System.out.checkError()) {
+    if (commandLine.getOut().checkError() || STANDARD_OUTPUT.checkError()) {
       if (StandardOutput.isPiped()) {
         return StandardOutput.READER_HAS_LEFT;
       }

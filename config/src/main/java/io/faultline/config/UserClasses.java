@@ -182,7 +182,7 @@ public final class UserClasses {
       return Class.forName(className, true, OwnClasses.loader());
     } catch (ClassNotFoundException e) {
       throw unusable(subject, "is not on the class path" + meant(className, known), e);
-    } catch (LinkageError e) {
+    } catch (Error e) { // an error of a static initializer is not wrapped in a LinkageError
       throw unusable(subject, "cannot be loaded: " + why(e), e);
     }
   }

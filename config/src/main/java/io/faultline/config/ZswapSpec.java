@@ -158,6 +158,12 @@ public record ZswapSpec(
                 ? section.nanos("decompress", 0)
                 : compressor.decompressNanos(),
             section.nanos("writeback", 0));
+    String protection = spec.protection().word();
+    if (!enabled && UserClasses.isName(protection) && !UserClasses.exists(protection)) {
+      // Without zswap, nothing loads the class later, so a misspelling would go unnoticed.
+      throw section.error(
+          PROTECTION, "cannot be set: class " + protection + " is not on the class path");
+    }
     return enabled ? Optional.of(spec) : Optional.empty();
   }
 

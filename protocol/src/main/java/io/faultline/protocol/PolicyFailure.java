@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * <pre>{@code
  * try {
  *   slot = policy.allocate();
- * } catch (RuntimeException | Error e) {
+ * } catch (Exception | Error e) {
  *   throw PolicyFailure.thrown(policy, "allocate", e);
  * }
  * if (slot < 0) {

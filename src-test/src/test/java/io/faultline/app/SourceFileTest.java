@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -88,6 +89,46 @@ class SourceFileTest {
                 "",
                 "faultline: the run failed: Mine.window threw java.lang.ArithmeticException:"
                     + " / by zero (Mine.java:6)\n"));
+  }
+
+  @Test
+  void anErrorOfAStaticInitializerNamesTheClass() throws IOException {
+    String failing = "static { if (true) throw new AssertionError(1); } private final";
+
+    Typed run = run(file("Mine.java", MINE.replace("private final", failing)), "1");
+
+    assertThat(run.exitCode()).isEqualTo(2);
+    assertThat(run.err()).hasLineCount(1).contains("Mine cannot be loaded", "AssertionError: 1");
+  }
+
+  /** Languages such as Kotlin throw checked exceptions without declaring them. */
+  @Test
+  void aCheckedExceptionNamesTheClass() throws IOException {
+    String source =
+        MINE.replace("return 8 / (8 / pages);", "return fail(new java.io.IOException());")
+            .replace(
+                "private final",
+                "<T extends Exception> int fail(Exception e) throws T { throw (T) e; } final");
+
+    assertThat(run(file("Mine.java", source), "1").err())
+        .contains("Mine.window threw java.io.IOException");
+  }
+
+  @Test
+  @Tag("campaign")
+  void whatAClassPrintsGoesToStandardError() throws IOException, InterruptedException {
+    Path source = file("Mine.java", MINE.replace("{ pages =", "{ System.out.println(42); pages ="));
+    Path out = directory.resolve("out");
+    Path err = directory.resolve("err");
+
+    Program.builder(List.of(), "show", "class:Mine", "-cp", source.toString())
+        .redirectOutput(out.toFile())
+        .redirectError(err.toFile())
+        .start()
+        .waitFor();
+
+    assertThat(out).content().hasLineCount(1).startsWith("parameters.Mine.pages = 1");
+    assertThat(err).content().contains("42\n");
   }
 
   @Test

@@ -156,7 +156,16 @@ public class OwnShrinkerTest {
 
   @Test
   void aClassAloneDoesNotEnableZswap() {
-    assertThat(reader().set("zswap.shrinker-protection=Mine").read()).isEqualTo(reader().read());
+    String setting = "zswap.shrinker-protection=\"" + Everything.class.getName() + "\"";
+
+    assertThat(reader().set(setting).read()).isEqualTo(reader().read());
+  }
+
+  @Test
+  void aMissingClassIsRefusedEvenWithoutZswap() {
+    assertThatThrownBy(() -> reader().set("zswap.shrinker-protection=Mien").read())
+        .isInstanceOf(ConfigError.class)
+        .hasMessageContaining("class Mien is not on the class path");
   }
 
   @ParameterizedTest

@@ -18,13 +18,19 @@ final class SlotAllocators {
 
   private SlotAllocators() {}
 
+  /** A new instance of the user class that an experiment selects. */
+  static SlotAllocator userClass(Experiment experiment) {
+    String name = experiment.machine().slotAllocator().word();
+    return UserClasses.create(
+        experiment, "machine.slot-allocator", "allocator", name, SlotAllocator.class);
+  }
+
   /** A new allocator for an area. */
   static SlotAllocator of(Experiment experiment, SwapAreaSpec area, boolean rotational) {
     SlotAllocatorSpec spec = experiment.machine().slotAllocator();
     Kernel kernel = spec.builtIn(experiment.kernel()).orElse(null);
     if (kernel == null) {
-      return UserClasses.create(
-          experiment, "machine.slot-allocator", "allocator", spec.word(), SlotAllocator.class);
+      return userClass(experiment);
     } else if (rotational
         ? KernelRule.ROTATIONAL_AREAS_HAVE_CLUSTER_LISTS.in(kernel)
         : KernelRule.CLUSTER_LISTS.in(kernel)) {

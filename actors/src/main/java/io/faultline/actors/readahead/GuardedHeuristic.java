@@ -21,7 +21,7 @@ record GuardedHeuristic(ReadaheadHeuristic user, ReadaheadHeuristic form)
   public int window(ReadaheadState state, long position, int pageCluster) {
     try {
       return form.window(state, position, pageCluster);
-    } catch (RuntimeException | Error e) {
+    } catch (Exception | Error e) {
       throw PolicyFailure.thrown(user, "window", e);
     }
   }
@@ -30,7 +30,7 @@ record GuardedHeuristic(ReadaheadHeuristic user, ReadaheadHeuristic form)
   public void hit(ReadaheadState state, long position, boolean flagged) {
     try {
       form.hit(state, position, flagged);
-    } catch (RuntimeException | Error e) {
+    } catch (Exception | Error e) {
       throw PolicyFailure.thrown(user, "hit", e);
     }
   }
@@ -39,7 +39,7 @@ record GuardedHeuristic(ReadaheadHeuristic user, ReadaheadHeuristic form)
   public ReadaheadState newState() {
     try {
       return present("newState", form.newState());
-    } catch (RuntimeException | Error e) {
+    } catch (Exception | Error e) {
       throw PolicyFailure.thrown(user, "newState", e);
     }
   }
@@ -48,7 +48,7 @@ record GuardedHeuristic(ReadaheadHeuristic user, ReadaheadHeuristic form)
   public ReadaheadState newState(int hits, long previousPosition, int lastWindow) {
     try {
       return present("newState", form.newState(hits, previousPosition, lastWindow));
-    } catch (RuntimeException | Error e) {
+    } catch (Exception | Error e) {
       throw PolicyFailure.thrown(user, "newState", e);
     }
   }
@@ -57,7 +57,7 @@ record GuardedHeuristic(ReadaheadHeuristic user, ReadaheadHeuristic form)
   public boolean seesEveryHit() {
     try {
       return form.seesEveryHit();
-    } catch (RuntimeException | Error e) {
+    } catch (Exception | Error e) {
       throw PolicyFailure.thrown(user, "seesEveryHit", e);
     }
   }
@@ -66,7 +66,7 @@ record GuardedHeuristic(ReadaheadHeuristic user, ReadaheadHeuristic form)
   public long stride(ReadaheadState state) {
     try {
       return form.stride(state);
-    } catch (RuntimeException | Error e) {
+    } catch (Exception | Error e) {
       throw PolicyFailure.thrown(user, "stride", e);
     }
   }
@@ -75,7 +75,7 @@ record GuardedHeuristic(ReadaheadHeuristic user, ReadaheadHeuristic form)
   public int behind(ReadaheadState state) {
     try {
       return form.behind(state);
-    } catch (RuntimeException | Error e) {
+    } catch (Exception | Error e) {
       throw PolicyFailure.thrown(user, "behind", e);
     }
   }
@@ -84,7 +84,7 @@ record GuardedHeuristic(ReadaheadHeuristic user, ReadaheadHeuristic form)
   public boolean hearsOfEvictions() {
     try {
       return form.hearsOfEvictions();
-    } catch (RuntimeException | Error e) {
+    } catch (Exception | Error e) {
       throw PolicyFailure.thrown(user, "hearsOfEvictions", e);
     }
   }
@@ -93,7 +93,7 @@ record GuardedHeuristic(ReadaheadHeuristic user, ReadaheadHeuristic form)
   public void swappedOut(ReadaheadState state, int pages) {
     try {
       form.swappedOut(state, pages);
-    } catch (RuntimeException | Error e) {
+    } catch (Exception | Error e) {
       throw PolicyFailure.thrown(user, "swappedOut", e);
     }
   }
@@ -102,7 +102,7 @@ record GuardedHeuristic(ReadaheadHeuristic user, ReadaheadHeuristic form)
   public void unusedDropped(ReadaheadState state, int pages) {
     try {
       form.unusedDropped(state, pages);
-    } catch (RuntimeException | Error e) {
+    } catch (Exception | Error e) {
       throw PolicyFailure.thrown(user, "unusedDropped", e);
     }
   }
@@ -111,7 +111,7 @@ record GuardedHeuristic(ReadaheadHeuristic user, ReadaheadHeuristic form)
   public ReadaheadHeuristic byAddresses() {
     try {
       return new GuardedHeuristic(user, present("byAddresses", form.byAddresses()));
-    } catch (RuntimeException | Error e) {
+    } catch (Exception | Error e) {
       throw PolicyFailure.thrown(user, "byAddresses", e);
     }
   }
@@ -120,7 +120,7 @@ record GuardedHeuristic(ReadaheadHeuristic user, ReadaheadHeuristic form)
   public boolean reconstruction() {
     try {
       return form.reconstruction();
-    } catch (RuntimeException | Error e) {
+    } catch (Exception | Error e) {
       throw PolicyFailure.thrown(user, "reconstruction", e);
     }
   }

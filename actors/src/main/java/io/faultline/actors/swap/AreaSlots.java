@@ -53,7 +53,7 @@ public final class AreaSlots implements SwapMap {
     this.allocator = allocator;
     try {
       allocator.swapon(this);
-    } catch (RuntimeException | Error thrown) {
+    } catch (Exception | Error thrown) {
       throw PolicyFailure.thrown(allocator, "swapon", thrown);
     }
   }
@@ -91,7 +91,7 @@ public final class AreaSlots implements SwapMap {
     int slot;
     try {
       slot = first ? allocator.choose(this, cpu) : allocator.chooseInBatch(this, cpu, previous);
-    } catch (RuntimeException | Error thrown) {
+    } catch (Exception | Error thrown) {
       throw PolicyFailure.thrown(allocator, culprit(method), thrown);
     }
     if (!isFree(slot) && (first || slot != NONE)) {
@@ -123,7 +123,7 @@ public final class AreaSlots implements SwapMap {
   private void tellAllocated(int slot) {
     try {
       allocator.allocated(this, slot);
-    } catch (RuntimeException | Error thrown) {
+    } catch (Exception | Error thrown) {
       throw PolicyFailure.thrown(allocator, "allocated", thrown);
     }
   }
@@ -144,7 +144,7 @@ public final class AreaSlots implements SwapMap {
     highest = Math.max(highest, slot);
     try {
       allocator.freed(this, slot);
-    } catch (RuntimeException | Error thrown) {
+    } catch (Exception | Error thrown) {
       throw PolicyFailure.thrown(allocator, "freed", thrown);
     }
   }
@@ -199,7 +199,7 @@ public final class AreaSlots implements SwapMap {
   public boolean keepsCpu(int cpu) {
     try {
       return freeSlots() > 0 && allocator.keepsCpu(this, cpu);
-    } catch (RuntimeException | Error thrown) {
+    } catch (Exception | Error thrown) {
       throw PolicyFailure.thrown(allocator, "keepsCpu", thrown);
     }
   }

@@ -15,7 +15,7 @@ public final class GroupShrinker {
     this.protection = protection;
     try {
       secondChance = protection.secondChance();
-    } catch (RuntimeException | Error thrown) {
+    } catch (Exception | Error thrown) {
       throw PolicyFailure.thrown(protection, "secondChance", thrown);
     }
   }
@@ -29,7 +29,7 @@ public final class GroupShrinker {
   public void stored(long lruSize) {
     try {
       protection.stored(lruSize);
-    } catch (RuntimeException | Error thrown) {
+    } catch (Exception | Error thrown) {
       throw PolicyFailure.thrown(protection, "stored", thrown);
     }
   }
@@ -38,7 +38,7 @@ public final class GroupShrinker {
   public void swappedIn() {
     try {
       protection.swappedIn();
-    } catch (RuntimeException | Error thrown) {
+    } catch (Exception | Error thrown) {
       throw PolicyFailure.thrown(protection, "swappedIn", thrown);
     }
   }
@@ -47,7 +47,7 @@ public final class GroupShrinker {
   public void readFromDevice() {
     try {
       protection.readFromDevice();
-    } catch (RuntimeException | Error thrown) {
+    } catch (Exception | Error thrown) {
       throw PolicyFailure.thrown(protection, "readFromDevice", thrown);
     }
   }
@@ -67,7 +67,7 @@ public final class GroupShrinker {
     long unprotected;
     try {
       unprotected = protection.unprotected(lruSize);
-    } catch (RuntimeException | Error thrown) {
+    } catch (Exception | Error thrown) {
       throw PolicyFailure.thrown(protection, "unprotected", thrown);
     }
     if (unprotected < 0 || unprotected > lruSize) {
@@ -83,7 +83,7 @@ public final class GroupShrinker {
   public boolean allowsScan(long lruSize, long toScan) {
     try {
       return protection.allowsScan(lruSize, toScan);
-    } catch (RuntimeException | Error thrown) {
+    } catch (Exception | Error thrown) {
       throw PolicyFailure.thrown(protection, "allowsScan", thrown);
     }
   }

@@ -1,11 +1,13 @@
 package io.faultline.app.laboratory;
 
+import io.faultline.actors.machine.UserPolicies;
 import io.faultline.app.console.Failures;
 import io.faultline.app.console.Progress;
 import io.faultline.app.emulate.Emulator;
 import io.faultline.app.laboratory.Measurement.Reading;
 import io.faultline.config.ConfigError;
 import io.faultline.config.Experiment;
+import io.faultline.config.UserClasses;
 import io.faultline.config.hocon.SysctlNames;
 import io.faultline.config.sweep.Workload;
 import java.io.PrintWriter;
@@ -26,6 +28,7 @@ final class PatchTrial {
 
   private static final String ZSWAP = "zswap";
   private static final String ZSWAP_ENABLED = "zswap.enabled";
+  private static final String PROTECTION = "zswap.shrinker-protection";
 
   private final List<Workload> workloads;
   private final Sampling sampling;
@@ -89,6 +92,23 @@ final class PatchTrial {
     }
     refuseAccidentalZswap(settings);
     sides.forEach(PatchTrial::requireAnyWorkload);
+    for (int side = 0; side < sides.size(); side++) {
+      checkClasses(sides.get(side), settings.get(side));
+    }
+  }
+
+  /** A class that cannot be used, or that no workload would call, is a mistake, not a result. */
+  private static void checkClasses(List<Cell> side, Map<String, String> settings) {
+    List<Experiment> first = side.stream().flatMap(cell -> cell.planned.stream().limit(1)).toList();
+    first.forEach(UserPolicies::check);
+    String protection = settings.getOrDefault(PROTECTION, "").replace("\"", "");
+    if (UserClasses.isName(protection)
+        && !switchesZswap(settings)
+        && first.stream().allMatch(experiment -> experiment.zswap().isEmpty())) {
+      throw new ConfigError(
+          "%s=%s has no effect, because no workload has zswap; add --set %s=true"
+              .formatted(PROTECTION, protection, ZSWAP_ENABLED));
+    }
   }
 
   /** Any key of zswap turns it on. On one side only, that would hide the effect of the key. */

@@ -164,7 +164,12 @@ public final class SuiteReader {
     if (name.isBlank()) {
       throw section.error(NAME, "must not be empty");
     }
-    return new Workload(name, set(set(reader, shared), SweepReader.settings(source, object)));
+    if (name.chars().anyMatch(Character::isISOControl)) {
+      throw new ConfigError(
+          source + ": the name of a workload must be one line without control characters");
+    }
+    return new Workload(
+        name.strip(), set(set(reader, shared), SweepReader.settings(source, object)));
   }
 
   private ExperimentReader member(String named) {

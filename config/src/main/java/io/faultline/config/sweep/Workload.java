@@ -3,6 +3,7 @@ package io.faultline.config.sweep;
 import io.faultline.config.ConfigError;
 import io.faultline.config.Experiment;
 import io.faultline.config.ExperimentReader;
+import io.faultline.config.hocon.Place;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -59,7 +60,21 @@ public record Workload(String name, ExperimentReader reader) {
     try {
       return changed.read();
     } catch (ConfigError e) {
+      return readAsListed();
+    }
+  }
+
+  /** Its own settings come from a suite's {@code set}, so an error must not blame an option. */
+  private Experiment readAsListed() {
+    try {
       return reader.read();
+    } catch (ConfigError e) {
+      String message = String.valueOf(e.getMessage());
+      if (!message.startsWith(Place.OVERRIDE)) {
+        throw e;
+      }
+      throw new ConfigError(
+          "workload " + name + ": " + message.substring(Place.OVERRIDE.length()), e);
     }
   }
 }

@@ -176,6 +176,9 @@ class CompareWorkloadsTest {
           DIR/suite.conf --patched zswap.compressor=lz4     ; the workload has no zswap
           DIR/suite.conf --patched seed=2 --memory 1MiB     ; applies only to traces
           DIR/seq.conf DIR/seq.conf --patched seed=2        ; is listed twice
+          DIR/seq.conf standard --patched zswap.shrinker-protection=a.B ; a.B is not on the class path
+          DIR/suite.conf --patched machine.slot-allocator=java.lang.Object ; does not implement
+          DIR/suite.conf --patched zswap.shrinker-protection=java.lang.Object ; no workload has zswap
           DIR/seq.conf mixde --patched seed=2               ; did you mean mixed?
           """)
   void aMistakeIsRefused(String arguments, String message) {
@@ -184,6 +187,25 @@ class CompareWorkloadsTest {
     assertThat(typed.exitCode()).isEqualTo(2);
     assertThat(typed.err()).contains(message);
     assertThat(typed.out()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = ';',
+      textBlock =
+          """
+          workloads = [{ name = "a\\u001b[31m", experiment = seq.conf }]   ; without control characters
+          workloads = [seq.conf, { name = " seq.conf", experiment = sort }] ; seq.conf is listed twice
+          workloads = [{ name = b, experiment = seq.conf, set.sede = 1 }]  ; workload b: sede=1: unknown key
+          include "bad.conf"                                               ; it includes itself
+          """)
+  void aMistakeInASuiteIsRefused(String suite, String message) throws IOException {
+    write("bad.conf", suite);
+
+    Typed typed = type("compare DIR/bad.conf --patched vm.page-cluster=0");
+
+    assertThat(typed.exitCode()).isEqualTo(2);
+    assertThat(typed.err()).contains(message);
   }
 
   @Test

@@ -31,7 +31,7 @@ public final class CheckedPolicy implements EvictionPolicy {
     pages++;
     try {
       user.added(frame, refaultDistance);
-    } catch (RuntimeException | Error e) {
+    } catch (Exception | Error e) {
       throw PolicyFailure.thrown(user, "added", e);
     }
   }
@@ -41,7 +41,7 @@ public final class CheckedPolicy implements EvictionPolicy {
     int frame;
     try {
       frame = user.nextCandidate();
-    } catch (RuntimeException | Error e) {
+    } catch (Exception | Error e) {
       throw PolicyFailure.thrown(user, "nextCandidate", e);
     }
     if (!isQueued.test(frame)) {
@@ -60,7 +60,7 @@ public final class CheckedPolicy implements EvictionPolicy {
   public void putBack(int frame) {
     try {
       user.putBack(frame);
-    } catch (RuntimeException | Error e) {
+    } catch (Exception | Error e) {
       throw PolicyFailure.thrown(user, "putBack", e);
     }
   }
@@ -70,7 +70,7 @@ public final class CheckedPolicy implements EvictionPolicy {
     pages--;
     try {
       user.removed(frame);
-    } catch (RuntimeException | Error e) {
+    } catch (Exception | Error e) {
       throw PolicyFailure.thrown(user, "removed", e);
     }
   }
@@ -80,7 +80,7 @@ public final class CheckedPolicy implements EvictionPolicy {
     boolean evicts;
     try {
       evicts = user.evicts(frame, referenced);
-    } catch (RuntimeException | Error e) {
+    } catch (Exception | Error e) {
       throw PolicyFailure.thrown(user, "evicts", e);
     }
     sparedInARow = evicts || referenced ? 0 : sparedInARow + 1;
@@ -102,7 +102,7 @@ public final class CheckedPolicy implements EvictionPolicy {
     sparedInARow = 0;
     try {
       user.accessed(frame);
-    } catch (RuntimeException | Error e) {
+    } catch (Exception | Error e) {
       throw PolicyFailure.thrown(user, "accessed", e);
     }
   }

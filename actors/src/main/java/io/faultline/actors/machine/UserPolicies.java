@@ -1,0 +1,29 @@
+package io.faultline.actors.machine;
+
+import io.faultline.actors.memory.lru.Lrus;
+import io.faultline.actors.readahead.Heuristics;
+import io.faultline.actors.zswap.Protections;
+import io.faultline.config.Experiment;
+
+/** Validates the user classes of an experiment without running it. */
+public final class UserPolicies {
+
+  private UserPolicies() {}
+
+  /**
+   * Instantiates each selected class once.
+   *
+   * @throws io.faultline.config.ConfigError if one is missing or cannot be used
+   */
+  public static void check(Experiment experiment) {
+    if (experiment.userClasses().isEmpty()) {
+      return;
+    }
+    Heuristics.of(experiment);
+    Lrus.of(experiment);
+    experiment.zswap().ifPresent(zswap -> Protections.of(experiment, zswap.protection()));
+    if (experiment.machine().slotAllocator().builtIn(experiment.kernel()).isEmpty()) {
+      SlotAllocators.userClass(experiment);
+    }
+  }
+}
