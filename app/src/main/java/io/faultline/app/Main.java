@@ -120,11 +120,22 @@ public final class Main implements Callable<Integer> {
    */
   public static void main(String[] arguments) {
     CommandLine commandLine = commandLine(arguments);
-    // What a user class prints must not end up in JSON or CSV.
-    commandLine.setOut(commandLine.getOut());
-    System.setOut(System.err);
+    commandLine.setExecutionStrategy(
+        parsed -> {
+          if (printsForPrograms(parsed)) { // a user class must not print into JSON or CSV
+            commandLine.setOut(commandLine.getOut());
+            System.setOut(System.err);
+          }
+          return run(parsed);
+        });
     TraceProgress.show(commandLine.getErr());
     System.exit(execute(commandLine, arguments));
+  }
+
+  private static boolean printsForPrograms(ParseResult parsed) {
+    ParseResult command = parsed.hasSubcommand() ? parsed.subcommand() : parsed;
+    Object format = command.matchedOptionValue("--format", new Object());
+    return format.toString().matches("(?i)json|csv");
   }
 
   /** The program as a command line that has not been given its arguments. */

@@ -116,18 +116,25 @@ class SourceFileTest {
 
   @Test
   @Tag("campaign")
-  void whatAClassPrintsGoesToStandardError() throws IOException, InterruptedException {
+  void whatAClassPrintsStaysOutOfJson() throws IOException, InterruptedException {
     Path source = file("Mine.java", MINE.replace("{ pages =", "{ System.out.println(42); pages ="));
     Path out = directory.resolve("out");
     Path err = directory.resolve("err");
 
-    Program.builder(List.of(), "show", "class:Mine", "-cp", source.toString())
+    Program.builder(
+            List.of(),
+            "run",
+            "swapoff-2025",
+            "--set=readahead.algorithm=Mine",
+            "--format=json",
+            "-cp",
+            source.toString())
         .redirectOutput(out.toFile())
         .redirectError(err.toFile())
         .start()
         .waitFor();
 
-    assertThat(out).content().hasLineCount(1).startsWith("parameters.Mine.pages = 1");
+    assertThat(out).content().startsWith("{").contains("pswpin");
     assertThat(err).content().contains("42\n");
   }
 
