@@ -7,6 +7,7 @@ import io.faultline.config.PodSpec.Qos;
 import io.faultline.config.hocon.Node;
 import io.faultline.config.hocon.Quantity;
 import io.faultline.config.hocon.Section;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -97,7 +98,9 @@ final class PodGroups {
             (name, process) -> {
               if (process.has("group")) {
                 oomScoreAdj(process.text("group", "the name of a cgroup"))
-                    .ifPresent(score -> processes.put(name, Map.of(OOM_SCORE_ADJ, score)));
+                    .ifPresent(
+                        score ->
+                            processes.put(name, Collections.singletonMap(OOM_SCORE_ADJ, score)));
               }
             });
     Map<String, Object> all = new TreeMap<>();
