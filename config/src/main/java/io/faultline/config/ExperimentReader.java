@@ -507,8 +507,7 @@ public final class ExperimentReader {
     } catch (ConfigException e) {
       throw new ConfigError(placeOf(e, source) + ": not HOCON: " + reason(e), e);
     } catch (StackOverflowError e) {
-      throw new ConfigError(
-          source + ": it includes itself, or its braces and brackets are nested too deeply", e);
+      throw new ConfigError(source + ": its braces and brackets are nested too deeply", e);
     }
   }
 

@@ -29,11 +29,13 @@ import org.jspecify.annotations.Nullable;
 public final class HoconFile implements ConfigParseable {
 
   private static final int CHUNK = 1 << 13;
+  private static final int MOST_NESTED_INCLUDES = 50;
 
   private final Path path;
   private final Consumer<Path> included;
   private final BundledFiles bundled;
   private final ConfigParseOptions options;
+  private final int depth;
 
   /**
    * A file, which need not be there yet.
@@ -44,6 +46,22 @@ public final class HoconFile implements ConfigParseable {
    */
   public HoconFile(
       Path path, Consumer<Path> included, BundledFiles bundled, ConfigParseOptions options) {
+    this(path, included, bundled, options, 0);
+  }
+
+  /** A file that is reached through {@code depth} includes. */
+  HoconFile(
+      Path path,
+      Consumer<Path> included,
+      BundledFiles bundled,
+      ConfigParseOptions options,
+      int depth) {
+    if (depth > MOST_NESTED_INCLUDES) {
+      throw new ConfigError(
+          "%s: it includes itself, or includes are nested too deeply (at most %d levels)"
+              .formatted(path.getFileName(), MOST_NESTED_INCLUDES));
+    }
+    this.depth = depth;
     this.path = path;
     this.included = included;
     this.bundled = bundled;
@@ -138,7 +156,7 @@ public final class HoconFile implements ConfigParseable {
               changed
                   .setSyntax(stated == null ? syntax() : stated)
                   .setOriginDescription(path.toString())
-                  .setIncluder(new StrictIncluder(included, bundled, path)))
+                  .setIncluder(new StrictIncluder(included, bundled, path, depth + 1)))
           .root();
     } catch (ConfigException.Parse | ConfigException.BadPath | ConfigException.WrongType e) {
       ForeignFile.refuseUnlessHocon(path, text);

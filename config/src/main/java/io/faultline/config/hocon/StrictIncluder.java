@@ -34,11 +34,12 @@ public final class StrictIncluder
   private final Consumer<Path> files;
   private final BundledFiles bundled;
   private final @Nullable Path from;
+  private final int depth;
   private final @Nullable ConfigIncluder standard;
 
   /** One for a text that is no file's. */
   public StrictIncluder(BundledFiles bundled) {
-    this(file -> {}, bundled, null, null);
+    this(file -> {}, bundled, null, 1, null);
   }
 
   /**
@@ -46,25 +47,28 @@ public final class StrictIncluder
    *
    * @param files is told of each file before it is looked for
    * @param from the file, beside which others are looked for first
+   * @param depth the number of includes through which those others are reached
    */
-  public StrictIncluder(Consumer<Path> files, BundledFiles bundled, Path from) {
-    this(files, bundled, from, null);
+  StrictIncluder(Consumer<Path> files, BundledFiles bundled, Path from, int depth) {
+    this(files, bundled, from, depth, null);
   }
 
   private StrictIncluder(
       Consumer<Path> files,
       BundledFiles bundled,
       @Nullable Path from,
+      int depth,
       @Nullable ConfigIncluder standard) {
     this.files = files;
     this.bundled = bundled;
     this.from = from;
+    this.depth = depth;
     this.standard = standard;
   }
 
   @Override
   public ConfigIncluder withFallback(ConfigIncluder fallback) {
-    return fallback == this ? this : new StrictIncluder(files, bundled, from, fallback);
+    return fallback == this ? this : new StrictIncluder(files, bundled, from, depth, fallback);
   }
 
   @Override
@@ -72,7 +76,7 @@ public final class StrictIncluder
     if (what.matches("[a-zA-Z]{2,}:.*")) {
       throw refused(what);
     }
-    return standard().include(new Required(context, files, bundled, from), what);
+    return standard().include(new Required(context, files, bundled, from, depth), what);
   }
 
   @Override
@@ -81,7 +85,7 @@ public final class StrictIncluder
     ConfigParseOptions options = context.parseOptions();
     files.accept(file);
     if (Files.exists(file)) {
-      return new HoconFile(file, files, bundled, options).parse(options);
+      return new HoconFile(file, files, bundled, options, depth).parse(options);
     }
     // the standard includer would add these extensions too, and read the files unannounced
     if (EXTENSIONS.stream().noneMatch(what.getName()::endsWith)) {
@@ -90,14 +94,14 @@ public final class StrictIncluder
       Optional<ConfigObject> merged =
           named.stream()
               .filter(Files::exists)
-              .map(found -> new HoconFile(found, files, bundled, options).parse(options))
+              .map(found -> new HoconFile(found, files, bundled, options, depth).parse(options))
               .reduce(ConfigObject::withFallback);
       if (merged.isPresent()) {
         return merged.get();
       }
     }
     return ((ConfigIncluderFile) standard())
-        .includeFile(new Required(context, files, bundled, from), what);
+        .includeFile(new Required(context, files, bundled, from, depth), what);
   }
 
   @Override
@@ -107,7 +111,7 @@ public final class StrictIncluder
         .orElseGet(
             () ->
                 ((ConfigIncluderClasspath) standard())
-                    .includeResources(new Required(context, files, bundled, from), what));
+                    .includeResources(new Required(context, files, bundled, from, depth), what));
   }
 
   @Override
@@ -156,7 +160,11 @@ public final class StrictIncluder
   }
 
   private record Required(
-      ConfigIncludeContext context, Consumer<Path> files, BundledFiles bundled, @Nullable Path from)
+      ConfigIncludeContext context,
+      Consumer<Path> files,
+      BundledFiles bundled,
+      @Nullable Path from,
+      int depth)
       implements ConfigIncludeContext {
     @Override
     public @Nullable ConfigParseable relativeTo(String filename) {
@@ -164,7 +172,7 @@ public final class StrictIncluder
         Path file = from.resolveSibling(HoconFile.pathOf(filename));
         files.accept(file);
         if (Files.exists(file)) {
-          return new HoconFile(file, files, bundled, parseOptions());
+          return new HoconFile(file, files, bundled, parseOptions(), depth);
         }
       }
       return Resource.of(filename.replaceFirst("^/", ""), bundled, parseOptions())
@@ -178,7 +186,7 @@ public final class StrictIncluder
 
     @Override
     public ConfigIncludeContext setParseOptions(ConfigParseOptions options) {
-      return new Required(context.setParseOptions(options), files, bundled, from);
+      return new Required(context.setParseOptions(options), files, bundled, from, depth);
     }
   }
 }
