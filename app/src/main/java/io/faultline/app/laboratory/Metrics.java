@@ -2,6 +2,7 @@ package io.faultline.app.laboratory;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.faultline.actors.machine.MachineMetrics;
 import io.faultline.actors.machine.MachineReport;
 import io.faultline.app.console.Failures;
 import io.faultline.app.console.Figures;
@@ -21,7 +22,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
-import org.HdrHistogram.Histogram;
 
 /**
  * The figures of a run by name: every number of {@code summary.json} under its path, list elements
@@ -102,30 +102,15 @@ public final class Metrics {
   /** The figures of a run; a mean latency, which walks a histogram, only if it is wanted. */
   private static Map<String, Double> of(MachineReport report, Predicate<String> wanted) {
     Map<String, Double> figures = new LinkedHashMap<>();
-    Histogram faults = new Histogram(3);
-    long slowest = 0;
-    long accesses = 0;
-    for (MachineReport.TaskReport task : report.tasks()) {
-      if (wanted.test(FAULT_LATENCY)) {
-        faults.add(task.record().faultLatency());
+    for (String name : List.of(SLOWEST, THROUGHPUT, FAULT_LATENCY, HIT_RATIO)) {
+      if (!name.equals(FAULT_LATENCY) || wanted.test(name)) {
+        double value = MachineMetrics.value(name, report);
+        if (!Double.isNaN(value)) {
+          figures.put(name, value);
+        }
       }
-      if (!task.spec().background()) {
-        slowest = Math.max(slowest, task.record().virtualNanos());
-        accesses += task.record().accesses();
-      }
-    }
-    figures.put(SLOWEST, (double) (slowest == 0 ? report.virtualNanos() : slowest));
-    if (slowest > 0) {
-      figures.put(THROUGHPUT, accesses * NANOS_PER_SECOND / slowest);
-    }
-    if (faults.getTotalCount() > 0) {
-      figures.put(FAULT_LATENCY, faults.getMean());
     }
     Summary summary = Summary.of(report, 0);
-    double readAhead = summary.vmstat().getOrDefault("swap_ra", 0L);
-    if (readAhead > 0 && summary.countsHits()) {
-      figures.put(HIT_RATIO, summary.vmstat().getOrDefault("swap_ra_hit", 0L) / readAhead);
-    }
     JsonNode tree = MAPPER.valueToTree(summary);
     tree.path("vmstat")
         .properties()
