@@ -230,8 +230,8 @@ record ZramChange(Optional<Device> wanted, List<String> existing, Host host) {
       warnings.add(
           "Restart the processes that swap after step 1. A page that has been on a drive can keep"
               + " going back there, while zram takes memory. Until its restart, a process may gain"
-              + " nothing or get slower. This lasts as long as USED of the drive does not fall in"
-              + " swapon --show.");
+              + " nothing or get slower. To check, run swapon --show. If the drive's USED column"
+              + " does not fall, the pages are still going there.");
     }
     if (!existing.isEmpty()) {
       warnings.add(

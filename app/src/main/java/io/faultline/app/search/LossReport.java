@@ -45,7 +45,7 @@ record LossReport(
             .formatted(settings.search().mixtures(), settings.search().refinements())
         + ("Base: " + side(sides.base()) + "\nPatched: " + side(sides.patched()) + "\n")
         + (sides.common().isEmpty() ? "" : "Both: " + String.join(" ", sides.common()) + "\n")
-        + "In %s, the patched side is worse by 1 %% or more on %s of them and better on %s.\n"
+        + "The metric is %s. Counting changes of 1 %% or more, the patched side is worse on %s of the workloads and better on %s.\n"
             .formatted(criterion.metric(), count(1), count(-1))
         + (harmed == 0
             ? ""
