@@ -186,7 +186,7 @@ public record Experiment(
             0,
             OptionalLong.empty(),
             machine.hugePages(),
-            machine.folioSizes(),
+            machine.folios(),
             machine.dirty(),
             machine.compressionRatio(),
             machine.vmaRaEnabled(),

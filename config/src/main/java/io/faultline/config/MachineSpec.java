@@ -18,7 +18,7 @@ import java.util.OptionalLong;
  * @param watermarkGap the least such distance on any kernel, 0 to 3000; no kernel has this setting
  * @param minFreeKib {@code /proc/sys/vm/min_free_kbytes}; empty for what the kernel chooses
  * @param hugePages whether khugepaged runs, which has the kernel choose more
- * @param folioSizes sizes of large folios that are enabled, in pages: a sum of powers of two
+ * @param folios the large folios of anonymous memory
  * @param compressionRatio how many times smaller zstd makes the pages of programs, 1 to 100
  * @param vmaRaEnabled whether readahead follows each VMA where no swap area rotates ({@code
  *     /sys/kernel/mm/swap/vma_ra_enabled})
@@ -41,7 +41,7 @@ public record MachineSpec(
     int watermarkGap,
     OptionalLong minFreeKib,
     boolean hugePages,
-    int folioSizes,
+    FolioSpec folios,
     DirtyRatios dirty,
     double compressionRatio,
     boolean vmaRaEnabled,
@@ -87,7 +87,7 @@ public record MachineSpec(
             ? OptionalLong.of(section.whole("min-free-kbytes", 0, 2 * pages))
             : OptionalLong.empty(),
         section.flag("transparent-hugepage"),
-        readFolioSizes(section),
+        FolioSpec.read(section),
         new DirtyRatios(
             section.count("dirty-background-ratio", 0, 100), section.count("dirty-ratio", 0, 100)),
         section.real("compression-ratio", 1, false, ContentSpec.LARGEST_RATIO),
@@ -103,15 +103,6 @@ public record MachineSpec(
         section.whole("tasks-per-instant", 1, Long.MAX_VALUE));
   }
 
-  private static int readFolioSizes(Section machine) {
-    Section sizes = machine.section("hugepages");
-    int enabled = 0;
-    for (int pages = 4; pages <= 256; pages *= 2) {
-      enabled |= sizes.flag(4 * pages + "kB") ? pages : 0;
-    }
-    return enabled;
-  }
-
   void print(Node node) {
     node.whole("cpus", cpus);
     node.pages("memory", memoryPages);
@@ -125,9 +116,7 @@ public record MachineSpec(
     if (!hugePages) {
       node.flag("transparent-hugepage", false);
     }
-    for (int sizes = folioSizes; sizes != 0; sizes &= sizes - 1) {
-      node.flag("hugepages." + Node.quoted(4 * Integer.lowestOneBit(sizes) + "kB"), true);
-    }
+    folios.print(node);
     if (!dirty.equals(DirtyRatios.DEFAULT)) {
       node.whole("dirty-background-ratio", dirty.background());
       node.whole("dirty-ratio", dirty.limit());

@@ -192,11 +192,13 @@ final class ProcessReader {
               boolean sized = vma.has("pages");
               boolean populate = vma.flag("populate");
               var content = ContentSpec.read(vma);
+              var advice = VmaSpec.Advice.read(vma);
               if (!sized) {
                 stated.refuseUnasked("set the size of a VMA with pages, a number of 4KiB pages");
               }
               vmas.add(
-                  new VmaSpec(key, vma.count("pages", 1, VmaSpec.MOST_PAGES), populate, content));
+                  new VmaSpec(
+                      key, vma.count("pages", 1, VmaSpec.MOST_PAGES), populate, content, advice));
             });
     boolean populated = vmas.stream().anyMatch(VmaSpec::populate);
     if (!populated && !section.has("tasks")) {

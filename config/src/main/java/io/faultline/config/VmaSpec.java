@@ -1,6 +1,9 @@
 package io.faultline.config;
 
 import io.faultline.config.hocon.Node;
+import io.faultline.config.hocon.Section;
+import java.util.List;
+import java.util.Locale;
 
 /**
  * A private anonymous mapping, aligned to 2 MiB and merged with no other.
@@ -10,17 +13,42 @@ import io.faultline.config.hocon.Node;
  * @param populate whether every page is stored once before the measured phase, whoever works on it;
  *     otherwise tasks store what they work on
  * @param content what its pages hold
+ * @param advice what the program has said about large folios
  */
-public record VmaSpec(String name, int pages, boolean populate, ContentSpec content) {
+public record VmaSpec(
+    String name, int pages, boolean populate, ContentSpec content, Advice advice) {
 
   /**
    * Pages of the largest mapping or object, 4 TiB less one: two words of a pte fit into an array.
    */
   public static final int MOST_PAGES = (1 << 30) - 1;
 
+  /** {@code MADV_HUGEPAGE} or {@code MADV_NOHUGEPAGE}, given before the first access. */
+  public enum Advice {
+    NONE,
+    HUGEPAGE,
+    NOHUGEPAGE;
+
+    /** The word in an experiment. */
+    public String word() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+
+    static Advice read(Section vma) {
+      String text = vma.text("madvise", "none, hugepage or nohugepage");
+      for (Advice advice : values()) {
+        if (advice.name().equalsIgnoreCase(text)
+            || (advice != NONE && text.equalsIgnoreCase("MADV_" + advice.name()))) {
+          return advice;
+        }
+      }
+      return vma.choice("madvise", Advice::word, List.of(values()));
+    }
+  }
+
   /** A mapping that holds what programs do. */
   public VmaSpec(String name, int pages, boolean populate) {
-    this(name, pages, populate, ContentSpec.PROGRAM);
+    this(name, pages, populate, ContentSpec.PROGRAM, Advice.NONE);
   }
 
   /** A mapping of which the tasks store what they work on. */
@@ -32,5 +60,8 @@ public record VmaSpec(String name, int pages, boolean populate, ContentSpec cont
     node.whole("pages", pages);
     node.flag("populate", populate);
     content.print(node);
+    if (advice != Advice.NONE) {
+      node.put("madvise", advice.word());
+    }
   }
 }

@@ -57,7 +57,7 @@ class RandomExperimentCoverageTest {
         .contains(
             "machine.min-free-kbytes",
             "machine.lru = exact",
-            "machine.hugepages.64kB = true",
+            "machine.hugepages.64kB = madvise",
             "interleaving = shuffled:N",
             "groups.NAME.swap-max = max",
             "readahead.algorithm = leap",

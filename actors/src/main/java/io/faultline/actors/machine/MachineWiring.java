@@ -278,7 +278,7 @@ record MachineWiring(
   private SwapinFolio folios() {
     return state.zswap == null && KernelRule.SWAPS_IN_LARGE_FOLIOS.in(experiment.kernel())
         ? new SwapinFolio(
-            experiment.machine().folioSizes(),
+            experiment.machine().folios().always(),
             KernelRule.BUSY_FOLIO_COUNTS_AS_FALLBACK.in(experiment.kernel()))
         : SwapinFolio.NEVER;
   }

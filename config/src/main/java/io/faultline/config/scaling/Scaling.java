@@ -154,7 +154,7 @@ public final class Scaling {
         machine.watermarkGap(),
         minFree,
         machine.hugePages(),
-        machine.folioSizes(),
+        machine.folios(),
         machine.dirty(),
         machine.compressionRatio(),
         machine.vmaRaEnabled(),

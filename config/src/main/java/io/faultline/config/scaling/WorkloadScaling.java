@@ -33,7 +33,10 @@ record WorkloadScaling(Factor factor, Experiment full) {
         process.name(),
         process.group(),
         process.vmas().stream()
-            .map(vma -> new VmaSpec(vma.name(), size(vma.pages()), vma.populate(), vma.content()))
+            .map(
+                vma ->
+                    new VmaSpec(
+                        vma.name(), size(vma.pages()), vma.populate(), vma.content(), vma.advice()))
             .toList(),
         process.tasks().stream().map(task -> task(task, owner)).toList(),
         process.forkOf(),
