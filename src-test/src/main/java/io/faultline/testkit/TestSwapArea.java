@@ -44,6 +44,15 @@ public final class TestSwapArea {
     return batch(cpu, AreaSlots.BATCH);
   }
 
+  /**
+   * Allocates the {@code 1 << order} slots of a large folio.
+   *
+   * @return the first of them, or {@link SwapMap#NONE} if the folio would be split
+   */
+  public int allocateFolio(int cpu, int order) {
+    return slots.allocateFolio(cpu, order);
+  }
+
   private int[] batch(int cpu, int count) {
     int[] out = new int[count];
     return Arrays.copyOf(out, slots.allocate(cpu, count, out));
@@ -66,7 +75,8 @@ public final class TestSwapArea {
 
   /**
    * Uses the area at random, and leaves it empty. It takes slots as a recorded layout does. Then it
-   * fills the area and frees a part of it, four times, with single slots and batches on all CPUs.
+   * fills the area and frees a part of it, four times, with single slots, batches and large folios
+   * on all CPUs.
    */
   public void exercise(long seed) {
     SplittableRandom random = new SplittableRandom(seed);
@@ -78,6 +88,12 @@ public final class TestSwapArea {
     for (int percentFreed : new int[] {1, 50, 90, 100}) {
       while (slots.freeSlots() > 0) {
         int cpu = random.nextInt(slots.cpus());
+        if (random.nextInt(16) == 0) {
+          int order = 1 + random.nextInt(SwapMap.MAX_ORDER);
+          slots.keepsCpuForFolio(cpu, order);
+          slots.allocateFolio(cpu, order);
+          continue;
+        }
         slots.keepsCpu(cpu);
         int[] chosen = batch(cpu, random.nextInt(16) == 0 ? AreaSlots.BATCH : 1);
         if (random.nextInt(4) == 0) {

@@ -100,6 +100,58 @@ public class OwnAllocatorTest {
       at("keepsCpu");
       return false;
     }
+
+    @Override
+    public int chooseForFolio(SwapMap area, int cpu, int order) {
+      at("chooseForFolio");
+      return area.firstFreeRun(1, area.size(), order);
+    }
+
+    @Override
+    public boolean keepsCpuForFolio(SwapMap area, int cpu, int order) {
+      at("keepsCpuForFolio");
+      return false;
+    }
+  }
+
+  private record RunAt(int slot) implements SlotAllocator {
+    @Override
+    public int choose(SwapMap area, int cpu) {
+      return area.firstFree(1, area.size());
+    }
+
+    @Override
+    public int chooseForFolio(SwapMap area, int cpu, int order) {
+      return slot;
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "16 | slot 20 is already in use",
+        "40 | that is not a multiple of 16",
+        "96 | the area has only the slots 1 to 99",
+        "-16 | the area has only the slots 1 to 99",
+        "2147483632 | the area has only the slots 1 to 99"
+      })
+  void aWrongRunNamesTheClassAndTheMethod(int slot, String what) {
+    TestSwapArea area = TestSwapArea.of(new RunAt(slot), 100, 1);
+    area.take(20);
+    assertThatThrownBy(() -> area.allocateFolio(0, 4))
+        .isInstanceOf(PolicyFailure.class)
+        .hasMessage(
+            "%s.chooseForFolio returned slot %d for 16 pages, but %s",
+            RunAt.class.getName(), slot, what);
+  }
+
+  @Test
+  void onlyAnAllocatorThatChoosesRunsTakesLargeFolios() {
+    assertThat(TestSwapArea.of(new Always(5), 100, 1).allocateFolio(0, 4)).isEqualTo(SwapMap.NONE);
+    TestSwapArea area = TestSwapArea.of(new RunAt(80), 96, 1);
+    assertThat(area.allocateFolio(0, 4)).isEqualTo(80);
+    assertThat(area.map().freeSlots()).isEqualTo(79);
   }
 
   @ParameterizedTest
@@ -118,7 +170,17 @@ public class OwnAllocatorTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"swapon", "choose", "chooseInBatch", "allocated", "freed", "keepsCpu"})
+  @ValueSource(
+      strings = {
+        "swapon",
+        "choose",
+        "chooseInBatch",
+        "allocated",
+        "freed",
+        "keepsCpu",
+        "chooseForFolio",
+        "keepsCpuForFolio"
+      })
   void anExceptionNamesTheClassAndTheMethod(String method) {
     assertThatThrownBy(() -> TestSwapArea.of(new Throwing(method), 200, 2).exercise(1))
         .hasMessageStartingWith(Throwing.class.getName() + "." + method + " threw ")

@@ -21,7 +21,10 @@ public final class ActiveAreas {
   private final List<Area> line = new ArrayList<>();
   private final List<Area> attempt = new ArrayList<>();
   private final int[] slots = new int[AreaSlots.BATCH];
-  private int[] lastAreaOfCpu = new int[0];
+
+  /** By CPU and order. */
+  private int[] lastAreas = new int[0];
+
   private final BitSet inactive = new BitSet();
   private final long[] passed = new long[ClusterLists.CLUSTER];
   private int passedCount;
@@ -71,7 +74,7 @@ public final class ActiveAreas {
     if (goal <= 0) {
       return 0;
     }
-    int last = cpu < lastAreaOfCpu.length ? lastAreaOfCpu[cpu] : 0;
+    int last = lastArea(cpu, 0);
     if (!inactive.get(last) && areas.get(last).slots.keepsCpu(cpu)) {
       return allocateOn(areas.get(last), cpu, goal, out);
     }
@@ -83,7 +86,7 @@ public final class ActiveAreas {
       queue(area);
       int found = allocateOn(area, cpu, goal, out);
       if (found > 0) {
-        noteLastArea(cpu, area.index);
+        noteLastArea(cpu, 0, area.index);
         return found;
       }
     }
@@ -104,11 +107,46 @@ public final class ActiveAreas {
     return found;
   }
 
-  private void noteLastArea(int cpu, int area) {
-    if (cpu >= lastAreaOfCpu.length) {
-      lastAreaOfCpu = Arrays.copyOf(lastAreaOfCpu, cpu + 1);
+  /**
+   * Allocates the aligned slots of a large folio. Only the first area in line is asked.
+   *
+   * @param order 1 to {@link SwapMap#MAX_ORDER}
+   * @return the entry of the first slot, or {@link SwapEntry#NONE}
+   */
+  public long allocateFolio(int cpu, int order) {
+    int pages = 1 << order;
+    if (freeSlots() < pages || line.isEmpty()) {
+      return SwapEntry.NONE;
     }
-    lastAreaOfCpu[cpu] = area;
+    Area area = areas.get(lastArea(cpu, order));
+    if (inactive.get(area.index) || !area.slots.keepsCpuForFolio(cpu, order)) {
+      area = line.remove(0);
+      queue(area);
+      noteLastArea(cpu, order, area.index);
+    }
+    usedSlots += pages; // set aside for the search, as swapFull() sees it from there
+    int first = area.slots.allocateFolio(cpu, order);
+    if (first == SwapMap.NONE) {
+      usedSlots -= pages;
+      return SwapEntry.NONE;
+    }
+    if (area.slots.freeSlots() == 0) {
+      line.remove(area);
+    }
+    return SwapEntry.of(area.index, first);
+  }
+
+  private int lastArea(int cpu, int order) {
+    int index = cpu * AreaSlots.ORDERS + order;
+    return index < lastAreas.length ? lastAreas[index] : 0;
+  }
+
+  private void noteLastArea(int cpu, int order, int area) {
+    int index = cpu * AreaSlots.ORDERS + order;
+    if (index >= lastAreas.length) {
+      lastAreas = Arrays.copyOf(lastAreas, (cpu + 1) * AreaSlots.ORDERS);
+    }
+    lastAreas[index] = area;
   }
 
   /**

@@ -4,6 +4,7 @@ import io.faultline.protocol.PolicyFailure;
 import java.lang.reflect.Method;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntConsumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The slots of one swap area, one bit each. A {@link SlotAllocator} chooses the order in which they
@@ -17,6 +18,9 @@ public final class AreaSlots implements SwapMap {
   /** Most slots that one call of {@link #allocate} hands out, {@code SWAP_BATCH}. */
   public static final int BATCH = 64;
 
+  /** The number of orders, {@code SWAP_NR_ORDERS}. */
+  static final int ORDERS = MAX_ORDER + 1;
+
   private final SlotAllocator allocator;
   private final long[] bits;
   private final int max;
@@ -28,6 +32,12 @@ public final class AreaSlots implements SwapMap {
 
   private BooleanSupplier swapFull = () -> false;
   private IntConsumer passed = slot -> {};
+
+  /** How many more slots the search for one large folio may report as passed. */
+  private int passesLeft;
+
+  /** Null until a large folio has got slots. */
+  private @Nullable FolioRuns runs;
 
   /**
    * An area without allocated slots, as after {@code swapon}.
@@ -82,6 +92,56 @@ public final class AreaSlots implements SwapMap {
       out[found++] = slot;
     }
     return found;
+  }
+
+  /**
+   * Hands out the aligned slots of a large folio.
+   *
+   * @param order 1 to {@link #MAX_ORDER}
+   * @return the first of {@code 1 << order} slots, or {@link #NONE}
+   */
+  public int allocateFolio(int cpu, int order) {
+    if (order < 1 || order > MAX_ORDER) {
+      throw new IllegalArgumentException(
+          "a large folio has an order of 1 to " + MAX_ORDER + ", got " + order);
+    }
+    passesLeft = ClusterLists.CLUSTER;
+    int first;
+    try {
+      first = allocator.chooseForFolio(this, cpu, order);
+    } catch (Exception | Error thrown) {
+      throw PolicyFailure.thrown(allocator, "chooseForFolio", thrown);
+    }
+    if (first == NONE) {
+      return NONE;
+    }
+    checkRun(first, 1 << order);
+    if (runs == null) {
+      runs = new FolioRuns(this);
+    }
+    runs.add(first, order);
+    for (int slot = first; slot < first + (1 << order); slot++) {
+      markUsed(slot);
+      tellAllocated(slot);
+    }
+    return first;
+  }
+
+  private void checkRun(int first, int length) {
+    String fault;
+    if (first < 0 || first > max - length) {
+      fault = "the area has only the slots 1 to " + pages();
+    } else if (first % length != 0) {
+      fault = "that is not a multiple of " + length;
+    } else if (lastUsed(first, first + length - 1) != NONE) {
+      fault = "slot " + lastUsed(first, first + length - 1) + " is already in use";
+    } else {
+      return;
+    }
+    throw new PolicyFailure(
+        allocator,
+        "chooseForFolio",
+        "returned slot " + first + " for " + length + " pages, but " + fault);
   }
 
   /** The slot after {@code previous} in a batch, or its first one after {@link #NONE}. */
@@ -142,6 +202,9 @@ public final class AreaSlots implements SwapMap {
     inUse--;
     lowest = Math.min(lowest, slot);
     highest = Math.max(highest, slot);
+    if (runs != null) {
+      runs.remove(slot);
+    }
     try {
       allocator.freed(this, slot);
     } catch (Exception | Error thrown) {
@@ -202,6 +265,28 @@ public final class AreaSlots implements SwapMap {
     } catch (Exception | Error thrown) {
       throw PolicyFailure.thrown(allocator, "keepsCpu", thrown);
     }
+  }
+
+  /** See {@link SlotAllocator#keepsCpuForFolio}. */
+  public boolean keepsCpuForFolio(int cpu, int order) {
+    try {
+      return freeSlots() > 0 && allocator.keepsCpuForFolio(this, cpu, order);
+    } catch (Exception | Error thrown) {
+      throw PolicyFailure.thrown(allocator, "keepsCpuForFolio", thrown);
+    }
+  }
+
+  /** The order of the folio for which a slot was allocated; 0 for a single page or a free slot. */
+  public int orderOfSlot(int slot) {
+    return runs == null ? 0 : runs.orderOfSlot(slot);
+  }
+
+  /**
+   * The order of the first allocation in a cluster of {@link ClusterLists#CLUSTER} slots since it
+   * was empty; 0 for an empty one.
+   */
+  public int orderOfCluster(int cluster) {
+    return runs == null ? 0 : runs.orderOfCluster(cluster);
   }
 
   /** What chooses the slots. */
@@ -304,6 +389,43 @@ public final class AreaSlots implements SwapMap {
     }
     int slot = (word << 6) + Long.numberOfTrailingZeros(free);
     return slot <= to ? slot : NONE;
+  }
+
+  @Override
+  public int scanForRun(int first, int last, int order) {
+    if (order == 0) {
+      return scan(first, last);
+    }
+    int run = firstFreeRun(first, last, order);
+    if (swapFull.getAsBoolean()) {
+      int end = run == NONE ? Math.min(last, pages()) : run - 1;
+      for (int slot = Math.max(first, 1); slot <= end && passesLeft > 0; slot++) {
+        if (isUsed(slot)) {
+          passesLeft--;
+          passed.accept(slot);
+        }
+      }
+    }
+    return run;
+  }
+
+  @Override
+  public int firstFreeRun(int first, int last, int order) {
+    int length = 1 << order;
+    int to = Math.min(last, pages());
+    int free = firstFree(first, to);
+    while (free != NONE && order > 0) {
+      long start = ((long) free + length - 1) & -length;
+      if (start + length - 1 > to) {
+        return NONE;
+      }
+      int used = lastUsed((int) start, (int) start + length - 1);
+      if (used == NONE) {
+        return (int) start;
+      }
+      free = firstFree(used, to);
+    }
+    return free;
   }
 
   private int previousFree(int from, int downTo) {

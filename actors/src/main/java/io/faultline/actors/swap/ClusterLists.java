@@ -10,6 +10,11 @@ import java.util.Arrays;
  * Search} says which is next when that has no room left above the last slot. The header's cluster
  * and an incomplete last one begin on the list of those with room.
  *
+ * <p>A cluster has the order of its first allocation until it is empty again. Each order has its
+ * own lists of clusters with room and of fragmented ones, and each CPU has a cluster for each
+ * order. A large folio searches only the lists of its order. A single page takes a slot from a
+ * cluster of a higher order when nothing else is left.
+ *
  * <p>Source: mm/swapfile.c, 6.12.0, 6.14.0, 6.15.4, 6.18.4, 7.3.4 [V].
  */
 public final class ClusterLists implements SlotAllocator {
@@ -20,7 +25,7 @@ public final class ClusterLists implements SlotAllocator {
     SINCE_6_12,
     /** A free one, else one with room, else a fragmented one, as which a begun cluster counts. */
     SINCE_6_14,
-    /** One with room, else a free one, else a fragmented one. */
+    /** One with room, else a free one, else a fragmented one; only the oldest of those is tried. */
     SINCE_6_18
   }
 
@@ -29,22 +34,29 @@ public final class ClusterLists implements SlotAllocator {
 
   private static final int NONE = -1;
   private static final int FREE = 0;
-  private static final int WITH_ROOM = 1;
-  private static final int FRAGMENTED = 2;
-  private static final int FULL = 3;
+  private static final int FULL = 1;
+
+  /** The list of order 0; those of the higher orders follow, as they do for {@link #FRAGMENTED}. */
+  private static final int WITH_ROOM = 2;
+
+  private static final int FRAGMENTED = WITH_ROOM + AreaSlots.ORDERS;
+  private static final int LISTS = FRAGMENTED + AreaSlots.ORDERS;
 
   private final int clusterSlots;
   private int[] used = {};
   private int[] list = {};
   private int[] next = {};
   private int[] previous = {};
-  private final int[] head = {NONE, NONE, NONE, NONE};
-  private final int[] tail = {NONE, NONE, NONE, NONE};
+  private int[] orders = {};
+  private final int[] head = new int[LISTS];
+  private final int[] tail = new int[LISTS];
 
   private final Search search;
   private boolean rotational;
 
-  /** Where each CPU goes on, or all do; SwapMap.NONE if its cluster has no more room. */
+  /**
+   * Where each CPU goes on for each order, or all do; SwapMap.NONE if its cluster has no more room.
+   */
   private int[] nextSlot = {};
 
   /**
@@ -71,7 +83,10 @@ public final class ClusterLists implements SlotAllocator {
     list = new int[clusters];
     next = new int[clusters];
     previous = new int[clusters];
-    nextSlot = new int[rotational ? 1 : area.cpus()];
+    orders = new int[clusters];
+    nextSlot = new int[(rotational ? 1 : area.cpus()) * AreaSlots.ORDERS];
+    Arrays.fill(head, NONE);
+    Arrays.fill(tail, NONE);
     Arrays.fill(list, NONE);
 
     used[0] = 1; // the header
@@ -86,17 +101,37 @@ public final class ClusterLists implements SlotAllocator {
 
   @Override
   public int choose(SwapMap area, int cpu) {
-    int slot = find(area, cpu);
-    if (slot != SwapMap.NONE) {
-      nextSlot[current(cpu)] = slot % clusterSlots == clusterSlots - 1 ? SwapMap.NONE : slot + 1;
-    }
-    return slot;
+    return chooseRun(area, cpu, 0);
   }
 
   /** It searches a full area too, which reclaims from the oldest full cluster. */
   @Override
   public int chooseInBatch(SwapMap area, int cpu, int last) {
-    return choose(area, cpu);
+    return chooseRun(area, cpu, 0);
+  }
+
+  @Override
+  public int chooseForFolio(SwapMap area, int cpu, int order) {
+    if ((1 << order) > clusterSlots) {
+      return SwapMap.NONE;
+    }
+    int slot = chooseRun(area, cpu, order);
+    if (slot == SwapMap.NONE || used[slot / clusterSlots] + (1 << order) == clusterSlots) {
+      nextSlot[current(cpu, order)] = SwapMap.NONE;
+    }
+    return slot;
+  }
+
+  private int chooseRun(SwapMap area, int cpu, int order) {
+    int slot = find(area, cpu, order);
+    if (slot != SwapMap.NONE) {
+      int after = slot + (1 << order);
+      nextSlot[current(cpu, order)] = after % clusterSlots == 0 ? SwapMap.NONE : after;
+      if (order > 0 && used[slot / clusterSlots] == 0) {
+        orders[slot / clusterSlots] = order;
+      }
+    }
+    return slot;
   }
 
   @Override
@@ -104,9 +139,10 @@ public final class ClusterLists implements SlotAllocator {
     int cluster = slot / clusterSlots;
     used[cluster]--;
     if (used[cluster] == 0) {
+      orders[cluster] = 0;
       move(cluster, FREE);
-    } else if (list[cluster] != WITH_ROOM) {
-      move(cluster, WITH_ROOM);
+    } else {
+      keepOn(WITH_ROOM, cluster);
     }
   }
 
@@ -117,86 +153,141 @@ public final class ClusterLists implements SlotAllocator {
     used[cluster]++;
     if (used[cluster] == clusterSlots) {
       move(cluster, FULL);
-    } else if (search != Search.SINCE_6_12 && list[cluster] != FRAGMENTED) {
-      move(cluster, FRAGMENTED);
+    } else if (search != Search.SINCE_6_12) {
+      keepOn(FRAGMENTED, cluster);
     } else if (list[cluster] == FREE) {
-      move(cluster, WITH_ROOM);
+      keepOn(WITH_ROOM, cluster);
     }
+  }
+
+  @Override
+  public boolean keepsCpu(SwapMap area, int cpu) {
+    return keepsCpuForFolio(area, cpu, 0);
   }
 
   /** The line of areas turns at each slot of a rotational one, and at each refill of a cache. */
   @Override
-  public boolean keepsCpu(SwapMap area, int cpu) {
+  public boolean keepsCpuForFolio(SwapMap area, int cpu, int order) {
     if (rotational || search == Search.SINCE_6_12) {
       return false;
     }
-    int from = nextSlot[cpu];
+    int from = nextSlot[current(cpu, order)];
     return from != SwapMap.NONE
-        && area.firstFree(from, lastSlot(area, from / clusterSlots)) != SwapMap.NONE;
+        && isUsable(from / clusterSlots, order)
+        && area.firstFreeRun(from, lastSlot(area, from / clusterSlots), order) != SwapMap.NONE;
   }
 
-  private int current(int cpu) {
-    return rotational ? 0 : cpu;
+  private int current(int cpu, int order) {
+    return (rotational ? 0 : cpu) * AreaSlots.ORDERS + order;
   }
 
   private int lastSlot(SwapMap area, int cluster) {
     return (int) Math.min(area.size(), (cluster + 1L) * clusterSlots) - 1;
   }
 
-  private int find(SwapMap area, int cpu) {
-    int slot = findInCurrent(area, nextSlot[current(cpu)]);
+  /** {@code cluster_is_usable}: v6.12 goes on even in a cluster that another order has taken. */
+  private boolean isUsable(int cluster, int order) {
+    return order == 0
+        || search == Search.SINCE_6_12
+        || used[cluster] == 0
+        || orders[cluster] == order;
+  }
+
+  private int find(SwapMap area, int cpu, int order) {
+    int slot = findInCurrent(area, nextSlot[current(cpu, order)], order);
+    if (slot != SwapMap.NONE) {
+      return slot;
+    }
     boolean roomFirst = search == Search.SINCE_6_18;
+    if (roomFirst) {
+      slot = findInList(area, WITH_ROOM, tail[WITH_ROOM + order], order);
+    }
+    if (slot == SwapMap.NONE && head[FREE] != NONE) {
+      slot = findIn(area, head[FREE], 0, order);
+    }
+    if (slot != SwapMap.NONE) {
+      return slot;
+    }
+    reclaimFromFirstFull(area);
+    int lastFragmented = roomFirst ? head[FRAGMENTED + order] : tail[FRAGMENTED + order];
+    if (!roomFirst) {
+      slot = findInList(area, WITH_ROOM, tail[WITH_ROOM + order], order);
+    }
     if (slot == SwapMap.NONE) {
-      slot = findInFirst(area, roomFirst ? WITH_ROOM : FREE);
+      slot = findInList(area, FRAGMENTED, lastFragmented, order);
     }
-    if (slot == SwapMap.NONE && roomFirst) {
-      slot = findInFirst(area, FREE);
+    return slot == SwapMap.NONE && order == 0 ? steal(area) : slot;
+  }
+
+  private int findInCurrent(SwapMap area, int from, int order) {
+    int cluster = from / clusterSlots;
+    if (from == SwapMap.NONE || !isUsable(cluster, order)) {
+      return SwapMap.NONE;
     }
-    if (slot == SwapMap.NONE) {
-      slot = reclaimFromFirstFull(area);
-    }
-    if (slot == SwapMap.NONE && !roomFirst) {
-      slot = findInFirst(area, WITH_ROOM);
-    }
-    if (slot == SwapMap.NONE) {
-      slot = findInFirst(area, FRAGMENTED);
+    int slot = findIn(area, cluster, list[cluster] == FREE ? 0 : from, order);
+    if (slot == SwapMap.NONE && order > 0 && search != Search.SINCE_6_12 && list[cluster] != FULL) {
+      keepOn(FRAGMENTED, cluster); // it has had its turn, whatever was freed below
     }
     return slot;
   }
 
-  private int findInCurrent(SwapMap area, int from) {
-    if (from == SwapMap.NONE) {
+  /**
+   * Tries the clusters of a list, from the oldest up to {@code last}. Each that is tried becomes
+   * the newest fragmented one. A folio as large as a cluster tries none.
+   */
+  private int findInList(SwapMap area, int kind, int last, int order) {
+    if (last == NONE || (order > 0 && (1 << order) == clusterSlots)) {
       return SwapMap.NONE;
     }
-    int cluster = from / clusterSlots;
-    return findIn(area, cluster, list[cluster] == FREE ? 0 : from);
+    while (true) {
+      int cluster = head[kind + order];
+      move(cluster, FRAGMENTED + order);
+      int slot = findIn(area, cluster, 0, order);
+      if (slot != SwapMap.NONE || cluster == last) {
+        return slot;
+      }
+    }
   }
 
-  /** Takes the oldest cluster of a list; with a slot less it is a fragmented one. */
-  private int findInFirst(SwapMap area, int which) {
-    int cluster = head[which];
-    if (cluster == NONE) {
-      return SwapMap.NONE;
+  /** A slot in a cluster of the lowest order that has one, a fragmented cluster first. */
+  private int steal(SwapMap area) {
+    for (int order = 1; order < AreaSlots.ORDERS; order++) {
+      int cluster = head[FRAGMENTED + order];
+      if (cluster == NONE) {
+        cluster = head[WITH_ROOM + order];
+      }
+      if (cluster != NONE) {
+        if (search != Search.SINCE_6_12) {
+          move(cluster, FRAGMENTED + order);
+        }
+        return findIn(area, cluster, 0, 0);
+      }
     }
-    if (which != FREE) {
-      move(cluster, FRAGMENTED);
-    }
-    return findIn(area, cluster, 0);
+    return SwapMap.NONE;
   }
 
   /** Looks upwards only: what was freed below is found when the cluster has its turn again. */
-  private int findIn(SwapMap area, int cluster, int from) {
-    return area.scan(Math.max(from, Math.max(1, cluster * clusterSlots)), lastSlot(area, cluster));
+  private int findIn(SwapMap area, int cluster, int from, int order) {
+    if (order > 0 && used[cluster] + (1 << order) > clusterSlots) {
+      return SwapMap.NONE;
+    }
+    return area.scanForRun(Math.max(from, cluster * clusterSlots), lastSlot(area, cluster), order);
   }
 
   /** {@code swap_reclaim_full_clusters}: while swap is full, the oldest full cluster is tried. */
-  private int reclaimFromFirstFull(SwapMap area) {
-    if (head[FULL] == NONE) {
-      return SwapMap.NONE;
-    }
+  private void reclaimFromFirstFull(SwapMap area) {
     int cluster = head[FULL];
-    move(cluster, FULL);
-    return findIn(area, cluster, 0);
+    if (cluster != NONE) {
+      move(cluster, FULL);
+      findIn(area, cluster, 0, 0);
+    }
+  }
+
+  /** Moves a cluster to the list of a kind for its order, unless it is on that list. */
+  private void keepOn(int kind, int cluster) {
+    if (list[cluster] != kind + orders[cluster]) {
+      move(cluster, kind + orders[cluster]);
+    }
   }
 
   /** Moves a cluster to the end of a list. */

@@ -33,6 +33,17 @@ public interface SlotAllocator {
   }
 
   /**
+   * Chooses the slots of a large folio: {@code 1 << order} free slots, of which the first is a
+   * multiple of that number. {@link #allocated} is then called for each. The area may be too full.
+   *
+   * @param order 1 to {@link SwapMap#MAX_ORDER}
+   * @return the first slot, or {@link SwapMap#NONE} to have the folio split into single pages
+   */
+  default int chooseForFolio(SwapMap area, int cpu, int order) {
+    return SwapMap.NONE;
+  }
+
+  /**
    * Called when a slot has been marked as used. That includes the slots of a recorded layout, which
    * the allocator did not choose.
    */
@@ -47,6 +58,11 @@ public interface SlotAllocator {
    * only while the area has a free slot.
    */
   default boolean keepsCpu(SwapMap area, int cpu) {
+    return false;
+  }
+
+  /** The same as {@link #keepsCpu} for the CPU's large folios of one order. */
+  default boolean keepsCpuForFolio(SwapMap area, int cpu, int order) {
     return false;
   }
 }

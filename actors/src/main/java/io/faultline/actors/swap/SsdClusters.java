@@ -10,6 +10,9 @@ import java.util.Arrays;
  * <p>Free clusters are listed column by column, 16384 slots apart, so that CPUs work in different
  * address spaces of the swap cache. The header's cluster and an incomplete last one are never on
  * the list; their slots are found by the scan that is left when the list is empty.
+ *
+ * <p>As in v6.10, a CPU has a cluster for each order, and a large folio gets no slots when that has
+ * no room and the list is empty. For 2 MiB, v4.14 to v6.9 do the same ({@code swap_alloc_cluster}).
  */
 public final class SsdClusters implements SlotAllocator {
 
@@ -26,7 +29,10 @@ public final class SsdClusters implements SlotAllocator {
   private int[] previous = {};
   private int head = NONE;
   private int tail = NONE;
+
+  /** By CPU and order, as is {@link #cpuNext}. */
   private int[] cpuCluster = {};
+
   private int[] cpuNext = {};
   private int clusterNext;
   private int base;
@@ -59,9 +65,9 @@ public final class SsdClusters implements SlotAllocator {
     listed = new boolean[clusters];
     next = new int[clusters];
     previous = new int[clusters];
-    cpuCluster = new int[area.cpus()];
+    cpuCluster = new int[area.cpus() * AreaSlots.ORDERS];
     Arrays.fill(cpuCluster, NONE);
-    cpuNext = new int[area.cpus()];
+    cpuNext = new int[cpuCluster.length];
 
     used[0] = 1; // the header
     used[clusters - 1] += (int) ((long) clusters * clusterSlots - max);
@@ -79,7 +85,7 @@ public final class SsdClusters implements SlotAllocator {
   @Override
   public int choose(SwapMap area, int cpu) {
     latency = HddSlots.LATENCY_LIMIT;
-    int slot = nextInCluster(area, cpu);
+    int slot = nextInCluster(area, cpu, 0);
     if (slot != SwapMap.NONE) {
       base = slot;
     } else {
@@ -96,7 +102,7 @@ public final class SsdClusters implements SlotAllocator {
       return SwapMap.NONE;
     }
     latency--;
-    int slot = nextInCluster(area, cpu);
+    int slot = nextInCluster(area, cpu, 0);
     if (slot != SwapMap.NONE) {
       base = slot;
     } else {
@@ -109,6 +115,11 @@ public final class SsdClusters implements SlotAllocator {
     }
     clusterNext = slot + 1;
     return slot;
+  }
+
+  @Override
+  public int chooseForFolio(SwapMap area, int cpu, int order) {
+    return (1 << order) > clusterSlots ? SwapMap.NONE : nextInCluster(area, cpu, order);
   }
 
   @Override
@@ -129,11 +140,12 @@ public final class SsdClusters implements SlotAllocator {
   }
 
   /**
-   * The next free slot of the CPU's cluster, or of the first free cluster, or {@link SwapMap#NONE}.
+   * The next free run of the CPU's cluster, or of the first free cluster, or {@link SwapMap#NONE}.
    */
-  private int nextInCluster(SwapMap area, int cpu) {
+  private int nextInCluster(SwapMap area, int cpu, int order) {
+    int cursor = cpu * AreaSlots.ORDERS + order;
     while (true) {
-      int cluster = cpuCluster[cpu];
+      int cluster = cpuCluster[cursor];
       if (cluster != NONE && listed[cluster] && cluster != head) {
         // All its slots were freed meanwhile and it waits its turn on the list: not this CPU's any
         // more.
@@ -142,19 +154,19 @@ public final class SsdClusters implements SlotAllocator {
       if (cluster == NONE) {
         cluster = head;
         if (cluster == NONE) {
-          cpuCluster[cpu] = NONE;
+          cpuCluster[cursor] = NONE;
           return SwapMap.NONE;
         }
-        cpuCluster[cpu] = cluster;
-        cpuNext[cpu] = cluster * clusterSlots;
+        cpuCluster[cursor] = cluster;
+        cpuNext[cursor] = cluster * clusterSlots;
       }
       int last = (int) Math.min(area.size(), (cluster + 1L) * clusterSlots) - 1;
-      int slot = area.firstFree(Math.max(cpuNext[cpu], 1), last);
+      int slot = area.firstFreeRun(cpuNext[cursor], last, order);
       if (slot != SwapMap.NONE) {
-        cpuNext[cpu] = slot + 1;
+        cpuNext[cursor] = slot + (1 << order);
         return slot;
       }
-      cpuCluster[cpu] = NONE;
+      cpuCluster[cursor] = NONE;
     }
   }
 

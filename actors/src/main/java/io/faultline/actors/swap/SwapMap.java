@@ -12,6 +12,9 @@ public sealed interface SwapMap permits AreaSlots {
   /** No slot. */
   int NONE = 0;
 
+  /** The highest order of a folio, which has 512 pages (2 MiB). A single page has order 0. */
+  int MAX_ORDER = 9;
+
   /** The size of the area in pages, including the header; at least 2. */
   int size();
 
@@ -39,6 +42,15 @@ public sealed interface SwapMap permits AreaSlots {
    * allocation if only the swap cache holds them ({@code __try_to_reclaim_swap}).
    */
   int scan(int first, int last);
+
+  /**
+   * The first slot of the first aligned run of {@code 1 << order} free slots that lies wholly in a
+   * range, or {@link #NONE}. The first slot of an aligned run is a multiple of its length.
+   */
+  int firstFreeRun(int first, int last, int order);
+
+  /** Returns the same as {@link #firstFreeRun}, and has the side effect of {@link #scan}. */
+  int scanForRun(int first, int last, int order);
 
   /** {@code lowest_bit}: no slot below it is free. It is {@link #size} if the area is full. */
   int lowest();

@@ -87,6 +87,17 @@ public final class SwapSlots {
   }
 
   /**
+   * Allocates the aligned slots of a folio, {@code folio_alloc_swap}. A large folio bypasses the
+   * CPU's cache.
+   *
+   * @param order 0 for a single page, up to {@link SwapMap#MAX_ORDER}
+   * @return the entry of the first of {@code 1 << order} slots, or {@link SwapEntry#NONE}
+   */
+  public long allocateFolio(int cpu, int order) {
+    return order == 0 ? allocate(cpu) : areas.allocateFolio(cpu, order);
+  }
+
+  /**
    * Frees one slot, {@code free_swap_slot}: by way of the CPU's return list while the caches are in
    * use.
    *
