@@ -1,5 +1,7 @@
 package io.faultline.config;
 
+import io.faultline.config.pattern.AccessPattern;
+import io.faultline.config.pattern.SplitMix64;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -26,7 +28,9 @@ public record TaskLife(long startNanos, Optional<String> after, List<Phase> phas
     /** Pages and slots go, and what VMA readahead knew. */
     MUNMAP,
     /** Pages and slots go: {@code MADV_DONTNEED}. */
-    DONTNEED;
+    DONTNEED,
+    /** Pages go to swap and keep their contents: {@code MADV_PAGEOUT}. */
+    PAGEOUT;
 
     String word() {
       return name().toLowerCase(Locale.ROOT);
@@ -36,11 +40,41 @@ public record TaskLife(long startNanos, Optional<String> after, List<Phase> phas
   /**
    * A part of a task's life.
    *
-   * @param work its accesses
+   * @param work its accesses, those of all chunks together
    * @param sleepNanos how long the task then sleeps, without a processor, before it gives anything
    *     back
+   * @param chunks empty if the pattern walks through the whole region
    */
-  public record Phase(TaskSpec work, long sleepNanos, GiveBack giveBack) {}
+  public record Phase(TaskSpec work, long sleepNanos, GiveBack giveBack, Optional<Chunks> chunks) {
+
+    /** A fresh walk through a chunk, or without chunks through the region. */
+    public AccessPattern startPattern() {
+      return chunks.isPresent()
+          ? work.pattern().walk(chunks.get().pages(), new SplitMix64(work.seed()))
+          : work.startPattern();
+    }
+
+    /** A fresh sequence of the chunks' first pages, which count from the start of the region. */
+    public AccessPattern startChunks() {
+      int size = chunks.orElseThrow().pages();
+      SplitMix64 random = new SplitMix64(Seeds.derive(work.seed(), "chunks"));
+      return () -> size * random.nextBelow(work.pages() / size);
+    }
+
+    /** The accesses to one chunk, or without chunks all of them. */
+    public long accessesPerChunk() {
+      return chunks.isPresent() ? work.accesses() / chunks.get().count() : work.accesses();
+    }
+  }
+
+  /**
+   * The parts of a region that a phase works on in turn, each drawn at random.
+   *
+   * @param count at least 1
+   * @param pages the size and alignment of a chunk, at most the size of the region
+   * @param discard whether {@code MADV_DONTNEED} empties a chunk before its accesses
+   */
+  public record Chunks(long count, int pages, boolean discard) {}
 
   /** Copies the list. */
   public TaskLife {
@@ -59,7 +93,8 @@ public record TaskLife(long startNanos, Optional<String> after, List<Phase> phas
           new Phase(
               phase.work().reseeded(seed(ofTask, others.size())),
               phase.sleepNanos(),
-              phase.giveBack()));
+              phase.giveBack(),
+              phase.chunks()));
     }
     return new TaskLife(startNanos, after, others, repeat);
   }

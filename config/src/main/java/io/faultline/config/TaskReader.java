@@ -1,11 +1,13 @@
 package io.faultline.config;
 
+import io.faultline.config.TaskLife.Chunks;
 import io.faultline.config.TaskLife.GiveBack;
 import io.faultline.config.TaskLife.Phase;
 import io.faultline.config.TaskSpec.Target;
 import io.faultline.config.hocon.InputLimits;
 import io.faultline.config.hocon.Section;
 import io.faultline.config.pattern.PatternKind;
+import io.faultline.config.pattern.Sequential;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -54,13 +56,19 @@ final class TaskReader {
     InputLimits.Count.PHASES.check(task, allPhases);
     for (Section each : parts) {
       Section phase = each.overTemplate("task");
-      TaskSpec work =
-          work(name, phase, vmas, TaskLife.seed(ownSeed, phases.size()), task.flag("background"));
-      phases.add(new Phase(work, phase.nanos("sleep", 0), giveBack(phase, work)));
+      Optional<Chunks> chunks = chunks(phase);
+      long seedOfPhase = TaskLife.seed(ownSeed, phases.size());
+      TaskSpec work = work(name, phase, vmas, seedOfPhase, task.flag("background"), chunks);
+      phases.add(new Phase(work, phase.nanos("sleep", 0), giveBack(phase, work), chunks));
       if (work.accesses() > (MOST_ACCESSES - accesses) / repeat) {
         throw task.error("makes more than " + MOST_ACCESSES + " accesses");
       }
       accesses += repeat * work.accesses();
+    }
+    if (accesses == 0
+        && (repeat > 1 || task.flag("background"))
+        && phases.stream().allMatch(phase -> phase.sleepNanos() == 0)) {
+      throw task.error("repeats without taking any time; give it accesses or a sleep");
     }
     Optional<String> after = Optional.empty();
     if (task.has("after")) {
@@ -125,11 +133,51 @@ final class TaskReader {
     if (how != GiveBack.NOTHING && work.target() != Target.VMA) {
       throw phase.error("give-back", "applies only to a task with vma = ...");
     }
+    if (how == GiveBack.NOTHING && work.accesses() == 0) {
+      throw phase.error("accesses", "may be 0 only with give-back = dontneed, munmap or pageout");
+    }
     return how;
   }
 
+  private static Optional<Chunks> chunks(Section phase) {
+    boolean discard = phase.flag("discard");
+    if (phase.has("chunks")) {
+      return Optional.of(
+          new Chunks(
+              phase.whole("chunks", 1, MOST_PASSES),
+              phase.count("chunk-pages", 1, MOST_PAGES),
+              discard));
+    }
+    if (discard || phase.has("chunk-pages")) {
+      throw phase.error(
+          discard ? "discard" : "chunk-pages", "applies only to a task with chunks = ...");
+    }
+    return Optional.empty();
+  }
+
+  private static void checkChunks(
+      Section phase, Chunks chunks, Target target, int firstPage, int pages) {
+    if (chunks.discard() && target != Target.VMA) {
+      throw phase.error("discard", "applies only to a task with vma = ...");
+    }
+    if (chunks.pages() > pages) {
+      throw phase.error(
+          "chunk-pages", "must be at most " + pages + " (its region), not " + chunks.pages());
+    }
+    if (firstPage % chunks.pages() != 0) {
+      throw phase.error(
+          "first-page",
+          "must be a multiple of chunk-pages, which is " + chunks.pages() + ", not " + firstPage);
+    }
+  }
+
   private TaskSpec work(
-      String name, Section section, Map<String, Integer> vmas, long ownSeed, boolean background) {
+      String name,
+      Section section,
+      Map<String, Integer> vmas,
+      long ownSeed,
+      boolean background,
+      Optional<Chunks> chunks) {
     Target target = target(section);
     Map<String, Integer> sizes =
         switch (target) {
@@ -157,14 +205,23 @@ final class TaskReader {
               + " from first-page), not "
               + pages);
     }
+    chunks.ifPresent(each -> checkChunks(section, each, target, firstPage, pages));
+    int walked = chunks.map(Chunks::pages).orElse(pages);
+    long accesses = accesses(section, walked, chunks.isPresent() ? 1 : 0);
+    long times = chunks.map(Chunks::count).orElse(1L);
+    if (accesses > MOST_ACCESSES / times) {
+      throw section.error("makes more than " + MOST_ACCESSES + " accesses");
+    }
     return new TaskSpec(
         name,
         place,
         firstPage,
         pages,
-        PatternKind.read(section, pages),
+        accesses == 0 && !section.has("pattern")
+            ? new Sequential()
+            : PatternKind.read(section, walked),
         section.flag("write"),
-        accesses(section, pages),
+        times * accesses,
         ownSeed,
         section.nanos("think", 0),
         section.count("burst", 1, MOST_PAGES),
@@ -195,12 +252,12 @@ final class TaskReader {
     return mapped ? Target.MAPPED_OBJECT : Target.OBJECT;
   }
 
-  private static long accesses(Section section, int pages) {
+  private static long accesses(Section section, int pages, long least) {
     if (section.has("accesses")) {
       if (section.has("passes")) {
         throw section.error("accesses", "and passes are both set; use only one of them");
       }
-      return section.whole("accesses", 1, MOST_ACCESSES);
+      return section.whole("accesses", least, MOST_ACCESSES);
     }
     return section.has("passes") ? pages * section.whole("passes", 1, MOST_PASSES) : pages;
   }

@@ -5,6 +5,7 @@ import io.faultline.config.pattern.AccessPattern;
 import io.faultline.config.pattern.PatternSpec;
 import io.faultline.config.pattern.SplitMix64;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A thread and what it does in the measured phase.
@@ -15,7 +16,7 @@ import java.util.List;
  * @param pages size of its region, at least 1 and inside the VMA
  * @param pattern the order in which it visits the region
  * @param write whether an access stores
- * @param accesses number of accesses, at least 1
+ * @param accesses number of accesses; 0 only if it gives memory back
  * @param seed start of its generator
  * @param thinkNanos CPU time it burns after each burst of accesses, 0 to one hour
  * @param burst accesses that it makes without a pause, at least 1
@@ -99,7 +100,7 @@ public record TaskSpec(
   /** What it does one after the other: at least one thing. */
   public List<TaskLife.Phase> phases() {
     return life.phases().isEmpty()
-        ? List.of(new TaskLife.Phase(this, 0, TaskLife.GiveBack.NOTHING))
+        ? List.of(new TaskLife.Phase(this, 0, TaskLife.GiveBack.NOTHING, Optional.empty()))
         : life.phases();
   }
 
@@ -166,6 +167,13 @@ public record TaskSpec(
     phase.work().printWork(node);
     node.nanos("sleep", phase.sleepNanos());
     node.put("give-back", phase.giveBack().word());
+    if (phase.chunks().isPresent()) {
+      TaskLife.Chunks chunks = phase.chunks().get();
+      node.whole("accesses", phase.accessesPerChunk());
+      node.whole("chunks", chunks.count());
+      node.whole("chunk-pages", chunks.pages());
+      node.flag("discard", chunks.discard());
+    }
     return node.inLine();
   }
 

@@ -112,6 +112,57 @@ class FilesAndPhasesTest {
   }
 
   @Test
+  void chunksAreAlignedAndOnlyDiscardedOnesFaultAgain() {
+    String task =
+        "t { vma = v, pattern = sequential, write = true, first-page = 32, pages = 70, chunks = 50,"
+            + " chunk-pages = 16, repeat = 2, discard = %s }";
+    MachineReport kept = run(task.formatted(false));
+    assertThat(kept.tasks().get(0).record().accesses()).isEqualTo(1600);
+    assertThat(kept.vmstat().get(VmstatItem.PGFAULT)).isEqualTo(64);
+    MachineReport discarded = run(task.formatted(true));
+    assertThat(discarded.vmstat().get(VmstatItem.PGFAULT)).isEqualTo(1600);
+    assertThat(discarded.memory().free()).isEqualTo(8192 - 64);
+  }
+
+  @Test
+  void aBurstGoesOnInTheNextChunk() {
+    MachineReport report =
+        run("t { vma = v, pattern = random, chunks = 12, chunk-pages = 2, burst = 8, think = 1s }");
+    assertThat(report.virtualNanos()).isBetween(3_000_000_000L, 3_010_000_000L);
+  }
+
+  @Test
+  void aTaskMayOnlyGiveBack() {
+    MachineReport report =
+        run(
+            "t { vma = v, accesses = 0, pages = 96, sleep = 1s, give-back = dontneed }",
+            "processes.p.vmas.v.populate=true");
+    assertThat(report.memory().free()).isEqualTo(8192 - 4000);
+    assertThat(report.tasks().get(0).waitNanos(1)).isZero();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          vma = v, chunks = 2                                  | chunk-pages is missing
+          vma = v, chunk-pages = 2                             | chunk-pages applies only to a task with chunks
+          vma = v, discard = true                              | discard applies only to a task with chunks
+          vma = v, chunks = 2, chunk-pages = 5000              | chunk-pages must be at most 4096
+          vma = v, chunks = 2, chunk-pages = 4, first-page = 6 | first-page must be a multiple of chunk-pages
+          vma = v, chunks = 2, chunk-pages = 4, accesses = 0   | accesses must be a whole number from 1
+          file = f, chunks = 2, chunk-pages = 4, discard = on  | discard applies only to a task with vma
+          file = f, give-back = pageout                        | give-back applies only to a task with vma
+          vma = v, chunks = 20, chunk-pages = 4, accesses = 1000000000000000000 | makes more than
+          vma = v, accesses = 0, give-back = pageout, background = true | repeats without taking any time
+          """)
+  void aPhaseThatMakesNoSenseIsRefused(String keys, String problem) {
+    assertThatThrownBy(() -> run("t { pattern = random, " + keys + " }"))
+        .hasMessageContaining(problem);
+  }
+
+  @Test
   void tasksThatWaitForEachOtherAreRefused() {
     assertThatThrownBy(
             () ->

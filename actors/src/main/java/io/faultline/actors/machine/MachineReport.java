@@ -167,6 +167,11 @@ public record MachineReport(
       List<TaskLife.Phase> phases = spec.phases();
       double round = phases.stream().mapToDouble(phase -> phase.work().accesses()).sum();
       double sleep = phases.stream().mapToDouble(TaskLife.Phase::sleepNanos).sum();
+      if (round == 0 && sleep > 0) {
+        return spec.background()
+            ? (double) record.virtualNanos()
+            : sleep * (double) spec.life().repeat();
+      }
       return userNanos(accessNanos) + sleep * record.accesses() / Math.max(1, round);
     }
 

@@ -88,6 +88,7 @@ public final class Task extends MachineActor<TaskMessage> {
   private final ActorRef<CpusMessage> cpus;
   private final List<Phase> phases;
   private final List<AccessPattern> patterns;
+  private final @Nullable AccessPattern[] chunkOrders;
   private final Mortality mortality;
   private final Computation computation;
   private final List<Await> waiters = new ArrayList<>();
@@ -98,6 +99,8 @@ public final class Task extends MachineActor<TaskMessage> {
   private AccessPattern pattern;
   private Step step = Step.ACCESS;
   private long phasesBegun;
+  private long chunksLeft;
+  private int chunkStart;
   private boolean measured;
   private boolean sleeps;
   private boolean stopped;
@@ -134,7 +137,8 @@ public final class Task extends MachineActor<TaskMessage> {
     this.self = self;
     this.cpus = outside.cpus();
     phases = spec.phases();
-    patterns = phases.stream().map(each -> each.work().startPattern()).toList();
+    patterns = phases.stream().map(Phase::startPattern).toList();
+    chunkOrders = new AccessPattern[phases.size()];
     computation = new Computation(clock, self);
     mortality = new Mortality(task, record, cpus);
     phase = phases.get(0);
@@ -254,6 +258,33 @@ public final class Task extends MachineActor<TaskMessage> {
         endless ? Long.MAX_VALUE : work.accesses(),
         work.write(),
         work.thinkNanos());
+    chunkStart = 0;
+    if (phase.chunks().isPresent()) {
+      chunksLeft = phase.chunks().get().count();
+      accesses = 0; // until the task runs and draws its first chunk
+    }
+  }
+
+  /** A burst goes on from one chunk to the next. */
+  private void beginChunk() {
+    TaskLife.Chunks chunks = phase.chunks().orElseThrow();
+    int index = (int) ((phasesBegun - 1) % phases.size());
+    AccessPattern order = chunkOrders[index];
+    if (order == null) {
+      order = phase.startChunks();
+      chunkOrders[index] = order;
+    }
+    chunksLeft--;
+    chunkStart = order.next();
+    accesses += phase.accessesPerChunk();
+    if (chunks.discard()) {
+      int first = firstPage() + chunkStart;
+      place
+          .vma()
+          .tell(new VmaMessage.GiveBack(new Zap(task, cpu, first, first + chunks.pages(), self)));
+    } else {
+      resume();
+    }
   }
 
   private void begin(AccessPattern pattern, long accesses, boolean write, long thinkNanos) {
@@ -320,7 +351,7 @@ public final class Task extends MachineActor<TaskMessage> {
 
   private int[] draw() {
     int[] pages = new int[(int) Math.min(BLOCK, accesses - done)];
-    int first = firstPage();
+    int first = firstPage() + chunkStart;
     for (int i = 0; i < pages.length; i++) {
       pages[i] = first + pattern.next();
     }
@@ -408,6 +439,8 @@ public final class Task extends MachineActor<TaskMessage> {
   private void endPhase() {
     if (!measured || stopped || mortality.killed()) {
       finish();
+    } else if (chunksLeft > 0) {
+      beginChunk();
     } else if (step == Step.ACCESS && phase.sleepNanos() > 0) {
       step = Step.GIVE_BACK;
       sleeps = true;
@@ -416,9 +449,13 @@ public final class Task extends MachineActor<TaskMessage> {
     } else if (step != Step.NEXT_PHASE && phase.giveBack() != TaskLife.GiveBack.NOTHING) {
       step = Step.NEXT_PHASE;
       Zap zap = new Zap(task, cpu, firstPage(), firstPage() + phase.work().pages(), self);
-      place
-          .vma()
-          .tell(phase.giveBack() == TaskLife.GiveBack.MUNMAP ? zap : new VmaMessage.GiveBack(zap));
+      if (phase.giveBack() == TaskLife.GiveBack.MUNMAP) {
+        place.vma().tell(zap);
+      } else if (phase.giveBack() == TaskLife.GiveBack.PAGEOUT) {
+        throw new UnsupportedOperationException("pageout");
+      } else {
+        place.vma().tell(new VmaMessage.GiveBack(zap));
+      }
     } else if (spec.background() || phasesBegun < spec.life().repeat() * phases.size()) {
       beginPhase();
       resume();

@@ -72,6 +72,7 @@ record Assumptions(String machine, String workload) {
                   task.life().phases().isEmpty()
                       ? Stream.of(task)
                       : task.life().phases().stream().map(TaskLife.Phase::work))
+          .filter(work -> work.accesses() > 0)
           .map(Assumptions::access)
           .distinct()
           .forEach(parts::add);

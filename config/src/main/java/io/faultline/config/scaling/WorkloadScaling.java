@@ -6,6 +6,7 @@ import io.faultline.config.FileSpec;
 import io.faultline.config.ObjectSpec;
 import io.faultline.config.ProcessSpec;
 import io.faultline.config.TaskLife;
+import io.faultline.config.TaskLife.Chunks;
 import io.faultline.config.TaskLife.GiveBack;
 import io.faultline.config.TaskLife.Phase;
 import io.faultline.config.TaskSpec;
@@ -15,6 +16,7 @@ import io.faultline.config.pattern.Strided;
 import io.faultline.config.pattern.Zipf;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** The part of {@link Scaling} for processes, tmpfs objects, files and builds. */
 record WorkloadScaling(Factor factor, Experiment full) {
@@ -106,9 +108,9 @@ record WorkloadScaling(Factor factor, Experiment full) {
     List<Phase> phases = new ArrayList<>();
     long accesses = 0;
     for (Phase phase : task.phases()) {
-      TaskSpec work = work(phase.work(), owner, rest);
-      phases.add(new Phase(work, rest.nanos(phase.sleepNanos()), phase.giveBack()));
-      accesses += repeat * work.accesses();
+      Phase scaled = phase(phase, owner, rest);
+      phases.add(scaled);
+      accesses += repeat * scaled.work().accesses();
     }
     return phases
         .get(0)
@@ -127,31 +129,58 @@ record WorkloadScaling(Factor factor, Experiment full) {
         && phase.work().accesses() < Math.min(phase.work().pages(), size(phase.work().pages()));
   }
 
-  /** Both ends of a region move, so regions that adjoin or overlap still do. */
-  private TaskSpec work(TaskSpec work, ProcessSpec owner, Factor ofAccesses) {
+  /**
+   * Both ends of a region move, so regions that adjoin or overlap still do. A chunk is to a folio
+   * what a stride is to a window, so the number of chunks changes, and their size only if it must.
+   */
+  private Phase phase(Phase phase, ProcessSpec owner, Factor rest) {
+    TaskSpec work = phase.work();
     int whole = wholePages(work, owner);
     int room = size(whole);
     int first = (int) ((long) work.firstPage() * room / whole);
     int end = (int) (((long) work.firstPage() + work.pages()) * room / whole);
     int pages = Math.max(Math.min(work.pages(), Math.min(room, LEAST_PAGES)), end - first);
+    int walkedBefore = phase.chunks().map(Chunks::pages).orElse(work.pages());
+    int walked = phase.chunks().isPresent() ? Math.min(walkedBefore, pages) : pages;
     PatternSpec pattern = work.pattern();
     if (pattern instanceof Strided strided) {
-      int stride = stride(strided.stride(), work.pages(), pages);
-      pages -= pages % stride;
+      int stride = stride(strided.stride(), walkedBefore, walked);
+      walked -= walked % stride;
       pattern = new Strided(stride);
-    } else if (pattern instanceof Zipf zipf) {
-      pattern = zipf.resized(work.pages(), pages);
+    } else if (pattern instanceof Zipf zipf
+        && (phase.chunks().isEmpty() || walked < walkedBefore)) {
+      pattern = zipf.resized(walkedBefore, walked);
+    }
+    long sleep = rest.nanos(phase.sleepNanos());
+    if (phase.chunks().isPresent()) {
+      Chunks chunks = phase.chunks().get();
+      long count = rest.of(chunks.count(), 1, MOST_REPEATS);
+      first = Math.min(first, room - pages) / walked * walked;
+      return new Phase(
+          moved(work, first, pages, pattern, count * phase.accessesPerChunk()),
+          sleep,
+          phase.giveBack(),
+          Optional.of(new Chunks(count, walked, chunks.discard())));
     }
     // Whole passes stay whole passes, however the region was rounded.
     boolean passes = work.accesses() % work.pages() == 0;
     long accesses =
-        passes && Math.abs(pages - factor.value() * work.pages()) < 0.01 * pages
-            ? work.accesses() / work.pages() * pages
-            : ofAccesses.of(work.accesses());
+        passes && Math.abs(walked - factor.value() * work.pages()) < 0.01 * walked
+            ? work.accesses() / work.pages() * walked
+            : rest.of(work.accesses());
+    return new Phase(
+        moved(work, Math.min(first, room - walked), walked, pattern, accesses),
+        sleep,
+        phase.giveBack(),
+        Optional.empty());
+  }
+
+  private static TaskSpec moved(
+      TaskSpec work, int first, int pages, PatternSpec pattern, long accesses) {
     return new TaskSpec(
         work.name(),
         work.vma(),
-        Math.min(first, room - pages),
+        first,
         pages,
         pattern,
         work.write(),

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.within;
 import io.faultline.config.Experiment;
 import io.faultline.config.ExperimentReader;
 import io.faultline.config.Presets;
+import io.faultline.config.TaskLife.Chunks;
 import io.faultline.config.TaskSpec;
 import io.faultline.config.pattern.Zipf;
 import java.util.List;
@@ -87,6 +88,26 @@ class ScalingTest {
     assertThat(tasks.get(0).phases().get(0).sleepNanos()).isEqualTo(10_000_000);
     assertThat(tasks.get(1).life().repeat()).isEqualTo(5);
     assertThat(tasks.get(1).phases().get(0).sleepNanos()).isEqualTo(1_000_000_000);
+  }
+
+  @Test
+  void chunksBecomeFewerAndKeepTheirSizeIfTheyFit() {
+    Experiment small =
+        scaled(
+            1.0 / 64,
+            """
+            a { vma = v, pattern = sequential, first-page = 1600, chunks = 640, chunk-pages = 16 }
+            b { vma = v, pattern = strided, stride = 8, pages = 2048, chunks = 64, chunk-pages = 512 }
+            c { vma = v, accesses = 0, give-back = pageout }
+            """);
+    List<TaskSpec> tasks = small.process("p").tasks();
+    assertThat(tasks.get(0).phases().get(0).chunks()).contains(new Chunks(10, 16, false));
+    assertThat(tasks.get(0).firstPage()).isEqualTo(16);
+    assertThat(tasks.get(0).accesses()).isEqualTo(160);
+    assertThat(tasks.get(1).phases().get(0).chunks()).contains(new Chunks(1, 32, false));
+    assertThat(tasks.get(2).accesses()).isZero();
+    assertThat(ExperimentReader.text("large", small.render()).read().render())
+        .isEqualTo(small.render());
   }
 
   @Test
