@@ -135,6 +135,7 @@ static void schedule_kswapd(int policy) {
 
 static void run(const char *path) {
   read_job(path);
+  keep_folios_from_recorder();
   make_pages(job.new_share);
   sem_init(news = shared(sizeof *news), 1, 0);
   signal(SIGCHLD, on_child);
@@ -150,6 +151,7 @@ static void run(const char *path) {
   }
   create_agents();
   if (mlockall(MCL_CURRENT)) die("mlockall");
+  count_folio_levels_from_here();
   long available = inflate_balloon();
   put(0, MODULE "instant");
   if (job.min_ttl_ms) put(job.min_ttl_ms, MIN_TTL_MS);
@@ -168,6 +170,7 @@ static void run(const char *path) {
   if (job.aside) schedule_kswapd(SCHED_IDLE);
 
   count_groups_from_here();
+  count_folio_events_from_here();
   count_from_here();
   long began = now();
   start_agents(began);
@@ -177,6 +180,7 @@ static void run(const char *path) {
   if (job.min_ttl_ms) put(0, MIN_TTL_MS);
   print_counters();
   printf(" .\n");
+  print_folios();
   find_kills();
   print_groups();
   EACH(task, tasks)

@@ -9,6 +9,7 @@
 #include <unistd.h>
 
 #define PAGE 4096L
+#define VMA_ALIGNMENT (2L << 20)
 #define SECOND 1000000000L
 #define MODULE "/sys/module/faultline/parameters/"
 #define CGROUPS "/sys/fs/cgroup/"
@@ -16,7 +17,8 @@
 #define EACH(item, array) for (__typeof__(&(array)[0]) item = (array); item < (array) + array##_count; item++)
 
 enum content { PROGRAM, QUARTER_RANDOM, INDEX };
-enum give_back { NOTHING, MUNMAP, DONTNEED };
+enum give_back { NOTHING, MUNMAP, DONTNEED, PAGEOUT };
+enum advice { NO_ADVICE, HUGEPAGE, NOHUGEPAGE };
 enum killer { NOBODY, MACHINE_OOM, CGROUP_OOM, MIN_TTL, SYSTEMD_OOMD, KUBELET };
 enum agent_kind { WRITER, OOMD_PRESSURE, OOMD_SWAP, EVICTION, SENPAI };
 enum group_file { CURRENT, STAT, PRESSURE, SWAP_CURRENT, GROUP_FILES };
@@ -49,17 +51,25 @@ struct process {
 
 /* A VMA or an open file of a process. */
 struct region {
-  long process, pages, content, map, writable, fd;
+  long process, pages, content, advice, map, writable, fd;
   double zero, same, incompressible;
   char *file, *address;
   unsigned char *filled; /* for each anonymous page, what fill() returned; 0 if it is empty */
 };
 
+/* Page numbers that repeat. They come from a file of 32-bit numbers; without one they ascend from 0. */
+struct order {
+  char *file;
+  int32_t *pages;
+  long length, next;
+};
+
+/* It makes its accesses once for each chunk. Without chunks, it makes them once in all its pages. */
 struct phase {
   long region, first, pages, accesses, write, think, burst, sleep, give_back;
-  char *order_file; /* the pages to access, as 32-bit numbers; without one they are accessed in ascending order */
-  int32_t *order;
-  long length, next;
+  long chunks, chunk_pages, discard;
+  long chunk; /* the first page of the current one, counted from "first" */
+  struct order order, chunk_order;
 };
 
 /* A thread. It is in shared memory, so that the first process can start it and read its results. */
@@ -96,6 +106,7 @@ struct tally {
 
 struct job {
   long memory, min_free_kbytes, dilation, aside, push_out, new_share, recursive_protection, min_ttl_ms;
+  long folio_sizes; /* in pages, added up */
 };
 
 extern struct job job;
@@ -141,6 +152,13 @@ _Noreturn void live(struct process *process);
 /* counters.c */
 void count_from_here(void);
 void print_counters(void);
+
+/* folios.c */
+void keep_folios_from_recorder(void);
+void allow_folios(void);
+void count_folio_levels_from_here(void);
+void count_folio_events_from_here(void);
+void print_folios(void);
 
 /* groups.c */
 void count_groups_from_here(void);

@@ -34,6 +34,7 @@ static int set(const char *kind, const char *key, const char *value) {
     NUMBER(job, new_share);
     NUMBER(job, recursive_protection);
     NUMBER(job, min_ttl_ms);
+    NUMBER(job, folio_sizes);
   } else if (!strcmp(kind, "group")) {
     TEXT(LAST(groups), path);
     NUMBER(LAST(groups), lifted);
@@ -55,6 +56,7 @@ static int set(const char *kind, const char *key, const char *value) {
   } else if (!strcmp(kind, "region")) {
     NUMBER(LAST(regions), pages);
     NUMBER(LAST(regions), content);
+    NUMBER(LAST(regions), advice);
     SHARE(LAST(regions), zero);
     SHARE(LAST(regions), same);
     SHARE(LAST(regions), incompressible);
@@ -77,7 +79,11 @@ static int set(const char *kind, const char *key, const char *value) {
     NUMBER(LAST(phases), burst);
     NUMBER(LAST(phases), sleep);
     NUMBER(LAST(phases), give_back);
-    TEXT(LAST(phases), order_file);
+    NUMBER(LAST(phases), chunks);
+    NUMBER(LAST(phases), chunk_pages);
+    NUMBER(LAST(phases), discard);
+    if (!strcmp(key, "order_file")) return LAST(phases).order.file = strdup(value), 1;
+    if (!strcmp(key, "chunk_file")) return LAST(phases).chunk_order.file = strdup(value), 1;
   } else if (!strcmp(kind, "agent")) {
     NUMBER(LAST(agents), kind);
     NUMBER(LAST(agents), period);
@@ -132,15 +138,15 @@ static void add(const char *kind) {
   if (!strcmp(kind, "step")) steps[steps_count++].request = requests_count - 1;
 }
 
-static void map_order(struct phase *phase) {
+static void map_order(struct order *order, long pages) {
   struct stat status;
-  phase->length = phase->pages;
-  if (!phase->order_file) return;
-  int fd = open(phase->order_file, O_RDONLY);
-  if (fd < 0 || fstat(fd, &status)) die(phase->order_file);
-  phase->length = status.st_size / sizeof *phase->order;
-  phase->order = mmap(0, status.st_size, PROT_READ, MAP_SHARED, fd, 0);
-  if (phase->order == MAP_FAILED) die(phase->order_file);
+  order->length = pages;
+  if (!order->file) return;
+  int fd = open(order->file, O_RDONLY);
+  if (fd < 0 || fstat(fd, &status)) die(order->file);
+  order->length = status.st_size / sizeof *order->pages;
+  order->pages = mmap(0, status.st_size, PROT_READ, MAP_SHARED, fd, 0);
+  if (order->pages == MAP_FAILED) die(order->file);
   close(fd);
 }
 
@@ -169,5 +175,15 @@ void read_job(const char *path) {
     }
   }
   fclose(file);
-  EACH(phase, phases) map_order(phase);
+  EACH(phase, phases) {
+    map_order(&phase->order, phase->chunks ? phase->chunk_pages : phase->pages);
+    map_order(&phase->chunk_order, 1);
+  }
+  /* The gaps keep VMAs from merging. */
+  char *unused = (char *)0x100000000000;
+  EACH(region, regions) {
+    if (region->file) continue;
+    region->address = unused;
+    unused += (region->pages * PAGE / VMA_ALIGNMENT + 2) * VMA_ALIGNMENT;
+  }
 }

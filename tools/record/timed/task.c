@@ -13,7 +13,6 @@
 #include <sys/syscall.h>
 
 #define PAGES_PER_CALL 32 /* as cp reads and writes */
-#define VMA_ALIGNMENT (2L << 20)
 #define ANONYMOUS (MAP_PRIVATE | MAP_ANONYMOUS | MAP_NORESERVE | MAP_FIXED)
 
 static char buffer[PAGES_PER_CALL * PAGE] __attribute__((aligned(PAGE)));
@@ -58,13 +57,17 @@ static void doze(struct task *task, long ns) {
   if (ns) sem_clockwait(&task->go, CLOCK_MONOTONIC, &(struct timespec){until / 1000000000, until % 1000000000});
 }
 
-static long peek(const struct phase *phase) { return phase->first + (phase->order ? phase->order[phase->next] : phase->next); }
+static long upcoming(const struct order *order) { return order->pages ? order->pages[order->next] : order->next; }
 
-static long next_page(struct phase *phase) {
-  long page = peek(phase);
-  if (++phase->next == phase->length) phase->next = 0;
+static long take(struct order *order) {
+  long page = upcoming(order);
+  if (++order->next == order->length) order->next = 0;
   return page;
 }
+
+static long peek(const struct phase *phase) { return phase->first + phase->chunk + upcoming(&phase->order); }
+
+static long next_page(struct phase *phase) { return phase->first + phase->chunk + take(&phase->order); }
 
 /* Reads or writes at most so many consecutive pages with one system call, and returns their number. */
 static long call(struct phase *phase, const struct region *region, long most) {
@@ -93,18 +96,25 @@ static void touch(struct task *task, struct phase *phase, const struct region *r
   }
 }
 
-static void give_back(const struct phase *phase, const struct region *region) {
-  if (!region->address) return;
-  char *from = region->address + phase->first * PAGE;
-  if (region->filled) memset(region->filled + phase->first, 0, phase->pages);
-  if (region->file || phase->give_back == DONTNEED) madvise(from, phase->pages * PAGE, MADV_DONTNEED);
-  else if (mmap(from, phase->pages * PAGE, PROT_READ | PROT_WRITE, ANONYMOUS, -1, 0) == MAP_FAILED) die("munmap");
+static void map_anonymous(const struct region *region, long first, long pages) {
+  char *from = region->address + first * PAGE;
+  if (mmap(from, pages * PAGE, PROT_READ | PROT_WRITE, ANONYMOUS, -1, 0) == MAP_FAILED) die("mmap");
+  if (region->advice && madvise(from, pages * PAGE, region->advice == HUGEPAGE ? MADV_HUGEPAGE : MADV_NOHUGEPAGE))
+    die("madvise");
 }
 
-static void run_phase(struct task *task, struct phase *phase, struct account *account) {
+static void give_back(enum give_back how, const struct region *region, long first, long pages) {
+  if (!region->address) return;
+  char *from = region->address + first * PAGE;
+  if (region->filled && how != PAGEOUT) memset(region->filled + first, 0, pages);
+  if (how == MUNMAP && !region->file) map_anonymous(region, first, pages);
+  else madvise(from, pages * PAGE, how == PAGEOUT ? MADV_PAGEOUT : MADV_DONTNEED);
+}
+
+/* A burst goes on from one chunk to the next, so this takes and returns what is left of it. */
+static long make_accesses(struct task *task, struct phase *phase, struct account *account, long in_burst) {
   const struct region *region = &regions[phase->region];
-  long burst = phase->think ? phase->burst : phase->accesses;
-  for (long left = phase->accesses, in_burst = burst; left > 0 && !task->stopped;) {
+  for (long left = phase->accesses; left > 0 && !task->stopped;) {
     long done = 1;
     if (region->address) touch(task, phase, region);
     else done = call(phase, region, left < in_burst ? left : in_burst);
@@ -112,11 +122,22 @@ static void run_phase(struct task *task, struct phase *phase, struct account *ac
     left -= done;
     if ((in_burst -= done) == 0 && phase->think) {
       think(account, phase->think);
-      in_burst = burst;
+      in_burst = phase->burst;
     }
   }
+  return in_burst;
+}
+
+static void run_phase(struct task *task, struct phase *phase, struct account *account) {
+  const struct region *region = &regions[phase->region];
+  long in_burst = phase->think ? phase->burst : INT64_MAX;
+  for (long left = phase->chunks ? phase->chunks : 1; left > 0 && !task->stopped; left--) {
+    phase->chunk = take(&phase->chunk_order);
+    if (phase->discard) give_back(DONTNEED, region, phase->first + phase->chunk, phase->chunk_pages);
+    in_burst = make_accesses(task, phase, account, in_burst);
+  }
   if (!task->stopped) doze(task, phase->sleep);
-  if (!task->stopped && phase->give_back) give_back(phase, region);
+  if (!task->stopped && phase->give_back) give_back(phase->give_back, region, phase->first, phase->pages);
 }
 
 static void run_before_others(void) {
@@ -159,11 +180,9 @@ static void *run_task(void *argument) {
 }
 
 static void open_region(struct region *region) {
-  static char *unused = (char *)0x100000000000;
   long bytes = region->pages * PAGE;
-  if (!region->file) { /* the gap keeps VMAs from merging */
-    region->address = mmap(unused, bytes, PROT_READ | PROT_WRITE, ANONYMOUS, -1, 0);
-    unused += (bytes / VMA_ALIGNMENT + 2) * VMA_ALIGNMENT;
+  if (!region->file) {
+    map_anonymous(region, 0, region->pages);
   } else if ((region->fd = open(region->file, O_RDWR | O_CREAT, 0600)) < 0) {
     die(region->file);
   } else if (region->map) {
@@ -193,6 +212,7 @@ void live(struct process *process) {
   process->overhead = (field(status, "RssAnon:") + field(status, "VmPTE:")) * 1024 / PAGE;
   put(process->oom_score_adj, "/proc/self/oom_score_adj");
   if (!try_put(0, "/sys/fs/cgroup/%s/cgroup.procs", process->group)) die(process->group);
+  allow_folios();
   EACH(region, regions) if (region->process == index) open_region(region);
   sem_post(news);
   for (;;) pause();

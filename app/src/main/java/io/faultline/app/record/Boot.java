@@ -3,6 +3,7 @@ package io.faultline.app.record;
 import io.faultline.app.record.TimedRun.Mode;
 import io.faultline.config.ConfigError;
 import io.faultline.config.Experiment;
+import io.faultline.config.FolioSpec;
 import io.faultline.device.Zram;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,15 +23,24 @@ final class Boot {
 
   private static final long MAX_MIB = 3072;
 
-  /** What runs must have in common to share a boot. */
-  record Key(Path guest, Mode mode, long memoryPages, List<String> drives) {
+  /**
+   * What runs must have in common to share a boot.
+   *
+   * @param readsFolios whether zram may read large folios, which ends when any run enables zswap
+   */
+  record Key(Path guest, Mode mode, long memoryPages, List<String> drives, boolean readsFolios) {
 
     static Key of(GuestKernel kernel, Experiment experiment) {
+      FolioSpec folios = experiment.machine().folios();
       return new Key(
           kernel.directory(),
           experiment.machine().cpus() > 1 ? Mode.ASIDE : Mode.ONE,
           experiment.machine().memoryPages(),
-          new GuestDrives(experiment).script());
+          new GuestDrives(experiment).script(),
+          folios.anySizes() != 0
+              && folios.swapIn()
+              && experiment.zswap().isEmpty()
+              && swapsToZram(experiment));
     }
   }
 
@@ -98,6 +108,11 @@ final class Boot {
     return scripts.run("boot", arguments.stream().map(String::valueOf).toList());
   }
 
+  private static boolean swapsToZram(Experiment experiment) {
+    return experiment.swapAreas().stream()
+        .anyMatch(area -> experiment.device(area.device()).figures() instanceof Zram);
+  }
+
   private static long zrams(Experiment experiment) {
     return experiment.devices().stream().filter(device -> device.figures() instanceof Zram).count();
   }
@@ -127,7 +142,8 @@ final class Boot {
               printed.counters(),
               printed.processes(run.experiment().processes(), run.load().measured()),
               printed.kills(run.experiment()),
-              printed.groups(run.experiment().groups())));
+              printed.groups(run.experiment().groups()),
+              printed.folios()));
     }
     return rows;
   }

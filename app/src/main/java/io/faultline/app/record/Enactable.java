@@ -63,7 +63,10 @@ final class Enactable {
         machine.slotAllocator().builtIn(experiment.kernel()).orElse(experiment.kernel())
             != experiment.kernel(),
         "the slot allocator of another kernel (machine.slot-allocator)");
-    add(reasons, machine.folios().anySizes() != 0, "large folios (machine.hugepages)");
+    add(
+        reasons,
+        machine.folios().anySizes() != 0 && machine.folios().freeBlock() < 1,
+        "machine.hugepages.free-block below 1");
     for (DeviceSpec device : experiment.devices()) {
       if (device.figures() instanceof Zram zram) {
         add(reasons, zram.isIdeal(), "zram that takes no time");

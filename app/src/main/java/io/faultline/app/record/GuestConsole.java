@@ -1,6 +1,7 @@
 package io.faultline.app.record;
 
 import io.faultline.app.record.GuestWorkload.Measured;
+import io.faultline.app.record.TimedRun.Folios;
 import io.faultline.app.record.TimedRun.Group;
 import io.faultline.app.record.TimedRun.Kill;
 import io.faultline.app.record.TimedRun.ProcessTime;
@@ -106,6 +107,19 @@ final class GuestConsole {
       groups.add(new Group(specs.get((int) value(line, "index")).name(), counters));
     }
     return groups;
+  }
+
+  /** The counters of each enabled size of large folios. */
+  List<Folios> folios() {
+    List<Folios> sizes = new ArrayList<>();
+    for (Map<String, Long> line : all("FOLIOS", 0)) {
+      Map<String, Long> counters = new HashMap<>();
+      TimedRun.FOLIO_COUNTERS.stream()
+          .filter(line::containsKey)
+          .forEach(name -> counters.put(name, value(line, name)));
+      sizes.add(new Folios((int) value(line, "size_kb"), counters));
+    }
+    return sizes;
   }
 
   private static ProcessTime together(ProcessTime one, ProcessTime other) {

@@ -4,6 +4,7 @@ import static io.faultline.app.record.GuestDrives.words;
 
 import io.faultline.config.DeviceSpec;
 import io.faultline.config.Experiment;
+import io.faultline.config.FolioSpec;
 import io.faultline.config.GroupSpec;
 import io.faultline.config.GroupTree;
 import io.faultline.config.Lru;
@@ -24,6 +25,7 @@ final class GuestSettings {
   static List<String> of(Experiment experiment, GuestDrives drives) {
     GuestSettings settings = new GuestSettings();
     settings.machine(experiment);
+    settings.folios(experiment.machine().folios());
     settings.swap(experiment, drives);
     experiment.zswap().ifPresent(settings::zswap);
     settings.children(experiment, experiment.groupTree(), GroupTree.ROOT);
@@ -44,6 +46,21 @@ final class GuestSettings {
     put("$vm/dirty_background_ratio", machine.dirty().background());
     put("$vm/dirty_ratio", machine.dirty().limit());
     offer("/sys/kernel/debug/sched/base_slice_ns", machine.cpu().timeSliceNanos());
+  }
+
+  private void folios(FolioSpec folios) {
+    if (folios.anySizes() == 0) {
+      return;
+    }
+    script.add(words("folios", folios.defrag().word()));
+    for (int sizes = folios.anySizes(); sizes != 0; sizes &= sizes - 1) {
+      int pages = Integer.lowestOneBit(sizes);
+      script.add(words("folio_size", 4 * pages, folios.setting(pages).word()));
+    }
+    if (!folios.swapIn()) { // a kernel reads no large folio once zswap has been enabled
+      put("$zswap/enabled", "Y");
+      put("$zswap/enabled", "N");
+    }
   }
 
   private void swap(Experiment experiment, GuestDrives drives) {

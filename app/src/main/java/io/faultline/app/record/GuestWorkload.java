@@ -54,6 +54,7 @@ final class GuestWorkload {
             "aside=" + bit(machine.cpus() > 1),
             "push_out=" + bit(experiment.pushOut() && experiment.init() != Init.NONE),
             "new_share=" + newShare(machine.compressionRatio()),
+            "folio_sizes=" + machine.folios().anySizes(),
             "recursive_protection=" + bit(machine.recursiveProtection()),
             "min_ttl_ms=" + (machine.lru() == Lru.MULTI_GENERATION ? machine.minTtlMillis() : 0)));
     lines.addAll(groups.lines());
@@ -88,7 +89,8 @@ final class GuestWorkload {
               "content=" + content.kind().ordinal(),
               "zero=" + content.zeroFilled(),
               "same=" + content.sameFilled(),
-              "incompressible=" + content.incompressible()));
+              "incompressible=" + content.incompressible(),
+              "advice=" + vma.advice().ordinal()));
       if (vma.populate()) {
         populate(regions - 1, 0, vma.pages());
       }
@@ -124,15 +126,16 @@ final class GuestWorkload {
           words(
                   "phase region=" + region,
                   range(work.firstPage(), work.pages()),
-                  "accesses=" + work.accesses(),
+                  "accesses=" + phase.accessesPerChunk(),
                   "write=" + bit(work.write()),
                   "think=" + work.thinkNanos(),
                   "burst=" + work.burst(),
                   "sleep=" + phase.sleepNanos(),
                   "give_back=" + phase.giveBack().ordinal())
-              + (work.pattern() instanceof Sequential
+              + (work.pattern() instanceof Sequential || work.accesses() == 0
                   ? ""
-                  : " order_file=" + orders.add(task, work)));
+                  : " order_file=" + orders.add(task, phase))
+              + phase.chunks().map(chunks -> " " + chunks(task, phase, chunks)).orElse(""));
     }
     task.life().after().ifPresent(other -> waitingLines.put(lines.size(), other));
     lines.add(
@@ -143,6 +146,14 @@ final class GuestWorkload {
     lines.addAll(phases);
     taskIndexes.put(process.name() + "." + task.name(), tasks);
     measured.put(tasks++, new Measured(process, task));
+  }
+
+  private String chunks(TaskSpec task, TaskLife.Phase phase, TaskLife.Chunks chunks) {
+    return words(
+        "chunks=" + chunks.count(),
+        "chunk_pages=" + chunks.pages(),
+        "discard=" + bit(chunks.discard()),
+        "chunk_file=" + orders.addChunks(task, phase));
   }
 
   /** Each task opens or maps a file for itself, and so has its own readahead state. */

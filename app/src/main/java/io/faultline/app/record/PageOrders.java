@@ -3,7 +3,6 @@ package io.faultline.app.record;
 import io.faultline.config.TaskLife;
 import io.faultline.config.TaskSpec;
 import io.faultline.config.pattern.AccessPattern;
-import io.faultline.config.pattern.PatternSpec;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -12,6 +11,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /**
  * The pages that tasks will access, drawn here by the emulator's own patterns. So the guest
@@ -25,30 +25,54 @@ final class PageOrders {
   private static final int BACKGROUND_DRAWS = 1 << 20;
   private static final Set<String> CYCLIC = Set.of("sequential", "reverse", "strided");
 
-  private record Key(PatternSpec pattern, int pages, long seed, int draws) {}
+  /** What decides the contents of a file; {@code walk} is a pattern or the chunks of a phase. */
+  private record Key(Object walk, int pages, long seed, int draws) {}
 
-  private record Order(String name, TaskSpec work) {}
+  private record Order(String name, Supplier<AccessPattern> start) {}
 
   private final Map<Key, Order> orders = new LinkedHashMap<>();
 
-  /** The guest's file for a phase of a task. */
-  String add(TaskSpec task, TaskSpec work) {
-    double accesses = (double) work.accesses() * task.life().repeat();
-    int draws = task.background() ? BACKGROUND_DRAWS : (int) Math.min(MAX_DRAWS, accesses);
+  /** The guest's file for the accesses of a phase, which count from the start of their chunk. */
+  String add(TaskSpec task, TaskLife.Phase phase) {
+    TaskSpec work = phase.work();
+    int pages = phase.chunks().map(TaskLife.Chunks::pages).orElse(work.pages());
     Key key =
         CYCLIC.contains(work.pattern().word())
-            ? new Key(work.pattern(), work.pages(), 0, work.pages())
-            : new Key(work.pattern(), work.pages(), work.seed(), draws);
+            ? new Key(work.pattern(), pages, 0, pages)
+            : new Key(work.pattern(), pages, work.seed(), draws(task, work.accesses()));
+    return file(key, phase::startPattern);
+  }
+
+  /** The guest's file for the first pages of the chunks of a phase. */
+  String addChunks(TaskSpec task, TaskLife.Phase phase) {
+    TaskSpec work = phase.work();
+    TaskLife.Chunks chunks = phase.chunks().orElseThrow();
+    return file(
+        new Key(chunks, work.pages(), work.seed(), draws(task, chunks.count())),
+        phase::startChunks);
+  }
+
+  private static int draws(TaskSpec task, long eachTime) {
+    return task.background()
+        ? BACKGROUND_DRAWS
+        : (int) Math.min(MAX_DRAWS, (double) eachTime * task.life().repeat());
+  }
+
+  private String file(Key key, Supplier<AccessPattern> start) {
     String name = "order-" + orders.size();
-    return "/runs/" + orders.computeIfAbsent(key, absent -> new Order(name, work)).name();
+    return "/runs/" + orders.computeIfAbsent(key, absent -> new Order(name, start)).name();
   }
 
   /** Whether a task needs more random pages than are drawn for it. */
   static boolean startsOver(TaskSpec task) {
     return task.phases().stream()
-        .map(TaskLife.Phase::work)
-        .filter(work -> !CYCLIC.contains(work.pattern().word()))
-        .anyMatch(work -> (double) work.accesses() * task.life().repeat() > MAX_DRAWS);
+        .anyMatch(phase -> (double) randomDraws(phase) * task.life().repeat() > MAX_DRAWS);
+  }
+
+  private static long randomDraws(TaskLife.Phase phase) {
+    return CYCLIC.contains(phase.work().pattern().word())
+        ? phase.chunks().map(TaskLife.Chunks::count).orElse(0L)
+        : phase.work().accesses();
   }
 
   long bytes() {
@@ -57,7 +81,7 @@ final class PageOrders {
 
   void write(Path directory) throws IOException {
     for (Map.Entry<Key, Order> order : orders.entrySet()) {
-      AccessPattern pattern = order.getValue().work().startPattern();
+      AccessPattern pattern = order.getValue().start().get();
       ByteBuffer pages =
           ByteBuffer.allocate(Integer.BYTES * order.getKey().draws())
               .order(ByteOrder.LITTLE_ENDIAN);

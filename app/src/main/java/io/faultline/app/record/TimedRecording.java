@@ -3,6 +3,7 @@ package io.faultline.app.record;
 import io.faultline.app.console.CsvFile;
 import io.faultline.app.console.CsvText;
 import io.faultline.app.console.ResultDirectory;
+import io.faultline.app.record.TimedRun.Folios;
 import io.faultline.app.record.TimedRun.Group;
 import io.faultline.app.record.TimedRun.Kill;
 import io.faultline.app.record.TimedRun.Mode;
@@ -40,10 +41,12 @@ public record TimedRecording(ExperimentReader experiment, List<TimedRun> runs, S
   private static final String PROCESSES = "processes.csv";
   private static final String KILLS = "kills.csv";
   private static final String GROUPS = "groups.csv";
+  private static final String FOLIOS = "folios.csv";
   private static final String CONSOLE = "console.log";
 
   /** The names of all files of a recording. */
-  static final List<String> FILES = List.of(RUNS, PROCESSES, KILLS, GROUPS, EXPERIMENT, CONSOLE);
+  static final List<String> FILES =
+      List.of(RUNS, PROCESSES, KILLS, GROUPS, FOLIOS, EXPERIMENT, CONSOLE);
 
   private static final int FORMAT = 1;
   private static final List<String> RUN_COLUMNS =
@@ -53,6 +56,7 @@ public record TimedRecording(ExperimentReader experiment, List<TimedRun> runs, S
   private static final List<String> KILL_COLUMNS =
       TimedRun.words("run_id process at_ns killer group");
   private static final List<String> GROUP_COLUMNS = TimedRun.words("run_id group");
+  private static final List<String> FOLIO_COLUMNS = TimedRun.words("run_id size_kb");
 
   /** Copies the list. */
   public TimedRecording {
@@ -104,8 +108,10 @@ public record TimedRecording(ExperimentReader experiment, List<TimedRun> runs, S
             GROUP_COLUMNS,
             processes.keySet(),
             row -> new Group(row.text("group"), counters(row, TimedRun.GROUP_COUNTERS)));
+    Map<String, List<Folios>> folios =
+        byRun(directory.resolve(FOLIOS), FOLIO_COLUMNS, processes.keySet(), TimedRecording::folios);
     List<TimedRun> runs = new ArrayList<>();
-    table.forEach(RUN_COLUMNS, row -> runs.add(run(row, processes, kills, groups)));
+    table.forEach(RUN_COLUMNS, row -> runs.add(run(row, processes, kills, groups, folios)));
     if (runs.isEmpty()) {
       throw new ConfigError(directory.resolve(RUNS) + " has no runs");
     }
@@ -168,6 +174,13 @@ public record TimedRecording(ExperimentReader experiment, List<TimedRun> runs, S
         row.text("group"));
   }
 
+  /** An empty cell is a counter that the kernel lacks. */
+  private static Folios folios(CsvFile.Row row) {
+    Map<String, Long> counters = counters(row, TimedRun.FOLIO_COUNTERS);
+    counters.keySet().removeIf(name -> row.text(name).isEmpty());
+    return new Folios(row.integer("size_kb"), counters);
+  }
+
   private static Map<String, Long> counters(CsvFile.Row row, List<String> names) {
     Map<String, Long> counters = new HashMap<>();
     for (String name : names) {
@@ -182,7 +195,8 @@ public record TimedRecording(ExperimentReader experiment, List<TimedRun> runs, S
       CsvFile.Row row,
       Map<String, List<ProcessTime>> unclaimed,
       Map<String, List<Kill>> kills,
-      Map<String, List<Group>> groups) {
+      Map<String, List<Group>> groups,
+      Map<String, List<Folios>> folios) {
     List<ProcessTime> processes = unclaimed.remove(runId(row));
     if (processes == null) {
       throw row.wrong("run_id", "unique and listed in " + PROCESSES);
@@ -198,7 +212,8 @@ public record TimedRecording(ExperimentReader experiment, List<TimedRun> runs, S
         counters(row, TimedRun.COUNTERS),
         processes,
         kills.getOrDefault(runId(row), List.of()),
-        groups.getOrDefault(runId(row), List.of()));
+        groups.getOrDefault(runId(row), List.of()),
+        folios.getOrDefault(runId(row), List.of()));
   }
 
   private static long seed(CsvFile.Row row) {
@@ -231,6 +246,9 @@ public record TimedRecording(ExperimentReader experiment, List<TimedRun> runs, S
     files.put(PROCESSES, processes.render());
     files.put(KILLS, killsTable());
     files.put(GROUPS, groupsTable());
+    if (runs.stream().anyMatch(run -> !run.folios().isEmpty())) {
+      files.put(FOLIOS, foliosTable());
+    }
     if (!console.isEmpty()) {
       files.put(CONSOLE, console);
     }
@@ -244,6 +262,23 @@ public record TimedRecording(ExperimentReader experiment, List<TimedRun> runs, S
       for (Kill kill : run.kills()) {
         Object at = kill.atNanos().isPresent() ? kill.atNanos().getAsLong() : "";
         table.row(List.of(run.id(), kill.process(), at, kill.killer().toString(), kill.group()));
+      }
+    }
+    return table.render();
+  }
+
+  private String foliosTable() {
+    CsvText table =
+        new CsvText()
+            .row(Stream.concat(FOLIO_COLUMNS.stream(), TimedRun.FOLIO_COUNTERS.stream()).toList());
+    for (TimedRun run : runs) {
+      for (Folios size : run.folios()) {
+        List<Object> cells = new ArrayList<>(List.of(run.id(), size.kibibytes()));
+        for (String name : TimedRun.FOLIO_COUNTERS) {
+          Long count = size.counters().get(name);
+          cells.add(count == null ? "" : count);
+        }
+        table.row(cells);
       }
     }
     return table.render();

@@ -20,6 +20,7 @@ import java.util.OptionalLong;
  * @param processes in the order of their names
  * @param kills in their order; empty in a recording that only says which processes were killed
  * @param groups in the order of their names; empty in a recording without groups.csv
+ * @param folios one for each size of large folios that was enabled, in ascending order
  */
 public record TimedRun(
     String id,
@@ -32,7 +33,8 @@ public record TimedRun(
     Map<String, Long> counters,
     List<ProcessTime> processes,
     List<Kill> kills,
-    List<Group> groups) {
+    List<Group> groups,
+    List<Folios> folios) {
 
   private static final String FIRST_VMSTAT =
       """
@@ -71,6 +73,14 @@ public record TimedRun(
           """
           psi_some_ns psi_full_ns low high max oom oom_kill oom_group_kill pgscan pgsteal pgmajfault
           current_bytes peak_bytes swap_bytes kernel_bytes""");
+
+  /** The counters of {@link Folios}, named as the files in {@code hugepages-64kB/stats}. */
+  public static final List<String> FOLIO_COUNTERS =
+      words(
+          """
+          anon_fault_alloc anon_fault_fallback anon_fault_fallback_charge swpout zswpout
+          swpout_fallback swpin swpin_fallback swpin_fallback_charge split split_failed
+          split_deferred nr_anon nr_anon_partially_mapped""");
 
   /** Ends the name under which the background tasks of a process are timed. */
   public static final String BACKGROUND = " (a million accesses)";
@@ -137,6 +147,19 @@ public record TimedRun(
     }
   }
 
+  /**
+   * The large folios of one size.
+   *
+   * @param counters those of {@link #FOLIO_COUNTERS} that the kernel has
+   */
+  public record Folios(int kibibytes, Map<String, Long> counters) {
+
+    /** Copies the map. */
+    public Folios {
+      counters = Map.copyOf(counters);
+    }
+  }
+
   /** Copies the collections. */
   public TimedRun {
     caveats = List.copyOf(caveats);
@@ -144,6 +167,7 @@ public record TimedRun(
     processes = List.copyOf(processes);
     kills = List.copyOf(kills);
     groups = List.copyOf(groups);
+    folios = List.copyOf(folios);
   }
 
   /** One of {@link #COUNTERS}, or 0. */

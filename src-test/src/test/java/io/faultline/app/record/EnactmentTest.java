@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.faultline.config.ConfigError;
 import io.faultline.config.Experiment;
 import io.faultline.config.ExperimentReader;
+import io.faultline.config.TaskLife;
 import io.faultline.config.pattern.AccessPattern;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -74,12 +75,56 @@ class EnactmentTest {
 
     orders.write(directory);
 
+    assertHolds(
+        directory.resolve("order-0"), 500, experiment.process("b").tasks().get(0).startPattern());
+  }
+
+  @Test
+  void theGuestWorksOnTheChunksThatTheEmulatorDraws(@TempDir Path directory) throws IOException {
+    Experiment experiment =
+        with(
+            "processes.b.tasks.z {vma=v, pattern=random, accesses=3, chunks=5, chunk-pages=16,"
+                + " discard=true, give-back=pageout, repeat=2}");
+    PageOrders orders = new PageOrders();
+    assertThat(new GuestWorkload(experiment, new GuestDrives(experiment), orders).lines())
+        .contains(
+            "phase region=2 first=0 pages=500 accesses=3 write=0 think=0 burst=1 sleep=0 give_back=3"
+                + " order_file=/runs/order-1 chunks=5 chunk_pages=16 discard=1"
+                + " chunk_file=/runs/order-2");
+
+    orders.write(directory);
+
+    TaskLife.Phase phase = experiment.process("b").tasks().get(1).phases().get(0);
+    assertHolds(directory.resolve("order-1"), 30, phase.startPattern());
+    assertHolds(directory.resolve("order-2"), 10, phase.startChunks());
+  }
+
+  @Test
+  void largeFoliosAreSetUpAndKeptFromBootsInWhichZswapRan() {
+    String folios =
+        ZRAM
+            + ", machine.hugepages {16kB=always, 2048kB=madvise, defrag=defer},"
+            + " processes.b.vmas.v.madvise=hugepage";
+    Experiment large = with(folios);
+    Experiment singly = with(folios + ", machine.hugepages.swap-in=false");
+
+    assertThat(GuestSettings.of(large, new GuestDrives(large)))
+        .containsSequence("folios never", "folio_size 16 always", "folio_size 2048 madvise")
+        .noneMatch(line -> line.contains("zswap"));
+    assertThat(job(large))
+        .anyMatch(line -> line.contains(" folio_sizes=516 "))
+        .anyMatch(line -> line.endsWith(" advice=1"));
+    assertThat(GuestSettings.of(singly, new GuestDrives(singly)))
+        .containsSequence("put $zswap/enabled Y", "put $zswap/enabled N");
+    assertThat(Boot.Key.of(KERNEL, with(folios + ", zswap.enabled=true")))
+        .isEqualTo(Boot.Key.of(KERNEL, singly))
+        .isNotEqualTo(Boot.Key.of(KERNEL, large));
+  }
+
+  private static void assertHolds(Path file, int draws, AccessPattern emulated) throws IOException {
     IntBuffer pages =
-        ByteBuffer.wrap(Files.readAllBytes(directory.resolve("order-0")))
-            .order(ByteOrder.LITTLE_ENDIAN)
-            .asIntBuffer();
-    AccessPattern emulated = experiment.process("b").tasks().get(0).startPattern();
-    assertThat(pages.remaining()).isEqualTo(500);
+        ByteBuffer.wrap(Files.readAllBytes(file)).order(ByteOrder.LITTLE_ENDIAN).asIntBuffer();
+    assertThat(pages.remaining()).isEqualTo(draws);
     while (pages.hasRemaining()) {
       assertThat(pages.get()).isEqualTo(emulated.next());
     }
@@ -183,6 +228,7 @@ class EnactmentTest {
         "zswap {enabled=true, shrinker-protection=a.Mine} | the class a.Mine, which a real kernel",
         "machine.slot-allocator=3.6 | the slot allocator of another kernel",
         "patches.zswap-readahead-bypass=true | pending kernel patches",
+        "machine.hugepages {64kB=always, free-block=0.9} | machine.hugepages.free-block below 1",
         "objects.o.pages=10 | tmpfs objects",
         "readahead.algorithm=leap | cannot use the readahead 'leap",
         "readahead=vma, devices.d.model=disk | cannot use the readahead 'vma'",

@@ -21,7 +21,9 @@ class RecordedTablesTest {
 
   private void renameTheLastRun(String table, String id) throws IOException {
     for (String file : TimedRecording.FILES) {
-      Files.copy(RECORDING.resolve(file), copy.resolve(file));
+      if (Files.exists(RECORDING.resolve(file))) {
+        Files.copy(RECORDING.resolve(file), copy.resolve(file));
+      }
     }
     Path edited = copy.resolve(table);
     Files.writeString(edited, Files.readString(edited).replace("\n6,", "\n" + id + ","));
