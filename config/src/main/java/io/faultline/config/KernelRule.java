@@ -44,6 +44,39 @@ public final class KernelRule<V> {
           .since(5, 8, true, "when allocated")
           .from("do_swap_page 4.15, __read_swap_cache_async 5.19 [V]");
 
+  /** In pages. */
+  public static final KernelRule<Integer> SMALLEST_LARGE_FOLIO =
+      rule("large anonymous folios", 512, "have 2 MiB")
+          .since(6, 8, 4, "have 16 KiB to 2 MiB")
+          .from("alloc_anon_folio 6.12.122, 7.3 [V]; since 6.8 [M]");
+
+  /** In pages. */
+  public static final KernelRule<Integer> SMALLEST_FOLIO_SWAPPED_WHOLE =
+      rule("large folio that reclaim evicts", Integer.MAX_VALUE, "is split first")
+          .since(4, 14, 512, "is split first unless it has 2 MiB")
+          .since(6, 10, 4, "is split only if it finds no slots")
+          .from("shrink_folio_list 6.1.195, 6.12.122, 7.3 [V]; since 4.14 and 6.10 [M]");
+
+  public static final KernelRule<Boolean> SPLIT_PAGES_DESCEND =
+      rule("pages of a folio that reclaim splits", false, "get slots in ascending order")
+          .since(6, 15, true, "get slots from the last page down, after the first")
+          .from("__split_huge_page 6.12.122, __folio_split 7.3 [V]; since 6.15 [M]");
+
+  public static final KernelRule<Boolean> SPLIT_FREES_ZERO_PAGES =
+      rule("page of zeros in a folio that is split", false, "stays")
+          .since(6, 12, true, "is freed")
+          .from("remap_page 6.1.195, 6.12.122, 7.3 [V]");
+
+  public static final KernelRule<Boolean> FAULT_MAPS_CACHED_FOLIO =
+      rule("a fault on a large folio in the swap cache maps", false, "one page")
+          .since(6, 11, true, "the whole folio")
+          .from("do_swap_page 6.1.195, 6.12.122, 7.3 [V]; since 6.11 [M]");
+
+  public static final KernelRule<Boolean> ZSWAP_STORES_LARGE_FOLIOS =
+      rule("zswap and large folios", false, "refuses them")
+          .since(6, 13, true, "stores them")
+          .from("zswap_store 6.12.122, 7.3 [V]; since 6.13 [M]");
+
   public static final KernelRule<Boolean> SWAPS_IN_LARGE_FOLIOS =
       rule("a fault on zram reads", false, "one page")
           .since(6, 12, true, "a large folio of an enabled size")

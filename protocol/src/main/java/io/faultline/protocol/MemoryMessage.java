@@ -95,6 +95,21 @@ public sealed interface MemoryMessage {
   record ChargeRun(Charge first, int vma, int page, long[] gaps, long until)
       implements MemoryMessage {}
 
+  /**
+   * A {@link Charge} for all pages of a large folio, or for none of them.
+   *
+   * @param reclaims whether the task may reclaim to get it ({@code __GFP_DIRECT_RECLAIM})
+   */
+  record ChargeFolio(Charge charge, boolean reclaims) implements MemoryMessage {}
+
+  /**
+   * Evicts the pages of one page table, whether or not they are in use ({@code reclaim_pages}).
+   *
+   * @param frames in the order of their addresses
+   * @param rest sent to the VMA when the CPU time has passed
+   */
+  record ReclaimPages(int vma, int[] frames, VmaMessage.PageOut rest) implements MemoryMessage {}
+
   /** From this bit on, the eviction age of a page among generations has its tier, 0 to 3. */
   int TIER_SHIFT = 29;
 
@@ -178,6 +193,8 @@ public sealed interface MemoryMessage {
     OLD_WITH_SLOT,
     /** Not accessed, and it has no slot. */
     OLD_WITHOUT_SLOT,
+    /** Not accessed, and only some pages of the folio have slots. */
+    OLD_IN_PARTS,
     /** A fault on the page is in progress, or it is no longer mapped there. */
     BUSY,
     /** Not accessed, and unmapped by {@link VmaMessage.AgeAndUnmap}: {@link Evicted} follows. */
@@ -190,7 +207,7 @@ public sealed interface MemoryMessage {
   }
 
   /**
-   * Answers {@link VmaMessage.Age}: one reference a frame.
+   * Answers {@link VmaMessage.Age}: one reference for each folio, which its head names.
    *
    * @param around frames of pages around the young ones that were young too, and no longer are;
    *     empty unless that was asked for
@@ -213,7 +230,7 @@ public sealed interface MemoryMessage {
   /**
    * Answers {@link SwapAreasMessage.Allocate}.
    *
-   * @param entries the slots; fewer than asked for when swap is full
+   * @param entries the first slot of each folio, up to the first folio that has found none
    */
   record SlotsAllocated(int job, long[] entries) implements MemoryMessage {}
 
@@ -235,11 +252,14 @@ public sealed interface MemoryMessage {
     BUSY
   }
 
-  /** One fate a frame, from the swap cache or from a VMA that could not unmap. */
+  /**
+   * One fate for each folio, which its head names, from the swap cache or from a VMA that could not
+   * unmap.
+   */
   record Evicted(int job, int[] frames, Fate[] fates) implements MemoryMessage {}
 
   /**
-   * Pages have been written; they can be dropped by the next scan.
+   * Folios, named by their heads, have been written; they can be dropped by the next scan.
    *
    * @param mapped whether a fault has mapped each one meanwhile
    */

@@ -18,11 +18,11 @@ public sealed interface SwapAreasMessage {
    *
    * @param job reclaim that asks
    * @param cpu processor whose slot cache serves the request
-   * @param slots number wanted, at least 1
+   * @param orders the order of each folio that needs slots; at least one
    * @param replyTo told {@link MemoryMessage.SlotsAllocated}
    */
   record Allocate(
-      int job, int cpu, int slots, ActorRef<? super MemoryMessage.SlotsAllocated> replyTo)
+      int job, int cpu, int[] orders, ActorRef<? super MemoryMessage.SlotsAllocated> replyTo)
       implements SwapAreasMessage {}
 
   /**

@@ -64,19 +64,27 @@ public sealed interface SwapCacheMessage
    * @param sizes those for which the ptes around the page hold slots in order, in pages: a sum of
    *     powers of two
    * @param countsBusy whether a size that a slot does not allow counts as {@code swpin_fallback}
+   * @param reclaims as in {@link MemoryMessage.ChargeFolio}
    */
-  record LookupFolio(SwapFault fault, int sizes, boolean countsBusy) implements SwapCacheMessage {}
+  record LookupFolio(SwapFault fault, int sizes, boolean countsBusy, boolean reclaims)
+      implements SwapCacheMessage {
+
+    /** The same without a size and the larger ones. */
+    public LookupFolio below(int pages) {
+      return new LookupFolio(fault, sizes & (pages - 1), countsBusy, reclaims);
+    }
+  }
 
   /** A fault has handed its reads to the drives, and turns to its own page. */
   record Unplugged(SwapFault fault) implements SwapCacheMessage {}
 
   /**
-   * Maps those of a fault's neighbours that came in its folio; answered with {@link
-   * VmaMessage.FolioMapped}.
+   * Maps the other pages of a fault's folio; answered with {@link VmaMessage.FolioMapped}.
    *
    * @param pages of the VMA; each is as far from the fault's page as its slot is from the fault's
+   * @param exclusive whether these and the fault's are all the ptes that refer to the folio
    */
-  record MapFolio(SwapFault fault, int[] pages) implements SwapCacheMessage {}
+  record MapFolio(SwapFault fault, int[] pages, boolean exclusive) implements SwapCacheMessage {}
 
   /**
    * Brings in a page for {@code swapoff}, by given rules, waiting for its writeback too. Answered
@@ -193,6 +201,7 @@ public sealed interface SwapCacheMessage
    *
    * @param job reclaim that unmapped them
    * @param frames frames that hold the pages
+   * @param heads see {@link Heads}
    * @param entries their slots
    * @param dirty whether the page differs from what its slot holds
    * @param contents tags of what the pages hold
@@ -204,6 +213,7 @@ public sealed interface SwapCacheMessage
   record Evict(
       int job,
       int[] frames,
+      int[] heads,
       long[] entries,
       boolean[] dirty,
       int[] contents,
@@ -220,10 +230,13 @@ public sealed interface SwapCacheMessage
   record WhoMaps(int job, int[] frames) implements SwapCacheMessage {}
 
   /**
-   * Drops pages that nobody has mapped, unless they are locked or in use; answered with {@link
+   * Drops folios that nobody has mapped, unless they are locked or in use; answered with {@link
    * Evicted}.
+   *
+   * @param heads see {@link Heads}
    */
-  record Drop(int job, int[] frames, int evictionAge, int[] tiers) implements SwapCacheMessage {}
+  record Drop(int job, int[] frames, int[] heads, int evictionAge, int[] tiers)
+      implements SwapCacheMessage {}
 
   /**
    * Less, or no longer less, than half of all slots are free ({@code vm_swap_full}).

@@ -30,6 +30,8 @@ public sealed interface VmaMessage
         VmaMessage.Fork,
         VmaMessage.Zap,
         VmaMessage.GiveBack,
+        VmaMessage.PageOut,
+        VmaMessage.Remap,
         VmaMessage.GiveUpSlot,
         VmaMessage.Age,
         VmaMessage.AgeAndUnmap,
@@ -111,9 +113,16 @@ public sealed interface VmaMessage
    * @param readahead whether the page carried the readahead flag, which is now cleared
    * @param provider task whose miss read the page; -1 if none did
    * @param content tag of what the page holds
+   * @param folioPages size of the folio that the page is in
    */
   record Found(
-      SwapFault fault, int frame, boolean slotKept, boolean readahead, int provider, int content)
+      SwapFault fault,
+      int frame,
+      boolean slotKept,
+      boolean readahead,
+      int provider,
+      int content,
+      int folioPages)
       implements VmaMessage {}
 
   /**
@@ -136,9 +145,10 @@ public sealed interface VmaMessage
   /**
    * Answers {@link SwapCacheMessage.MapFolio}, page by page as {@link Found} does.
    *
-   * @param frames -1 for a page that is not of the folio
+   * @param frames empty if the folio has been split meanwhile
+   * @param slotsKept whether the folio is still in the swap cache
    */
-  record FolioMapped(SwapFault fault, int[] frames, boolean[] slotsKept, int[] contents)
+  record FolioMapped(SwapFault fault, int[] frames, boolean slotsKept, int[] contents)
       implements VmaMessage {}
 
   /**
@@ -168,8 +178,10 @@ public sealed interface VmaMessage
    * The page that a fault waited for is in memory; the pte's reference on the slot is gone.
    *
    * @param major whether the fault itself missed in the swap cache
+   * @param folioPages size of the folio that the page is in
    */
-  record PageReady(SwapFault fault, int frame, boolean slotKept, boolean major, int content)
+  record PageReady(
+      SwapFault fault, int frame, boolean slotKept, boolean major, int content, int folioPages)
       implements VmaMessage {}
 
   /**
@@ -270,6 +282,15 @@ public sealed interface VmaMessage
    */
   record GiveBack(Zap range) implements VmaMessage {}
 
+  /** Evicts the pages of a range that no other process maps ({@code MADV_PAGEOUT}). */
+  record PageOut(Zap range) implements VmaMessage {}
+
+  /**
+   * A folio has been split. Its pages that hold only zeros are replaced by the zero page ({@code
+   * remap_page}, since v6.12).
+   */
+  record Remap(int[] frames, int[] pages) implements VmaMessage {}
+
   /** Frees the slot that backs a mapped page, if it still does ({@code folio_free_swap}). */
   record GiveUpSlot(int cpu, int page, long entry) implements VmaMessage {}
 
@@ -279,16 +300,17 @@ public sealed interface VmaMessage
    * @param job reclaim that asks
    * @param frames frames whose pages are meant
    * @param pages the pages of this VMA that they are mapped at
+   * @param heads see {@link Heads}
    * @param lookAround whether pages around young ones are looked at too ({@code
    *     lru_gen_look_around})
    * @param pastBatch whether that look passes over these pages, so that each has its own
    */
-  record Age(int job, int[] frames, int[] pages, boolean lookAround, boolean pastBatch)
+  record Age(int job, int[] frames, int[] pages, int[] heads, boolean lookAround, boolean pastBatch)
       implements VmaMessage {}
 
   /**
-   * An {@link Age} that nothing can come behind. If no old page needs a slot or a write, memory has
-   * nothing to decide: the VMA unmaps them at once, as for an {@link Unmap}.
+   * An {@link Age} of single pages that nothing can come behind. If no old page needs a slot or a
+   * write, memory has nothing to decide: the VMA unmaps them at once, as for an {@link Unmap}.
    */
   record AgeAndUnmap(int job, int[] frames, int[] pages, int evictionAge, int[] tiers)
       implements VmaMessage {}
@@ -310,11 +332,13 @@ public sealed interface VmaMessage
    * @param job reclaim that asks
    * @param frames frames to unmap
    * @param pages the pages of this VMA that they are mapped at
+   * @param heads see {@link Heads}; a folio is unmapped whole or not at all
    * @param entries swap entry to use for each page; 0 where the page has a slot already
    * @param evictionAge age of the group's LRU lists, kept for the refault
    * @param tiers tier of each page among generations, else 0; kept as well
    */
-  record Unmap(int job, int[] frames, int[] pages, long[] entries, int evictionAge, int[] tiers)
+  record Unmap(
+      int job, int[] frames, int[] pages, int[] heads, long[] entries, int evictionAge, int[] tiers)
       implements VmaMessage {}
 
   /** Counts what a process has in a range of ptes, for {@code oom_badness}. */

@@ -16,6 +16,7 @@ public sealed interface ZswapMessage {
    *
    * @param requestId returned with the answer
    * @param entries the slots
+   * @param heads see {@link Heads}; a folio is stored whole or not at all
    * @param contents tags of what the pages hold
    * @param groups groups that the pages are charged to
    * @param replyTo told {@link SwapCacheMessage.Stored}
@@ -23,6 +24,7 @@ public sealed interface ZswapMessage {
   record Store(
       int requestId,
       long[] entries,
+      int[] heads,
       int[] contents,
       int[] groups,
       ActorRef<? super SwapCacheMessage.Stored> replyTo)

@@ -30,7 +30,7 @@ class ResultsNumberTest {
 
   /** The number, and the SHA-256 of the figures of these presets at their test size. */
   private static final String RESULTS =
-      "3 99b6accfe16bf34b76540fbac59d8955b5fa309fed3348c70ccf19c0d36b5dd2";
+      "3 a2e1036ca43cc50291325965f0b3495af6b7c2f8b80cf6bce768d3d5d45957e9";
 
   @Test
   void otherResultsHaveAnotherNumber() throws NoSuchAlgorithmException {

@@ -1,6 +1,7 @@
 package io.faultline.golden;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import io.faultline.actors.machine.Layout;
 import io.faultline.actors.machine.Machine;
@@ -66,7 +67,10 @@ class LargeFolioGoldenTest {
 
   @Test
   void earlierKernelsCountNoFallbackOrReadSinglePages() {
-    assertThat(fault("7.1", 1024).folios()).containsExactly(new FolioCounters.Size(4, 1, 0));
+    assertThat(fault("7.1", 1024).folios())
+        .extracting(
+            FolioCounters.Size::pages, FolioCounters.Size::swpin, FolioCounters.Size::swpinFallback)
+        .containsExactly(tuple(4, 1L, 0L));
     assertThat(fault("6.8", 1024).folios()).isEmpty();
   }
 

@@ -4,6 +4,7 @@ import akka.actor.typed.ActorRef;
 import io.faultline.actors.cpu.CpuTime;
 import io.faultline.actors.cpu.Cpus;
 import io.faultline.actors.cpu.Psi;
+import io.faultline.actors.memory.FreeBlocks;
 import io.faultline.actors.memory.Memory;
 import io.faultline.actors.memory.MemoryState;
 import io.faultline.actors.memory.Watermarks;
@@ -22,8 +23,8 @@ import io.faultline.actors.swap.SwapAreas;
 import io.faultline.actors.swap.SwapCache;
 import io.faultline.actors.swap.SwapCacheState;
 import io.faultline.actors.swap.SwapSlots;
+import io.faultline.actors.vma.FolioRules;
 import io.faultline.actors.vma.PageTable;
-import io.faultline.actors.vma.SwapinFolio;
 import io.faultline.actors.vma.Vma;
 import io.faultline.actors.vma.VmaState;
 import io.faultline.config.Costs;
@@ -140,6 +141,7 @@ abstract class SwappedProcess implements AutoCloseable {
                     false,
                     false,
                     DirtyRatios.DEFAULT,
+                    FreeBlocks.ALWAYS,
                     COSTS,
                     steady,
                     swapAreas,
@@ -194,7 +196,7 @@ abstract class SwappedProcess implements AutoCloseable {
                     false,
                     false,
                     false,
-                    SwapinFolio.NEVER,
+                    FolioRules.NEVER,
                     swapCache,
                     memory,
                     cpus)),

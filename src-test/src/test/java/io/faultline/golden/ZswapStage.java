@@ -104,6 +104,7 @@ final class ZswapStage implements AutoCloseable {
           new Evict(
               slot,
               new int[] {frame++},
+              new int[] {frame++},
               new long[] {SwapEntry.of(0, slot)},
               new boolean[] {true},
               new int[] {slot},

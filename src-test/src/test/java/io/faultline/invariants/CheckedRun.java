@@ -39,7 +39,7 @@ public final class CheckedRun {
   /** Asserts what is true at the end of every run. */
   static void verify(MachineReport report) {
     assertThat(report.invariants())
-        .hasSize(report.experiment().zswap().isPresent() ? 6 : 5)
+        .hasSizeGreaterThanOrEqualTo(report.experiment().zswap().isPresent() ? 6 : 5)
         .allMatch(Invariant::holds);
     long minor = 0;
     long major = 0;

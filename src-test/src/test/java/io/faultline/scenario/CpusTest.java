@@ -82,7 +82,7 @@ class CpusTest {
 
   private PageReady pageOf(int task) {
     SwapFault fault = new SwapFault(task, 0, 0, 5, SwapEntry.of(0, 8), Cause.LOAD, vma.ref());
-    return new PageReady(fault, 1, true, true, 0);
+    return new PageReady(fault, 1, true, true, 0, 1);
   }
 
   @Test

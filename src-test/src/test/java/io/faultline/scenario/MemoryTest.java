@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import akka.actor.typed.ActorRef;
+import io.faultline.actors.memory.FreeBlocks;
 import io.faultline.actors.memory.Group;
 import io.faultline.actors.memory.Memory;
 import io.faultline.actors.memory.MemoryState;
@@ -116,6 +117,7 @@ class MemoryTest {
                     false,
                     false,
                     DirtyRatios.DEFAULT,
+                    FreeBlocks.ALWAYS,
                     COSTS,
                     JitterSpec.NONE.source(1, "memory"),
                     swapAreas.ref(),
@@ -177,7 +179,7 @@ class MemoryTest {
         message -> {
           VmaMessage asked =
               message instanceof AgeAndUnmap both // which a VMA may answer as it does an Age
-                  ? new Age(both.job(), both.frames(), both.pages(), false, false)
+                  ? new Age(both.job(), both.frames(), both.pages(), both.frames(), false, false)
                   : message;
           if (asked instanceof Age age) {
             Reference[] references = new Reference[age.frames().length];
@@ -329,7 +331,7 @@ class MemoryTest {
         Reference.OLD_WITH_SLOT,
         Reference.BUSY);
     Allocate allocate = swapAreas.next(Allocate.class);
-    assertThat(allocate.slots()).isEqualTo(1);
+    assertThat(allocate.orders()).hasSize(1);
     assertThat(allocate.cpu()).isEqualTo(1);
     scene.tell(memory, new SlotsAllocated(allocate.job(), new long[] {SLOT}));
     Unmap unmap = vma.next(Unmap.class);
@@ -374,7 +376,7 @@ class MemoryTest {
     scene.tell(memory, one());
     answer(memory, age(), Reference.OLD_WITHOUT_SLOT, Reference.OLD_WITHOUT_SLOT);
     Allocate allocate = swapAreas.next(Allocate.class);
-    assertThat(allocate.slots()).isEqualTo(2);
+    assertThat(allocate.orders()).hasSize(2);
     scene.tell(memory, new SlotsAllocated(allocate.job(), new long[] {SLOT}));
 
     Unmap unmap = vma.next(Unmap.class);

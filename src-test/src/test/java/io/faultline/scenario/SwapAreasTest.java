@@ -37,7 +37,7 @@ class SwapAreasTest {
   }
 
   private long[] allocate(int slots) {
-    swapAreas.run(new Allocate(7, 0, slots, memory.getRef()));
+    swapAreas.run(new Allocate(7, 0, new int[slots], memory.getRef()));
     SlotsAllocated answer = memory.receiveMessage();
     assertThat(answer.job()).isEqualTo(7);
     return answer.entries();
@@ -142,18 +142,18 @@ class SwapAreasTest {
     }
     SwapSlots slots = new SwapSlots(areas, 1, true, true);
     BehaviorTestKit<SwapAreasMessage> three = BehaviorTestKit.create(SwapAreas.create(slots));
-    three.run(new Allocate(7, 0, 1, memory.getRef()));
+    three.run(new Allocate(7, 0, new int[1], memory.getRef()));
     assertThat(areas.slots(0).inUse()).isEqualTo(64); // one handed out, the others in the cache
 
     three.run(new Deactivate(1, swapoff.getRef()));
     assertThat(areas.slots(0).inUse()).isEqualTo(1); // the cache was drained
     three.run(new Deactivate(2, swapoff.getRef()));
     three.run(new SwapoffEnded(1, true, swapoff.getRef()));
-    three.run(new Allocate(7, 0, 1, memory.getRef()));
+    three.run(new Allocate(7, 0, new int[1], memory.getRef()));
     assertThat(areas.slots(0).inUse()).isEqualTo(2);
 
     three.run(new SwapoffEnded(2, true, swapoff.getRef()));
-    three.run(new Allocate(7, 0, 1, memory.getRef()));
+    three.run(new Allocate(7, 0, new int[1], memory.getRef()));
     assertThat(areas.slots(0).inUse()).isEqualTo(2 + 64);
     assertThat(areas.slots(1).inUse() + areas.slots(2).inUse()).isZero();
   }

@@ -191,6 +191,7 @@ class SwapCacheTest {
     return new Evict(
         job,
         new int[] {100 + slot},
+        new int[] {100 + slot},
         new long[] {slot(slot)},
         new boolean[] {dirty},
         new int[] {4711},
@@ -217,7 +218,7 @@ class SwapCacheTest {
     completeRead(swapCache, 16, 23);
 
     PageReady ready = cpus.next(Wake.class).resumed();
-    assertThat(ready).isEqualTo(new PageReady(fault, 118, true, true, 7 * 1018));
+    assertThat(ready).isEqualTo(new PageReady(fault, 118, true, true, 7 * 1018, 1));
     assertThat(state.vmstat().get(VmstatItem.PSWPIN)).isEqualTo(8);
     assertThat(state.vmstat().get(VmstatItem.SWAP_RA)).isEqualTo(7);
   }
@@ -235,7 +236,7 @@ class SwapCacheTest {
     scene.advance(50);
 
     assertThat(vma.next(PageReady.class))
-        .isEqualTo(new PageReady(fault, 118, true, true, 7 * 1018));
+        .isEqualTo(new PageReady(fault, 118, true, true, 7 * 1018, 1));
     assertThat(cpus.unread()).isEmpty();
   }
 
@@ -416,7 +417,7 @@ class SwapCacheTest {
 
     scene.tell(swapCache, new Lookup(read(0, 17)));
     assertThat(vma.next(Found.class))
-        .isEqualTo(new Found(read(0, 17), 117, true, true, 0, 7 * 1017));
+        .isEqualTo(new Found(read(0, 17), 117, true, true, 0, 7 * 1017, 1));
     assertThat(readahead.next(Hit.class)).isEqualTo(new Hit(read(0, 17), true, 0));
     assertThat(state.vmstat().get(VmstatItem.SWAP_RA_HIT)).isEqualTo(1);
 
@@ -510,7 +511,7 @@ class SwapCacheTest {
 
     scene.tell(swapCache, new WriteCompleted(write.requestId(), write.pages()));
     assertThat(memory.next(WritebackEnded.class).frames()).containsExactly(116);
-    scene.tell(swapCache, new Drop(2, new int[] {116}, AGE, new int[1]));
+    scene.tell(swapCache, new Drop(2, new int[] {116}, new int[] {116}, AGE, new int[1]));
     assertThat(fates()).containsExactly(Fate.FREED);
   }
 
@@ -529,7 +530,9 @@ class SwapCacheTest {
     assertThat(found.readahead()).isTrue(); // PG_reclaim is the same bit
     readahead.next(Hit.class);
     scene.tell(swapCache, new WriteCompleted(write.requestId(), write.pages()));
-    scene.tell(swapCache, new Drop(2, new int[] {116}, AGE, new int[1])); // it is mapped again
+    scene.tell(
+        swapCache,
+        new Drop(2, new int[] {116}, new int[] {116}, AGE, new int[1])); // it is mapped again
     memory.next(WritebackEnded.class);
     assertThat(fates()).containsExactly(Fate.BUSY);
   }
@@ -564,16 +567,16 @@ class SwapCacheTest {
     ActorRef<SwapCacheMessage> swapCache = swapCache();
     scene.tell(swapCache, window(read(0, 16), 8));
     // memory has put the frames on its lists, the charge is not answered yet
-    scene.tell(swapCache, new Drop(1, new int[] {117}, AGE, new int[1]));
+    scene.tell(swapCache, new Drop(1, new int[] {117}, new int[] {117}, AGE, new int[1]));
     Charge charge = memory.next(Charge.class);
     assertThat(fates()).containsExactly(Fate.BUSY);
 
     scene.tell(swapCache, new Charged(charge.requestId(), upTo(116, 123)));
-    scene.tell(swapCache, new Drop(2, new int[] {117, 123}, AGE, new int[2]));
+    scene.tell(swapCache, new Drop(2, new int[] {117, 123}, new int[] {117, 123}, AGE, new int[2]));
     assertThat(fates()).containsExactly(Fate.BUSY, Fate.BUSY);
 
     completeRead(swapCache, 16, 23);
-    scene.tell(swapCache, new Drop(3, new int[] {117}, AGE, new int[1]));
+    scene.tell(swapCache, new Drop(3, new int[] {117}, new int[] {117}, AGE, new int[1]));
     assertThat(fates()).containsExactly(Fate.FREED);
   }
 
@@ -583,7 +586,9 @@ class SwapCacheTest {
     scene.tell(swapCache, new Lookup(read(1, 17)));
     scene.tell(swapCache, new Lookup(write(1, 18)));
 
-    scene.tell(swapCache, new Drop(1, new int[] {117, 118, 119}, AGE, new int[3]));
+    scene.tell(
+        swapCache,
+        new Drop(1, new int[] {117, 118, 119}, new int[] {117, 118, 119}, AGE, new int[3]));
 
     assertThat(fates()).containsExactly(Fate.BUSY, Fate.BUSY, Fate.FREED);
   }
@@ -594,7 +599,7 @@ class SwapCacheTest {
     scene.tell(swapCache, window(read(1, 17), 8)); // 17 is cached; it missed before
     Charge rest = memory.next(Charge.class);
     assertThat(rest.groups()).hasSize(6);
-    scene.tell(swapCache, new Drop(1, new int[] {117}, AGE, new int[1]));
+    scene.tell(swapCache, new Drop(1, new int[] {117}, new int[] {117}, AGE, new int[1]));
     assertThat(fates()).containsExactly(Fate.FREED);
 
     scene.tell(swapCache, new Charged(rest.requestId(), upTo(118, 123)));
@@ -773,7 +778,7 @@ class SwapCacheTest {
     assertThat(readahead.unread()).isEmpty();
     assertThat(cpus.unread()).isEmpty();
     assertThat(vma.next(PageReady.class))
-        .isEqualTo(new PageReady(fault, 118, false, true, 7 * 1018));
+        .isEqualTo(new PageReady(fault, 118, false, true, 7 * 1018, 1));
     assertThat(swapAreas.next(Free.class).entry()).isEqualTo(slot(18));
     assertThat(state.slots().free(slot(18))).isTrue();
     assertThat(state.vmstat().get(VmstatItem.PSWPIN)).isOne();

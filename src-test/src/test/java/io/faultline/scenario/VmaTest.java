@@ -6,8 +6,8 @@ import akka.actor.typed.ActorRef;
 import io.faultline.actors.observe.LedgerRows;
 import io.faultline.actors.observe.VmstatItem;
 import io.faultline.actors.readahead.VirtualPages;
+import io.faultline.actors.vma.FolioRules;
 import io.faultline.actors.vma.PageTable;
-import io.faultline.actors.vma.SwapinFolio;
 import io.faultline.actors.vma.Vma;
 import io.faultline.actors.vma.VmaState;
 import io.faultline.config.Costs;
@@ -116,7 +116,7 @@ class VmaTest {
                     storeFreesSlot,
                     false,
                     true,
-                    SwapinFolio.NEVER,
+                    FolioRules.NEVER,
                     swapCache.ref(),
                     memory.ref(),
                     cpus.ref())),
@@ -171,7 +171,7 @@ class VmaTest {
 
   private Found found(SwapFault fault, boolean slotKept) {
     int page = fault.page();
-    return new Found(fault, page, slotKept, false, -1, state.table().tag(page));
+    return new Found(fault, page, slotKept, false, -1, state.table().tag(page), 1);
   }
 
   /** Has pages mapped by read faults that keep their slots, and lets everybody forget it. */
@@ -185,13 +185,21 @@ class VmaTest {
   }
 
   private Reference age(ActorRef<VmaMessage> vma, int page) {
-    scene.tell(vma, new Age(9, new int[] {page}, new int[] {page}, false, false));
+    scene.tell(vma, new Age(9, new int[] {page}, new int[] {page}, new int[] {page}, false, false));
     return memory.next(Aged.class).references()[0];
   }
 
   private void unmap(ActorRef<VmaMessage> vma, int page, long entry) {
     scene.tell(
-        vma, new Unmap(9, new int[] {page}, new int[] {page}, new long[] {entry}, 3, new int[1]));
+        vma,
+        new Unmap(
+            9,
+            new int[] {page},
+            new int[] {page},
+            new int[] {page},
+            new long[] {entry},
+            3,
+            new int[1]));
   }
 
   @Test
@@ -284,7 +292,7 @@ class VmaTest {
   void thePageOfAMajorFaultIsCountedWhenTheTaskRunsAgain() {
     ActorRef<VmaMessage> vma = swappedOut();
     scene.tell(vma, read(0));
-    PageReady ready = new PageReady(lookup(), 0, true, true, state.table().tag(0));
+    PageReady ready = new PageReady(lookup(), 0, true, true, state.table().tag(0), 1);
 
     scene.tell(vma, new OnCpu(1, 77, ready));
 
@@ -300,7 +308,7 @@ class VmaTest {
   void waitingForAPageThatAnotherFaultReadsCostsNoMajorFault() {
     ActorRef<VmaMessage> vma = swappedOut();
     scene.tell(vma, read(0));
-    PageReady ready = new PageReady(lookup(), 0, true, false, state.table().tag(0));
+    PageReady ready = new PageReady(lookup(), 0, true, false, state.table().tag(0), 1);
 
     scene.tell(vma, new OnCpu(0, SLICE_END, ready));
 
@@ -376,10 +384,12 @@ class VmaTest {
   void aLookAroundAYoungPageFindsItsYoungNeighboursAndLeavesThemOld() {
     ActorRef<VmaMessage> vma = swappedOut();
     mapped(vma, 0, 9);
-    scene.tell(vma, new Age(9, new int[] {4}, new int[] {4}, false, false));
+    scene.tell(vma, new Age(9, new int[] {4}, new int[] {4}, new int[] {4}, false, false));
     memory.forget();
 
-    scene.tell(vma, new Age(9, new int[] {2, 3, 4}, new int[] {2, 3, 4}, true, false));
+    scene.tell(
+        vma,
+        new Age(9, new int[] {2, 3, 4}, new int[] {2, 3, 4}, new int[] {2, 3, 4}, true, false));
 
     Aged aged = memory.next(Aged.class);
     assertThat(aged.references())
@@ -509,7 +519,15 @@ class VmaTest {
     mapped(vma, 0, 1);
 
     scene.tell(
-        vma, new Unmap(9, new int[] {0, 55, 1}, new int[] {0, 5, 1}, new long[3], 3, new int[3]));
+        vma,
+        new Unmap(
+            9,
+            new int[] {0, 55, 1},
+            new int[] {0, 5, 1},
+            new int[] {0, 55, 1},
+            new long[3],
+            3,
+            new int[3]));
 
     Evicted busy = memory.next(Evicted.class);
     assertThat(busy.frames()).containsExactly(55);

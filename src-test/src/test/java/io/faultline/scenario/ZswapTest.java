@@ -174,6 +174,7 @@ class ZswapTest {
     return new Evict(
         7,
         new int[] {100 + slot},
+        new int[] {100 + slot},
         new long[] {slot(slot)},
         new boolean[] {dirty},
         new int[] {1000 + slot},
@@ -237,7 +238,7 @@ class ZswapTest {
     read(swapCache, 9, false);
 
     assertThat(vma.next(PageReady.class))
-        .isEqualTo(new PageReady(fault(9, false), 109, true, true, 1009));
+        .isEqualTo(new PageReady(fault(9, false), 109, true, true, 1009, 1));
     assertThat(pool.reading().storedPages()).isZero();
     scene.tell(swapCache, evict(9, false));
     assertThat(last(Evicted.class).fates()).containsExactly(Fate.FREED);
@@ -290,7 +291,7 @@ class ZswapTest {
     scene.tell(swapCache, new Charged(charge.requestId(), new int[] {108, 109}));
     scene.runUntilIdle();
 
-    scene.tell(swapCache, new Drop(3, new int[] {109}, AGE, new int[1]));
+    scene.tell(swapCache, new Drop(3, new int[] {109}, new int[] {109}, AGE, new int[1]));
 
     assertThat(last(Evicted.class).fates()).containsExactly(Fate.FREED);
     assertThat(pool.reading().storedPages()).isOne();

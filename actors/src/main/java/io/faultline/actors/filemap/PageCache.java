@@ -426,7 +426,7 @@ public final class PageCache extends MachineActor<VmaMessage> {
                 SwapEntry.NONE,
                 SwapFault.Cause.LOAD,
                 self);
-        outside.cpus().tell(new Wake(new PageReady(fault, 0, true, false, 0)));
+        outside.cpus().tell(new Wake(new PageReady(fault, 0, true, false, 0, 1)));
       }
     }
   }

@@ -46,6 +46,12 @@ final class Invariants {
         results,
         "frames used + free = total, and groups use what they are charged",
         this::checkFrames);
+    if (machine.folios.any()) {
+      check(
+          results,
+          "every large folio is one unit in memory and in the swap cache",
+          new FolioInvariant(machine, this::violated)::check);
+    }
     if (machine.zswap != null) {
       check(
           results,
@@ -132,7 +138,7 @@ final class Invariants {
       if (machine.memory.frames().inUse(frame)
           && mapped[frame] == NOWHERE
           && !machine.memory.frames().gone(frame)
-          && !machine.memory.frames().isolated(frame)
+          && !machine.memory.frames().isolated(machine.memory.frames().head(frame))
           && !inFile(frame)
           && !machine.memory.frames().inPool(frame)
           && machine.swapCache.slots().frames().entry(frame) == SwapEntry.NONE) {

@@ -8,6 +8,7 @@ import io.faultline.actors.observe.Vmstat;
 import io.faultline.actors.swap.FolioCounters;
 import io.faultline.actors.swap.ZramPool;
 import io.faultline.actors.swapoff.SwapoffRecord;
+import io.faultline.actors.vma.UnusedPages;
 import io.faultline.actors.workload.BuildRecord;
 import io.faultline.actors.workload.OomKiller;
 import io.faultline.actors.workload.TaskRecord;
@@ -42,7 +43,8 @@ import org.jspecify.annotations.Nullable;
  * @param devices in the order of the experiment
  * @param areas in the order of the experiment
  * @param zswap what zswap counted in the measured phase, and its levels at the end; null without it
- * @param folios large folios that faults read, by size
+ * @param folios the counters of large folios, by size
+ * @param unused the pages that came with a large folio and that no task has accessed
  * @param zram each such device at the end
  * @param killed whom the OOM killer killed, also before the measured phase
  * @param inactions for each rule of a daemon that killed nothing, why
@@ -70,6 +72,7 @@ public record MachineReport(
     List<AreaReport> areas,
     ZswapCounters.@Nullable Reading zswap,
     List<FolioCounters.Size> folios,
+    UnusedPages unused,
     List<ZramPool.MmStat> zram,
     List<OomKiller.Victim> killed,
     List<Inaction.Reason> inactions,

@@ -17,10 +17,12 @@ import io.faultline.actors.observe.VmstatItem;
 import io.faultline.actors.observe.WindowHistogram;
 import io.faultline.actors.readahead.ReadaheadScope;
 import io.faultline.actors.readahead.VirtualPages;
+import io.faultline.actors.swap.FolioCounters;
 import io.faultline.actors.swap.SwapCacheState;
 import io.faultline.actors.swap.SwapSlots;
 import io.faultline.actors.swapoff.SwapoffRecord;
 import io.faultline.actors.vma.PageTable;
+import io.faultline.actors.vma.UnusedPages;
 import io.faultline.actors.vma.VmaState;
 import io.faultline.actors.workload.BuildRecord;
 import io.faultline.actors.workload.OomKiller;
@@ -54,6 +56,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -112,6 +115,7 @@ final class MachineState {
   private final int[] firstTasks;
 
   final ReadaheadScopes scopes;
+  final FolioSizes folios;
   final SwapDevices swapDevices;
 
   MachineState(Experiment experiment) {
@@ -134,7 +138,8 @@ final class MachineState {
             KernelRule.FREED_SLOTS_GATHER_PER_CPU.in(kernel));
     SwapCacheState empty = SwapCacheState.empty(swapDevices.areaPages());
     PageContents contents = new PageContents(experiment);
-    boolean zeroMap = KernelRule.ZERO_MAP.in(kernel) && contents.anyZero();
+    folios = new FolioSizes(experiment, contents);
+    boolean zeroMap = KernelRule.ZERO_MAP.in(kernel) && (contents.anyZero() || folios.any());
     swapCache = zeroMap ? empty.withZeroMap(contents::isZero) : empty;
     memory =
         MemoryState.free(
@@ -474,6 +479,18 @@ final class MachineState {
     sum.count(VmstatItem.PGPGIN, 4 * sum.get(VmstatItem.PSWPIN));
     sum.count(VmstatItem.PGPGOUT, 4 * sum.get(VmstatItem.PSWPOUT));
     return sum;
+  }
+
+  /** The counters of large folios, as they stand. */
+  FolioCounters folioCounters() {
+    return folios.any() ? memory.folioCounters().add(swapCache.folios()) : new FolioCounters();
+  }
+
+  /** Adds up what the page tables know of unused pages. */
+  UnusedPages unused(Function<PageTable, UnusedPages> ofTable) {
+    return vmas.stream()
+        .map(vma -> ofTable.apply(vma.table()))
+        .reduce(UnusedPages.NONE, UnusedPages::plus);
   }
 
   /** All window decisions, whoever made them. */

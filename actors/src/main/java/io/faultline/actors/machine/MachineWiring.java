@@ -6,6 +6,7 @@ import akka.actor.typed.javadsl.ActorContext;
 import io.faultline.actors.cpu.Cpus;
 import io.faultline.actors.cpu.Turn;
 import io.faultline.actors.filemap.PageCache;
+import io.faultline.actors.memory.FreeBlocks;
 import io.faultline.actors.memory.LruTraits;
 import io.faultline.actors.memory.Memory;
 import io.faultline.actors.readahead.ReadaheadScope;
@@ -14,7 +15,7 @@ import io.faultline.actors.swap.SwapAreas;
 import io.faultline.actors.swap.SwapCache;
 import io.faultline.actors.swapoff.Swapoff;
 import io.faultline.actors.virtualtime.VirtualRuntime;
-import io.faultline.actors.vma.SwapinFolio;
+import io.faultline.actors.vma.FolioRules;
 import io.faultline.actors.vma.Vma;
 import io.faultline.actors.workload.OomKiller;
 import io.faultline.actors.workload.Process;
@@ -28,6 +29,7 @@ import io.faultline.config.KubeletSpec;
 import io.faultline.config.MachineSpec;
 import io.faultline.config.ObjectSpec;
 import io.faultline.config.ReadaheadSpec;
+import io.faultline.config.Seeds;
 import io.faultline.device.BlockDevice;
 import io.faultline.device.Zram;
 import io.faultline.protocol.BlockDeviceMessage;
@@ -80,7 +82,8 @@ record MachineWiring(
     }
     ActorRef<SwapAreasMessage> swapAreas =
         actor(context, SwapAreas.create(state.slots), "swap-areas");
-    LruTraits lru = state.memory.lru().traits(experiment.kernel());
+    LruTraits ofPolicy = state.memory.lru().traits(experiment.kernel());
+    LruTraits lru = state.folios.any() ? ofPolicy.withLargeFolios() : ofPolicy;
     ActorRef<MemoryMessage> memory =
         actor(
             context,
@@ -99,6 +102,9 @@ record MachineWiring(
                     machine.cpu().switchesInAging(),
                     experiment.patches().mglruSwappiness(),
                     machine.dirty(),
+                    new FreeBlocks(
+                        machine.folios().freeBlock(),
+                        Seeds.derive(experiment.seed(), "free-blocks")),
                     machine.cpu().costs(),
                     jitter("memory"),
                     swapAreas,
@@ -150,7 +156,9 @@ record MachineWiring(
                                 experiment.kernel()),
                             lru.hearsOfAccesses(),
                             lru.hearsOfMapping(),
-                            folios(),
+                            vma.object()
+                                ? FolioRules.NEVER
+                                : state.folios.of(vma.vma(), state.zswap != null),
                             swapCache,
                             memory,
                             cpus)),
@@ -273,14 +281,6 @@ record MachineWiring(
     return state.tasks.stream()
         .map(task -> state.group(experiment.processes().get(task.processIndex()).group()))
         .toList();
-  }
-
-  private SwapinFolio folios() {
-    return state.zswap == null && KernelRule.SWAPS_IN_LARGE_FOLIOS.in(experiment.kernel())
-        ? new SwapinFolio(
-            experiment.machine().folios().always(),
-            KernelRule.BUSY_FOLIO_COUNTS_AS_FALLBACK.in(experiment.kernel()))
-        : SwapinFolio.NEVER;
   }
 
   private SwapCache.@Nullable AtOnce atOnce(DeviceSpec device) {

@@ -7,8 +7,11 @@ import io.faultline.actors.observe.LedgerSums;
 import io.faultline.actors.observe.Vmstat;
 import io.faultline.actors.observe.VmstatItem;
 import io.faultline.actors.observe.WindowHistogram;
+import io.faultline.actors.swap.FolioCounters;
 import io.faultline.actors.swap.ZramPool;
 import io.faultline.actors.virtualtime.VirtualRuntime;
+import io.faultline.actors.vma.PageTable;
+import io.faultline.actors.vma.UnusedPages;
 import io.faultline.actors.workload.OomKiller;
 import io.faultline.actors.workload.TaskRecord;
 import io.faultline.actors.zswap.ZswapCounters;
@@ -35,6 +38,8 @@ final class Measurement {
   private LedgerSums ledgerBefore;
   private Vmstat vmstatBefore = new Vmstat();
   private WindowHistogram windowsBefore;
+  private FolioCounters foliosBefore = new FolioCounters();
+  private UnusedPages unusedBefore = UnusedPages.NONE;
   private List<DeviceStatistics.Summary> devicesBefore = List.of();
   private ZswapCounters.@Nullable Reading zswapBefore;
 
@@ -59,6 +64,8 @@ final class Measurement {
     busyBefore = state.cpuTime.busyNanos(measuredFrom);
     measuredFromDeliveries = deliveries;
     vmstatBefore = state.vmstat();
+    foliosBefore = state.folioCounters();
+    unusedBefore = state.unused(PageTable::unusedDeparted);
     windowsBefore = state.windows();
     devicesBefore =
         state.devices.stream()
@@ -155,7 +162,11 @@ final class Measurement {
         state.zswap == null || zswapBefore == null
             ? null
             : state.zswap.reading().since(zswapBefore),
-        state.swapCache.folios().sizes(),
+        state.folioCounters().since(foliosBefore).sizes(),
+        state
+            .unused(PageTable::unusedDeparted)
+            .minus(unusedBefore)
+            .plus(state.unused(PageTable::unusedResident)),
         state.swapDevices.zram.stream().map(ZramPool::mmStat).toList(),
         state.victims.stream().map(victim -> victim.since(measuredFrom)).toList(),
         state.inactions.stream()

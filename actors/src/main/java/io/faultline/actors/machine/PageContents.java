@@ -36,7 +36,9 @@ final class PageContents {
   }
 
   int compressedBytes(int content, ZswapSpec.Compressor compressor) {
-    return of(content).compressedBytes(content, compressor, ratio);
+    return content == PageTable.ZEROED
+        ? 0
+        : of(content).compressedBytes(content, compressor, ratio);
   }
 
   boolean anyZero() {
@@ -45,7 +47,7 @@ final class PageContents {
 
   /** Tag 0, of a page that was never written, tells no VMA. */
   boolean isZero(int content) {
-    return content != 0 && of(content).isZero(content);
+    return content == PageTable.ZEROED || (content != 0 && of(content).isZero(content));
   }
 
   private ContentSpec of(int content) {

@@ -4,8 +4,10 @@ import akka.actor.typed.ActorRef;
 import io.faultline.actors.memory.Memory.Surroundings;
 import io.faultline.actors.observe.Vmstat;
 import io.faultline.actors.observe.VmstatItem;
+import io.faultline.actors.swap.FolioStat;
 import io.faultline.config.CpuCosts;
 import io.faultline.config.KernelRule;
+import io.faultline.config.pattern.SplitMix64;
 import io.faultline.protocol.Charged;
 import io.faultline.protocol.CpusMessage.StallBegins;
 import io.faultline.protocol.CpusMessage.StallEnds;
@@ -13,6 +15,7 @@ import io.faultline.protocol.CpusMessage.Throttle;
 import io.faultline.protocol.MemoryMessage;
 import io.faultline.protocol.MemoryMessage.Charge;
 import io.faultline.protocol.MemoryMessage.ChargeFile;
+import io.faultline.protocol.MemoryMessage.ChargeFolio;
 import io.faultline.protocol.MemoryMessage.ChargeMapped;
 import io.faultline.protocol.MemoryMessage.ChargeWriteback;
 import io.faultline.protocol.Stall;
@@ -23,6 +26,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -57,6 +61,7 @@ final class Charges {
   private final Surroundings outside;
   private final boolean chargesWhenAllocated;
   private final boolean windowsDrain;
+  private final SplitMix64 freeBlocks;
   private final ArrayDeque<PendingCharge> stalled = new ArrayDeque<>();
   private final List<ActorRef<? super GiveUp>> swapoffs = new ArrayList<>();
   private int stallsInVain;
@@ -89,6 +94,7 @@ final class Charges {
     this.writeback = writeback;
     this.shortage = shortage;
     this.outside = outside;
+    this.freeBlocks = new SplitMix64(outside.freeBlocks().seed());
     this.windowsDrain = KernelRule.WINDOW_DRAINS_BATCH.in(outside.kernel());
     this.chargesWhenAllocated = KernelRule.CHARGES_WINDOW_WHEN_ALLOCATED.in(outside.kernel());
   }
@@ -110,8 +116,46 @@ final class Charges {
       answer(charge, charged, addToLists(charge, charged), 0);
       return;
     }
+    beginWithFiles(PendingCharge.of(charge, chargesWhenAllocated));
+  }
+
+  /**
+   * Serves a charge for a large folio. Unless it may reclaim, it gets only the room that there is,
+   * and does not wake kswapd ({@code GFP_TRANSHUGE_LIGHT}).
+   */
+  void charge(ChargeFolio asked) {
+    int reclaims = asked.reclaims() ? 1 + KernelRule.LIMIT_RETRIES.in(outside.kernel()) : 0;
+    PendingCharge charge = PendingCharge.ofFolio(asked.charge(), reclaims);
+    int pages = charge.frames.length;
+    if (freeBlocks.nextDouble() >= outside.freeBlocks().chance()
+        || (reclaims == 0 && frames.free() - pages < watermarks.min())) {
+      fallBack(charge, false);
+    } else if (reclaims == 0 && !groups.get(charge.nextGroup()).hasRoomFor(pages)) {
+      fallBack(charge, true);
+    } else {
+      beginWithFiles(charge);
+    }
+  }
+
+  private void fallBack(PendingCharge charge, boolean atLimit) {
+    boolean isNew = charge.request.evictionAges()[0] < 0;
+    int pages = charge.frames.length;
+    state
+        .folioEvents()
+        .count(isNew ? FolioStat.ANON_FAULT_FALLBACK : FolioStat.SWPIN_FALLBACK, pages);
+    if (atLimit) {
+      state
+          .folioEvents()
+          .count(
+              isNew ? FolioStat.ANON_FAULT_FALLBACK_CHARGE : FolioStat.SWPIN_FALLBACK_CHARGE,
+              pages);
+    }
+    fail(charge);
+  }
+
+  private void beginWithFiles(PendingCharge pending) {
+    Charge charge = pending.request;
     FileSet files = groups.get(charge.groups()[0]).files();
-    PendingCharge pending = PendingCharge.of(charge, chargesWhenAllocated);
     if (files != null && !charge.mayFail()) {
       for (int n = files.accesses(charge.groups().length); n > 0; n--) {
         pending.readFirst(files.draw());
@@ -182,6 +226,9 @@ final class Charges {
     MemoryHigh high = groups.get(charge.nextGroup()).high();
     charge.debt = charge.request.mayFail() ? 0 : high.debt(charge.frames.length);
     charge.aboveHigh = charge.debt > 0;
+    if (charge.aboveHigh && charge.isFolio) {
+      charge.debt = Math.max(charge.debt, charge.frames.length);
+    }
     if (charge.aboveHigh) {
       reclaimHigh(charge, high.firstAbove(), charge.request.cpu());
     } else {
@@ -200,7 +247,7 @@ final class Charges {
       next.count(MemoryEvent.HIGH, 1);
       stalls(charge, Stall.MEMORY_HIGH);
       ReclaimJob job = jobs.direct(charge, next);
-      job.goal = MemoryHigh.BATCH;
+      job.goal = Math.max(MemoryHigh.BATCH, charge.debt);
       reclaim.step(job);
       return;
     }
@@ -228,49 +275,84 @@ final class Charges {
       readFiles(charge);
       int index = charge.nextGroup();
       Group group = groups.get(index);
-      Group refuser = group.refuser();
+      int pages = charge.nextPages();
+      Group refuser = group.refuser(pages);
       if (refuser != null && !charge.forced) {
         if (charge.willDo()) {
           break;
+        } else if (charge.fallsBack()) {
+          fallBack(charge, true);
+          return;
         }
         refuser.count(MemoryEvent.MAX, 1);
         stalls(charge, Stall.MEMORY_MAX);
-        reclaim.step(jobs.direct(charge, refuser));
+        reclaimFor(jobs.direct(charge, refuser), pages);
         return;
       }
       if (charge.unpaid() != Frames.NONE) {
         pay(charge, index);
         return;
       }
-      if (frames.free() <= watermarks.low()) {
-        kswapd.wake();
-        if (frames.free() <= (charge.forced ? 0 : watermarks.min())) {
+      if (frames.free() - pages < watermarks.low()) {
+        if (!charge.isFolio) {
+          kswapd.wake();
+        }
+        if (frames.free() - pages < (charge.forced ? 0 : watermarks.min())) {
           if (charge.willDo()) {
             break;
+          } else if (charge.fallsBack()) {
+            fallBack(charge, false);
+            return;
           }
           vmstat.count(VmstatItem.ALLOCSTALL_NORMAL);
           stalls(charge, Stall.DIRECT_RECLAIM);
-          reclaim.step(jobs.direct(charge));
+          reclaimFor(jobs.direct(charge), pages);
           return;
         }
       }
-      group.charge();
-      int frame = frames.allocate(index);
-      if (charge.readsFile()) {
-        fileRead(charge, group, frame);
-      } else {
-        charge.add(frame);
+      for (int i = 0; i < pages; i++) {
+        group.charge();
+        int frame = frames.allocate(index);
+        if (charge.readsFile()) {
+          fileRead(charge, group, frame);
+        } else {
+          charge.add(frame);
+        }
       }
     }
     stalls(charge, null);
     int[] charged = charge.charged();
     int[] restored = Charged.NONE_RESTORED;
-    if (charge.file == null) {
+    if (charge.isFolio) {
+      restored = addFolio(charge.request, charged);
+    } else if (charge.file == null) {
       restored = addToLists(charge.request, charged);
     } else {
       addToPageCache(charge.file, charged);
     }
     answer(charge.request, charged, restored, charge.readNanos());
+  }
+
+  private void reclaimFor(ReclaimJob job, int pages) {
+    job.goal = Math.max(job.goal, pages);
+    reclaim.step(job);
+  }
+
+  /** Makes a large folio of new frames, and lists it. Returns the same as {@link #addToLists}. */
+  private int[] addFolio(Charge charge, int[] charged) {
+    stallsInVain = 0;
+    int age = charge.evictionAges()[0];
+    if (age < 0) {
+      state.folioEvents().count(FolioStat.ANON_FAULT_ALLOC, charged.length);
+    }
+    frames.join(charged);
+    batches.drain(charge.cpu());
+    adds.addAll();
+    if (!lru.charged(state.group(charged[0]), charged[0], age, true)) {
+      return Charged.NONE_RESTORED;
+    }
+    vmstat.count(VmstatItem.WORKINGSET_RESTORE_ANON, charged.length);
+    return IntStream.range(0, charged.length).toArray();
   }
 
   /** Marks the task of a charge as stalled for a cause, or ends its stall if that is null. */
@@ -303,9 +385,9 @@ final class Charges {
 
   private void answer(Charge charge, int[] charged, int[] restored, long readNanos) {
     CpuCosts costs = outside.costs();
+    int folios = charged.length / frames.pages(charged[0]);
     long cpuNanos =
-        charged.length * (charge.pastCache() ? costs.pastCacheNanos() : costs.allocateNanos())
-            + readNanos;
+        folios * (charge.pastCache() ? costs.pastCacheNanos() : costs.allocateNanos()) + readNanos;
     long delay = outside.jitter().apply(outside.clock().now(), cpuNanos);
     lastAnswerAt = Math.max(lastAnswerAt, outside.clock().now() + delay);
     outside
@@ -416,7 +498,10 @@ final class Charges {
       return;
     }
     charge.nothingIsRead &= job.reclaimed == 0;
-    if (job.reclaimed > 0
+    if (charge.isFolio) {
+      charge.reclaimsLeft--;
+      serve(charge);
+    } else if (job.reclaimed > 0
         || hasRoom(charge)
         || charge.retries(KernelRule.LIMIT_RETRIES.in(outside.kernel()))) {
       serve(charge);
@@ -458,7 +543,7 @@ final class Charges {
 
   /** Whether another cgroup than the one that was reclaimed refuses the charge by now. */
   private boolean isRefusedElsewhere(ReclaimJob job, PendingCharge charge) {
-    Group refuser = groups.get(charge.nextGroup()).refuser();
+    Group refuser = groups.get(charge.nextGroup()).refuser(1);
     return !job.isGlobal() && refuser != null && !refuser.equals(job.target());
   }
 

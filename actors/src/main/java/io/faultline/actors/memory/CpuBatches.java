@@ -55,6 +55,13 @@ final class CpuBatches {
     }
   }
 
+  /** A large folio does not wait, and takes the pages along that do. */
+  void drain(int cpu) {
+    if (cpu < ofCpu.size()) {
+      drain(ofCpu.get(cpu));
+    }
+  }
+
   /** A page that may wait here is gone. */
   void forget(int frame) {
     if (waiting.get(frame)) {

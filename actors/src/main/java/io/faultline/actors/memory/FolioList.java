@@ -2,12 +2,15 @@ package io.faultline.actors.memory;
 
 import io.faultline.actors.memory.ReclaimJob.Outcome;
 import io.faultline.protocol.SwapEntry;
+import java.util.ArrayDeque;
 import java.util.Arrays;
+import java.util.stream.IntStream;
 
 /**
- * The batch of a reclaim, the {@code folio_list} of {@code shrink_folio_list}: pages that were
- * taken off their list, and what has come of each. There are at most 64, so a set of them is a
- * {@code long} with a bit for each place in the batch.
+ * The batch of a reclaim, the {@code folio_list} of {@code shrink_folio_list}: folios that were
+ * taken off their list, named by their heads, and what has come of each. There are at most 64, so a
+ * set of them is a {@code long} with a bit for each place in the batch. A longer list, as a split
+ * leaves it, is worked off in several batches.
  */
 public final class FolioList {
 
@@ -17,6 +20,11 @@ public final class FolioList {
   private final long[] newEntries = new long[Long.SIZE];
   private final long[] byOutcome = new long[Outcome.values().length];
   private int size;
+  private long large;
+
+  /** Isolated folios that wait for a later batch. */
+  private final ArrayDeque<Integer> later = new ArrayDeque<>(0);
+
   private long settled;
   private long withNewEntry;
 
@@ -24,6 +32,9 @@ public final class FolioList {
   long old;
 
   long withoutSlot;
+
+  /** Old folios that have to be split before their pages can go. */
+  long toSplit;
 
   /** The pages whose mapping the swap cache has just reported. */
   long mappedByCache;
@@ -46,6 +57,45 @@ public final class FolioList {
     return size;
   }
 
+  /** The pages of all folios. */
+  public int pages() {
+    return pages(all());
+  }
+
+  /** The pages of a set of folios. */
+  public int pages(long set) {
+    int pages = Long.bitCount(set & ~large);
+    for (long rest = set & large; rest != 0; rest = rest(rest)) {
+      pages += frames.pages(isolated[first(rest)]);
+    }
+    return pages;
+  }
+
+  /** The folios that were larger than a page when they joined the batch. */
+  long large() {
+    return large;
+  }
+
+  /** Has an isolated folio wait for a later batch, behind those that wait already. */
+  void addLater(int frame) {
+    frames.isolate(frame, Long.SIZE);
+    later.addLast(frame);
+  }
+
+  /** The same ahead of them. */
+  void addNext(int frame) {
+    frames.isolate(frame, Long.SIZE);
+    later.addFirst(frame);
+  }
+
+  boolean hasLater() {
+    return !later.isEmpty();
+  }
+
+  int takeLater() {
+    return later.removeFirst();
+  }
+
   public int frame(int place) {
     return isolated[place];
   }
@@ -59,18 +109,26 @@ public final class FolioList {
     old = 0;
     withoutSlot = 0;
     mappedByCache = 0;
+    large = 0;
+    toSplit = 0;
   }
 
   /** Takes a frame that is off its list. */
   public void add(int frame) {
     frames.isolate(frame, size);
+    large |= frames.pages(frame) > 1 ? 1L << size : 0;
     isolated[size++] = frame;
   }
 
-  /** Makes the empty batch of the last frames of a list. */
-  public void takeTail(FrameList list, int most) {
-    size = Math.min(most, list.size());
-    list.cutTail(isolated, size);
+  /**
+   * Makes the empty batch of the last folios of a list, with at least so many pages if it has them.
+   */
+  public void takeTail(FrameList list, int pages) {
+    int before = list.size();
+    size = list.cutTail(isolated, Math.min(pages, before));
+    for (int place = 0; before - list.size() > size && place < size; place++) {
+      large |= frames.pages(isolated[place]) > 1 ? 1L << place : 0;
+    }
   }
 
   /** The pages that have no outcome yet. */
@@ -119,7 +177,7 @@ public final class FolioList {
   long unmapped() {
     long unmapped = 0;
     for (int place = 0; place < size; place++) {
-      int vma = frames.vma(isolated[place]);
+      int vma = frames.vmaOfFolio(isolated[place]);
       vmas[place] = vma;
       unmapped |= (long) (vma >>> 31) << place; // a branch would be guessed wrong half of the time
     }
@@ -158,7 +216,22 @@ public final class FolioList {
     return those;
   }
 
-  /** Gives an old page a slot. */
+  /** The frames of the pages of a set of folios that a VMA maps, or that none maps. */
+  int[] framesOfPages(long set, int vma) {
+    if ((set & large) == 0) {
+      return frames(set);
+    }
+    IntStream.Builder those = IntStream.builder();
+    for (int head : frames(set)) {
+      IntStream.range(0, frames.pages(head))
+          .map(index -> frames.frameOf(head, index))
+          .filter(frame -> frames.vma(frame) == vma)
+          .forEach(those);
+    }
+    return those.build().toArray();
+  }
+
+  /** Gives an old folio its slots, from one on. */
   void newEntry(int place, long entry) {
     newEntries[place] = entry;
     withNewEntry |= 1L << place;
@@ -169,11 +242,15 @@ public final class FolioList {
     return (withNewEntry >>> place & 1) != 0 ? newEntries[place] : SwapEntry.NONE;
   }
 
+  /** The same for each page of a set of folios. */
   long[] newEntries(long set) {
-    long[] those = new long[Long.bitCount(set)];
-    long rest = set;
-    for (int i = 0; i < those.length; i++, rest = rest(rest)) {
-      those[i] = newEntry(first(rest));
+    long[] those = new long[pages(set)];
+    int count = 0;
+    for (long rest = set; rest != 0; rest = rest(rest)) {
+      long entry = newEntry(first(rest));
+      for (int i = 0; i < frames.pages(isolated[first(rest)]); i++) {
+        those[count++] = entry == SwapEntry.NONE ? entry : entry + i;
+      }
     }
     return those;
   }

@@ -9,6 +9,9 @@ import org.jspecify.annotations.Nullable;
  * An LRU list: frames from the most recently added, the head, to the next to be looked at, the
  * tail. They lie side by side in a ring, so that a batch is read off it in one go, where links
  * would have to be followed one cache miss after the other. A frame that is removed leaves a gap.
+ *
+ * <p>A folio is added and removed by its head. Its other frames follow the head in the ring, so
+ * sizes are in pages, and a folio can be split where it is.
  */
 public final class FrameList {
 
@@ -54,7 +57,7 @@ public final class FrameList {
     for (int position = tail; position != pastHead && count < most; position++) {
       int frame = at(position);
       if (frame != Frames.NONE) {
-        if (!frames.writeback(frame)) {
+        if (!frames.writeback(frames.head(frame))) {
           break;
         }
         count++;
@@ -68,27 +71,34 @@ public final class FrameList {
   }
 
   public void addHead(int frame) {
-    makeRoom(1);
-    put(frame, pastHead++);
-    resize(1);
+    int pages = frames.pages(frame);
+    makeRoom(pages);
+    put(frame, pages, pastHead);
+    pastHead += pages;
+    resize(pages);
   }
 
-  /** Adds a set of pages of a batch, in their order. */
+  /** Adds a set of folios of a batch, in their order. */
   public void addHead(FolioList batch, long set) {
-    int count = Long.bitCount(set);
+    int count = batch.pages(set);
     makeRoom(count);
     int position = pastHead;
     for (long rest = set; rest != 0; rest = rest(rest)) {
-      put(batch.frame(first(rest)), position++);
+      int frame = batch.frame(first(rest));
+      int pages = frames.pages(frame);
+      put(frame, pages, position);
+      position += pages;
     }
     pastHead = position;
     resize(count);
   }
 
   public void addTail(int frame) {
-    makeRoom(1);
-    put(frame, --tail);
-    resize(1);
+    int pages = frames.pages(frame);
+    makeRoom(pages);
+    tail -= pages;
+    put(frame, pages, tail);
+    resize(pages);
   }
 
   private void resize(int more) {
@@ -98,8 +108,10 @@ public final class FrameList {
     }
   }
 
-  private void put(int frame, int position) {
-    ring[position & (ring.length - 1)] = frame;
+  private void put(int frame, int pages, int position) {
+    for (int i = 0; i < pages; i++) {
+      ring[(position + i) & (ring.length - 1)] = frames.frameOf(frame, i);
+    }
     frames.link(frame, number, position);
   }
 
@@ -127,34 +139,52 @@ public final class FrameList {
   }
 
   /**
-   * Cuts frames off the tail, and isolates them.
+   * Cuts folios off the tail until they have so many pages, and isolates them.
    *
    * @param count at most {@link #size}
+   * @return the number of folios
    */
-  void cutTail(int[] into, int count) {
+  int cutTail(int[] into, int count) {
     int position = tail;
     for (int cut = 0; cut < count; position++) {
       int frame = at(position);
       into[cut] = frame;
       cut += ~frame >>> 31;
     }
-    for (int i = 0; i < count; i++) {
-      frames.isolate(into[i], i);
+    int folios = 0;
+    int pages = 0;
+    while (pages < count) {
+      int head = into[pages];
+      pages += frames.pages(head);
+      frames.isolate(head, folios);
+      into[folios++] = head;
     }
-    tail = position;
-    resize(-count);
+    tail = position + pages - count;
+    resize(-pages);
     trim();
+    return folios;
   }
 
   public void remove(int frame) {
-    ring[frames.position(frame) & (ring.length - 1)] = Frames.NONE;
+    int pages = frames.pages(frame);
+    for (int i = 0; i < pages; i++) {
+      ring[(frames.position(frame) + i) & (ring.length - 1)] = Frames.NONE;
+    }
     frames.noList(frame);
-    resize(-1);
+    resize(-pages);
     trim();
   }
 
   /** {@link #remove} and {@link #addHead} in one, which need not look at the frame itself. */
   public void moveToHead(int frame) {
+    int pages = frames.pages(frame);
+    if (frames.position(frame) + pages == pastHead) {
+      return;
+    } else if (pages > 1) {
+      remove(frame);
+      addHead(frame);
+      return;
+    }
     makeRoom(1);
     ring[frames.position(frame) & (ring.length - 1)] = Frames.NONE;
     ring[pastHead & (ring.length - 1)] = frame;

@@ -1,6 +1,8 @@
 package io.faultline.actors.memory;
 
 import java.util.Arrays;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The page frames of a machine, the little of {@code struct page} that reclaim needs: who maps a
@@ -70,6 +72,9 @@ public final class Frames {
 
   /** Where on its list each one is. */
   private int[] positions = new int[1024];
+
+  /** The large folio of each frame. It is shorter than the others while there is none. */
+  private @Nullable Folio[] folios = new Folio[0];
 
   private int[] released = new int[1024];
   private int releasedCount;
@@ -180,14 +185,119 @@ public final class Frames {
     rows[frame << ROW_SHIFT] &= ~flag;
   }
 
-  /** Gives a frame back. */
-  void release(int frame) {
-    if (!inUse(frame) || onList(frame)) {
-      throw new IllegalStateException("frame " + frame + " is free already, or still on a list");
+  /** Gives back the frames of a folio, and returns their number. */
+  int release(int head) {
+    if (!inUse(head) || onList(head)) {
+      throw new IllegalStateException("frame " + head + " is free already, or still on a list");
     }
-    stay(frame);
-    set(frame, FLAGS, 0);
-    released[releasedCount++] = frame;
+    stay(head);
+    int pages = pages(head);
+    for (int i = pages - 1; i >= 0; i--) {
+      int frame = frameOf(head, i);
+      set(frame, FLAGS, 0);
+      released[releasedCount++] = frame;
+    }
+    dissolve(head);
+    return pages;
+  }
+
+  /** The large folio that a frame is in; null for a single page. */
+  @Nullable Folio folio(int frame) {
+    return frame < folios.length ? folios[frame] : null;
+  }
+
+  /** {@code compound_head}. */
+  public int head(int frame) {
+    Folio folio = folio(frame);
+    return folio == null ? frame : folio.head();
+  }
+
+  /** {@code folio_nr_pages}. */
+  public int pages(int frame) {
+    Folio folio = folio(frame);
+    return folio == null ? 1 : folio.frames.length;
+  }
+
+  /** {@code folio_page}. */
+  public int frameOf(int head, int index) {
+    return index == 0 ? head : Objects.requireNonNull(folio(head)).frames[index];
+  }
+
+  /** The heads of frames. It is the same array if there has never been a large folio. */
+  int[] heads(int[] frames) {
+    return folios.length == 0 ? frames : Arrays.stream(frames).map(this::head).toArray();
+  }
+
+  /** Makes one folio of new frames. */
+  void join(int[] frames) {
+    if (folios.length < released.length) {
+      folios = Arrays.copyOf(folios, released.length);
+    }
+    Folio folio = new Folio(frames.clone());
+    for (int frame : frames) {
+      folios[frame] = folio;
+    }
+  }
+
+  /**
+   * Makes single pages of a large folio that is not being written. They inherit its flags, and its
+   * place on a list.
+   */
+  void split(int head) {
+    for (int i = 1; i < pages(head); i++) {
+      int tail = frameOf(head, i);
+      set(tail, FLAGS, (get(head, FLAGS) & ~GONE) | (get(tail, FLAGS) & GONE));
+      if (onList(head)) {
+        link(tail, get(head, PLACE), position(head) + i);
+      }
+    }
+    dissolve(head);
+  }
+
+  private void dissolve(int head) {
+    Folio folio = folio(head);
+    if (folio != null) {
+      folio.dequeue();
+      for (int frame : folio.frames) {
+        folios[frame] = null;
+      }
+    }
+  }
+
+  /** The VMA that maps any page of a folio; {@link #NONE} if none does. */
+  public int vmaOfFolio(int head) {
+    int vma = vma(head);
+    for (int i = 1; vma == NONE && i < pages(head); i++) {
+      vma = vma(frameOf(head, i));
+    }
+    return vma;
+  }
+
+  /** Whether one VMA maps all pages of a folio. */
+  boolean whollyMapped(int head) {
+    boolean all = vma(head) != NONE;
+    for (int i = 1; all && i < pages(head); i++) {
+      all = vma(frameOf(head, i)) == vma(head);
+    }
+    return all;
+  }
+
+  void folioUnmapped(int head) {
+    for (int i = 0; i < pages(head); i++) {
+      unmapped(frameOf(head, i));
+    }
+  }
+
+  /** Whether a folio is large, and has pages that nobody owns any more. */
+  public boolean partlyGone(int head) {
+    Folio folio = folio(head);
+    return folio != null && folio.gone > 0;
+  }
+
+  /** Whether a folio is free as soon as reclaim and its device have done with it. */
+  public boolean allGone(int head) {
+    Folio folio = folio(head);
+    return folio == null ? gone(head) : folio.gone == folio.frames.length;
   }
 
   /** One past the highest frame that was ever in use. */
@@ -211,7 +321,7 @@ public final class Frames {
   }
 
   /** The same of several frames. */
-  int[] pages(int[] frames) {
+  int[] pagesOfVma(int[] frames) {
     int[] pages = new int[frames.length];
     for (int i = 0; i < pages.length; i++) {
       pages[i] = page(frames[i]);
@@ -288,7 +398,7 @@ public final class Frames {
     underWriteback--;
   }
 
-  /** Frames that are being written. */
+  /** Folios that are being written. */
   int underWriteback() {
     return underWriteback;
   }
@@ -314,10 +424,14 @@ public final class Frames {
 
   /** Its last owner has let go of a frame that cannot be free yet. */
   void go(int frame) {
+    Folio folio = folio(frame);
+    if (folio != null && !gone(frame)) {
+      folio.gone++;
+    }
     raise(frame, GONE);
   }
 
-  /** Whether a frame is free as soon as reclaim and its device have done with it. */
+  /** Whether the last owner of a frame has let go of it. */
   public boolean gone(int frame) {
     return flag(frame, GONE);
   }
@@ -329,13 +443,13 @@ public final class Frames {
 
   void leave(int frame) {
     raise(frame, LEAVING);
-    leaving++;
+    leaving += pages(frame);
   }
 
   void stay(int frame) {
     if (leaves(frame)) {
       clear(frame, LEAVING);
-      leaving--;
+      leaving -= pages(frame);
     }
   }
 

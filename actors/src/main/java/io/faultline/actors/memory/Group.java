@@ -301,9 +301,9 @@ public final class Group {
     return counter.refuser(pages) == null;
   }
 
-  /** The first cgroup upwards that has no room for another page; null if all have. */
-  @Nullable Group refuser() {
-    return counter.refuser(1);
+  /** The first cgroup upwards that has no room for so many more pages; null if all have. */
+  @Nullable Group refuser(int pages) {
+    return counter.refuser(pages);
   }
 
   /** Whether it is at its own limit. */
@@ -319,6 +319,10 @@ public final class Group {
 
   void charge() {
     counter.add(1);
+  }
+
+  void uncharge(int pages) {
+    counter.add(-pages);
   }
 
   void uncharge() {

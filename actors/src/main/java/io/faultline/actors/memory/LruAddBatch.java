@@ -82,7 +82,7 @@ final class LruAddBatch {
   }
 
   /** In the order in which they came. */
-  private void addAll() {
+  void addAll() {
     used = 0;
     if (count == 0) {
       return;

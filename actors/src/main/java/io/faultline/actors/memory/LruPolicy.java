@@ -5,7 +5,8 @@ import io.faultline.actors.memory.ReclaimJob.Outcome;
 /**
  * How pages are kept in order of use, and which of them a reclaim looks at next: what differs
  * between the two lists of old and the generations. {@link Reclaim} does the rest with the pages
- * that it is given.
+ * that it is given. A policy knows a large folio by its head, as one page that weighs {@link
+ * Frames#pages}.
  */
 public interface LruPolicy {
 
@@ -62,6 +63,9 @@ public interface LruPolicy {
 
   /** Several ptes of a page that is looked at were young: as if it had been marked before. */
   default void accessedInSeveral(int frame) {}
+
+  /** A folio has been split. This page has its flags, and its place on a list if it was on one. */
+  default void split(Group group, int head, int tail) {}
 
   /** A page that nobody has any more leaves its list. */
   void removed(Group group, int frame);

@@ -34,4 +34,24 @@ public record LruTraits(
     boolean awaitsWrites,
     boolean countsNodePressure,
     boolean pushesOutInCalls,
-    boolean judgesEveryPage) {}
+    boolean judgesEveryPage) {
+
+  /** The same where reclaim has to know of each page of a large folio whether it is mapped. */
+  public LruTraits withLargeFolios() {
+    return new LruTraits(
+        directGoal,
+        leastSlots,
+        addBatch,
+        batchesPerCpu,
+        hearsOfAccesses,
+        /* hearsOfMapping= */ true,
+        looksAround,
+        writesAfterBatch,
+        takesBios,
+        kswapdRests,
+        awaitsWrites,
+        countsNodePressure,
+        pushesOutInCalls,
+        judgesEveryPage);
+  }
+}

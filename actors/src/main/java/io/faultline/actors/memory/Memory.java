@@ -26,6 +26,7 @@ import io.faultline.protocol.MemoryMessage.Aged;
 import io.faultline.protocol.MemoryMessage.BatchEnded;
 import io.faultline.protocol.MemoryMessage.Charge;
 import io.faultline.protocol.MemoryMessage.ChargeFile;
+import io.faultline.protocol.MemoryMessage.ChargeFolio;
 import io.faultline.protocol.MemoryMessage.ChargeMapped;
 import io.faultline.protocol.MemoryMessage.ChargeRun;
 import io.faultline.protocol.MemoryMessage.ChargeSome;
@@ -49,6 +50,7 @@ import io.faultline.protocol.MemoryMessage.PauseEnded;
 import io.faultline.protocol.MemoryMessage.PushOut;
 import io.faultline.protocol.MemoryMessage.ReadGroup;
 import io.faultline.protocol.MemoryMessage.ReadsAwaited;
+import io.faultline.protocol.MemoryMessage.ReclaimPages;
 import io.faultline.protocol.MemoryMessage.Release;
 import io.faultline.protocol.MemoryMessage.Settle;
 import io.faultline.protocol.MemoryMessage.ShrinkAll;
@@ -103,6 +105,7 @@ public final class Memory extends MachineActor<MemoryMessage> {
       boolean switchesInAging,
       boolean mglruSwappiness,
       DirtyRatios dirty,
+      FreeBlocks freeBlocks,
       CpuCosts costs,
       JitterSource jitter,
       ActorRef<SwapAreasMessage> swapAreas,
@@ -123,7 +126,9 @@ public final class Memory extends MachineActor<MemoryMessage> {
   private final CpuBatches batches;
   private final PoolFrames pool;
   private final ReclaimJobs jobs;
+  private final FolioSplits splits;
   private final ShrinkFolioList folioList;
+  private final MadvisePageout advice;
   private final Reclaim reclaim;
   private final Kswapd kswapd;
   private final ProactiveReclaim proactive;
@@ -149,8 +154,11 @@ public final class Memory extends MachineActor<MemoryMessage> {
     lru = state.lru().newPolicy(state, outside, neighbours, shortage::declareMinTtl);
     adds = new LruAddBatch(state, lru, outside.lru().addBatch());
     batches = new CpuBatches(state, kernel, outside.lru());
-    folioList = new ShrinkFolioList(state, lru, neighbours, outside, self);
-    reclaim = new Reclaim(state, lru, adds, batches, folioList, neighbours, outside, this, self);
+    splits = new FolioSplits(state, lru, neighbours, outside, this::free);
+    folioList = new ShrinkFolioList(state, lru, splits, neighbours, outside, self);
+    advice = new MadvisePageout(state, lru, adds, batches, splits, folioList, jobs, neighbours);
+    reclaim =
+        new Reclaim(state, lru, adds, batches, folioList, splits, neighbours, outside, this, self);
     kswapd = new Kswapd(state, jobs, reclaim, outside, self);
     Bios bios = outside.lru().takesBios() ? new Bios(frames, state.watermarks().min()) : null;
     congestion = new Congestion(reclaim, kswapd, bios, neighbours, outside.cpus(), self);
@@ -204,7 +212,9 @@ public final class Memory extends MachineActor<MemoryMessage> {
       writebackEnded(ended.frames(), ended.mapped());
     } else if (message instanceof Accessed accessed) {
       for (int frame : accessed.frames()) {
-        lru.accessed(state.group(frame), frame);
+        if (frame != Frames.NONE) { // the zero page has none
+          lru.accessed(state.group(frame), frames.head(frame));
+        }
       }
     } else if (message instanceof Release release) {
       release(release.frames());
@@ -234,7 +244,11 @@ public final class Memory extends MachineActor<MemoryMessage> {
   }
 
   private void onSeldom(MemoryMessage message) {
-    if (message instanceof FileRead read) {
+    if (message instanceof ChargeFolio folio) {
+      charges.charge(folio);
+    } else if (message instanceof ReclaimPages asked) {
+      advice.begin(asked);
+    } else if (message instanceof FileRead read) {
       writeback.reading(read.frames(), -1);
       charges.serveStalled();
     } else if (message instanceof Cleaned cleaned) {
@@ -294,7 +308,7 @@ public final class Memory extends MachineActor<MemoryMessage> {
     } else if (message instanceof Shrunk shrunk) {
       reclaim.shrunk(jobs.get(shrunk.job()), shrunk.scanned());
     } else if (message instanceof SlotWanted wanted) {
-      if (!frames.isolated(wanted.frame())) {
+      if (!frames.isolated(frames.head(wanted.frame()))) {
         neighbours.vma(wanted.vma()).replyTo().tell(wanted.request());
       }
     } else if (message instanceof AddZswap added) {
@@ -349,7 +363,7 @@ public final class Memory extends MachineActor<MemoryMessage> {
    */
   void mapped(int frame, int vma, int page, boolean activate) {
     frames.mapped(frame, vma, page);
-    lru.mapped(state.group(frame), frame, activate, neighbours.vma(vma).object());
+    lru.mapped(state.group(frame), frames.head(frame), activate, neighbours.vma(vma).object());
   }
 
   /** {@code free_unref_page_list}. */
@@ -360,11 +374,14 @@ public final class Memory extends MachineActor<MemoryMessage> {
       }
       int frame = released[i];
       frames.unmapped(frame);
-      if (frames.isolated(frame) || frames.writeback(frame)) {
-        frames.go(frame);
-      } else {
-        free(frame);
+      frames.go(frame);
+      int head = frames.head(frame);
+      if (frames.allGone(head) && !frames.isolated(head) && !frames.writeback(head)) {
+        free(head);
       }
+    }
+    for (int frame : released) {
+      splits.defer(frame);
     }
     charges.serveStalled();
   }
@@ -377,9 +394,7 @@ public final class Memory extends MachineActor<MemoryMessage> {
       adds.forget(frame);
     }
     batches.forget(frame);
-    group.uncharge();
-    frames.release(frame);
-    vmstat.count(VmstatItem.PGFREE);
+    vmstat.count(VmstatItem.PGFREE, state.free(frame));
   }
 
   /** A page that zswap writes back is on its way to the device. */
@@ -394,18 +409,20 @@ public final class Memory extends MachineActor<MemoryMessage> {
   }
 
   private void writebackEnded(int[] written, boolean[] mapped) {
+    int pages = 0;
     for (int i = 0; i < written.length; i++) {
       int frame = written[i];
+      pages += frames.pages(frame);
       frames.endWriteback(frame);
-      if (frames.gone(frame) && !frames.isolated(frame)) {
+      if (frames.allGone(frame) && !frames.isolated(frame)) {
         free(frame);
       } else if (frames.onList(frame) && !(mapped[i] && faultTakesReclaimMark)) {
-        vmstat.count(VmstatItem.PGROTATED);
+        vmstat.count(VmstatItem.PGROTATED, frames.pages(frame));
         lru.written(state.group(frame), frame);
       }
     }
     congestion.written();
-    kswapd.written(written.length);
+    kswapd.written(pages);
     proactive.written();
     shrinkAll.written();
     charges.serveStalled();
@@ -415,6 +432,13 @@ public final class Memory extends MachineActor<MemoryMessage> {
   private void batchEnded(ReclaimJob job) {
     if (job.batch.size() > 0) {
       folioList.pageOut(job);
+      return;
+    } else if (job.batch.hasLater()) {
+      folioList.goOn(job);
+      return;
+    } else if (job.requester instanceof Requester.Advice advised) {
+      advice.finished(job, advised.asked());
+      charges.serveStalled();
       return;
     }
     boolean ofWriter = job.requester instanceof ReclaimWriter;

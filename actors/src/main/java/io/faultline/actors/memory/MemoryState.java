@@ -1,6 +1,8 @@
 package io.faultline.actors.memory;
 
 import io.faultline.actors.observe.Vmstat;
+import io.faultline.actors.swap.FolioCounters;
+import io.faultline.actors.swap.FolioStat;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -12,6 +14,7 @@ public final class MemoryState {
   private final Watermarks watermarks;
   private final LruKind lru;
   private final Vmstat vmstat = new Vmstat();
+  private final FolioCounters folios = new FolioCounters();
   private final NodeLists node = new NodeLists();
   private final List<Group> groups = new ArrayList<>();
 
@@ -67,6 +70,34 @@ public final class MemoryState {
   /** Events counted here. */
   public Vmstat vmstat() {
     return vmstat;
+  }
+
+  /** The events of large folios that were counted here. */
+  FolioCounters folioEvents() {
+    return folios;
+  }
+
+  /** The same with the present levels. */
+  public FolioCounters folioCounters() {
+    FolioCounters all = new FolioCounters().add(folios);
+    for (int frame = 0; frame < frames.bound(); frame++) {
+      Folio folio = frames.folio(frame);
+      if (folio != null && folio.head() == frame) {
+        all.count(FolioStat.NR_ANON, folio.frames.length);
+        if (folio.isQueued()) {
+          all.count(FolioStat.NR_ANON_PARTIALLY_MAPPED, folio.frames.length);
+        }
+      }
+    }
+    return all;
+  }
+
+  /** Frees a folio that is on no list, and returns its pages. */
+  int free(int head) {
+    Group payer = group(head);
+    int pages = frames.release(head);
+    payer.uncharge(pages);
+    return pages;
   }
 
   /** Free memory with a root group alone. */

@@ -24,6 +24,12 @@ final class PendingCharge implements Requester {
   /** The pages of a file that it is for; null if they are anonymous. */
   @Nullable ChargeFile file;
 
+  /** Whether its frames are one large folio. */
+  boolean isFolio;
+
+  /** The reclaims that a large folio may still try before the fault takes a smaller one. */
+  int reclaimsLeft;
+
   /** Whether it may go beyond limit and watermark, since its task is dying. */
   boolean forced;
 
@@ -103,6 +109,13 @@ final class PendingCharge implements Requester {
     return charge;
   }
 
+  static PendingCharge ofFolio(Charge request, int reclaims) {
+    PendingCharge charge = of(request, true);
+    charge.isFolio = true;
+    charge.reclaimsLeft = reclaims;
+    return charge;
+  }
+
   /** A charge for a frame in use. */
   static PendingCharge of(ChargeMapped mapped) {
     Charge request =
@@ -121,6 +134,16 @@ final class PendingCharge implements Requester {
   /** The frame in use that is to be paid for; {@link Frames#NONE} if new ones are wanted. */
   int unpaid() {
     return unpaid;
+  }
+
+  /** The pages that are allocated and charged together next. */
+  int nextPages() {
+    return isFolio && !readsFile() ? frames.length : 1;
+  }
+
+  /** Whether it fails now that there is no room, instead of reclaiming. */
+  boolean fallsBack() {
+    return isFolio && reclaimsLeft == 0;
   }
 
   /** Whether what there is so far will do where more would take reclaim. */

@@ -6,6 +6,7 @@ import io.faultline.actors.observe.Vmstat;
 import io.faultline.actors.observe.VmstatItem;
 import io.faultline.config.Kernel;
 import io.faultline.config.KernelRule;
+import io.faultline.protocol.Heads;
 import io.faultline.protocol.MemoryMessage;
 import io.faultline.protocol.MemoryMessage.Walked;
 import io.faultline.protocol.ZswapMessage;
@@ -23,6 +24,7 @@ final class Reclaim {
   private final LruAddBatch adds;
   private final CpuBatches batches;
   private final ShrinkFolioList folioList;
+  private final FolioSplits splits;
   private final long pteScanNanos;
   private final boolean kswapdRests;
   private final boolean walksPartly;
@@ -46,6 +48,7 @@ final class Reclaim {
       LruAddBatch adds,
       CpuBatches batches,
       ShrinkFolioList folioList,
+      FolioSplits splits,
       Neighbours neighbours,
       Surroundings outside,
       Memory memory,
@@ -57,6 +60,7 @@ final class Reclaim {
     this.adds = adds;
     this.batches = batches;
     this.folioList = folioList;
+    this.splits = splits;
     this.pteScanNanos = outside.costs().pteScanNanos();
     Kernel kernel = outside.kernel();
     this.kswapdRests = outside.lru().kswapdRests();
@@ -108,6 +112,7 @@ final class Reclaim {
           return;
         }
         case OVER -> {
+          splits.shrink(job);
           if (shrinkZswap(job)) {
             return;
           }
@@ -150,7 +155,7 @@ final class Reclaim {
   }
 
   /**
-   * {@code shrink_slab}, of which zswap's shrinker is the only one here.
+   * The part of {@code shrink_slab} that is zswap's.
    *
    * @return whether zswap has one; it answers by {@link #shrunk}
    */
@@ -203,7 +208,7 @@ final class Reclaim {
     int from = job.group().index() + 1;
     int to = job.lastInRow();
     if (from < to) {
-      to = batches.firstGroupWaiting(from, to);
+      to = splits.firstGroupWaiting(from, batches.firstGroupWaiting(from, to));
     }
     if (from < to) {
       job.goOnAt(lru.passOver(job, from, to));
@@ -235,7 +240,8 @@ final class Reclaim {
 
   /** A VMA has been walked for young pages. */
   void walked(ReclaimJob job, Walked walked) {
-    lru.foundYoung(job, walked.young(), walked.vma(), walked.densePmds());
+    lru.foundYoung(
+        job, Heads.distinct(frames.heads(walked.young())), walked.vma(), walked.densePmds());
     job.unbilledNanos += walked.ptes() * pteScanNanos;
     job.walksAwaited--;
     if (job.walksAwaited == 0) {

@@ -11,29 +11,26 @@ import io.faultline.actors.observe.VmstatItem;
  */
 record ReclaimCounters(Vmstat vmstat, boolean countsLimits) {
 
-  void scanned(ReclaimJob job) {
+  void scanned(ReclaimJob job, int pages) {
     if (job.agingActive) {
-      vmstat.count(VmstatItem.PGREFILL, job.batch.size());
+      vmstat.count(VmstatItem.PGREFILL, pages);
       return;
     }
-    job.group().noteScanned(job.batch.size());
-    vmstat.count(job.ofFiles ? VmstatItem.PGSCAN_FILE : VmstatItem.PGSCAN_ANON, job.batch.size());
+    job.group().noteScanned(pages);
+    vmstat.count(job.ofFiles ? VmstatItem.PGSCAN_FILE : VmstatItem.PGSCAN_ANON, pages);
     if (job.kswapd()) {
-      vmstat.count(VmstatItem.PGSCAN_KSWAPD, job.batch.size());
+      vmstat.count(VmstatItem.PGSCAN_KSWAPD, pages);
     } else if (countsLimits || job.isGlobal()) {
       vmstat.count(
-          job.isProactive() ? VmstatItem.PGSCAN_PROACTIVE : VmstatItem.PGSCAN_DIRECT,
-          job.batch.size());
+          job.isProactive() ? VmstatItem.PGSCAN_PROACTIVE : VmstatItem.PGSCAN_DIRECT, pages);
     }
   }
 
-  void freed(ReclaimJob job, int pages) {
+  void freed(ReclaimJob job, int pages, int kept) {
     if (!job.agingActive) {
-      vmstat.count(
-          job.ofFiles ? VmstatItem.PGROTATE_FILE : VmstatItem.PGROTATE_ANON,
-          job.batch.size() - pages);
+      vmstat.count(job.ofFiles ? VmstatItem.PGROTATE_FILE : VmstatItem.PGROTATE_ANON, kept);
     }
-    vmstat.count(VmstatItem.PGFREE, pages);
+
     vmstat.count(job.ofFiles ? VmstatItem.PGSTEAL_FILE : VmstatItem.PGSTEAL_ANON, pages);
     if (job.kswapd()) {
       vmstat.count(VmstatItem.PGSTEAL_KSWAPD, pages);

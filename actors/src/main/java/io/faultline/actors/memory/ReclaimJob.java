@@ -23,7 +23,9 @@ public final class ReclaimJob {
     ACTIVATE,
     DEACTIVATE,
     WRITEBACK,
-    FREED
+    FREED,
+    /** It was split, or has to let the pages of a split folio go first. */
+    LATER
   }
 
   public final int number;
@@ -108,6 +110,10 @@ public final class ReclaimJob {
   boolean metBusy;
 
   int slotsReserved;
+
+  /** The folios of the batch for which it has asked for slots. */
+  int foliosAsked;
+
   public int walksAwaited;
   public long reclaimed;
   long reclaimedThisRound;
@@ -175,6 +181,11 @@ public final class ReclaimJob {
   /** Whether it serves a write to {@code memory.reclaim}. */
   public boolean isOfWriter() {
     return requester instanceof ReclaimWriter;
+  }
+
+  /** Whether it serves {@code MADV_PAGEOUT}, which evicts pages that are in use as well. */
+  boolean isAdvised() {
+    return requester instanceof Requester.Advice;
   }
 
   /** Whether a task reclaims for its own charge. */

@@ -80,6 +80,11 @@ final class ReclaimJobs {
     return begin(groups, Math.max(goal, directGoal), cpu, writer);
   }
 
+  /** The eviction of given pages of a cgroup. */
+  ReclaimJob advised(Requester.Advice advice, Group group) {
+    return begin(List.of(group), 0, advice.asked().rest().range().cpu(), advice);
+  }
+
   /** What one processor does of a shrinking of all memory. */
   ReclaimJob shrinking(Shrinking shrinking, int cpu) {
     return begin(allGroups, Long.MAX_VALUE, cpu, shrinking);
@@ -94,7 +99,9 @@ final class ReclaimJobs {
     }
     boolean global =
         groups.size() == allGroups.size()
-            && !(requester instanceof Requester.PushOut || requester instanceof ReclaimWriter);
+            && !(requester instanceof Requester.PushOut
+                || requester instanceof Requester.Advice
+                || requester instanceof ReclaimWriter);
     ReclaimJob job =
         new ReclaimJob(
             number, batches.get(number), groups, global, goal, cpu, requester, lru.newScan());

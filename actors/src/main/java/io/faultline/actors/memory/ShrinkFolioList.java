@@ -8,10 +8,12 @@ import io.faultline.actors.memory.Memory.Surroundings;
 import io.faultline.actors.memory.ReclaimJob.Outcome;
 import io.faultline.actors.observe.Vmstat;
 import io.faultline.actors.observe.VmstatItem;
+import io.faultline.actors.swap.FolioStat;
 import io.faultline.config.CpuCosts;
 import io.faultline.config.JitterSource;
 import io.faultline.config.Kernel;
 import io.faultline.config.KernelRule;
+import io.faultline.protocol.Heads;
 import io.faultline.protocol.MemoryMessage;
 import io.faultline.protocol.MemoryMessage.Aged;
 import io.faultline.protocol.MemoryMessage.BatchEnded;
@@ -29,6 +31,7 @@ import io.faultline.protocol.VmaMessage;
 import io.faultline.protocol.VmaMessage.Age;
 import io.faultline.protocol.VmaMessage.AgeAndUnmap;
 import io.faultline.protocol.VmaMessage.Unmap;
+import java.util.Arrays;
 import java.util.Objects;
 
 /**
@@ -36,6 +39,9 @@ import java.util.Objects;
  * their lists. VMAs read the young bits, pages in use go back to a list, and old ones get a slot,
  * are unmapped and go to swap. Each answer carries the number of the job; when every page of the
  * batch has an outcome, the batch ends after the CPU time that it took.
+ *
+ * <p>The unit is the folio. Looking at it and submitting it cost the same for every size, but each
+ * of its ptes has to be replaced.
  */
 final class ShrinkFolioList {
 
@@ -45,6 +51,8 @@ final class ShrinkFolioList {
   private final MemoryState state;
   private final Vmstat vmstat;
   private final LruPolicy lru;
+  private final FolioSplits splits;
+  private final int smallestSwappedWhole;
   private final CpuCosts costs;
 
   /** The outcome of a page under writeback. */
@@ -67,6 +75,7 @@ final class ShrinkFolioList {
   ShrinkFolioList(
       MemoryState state,
       LruPolicy lru,
+      FolioSplits splits,
       Neighbours neighbours,
       Surroundings outside,
       ActorRef<MemoryMessage> self) {
@@ -74,6 +83,8 @@ final class ShrinkFolioList {
     this.state = state;
     this.vmstat = state.vmstat();
     this.lru = lru;
+    this.splits = splits;
+    this.smallestSwappedWhole = KernelRule.SMALLEST_FOLIO_SWAPPED_WHOLE.in(outside.kernel());
     this.costs = outside.costs();
     Kernel kernel = outside.kernel();
     this.underWriteback =
@@ -100,13 +111,37 @@ final class ShrinkFolioList {
   /** Starts the batch that the job has taken. */
   void start(ReclaimJob job) {
     FolioList batch = job.batch;
-    job.taken += job.agingActive ? 0 : batch.size();
-    job.scannedInPass += job.agingActive ? 0 : batch.size();
-    job.scannedForVmpressure += job.agingActive ? 0 : batch.size();
-    job.written = 0;
+    int pages = batch.pages();
+    job.taken += job.agingActive ? 0 : pages;
+    job.scannedInPass += job.agingActive ? 0 : pages;
+    job.scannedForVmpressure += job.agingActive ? 0 : pages;
     job.submitted = 0;
+    counters.scanned(job, pages);
+    lookAt(job);
+  }
+
+  /** Starts a batch with the isolated folios that the job has left for later. */
+  void goOn(ReclaimJob job) {
+    FolioList batch = job.batch;
+    while (batch.hasLater() && batch.size() < Long.SIZE) {
+      int frame = batch.takeLater();
+      if (frames.allGone(frame) && !frames.writeback(frame)) {
+        lru.dropped(frame);
+        vmstat.count(VmstatItem.PGFREE, state.free(frame));
+      } else {
+        batch.add(frame);
+      }
+    }
+    if (batch.size() == 0) {
+      endAfter(job, 0);
+    } else {
+      lookAt(job);
+    }
+  }
+
+  private void lookAt(ReclaimJob job) {
+    FolioList batch = job.batch;
     job.unbilledNanos += batch.size() * costs.reclaimScanNanos();
-    counters.scanned(job);
     long unmapped = batch.unmapped();
     if (unmapped != 0 && !hearsOfMapping && !job.ofFiles) { // their pages came from swap
       neighbours.swapCache().tell(new WhoMaps(job.number, batch.frames(unmapped)));
@@ -131,35 +166,49 @@ final class ShrinkFolioList {
     if (job.agingActive) {
       batch.settleAll(unmapped, Outcome.DEACTIVATE);
     } else {
-      if (judgesEveryPage) {
+      if (judgesEveryPage && !job.isAdvised()) {
         judge(job, unmapped & ~batch.underWriteback());
       }
       // The pages of a file set are clean.
       batch.settleAll(job.ofFiles ? unmapped & batch.pending() : 0, Outcome.FREED);
       long written = batch.underWriteback() & batch.pending();
-      noteUnderWriteback(job, Long.bitCount(written));
+      noteUnderWriteback(job, batch.pages(written));
       batch.settleAll(written, underWriteback);
+      for (long rest = batch.pending() & unmapped & batch.large(); rest != 0; rest = rest(rest)) {
+        if (frames.partlyGone(batch.frame(first(rest)))) {
+          splitFirst(batch, first(rest));
+        }
+      }
     }
     boolean atOnce = unmapsAtOnce(job);
     int evictionAge = lru.evictionAge(job);
-    if ((batch.pending() & unmapped) != 0) {
-      int[] dropped = batch.frames(batch.pending() & unmapped);
-      neighbours.swapCache().tell(new Drop(job.number, dropped, evictionAge, tiers(dropped)));
+    long droppable = batch.pending() & unmapped & ~batch.toSplit;
+    if (droppable != 0) {
+      int[] dropped = batch.framesOfPages(droppable, Frames.NONE);
+      int[] heads = frames.heads(dropped);
+      neighbours.swapCache().tell(new Drop(job.number, dropped, heads, evictionAge, tiers(heads)));
     }
-    boolean lookAround = looksAround && !job.agingActive;
+    boolean lookAround = looksAround && !job.agingActive && !job.isAdvised();
     for (long rest = batch.pending() & ~unmapped; rest != 0; ) {
       long part = batch.ofFirstVma(rest);
-      int[] mapped = batch.frames(part);
-      int[] pages = frames.pages(mapped);
+      int[] mapped = batch.framesOfPages(part, batch.vma(first(part)));
+      int[] pages = frames.pagesOfVma(mapped);
       vma(batch, part)
           .tell(
               atOnce
                   ? new AgeAndUnmap(job.number, mapped, pages, evictionAge, tiers(mapped))
-                  : new Age(job.number, mapped, pages, lookAround, pastBatch));
+                  : new Age(
+                      job.number, mapped, pages, frames.heads(mapped), lookAround, pastBatch));
       job.answersAwaited++;
       rest &= ~part;
     }
-    endBatchIfSettled(job);
+    pageOutIfAged(job);
+  }
+
+  private static void splitFirst(FolioList batch, int place) {
+    batch.old |= 1L << place;
+    batch.withoutSlot |= 1L << place;
+    batch.toSplit |= 1L << place;
   }
 
   /** Lets the policy spare pages that nobody maps. */
@@ -178,6 +227,8 @@ final class ShrinkFolioList {
    */
   private boolean unmapsAtOnce(ReclaimJob job) {
     return !job.agingActive
+        && job.batch.large() == 0
+        && !job.isAdvised()
         && !job.ofFiles
         && !looksAround
         && !writesAfterBatch
@@ -202,10 +253,13 @@ final class ShrinkFolioList {
 
   /** {@code folio_check_references}; then old pages go to swap. */
   void aged(ReclaimJob job, Aged answer) {
-    FolioList batch = job.batch;
     int[] aged = answer.frames();
     int vma = frames.vma(aged[0]); // none if the page has gone since the VMA answered
-    lru.foundYoung(job, answer.around(), vma, vma == Frames.NONE ? NO_PMDS : answer.densePmds());
+    lru.foundYoung(
+        job,
+        Heads.distinct(frames.heads(answer.around())),
+        vma,
+        vma == Frames.NONE ? NO_PMDS : answer.densePmds());
     for (int i = 0; i < aged.length; i++) {
       if (answer.references()[i] == Reference.UNMAPPED) {
         frames.clearReferenced(aged[i]);
@@ -214,12 +268,15 @@ final class ShrinkFolioList {
       }
     }
     job.answersAwaited--;
+    pageOutIfAged(job);
+  }
+
+  private void pageOutIfAged(ReclaimJob job) {
+    FolioList batch = job.batch;
     if (job.answersAwaited == 0 && batch.old != 0) {
       if (writesAfterBatch) {
-        long cpuNanos = job.unbilledNanos + Long.bitCount(batch.old) * costs.reclaimPageNanos();
-        job.unbilledNanos = 0;
         job.paid = true; // for the mapped pages
-        endAfter(job, cpuNanos);
+        endAfter(job, batch.pages(batch.old) * costs.reclaimPageNanos());
       } else {
         pageOut(job);
       }
@@ -237,12 +294,15 @@ final class ShrinkFolioList {
     if (reference == Reference.YOUNG_IN_SEVERAL) {
       lru.accessedInSeveral(frame);
     }
-    boolean keeps = young;
-    if (judgesEveryPage && reference != Reference.BUSY) {
+    boolean keeps = young && (!job.isAdvised() || reference == Reference.YOUNG_IN_SEVERAL);
+    if (judgesEveryPage && !job.isAdvised() && reference != Reference.BUSY) {
       // The answer for a page with several young ptes does not say whether it has a slot.
       keeps = lru.keeps(job, frame, young) || reference == Reference.YOUNG_IN_SEVERAL;
     }
-    if (job.agingActive || keeps || reference == Reference.BUSY || foundYoung(frame)) {
+    if (job.agingActive
+        || keeps
+        || reference == Reference.BUSY
+        || (foundYoung(frame) && !job.isAdvised())) {
       job.batch.settle(place, lru.inUse(job, frame, young, reference == Reference.YOUNG_WITH_SLOT));
     } else {
       frames.clearReferenced(frame);
@@ -252,6 +312,13 @@ final class ShrinkFolioList {
               || reference == Reference.YOUNG_WITH_SLOT
               || job.ofFiles;
       job.batch.withoutSlot |= hasSlot ? 0 : 1L << place;
+      int pages = frames.pages(frame);
+      if (pages > 1
+          && (reference == Reference.OLD_IN_PARTS
+              || !frames.whollyMapped(frame)
+              || (!hasSlot && pages < smallestSwappedWhole))) {
+        splitFirst(job.batch, place);
+      }
     }
   }
 
@@ -262,45 +329,79 @@ final class ShrinkFolioList {
 
   /** Unmaps and writes the old pages of a batch, after the time that this takes. */
   void pageOut(ReclaimJob job) {
-    int slotsWanted = Long.bitCount(job.batch.withoutSlot);
-    job.slotsReserved = (int) Math.min(slotsWanted, job.group().swapLeft());
-    job.group().reserveSwap(job.slotsReserved);
-    countSwapEvent(job, MemoryEvent.SWAP_MAX, slotsWanted - job.slotsReserved);
-    if (job.slotsReserved > 0) {
-      swapAreas.tell(new Allocate(job.number, job.cpu, job.slotsReserved, self));
-    } else if (slotsWanted > 0) {
-      slotsAllocated(job, new long[0]);
-    } else {
-      unmap(job);
+    FolioList batch = job.batch;
+    long swapLeft = job.group().swapLeft();
+    int[] orders = new int[Long.bitCount(batch.withoutSlot)];
+    int count = 0;
+    for (long rest = batch.withoutSlot; rest != 0; rest = rest(rest)) {
+      int pages = frames.pages(batch.frame(first(rest)));
+      if ((batch.toSplit >>> first(rest) & 1) != 0 || job.slotsReserved + pages > swapLeft) {
+        break;
+      }
+      job.slotsReserved += pages;
+      orders[count++] = Integer.numberOfTrailingZeros(pages);
     }
-    endBatchIfSettled(job);
+    job.foliosAsked = count;
+    job.group().reserveSwap(job.slotsReserved);
+    if (count > 0) {
+      swapAreas.tell(
+          new Allocate(
+              job.number,
+              job.cpu,
+              count == orders.length ? orders : Arrays.copyOf(orders, count),
+              self));
+    } else {
+      slotsAllocated(job, new long[0]);
+    }
   }
 
   /**
-   * {@code add_to_swap}: pages get slots in the order of the batch; pages without one are
-   * activated.
+   * {@code add_to_swap}: folios get slots in the order of the batch. A single page without one is
+   * activated, and a large folio is split.
    */
   void slotsAllocated(ReclaimJob job, long[] entries) {
     FolioList batch = job.batch;
-    int used = 0;
-    job.noSlots |= entries.length < job.slotsReserved;
-    for (long rest = batch.withoutSlot; rest != 0; rest = rest(rest)) {
-      if (used < entries.length) {
-        batch.newEntry(first(rest), entries[used++]);
-        job.newSlots++;
-      } else {
-        batch.settle(first(rest), Outcome.ACTIVATE);
-        countSwapEvent(job, MemoryEvent.SWAP_FAIL, 1);
-        if (job.requester instanceof Shrinking shrinking) {
-          shrinking.noSlots();
-        }
+    int index = 0;
+    for (long rest = batch.withoutSlot; rest != 0; rest = rest(rest), index++) {
+      int place = first(rest);
+      int pages = frames.pages(batch.frame(place));
+      if (index < entries.length) {
+        batch.newEntry(place, entries[index]);
+        job.newSlots += pages;
+        continue;
       }
-    }
-    for (; used < entries.length; used++) {
-      swapAreas.tell(new Free(job.cpu, entries[used]));
+      if ((batch.toSplit >>> place & 1) == 0) {
+        state.folioEvents().count(FolioStat.SWPOUT_FALLBACK, pages);
+        countSwapEvent(job, MemoryEvent.SWAP_MAX, index < job.foliosAsked ? 0 : 1);
+        countSwapEvent(job, MemoryEvent.SWAP_FAIL, 1);
+      }
+      if (pages > 1) {
+        split(job, rest);
+        break;
+      }
+      job.noSlots |= index < job.foliosAsked;
+      batch.settle(place, Outcome.ACTIVATE);
+      if (job.requester instanceof Shrinking shrinking) {
+        shrinking.noSlots();
+      }
     }
     unmap(job);
     endBatchIfSettled(job);
+  }
+
+  /** Splits the first folio of a set. Its pages get their slots before the others of the set. */
+  private void split(ReclaimJob job, long set) {
+    FolioList batch = job.batch;
+    int[] heads = batch.frames(set);
+    // The others have been looked at, and do not pay for that again.
+    job.unbilledNanos -=
+        heads.length * costs.reclaimScanNanos()
+            + (job.paid ? batch.pages(set) * costs.reclaimPageNanos() : 0);
+    batch.settleAll(set, Outcome.LATER);
+    for (int i = heads.length - 1; i > 0; i--) {
+      batch.addNext(heads[i]);
+    }
+    splits.splitIsolated(job, heads[0]);
   }
 
   /** The kernel does not make the last attempt before a kill, so that leaves no events. */
@@ -313,18 +414,30 @@ final class ShrinkFolioList {
   /** Pages that were unmapped since they were aged are kept: a later scan finds them again. */
   private void unmap(ReclaimJob job) {
     FolioList batch = job.batch;
-    for (long rest = batch.old & batch.pending() & batch.unmapped(); rest != 0; rest = rest(rest)) {
-      keep(job, first(rest));
+    long unmapped = batch.unmapped();
+    for (long rest = batch.old & batch.pending() & (unmapped | batch.large());
+        rest != 0;
+        rest = rest(rest)) {
+      if (!frames.whollyMapped(batch.frame(first(rest)))) {
+        keep(job, first(rest));
+      }
     }
     int evictionAge = lru.evictionAge(job);
     for (long rest = batch.old & batch.pending(); rest != 0; ) {
       long part = batch.ofFirstVma(rest);
-      int[] mapped = batch.frames(part);
+      int[] mapped = batch.framesOfPages(part, batch.vma(first(part)));
+      int[] heads = frames.heads(mapped);
       long[] entries = batch.newEntries(part);
       vma(batch, part)
           .tell(
               new Unmap(
-                  job.number, mapped, frames.pages(mapped), entries, evictionAge, tiers(mapped)));
+                  job.number,
+                  mapped,
+                  frames.pagesOfVma(mapped),
+                  heads,
+                  entries,
+                  evictionAge,
+                  tiers(heads)));
       rest &= ~part;
     }
   }
@@ -337,10 +450,11 @@ final class ShrinkFolioList {
     return tiers;
   }
 
-  /** An old page stays after all, and gives a new slot back. */
+  /** An old folio stays after all, and gives its new slots back. */
   private void keep(ReclaimJob job, int place) {
-    if (job.batch.newEntry(place) != SwapEntry.NONE) {
-      swapAreas.tell(new Free(job.cpu, job.batch.newEntry(place)));
+    long first = job.batch.newEntry(place);
+    for (int i = 0; first != SwapEntry.NONE && i < frames.pages(job.batch.frame(place)); i++) {
+      swapAreas.tell(new Free(job.cpu, first + i));
     }
     job.batch.settle(place, Outcome.KEEP);
   }
@@ -351,10 +465,10 @@ final class ShrinkFolioList {
       int frame = evicted[i];
       if (fates[i] == Fate.FREED) {
         bill(job, frame);
-        frames.unmapped(frame);
+        frames.folioUnmapped(frame);
         job.batch.settle(frames.batchIndex(frame), Outcome.FREED);
       } else if (fates[i] == Fate.BUSY) {
-        job.metBusy |= frames.vma(frame) == Frames.NONE;
+        job.metBusy |= frames.vmaOfFolio(frame) == Frames.NONE;
         keep(job, frames.batchIndex(frame));
       } else {
         job.batch.settle(frames.batchIndex(frame), written(job, frame, fates[i]));
@@ -369,19 +483,19 @@ final class ShrinkFolioList {
       if (job.ofFiles) {
         noteUnderWriteback(job, 1);
       } else {
-        frames.unmapped(frame);
+        frames.folioUnmapped(frame);
       }
       return underWriteback;
     } else if (fate == Fate.REFUSED) {
       job.refused = true;
       anyRefused = true;
-      frames.unmapped(frame);
+      frames.folioUnmapped(frame);
       return Outcome.ACTIVATE;
     }
     bill(job, frame);
     job.unbilledNanos += costs.pageoutNanos();
-    frames.unmapped(frame);
-    job.written++;
+    frames.folioUnmapped(frame);
+    job.written += frames.pages(frame);
     if (fate == Fate.WRITTEN) {
       return Outcome.FREED;
     }
@@ -393,7 +507,7 @@ final class ShrinkFolioList {
 
   private void bill(ReclaimJob job, int frame) {
     if (!job.paid || frames.vma(frame) == Frames.NONE) {
-      job.unbilledNanos += costs.reclaimPageNanos();
+      job.unbilledNanos += frames.pages(frame) * costs.reclaimPageNanos();
     }
   }
 
@@ -406,7 +520,8 @@ final class ShrinkFolioList {
   private void endBatch(ReclaimJob job) {
     FolioList batch = job.batch;
     int freed = 0;
-    long left = batch.all();
+    long left = batch.all() & ~batch.with(Outcome.LATER);
+    int pages = batch.pages(left);
     long back = left & ~batch.with(Outcome.FREED);
     // a page of a file that is freed remembers how many were activated before it
     if (back != 0 && batch.goBack(back) && !job.ofFiles) {
@@ -417,14 +532,18 @@ final class ShrinkFolioList {
       int place = first(left);
       if (!batch.has(place, Outcome.FREED)) {
         putBack(batch, place);
-      } else if (free(job, batch.frame(place))) {
-        freed++;
+      } else {
+        freed += free(job, batch.frame(place));
       }
     }
-    counters.freed(job, freed);
-    if (!job.agingActive) {
-      lru.noteCost(job, job.written, batch.size() - freed);
+    vmstat.count(VmstatItem.PGFREE, freed);
+    if (!job.isAdvised()) {
+      counters.freed(job, freed, pages - freed);
+      if (!job.agingActive) {
+        lru.noteCost(job, job.written, pages - freed);
+      }
     }
+    job.written = 0;
     job.group().reserveSwap(-job.slotsReserved);
     job.slotsReserved = 0;
     batch.clear();
@@ -433,9 +552,7 @@ final class ShrinkFolioList {
     job.reclaimedThisRound += freed;
     job.reclaimedInPass += freed;
     job.reclaimedInScan += freed;
-    long cpuNanos = job.unbilledNanos;
-    job.unbilledNanos = 0;
-    endAfter(job, cpuNanos);
+    endAfter(job, 0);
   }
 
   /** A page goes back to a list, unless its last owner has let go of it meanwhile. */
@@ -443,22 +560,21 @@ final class ShrinkFolioList {
     int frame = batch.frame(place);
     Group group = state.group(frame);
     if (frames.leaves(frame)
-        && (frames.vma(frame) != Frames.NONE || batch.has(place, Outcome.KEEP))) {
+        && (frames.vmaOfFolio(frame) != Frames.NONE || batch.has(place, Outcome.KEEP))) {
       frames.stay(frame);
     }
-    if (frames.gone(frame) && !frames.writeback(frame)) {
+    if (frames.allGone(frame) && !frames.writeback(frame)) {
       lru.dropped(frame);
-      frames.release(frame);
-      group.uncharge();
+      state.free(frame);
     } else {
       lru.putBack(group, batch, 1L << place);
     }
   }
 
-  /** Frees a frame; false if its last owner had let go of it, so that reclaim gets no credit. */
-  private boolean free(ReclaimJob job, int frame) {
+  /** Frees a folio, and returns the pages that count as reclaimed: none if nobody owned it. */
+  private int free(ReclaimJob job, int frame) {
     Group group = state.group(frame);
-    boolean reclaimed = !frames.gone(frame) || frames.writeback(frame);
+    boolean reclaimed = !frames.allGone(frame) || frames.writeback(frame);
     if (reclaimed) {
       if (job.ofFiles && frames.page(frame) != Frames.NONE) {
         int shadow = lru.evictionAge(job) | lru.tier(frame) << MemoryMessage.TIER_SHIFT;
@@ -468,12 +584,14 @@ final class ShrinkFolioList {
     } else {
       lru.dropped(frame);
     }
-    frames.release(frame);
-    group.uncharge();
-    return reclaimed;
+    int pages = state.free(frame);
+    return reclaimed ? pages : 0;
   }
 
-  private void endAfter(ReclaimJob job, long cpuNanos) {
+  /** Lets the job's unbilled CPU time pass, and so much more. */
+  private void endAfter(ReclaimJob job, long moreNanos) {
+    long cpuNanos = Math.max(0, job.unbilledNanos + moreNanos);
+    job.unbilledNanos += moreNanos - cpuNanos;
     long delay = jitter.apply(clock.now(), cpuNanos);
     clock.tellAfter(delay, self, new BatchEnded(job.number));
   }

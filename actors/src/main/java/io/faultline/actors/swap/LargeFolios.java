@@ -9,8 +9,8 @@ import java.util.function.IntPredicate;
 import java.util.stream.LongStream;
 
 /**
- * Reads a large folio from a device that answers at once: {@code swap_cache_alloc_folio}, 7.3.4
- * [V].
+ * Reads a large folio from a device that answers at once ({@code swap_cache_alloc_folio}), and maps
+ * a cached one whole ({@code do_swap_page}). Source: 6.12.122 and 7.3.4 [V].
  */
 record LargeFolios(SwapCacheState state, SlotReferences references, PageIo io, Swapin swapin) {
 
@@ -28,11 +28,10 @@ record LargeFolios(SwapCacheState state, SlotReferences references, PageIo io, S
       int pages = Integer.highestOneBit(sizes);
       long first = entry & -pages;
       if (LongStream.range(first, first + pages).allMatch(other -> goesWith(other, entry))) {
-        state.folios().read(pages);
-        swapin.readPastCache(asked.fault(), first, pages);
+        swapin.readPastCache(asked, pages);
         return true;
       } else if (asked.countsBusy()) {
-        state.folios().fellBack(pages);
+        state.folios().count(FolioStat.SWPIN_FALLBACK, pages);
       }
     }
     return false;
@@ -44,26 +43,32 @@ record LargeFolios(SwapCacheState state, SlotReferences references, PageIo io, S
     return !slots.cached(other)
         && !slots.free(other)
         && slots.group(other) == slots.group(entry)
-        && (zero == null || zero.test(slots.content(other)) == zero.test(slots.content(entry)));
+        && (zero == null || slots.inZeroMap(other, zero) == slots.inZeroMap(entry, zero));
   }
 
-  /** Gives a fault the other pages of its folio. */
+  /** Gives a fault the other pages of its folio, and frees all its slots where the kernel does. */
   void map(MapFolio asked) {
     SlotTable slots = state.slots();
     SwapFault fault = asked.fault();
-    int[] frames = new int[asked.pages().length];
+    int pages = slots.folioPages(fault.entry());
+    int[] frames = new int[pages == 1 || slots.busy(fault.entry()) ? 0 : asked.pages().length];
     int[] contents = new int[frames.length];
-    boolean[] kept = new boolean[frames.length];
     for (int i = 0; i < frames.length; i++) {
-      SwapFault neighbour = fault.neighbour(asked.pages()[i]);
-      long entry = neighbour.entry();
-      frames[i] = -1;
-      if (slots.pastCache(entry) && slots.reader(entry) == fault.task() && !slots.busy(entry)) {
-        frames[i] = slots.frame(entry);
-        contents[i] = slots.content(entry);
-        kept[i] = references.map(neighbour);
-      }
+      long entry = fault.neighbour(asked.pages()[i]).entry();
+      frames[i] = slots.frame(entry);
+      contents[i] = slots.content(entry);
+      slots.map(entry, fault.vma(), asked.pages()[i]);
     }
-    fault.replyTo().tell(new FolioMapped(fault, frames, kept, contents));
+    long first = fault.entry() & -pages;
+    boolean frees =
+        frames.length > 0
+            && asked.exclusive()
+            && references.triesToFree(fault)
+            && !slots.writeback(first)
+            && LongStream.range(first, first + pages).allMatch(entry -> slots.count(entry) == 0);
+    for (int i = 0; frees && i < pages; i++) {
+      references.delete(first + i, fault.cpu());
+    }
+    fault.replyTo().tell(new FolioMapped(fault, frames, !frees, contents));
   }
 }

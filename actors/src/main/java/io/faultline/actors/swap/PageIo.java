@@ -21,9 +21,10 @@ import org.jspecify.annotations.Nullable;
 final class PageIo {
 
   private static final int[] NO_CONTENTS = {};
-  private static final int REQUEST_PAGES = 32;
+  private static final int REQUEST_FOLIOS = 32;
 
   private final PlugTable plugs;
+  private final SlotTable slots;
   private final Vmstat vmstat;
   private final Backing[] areas;
   private final ZramPostProcessing zram;
@@ -36,6 +37,7 @@ final class PageIo {
       Surroundings outside,
       ActorRef<SwapCacheMessage> self) {
     this.plugs = state.plugs();
+    this.slots = state.slots();
     this.vmstat = state.vmstat();
     this.areas = outside.areas().toArray(Backing[]::new);
     this.readahead = outside.readahead();
@@ -55,7 +57,7 @@ final class PageIo {
    */
   void read(int request, long[] entries) {
     vmstat.count(VmstatItem.PSWPIN, entries.length);
-    vmstat.count(VmstatItem.NRSWPIN, requests(entries));
+    vmstat.count(VmstatItem.NRSWPIN, requests(entries, REQUEST_FOLIOS));
     if (ByArea.isOne(entries)) {
       readAt(SwapEntry.area(entries[0]), request, entries);
       return;
@@ -114,7 +116,7 @@ final class PageIo {
     Backing backing = areas[area];
     int[] pages = pagesOnDevice(entries, backing.firstPage());
     vmstat.count(
-        VmstatItem.NRSWPOUT, backing.atOnce() == null ? requests(entries) : entries.length);
+        VmstatItem.NRSWPOUT, requests(entries, backing.atOnce() == null ? REQUEST_FOLIOS : 1));
     ZramIo postProcessed = zram.io(area);
     if (postProcessed != null) {
       postProcessed.accessed(pages);
@@ -122,15 +124,16 @@ final class PageIo {
     backing.device().tell(new Write(request, pages, contents, self));
   }
 
-  /** {@code swap_add_folio} of v7.3: a page joins the request before if its slot follows. */
-  private static int requests(long[] entries) {
-    int requests = 1;
-    int first = 0;
-    for (int i = 1; i < entries.length; i++) {
-      if (entries[i] != entries[i - 1] + 1 || i - first == REQUEST_PAGES) {
+  /** {@code swap_add_folio} of v7.3: a folio joins the request before if its slots follow. */
+  private int requests(long[] entries, int mostFolios) {
+    int requests = 0;
+    int folios = 0;
+    for (int i = 0; i < entries.length; i += slots.folioPages(entries[i])) {
+      if (i == 0 || entries[i] != entries[i - 1] + 1 || folios == mostFolios) {
         requests++;
-        first = i;
+        folios = 0;
       }
+      folios++;
     }
     return requests;
   }

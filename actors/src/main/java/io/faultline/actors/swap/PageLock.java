@@ -62,7 +62,8 @@ final class PageLock {
   PageReady ready(SwapFault fault, boolean major) {
     int frame = slots.frame(fault.entry());
     int content = slots.content(fault.entry());
-    return new PageReady(fault, frame, references.map(fault), major, content);
+    boolean kept = references.map(fault);
+    return new PageReady(fault, frame, kept, major, content, slots.folioPages(fault.entry()));
   }
 
   /** Gives a page to the faults that wait for it, except those that must wait for its writeback. */

@@ -6,6 +6,7 @@ import io.faultline.actors.observe.VmstatItem;
 import io.faultline.actors.swap.SwapCache.AtOnce;
 import io.faultline.actors.swap.SwapCache.Readahead;
 import io.faultline.actors.swap.SwapCache.Surroundings;
+import io.faultline.protocol.Heads;
 import io.faultline.protocol.MemoryMessage;
 import io.faultline.protocol.MemoryMessage.CpuSpent;
 import io.faultline.protocol.MemoryMessage.Evicted;
@@ -40,6 +41,8 @@ final class Pageout {
   private final SlotReferences references;
   private final PageLock lock;
   private final PageIo io;
+  private final FolioCounters folios;
+  private final FoliosInFlight writing = new FoliosInFlight();
   private final Readahead readahead;
   private final ActorRef<MemoryMessage> memory;
   private final @Nullable ActorRef<ZswapMessage> zswap;
@@ -67,40 +70,55 @@ final class Pageout {
     this.references = references;
     this.lock = lock;
     this.io = io;
+    this.folios = state.folios();
     this.readahead = outside.readahead();
     this.memory = outside.memory();
     this.zswap = outside.zswap();
     this.self = self;
   }
 
-  /** Writes unmapped pages to swap; frees those that swap has already. */
+  /** Writes unmapped folios to swap; frees those that swap has already. */
   void evict(Evict evict) {
-    int count = evict.frames().length;
-    Fate[] fates = new Fate[count];
-    long unchanged = slots.asInSlot(evict.entries());
+    int[] heads = Heads.distinct(evict.heads());
+    Fate[] fates = new Fate[heads.length];
+    boolean[] unchanged = slots.asInSlot(evict.entries());
     writes = 0;
-    for (int i = 0; i < count; i++) {
-      long entry = evict.entries()[i];
-      int shadow = shadow(evict.evictionAge(), evict.tiers()[i]);
-      if ((unchanged >>> i & 1) != 0 && !evict.dirty()[i]) {
-        fates[i] = Fate.FREED;
-        slots.evict(entry, evict.ptes()[i], shadow);
-        continue;
+    for (int folio = 0, from = 0, to; folio < heads.length; folio++, from = to) {
+      to = Heads.end(evict.heads(), from);
+      fates[folio] = evict(evict, from, to, unchanged);
+    }
+    evicted(evict.job(), heads, fates);
+  }
+
+  private Fate evict(Evict evict, int from, int to, boolean[] unchanged) {
+    long[] entries = evict.entries();
+    int shadow = shadow(evict.evictionAge(), evict.tiers()[from]);
+    boolean clean = true;
+    for (int i = from; i < to; i++) {
+      clean &= unchanged[i] && !evict.dirty()[i];
+    }
+    if (clean) {
+      for (int i = from; i < to; i++) {
+        slots.evict(entries[i], evict.ptes()[i], shadow);
       }
-      if (!slots.cached(entry)) {
-        slots.add(entry, evict.frames()[i], evict.group());
+      return Fate.FREED;
+    }
+    for (int i = from; i < to; i++) {
+      if (!slots.cached(entries[i])) {
+        slots.add(entries[i], evict.frames()[i], evict.group());
         charges.charge(evict.group(), 1);
       }
-      slots.unmap(entry, evict.ptes()[i], shadow);
-      if (slots.writeback(entry)) {
-        fates[i] = Fate.STILL_WRITEBACK;
-      } else {
-        fates[i] = Fate.WRITEBACK;
-        slots.beginWriteback(entry, evict.contents()[i]);
-        write(entry, evict.contents()[i]);
-      }
+      slots.unmap(entries[i], evict.ptes()[i], shadow);
     }
-    evicted(evict.job(), evict.frames(), fates);
+    if (slots.writeback(entries[from])) {
+      return Fate.STILL_WRITEBACK;
+    }
+    for (int i = from; i < to; i++) {
+      slots.beginWriteback(entries[i], evict.contents()[i]);
+      write(entries[i], evict.contents()[i]);
+    }
+    slots.join(entries[from], to - from);
+    return Fate.WRITEBACK;
   }
 
   private void write(long entry, int content) {
@@ -125,22 +143,23 @@ final class Pageout {
     memory.tell(new MappedBy(asked.job(), asked.frames(), vmas, pages));
   }
 
-  /** Drops pages that nobody maps. */
+  /** Drops folios that nobody maps. */
   void drop(Drop drop) {
-    int[] frames = drop.frames();
-    int count = frames.length;
-    Fate[] fates = new Fate[count];
-    long unused = slots.unused(frames);
+    int[] heads = Heads.distinct(drop.heads());
+    Fate[] fates = new Fate[heads.length];
+    boolean[] unused = slots.unused(drop.frames());
     writes = 0;
-    for (int i = 0; i < count; i++) {
-      long entry = slots.frames().entry(frames[i]);
-      int shadow = shadow(drop.evictionAge(), drop.tiers()[i]);
-      fates[i] = (unused >>> i & 1) == 0 ? Fate.BUSY : drop(entry, shadow);
-      if (fates[i] == Fate.WRITEBACK) {
-        write(entry, slots.content(entry));
+    for (int folio = 0, from = 0, to; folio < heads.length; folio++, from = to) {
+      to = Heads.end(drop.heads(), from);
+      boolean all = true;
+      for (int i = from; i < to; i++) {
+        all &= unused[i];
       }
+      long first = slots.frames().entry(heads[folio]);
+      int shadow = shadow(drop.evictionAge(), drop.tiers()[from]);
+      fates[folio] = all ? drop(first, first + to - from, shadow) : Fate.BUSY;
     }
-    evicted(drop.job(), frames, fates);
+    evicted(drop.job(), heads, fates);
   }
 
   /** What stays of a page when it is evicted. */
@@ -148,88 +167,128 @@ final class Pageout {
     return evictionAge | tier << MemoryMessage.TIER_SHIFT;
   }
 
-  private Fate drop(long entry, int evictionAge) {
-    if (slots.writeback(entry)) {
+  private Fate drop(long first, long end, int evictionAge) {
+    if (slots.writeback(first)) {
       return Fate.STILL_WRITEBACK;
     }
-    if (readahead.evictions() && slots.clearReadahead(entry)) {
-      readahead.byVma().get(0).tell(new UnusedDropped(1));
+    boolean dirty = false;
+    for (long entry = first; entry < end; entry++) {
+      if (readahead.evictions() && slots.clearReadahead(entry)) {
+        readahead.byVma().get(0).tell(new UnusedDropped(1));
+      }
+      slots.evictedAt(entry, evictionAge);
+      dirty |= slots.dirty(entry) && slots.count(entry) > 0;
     }
-    slots.evictedAt(entry, evictionAge);
-    if (slots.dirty(entry) && slots.count(entry) > 0) {
+    if (!dirty) {
+      for (long entry = first; entry < end; entry++) {
+        references.delete(entry, 0);
+      }
+      return Fate.FREED;
+    }
+    for (long entry = first; entry < end; entry++) {
       slots.beginWriteback(entry, slots.content(entry));
-      return Fate.WRITEBACK;
+      write(entry, slots.content(entry));
     }
-    references.delete(entry, 0);
-    return Fate.FREED;
+    slots.join(first, (int) (end - first));
+    return Fate.WRITEBACK;
   }
 
-  /** Writes the dirty pages and answers memory, at once or when zswap has answered. */
-  private void evicted(int job, int[] frames, Fate[] fates) {
-    long cpuNanos = 0;
+  /** Writes the dirty folios and answers memory, at once or when zswap has answered. */
+  private void evicted(int job, int[] heads, Fate[] fates) {
     vmstat.count(VmstatItem.NR_VMSCAN_WRITE, writes);
     if (zeroMap != null) {
-      freeZeros(zeroMap, frames, fates);
+      freeZeros(zeroMap, heads, fates);
     }
-    if (writes > 0) {
-      long[] written = Arrays.copyOf(toWrite, writes);
-      int[] tags = Arrays.copyOf(contents, writes);
-
-      if (zswap != null) {
-        store(zswap, job, frames, fates, written, tags);
-        return;
-      }
-      int index = 0; // written pages are in the order of their frames
-      writes = 0;
-      for (int i = 0; i < written.length; i++) {
-        long entry = written[i];
-        AtOnce atOnce = io.atOnce(entry);
-        if (atOnce != null) {
-          index = indexOf(slots.frame(entry), frames, index);
-          cpuNanos += atOnce.writeNanos();
-          if (!charges.write(entry, tags[i], true)) {
-            fates[index] = refused(entry);
-            continue;
-          }
-          fates[index] = Fate.WRITTEN;
-          slots.endWriteback(entry);
-          slots.delete(entry);
-        }
-        write(entry, tags[i]);
-      }
-      if (writes == written.length) {
-        io.write(written, tags, true);
-      } else {
-        writeRest();
-      }
+    if (writes > 0 && zswap != null) {
+      store(zswap, job, heads, fates);
+      return;
     }
-    spend(job, cpuNanos);
-    memory.tell(new Evicted(job, frames, fates));
+    spend(job, writes == 0 ? 0 : writeToDevices(heads, fates));
+    memory.tell(new Evicted(job, heads, fates));
   }
 
-  /** {@code swap_zeromap_folio_set}: the slot itself says that its page was zeros. */
-  private void freeZeros(IntPredicate isZero, int[] frames, Fate[] fates) {
+  /** Returns the CPU time that the devices which answer at once have taken. */
+  private long writeToDevices(int[] heads, Fate[] fates) {
+    long[] entries = Arrays.copyOf(toWrite, writes);
+    int[] tags = Arrays.copyOf(contents, writes);
+    long cpuNanos = 0;
+    int index = 0; // written folios are in the order of their heads
+    writes = 0;
+    for (int from = 0, to; from < entries.length; from = to) {
+      to = from + slots.folioPages(entries[from]);
+      index = indexOf(slots.frame(entries[from]), heads, index);
+      AtOnce atOnce = io.atOnce(entries[from]);
+      cpuNanos += atOnce == null ? 0 : (to - from) * atOnce.writeNanos();
+      if (!submit(entries, tags, from, to)) {
+        fates[index] = refused(entries, from, to);
+      } else if (atOnce != null) {
+        fates[index] = Fate.WRITTEN;
+      }
+    }
+    if (writes == entries.length) {
+      io.write(entries, tags, true);
+    } else {
+      writeRest();
+    }
+    for (int i = 0; i < writes; i++) {
+      if (io.atOnce(toWrite[i]) != null) {
+        slots.endWriteback(toWrite[i]);
+        slots.delete(toWrite[i]);
+      }
+    }
+    return cpuNanos;
+  }
+
+  /** Adds a folio to the writes; false if zram has no room for one of its pages. */
+  private boolean submit(long[] entries, int[] tags, int from, int to) {
+    for (int i = from; i < to; i++) {
+      if (!charges.write(entries[i], tags[i], true)) {
+        return false;
+      }
+    }
+    for (int i = from; i < to; i++) {
+      write(entries[i], tags[i]);
+    }
+    folios.count(FolioStat.SWPOUT, to - from);
+    return true;
+  }
+
+  /** {@code swap_zeromap_folio_set}: the slots themselves say that their folio was zeros. */
+  private void freeZeros(IntPredicate isZero, int[] heads, Fate[] fates) {
     int all = writes;
     writes = 0;
-    for (int i = 0; i < all; i++) {
-      long entry = toWrite[i];
-      if (!isZero.test(contents[i])) {
-        write(entry, contents[i]);
-        continue;
+    for (int from = 0, to; from < all; from = to) {
+      to = from + slots.folioPages(toWrite[from]);
+      boolean zeros = true;
+      for (int i = from; i < to; i++) {
+        zeros &= isZero.test(contents[i]);
       }
-      vmstat.count(VmstatItem.SWPOUT_ZERO);
-      fates[indexOf(slots.frame(entry), frames, 0)] = Fate.WRITTEN;
-      slots.endWriteback(entry);
-      slots.delete(entry);
-      if (zswap != null) {
-        zswap.tell(new Invalidate(entry));
+      if (zeros) {
+        fates[indexOf(slots.frame(toWrite[from]), heads, 0)] = Fate.WRITTEN;
+      }
+      for (int i = from; i < to; i++) {
+        slots.setInZeroMap(toWrite[i], zeros);
+        if (zeros) {
+          freeZero(toWrite[i]);
+        } else {
+          write(toWrite[i], contents[i]);
+        }
       }
     }
   }
 
-  private static int indexOf(int frame, int[] frames, int from) {
+  private void freeZero(long entry) {
+    vmstat.count(VmstatItem.SWPOUT_ZERO);
+    slots.endWriteback(entry);
+    slots.delete(entry);
+    if (zswap != null) {
+      zswap.tell(new Invalidate(entry));
+    }
+  }
+
+  private static int indexOf(int head, int[] heads, int from) {
     int index = from;
-    while (frames[index] != frame) {
+    while (heads[index] != head) {
       index++;
     }
     return index;
@@ -241,11 +300,13 @@ final class Pageout {
     }
   }
 
-  /** A page could not be written, and is dirty again. */
-  private Fate refused(long entry) {
-    slots.endWriteback(entry);
-    slots.setDirty(entry);
-    vmstat.count(VmstatItem.NR_VMSCAN_WRITE, -1);
+  /** A folio could not be written, and is dirty again. */
+  private Fate refused(long[] entries, int from, int to) {
+    for (int i = from; i < to; i++) {
+      slots.endWriteback(entries[i]);
+      slots.setDirty(entries[i]);
+    }
+    vmstat.count(VmstatItem.NR_VMSCAN_WRITE, from - to);
     return Fate.REFUSED;
   }
 
@@ -257,68 +318,69 @@ final class Pageout {
     }
   }
 
-  private void store(
-      ActorRef<ZswapMessage> zswap,
-      int job,
-      int[] frames,
-      Fate[] fates,
-      long[] entries,
-      int[] contents) {
+  private void store(ActorRef<ZswapMessage> zswap, int job, int[] heads, Fate[] fates) {
+    long[] entries = Arrays.copyOf(toWrite, writes);
+    int[] tags = Arrays.copyOf(contents, writes);
     int[] groups = new int[entries.length];
+    int[] headOfPage = new int[entries.length];
     for (int i = 0; i < entries.length; i++) {
       slots.beginStore(entries[i]);
       groups[i] = slots.group(entries[i]);
+      headOfPage[i] = slots.frame(entries[i] & -slots.folioPages(entries[i]));
     }
-    int request = stores.add(new StoresUnderWay.Eviction(job, frames, fates, entries, contents));
-    zswap.tell(new Store(request, entries, contents, groups, self));
+    int request = stores.add(new StoresUnderWay.Eviction(job, heads, fates, entries, tags));
+    zswap.tell(new Store(request, entries, headOfPage, tags, groups, self));
   }
 
-  /** Zswap has stored some pages of an eviction; the device gets the rest. */
+  /** Zswap has stored some folios of an eviction; the device gets the rest. */
   void stored(Stored stored) {
     StoresUnderWay.Eviction eviction = stores.take(stored.requestId());
     long[] entries = eviction.entries();
-    int[] kept = new int[entries.length];
-    boolean[] mapped = new boolean[entries.length];
+    Written kept = new Written(entries.length);
     writes = 0;
-    int keptCount = 0;
     long cpuNanos = stored.cpuNanos();
-    for (int i = 0; i < entries.length; i++) {
-      long entry = entries[i];
-      slots.endStore(entry);
-      if (stored.stay()[i]
-          || !(stored.stored()[i] || charges.write(entry, eviction.contents()[i], true))) {
-        eviction.fates()[indexOf(slots.frame(entry), eviction.frames(), 0)] = refused(entry);
-        continue;
-      } else if (!stored.stored()[i]) {
-        write(entry, eviction.contents()[i]);
-        AtOnce atOnce = io.atOnce(entry);
-        if (atOnce == null) {
-          continue;
-        }
-        cpuNanos += atOnce.writeNanos();
+    for (int from = 0, to; from < entries.length; from = to) {
+      long first = entries[from];
+      to = from + slots.folioPages(first);
+      int index = indexOf(slots.frame(first), eviction.frames(), 0);
+      for (int i = from; i < to; i++) {
+        slots.endStore(entries[i]);
       }
-      int frame = slots.frame(entry);
-      boolean free = slots.endWriteback(entry);
-      if (free || slots.mapped(entry) || slots.awaited(entry)) {
-        mapped[keptCount] = slots.mapped(entry);
-        kept[keptCount++] = frame;
-        if (free) {
-          references.delete(entry, 0);
-        }
-      } else {
-        eviction.fates()[indexOf(frame, eviction.frames(), 0)] = Fate.FREED;
-        references.delete(entry, 0);
+      AtOnce atOnce = io.atOnce(first);
+      if (stored.stored()[from]) {
+        folios.count(FolioStat.ZSWPOUT, to - from);
+        eviction.fates()[index] = writtenAtOnce(first, to - from, kept);
+      } else if (stored.stay()[from] || !submit(entries, eviction.contents(), from, to)) {
+        eviction.fates()[index] = refused(entries, from, to);
+      } else if (atOnce != null) {
+        cpuNanos += (to - from) * atOnce.writeNanos();
+        eviction.fates()[index] = writtenAtOnce(first, to - from, kept);
       }
     }
     spend(eviction.job(), cpuNanos);
     memory.tell(new Evicted(eviction.job(), eviction.frames(), eviction.fates()));
     writeRest();
-    if (keptCount > 0) {
-      memory.tell(new WritebackEnded(Arrays.copyOf(kept, keptCount), mapped));
-    }
+    kept.tell(memory);
     for (long entry : entries) {
       lock.wakeWaiters(entry);
     }
+  }
+
+  /** Frees a folio that zswap or zram has taken, unless somebody has come to want it meanwhile. */
+  private Fate writtenAtOnce(long first, int pages, Written kept) {
+    boolean wanted = false;
+    for (long entry = first; entry < first + pages; entry++) {
+      wanted |= slots.endWriteback(entry) || slots.mapped(entry) || slots.awaited(entry);
+    }
+    if (wanted) {
+      kept.add(slots.frame(first), slots.mapped(first));
+    }
+    for (long entry = first; entry < first + pages; entry++) {
+      if (!wanted || slots.endWriteback(entry)) {
+        references.delete(entry, 0);
+      }
+    }
+    return wanted ? Fate.WRITEBACK : Fate.FREED;
   }
 
   /** Pages have been written. */
@@ -328,21 +390,51 @@ final class Pageout {
       plugs.completed(request, pages.length);
       return;
     }
-    int[] frames = new int[pages.length];
-    boolean[] mapped = new boolean[pages.length];
+    Written written = new Written(pages.length);
     long offset = io.entryOffset(plug);
-    for (int i = 0; i < pages.length; i++) {
-      long entry = offset + pages[i];
-      boolean free = slots.endWriteback(entry);
-      frames[i] = slots.frame(entry);
-      mapped[i] = slots.mapped(entry);
-      if (free) {
+    for (int page : pages) {
+      int size = slots.folioPages(offset + page);
+      if (writing.completes(offset + page, size)) {
+        endWriteback((offset + page) & -size, size, written);
+      }
+    }
+    plugs.completed(request, pages.length);
+    written.tell(memory);
+  }
+
+  private void endWriteback(long first, int pages, Written written) {
+    written.add(slots.frame(first), slots.mapped(first));
+    for (long entry = first; entry < first + pages; entry++) {
+      if (slots.endWriteback(entry)) {
         references.delete(entry, 0);
       } else {
         lock.wakeWaiters(entry);
       }
     }
-    plugs.completed(request, pages.length);
-    memory.tell(new WritebackEnded(frames, mapped));
+  }
+
+  /** Gathers the folios of a {@link WritebackEnded}. */
+  private static final class Written {
+    private final int[] heads;
+    private final boolean[] mapped;
+    private int count;
+
+    Written(int most) {
+      heads = new int[most];
+      mapped = new boolean[most];
+    }
+
+    void add(int head, boolean isMapped) {
+      heads[count] = head;
+      mapped[count++] = isMapped;
+    }
+
+    void tell(ActorRef<MemoryMessage> memory) {
+      if (count > 0) {
+        memory.tell(
+            new WritebackEnded(
+                count == heads.length ? heads : Arrays.copyOf(heads, count), mapped));
+      }
+    }
   }
 }

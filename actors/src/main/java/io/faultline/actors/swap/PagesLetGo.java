@@ -8,6 +8,7 @@ import io.faultline.protocol.MemoryMessage.Unmapped;
 import io.faultline.protocol.SwapEntry;
 import io.faultline.protocol.VmaMessage.GiveUpSlot;
 import java.util.Arrays;
+import java.util.function.LongPredicate;
 
 /**
  * Frees slots and cached pages whose ptes go without a fault: at {@code munmap}, exit and copy on
@@ -80,20 +81,52 @@ final class PagesLetGo {
    */
   void reclaim(int cpu, long[] entries) {
     count = 0;
+    long previous = SwapEntry.NONE;
     for (long entry : entries) {
+      int pages = slots.folioPages(entry);
+      long first = entry & -pages;
       if (deletable(entry)) {
         delete(entry, cpu);
-      } else if (slots.mapped(entry) && slots.count(entry) == 0 && !slots.writeback(entry)) {
-        int frame = slots.frame(entry);
-        CachedFrames known = slots.frames();
-        memory.tell(
-            new SlotWanted(frame, known.vma(frame), new GiveUpSlot(cpu, known.page(frame), entry)));
+      } else if ((pages == 1 || first != previous) && all(entry, this::isOnlyMapped)) {
+        for (int i = 0; i < pages; i++) {
+          askForSlot(first + i, cpu);
+        }
       }
+      previous = first;
     }
     releaseDeleted();
   }
 
+  private boolean isOnlyMapped(long entry) {
+    return slots.mapped(entry) && slots.count(entry) == 0 && !slots.writeback(entry);
+  }
+
+  private void askForSlot(long entry, int cpu) {
+    int frame = slots.frame(entry);
+    CachedFrames known = slots.frames();
+    memory.tell(
+        new SlotWanted(frame, known.vma(frame), new GiveUpSlot(cpu, known.page(frame), entry)));
+  }
+
+  /** Whether all slots of a slot's folio pass a test. */
+  private boolean all(long entry, LongPredicate test) {
+    int pages = slots.folioPages(entry);
+    for (int i = pages - 1;
+        i >= 0;
+        i--) { // ptes go in ascending order, so the last one fails first
+      if (!test.test((entry & -pages) + i)) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /** A folio leaves the swap cache whole. */
   private boolean deletable(long entry) {
+    return all(entry, this::isUnused);
+  }
+
+  private boolean isUnused(long entry) {
     return slots.cached(entry)
         && slots.count(entry) == 0
         && !slots.locked(entry)
@@ -101,13 +134,16 @@ final class PagesLetGo {
         && !slots.writeback(entry);
   }
 
-  private void delete(long entry, int cpu) {
-    if (count == frames.length) {
-      frames = Arrays.copyOf(frames, 2 * count);
+  private void delete(long any, int cpu) {
+    int pages = slots.folioPages(any);
+    if (count + pages > frames.length) {
+      frames = Arrays.copyOf(frames, 2 * (count + pages));
     }
-    frames[count++] = slots.frame(entry);
-    slots.delete(entry);
-    references.freed(entry, cpu);
+    for (long entry = any & -pages, end = entry + pages; entry < end; entry++) {
+      frames[count++] = slots.frame(entry);
+      slots.delete(entry);
+      references.freed(entry, cpu);
+    }
   }
 
   private void releaseDeleted() {

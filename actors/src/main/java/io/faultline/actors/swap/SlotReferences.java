@@ -47,20 +47,28 @@ final class SlotReferences {
    * kernel calls it (a store, swap more than half full, swapoff). A page that was read past the
    * swap cache was never in it: its slot is free as soon as no pte refers to it.
    *
+   * <p>A large folio gives its slots up together, in {@link LargeFolios#map}.
+   *
    * @return whether the page stays in the swap cache
    */
   boolean map(SwapFault fault) {
     long entry = fault.entry();
     boolean mappedBefore = slots.mapped(entry); // by another process of its fork family
     slots.map(entry, fault.vma(), fault.page());
-    if ((asksToFree(fault.cause()) || freesWhenMapped(entry))
+    if (triesToFree(fault)
         && !mappedBefore
+        && (fault.unuse() || slots.folioPages(entry) == 1)
         && slots.count(entry) == 0
         && !slots.writeback(entry)) {
       delete(entry, fault.cpu());
       return false;
     }
     return true;
+  }
+
+  /** {@code should_try_to_free_swap}. */
+  boolean triesToFree(SwapFault fault) {
+    return asksToFree(fault.cause()) || freesWhenMapped(fault.entry());
   }
 
   /** Whether even a load asks for the slot of its page to be freed. */
@@ -86,7 +94,10 @@ final class SlotReferences {
 
   /** A store to a cached page frees its slot, unless another pte refers to it. */
   void reuse(SwapFault fault) {
-    boolean kept = slots.count(fault.entry()) > 0 || slots.writeback(fault.entry());
+    boolean kept =
+        slots.count(fault.entry()) > 0
+            || slots.writeback(fault.entry())
+            || slots.folioPages(fault.entry()) > 1;
     if (!kept) {
       delete(fault.entry(), fault.cpu());
     }

@@ -2,6 +2,7 @@ package io.faultline.actors.swap;
 
 import io.faultline.actors.observe.ReadaheadUse;
 import io.faultline.protocol.SwapEntry;
+import java.util.function.IntPredicate;
 
 /**
  * What the swap cache knows of every slot: the {@code swap_map} byte of {@code mm/swapfile.c}
@@ -30,6 +31,17 @@ public final class SlotTable {
 
   /** The page that is being read refaulted with {@code PG_workingset}. */
   private static final int RESTORING = 1024;
+
+  /** Four bits with the order of the folio that the cached page is in. */
+  private static final int ORDER_SHIFT = 11;
+
+  private static final int ORDER = 15 << ORDER_SHIFT;
+
+  /** The page was written, which a page of zeros is if its folio has other content too. */
+  private static final int NOT_IN_ZERO_MAP = 1 << 15;
+
+  /** The flags that outlast the page in the swap cache. */
+  private static final int OF_SLOT = AWAITED | NOT_IN_ZERO_MAP;
 
   /** Above the flags stands one more than the task whose miss read the cached page. */
   private static final int READER_SHIFT = 16;
@@ -202,7 +214,7 @@ public final class SlotTable {
     int[] part = rows.part(entry);
     int row = SlotRows.row(entry);
     part[row + MAP] |= HAS_CACHE;
-    part[row + FLAGS] = (part[row + FLAGS] & AWAITED) | flags | ((reader + 1) << READER_SHIFT);
+    part[row + FLAGS] = (part[row + FLAGS] & OF_SLOT) | flags | ((reader + 1) << READER_SHIFT);
     cachedPages++;
   }
 
@@ -228,7 +240,7 @@ public final class SlotTable {
       use.notReadAhead(readerIn(part[row + FLAGS]));
     }
     part[row + MAP] &= ~HAS_CACHE;
-    part[row + FLAGS] &= AWAITED;
+    part[row + FLAGS] &= OF_SLOT;
     cachedPages--;
   }
 
@@ -277,6 +289,10 @@ public final class SlotTable {
     clear(entry, RESTORING);
   }
 
+  void content(long entry, int content) {
+    rows.set(entry, CONTENT, content);
+  }
+
   /** The page has been read. */
   void unlock(long entry, int content) {
     clear(entry, LOCKED);
@@ -294,7 +310,8 @@ public final class SlotTable {
   /** Whether a page is up to date and carries the readahead flag of a task's window. */
   boolean awaitsHit(long entry, int provider) {
     int flags = rows.get(entry, FLAGS);
-    return (flags & (READAHEAD | LOCKED | STORING)) == READAHEAD && readerIn(flags) == provider;
+    return (flags & (READAHEAD | LOCKED | STORING | ORDER)) == READAHEAD
+        && readerIn(flags) == provider;
   }
 
   /** Clears the readahead flag and says whether it was set. */
@@ -392,25 +409,60 @@ public final class SlotTable {
   }
 
   /**
-   * Which of up to 64 slots hold what their cached pages do, a bit each. The rows are read in a
-   * loop of its own, in which the processor fetches many of them at once.
+   * Which slots hold what their cached pages do. The rows are read in a loop of its own, in which
+   * the processor fetches many of them at once.
    */
-  long asInSlot(long[] entries) {
-    long set = 0;
+  boolean[] asInSlot(long[] entries) {
+    boolean[] same = new boolean[entries.length];
     for (int i = 0; i < entries.length; i++) {
-      set |= (cached(entries[i]) && !flag(entries[i], WRITEBACK | DIRTY) ? 1L : 0) << i;
+      same[i] = (rows.get(entries[i], FLAGS) & (WRITEBACK | DIRTY)) == 0 && cached(entries[i]);
     }
-    return set;
+    return same;
   }
 
   /** Likewise, which frames hold a cached page that is neither locked nor mapped. */
-  long unused(int[] those) {
-    long set = 0;
+  boolean[] unused(int[] those) {
+    boolean[] unused = new boolean[those.length];
     for (int i = 0; i < those.length; i++) {
       long entry = frames.entry(those[i]);
-      set |= (entry != SwapEntry.NONE && !flag(entry, LOCKED | MAPPED) ? 1L : 0) << i;
+      unused[i] = entry != SwapEntry.NONE && !flag(entry, LOCKED | MAPPED);
     }
-    return set;
+    return unused;
+  }
+
+  /** The size of the folio that a cached page is in. Its slots are aligned to that size. */
+  public int folioPages(long entry) {
+    return 1 << ((rows.get(entry, FLAGS) & ORDER) >> ORDER_SHIFT);
+  }
+
+  /** The cached pages from a slot on are one folio. A large one is never marked as read ahead. */
+  void join(long first, int pages) {
+    split(first);
+    for (int i = 0; pages > 1 && i < pages; i++) {
+      clear(first + i, READAHEAD);
+      set(first + i, Integer.numberOfTrailingZeros(pages) << ORDER_SHIFT);
+    }
+  }
+
+  /** The pages of a folio are single pages from now on. */
+  private void split(long entry) {
+    int pages = folioPages(entry);
+    for (int i = 0; pages > 1 && i < pages; i++) {
+      clear((entry & -pages) + i, ORDER);
+    }
+  }
+
+  void setInZeroMap(long entry, boolean zeros) {
+    if (zeros) {
+      clear(entry, NOT_IN_ZERO_MAP);
+    } else {
+      set(entry, NOT_IN_ZERO_MAP);
+    }
+  }
+
+  /** Whether the zero map has a slot ({@code swap_zeromap_batch}). */
+  boolean inZeroMap(long entry, IntPredicate isZero) {
+    return !flag(entry, NOT_IN_ZERO_MAP) && isZero.test(content(entry));
   }
 
   /** {@link #unmap} and {@link #delete} in one. */
@@ -426,13 +478,14 @@ public final class SlotTable {
   }
 
   private void delete(long entry, int evictionAge) {
+    split(entry);
     int[] part = rows.part(entry);
     int row = SlotRows.row(entry);
     if ((part[row + FLAGS] & UNTOUCHED) != 0) {
       use.dropped(readerIn(part[row + FLAGS]));
     }
     part[row + MAP] &= ~HAS_CACHE;
-    part[row + FLAGS] &= AWAITED;
+    part[row + FLAGS] &= OF_SLOT;
     int frame = ~part[row + FRAME_OR_AGE];
     part[row + FRAME_OR_AGE] = evictionAge;
     frames.slotGone(frame);

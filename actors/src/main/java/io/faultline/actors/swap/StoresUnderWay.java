@@ -12,7 +12,7 @@ public final class StoresUnderWay {
    * An eviction.
    *
    * @param job reclaim that waits for its end
-   * @param frames frames evicted
+   * @param frames the heads of the folios evicted
    * @param fates their fates so far; writeback for those that zswap is asked about
    * @param entries slots that zswap is asked about
    * @param contents tags of what their pages hold

@@ -20,7 +20,9 @@ import io.faultline.protocol.SwapAreasMessage.WatchLeft;
 import io.faultline.protocol.SwapCacheMessage;
 import io.faultline.protocol.SwapCacheMessage.ReclaimSlots;
 import io.faultline.protocol.SwapCacheMessage.SwapFull;
+import io.faultline.protocol.SwapEntry;
 import io.faultline.protocol.SwapoffMessage.InUse;
+import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -56,7 +58,7 @@ public final class SwapAreas extends MachineActor<SwapAreasMessage> {
     if (message instanceof Free free) {
       slots.free(free.cpu(), free.entry());
     } else if (message instanceof Allocate allocate) {
-      long[] entries = slots.allocate(allocate.cpu(), allocate.slots());
+      long[] entries = allocate(allocate.cpu(), allocate.orders());
       allocate.replyTo().tell(new SlotsAllocated(allocate.job(), entries));
       long[] passed = slots.areas().takePassed();
       if (passed.length > 0 && watcher != null) {
@@ -93,6 +95,18 @@ public final class SwapAreas extends MachineActor<SwapAreasMessage> {
     }
     tellWhetherFull();
     tellWhatIsLeft();
+  }
+
+  /** Stops at the first folio without slots: reclaim splits it, and its pages are next. */
+  private long[] allocate(int cpu, int[] orders) {
+    long[] entries = new long[orders.length];
+    for (int i = 0; i < orders.length; i++) {
+      entries[i] = slots.allocateFolio(cpu, orders[i]);
+      if (entries[i] == SwapEntry.NONE) {
+        return Arrays.copyOf(entries, i);
+      }
+    }
+    return entries;
   }
 
   private void tellWhatIsLeft() {

@@ -273,9 +273,7 @@ public final class SwapCache extends MachineActor<SwapCacheMessage> {
     } else if (message instanceof SwapFull full) {
       references.swapFull(full.full());
     } else if (message instanceof LookupFolio lookup) {
-      if (!folios.read(lookup)) {
-        lookup(lookup.fault());
-      }
+      lookup(lookup);
     } else if (message instanceof MapFolio asked) {
       folios.map(asked);
     } else if (message instanceof Unplugged unplugged) {
@@ -309,6 +307,13 @@ public final class SwapCache extends MachineActor<SwapCacheMessage> {
     }
   }
 
+  /** The same where a miss may read a large folio. */
+  private void lookup(LookupFolio asked) {
+    if (!folios.read(asked)) {
+      lookup(asked.fault());
+    }
+  }
+
   /** The same for as many faults in a row as hit what one window has read. */
   private void lookup(LookupRun run) {
     SwapFault fault = run.fault();
@@ -339,6 +344,9 @@ public final class SwapCache extends MachineActor<SwapCacheMessage> {
 
   /** Counts a lookup that found its page; returns whether readahead had read it. */
   private boolean countHit(SwapFault fault) {
+    if (slots.folioPages(fault.entry()) > 1) {
+      return false; // swap_update_readahead ignores large folios
+    }
     boolean flagged = slots.clearReadahead(fault.entry());
     if (flagged) {
       vmstat.count(VmstatItem.SWAP_RA_HIT);
@@ -354,7 +362,7 @@ public final class SwapCache extends MachineActor<SwapCacheMessage> {
     if (lock.mustWait(fault)) {
       lock.await(fault, false, false);
       lock.stalls.sleep(fault);
-      if (vmaDecides(fault)) {
+      if (vmaDecides(fault) && slots.folioPages(entry) == 1) {
         fault.replyTo().tell(new Locked(fault, flagged, slots.reader(entry)));
       }
     } else {
@@ -362,7 +370,9 @@ public final class SwapCache extends MachineActor<SwapCacheMessage> {
       int content = slots.content(entry);
       int provider = slots.reader(entry);
       boolean kept = references.map(fault);
-      fault.replyTo().tell(new Found(fault, frame, kept, flagged, provider, content));
+      fault
+          .replyTo()
+          .tell(new Found(fault, frame, kept, flagged, provider, content, slots.folioPages(entry)));
     }
   }
 
@@ -372,7 +382,7 @@ public final class SwapCache extends MachineActor<SwapCacheMessage> {
         && atOnce.readsPastCache()
         && (fault.cause() != Cause.OBJECT || atOnce.objectsToo())
         && slots.count(fault.entry()) == 1) {
-      swapin.readPastCache(fault, fault.entry(), 1);
+      swapin.readPastCache(fault);
     } else if (atOnce != null && atOnce.readsAlone()) {
       swapin.readAlone(fault);
     } else if (bypassed != null && (fault.cause() == Cause.LOAD || fault.cause() == Cause.STORE)) {
@@ -446,6 +456,9 @@ public final class SwapCache extends MachineActor<SwapCacheMessage> {
     PlugInFlight plug = plugs.get(request);
     if (plug.writesBack()) {
       writeback.charged(plug, request, frames);
+    } else if (frames.length == 0 && plug.folio() != null) {
+      swapin.giveUp(plug, request);
+      lookup(plug.folio().below(plug.entries().length));
     } else {
       swapin.charged(plug, request, frames, charged.restored());
     }

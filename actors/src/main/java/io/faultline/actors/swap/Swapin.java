@@ -13,9 +13,11 @@ import io.faultline.protocol.CpusMessage;
 import io.faultline.protocol.CpusMessage.Wake;
 import io.faultline.protocol.MemoryMessage;
 import io.faultline.protocol.MemoryMessage.Charge;
+import io.faultline.protocol.MemoryMessage.ChargeFolio;
 import io.faultline.protocol.MemoryMessage.ReadsAwaited;
 import io.faultline.protocol.SwapCacheMessage;
 import io.faultline.protocol.SwapCacheMessage.AwaitReads;
+import io.faultline.protocol.SwapCacheMessage.LookupFolio;
 import io.faultline.protocol.SwapCacheMessage.ReadWindow;
 import io.faultline.protocol.SwapCacheMessage.Unplugged;
 import io.faultline.protocol.SwapEntry;
@@ -27,6 +29,7 @@ import io.faultline.protocol.ZswapMessage.Load;
 import java.util.Arrays;
 import java.util.Objects;
 import java.util.function.IntPredicate;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,6 +47,8 @@ final class Swapin {
   private final SlotReferences references;
   private final PageLock lock;
   private final PageIo io;
+  private final FolioCounters folios;
+  private final FoliosInFlight reading = new FoliosInFlight();
   private final Marking marking;
   private final long windowSlotNanos;
   private final long unplugNanos;
@@ -72,6 +77,7 @@ final class Swapin {
     this.references = references;
     this.lock = lock;
     this.io = io;
+    this.folios = state.folios();
     this.marking = outside.readahead().marking();
     this.windowSlotNanos = outside.windowSlotNanos();
     this.unplugNanos = outside.unplugNanos();
@@ -139,13 +145,24 @@ final class Swapin {
     readTaken(fault, getOrTake(fault.entry(), fault, 0), 1);
   }
 
-  /** Reads the folio of a fault past the swap cache: so many pages, from a slot on. */
-  void readPastCache(SwapFault fault, long first, int pages) {
-    for (int i = 0; i < pages; i++) {
-      slots.takePastCache(first + i, fault.task());
-      window[i] = first + i;
+  /** Reads the page of a fault past the swap cache. */
+  void readPastCache(SwapFault fault) {
+    slots.takePastCache(fault.entry(), fault.task());
+    window[0] = fault.entry();
+    readTaken(fault, 1, 0, false, true);
+  }
+
+  /** The same for a large folio around that page, if there is memory for it. */
+  void readPastCache(LookupFolio lookup, int pages) {
+    SwapFault fault = lookup.fault();
+    long first = fault.entry() & -pages;
+    long[] entries = LongStream.range(first, first + pages).toArray();
+    for (long entry : entries) {
+      slots.takePastCache(entry, fault.task());
     }
-    readTaken(fault, pages, 0, false, true);
+    slots.join(first, pages);
+    memory.tell(
+        new ChargeFolio(open(PlugInFlight.ofFolio(entries, lookup), fault), lookup.reclaims()));
   }
 
   /** Takes a slot of a window unless it is free or cached, and notes it in {@link #window}. */
@@ -187,39 +204,45 @@ final class Swapin {
       waitForTarget(fault, cpuNanos, asleep);
       return;
     }
-    long[] entries = Arrays.copyOf(window, count);
+    PlugInFlight plug = new PlugInFlight(Arrays.copyOf(window, count), fault, asleep, alone);
+    clock.tellAfter(cpuNanos, memory, open(plug, fault));
+  }
+
+  /** Opens a plug, and returns the charge for its frames. */
+  private Charge open(PlugInFlight plug, SwapFault fault) {
+    long[] entries = plug.entries();
+    int count = entries.length;
+    boolean asleep = plug.asleep();
     int[] groups = groupsOf(entries);
     int[] evictionAges = new int[count];
     for (int i = 0; i < count; i++) {
       evictionAges[i] = slots.evictionAge(entries[i]);
     }
-    int request = plugs.open(new PlugInFlight(entries, fault, asleep, alone), count);
+    int request = plugs.open(plug, count);
     boolean mayFail = fault.unuse() && !asleep; // a sleeping task cannot give up
     use.asksForMemory(fault.task());
-    boolean pastCache = alone && (slots.pastCache(entries[0]) || references.isAlone(entries[0]));
-    Charge charge =
-        new Charge(
-            request,
-            groups,
-            evictionAges,
-            fault.cpu(),
-            mayFail,
-            pastCache,
-            asleep || fault.unuse() ? MemoryMessage.NO_TASK : fault.task(),
-            self);
-    clock.tellAfter(cpuNanos, memory, charge);
+    boolean pastCache =
+        plug.alone() && (slots.pastCache(entries[0]) || references.isAlone(entries[0]));
+    return new Charge(
+        request,
+        groups,
+        evictionAges,
+        fault.cpu(),
+        mayFail,
+        pastCache,
+        asleep || fault.unuse() ? MemoryMessage.NO_TASK : fault.task(),
+        self);
   }
 
   /** A window has its frames, or there is no memory for it. */
   void charged(PlugInFlight plug, int request, int[] frames, int[] restored) {
     long[] entries = plug.entries();
+    if (frames.length == 0) {
+      chargeFailed(plug, request);
+      return;
+    }
     if (plug.fault() != null) {
       use.hasMemory(plug.fault().task());
-    }
-    if (frames.length == 0) {
-      plugs.completed(request, entries.length);
-      chargeFailed(entries, Objects.requireNonNull(plug.fault()));
-      return;
     }
     for (int i = 0; i < entries.length; i++) {
       slots.assign(entries[i], frames[i]);
@@ -240,7 +263,7 @@ final class Swapin {
     long[] others = new long[plug.entries().length];
     int count = 0;
     for (long entry : plug.entries()) {
-      if (isZero.test(slots.content(entry))) {
+      if (slots.inZeroMap(entry, isZero)) {
         vmstat.count(VmstatItem.SWPIN_ZERO);
         slots.unlock(entry, slots.content(entry));
         lock.wakeWaiters(entry);
@@ -324,23 +347,32 @@ final class Swapin {
    * There is no memory for a window: the fault tries its page alone. If that fails too, a swapoff
    * gives up. Tasks that wait for other pages of the window read them themselves.
    */
-  private void chargeFailed(long[] entries, SwapFault fault) {
-    for (long entry : entries) {
+  private void chargeFailed(PlugInFlight plug, int request) {
+    SwapFault fault = Objects.requireNonNull(plug.fault());
+    vmstat.count(
+        VmstatItem.SWAP_RA,
+        -LongStream.of(plug.entries()).filter(entry -> entry != fault.entry()).count());
+    giveUp(plug, request);
+    if (plug.entries().length > 1 || slots.cached(fault.entry())) {
+      readAlone(fault);
+    } else {
+      fault.replyTo().tell(new NoMemory(fault));
+    }
+  }
+
+  /** Leaves the slots of a plug that has got no frames. */
+  void giveUp(PlugInFlight plug, int request) {
+    SwapFault fault = Objects.requireNonNull(plug.fault());
+    use.hasMemory(fault.task());
+    plugs.completed(request, plug.entries().length);
+    for (long entry : plug.entries()) {
       slots.untake(entry);
       if (slots.free(entry)) { // its pte went in the meantime
         references.freed(entry, fault.cpu());
       }
-      if (entry != fault.entry()) {
-        vmstat.count(VmstatItem.SWAP_RA, -1);
-      }
     }
-    for (long entry : entries) {
+    for (long entry : plug.entries()) {
       readForWaiters(entry);
-    }
-    if (entries.length > 1 || slots.cached(fault.entry())) {
-      readAlone(fault);
-    } else {
-      fault.replyTo().tell(new NoMemory(fault));
     }
   }
 
@@ -389,8 +421,15 @@ final class Swapin {
     long offset = io.entryOffset(plug);
     for (int i = 0; i < pages.length; i++) {
       long entry = offset + pages[i];
-      slots.unlock(entry, contents[i]);
-      lock.wakeWaiters(entry);
+      int size = slots.folioPages(entry);
+      slots.content(entry, contents[i]);
+      if (reading.completes(entry, size)) {
+        folios.count(FolioStat.SWPIN, size);
+        for (long page = entry & -size, end = page + size; page < end; page++) {
+          slots.unlock(page, slots.content(page));
+          lock.wakeWaiters(page);
+        }
+      }
     }
     plugs.completed(request, pages.length);
   }

@@ -203,10 +203,14 @@ final class FaultInProgress {
     return holdsPage && (other == page || Arrays.binarySearch(folio, other) >= 0);
   }
 
-  /** The page is in memory, and others of its folio are mapped first; they ascend. */
-  void waitForFolio(SwappedIn own, int[] others) {
-    uncharged = own;
+  /** The fault holds other ptes of its folio too; they ascend. */
+  void holdFolio(int[] others) {
     folio = others;
+  }
+
+  /** Whether it waits for the frames of a new large folio. */
+  boolean awaitsNewFolio() {
+    return folio.length > 0 && uncharged == null;
   }
 
   int[] takeFolio() {
@@ -215,7 +219,7 @@ final class FaultInProgress {
     return others;
   }
 
-  /** The page is in memory, and has to be charged before it is mapped. */
+  /** The page is in memory, and has to be charged, or its folio mapped, before it is mapped. */
   void waitForCharge(SwappedIn page) {
     uncharged = page;
   }

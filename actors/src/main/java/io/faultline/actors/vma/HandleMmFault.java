@@ -11,6 +11,7 @@ import io.faultline.protocol.CpusMessage.SleepBehind;
 import io.faultline.protocol.MemoryMessage;
 import io.faultline.protocol.MemoryMessage.Accessed;
 import io.faultline.protocol.MemoryMessage.Charge;
+import io.faultline.protocol.MemoryMessage.ChargeFolio;
 import io.faultline.protocol.MemoryMessage.ChargeMapped;
 import io.faultline.protocol.MemoryMessage.ChargeSome;
 import io.faultline.protocol.MemoryMessage.Mapped;
@@ -57,7 +58,7 @@ final class HandleMmFault {
   private final boolean chargesWhenMapped;
   private final boolean storeFreesSlot;
   private final boolean tellsMapping;
-  private final SwapinFolio folios;
+  private final FolioRules folios;
   private final VirtualClock clock;
   private final ActorRef<VmaMessage> self;
   private final ActorRef<SwapCacheMessage> swapCache;
@@ -89,7 +90,7 @@ final class HandleMmFault {
     this.tellsMapping = outside.tellsMapping();
     this.clock = outside.clock();
     this.self = self;
-    this.folios = state.object() ? SwapinFolio.NEVER : outside.folios();
+    this.folios = outside.folios();
     this.swapCache = outside.swapCache();
     this.memory = outside.memory();
     this.cpus = outside.cpus();
@@ -142,6 +143,9 @@ final class HandleMmFault {
       faults.hold(fault);
       if (table.swapped(page)) {
         clock.tellAfter(0, swapCache, folios.lookup(table, faults.swapFault(fault)));
+      } else if (folios.sizes() != 0) {
+        fault.asksForMemory(clock.now());
+        newFolio(fault, 1 << 30);
       } else if (fault.run() > 1) {
         fault.asksForMemory(clock.now());
         memory.tell(
@@ -152,6 +156,39 @@ final class HandleMmFault {
         memory.tell(zapping.waits() ? charge : newPages.with(fault, charge));
       }
     }
+  }
+
+  /** {@code alloc_anon_folio}: asks for the largest folio below a size that suits a first store. */
+  private void newFolio(FaultInProgress fault, int below) {
+    int page = fault.page();
+    int pages =
+        fault.write() && !table.mapsZeroPage(page) ? folios.newFolio(table, page, below) : 1;
+    Charge charge =
+        Charge.ofTask(fault.task(), state.payers(pages), state.newPages(pages), fault.cpu(), self);
+    if (pages == 1) {
+      memory.tell(charge);
+    } else {
+      faults.holdFolio(fault, pages);
+      memory.tell(new ChargeFolio(charge, folios.reclaims()));
+    }
+  }
+
+  /** Maps a new large folio, or tries the next size if there is no memory for it. */
+  private void mapNewFolio(FaultInProgress fault, int[] frames) {
+    int pages = faults.leaveFolio(fault).length + 1;
+    if (frames.length == 0) {
+      newFolio(fault, pages);
+      zapping.goOn();
+      return;
+    }
+    fault.hasMemory(clock.now());
+    int first = table.firstOfFolio(fault.page(), pages);
+    for (int i = 0; i < pages; i++) {
+      table.mapZeroed(first + i, frames[i]);
+    }
+    table.reuse(fault.page());
+    memory.tell(new MappedRun(frames, state.vma(), first));
+    answerMapped(fault, frames[0], Served.MINOR, pages * costs.copyNanos() + costs.mapNanos());
   }
 
   /** Sleeps on the page lock, which another task of this address space holds. */
@@ -227,6 +264,10 @@ final class HandleMmFault {
   /** Memory has charged a task's pages; {@code frames} is empty if swapoff may not have one. */
   void charged(int task, int[] frames) {
     FaultInProgress fault = state.fault(task);
+    if (fault.awaitsNewFolio()) {
+      mapNewFolio(fault, frames);
+      return;
+    }
     boolean inARow = frames.length > 1 && fault.running().together() == 1;
     if (inARow) {
       newPages.map(fault, frames);
@@ -289,7 +330,13 @@ final class HandleMmFault {
 
   /** The swap cache had the page. */
   void found(Found found) {
-    swappedIn(found.fault(), found.frame(), found.slotKept(), found.content(), Served.SWAP_CACHE);
+    swappedIn(
+        found.fault(),
+        found.frame(),
+        found.slotKept(),
+        found.content(),
+        Served.SWAP_CACHE,
+        found.folioPages());
   }
 
   /** It had that page, and some that follow. */
@@ -314,22 +361,31 @@ final class HandleMmFault {
         ready.frame(),
         ready.slotKept(),
         ready.content(),
-        ready.major() ? Served.MAJOR : Served.SWAP_CACHE);
+        ready.major() ? Served.MAJOR : Served.SWAP_CACHE,
+        ready.folioPages());
   }
 
   private void swappedIn(
-      SwapFault swapFault, int frame, boolean slotKept, int content, Served served) {
+      SwapFault swapFault,
+      int frame,
+      boolean slotKept,
+      int content,
+      Served served,
+      int folioPages) {
     FaultInProgress fault = state.fault(swapFault.task());
     if (chargesWhenMapped && !isPaidFor()) {
       boolean mayFail = fault.walk() != null;
       fault.asksForMemory(clock.now());
       fault.waitForCharge(new SwappedIn(frame, slotKept, content, served));
       memory.tell(new ChargeMapped(fault.task(), frame, state.group(), fault.cpu(), mayFail, self));
-    } else if (folios.enabled() != 0 && served == Served.MAJOR && fault.walk() == null) {
-      int[] pages = folios.neighbours(table, swapFault);
-      Arrays.stream(pages).forEach(table::enterFault);
-      fault.waitForFolio(new SwappedIn(frame, slotKept, content, served), pages);
-      swapCache.tell(new MapFolio(swapFault, pages));
+    } else if (fault.walk() == null && folios.mapsWhole(table, swapFault, folioPages)) {
+      int[] others = faults.holdFolio(fault, folioPages);
+      boolean exclusive =
+          others.length == folioPages - 1
+              && !table.slotElsewhere(fault.page())
+              && Arrays.stream(others).noneMatch(table::slotElsewhere);
+      fault.waitForCharge(new SwappedIn(frame, slotKept, content, served));
+      swapCache.tell(new MapFolio(swapFault, others, exclusive));
     } else {
       map(fault, frame, slotKept, content, served);
     }
@@ -343,20 +399,26 @@ final class HandleMmFault {
   /** Maps the other pages of a large folio, and then that of the fault. */
   void folioMapped(FolioMapped folio) {
     FaultInProgress fault = state.fault(folio.fault().task());
-    int[] pages = fault.takeFolio();
-    for (int i = 0; i < pages.length; i++) {
-      table.leaveFault(pages[i]);
-      if (folio.frames()[i] >= 0) {
-        boolean kept = folio.slotsKept()[i];
-        table.mapSwappedIn(pages[i], folio.frames()[i], kept, folio.contents()[i], false);
-        if (fault.write() && !table.shared(pages[i])) {
-          table.reuse(pages[i]);
-        }
-        memory.tell(new Mapped(folio.frames()[i], state.vma(), pages[i], false, !kept));
+    SwappedIn own = Objects.requireNonNull(fault.takeCharged());
+    int[] pages = faults.leaveFolio(fault);
+    int[] frames = folio.frames();
+    for (int i = 0, run = 0; i < frames.length; i++) {
+      table.mapSwappedIn(pages[i], frames[i], folio.slotsKept(), folio.contents()[i], false);
+      if (!table.shared(pages[i])) {
+        table.allowStores(pages[i]);
+      }
+      if (own.served() == Served.MAJOR) {
+        table.readWithFolio(pages[i]);
+      }
+      if (i + 1 == frames.length || pages[i + 1] != pages[i] + 1) {
+        memory.tell(new MappedRun(Arrays.copyOfRange(frames, run, i + 1), state.vma(), pages[run]));
+        run = i + 1;
       }
     }
-    SwappedIn own = Objects.requireNonNull(fault.takeCharged());
-    map(fault, own.frame(), own.slotKept(), own.content(), own.served());
+    if (!table.slotElsewhere(fault.page()) && !table.mappedElsewhere(fault.page(), own.frame())) {
+      table.allowStores(fault.page());
+    }
+    map(fault, own.frame(), own.slotKept() && folio.slotsKept(), own.content(), own.served());
   }
 
   private void map(FaultInProgress fault, int frame, boolean slotKept, int content, Served served) {

@@ -43,7 +43,7 @@ final class HitsInARow {
     this.runQuantumNanos = outside.runQuantumNanos();
     this.hearsOfMapping = outside.tellsMapping() ? outside.memory() : null;
     boolean plain =
-        !state.object() && !outside.chargesWhenMapped() && outside.folios().enabled() == 0;
+        !state.object() && !outside.chargesWhenMapped() && outside.folios().sizes() == 0;
     this.most = plain ? (int) Math.min(JitterSource.AHEAD, (1L << outside.pageCluster()) - 1) : 0;
   }
 

@@ -3,6 +3,8 @@ package io.faultline.actors.vma;
 import akka.actor.typed.ActorRef;
 import io.faultline.actors.observe.VmstatItem;
 import io.faultline.config.CpuCosts;
+import io.faultline.protocol.MemoryMessage.Charge;
+import io.faultline.protocol.MemoryMessage.ChargeFolio;
 import io.faultline.protocol.MemoryMessage.ChargeSome;
 import io.faultline.protocol.MemoryMessage.MappedRun;
 import io.faultline.protocol.ProcessMessage.VmaPopulated;
@@ -32,6 +34,9 @@ final class MmPopulate {
   private int populated;
   private boolean killed;
 
+  /** The size of the folio that it has asked for; 1 if it has asked for single pages. */
+  private int folioPages;
+
   MmPopulate(VmaState state, Populate asked, Vma.Surroundings outside, ActorRef<VmaMessage> self) {
     this.state = state;
     this.table = state.table();
@@ -51,29 +56,56 @@ final class MmPopulate {
     if (left == 0 || killed) {
       asked.replyTo().tell(new VmaPopulated(state.vma()));
     } else {
-      int wanted = Math.min(left, PAGEVEC_SIZE);
       state.beingCharged(true);
-      outside
-          .memory()
-          .tell(new ChargeSome(REQUEST, state.group(), wanted, state.newPage(), asked.cpu(), self));
+      charge(1 << 30);
     }
+  }
+
+  /** Asks for a large folio below a size, or for single pages up to where the next may begin. */
+  private void charge(int below) {
+    FolioRules folios = outside.folios();
+    folioPages = folios.newFolio(table, populated, below);
+    if (folioPages > 1) {
+      Charge charge =
+          new Charge(
+              REQUEST,
+              state.payers(folioPages),
+              state.newPages(folioPages),
+              asked.cpu(),
+              false,
+              self);
+      outside.memory().tell(new ChargeFolio(charge, folios.reclaims()));
+      return;
+    }
+    int wanted = Math.min(table.rowPages() - populated, PAGEVEC_SIZE);
+    int smallest = Integer.lowestOneBit(folios.sizes());
+    wanted = smallest == 0 ? wanted : Math.min(wanted, smallest - populated % smallest);
+    outside
+        .memory()
+        .tell(new ChargeSome(REQUEST, state.group(), wanted, state.newPage(), asked.cpu(), self));
   }
 
   /** Maps a batch of new pages and lets the time of all their faults pass at once. */
   void charged(int[] frames) {
+    if (frames.length == 0) {
+      charge(folioPages);
+      return;
+    }
+    int faults = frames.length / folioPages;
     state.beingCharged(false);
     for (int i = 0; i < frames.length; i++) {
       table.mapNew(populated + i, frames[i], true);
     }
     if (!state.object()) {
-      state.vmstat().count(VmstatItem.PGFAULT, frames.length);
+      state.vmstat().count(VmstatItem.PGFAULT, faults);
     }
     outside.memory().tell(new MappedRun(frames, state.vma(), populated));
     populated += frames.length;
     CpuCosts costs = outside.costs();
-    long each =
-        costs.accessNanos() + costs.faultEntryNanos() + costs.copyNanos() + costs.mapNanos();
-    long nanos = outside.jitter().apply(outside.clock().now(), frames.length * each);
+    long ofPage = costs.accessNanos() + costs.copyNanos();
+    long ofFault = costs.faultEntryNanos() + costs.mapNanos();
+    long nanos =
+        outside.jitter().apply(outside.clock().now(), frames.length * ofPage + faults * ofFault);
     outside.clock().tellAfter(nanos, self, new PopulateOn());
   }
 }

@@ -20,6 +20,7 @@ final class NewPagesInARow {
   private final VirtualClock clock;
   private final JitterSource jitter;
   private final long mapNanos;
+  private final boolean hasFolios;
   private final long faultEntryNanos;
   private final long runQuantumNanos;
 
@@ -29,6 +30,7 @@ final class NewPagesInARow {
     this.state = state;
     this.table = state.table();
     this.clock = outside.clock();
+    this.hasFolios = outside.folios().sizes() != 0;
     this.jitter = outside.jitter();
     this.mapNanos = outside.costs().copyNanos() + outside.costs().mapNanos();
     this.faultEntryNanos = outside.costs().faultEntryNanos();
@@ -37,7 +39,7 @@ final class NewPagesInARow {
 
   /** The charge of a fault, with those of the faults behind it if any can be made along with it. */
   MemoryMessage with(FaultInProgress fault, Charge charge) {
-    if (state.object() || !fault.goesOnTo(1)) {
+    if (state.object() || hasFolios || !fault.goesOnTo(1)) {
       return charge;
     }
     long now = clock.now();

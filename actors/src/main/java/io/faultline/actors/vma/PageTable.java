@@ -21,6 +21,19 @@ public final class PageTable {
   private static final byte DIRTY = 4;
   private static final byte WRITABLE = 8;
   private static final byte IN_FAULT = 16;
+
+  /** The pte maps the zero page. It is not present, but a load does not fault. */
+  private static final byte ZERO_PAGE = 32;
+
+  /** The page came with its folio, new or from swap, and has not been accessed since. */
+  private static final byte UNUSED_NEW = 64;
+
+  private static final byte UNUSED_READ = (byte) 128;
+  private static final byte UNUSED = UNUSED_NEW | UNUSED_READ;
+
+  /** The content tag of a page that was zeroed with its folio. Written pages have odd tags. */
+  public static final int ZEROED = 2;
+
   static final int PMD_SHIFT = 9; // an entry of the page middle directory covers 512 pages
   private static final int NO_FRAME = -1;
   private static final int TAG_SHIFT = 32;
@@ -39,6 +52,8 @@ public final class PageTable {
   private final int rowPages;
   private final boolean object;
   private long mismatches;
+  private boolean anyFolio;
+  private UnusedPages departed = UnusedPages.NONE;
 
   @SuppressWarnings("UnusedVariable") // what nobody keeps the compiler would not read
   private long prefetched;
@@ -94,6 +109,11 @@ public final class PageTable {
     return rowPages == flags.length ? page : page % rowPages;
   }
 
+  /** The first pte of the aligned range of a size that a pte is in. */
+  int firstOfFolio(int page, int size) {
+    return page - firstPte(page) % size;
+  }
+
   /** Row that a pte is in, from 0. */
   int row(int page) {
     return rowPages == flags.length ? 0 : page / rowPages;
@@ -112,6 +132,15 @@ public final class PageTable {
   /** Whether the page was never touched and is in no fault. */
   boolean empty(int page) {
     return (flags[page] & (PRESENT | IN_FAULT)) == 0 && entry(page) == SwapEntry.NONE;
+  }
+
+  /** {@code pte_none}: whether it is empty and does not map the zero page. */
+  boolean none(int page) {
+    return empty(page) && !mapsZeroPage(page);
+  }
+
+  boolean mapsZeroPage(int page) {
+    return (flags[page] & ZERO_PAGE) != 0;
   }
 
   /** Whether a store to the page succeeds without a fault. */
@@ -207,10 +236,11 @@ public final class PageTable {
   public boolean access(int page, boolean write) {
     byte bits = flags[page];
     if ((bits & PRESENT) == 0) {
-      return false;
+      return !write && (bits & ZERO_PAGE) != 0;
     }
     if (!write) {
-      if ((bits & YOUNG) == 0) { // else the TLB has it, and the tables are not walked
+      if ((bits & (YOUNG | UNUSED))
+          != YOUNG) { // else the TLB has it, and the tables are not walked
         touch(page);
       }
       return true;
@@ -224,7 +254,7 @@ public final class PageTable {
 
   /** What the hardware notes on the way to a page. */
   private void touch(int page) {
-    flags[page] |= YOUNG;
+    flags[page] = (byte) ((flags[page] | YOUNG) & ~UNUSED);
     youngPmds[page >> PMD_SHIFT] = true;
   }
 
@@ -239,7 +269,7 @@ public final class PageTable {
   private void store(int page) {
     flags[page] |= DIRTY;
     touch(page);
-    tag(page, tag(page) == 0 ? firstTag + page | 1 : tag(page) + 2);
+    tag(page, (tag(page) & 1) == 0 ? firstTag + page | 1 : tag(page) + 2);
   }
 
   /** Maps a new zeroed frame and makes the access that asked for it. */
@@ -253,6 +283,54 @@ public final class PageTable {
     }
     if (write) {
       reuse(page);
+    }
+  }
+
+  /** Maps a page of a new folio that the fault was not for. */
+  void mapZeroed(int page, int frame) {
+    mapNew(page, frame, false);
+    tag(page, ZEROED);
+    flags[page] |= WRITABLE | UNUSED_NEW;
+    anyFolio = true;
+  }
+
+  /** A page has been read from swap only because it is in the folio of a fault. */
+  void readWithFolio(int page) {
+    flags[page] |= UNUSED_READ;
+    anyFolio = true;
+  }
+
+  /** Lets stores to a page through, as soon as it is present. */
+  void allowStores(int page) {
+    flags[page] |= WRITABLE;
+  }
+
+  /** Replaces a present pte by one for the zero page. */
+  void mapZeroPage(int page) {
+    clear(page);
+    flags[page] = ZERO_PAGE;
+  }
+
+  /** The unused pages that have left memory. */
+  public UnusedPages unusedDeparted() {
+    return departed;
+  }
+
+  /** The unused pages that are in memory. */
+  public UnusedPages unusedResident() {
+    long zeroed = 0;
+    long read = 0;
+    for (int page = 0; anyFolio && page < flags.length; page++) {
+      zeroed += (flags[page] & UNUSED_NEW) != 0 ? 1 : 0;
+      read += (flags[page] & UNUSED_READ) != 0 ? 1 : 0;
+    }
+    return new UnusedPages(zeroed, read, 0, zeroed + read);
+  }
+
+  private void departs(int page, boolean written) {
+    if ((flags[page] & UNUSED) != 0) {
+      int zeroed = (flags[page] & UNUSED_NEW) != 0 ? 1 : 0;
+      departed = departed.plus(new UnusedPages(zeroed, 1 - zeroed, written ? 1 : 0, 0));
     }
   }
 
@@ -363,6 +441,16 @@ public final class PageTable {
     return false;
   }
 
+  /** Whether another row than that of a page has the same slot, mapped or not. */
+  boolean slotElsewhere(int page) {
+    for (int other = firstPte(page); other < flags.length; other += rowPages) {
+      if (other != page && entry(other) == entry(page)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
   /**
    * Whether another row than that of a page is in a fault that brings the same page in from a given
    * slot: it may have the frame already and map it next.
@@ -416,7 +504,7 @@ public final class PageTable {
       int source = from * rowPages + page;
       int copy = to * rowPages + page;
       flags[source] &= ~WRITABLE;
-      flags[copy] = (byte) (flags[source] & ~YOUNG);
+      flags[copy] = (byte) (flags[source] & ~(YOUNG | UNUSED));
       frame(copy, frame(source));
       entry(copy, entry(source));
       tag(copy, tag(source));
@@ -429,6 +517,7 @@ public final class PageTable {
 
   /** Empties a pte; what was written is gone. */
   void clear(int page) {
+    departs(page, false);
     flags[page] = 0;
     frame(page, NO_FRAME);
     entry(page, SwapEntry.NONE);
@@ -452,8 +541,13 @@ public final class PageTable {
     return young;
   }
 
-  /** Replaces a present pte by a swap entry. */
-  public void unmap(int page, long entry) {
+  /**
+   * Replaces a present pte by a swap entry.
+   *
+   * @param written whether its folio is dirty
+   */
+  public void unmap(int page, long entry, boolean written) {
+    departs(page, written);
     flags[page] &= IN_FAULT;
     frame(page, NO_FRAME);
     entry(page, entry);

@@ -1,11 +1,13 @@
 package io.faultline.actors.vma;
 
 import akka.actor.typed.ActorRef;
+import io.faultline.protocol.Heads;
 import io.faultline.protocol.MemoryMessage;
 import io.faultline.protocol.MemoryMessage.Aged;
 import io.faultline.protocol.MemoryMessage.Evicted;
 import io.faultline.protocol.MemoryMessage.Fate;
 import io.faultline.protocol.MemoryMessage.Reference;
+import io.faultline.protocol.MemoryMessage.Release;
 import io.faultline.protocol.MemoryMessage.Walked;
 import io.faultline.protocol.SwapCacheMessage;
 import io.faultline.protocol.SwapCacheMessage.Evict;
@@ -14,9 +16,12 @@ import io.faultline.protocol.SwapEntry;
 import io.faultline.protocol.VmaMessage.Age;
 import io.faultline.protocol.VmaMessage.AgeAndUnmap;
 import io.faultline.protocol.VmaMessage.GiveUpSlot;
+import io.faultline.protocol.VmaMessage.Remap;
 import io.faultline.protocol.VmaMessage.Unmap;
 import io.faultline.protocol.VmaMessage.Walk;
 import java.util.Arrays;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 
 /** Answers reclaim about a VMA's page table (mm/rmap.c). */
 final class Rmap {
@@ -27,6 +32,7 @@ final class Rmap {
   private final VmaState state;
   private final PageTable table;
   private final YoungPages young;
+  private final IntPredicate isZero;
   private final boolean accessesAreTold;
   private final ActorRef<MemoryMessage> memory;
   private final ActorRef<SwapCacheMessage> swapCache;
@@ -36,27 +42,74 @@ final class Rmap {
     this.state = state;
     this.table = state.table();
     this.young = new YoungPages(table);
+    this.isZero = outside.folios().isZero();
     this.memory = outside.memory();
     this.swapCache = outside.swapCache();
   }
 
   /** {@code folio_referenced}: answered with {@link Aged}. */
   void age(Age age) {
-    Reference[] references = new Reference[age.frames().length];
+    int[] heads = Heads.distinct(age.heads());
+    Reference[] references = new Reference[heads.length];
     int[] ptes = ptesOf(age.frames(), age.pages());
     young.clear();
-    for (int i = 0; i < references.length; i++) {
-      references[i] = reference(age.frames()[i], ptes[i]);
-      if (age.lookAround() && !age.pastBatch() && references[i].young()) {
-        young.lookAround(age.pages()[i]);
+    for (int folio = 0, from = 0, to; folio < heads.length; folio++, from = to) {
+      to = Heads.end(age.heads(), from);
+      references[folio] = reference(age.frames()[from], ptes[from]);
+      for (int i = from + 1; i < to; i++) {
+        references[folio] = together(references[folio], reference(age.frames()[i], ptes[i]));
+      }
+      if (age.lookAround() && !age.pastBatch() && references[folio].young()) {
+        young.lookAround(age.pages()[from], to - from);
       }
     }
-    for (int i = 0; age.lookAround() && age.pastBatch() && i < references.length; i++) {
-      if (references[i].young()) {
-        young.lookAround(age.pages()[i]);
+    for (int folio = 0, from = 0, to;
+        age.lookAround() && age.pastBatch() && folio < heads.length;
+        folio++, from = to) {
+      to = Heads.end(age.heads(), from);
+      if (references[folio].young()) {
+        young.lookAround(age.pages()[from], to - from);
       }
     }
-    memory.tell(new Aged(age.job(), age.frames(), references, young.around(), young.densePmds()));
+    memory.tell(new Aged(age.job(), heads, references, young.around(), young.densePmds()));
+  }
+
+  /** One young pte keeps a whole folio, and all its ptes in a process count as one reference. */
+  private static Reference together(Reference one, Reference other) {
+    if (one == other || one == Reference.YOUNG_IN_SEVERAL) {
+      return one;
+    } else if (other == Reference.YOUNG_IN_SEVERAL || (other.young() && !one.young())) {
+      return other;
+    } else if (one.young()) {
+      return one;
+    }
+    return one == Reference.BUSY || other == Reference.BUSY
+        ? Reference.BUSY
+        : Reference.OLD_IN_PARTS;
+  }
+
+  /** {@code try_to_map_unused_to_zeropage} for each page of a folio that has been split. */
+  void remap(Remap remap) {
+    int[] ptes = ptesOf(remap.frames(), remap.pages());
+    IntStream.Builder freed = IntStream.builder();
+    for (int i = 0; i < ptes.length; i++) {
+      int first = ptes[i];
+      if (first != NOWHERE
+          && !table.locked(first)
+          && table.entry(first) == SwapEntry.NONE
+          && isZero.test(table.tag(first))) {
+        for (int pte = first; pte < table.pages(); pte += table.rowPages()) {
+          if (table.frame(pte) == remap.frames()[i]) {
+            table.mapZeroPage(pte);
+          }
+        }
+        freed.add(remap.frames()[i]);
+      }
+    }
+    int[] frames = freed.build().toArray();
+    if (frames.length > 0) {
+      memory.tell(new Release(frames));
+    }
   }
 
   /** {@code folio_referenced}, and {@code try_to_unmap} as well if all old pages are clean. */
@@ -98,10 +151,11 @@ final class Rmap {
       entries[n] = table.entry(found[i]);
       contents[n] = table.tag(found[i]);
       tiers[n] = asked.tiers()[i];
-      ptes[n] = unmap(frames[n], found[i], entries[n]);
+      ptes[n] = unmap(frames[n], found[i], entries[n], false);
     }
     return new Evict(
         asked.job(),
+        frames,
         frames,
         entries,
         new boolean[count],
@@ -162,28 +216,34 @@ final class Rmap {
     int[] contents = new int[asked];
     int[] ptes = new int[asked];
     int[] tiers = new int[asked];
+    int[] heads = new int[asked];
     int[] busy = NO_FRAMES;
     int count = 0;
     int busyCount = 0;
-    for (int i = 0; i < asked; i++) {
-      int page = found[i];
-      long slot = page == NOWHERE ? SwapEntry.NONE : table.entry(page);
-      long entry = unmap.entries()[i] == SwapEntry.NONE ? slot : unmap.entries()[i];
-      if (page == NOWHERE
-          || table.locked(page)
-          || entry == SwapEntry.NONE) { // swapoff freed the slot that the page had when it was aged
-        if (busyCount == 0) {
-          busy = new int[asked - i];
-        }
-        busy[busyCount++] = unmap.frames()[i];
+    for (int from = 0, to; from < asked; from = to) {
+      to = Heads.end(unmap.heads(), from);
+      boolean possible = true;
+      boolean written = false;
+      for (int i = from; i < to && possible; i++) {
+        possible = canUnmap(found[i], unmap.entries()[i]);
+        written |= possible && table.dirty(found[i]);
+      }
+      if (!possible) {
+        busy = busyCount == 0 ? new int[asked - from] : busy;
+        busy[busyCount++] = unmap.heads()[from];
         continue;
       }
-      frames[count] = unmap.frames()[i];
-      entries[count] = entry;
-      dirty[count] = table.dirty(page);
-      contents[count] = table.tag(page);
-      tiers[count] = unmap.tiers()[i];
-      ptes[count++] = unmap(frames[count - 1], page, entry);
+      for (int i = from; i < to; i++, count++) {
+        int page = found[i];
+        frames[count] = unmap.frames()[i];
+        heads[count] = unmap.heads()[i];
+        entries[count] =
+            unmap.entries()[i] == SwapEntry.NONE ? table.entry(page) : unmap.entries()[i];
+        dirty[count] = table.dirty(page);
+        contents[count] = table.tag(page);
+        tiers[count] = unmap.tiers()[i];
+        ptes[count] = unmap(frames[count], page, entries[count], written);
+      }
     }
     if (busyCount > 0) {
       Fate[] fates = new Fate[busyCount];
@@ -196,6 +256,7 @@ final class Rmap {
           new Evict(
               unmap.job(),
               all ? frames : Arrays.copyOf(frames, count),
+              all ? heads : Arrays.copyOf(heads, count),
               all ? entries : Arrays.copyOf(entries, count),
               all ? dirty : Arrays.copyOf(dirty, count),
               all ? contents : Arrays.copyOf(contents, count),
@@ -204,6 +265,13 @@ final class Rmap {
               unmap.evictionAge(),
               all ? tiers : Arrays.copyOf(tiers, count)));
     }
+  }
+
+  /** A page needs one slot, old or new. Swapoff may have freed the one it had when it was aged. */
+  private boolean canUnmap(int page, long newEntry) {
+    return page != NOWHERE
+        && !table.locked(page)
+        && (table.entry(page) == SwapEntry.NONE) != (newEntry == SwapEntry.NONE);
   }
 
   /**
@@ -237,12 +305,12 @@ final class Rmap {
   }
 
   /** Replaces all ptes of a frame and returns their number. */
-  private int unmap(int frame, int first, long entry) {
-    table.unmap(first, entry);
+  private int unmap(int frame, int first, long entry, boolean written) {
+    table.unmap(first, entry, written);
     int ptes = 1;
     for (int pte = first + table.rowPages(); pte < table.pages(); pte += table.rowPages()) {
       if (table.frame(pte) == frame) {
-        table.unmap(pte, entry);
+        table.unmap(pte, entry, written);
         ptes++;
       }
     }

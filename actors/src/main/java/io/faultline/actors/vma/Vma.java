@@ -33,11 +33,13 @@ import io.faultline.protocol.VmaMessage.Locked;
 import io.faultline.protocol.VmaMessage.Missed;
 import io.faultline.protocol.VmaMessage.NoMemory;
 import io.faultline.protocol.VmaMessage.OnCpu;
+import io.faultline.protocol.VmaMessage.PageOut;
 import io.faultline.protocol.VmaMessage.PageReady;
 import io.faultline.protocol.VmaMessage.PlaceWindow;
 import io.faultline.protocol.VmaMessage.Populate;
 import io.faultline.protocol.VmaMessage.PopulateOn;
 import io.faultline.protocol.VmaMessage.Reap;
+import io.faultline.protocol.VmaMessage.Remap;
 import io.faultline.protocol.VmaMessage.Replay;
 import io.faultline.protocol.VmaMessage.Reused;
 import io.faultline.protocol.VmaMessage.Touch;
@@ -79,7 +81,7 @@ public final class Vma extends MachineActor<VmaMessage> {
       boolean storeFreesSlot,
       boolean tellsAccesses,
       boolean tellsMapping,
-      SwapinFolio folios,
+      FolioRules folios,
       ActorRef<SwapCacheMessage> swapCache,
       ActorRef<MemoryMessage> memory,
       ActorRef<CpusMessage> cpus) {}
@@ -140,7 +142,9 @@ public final class Vma extends MachineActor<VmaMessage> {
     } else if (message instanceof FaultEntered entered) {
       faults.entered(entered.task());
     } else if (message instanceof Found found) {
-      readahead.noteHit(found.fault(), found.readahead(), found.provider());
+      if (found.folioPages() == 1) {
+        readahead.noteHit(found.fault(), found.readahead(), found.provider());
+      }
       faults.found(found);
     } else if (message instanceof EndRun end) {
       state.fault(end.task()).preempt(end.sliceEnd(), clock.now());
@@ -185,6 +189,10 @@ public final class Vma extends MachineActor<VmaMessage> {
       zapping.zap(zap, true);
     } else if (message instanceof GiveBack giveBack) {
       zapping.zap(giveBack.range(), false);
+    } else if (message instanceof PageOut pageOut) {
+      new PageoutWalk(state, outside.memory()).goOn(pageOut.range());
+    } else if (message instanceof Remap remap) {
+      rmap.remap(remap);
     } else if (message instanceof GiveUpSlot wanted) {
       rmap.giveUpSlot(wanted);
     } else if (message instanceof FolioMapped folio) {

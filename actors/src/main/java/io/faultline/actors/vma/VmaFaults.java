@@ -6,6 +6,8 @@ import io.faultline.protocol.CpusMessage.Wake;
 import io.faultline.protocol.SwapFault;
 import io.faultline.protocol.VmaMessage;
 import io.faultline.protocol.VmaMessage.PageReady;
+import java.util.Arrays;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** What a task's fault and a page that swapoff brings in have in common: they lock the page. */
@@ -15,6 +17,24 @@ record VmaFaults(VmaState state, ActorRef<VmaMessage> self, ActorRef<CpusMessage
   void hold(FaultInProgress fault) {
     state.table().enterFault(fault.page());
     fault.holdPage();
+  }
+
+  /** Also holds the other ptes of a folio around the fault's page that no other fault holds. */
+  int[] holdFolio(FaultInProgress fault, int pages) {
+    PageTable table = state.table();
+    int first = table.firstOfFolio(fault.page(), pages);
+    int[] others =
+        IntStream.range(first, first + pages).filter(page -> !table.inFault(page)).toArray();
+    Arrays.stream(others).forEach(table::enterFault);
+    fault.holdFolio(others);
+    return others;
+  }
+
+  /** Lets go of those ptes, and returns them. */
+  int[] leaveFolio(FaultInProgress fault) {
+    int[] others = fault.takeFolio();
+    Arrays.stream(others).forEach(state.table()::leaveFault);
+    return others;
   }
 
   /** The fault as the swap cache gets it and returns it. */
@@ -34,7 +54,7 @@ record VmaFaults(VmaState state, ActorRef<VmaMessage> self, ActorRef<CpusMessage
     for (@Nullable FaultInProgress follower = fault.takeFollower();
         follower != null;
         follower = fault.takeFollower()) {
-      cpus.tell(new Wake(new PageReady(swapFault(follower), 0, true, false, 0)));
+      cpus.tell(new Wake(new PageReady(swapFault(follower), 0, true, false, 0, 1)));
     }
   }
 }

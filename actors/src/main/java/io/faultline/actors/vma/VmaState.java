@@ -8,6 +8,7 @@ import io.faultline.actors.observe.WindowHistogram;
 import io.faultline.actors.readahead.VmaReadahead;
 import io.faultline.protocol.MemoryMessage;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -86,6 +87,20 @@ public final class VmaState {
   /** Eviction age by which memory knows a new page of it. */
   int newPage() {
     return object() ? MemoryMessage.NEW_IN_OBJECT : MemoryMessage.NEVER_EVICTED;
+  }
+
+  /** The same for several new pages. */
+  int[] newPages(int pages) {
+    int[] ages = new int[pages];
+    Arrays.fill(ages, newPage());
+    return ages;
+  }
+
+  /** The group of each of several pages. */
+  int[] payers(int pages) {
+    int[] groups = new int[pages];
+    Arrays.fill(groups, group);
+    return groups;
   }
 
   /** An address space is gone, and its readahead word. */

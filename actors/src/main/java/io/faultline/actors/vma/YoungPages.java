@@ -54,10 +54,10 @@ final class YoungPages {
   }
 
   /** Looks at up to 64 entries around a page that was young, within its page middle directory. */
-  void lookAround(int page) {
+  void lookAround(int page, int folioPages) {
     int start = page & -PMD_PAGES;
     int end = Math.min(start + PMD_PAGES, table.pages());
-    if (end - start == 1) {
+    if (end - start == 1 || folioPages == PMD_PAGES) {
       return;
     }
     if (end - start > AROUND) {
@@ -70,7 +70,7 @@ final class YoungPages {
         end = page + AROUND / 2;
       }
     }
-    int young = 1 + look(start, end); // the page itself was
+    int young = Math.min(folioPages, AROUND) + look(start, end); // the folio itself was
     noteDensity(page >> PageTable.PMD_SHIFT, young, end - start);
   }
 

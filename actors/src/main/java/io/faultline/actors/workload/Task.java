@@ -452,7 +452,7 @@ public final class Task extends MachineActor<TaskMessage> {
       if (phase.giveBack() == TaskLife.GiveBack.MUNMAP) {
         place.vma().tell(zap);
       } else if (phase.giveBack() == TaskLife.GiveBack.PAGEOUT) {
-        throw new UnsupportedOperationException("pageout");
+        place.vma().tell(new VmaMessage.PageOut(zap));
       } else {
         place.vma().tell(new VmaMessage.GiveBack(zap));
       }

@@ -3,6 +3,7 @@ package io.faultline.actors.zswap;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Behaviors;
+import io.faultline.actors.observe.VmstatItem;
 import io.faultline.actors.zswap.WritebackTable.Writeback;
 import io.faultline.protocol.CpusMessage;
 import io.faultline.protocol.Dispatched;
@@ -135,6 +136,14 @@ public final class Zswap extends MachineActor<ZswapMessage> {
    */
   private void goOn(Storing storing) {
     while (!storing.isOver()) {
+      if (!storing.beginsFolio()) { // the limits are checked once for a folio
+        storeNext(storing);
+        continue;
+      } else if (!rules.storesLargeFolios() && storing.isLarge()) {
+        forgetFolio(storing);
+        storing.done(false, 0);
+        continue;
+      }
       Walk walk = storing.walk == null ? pool.makeRoom(storing.group()) : storing.walk;
       storing.walk = walk;
       int entry = walk == null ? ZswapLru.NONE : walk.next();
@@ -158,18 +167,32 @@ public final class Zswap extends MachineActor<ZswapMessage> {
 
   private void storeNext(Storing storing) {
     long before = pool.compressions();
-    boolean stored = pool.store(storing.slot(), storing.content(), storing.group());
-    if (!stored && pool.wakesWorker()) {
-      worker.wake();
+    boolean stored =
+        storing.beginsFolio()
+            ? pool.store(storing.slot(), storing.content(), storing.group())
+            : pool.add(storing.slot(), storing.content(), storing.group());
+    if (!stored) {
+      forgetFolio(storing);
+      if (pool.wakesWorker()) {
+        worker.wake();
+      }
     }
     storing.done(stored, (pool.compressions() - before) * rules.spec().compressNanos());
+  }
+
+  /** One page that is not stored undoes the others of its folio. */
+  private void forgetFolio(Storing storing) {
+    pool.vmstat().count(VmstatItem.ZSWPOUT, -storing.storedOfFolio());
+    for (long slot : storing.slotsOfFolio()) {
+      pool.invalidate(slot);
+    }
   }
 
   /**
    * Refuses a page for which no room was made. The worker is woken only if the pool is full too.
    */
   private void refuse(Storing storing) {
-    pool.invalidate(storing.slot());
+    forgetFolio(storing);
     if (rules.storesEvict()) {
       pool.counters().rejectReclaimFail++;
     } else if (rules.shrinksToThreshold() && pool.limit().full()) {

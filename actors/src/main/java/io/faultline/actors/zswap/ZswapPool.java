@@ -31,6 +31,7 @@ public final class ZswapPool {
       int walkEntries,
       boolean loadRenews,
       boolean keepsIncompressible,
+      boolean storesLargeFolios,
       boolean chargesGroups,
       boolean deferredByPriority,
       IntUnaryOperator compressedBytes) {
@@ -49,6 +50,7 @@ public final class ZswapPool {
           KernelRule.ZSWAP_SHRINKS_TO_THRESHOLD.in(kernel)
               && !KernelRule.ZSWAP_LOADS_EXCLUSIVELY.in(kernel),
           KernelRule.ZSWAP_KEEPS_INCOMPRESSIBLE.in(kernel),
+          KernelRule.ZSWAP_STORES_LARGE_FOLIOS.in(kernel),
           KernelRule.ZSWAP_IS_CHARGED.in(kernel),
           KernelRule.SHRINKER_DEFERS_BY_PRIORITY.in(kernel),
           compressedBytes);
@@ -233,9 +235,12 @@ public final class ZswapPool {
    */
   boolean store(long slot, int content, int group) {
     invalidate(slot);
-    if (limit.refuses(zpool.pages())) {
-      return false;
-    }
+    return !limit.refuses(zpool.pages()) && add(slot, content, group);
+  }
+
+  /** The same whatever the size of the pool is ({@code zswap_store_page}). */
+  boolean add(long slot, int content, int group) {
+    invalidate(slot);
     if (shortOfFrames) {
       counters.rejectAllocFail++;
       return false;

@@ -44,13 +44,13 @@ class GroupHierarchyTest {
   @Test
   void theFirstCgroupUpwardsThatIsAtItsLimitRefuses() {
     charge(first, 2000);
-    assertThat(first.refuser()).isSameAs(first);
-    assertThat(second.refuser()).isNull();
+    assertThat(first.refuser(1)).isSameAs(first);
+    assertThat(second.refuser(1)).isNull();
     second.compressed(500);
-    assertThat(first.refuser()).isSameAs(first);
-    assertThat(second.refuser()).isSameAs(middle);
+    assertThat(first.refuser(1)).isSameAs(first);
+    assertThat(second.refuser(1)).isSameAs(middle);
     first.uncharge();
-    assertThat(first.refuser()).isNull();
+    assertThat(first.refuser(1)).isNull();
     assertThat(top.usage()).isEqualTo(2499);
     assertThat(top.peak()).isEqualTo(2500);
     assertThat(second.headroom()).isEqualTo(1);

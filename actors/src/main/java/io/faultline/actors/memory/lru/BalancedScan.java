@@ -160,7 +160,7 @@ final class BalancedScan {
     }
     generations.dropEmpty();
     progress(job).evicted += scanned;
-    return scanned;
+    return Math.min(scanned, budget);
   }
 
   private static int sparedGenerations(int priority) {

@@ -84,10 +84,10 @@ final class ClassicLru implements LruPolicy {
 
   @Override
   public boolean charged(Group group, int frame, int evictionAge, boolean inFault) {
-    anon(group).noteScanned(1);
+    anon(group).noteScanned(frames.pages(frame));
     if (startsActive(group, frame, evictionAge)) {
       anon(group).active().addHead(frame);
-      anon(group).noteRotated(1);
+      anon(group).noteRotated(frames.pages(frame));
     } else {
       anon(group).inactive().addHead(frame);
     }
@@ -106,16 +106,19 @@ final class ClassicLru implements LruPolicy {
   /** {@code workingset_refault}. Only a page that had been active before counts as a cost. */
   private boolean refaultActivates(Group group, int frame, int shadow) {
     boolean file = frames.file(frame);
-    vmstat.count(file ? VmstatItem.WORKINGSET_REFAULT_FILE : VmstatItem.WORKINGSET_REFAULT_ANON);
+    int pages = frames.pages(frame);
+    vmstat.count(
+        file ? VmstatItem.WORKINGSET_REFAULT_FILE : VmstatItem.WORKINGSET_REFAULT_ANON, pages);
     if (!workingset.isRecent(group, file, shadow)) {
       return false;
     }
-    vmstat.count(file ? VmstatItem.WORKINGSET_ACTIVATE_FILE : VmstatItem.WORKINGSET_ACTIVATE_ANON);
+    vmstat.count(
+        file ? VmstatItem.WORKINGSET_ACTIVATE_FILE : VmstatItem.WORKINGSET_ACTIVATE_ANON, pages);
     lists(group, frame).noteActivation();
-    group.growOlder(1);
+    group.growOlder(pages);
     if ((shadow & Workingset.WAS_ACTIVE) != 0) {
       frames.mark(frame, Mark.WORKINGSET, true);
-      workingset.noteCost(group, file, ioCost);
+      workingset.noteCost(group, file, pages * ioCost);
     }
     return true;
   }
@@ -165,9 +168,9 @@ final class ClassicLru implements LruPolicy {
     if (inactive) {
       pair.inactive().remove(frame);
       pair.active().addHead(frame);
-      pair.noteScanned(1);
-      pair.noteRotated(1);
-      vmstat.count(VmstatItem.PGACTIVATE);
+      pair.noteScanned(frames.pages(frame));
+      pair.noteRotated(frames.pages(frame));
+      vmstat.count(VmstatItem.PGACTIVATE, frames.pages(frame));
     }
     return inactive;
   }
@@ -519,13 +522,13 @@ final class ClassicLru implements LruPolicy {
     if (agingActive || !job.shrinksAll()) {
       job.batch.takeTail(list, n);
     } else {
-      while (job.batch.size() < n && list.size() > 0 && job.chooses(frames, list.tail())) {
+      while (job.batch.pages() < n && list.size() > 0 && job.chooses(frames, list.tail())) {
         int frame = list.tail();
         list.remove(frame);
         job.batch.add(frame);
       }
     }
-    (job.ofFiles ? file(job.group()) : anon(job.group())).noteScanned(job.batch.size());
+    (job.ofFiles ? file(job.group()) : anon(job.group())).noteScanned(job.batch.pages());
     return job.batch.size() > 0;
   }
 
@@ -535,7 +538,7 @@ final class ClassicLru implements LruPolicy {
     if (job.agingActive) {
       frames.clearReferenced(frame);
       if (young) {
-        lists(job.group(), frame).noteRotated(1);
+        lists(job.group(), frame).noteRotated(frames.pages(frame));
       }
       return Outcome.DEACTIVATE;
     }
@@ -563,10 +566,10 @@ final class ClassicLru implements LruPolicy {
     }
     pair.inactive().addHead(batch, inactive);
     pair.active().addHead(batch, activated);
-    vmstat.count(VmstatItem.PGDEACTIVATE, Long.bitCount(set & batch.with(Outcome.DEACTIVATE)));
-    vmstat.count(VmstatItem.PGACTIVATE, Long.bitCount(activated));
-    pair.noteRotated(Long.bitCount(activated));
-    group.growOlder(Long.bitCount(activated));
+    vmstat.count(VmstatItem.PGDEACTIVATE, batch.pages(set & batch.with(Outcome.DEACTIVATE)));
+    vmstat.count(VmstatItem.PGACTIVATE, batch.pages(activated));
+    pair.noteRotated(batch.pages(activated));
+    group.growOlder(batch.pages(activated));
   }
 
   @Override
@@ -576,6 +579,6 @@ final class ClassicLru implements LruPolicy {
 
   @Override
   public void freed(Group group, int frame) {
-    group.growOlder(1);
+    group.growOlder(frames.pages(frame));
   }
 }

@@ -119,7 +119,7 @@ final class ExactLru implements LruPolicy {
         !job.shrinksAll() ? (int) Math.min(progress(job).toScan, Memory.SWAP_CLUSTER_MAX) : 1;
     // Pages under writeback cannot go either, so they are passed over together.
     job.batch.takeTail(list, searches ? most : Math.max(1, list.underWritebackAtTail(most)));
-    progress(job).toScan -= job.batch.size();
+    progress(job).toScan = Math.max(0, progress(job).toScan - job.batch.pages());
     return Next.BATCH;
   }
 
@@ -145,7 +145,7 @@ final class ExactLru implements LruPolicy {
 
   @Override
   public void freed(Group group, int frame) {
-    group.growOlder(1);
+    group.growOlder(frames.pages(frame));
   }
 
   private static Progress progress(ReclaimJob job) {

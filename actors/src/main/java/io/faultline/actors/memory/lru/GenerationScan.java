@@ -271,40 +271,44 @@ final class GenerationScan {
     }
     long most = mostLookedAt(job);
     long scanned = isolate(job, generations, generations.minSeq(), most, highestTier);
-    return oneShare || job.batch.size() > 0 || scanned == most ? scanned : 0;
+    return oneShare || job.batch.size() > 0 || scanned >= most ? scanned : 0;
   }
 
-  /** {@code scan_folios}: looks at so many pages of a generation at most, and returns how many. */
+  /**
+   * {@code scan_folios}: looks at so many folios of a generation at most, and returns their pages.
+   */
   long isolate(ReclaimJob job, Generations generations, long seq, long most, int highestTier) {
     long scanned = 0;
     int sorted = 0;
     FrameList oldest = generations.list(seq);
     boolean mayPassOn = seq < generations.maxSeq();
 
-    while (oldest.size() > 0 && scanned < most && job.batch.size() < BATCH) {
+    int isolated = 0;
+    for (long looked = 0; oldest.size() > 0 && looked < most && isolated < BATCH; looked++) {
       int frame = oldest.tail();
+      int pages = frames.pages(frame);
       if (generations.sortPromoted(frame, seq)) {
-        sorted++;
+        sorted += pages;
       } else if (mayPassOn && refaulted.get(frame)) { // all its LRU_REFS_MASK is set
         refaulted.clear(frame);
         generations.remove(frame);
         generations.addTail(frame, seq + 1);
-        countProtected(job);
-        sorted++;
+        countProtected(job, pages);
+        sorted += pages;
       } else if (mayPassOn && sightings.saturated(frame)) {
         passOn(generations, frame, seq);
-        countProtected(job);
-        sorted++;
+        countProtected(job, pages);
+        sorted += pages;
       } else if (mayPassOn && sightings.tier(frame) > highestTier) {
-        generations.tiers().met(sightings.tier(frame));
+        generations.tiers().met(sightings.tier(frame), pages);
         passOn(generations, frame, seq);
-        countProtected(job);
-        sorted++;
+        countProtected(job, pages);
+        sorted += pages;
       } else if (mayPassOn
           && frames.writeback(frame)
           && KernelRule.GENERATIONS_PASS_WRITEBACK_ON.in(kernel)) {
         passOn(generations, frame, seq);
-        sorted++;
+        sorted += pages;
       } else if (job.chooses(frames, frame)) {
         generations.remove(frame);
         frames.clearReferenced(frame);
@@ -314,20 +318,22 @@ final class GenerationScan {
           frames.setReferenced(frame);
         }
         job.batch.add(frame);
+        isolated += pages;
       } else {
         break;
       }
-      scanned++;
+      scanned += pages;
     }
     vmstat.count(VmstatItem.PGREFILL, sorted);
     return scanned;
   }
 
   /** Linux 6.1 counts an activation in {@code sort_folio}; later kernels, at the refault. */
-  private void countProtected(ReclaimJob job) {
+  private void countProtected(ReclaimJob job, int pages) {
     if (!KernelRule.GROUP_RECLAIM_OF_GENERATIONS_GOES_ON.in(kernel)) {
       vmstat.count(
-          job.ofFiles ? VmstatItem.WORKINGSET_ACTIVATE_FILE : VmstatItem.WORKINGSET_ACTIVATE_ANON);
+          job.ofFiles ? VmstatItem.WORKINGSET_ACTIVATE_FILE : VmstatItem.WORKINGSET_ACTIVATE_ANON,
+          pages);
     }
   }
 

@@ -106,7 +106,7 @@ final class Generations {
 
   private void join(int frame, long seq) {
     frames.generation(frame, slot(seq));
-    pages[slot(seq)]++;
+    pages[slot(seq)] += frames.pages(frame);
     changed();
   }
 
@@ -118,13 +118,13 @@ final class Generations {
 
   /** Takes a page off its list. */
   void remove(int frame) {
-    pages[frames.generation(frame)]--;
+    pages[frames.generation(frame)] -= frames.pages(frame);
     frames.list(frame).remove(frame);
   }
 
   /** A page that is on a list was found young: {@code folio_update_gen}. */
   void promote(int frame) {
-    pages[frames.generation(frame)]--;
+    pages[frames.generation(frame)] -= frames.pages(frame);
     join(frame, maxSeq);
   }
 

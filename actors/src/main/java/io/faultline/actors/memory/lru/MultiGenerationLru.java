@@ -119,6 +119,7 @@ final class MultiGenerationLru implements LruPolicy {
   @Override
   public boolean charged(Group group, int frame, int evictionAge, boolean inFault) {
     boolean file = frames.file(frame);
+    int pages = frames.pages(frame);
     Generations generations = generations(group, file);
     boolean recent =
         evictionAge >= 0 && generations.recent(evictionAge & Workingset.AGE, countsSightings);
@@ -126,14 +127,15 @@ final class MultiGenerationLru implements LruPolicy {
     boolean hot = tier == Tiers.WORKINGSET;
     boolean countsAll = KernelRule.GROUP_RECLAIM_OF_GENERATIONS_GOES_ON.in(kernel);
     if (recent || (evictionAge >= 0 && countsAll)) {
-      vmstat.count(file ? VmstatItem.WORKINGSET_REFAULT_FILE : VmstatItem.WORKINGSET_REFAULT_ANON);
+      vmstat.count(
+          file ? VmstatItem.WORKINGSET_REFAULT_FILE : VmstatItem.WORKINGSET_REFAULT_ANON, pages);
     }
     if (recent && countsAll && (inFault || !countsSightings) && (hot || !startsLow)) {
       vmstat.count(
-          file ? VmstatItem.WORKINGSET_ACTIVATE_FILE : VmstatItem.WORKINGSET_ACTIVATE_ANON);
+          file ? VmstatItem.WORKINGSET_ACTIVATE_FILE : VmstatItem.WORKINGSET_ACTIVATE_ANON, pages);
     }
     if (recent) {
-      generations.tiers().refaulted(tier);
+      generations.tiers().refaulted(tier, pages);
     }
     if (countsSightings) {
       frames.mark(frame, Mark.WORKINGSET, hot);
@@ -184,7 +186,7 @@ final class MultiGenerationLru implements LruPolicy {
 
   @Override
   public void mapped(Group group, int frame, boolean activate, boolean object) {
-    walks.ran(frames.vma(frame));
+    walks.ran(frames.vmaOfFolio(frame));
     if (activate && frames.onList(frame)) {
       anon(group).remove(frame);
       anon(group).addHead(frame, anon(group).maxSeq());
@@ -201,6 +203,11 @@ final class MultiGenerationLru implements LruPolicy {
 
   private Generations of(int frame) {
     return generations(groups.get(frames.group(frame)), frames.file(frame));
+  }
+
+  @Override
+  public void split(Group group, int head, int tail) {
+    refaulted.set(tail, refaulted.get(head));
   }
 
   @Override
@@ -321,7 +328,7 @@ final class MultiGenerationLru implements LruPolicy {
       Generations generations = of(frame);
       generations.remove(frame);
       generations.addHead(frame, activated(generations, frame));
-      vmstat.count(VmstatItem.PGACTIVATE);
+      vmstat.count(VmstatItem.PGACTIVATE, frames.pages(frame));
     }
   }
 
@@ -361,7 +368,8 @@ final class MultiGenerationLru implements LruPolicy {
         generations.addTail(frame, generations.minSeq());
       }
     } else {
-      vmstat.count(VmstatItem.PGACTIVATE, batch.has(place, Outcome.ACTIVATE) ? 1 : 0);
+      vmstat.count(
+          VmstatItem.PGACTIVATE, batch.has(place, Outcome.ACTIVATE) ? frames.pages(frame) : 0);
       boolean kept = countsSightings && batch.has(place, Outcome.KEEP);
       generations.addHead(frame, kept ? least : Math.max(least, activated(generations, frame)));
     }
@@ -369,7 +377,7 @@ final class MultiGenerationLru implements LruPolicy {
 
   @Override
   public void freed(Group group, int frame) {
-    of(frame).tiers().met(tier(frame));
+    of(frame).tiers().met(tier(frame), frames.pages(frame));
     activates.forget(frame);
   }
 }

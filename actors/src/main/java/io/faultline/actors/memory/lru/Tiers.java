@@ -17,14 +17,14 @@ final class Tiers {
   private final long[] refaulted = new long[WORKINGSET + 1];
   private final long[] total = new long[WORKINGSET + 1];
 
-  /** A page was evicted or spared. */
-  void met(int tier) {
-    total[tier]++;
+  /** Pages were evicted or spared. */
+  void met(int tier, int pages) {
+    total[tier] += pages;
   }
 
-  /** A page came back soon. */
-  void refaulted(int tier) {
-    refaulted[tier]++;
+  /** Pages came back soon. */
+  void refaulted(int tier, int pages) {
+    refaulted[tier] += pages;
   }
 
   /** The oldest generation is gone: what was counted weighs half. */

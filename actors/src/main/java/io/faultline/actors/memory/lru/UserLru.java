@@ -127,12 +127,14 @@ final class UserLru implements LruPolicy {
       return false;
     }
     if (recent) {
-      UserLruvec.of(group).noteCost(file, 1);
+      UserLruvec.of(group).noteCost(file, frames.pages(frame));
     }
     if (!file && !tracksAnonRefaults) {
       return true; // as in ClassicLru
     }
-    vmstat.count(file ? VmstatItem.WORKINGSET_REFAULT_FILE : VmstatItem.WORKINGSET_REFAULT_ANON);
+    vmstat.count(
+        file ? VmstatItem.WORKINGSET_REFAULT_FILE : VmstatItem.WORKINGSET_REFAULT_ANON,
+        frames.pages(frame));
     return recent;
   }
 
@@ -159,6 +161,14 @@ final class UserLru implements LruPolicy {
     }
   }
 
+  /** The policy has known the folio as its head, so the other pages are new to it. */
+  @Override
+  public void split(Group group, int head, int tail) {
+    if (isOn(pages(group, tail).queued, tail)) {
+      requeue(group, tail);
+    }
+  }
+
   @Override
   public void removed(Group group, int frame) {
     frames.list(frame).remove(frame);
@@ -179,7 +189,7 @@ final class UserLru implements LruPolicy {
 
   @Override
   public void freed(Group group, int frame) {
-    group.growOlder(1);
+    group.growOlder(frames.pages(frame));
     dropped(frame);
   }
 
@@ -195,7 +205,7 @@ final class UserLru implements LruPolicy {
     if (isOn(pages.writing, frame)) {
       pages.writing.remove(frame);
       pages.written.addHead(frame);
-    } else if (isOn(pages.queued, frame) && frames.vma(frame) == Frames.NONE) {
+    } else if (isOn(pages.queued, frame) && frames.vmaOfFolio(frame) == Frames.NONE) {
       removed(group, frame);
       pages.written.addHead(frame);
     }
@@ -261,7 +271,9 @@ final class UserLru implements LruPolicy {
     boolean referenced = young || frames.referenced(frame);
     frames.clearReferenced(frame);
     CheckedPolicy policy = owner(frame);
-    boolean keeps = policy == null ? referenced : !policy.evicts(frame, referenced);
+    // A folio that had to wait for a later batch has been given up already.
+    boolean keeps =
+        (policy == null || givenUp.get(frame)) ? referenced : !policy.evicts(frame, referenced);
     (keeps ? spared : givenUp).set(frame);
     if (keeps && !referenced) {
       scan.sparedUnreferenced(job);
@@ -290,7 +302,7 @@ final class UserLru implements LruPolicy {
   private void putBack(Group group, FolioList batch, int place) {
     int frame = batch.frame(place);
     Pages pages = pages(group, frame);
-    boolean unmapped = frames.vma(frame) == Frames.NONE;
+    boolean unmapped = frames.vmaOfFolio(frame) == Frames.NONE;
     boolean dirtyFile = frames.file(frame) && givenUp.get(frame);
     if (spared.get(frame)) {
       queue(group, frame);

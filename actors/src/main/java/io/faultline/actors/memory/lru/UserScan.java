@@ -113,8 +113,8 @@ final class UserScan {
       job.ofFiles = both ? lists.anonAhead >= 0 : progress.fileLeft > 0;
       long left = job.ofFiles ? progress.fileLeft : progress.anonLeft;
       fill(job, progress, lists.type(job.ofFiles), (int) Math.min(left, Memory.SWAP_CLUSTER_MAX));
-      int taken = job.batch.size();
-      use(progress, job.ofFiles, taken == 0 ? left : taken);
+      int taken = job.batch.pages();
+      use(progress, job.ofFiles, taken == 0 ? left : Math.min(left, taken));
       if (taken > 0) {
         lists.anonAhead += both ? taken * ((job.ofFiles ? 0 : 1) - progress.anonShare) : 0;
         return Next.BATCH;
@@ -130,11 +130,11 @@ final class UserScan {
   private void fill(ReclaimJob job, Progress progress, Pages pages, int most) {
     take(job, pages.written, most);
     if (!(job.ofFiles ? progress.sawFileWrite : progress.sawAnonWrite) && most > 1) {
-      take(job, pages.writing, Math.min(most, job.batch.size() + 1));
+      take(job, pages.writing, Math.min(most, job.batch.pages() + 1));
       progress.sawFileWrite |= job.ofFiles;
       progress.sawAnonWrite |= !job.ofFiles;
     }
-    while (job.batch.size() < most && pages.queued.size() > 0 && job.wantsMore()) {
+    while (job.batch.pages() < most && pages.queued.size() > 0 && job.wantsMore()) {
       int frame = Objects.requireNonNull(pages.policy).nextCandidate();
       job.chooses(frames, frame);
       pages.queued.remove(frame);
@@ -144,7 +144,7 @@ final class UserScan {
   }
 
   private void take(ReclaimJob job, FrameList list, int most) {
-    while (job.batch.size() < most && list.size() > 0 && job.chooses(frames, list.tail())) {
+    while (job.batch.pages() < most && list.size() > 0 && job.chooses(frames, list.tail())) {
       int frame = list.tail();
       list.remove(frame);
       job.batch.add(frame);

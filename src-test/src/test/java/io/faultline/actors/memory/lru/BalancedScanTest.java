@@ -74,7 +74,7 @@ class BalancedScanTest {
     fill(anon, 3, 2000);
     fill(file, 3, 2000);
     for (int i = 0; i < 3 * 64; i++) {
-      file.tiers().met(0); // a rate of 64 in 256, against 64 in 64
+      file.tiers().met(0, 1); // a rate of 64 in 256, against 64 in 64
     }
     assertThat(budget(100, 1000, 12)).isEqualTo(new ScanBudget(200, 800));
   }

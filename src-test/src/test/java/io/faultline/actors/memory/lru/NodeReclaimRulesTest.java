@@ -100,8 +100,8 @@ class NodeReclaimRulesTest {
   }
 
   private static void refault(Tiers tiers, int tier, int perThousand) {
-    IntStream.range(0, 1000).forEach(page -> tiers.met(tier));
-    IntStream.range(0, perThousand).forEach(page -> tiers.refaulted(tier));
+    IntStream.range(0, 1000).forEach(page -> tiers.met(tier, 1));
+    IntStream.range(0, perThousand).forEach(page -> tiers.refaulted(tier, 1));
   }
 
   @Test

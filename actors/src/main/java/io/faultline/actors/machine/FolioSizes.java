@@ -1,0 +1,57 @@
+package io.faultline.actors.machine;
+
+import io.faultline.actors.vma.FolioRules;
+import io.faultline.config.Experiment;
+import io.faultline.config.FolioSpec;
+import io.faultline.config.Kernel;
+import io.faultline.config.KernelRule;
+import io.faultline.config.VmaSpec;
+import java.util.List;
+
+/** The large folios that the settings and the kernel version allow each VMA. */
+final class FolioSizes {
+
+  private final Experiment experiment;
+  private final PageContents contents;
+
+  /** Of the VMAs of processes. Those of builds follow them, and have no advice. */
+  private final List<VmaSpec.Advice> advice;
+
+  FolioSizes(Experiment experiment, PageContents contents) {
+    this.experiment = experiment;
+    this.contents = contents;
+    this.advice =
+        experiment.processes().stream()
+            .flatMap(process -> process.vmas().stream())
+            .map(VmaSpec::advice)
+            .toList();
+  }
+
+  /** Whether the kernel version has any of the sizes that are enabled. */
+  boolean any() {
+    return existing(experiment.machine().folios().anySizes()) != 0;
+  }
+
+  private int existing(int sizes) {
+    return sizes & -KernelRule.SMALLEST_LARGE_FOLIO.in(experiment.kernel());
+  }
+
+  /** The rules of a VMA that is no tmpfs object. */
+  FolioRules of(int vma, boolean hasZswap) {
+    FolioSpec spec = experiment.machine().folios();
+    VmaSpec.Advice own = vma < advice.size() ? advice.get(vma) : VmaSpec.Advice.NONE;
+    int sizes = existing(spec.sizes(own));
+    if (sizes == 0) {
+      return FolioRules.NEVER;
+    }
+    Kernel kernel = experiment.kernel();
+    boolean swapsIn = spec.swapIn() && !hasZswap && KernelRule.SWAPS_IN_LARGE_FOLIOS.in(kernel);
+    return new FolioRules(
+        sizes,
+        swapsIn ? sizes & ~FolioSpec.LARGEST : 0,
+        spec.reclaims(own),
+        KernelRule.BUSY_FOLIO_COUNTS_AS_FALLBACK.in(kernel),
+        KernelRule.FAULT_MAPS_CACHED_FOLIO.in(kernel),
+        contents::isZero);
+  }
+}

@@ -1,0 +1,56 @@
+package io.faultline.actors.memory;
+
+import io.faultline.protocol.MemoryMessage.ReclaimPages;
+
+/**
+ * {@code MADV_PAGEOUT}: evicts the pages of a range in the order of their addresses, whether or not
+ * they are in use. A large folio that the range covers only in part is split first.
+ *
+ * <p>Source: {@code madvise_cold_or_pageout_pte_range} in mm/madvise.c, 6.12.122 [V].
+ */
+record MadvisePageout(
+    MemoryState state,
+    LruPolicy lru,
+    LruAddBatch adds,
+    CpuBatches batches,
+    FolioSplits splits,
+    ShrinkFolioList folioList,
+    ReclaimJobs jobs,
+    Neighbours neighbours) {
+
+  void begin(ReclaimPages asked) {
+    Frames frames = state.frames();
+    int group = neighbours.vma(asked.vma()).group();
+    ReclaimJob job = jobs.advised(new Requester.Advice(asked), state.groups().get(group));
+    adds.drain();
+    int[] wanted = asked.frames();
+    for (int from = 0, to; from < wanted.length; from = to) {
+      int head = frames.head(wanted[from]);
+      to = from + 1;
+      while (to < wanted.length && frames.head(wanted[to]) == head) {
+        to++;
+      }
+      // Another reclaim may hold the frame, or may have freed it since the VMA has looked.
+      if (!frames.onList(head) || frames.file(head) || frames.group(head) != group) {
+        continue;
+      }
+      if (to - from == frames.pages(head)) {
+        lru.removed(job.group(), head);
+        batches.forget(head);
+        job.batch.addLater(head);
+      } else if (splits.splitListed(job, head)) {
+        to = from;
+      }
+    }
+    folioList.goOn(job);
+  }
+
+  /** All pages have been dealt with, so the VMA goes on with its next page table. */
+  void finished(ReclaimJob job, ReclaimPages asked) {
+    if (job.plugged) {
+      neighbours.unplugDrives();
+    }
+    jobs.end(job);
+    neighbours.vma(asked.vma()).replyTo().tell(asked.rest());
+  }
+}

@@ -1,0 +1,94 @@
+package io.faultline.actors.vma;
+
+import io.faultline.protocol.SwapCacheMessage;
+import io.faultline.protocol.SwapCacheMessage.Lookup;
+import io.faultline.protocol.SwapCacheMessage.LookupFolio;
+import io.faultline.protocol.SwapFault;
+import java.util.function.IntPredicate;
+
+/**
+ * Which large folios a VMA may have, and which of them the ptes around a fault allow. A set of
+ * sizes is a sum of powers of two, in pages.
+ *
+ * <p>Source: {@code alloc_anon_folio}, {@code can_swapin_thp} and {@code do_swap_page} in
+ * mm/memory.c, 6.12.122 and 7.3.4 [V].
+ *
+ * @param sizes those of new folios
+ * @param swapInSizes those that a fault may read from a device that answers at once
+ * @param reclaims whether a fault may reclaim for a large folio
+ * @param countsBusy whether a size that the swap cache does not allow counts as a fallback
+ * @param mapsWhole whether a fault maps all pages of a folio that it finds in the swap cache
+ * @param isZero whether a content tag stands for zeros
+ */
+public record FolioRules(
+    int sizes,
+    int swapInSizes,
+    boolean reclaims,
+    boolean countsBusy,
+    boolean mapsWhole,
+    IntPredicate isZero) {
+
+  /** Single pages alone, as by default. */
+  public static final FolioRules NEVER = new FolioRules(0, 0, false, false, false, tag -> false);
+
+  /**
+   * The largest new folio around a page that is smaller than a given one. All its other ptes are
+   * empty. Returns 1 if there is none.
+   */
+  int newFolio(PageTable table, int page, int below) {
+    return Math.max(
+        1, Integer.highestOneBit(suitable(table, page, sizes & (below - 1), table::none)));
+  }
+
+  /** What the swap cache is asked about a fault. */
+  SwapCacheMessage lookup(PageTable table, SwapFault fault) {
+    if (swapInSizes == 0) {
+      return new Lookup(fault);
+    }
+    // Address and slot must be at the same place in the folio, so their low bits must be equal.
+    long firstDifference = Long.lowestOneBit(fault.entry() ^ table.firstPte(fault.page()));
+    int aligned = swapInSizes & (int) (2 * firstDifference - 1);
+    int suitable =
+        suitable(
+            table,
+            fault.page(),
+            aligned,
+            page -> isInOrder(table, fault, page) && !table.inFault(page));
+    return suitable == 0
+        ? new Lookup(fault)
+        : new LookupFolio(fault, suitable, countsBusy, reclaims);
+  }
+
+  /** Whether a fault maps the whole folio of so many pages that it has got from the swap cache. */
+  boolean mapsWhole(PageTable table, SwapFault fault, int pages) {
+    return pages > 1
+        && mapsWhole
+        && table.firstPte(fault.page()) % pages == fault.entry() % pages
+        && suitable(table, fault.page(), pages, page -> isInOrder(table, fault, page)) != 0;
+  }
+
+  private static boolean isInOrder(PageTable table, SwapFault fault, int page) {
+    return table.swapped(page) && table.entry(page) - page == fault.entry() - fault.page();
+  }
+
+  /**
+   * The sizes whose aligned range around a page is in the VMA, with other ptes that pass a test.
+   */
+  private static int suitable(PageTable table, int page, int sizes, IntPredicate test) {
+    int suitable = 0;
+    for (int rest = sizes; rest != 0; rest &= rest - 1) {
+      int size = Integer.lowestOneBit(rest);
+      int first = table.firstOfFolio(page, size);
+      if (table.firstPte(first) + size > table.rowPages()) {
+        return suitable;
+      }
+      for (int other = first; other < first + size; other++) {
+        if (other != page && !test.test(other)) {
+          return suitable;
+        }
+      }
+      suitable |= size;
+    }
+    return suitable;
+  }
+}
