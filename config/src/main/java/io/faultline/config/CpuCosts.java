@@ -24,6 +24,7 @@ import io.faultline.config.hocon.Section;
  * @param swapCacheNanos the part of {@code allocateNanos} that a page saves which passes the swap
  *     cache by
  * @param pageoutNanos reclaim gives one page a slot and submits its write
+ * @param splitNanos a large folio is split, for each of its pages
  */
 public record CpuCosts(
     long accessNanos,
@@ -38,11 +39,17 @@ public record CpuCosts(
     long pteScanNanos,
     long swapoffLookupNanos,
     long swapCacheNanos,
-    long pageoutNanos) {
+    long pageoutNanos,
+    long splitNanos) {
 
   /** What it takes to allocate a page that does not enter the swap cache. */
   public long pastCacheNanos() {
     return Math.max(0, allocateNanos - swapCacheNanos);
+  }
+
+  /** The page table entries that map a folio: one for each page, or one PMD for all. */
+  public static int entries(int folioPages) {
+    return folioPages == FolioSpec.LARGEST ? 1 : folioPages;
   }
 
   /** Reads the section {@code machine.cpu.costs}. */
@@ -60,7 +67,8 @@ public record CpuCosts(
         section.nanos("pte-scan", 0),
         section.nanos("swapoff-lookup", 0),
         section.nanos("swap-cache", 0),
-        section.nanos("pageout", 0));
+        section.nanos("pageout", 0),
+        section.nanos("split", 0));
   }
 
   void print(Node node) {
@@ -78,6 +86,10 @@ public record CpuCosts(
       node.put("swap-cache", swapCache);
     }
     node.nanos("pageout", pageoutNanos);
+    String split = Quantity.ofNanos(splitNanos);
+    if (!split.equals(Schema.defaults().getString("machine.cpu.costs.split"))) {
+      node.put("split", split);
+    }
     if (unplugNanos > 0) {
       node.nanos("unplug", unplugNanos);
     }

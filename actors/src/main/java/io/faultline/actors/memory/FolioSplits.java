@@ -57,8 +57,7 @@ final class FolioSplits {
     this.lru = lru;
     this.neighbours = neighbours;
     this.free = free;
-    // Each pte is replaced by a migration entry, and is mapped again afterwards.
-    this.pageNanos = outside.costs().reclaimPageNanos() + outside.costs().mapNanos();
+    this.pageNanos = outside.costs().splitNanos();
     Kernel kernel = outside.kernel();
     this.descends = KernelRule.SPLIT_PAGES_DESCEND.in(kernel);
     this.freesZeros = KernelRule.SPLIT_FREES_ZERO_PAGES.in(kernel);

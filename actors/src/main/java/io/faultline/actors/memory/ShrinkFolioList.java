@@ -40,8 +40,8 @@ import java.util.Objects;
  * are unmapped and go to swap. Each answer carries the number of the job; when every page of the
  * batch has an outcome, the batch ends after the CPU time that it took.
  *
- * <p>The unit is the folio. Looking at it and submitting it cost the same for every size, but each
- * of its ptes has to be replaced.
+ * <p>The unit is the folio. Its costs are those of its pages, except that a folio of 2 MiB is
+ * looked at through one page table entry.
  */
 final class ShrinkFolioList {
 
@@ -141,7 +141,7 @@ final class ShrinkFolioList {
 
   private void lookAt(ReclaimJob job) {
     FolioList batch = job.batch;
-    job.unbilledNanos += batch.size() * costs.reclaimScanNanos();
+    job.unbilledNanos += scanNanos(batch, batch.all());
     long unmapped = batch.unmapped();
     if (unmapped != 0 && !hearsOfMapping && !job.ofFiles) { // their pages came from swap
       neighbours.swapCache().tell(new WhoMaps(job.number, batch.frames(unmapped)));
@@ -203,6 +203,14 @@ final class ShrinkFolioList {
       rest &= ~part;
     }
     pageOutIfAged(job);
+  }
+
+  private long scanNanos(FolioList batch, long set) {
+    long entries = Long.bitCount(set & ~batch.large());
+    for (long rest = set & batch.large(); rest != 0; rest = rest(rest)) {
+      entries += CpuCosts.entries(frames.pages(batch.frame(first(rest))));
+    }
+    return entries * costs.reclaimScanNanos();
   }
 
   private static void splitFirst(FolioList batch, int place) {
@@ -395,8 +403,7 @@ final class ShrinkFolioList {
     int[] heads = batch.frames(set);
     // The others have been looked at, and do not pay for that again.
     job.unbilledNanos -=
-        heads.length * costs.reclaimScanNanos()
-            + (job.paid ? batch.pages(set) * costs.reclaimPageNanos() : 0);
+        scanNanos(batch, set) + (job.paid ? batch.pages(set) * costs.reclaimPageNanos() : 0);
     batch.settleAll(set, Outcome.LATER);
     for (int i = heads.length - 1; i > 0; i--) {
       batch.addNext(heads[i]);
@@ -493,7 +500,7 @@ final class ShrinkFolioList {
       return Outcome.ACTIVATE;
     }
     bill(job, frame);
-    job.unbilledNanos += costs.pageoutNanos();
+    job.unbilledNanos += frames.pages(frame) * costs.pageoutNanos();
     frames.folioUnmapped(frame);
     job.written += frames.pages(frame);
     if (fate == Fate.WRITTEN) {

@@ -188,7 +188,8 @@ final class HandleMmFault {
     }
     table.reuse(fault.page());
     memory.tell(new MappedRun(frames, state.vma(), first));
-    answerMapped(fault, frames[0], Served.MINOR, pages * costs.copyNanos() + costs.mapNanos());
+    long nanos = pages * costs.copyNanos() + CpuCosts.entries(pages) * costs.mapNanos();
+    answerMapped(fault, frames[0], Served.MINOR, nanos);
   }
 
   /** Sleeps on the page lock, which another task of this address space holds. */
@@ -281,7 +282,8 @@ final class HandleMmFault {
             swappedIn.frame(),
             swappedIn.slotKept(),
             swappedIn.content(),
-            swappedIn.served());
+            swappedIn.served(),
+            1);
       } else {
         unuseVma.unusedInVain(fault, swappedIn);
         zapping.goOn();
@@ -387,7 +389,7 @@ final class HandleMmFault {
       fault.waitForCharge(new SwappedIn(frame, slotKept, content, served));
       swapCache.tell(new MapFolio(swapFault, others, exclusive));
     } else {
-      map(fault, frame, slotKept, content, served);
+      map(fault, frame, slotKept, content, served, 1);
     }
   }
 
@@ -418,10 +420,18 @@ final class HandleMmFault {
     if (!table.slotElsewhere(fault.page()) && !table.mappedElsewhere(fault.page(), own.frame())) {
       table.allowStores(fault.page());
     }
-    map(fault, own.frame(), own.slotKept() && folio.slotsKept(), own.content(), own.served());
+    map(
+        fault,
+        own.frame(),
+        own.slotKept() && folio.slotsKept(),
+        own.content(),
+        own.served(),
+        1 + frames.length);
   }
 
-  private void map(FaultInProgress fault, int frame, boolean slotKept, int content, Served served) {
+  /** Maps the page of a fault, which has then set so many ptes in all. */
+  private void map(
+      FaultInProgress fault, int frame, boolean slotKept, int content, Served served, int ptes) {
     UnuseWalk walk = fault.walk();
     if (walk != null) {
       SwappedIn page = new SwappedIn(frame, slotKept, content, served);
@@ -444,7 +454,7 @@ final class HandleMmFault {
       }
       table.reuse(fault.page());
     }
-    answerMapped(fault, frame, served, costs.mapNanos());
+    answerMapped(fault, frame, served, ptes * costs.mapNanos());
     row.end();
   }
 

@@ -103,7 +103,7 @@ final class MmPopulate {
     populated += frames.length;
     CpuCosts costs = outside.costs();
     long ofPage = costs.accessNanos() + costs.copyNanos();
-    long ofFault = costs.faultEntryNanos() + costs.mapNanos();
+    long ofFault = costs.faultEntryNanos() + CpuCosts.entries(folioPages) * costs.mapNanos();
     long nanos =
         outside.jitter().apply(outside.clock().now(), frames.length * ofPage + faults * ofFault);
     outside.clock().tellAfter(nanos, self, new PopulateOn());
