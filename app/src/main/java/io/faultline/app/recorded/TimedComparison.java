@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalDouble;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  * @param pressure null in mode {@code aside}, or if one side has none
  * @param groups the means of each cgroup's counters
  * @param victims one element for each recorded run
+ * @param folios the means of the counters of each size of large folios, such as {@code 64kB}
  */
 record TimedComparison(
     String machine,
@@ -48,7 +48,8 @@ record TimedComparison(
     String mode,
     @Nullable PressureComparison pressure,
     Map<String, Map<String, Counter>> groups,
-    List<VictimComparison> victims) {
+    List<VictimComparison> victims,
+    Map<String, Map<String, Counter>> folios) {
 
   /**
    * One process. Its times are means over the runs in which it was not killed, or null.
@@ -99,10 +100,11 @@ record TimedComparison(
         counters(TimedRun.COUNTERS, recorded, emulated, TimedOutcome::counters),
         runs.get(0).mode().word(),
         PressureComparison.of(runs, recorded, emulated),
-        failure == null ? groups(recorded, emulated) : Map.of(),
+        failure == null ? parts(recorded, emulated, TimedOutcome::groups) : Map.of(),
         failure == null
             ? recorded.stream().map(run -> VictimComparison.of(run, emulated)).toList()
-            : List.of());
+            : List.of(),
+        failure == null ? parts(recorded, emulated, TimedOutcome::folios) : Map.of());
   }
 
   private static boolean mostly(long kills, List<TimedOutcome> runs) {
@@ -139,22 +141,23 @@ record TimedComparison(
         emulated.stream().filter(run -> run.kills(name)).count());
   }
 
-  private static Map<String, Map<String, Counter>> groups(
-      List<TimedOutcome> recorded, List<TimedOutcome> emulated) {
-    Map<String, Map<String, Counter>> groups = new TreeMap<>();
-    recorded
-        .get(0)
-        .groups()
+  /** The counters of each cgroup or size that was recorded, in the recording's order. */
+  private static Map<String, Map<String, Counter>> parts(
+      List<TimedOutcome> recorded,
+      List<TimedOutcome> emulated,
+      Function<TimedOutcome, Map<String, Map<String, Number>>> of) {
+    Map<String, Map<String, Counter>> parts = new LinkedHashMap<>();
+    of.apply(recorded.get(0))
         .forEach(
             (name, values) ->
-                groups.put(
+                parts.put(
                     name,
                     counters(
                         values.keySet(),
                         recorded,
                         emulated,
-                        run -> run.groups().getOrDefault(name, Map.of()))));
-    return groups;
+                        run -> of.apply(run).getOrDefault(name, Map.of()))));
+    return parts;
   }
 
   /** The means of the counters that both sides have. */

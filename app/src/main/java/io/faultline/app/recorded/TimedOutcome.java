@@ -6,15 +6,18 @@ import io.faultline.actors.machine.MachineReport;
 import io.faultline.actors.machine.ReclaimReport;
 import io.faultline.actors.observe.VmstatItem;
 import io.faultline.actors.swap.BackingBlocks;
+import io.faultline.actors.swap.FolioStat;
 import io.faultline.actors.swap.ZramPool;
 import io.faultline.app.console.Failures;
 import io.faultline.app.emulate.Emulator;
 import io.faultline.app.record.TimedRun;
 import io.faultline.app.recorded.PressureComparison.Stall;
 import io.faultline.app.recorded.VictimComparison.Victim;
+import io.faultline.config.FolioSpec;
 import io.faultline.config.GroupTree;
 import io.faultline.config.ProcessSpec;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -33,6 +36,7 @@ import org.jspecify.annotations.Nullable;
  * @param counters those of {@link TimedRun#COUNTERS} that this side counts
  * @param stall the machine's memory pressure; null if there is none to compare
  * @param groups the counters of each cgroup, with its pressure as shares of the measured phase
+ * @param folios the counters of each enabled size of large folios, in ascending order
  * @param failure why the emulation failed; null if it did not
  */
 record TimedOutcome(
@@ -42,6 +46,7 @@ record TimedOutcome(
     Map<String, Long> counters,
     @Nullable Stall stall,
     Map<String, Map<String, Number>> groups,
+    Map<String, Map<String, Number>> folios,
     @Nullable String failure) {
 
   static TimedOutcome recorded(TimedRun run) {
@@ -61,8 +66,18 @@ record TimedOutcome(
     for (TimedRun.Group group : run.groups()) {
       groups.put(group.name(), group(group.counters(), stall(run, group.counters())));
     }
+    Map<String, Map<String, Number>> folios = new LinkedHashMap<>();
+    run.folios()
+        .forEach(size -> folios.put(size.kibibytes() + "kB", new TreeMap<>(size.counters())));
     return new TimedOutcome(
-        run.seed(), nanos, victims, run.counters(), stall(run, run.counters()), groups, null);
+        run.seed(),
+        nanos,
+        victims,
+        run.counters(),
+        stall(run, run.counters()),
+        groups,
+        folios,
+        null);
   }
 
   /** In mode aside the guest's one CPU stands for several, whereas PSI is computed per CPU. */
@@ -95,7 +110,7 @@ record TimedOutcome(
               .map(ProcessSpec::name)
               .map(Victim::named)
               .toList();
-      return new TimedOutcome(seed, Map.of(), all, Map.of(), null, Map.of(), null);
+      return new TimedOutcome(seed, Map.of(), all, Map.of(), null, Map.of(), Map.of(), null);
     }
     for (Invariant invariant : report.invariants()) {
       if (!invariant.holds()) {
@@ -112,6 +127,7 @@ record TimedOutcome(
         counters(report),
         stall(report, GroupTree.ROOT),
         groups(report),
+        folios(report),
         null);
   }
 
@@ -141,8 +157,28 @@ record TimedOutcome(
     return groups;
   }
 
+  /** The report leaves out a size whose counters are all 0. */
+  private static Map<String, Map<String, Number>> folios(MachineReport report) {
+    Map<String, Map<String, Number>> folios = new LinkedHashMap<>();
+    int enabled = report.experiment().machine().folios().anySizes();
+    for (int sizes = enabled; sizes != 0; sizes &= sizes - 1) {
+      int pages = Integer.lowestOneBit(sizes);
+      Map<String, Number> counters = new TreeMap<>();
+      for (FolioStat stat : FolioStat.values()) {
+        counters.put(
+            stat.word(),
+            report.folios().stream()
+                .filter(size -> size.pages() == pages)
+                .mapToLong(size -> size.get(stat))
+                .sum());
+      }
+      folios.put(FolioSpec.key(pages), counters);
+    }
+    return folios;
+  }
+
   private static TimedOutcome failed(String why) {
-    return new TimedOutcome(0, Map.of(), List.of(), Map.of(), null, Map.of(), why);
+    return new TimedOutcome(0, Map.of(), List.of(), Map.of(), null, Map.of(), Map.of(), why);
   }
 
   private static Map<String, Double> times(MachineReport report) {

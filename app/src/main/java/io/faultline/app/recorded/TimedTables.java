@@ -65,11 +65,13 @@ final class TimedTables {
   /** The text, which ends with the totals. */
   String render() {
     StringBuilder text = new StringBuilder();
+    FolioTables folios = new FolioTables(validation);
     String pressureTitle = "Memory pressure (share of the measured phase; errors in points)";
     if (validation.machines().size() == 1) {
       add(text, "Settings", settings());
       add(text, "Elapsed times (means of the runs)", times());
       add(text, "Counters (means of the runs)", counters(COUNTERS));
+      add(text, "Large folios (means of the runs)", folios.sizes());
       add(text, "zram at the end (means of the runs)", counters(ZRAM));
       add(text, pressureTitle, pressure.pressure());
       add(text, "Cgroups (means of the runs)", pressure.groups());
@@ -80,6 +82,7 @@ final class TimedTables {
       add(text, pressureTitle, pressure.pressure());
       add(text, "Runs with different victims", pressure.kills());
     }
+    add(text, "Errors in the settings with large folios", folios.errors());
     TextTable failed = new TextTable().left("machine").left("setting").left("skipped because");
     rows.stream()
         .filter(row -> !row.wasEmulated())

@@ -101,6 +101,7 @@ record TimedValidation(List<TimedComparison> rows, List<Machine> machines, Summa
    * @param runs recorded runs of the emulated settings
    * @param runsWithSameVictims those in which both sides kill the same processes, or none
    * @param runsWithKills those in which either side kills a process
+   * @param folios by the name of a counter; empty without large folios
    */
   record Summary(
       int machines,
@@ -120,7 +121,8 @@ record TimedValidation(List<TimedComparison> rows, List<Machine> machines, Summa
       long runsWithSameVictims,
       long runsWithKills,
       PressureComparison.Summary pressureSome,
-      PressureComparison.Summary pressureFull) {}
+      PressureComparison.Summary pressureFull,
+      Map<String, FolioErrors> folios) {}
 
   /** The rows, their machines and the totals. */
   static TimedValidation of(List<TimedComparison> rows) {
@@ -155,7 +157,8 @@ record TimedValidation(List<TimedComparison> rows, List<Machine> machines, Summa
             PressureComparison.Summary.of(
                 pressures.stream().map(PressureComparison::some).toList()),
             PressureComparison.Summary.of(
-                pressures.stream().map(PressureComparison::full).toList())));
+                pressures.stream().map(PressureComparison::full).toList()),
+            FolioErrors.of(rows)));
   }
 
   /** One line for each process of each setting. */
