@@ -5,6 +5,7 @@ import io.faultline.config.hocon.Node;
 import io.faultline.config.hocon.Section;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 
 /**
  * The large folios of anonymous memory: the section {@code machine.hugepages}. A set of sizes is a
@@ -98,18 +99,26 @@ public record FolioSpec(
         section.flag("swap-in"));
   }
 
-  private static Setting readSize(Section section, String key) {
-    return switch (selected(section.text(key, "always, madvise or never"))) {
-      case "always", "true", "yes", "on", "1" -> Setting.ALWAYS;
-      case "madvise" -> Setting.MADVISE;
-      case "never", "false", "no", "off", "0" -> Setting.NEVER;
-      case "inherit" ->
-          throw section.error(
-              key,
-              "must be always, madvise or never; for inherit, write the value that"
-                  + " /sys/kernel/mm/transparent_hugepage/enabled shows in brackets");
-      default -> refuse(section, key);
+  /** The setting of a size as it may be written; empty if it is none. */
+  static Optional<Setting> size(String text) {
+    return switch (selected(text)) {
+      case "always", "true", "yes", "on", "1" -> Optional.of(Setting.ALWAYS);
+      case "madvise" -> Optional.of(Setting.MADVISE);
+      case "never", "false", "no", "off", "0" -> Optional.of(Setting.NEVER);
+      default -> Optional.empty();
     };
+  }
+
+  private static Setting readSize(Section section, String key) {
+    String text = section.text(key, "always, madvise or never");
+    if (selected(text).equals("inherit")) {
+      throw section.error(
+          key,
+          "must be always, madvise or never; for inherit, write the value that"
+              + " /sys/kernel/mm/transparent_hugepage/enabled shows in brackets");
+    }
+    Optional<Setting> setting = size(text);
+    return setting.isPresent() ? setting.get() : refuse(section, key);
   }
 
   /** Waking kswapd and kcompactd, which {@code defer} adds, does not help the fault itself. */

@@ -15,6 +15,7 @@ public final class Footprint {
 
   private long pages;
   private long tracedPages;
+  private int largestFolioPages = 1;
 
   /** The footprint of an experiment. */
   public Footprint(Experiment experiment) {
@@ -22,7 +23,10 @@ public final class Footprint {
     experiment.groups().forEach(group -> groups.put(group.name(), group));
     experiment.processes().forEach(process -> add(process.group(), of(process)));
     experiment.objects().forEach(object -> add(object.group(), object.pages()));
-    experiment.builds().forEach(build -> add(build.group(), (long) build.jobs() * build.pages()));
+    for (BuildSpec build : experiment.builds()) {
+      add(build.group(), (long) build.jobs() * build.pages());
+      folioPages(VmaSpec.Advice.NONE, build.mostPages());
+    }
     for (GroupSpec group : experiment.groups()) {
       group.file().ifPresent(set -> add(Optional.of(group.name()), set.pages()));
     }
@@ -36,6 +40,11 @@ public final class Footprint {
   /** The peak of the largest trace; 0 without one. */
   public long tracedPages() {
     return tracedPages;
+  }
+
+  /** The largest folio that is enabled for a VMA and fits into it; 1 without large folios. */
+  public int largestFolioPages() {
+    return largestFolioPages;
   }
 
   /** The lowest limit of a cgroup that needs more than it, or else the machine's memory. */
@@ -59,21 +68,49 @@ public final class Footprint {
     }
   }
 
+  /** The largest folio of a VMA, which also counts for {@link #largestFolioPages}. */
+  private int folioPages(VmaSpec.Advice advice, long vmaPages) {
+    int smallest = KernelRule.SMALLEST_LARGE_FOLIO.in(experiment.kernel());
+    long fitting = (2 * Long.highestOneBit(vmaPages) - 1) & -smallest;
+    int folio =
+        (int) Long.highestOneBit((experiment.machine().folios().sizes(advice) & fitting) | 1);
+    largestFolioPages = Math.max(largestFolioPages, folio);
+    return folio;
+  }
+
+  /** The pages of a region, and those of the folios at its ends. */
+  private long covered(TaskSpec work, ProcessSpec process) {
+    if (work.target() != TaskSpec.Target.VMA || experiment.machine().folios().anySizes() == 0) {
+      return work.pages();
+    }
+    VmaSpec vma = process.forkOf().map(experiment::process).orElse(process).vma(work.vma());
+    long folio = folioPages(vma.advice(), vma.pages());
+    return (work.firstPage() % folio + work.pages() + folio - 1) / folio * folio;
+  }
+
   private long of(ProcessSpec process) {
     if (process.trace().isPresent()) {
       long peak = process.trace().get().trace().peakPages();
       tracedPages = Math.max(tracedPages, peak);
-      return peak;
+      // At worst each page of the peak is alone in its folio, but no folio leaves its mapping.
+      long mapped = 0;
+      int folio = 1;
+      for (VmaSpec vma : process.vmas()) {
+        mapped += vma.pages();
+        folio = Math.max(folio, folioPages(vma.advice(), vma.pages()));
+      }
+      return Math.max(peak, Math.min(mapped, peak * folio));
     }
     Map<String, Long> regions = new HashMap<>();
     for (TaskSpec task : process.tasks()) {
       for (TaskLife.Phase phase : task.phases()) {
         TaskSpec work = phase.work();
-        regions.merge(work.target().key() + " " + work.vma(), (long) work.pages(), Long::sum);
+        regions.merge(work.target().key() + " " + work.vma(), covered(work, process), Long::sum);
       }
     }
     long sum = 0;
     for (VmaSpec vma : process.vmas()) {
+      folioPages(vma.advice(), vma.pages());
       long used = regions.getOrDefault("vma " + vma.name(), 0L);
       sum += vma.populate() ? vma.pages() : Math.min(vma.pages(), used);
     }

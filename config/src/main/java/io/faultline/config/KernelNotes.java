@@ -6,7 +6,8 @@ import com.typesafe.config.ConfigValue;
 import io.faultline.config.hocon.Schema;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.TreeSet;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * What an experiment asks of a kernel that does not have it. It runs without, so that one file
@@ -15,7 +16,6 @@ import java.util.TreeSet;
 final class KernelNotes {
 
   private static final String SCALE_FACTOR = "machine.watermark-scale-factor";
-  private static final List<String> ON = List.of("true", "yes", "on");
   private static final List<String> OFF = List.of("false", "no", "off");
 
   private KernelNotes() {}
@@ -30,6 +30,9 @@ final class KernelNotes {
             kernel -> {
               if (experiment.root().get("machine") instanceof ConfigObject machine) {
                 ofMachine(machine, kernel, notes);
+                if (machine.get("hugepages") instanceof ConfigObject sizes) {
+                  ofFolios(sizes, experiment.root(), kernel, notes);
+                }
               }
               if (experiment.root().get("zswap") instanceof ConfigObject zswap
                   && !OFF.contains(word(zswap, "enabled"))) {
@@ -55,15 +58,47 @@ final class KernelNotes {
               + factor
               + " to get that distance on any kernel");
     }
-    if (!KernelRule.SWAPS_IN_LARGE_FOLIOS.in(kernel)
-        && machine.get("hugepages") instanceof ConfigObject sizes
-        && new TreeSet<>(sizes.keySet())
-            .stream().anyMatch(size -> ON.contains(word(sizes, size)))) {
-      notes.add(
-          "kernel "
-              + kernel
-              + " does not swap in large folios, so machine.hugepages has no effect");
+  }
+
+  private static void ofFolios(
+      ConfigObject sizes, ConfigObject experiment, Kernel kernel, List<String> notes) {
+    List<String> lacking = new ArrayList<>();
+    List<String> onRequest = new ArrayList<>();
+    for (int pages = FolioSpec.SMALLEST; pages <= FolioSpec.LARGEST; pages *= 2) {
+      String key = FolioSpec.key(pages);
+      FolioSpec.Setting setting = FolioSpec.size(word(sizes, key)).orElse(FolioSpec.Setting.NEVER);
+      if (setting != FolioSpec.Setting.NEVER
+          && pages < KernelRule.SMALLEST_LARGE_FOLIO.in(kernel)) {
+        lacking.add(key);
+      } else if (setting == FolioSpec.Setting.MADVISE) {
+        onRequest.add(key);
+      }
     }
+    if (!lacking.isEmpty()) {
+      notes.add(
+          "kernel %s has no large folios below 2048kB, so machine.hugepages has no effect for %s"
+              .formatted(kernel, String.join(", ", lacking)));
+    }
+    if (!onRequest.isEmpty() && !asksForLargeFolios(experiment)) {
+      notes.add(
+          "no VMA has madvise = hugepage, so machine.hugepages has no effect for "
+              + String.join(", ", onRequest));
+    }
+  }
+
+  private static boolean asksForLargeFolios(ConfigObject experiment) {
+    return children(experiment, "processes")
+        .flatMap(process -> children(process, "vmas"))
+        .map(vma -> VmaSpec.Advice.of(word(vma, "madvise")))
+        .anyMatch(Optional.of(VmaSpec.Advice.HUGEPAGE)::equals);
+  }
+
+  private static Stream<ConfigObject> children(ConfigObject section, String key) {
+    return section.get(key) instanceof ConfigObject named
+        ? named.values().stream()
+            .filter(ConfigObject.class::isInstance)
+            .map(ConfigObject.class::cast)
+        : Stream.empty();
   }
 
   private static void ofZswap(ConfigObject zswap, Kernel kernel, List<String> notes) {

@@ -4,6 +4,7 @@ import io.faultline.config.hocon.Node;
 import io.faultline.config.hocon.Section;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 
 /**
  * A private anonymous mapping, aligned to 2 MiB and merged with no other.
@@ -34,15 +35,21 @@ public record VmaSpec(
       return name().toLowerCase(Locale.ROOT);
     }
 
+    /** The advice with this word or with the kernel's name, in any letter case. */
+    static Optional<Advice> of(String text) {
+      return switch (text.toLowerCase(Locale.ROOT)) {
+        case "none" -> Optional.of(NONE);
+        case "hugepage", "madv_hugepage" -> Optional.of(HUGEPAGE);
+        case "nohugepage", "madv_nohugepage" -> Optional.of(NOHUGEPAGE);
+        default -> Optional.empty();
+      };
+    }
+
     static Advice read(Section vma) {
-      String text = vma.text("madvise", "none, hugepage or nohugepage");
-      for (Advice advice : values()) {
-        if (advice.name().equalsIgnoreCase(text)
-            || (advice != NONE && text.equalsIgnoreCase("MADV_" + advice.name()))) {
-          return advice;
-        }
-      }
-      return vma.choice("madvise", Advice::word, List.of(values()));
+      Optional<Advice> advice = of(vma.text("madvise", "none, hugepage or nohugepage"));
+      return advice.isPresent()
+          ? advice.get()
+          : vma.choice("madvise", Advice::word, List.of(values()));
     }
   }
 

@@ -3,6 +3,7 @@ package io.faultline.config;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -13,10 +14,17 @@ class KernelNotesTest {
     return ExperimentReader.of("mixed").set("kernel=" + kernel).set(setting).notes();
   }
 
+  @Test
+  void oneVmaThatAsksIsEnoughForMadvise() {
+    String text = "machine.hugepages.2048kB = madvise, processes.p.vmas.v.madvise = hugepage";
+    assertThat(ExperimentReader.text("asks", text).notes()).isEmpty();
+  }
+
   @ParameterizedTest
   @CsvSource({
     "3.14, vm.watermark_scale_factor=340, machine.watermark-gap = 340",
-    "6.1, machine.hugepages.64kB=on, machine.hugepages has no effect",
+    "6.1, machine.hugepages.64kB=on, machine.hugepages has no effect for 64kB",
+    "6.12, machine.hugepages.64kB=madvise, no VMA has madvise = hugepage",
     "3.6, zswap.enabled=Y, has no zswap",
     "6.15, zswap.zpool=zbud, has no zbud",
     "6.10, seed=1, 6.10 is emulated as 6.8"
@@ -29,7 +37,9 @@ class KernelNotesTest {
   @CsvSource({
     "4.14, vm.watermark_scale_factor=340",
     "3.6, machine.watermark-gap=340",
-    "6.12, machine.hugepages.64kB=on",
+    "6.8, machine.hugepages.64kB=on",
+    "6.1, machine.hugepages.2048kB=always",
+    "6.1, machine.hugepages.64kB=never",
     "3.6, zswap.enabled=off",
     "3.6, zswap=3",
     "3.6, machine=3",

@@ -4,6 +4,7 @@ import static io.faultline.invariants.Dice.all;
 import static io.faultline.invariants.Dice.block;
 import static io.faultline.invariants.Dice.size;
 
+import io.faultline.config.FolioSpec;
 import io.faultline.config.Kernel;
 import io.faultline.config.KernelRule;
 import io.faultline.config.ReadaheadSpec;
@@ -13,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Draws a small valid experiment that may use any feature. {@code RandomExperimentCoverageTest}
@@ -32,18 +34,34 @@ public final class RandomExperiment {
   /** Whether to draw settings under which an OOM kill can be right, such as too little swap. */
   private final boolean scarce;
 
+  /** Whether large folios are enabled. */
+  private final boolean folios;
+
   private final List<String> lines = new ArrayList<>();
 
   private RandomExperiment(long seed) {
     dice = new Dice(seed);
-    kernel = dice.of(List.of(Kernel.values()));
+    folios = hasFolios(seed);
+    boolean allSizes = folios && dice.percent(85);
+    kernel =
+        dice.of(
+            Stream.of(Kernel.values())
+                .filter(
+                    each ->
+                        !allSizes || KernelRule.SMALLEST_LARGE_FOLIO.in(each) == FolioSpec.SMALLEST)
+                .toList());
     lru =
         dice.word(
             KernelRule.MULTI_GENERATION_LRU.in(kernel)
                 ? "classic classic mglru mglru mglru exact"
                 : "classic classic classic classic exact");
     cpus = dice.number("1 1 2 2 3 8");
-    scarce = dice.percent(35);
+    scarce = dice.percent(folios ? 20 : 35);
+  }
+
+  /** Whether a seed enables large folios. Eight seeds in a row do, and the next 24 do not. */
+  static boolean hasFolios(long seed) {
+    return seed / 8 % 4 == 0;
   }
 
   /** The experiment of a seed, as a user would write it. */
@@ -64,7 +82,9 @@ public final class RandomExperiment {
     List<String> drives = new ArrayList<>();
     for (String device : devices) {
       DeviceModel model =
-          dice.percent(10) ? DeviceModel.ZRAM : dice.of(List.of(DeviceModel.values()));
+          dice.percent(folios ? 35 : 10)
+              ? DeviceModel.ZRAM
+              : dice.of(List.of(DeviceModel.values()));
       lines.add(RandomDevice.of(dice, device, model));
       if (model != DeviceModel.ZRAM && hasFiles()) {
         drives.add(device);
@@ -74,13 +94,19 @@ public final class RandomExperiment {
     RandomDaemons daemons = new RandomDaemons(dice, scarce);
     List<String> joinable = new ArrayList<>(groups);
     joinable.addAll(daemons.containers());
-    RandomWorkload workload = new RandomWorkload(dice, joinable, drives, !init.equals("none"));
+    RandomWorkload workload =
+        new RandomWorkload(dice, joinable, drives, !init.equals("none"), folios);
     int pages = workload.pages();
     int memory =
         128 + pages * dice.number(groups.isEmpty() ? "0 10 30 50 80 120" : "20 50 100 300") / 100;
+    if (folios && !groups.isEmpty() && dice.percent(60)) {
+      memory += 2 * pages + 2048; // room for zram, so that a kill in a cgroup would be wrong
+    }
     machine(memory);
     cpu();
-    groups.forEach(group -> group(group, pages / groups.size(), memory));
+    for (String group : groups) {
+      group(group, pages / groups.size(), memory);
+    }
     swap(devices, pages);
     readahead();
     zswap();
@@ -168,14 +194,27 @@ public final class RandomExperiment {
             dice.maybe(30, "initial-readahead", "boot hot cold"),
             dice.maybe(20, "run-quantum", "500ns 1ms"),
             dice.maybe(10, "tasks-per-instant", "1_000_000")));
-    if (dice.percent(25)) {
-      lines.add(
-          block(
-              "machine.hugepages",
-              IntStream.rangeClosed(4, 10)
-                  .mapToObj(order -> dice.maybe(60, (1 << order) + "kB", "true true false"))
-                  .toArray(String[]::new)));
+    if (folios) {
+      hugePages();
     }
+  }
+
+  /** Few sizes, or the largest would always win. */
+  private void hugePages() {
+    int chance = dice.number("25 25 50 90");
+    List<String> settings = new ArrayList<>();
+    int certain = FolioSpec.SMALLEST << dice.between(0, 7);
+    for (int pages = FolioSpec.SMALLEST; pages <= FolioSpec.LARGEST; pages *= 2) {
+      String key = FolioSpec.key(pages);
+      settings.add(
+          pages == certain
+              ? dice.set(key, "always always always true madvise")
+              : dice.maybe(chance, key, "always always madvise never"));
+    }
+    settings.add(dice.maybe(60, "defrag", "always always madvise never"));
+    settings.add(dice.maybe(30, "free-block", "0 0.5 0.9 1"));
+    settings.add(dice.maybe(30, "swap-in", "true false"));
+    lines.add(block("machine.hugepages", settings.toArray(String[]::new)));
   }
 
   private void cpu() {

@@ -23,7 +23,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Runs random experiments that use every feature. {@code -Dfaultline.test.seeds} sets their number
- * and {@code -Dfaultline.test.first-seed} the first seed.
+ * and {@code -Dfaultline.test.first-seed} the first seed. {@code -Dfaultline.test.folios=true}
+ * leaves out those without large folios.
  */
 class RandomExperimentTest {
 
@@ -45,7 +46,10 @@ class RandomExperimentTest {
   static LongStream seeds() {
     long first = Long.getLong("faultline.test.first-seed", 0);
     return LongStream.range(
-        first, first + Long.getLong("faultline.test.seeds", RandomExperiment.BATCH));
+            first, first + Long.getLong("faultline.test.seeds", RandomExperiment.BATCH))
+        .filter(
+            seed ->
+                RandomExperiment.hasFolios(seed) || !Boolean.getBoolean("faultline.test.folios"));
   }
 
   @Tag("campaign")

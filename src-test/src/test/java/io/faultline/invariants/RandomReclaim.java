@@ -9,7 +9,7 @@ import io.faultline.config.KernelRule;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongUnaryOperator;
-import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /** Draws writes to {@code memory.reclaim} and Senpai controllers. */
 final class RandomReclaim {
@@ -24,16 +24,22 @@ final class RandomReclaim {
 
   /**
    * The messages that the writers may need up to a virtual time. Each pass asks zswap's shrinker
-   * about each cgroup, and each call may look at all pages in vain.
+   * about each cgroup, and each call may look at all pages in vain. A periodic request to zram
+   * needs no more than that.
    */
   static LongUnaryOperator messagesUntil(Experiment experiment) {
     long ofWrite =
         2 * PASSES_OF_A_WRITE * experiment.groupTree().size() + 17 * Room.pages(experiment);
     long[] periods =
-        LongStream.concat(
+        Stream.of(
                 experiment.memoryReclaims().stream()
                     .mapToLong(write -> write.everyNanos().orElse(Long.MAX_VALUE)),
-                experiment.senpais().stream().mapToLong(senpai -> senpai.tickNanos()))
+                experiment.senpais().stream().mapToLong(senpai -> senpai.tickNanos()),
+                experiment.devices().stream()
+                    .flatMap(device -> device.postProcessing().requests().stream())
+                    .mapToLong(request -> request.everyNanos())
+                    .filter(period -> period > 0))
+            .flatMapToLong(each -> each)
             .toArray();
     return now -> {
       long writes = 0;

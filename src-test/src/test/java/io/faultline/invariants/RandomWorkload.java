@@ -18,6 +18,7 @@ final class RandomWorkload {
   private final Dice dice;
   private final List<String> groups;
   private final boolean populates;
+  private final boolean folios;
   private final int scale;
   private final List<String> lines = new ArrayList<>();
   private final List<Place> shared = new ArrayList<>();
@@ -29,12 +30,15 @@ final class RandomWorkload {
    *
    * @param drives the devices that may hold files
    * @param populates whether there is a setup phase that can populate memory
+   * @param folios whether large folios are enabled, which need larger VMAs
    */
-  RandomWorkload(Dice dice, List<String> groups, List<String> drives, boolean populates) {
+  RandomWorkload(
+      Dice dice, List<String> groups, List<String> drives, boolean populates, boolean folios) {
     this.dice = dice;
     this.groups = groups;
     this.populates = populates;
-    scale = dice.number("1 1 1 1 1 4");
+    this.folios = folios;
+    scale = dice.number(folios ? "1 1 1 4 4" : "1 1 1 1 1 4");
     for (int i = dice.number("0 0 0 1 2"); i > 0; i--) {
       object("o" + i);
     }
@@ -147,7 +151,9 @@ final class RandomWorkload {
   }
 
   private Place vma(String process, String name, boolean idle) {
-    Place vma = new Place("vma", name, somePages());
+    Place vma =
+        new Place(
+            "vma", name, folios && dice.percent(20) ? dice.number("512 600 1024") : somePages());
     lines.add(
         block(
             process + ".vmas." + name,
@@ -155,6 +161,7 @@ final class RandomWorkload {
             idle
                 ? "populate = true"
                 : dice.maybe(75, "populate", populates + " " + populates + " false"),
+            dice.maybe(folios ? 50 : 5, "madvise", "none hugepage hugepage hugepage nohugepage"),
             dice.maybe(30, "content", "program quarter-random index"),
             dice.maybe(20, "same-filled", "0.1 0.25"),
             dice.maybe(20, "incompressible", "0.1 0.5"),
@@ -195,24 +202,47 @@ final class RandomWorkload {
   private String work(List<Place> vmas, boolean background) {
     boolean own = shared.isEmpty() || dice.percent(55);
     Place place = dice.of(own ? vmas : shared);
-    int first = dice.percent(20) ? dice.between(0, place.pages() - 1) : 0;
+    int partial = folios ? 35 : 20;
+    int chunk =
+        dice.percent(folios ? 20 : 5) ? Math.min(place.pages(), dice.number("1 3 4 16 64")) : 0;
+    int first = dice.percent(partial) ? dice.between(0, place.pages() - Math.max(1, chunk)) : 0;
+    first -= chunk > 0 ? first % chunk : 0;
     int rest = place.pages() - first;
-    int region = dice.percent(20) ? dice.between(1, rest) : rest;
+    int region = dice.percent(partial) ? dice.between(Math.max(1, chunk), rest) : rest;
+    int walked = chunk > 0 ? chunk : region;
+    boolean onlyGivesBack = own && chunk == 0 && dice.percent(5);
     return all(
         place.key() + " = " + place.name(),
         own
-            ? dice.maybe(20, "give-back", "nothing dontneed munmap")
+            ? dice.maybe(
+                onlyGivesBack ? 100 : partial,
+                "give-back",
+                (onlyGivesBack ? "" : "nothing ") + "dontneed munmap pageout pageout")
             : dice.maybe(70, "access", "file map map"),
+        chunk > 0 ? chunks(chunk, region, own) : "",
         first > 0 ? "first-page = " + first : "",
         region < rest ? "pages = " + region : "",
-        pattern(region),
+        pattern(walked),
         dice.maybe(70, "write", "true true false"),
-        dice.percent(50)
-            ? "accesses = " + dice.between(1, 2 * region)
-            : dice.maybe(40, "passes", "1 2"),
+        onlyGivesBack ? "accesses = 0" : accesses(walked),
         dice.maybe(25, "think", "1us 10us 300us"),
         dice.maybe(20, "burst", "4 16 1000"),
-        background ? dice.set("sleep", "50ms 200ms") : dice.maybe(15, "sleep", "1us 1ms 6s"));
+        background
+            ? dice.set("sleep", "50ms 200ms")
+            : dice.maybe(onlyGivesBack ? 100 : 15, "sleep", "1us 1ms 6s"));
+  }
+
+  private String chunks(int chunk, int region, boolean own) {
+    return all(
+        "chunks = " + dice.between(1, region / chunk),
+        "chunk-pages = " + chunk,
+        own ? dice.maybe(70, "discard", "true true false") : "");
+  }
+
+  private String accesses(int pages) {
+    return dice.percent(50)
+        ? "accesses = " + dice.between(1, 2 * pages)
+        : dice.maybe(40, "passes", "1 2");
   }
 
   private String pattern(int region) {

@@ -132,6 +132,23 @@ class FilesAndPhasesTest {
   }
 
   @Test
+  void pagesThatArePagedOutComeBackFromSwap() {
+    Vmstat counted =
+        run(
+                """
+            t.phases = [
+              { vma = v, pattern = sequential, write = true }
+              { vma = v, accesses = 0, first-page = 500, pages = 100, give-back = pageout }
+              { vma = v, pattern = sequential } ]
+            """,
+                "devices.z.model=zram",
+                "swap.main={ device = z, size = 8MiB }")
+            .vmstat();
+    assertThat(counted.get(VmstatItem.PSWPOUT)).isEqualTo(100);
+    assertThat(counted.get(VmstatItem.PSWPIN)).isEqualTo(100);
+  }
+
+  @Test
   void aTaskMayOnlyGiveBack() {
     MachineReport report =
         run(

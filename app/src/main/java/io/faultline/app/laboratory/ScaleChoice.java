@@ -46,8 +46,10 @@ public final class ScaleChoice {
     if (divisor < 1) {
       throw new ConfigError("--scale must be at least 1, not " + divisor);
     }
+    long forFolios = Long.MAX_VALUE;
     for (Experiment experiment : experiments) {
       Footprint footprint = new Footprint(experiment);
+      forFolios = Math.min(forFolios, Scales.mostForFolios(experiment, footprint));
       long pages = Math.min(footprint.pages(), footprint.tightestLimitPages());
       long most = Math.max(1, pages / LEAST_PAGES);
       if (divisor > most) {
@@ -58,6 +60,13 @@ public final class ScaleChoice {
     }
     if (averages && divisor > 1) {
       tell.accept("the result may be wrong, because " + reason);
+    }
+    if (divisor > forFolios) {
+      tell.accept(
+          "the result may be wrong, because large folios and swap clusters are not scaled; use"
+              + " --scale "
+              + forFolios
+              + (forFolios > 1 ? " or less" : ""));
     }
     return Scales.of(divisor);
   }

@@ -2,8 +2,10 @@ package io.faultline.app.laboratory;
 
 import io.faultline.config.Experiment;
 import io.faultline.config.FileSpec;
+import io.faultline.config.FolioSpec;
 import io.faultline.config.Footprint;
 import io.faultline.config.SenpaiSpec;
+import io.faultline.config.SwapAreaSpec;
 import io.faultline.config.TracedFiles;
 import java.util.List;
 
@@ -37,6 +39,15 @@ public record Scales(int search, int confirmation) {
 
   private static final long TRACE_ACCESSES = 500_000;
 
+  /** With large folios, the memory that is short keeps as many of them as it does batches. */
+  private static final long LEAST_FOLIOS = 128;
+
+  /** Assumption: no more CPUs than this reclaim at the same time. */
+  private static final int RECLAIMING_CPUS = 8;
+
+  /** The clusters that are being filled stay a quarter of swap at most. */
+  private static final long CLUSTERS_PER_FILLED_ONE = 4;
+
   /** The scales of a search at one part in so many, at least 1. */
   public static Scales of(int search) {
     return new Scales(search, (search - 1) / STEP + 1);
@@ -54,6 +65,33 @@ public record Scales(int search, int confirmation) {
 
   private static long divisor(Experiment experiment) {
     Footprint footprint = new Footprint(experiment);
+    long divisor = divisor(experiment, footprint);
+    long most = mostForFolios(experiment, footprint);
+    return divisor <= most ? divisor : Long.highestOneBit(most);
+  }
+
+  /**
+   * The largest divisor that leaves large folios what they need, because folios and swap clusters
+   * keep their size. It is at least 1.
+   */
+  static long mostForFolios(Experiment experiment, Footprint footprint) {
+    int folio = footprint.largestFolioPages();
+    if (folio == 1) {
+      return Long.MAX_VALUE;
+    }
+    long pages = footprint.tracedPages() > 0 ? footprint.tracedPages() : footprint.pages();
+    long most = Math.min(pages, footprint.tightestLimitPages()) / folio / LEAST_FOLIOS;
+    long slots = experiment.swapAreas().stream().mapToLong(SwapAreaSpec::pages).sum();
+    if (slots > 0) {
+      // Each CPU that reclaims fills one cluster for each order.
+      long orders = 1L + Integer.bitCount(experiment.machine().folios().anySizes());
+      long filled = Math.min(experiment.machine().cpus(), RECLAIMING_CPUS) * orders;
+      most = Math.min(most, slots / (CLUSTERS_PER_FILLED_ONE * filled * FolioSpec.LARGEST));
+    }
+    return Math.max(1, most);
+  }
+
+  private static long divisor(Experiment experiment, Footprint footprint) {
     long pages = footprint.pages();
     long traced = footprint.tracedPages();
     if (traced == 0) {

@@ -8,6 +8,7 @@ import static io.faultline.app.snapshot.SystemFiles.VMA_RA;
 import static io.faultline.app.snapshot.SystemFiles.ZSWAP;
 
 import io.faultline.config.Kernel;
+import io.faultline.config.pasted.ThpFiles;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -18,7 +19,6 @@ final class KernelSettings {
 
   private static final String VM = "proc/sys/vm/";
   private static final String RELEASE = "proc/sys/kernel/osrelease";
-  private static final String THP = "sys/kernel/mm/transparent_hugepage/";
 
   /** Something that the machine has, and the first emulated version that has it too. */
   private record Feature(String name, Kernel since, boolean present) {}
@@ -130,23 +130,29 @@ final class KernelSettings {
     if (mglru) {
       copy("sys/kernel/mm/lru_gen/min_ttl_ms", "machine.min-ttl-ms");
     }
-    String huge = files.find(THP + "enabled", "\\[(\\w+)]").orElse("");
-    if (!huge.isEmpty()) {
-      settings.add(
-          measured("machine.transparent-hugepage", !huge.equals("never"), "/" + THP + "enabled"));
-    }
-    for (int kib = 16; kib <= 1024; kib *= 2) {
-      String file = THP + "hugepages-" + kib + "kB/enabled";
-      String own = files.find(file, "\\[(\\w+)]").orElse("never");
-      if ((own.equals("inherit") ? huge : own).equals("always")) {
-        settings.add(measured("machine.hugepages." + kib + "kB", true, "/" + file));
-      }
-    }
+    hugePages();
     files
         .find("proc/self/mountinfo", " - cgroup2 (.*)")
         .map(options -> options.contains("memory_recursiveprot"))
         .ifPresent(
             on -> settings.add(measured("machine.memory-recursiveprot", on, "the cgroup2 mount")));
+  }
+
+  private void hugePages() {
+    String directory = ThpFiles.DIRECTORY.substring(1);
+    ThpFiles thp = new ThpFiles(file -> Optional.of(files.text(directory + file)));
+    for (ThpFiles.Copied each : thp.settings()) {
+      if (!each.value().equals("never") || each.key().endsWith("defrag")) {
+        String value = each.value().contains("+") ? '"' + each.value() + '"' : each.value();
+        settings.add(measured(each.key(), value, ThpFiles.DIRECTORY + each.file()));
+      }
+    }
+    notes.addAll(thp.notes());
+    if (thp.hasLargeFolios()
+        && (isOn(ZSWAP + "enabled")
+            || files.find("proc/vmstat", "(?m)^zswpout ([1-9])").isPresent())) {
+      settings.add(inferred("machine.hugepages.swap-in", false, "zswap has been enabled"));
+    }
   }
 
   private void zswap() {

@@ -72,6 +72,11 @@ public final class PastedMachine {
     for (String key : List.copyOf(facts.about(SysctlLines.KEYS).keySet())) {
       settings.put(key, facts.get(SysctlLines.KEYS, key).orElseThrow());
     }
+    ThpFiles thp = new ThpFiles(file -> facts.get(SysctlLines.THP, file).map(Fact::value));
+    for (ThpFiles.Copied each : thp.settings()) {
+      settings.put(each.key(), each.value(), facts.get(SysctlLines.THP, each.file()).orElseThrow());
+    }
+    thp.notes().forEach(facts::note);
     if (!hasWorkload) {
       assumeMachine(settings);
     }

@@ -1,5 +1,7 @@
 package io.faultline.config.pasted;
 
+import io.faultline.config.FolioSpec;
+import io.faultline.config.hocon.Section;
 import io.faultline.config.hocon.SysctlFilter;
 import io.faultline.config.hocon.SysctlNames;
 import io.faultline.config.pasted.PastedFacts.Rank;
@@ -18,8 +20,11 @@ final class SysctlLines {
   /** The subject of facts that are keys of an experiment. */
   static final String KEYS = "keys";
 
+  /** The subject of the files of {@link ThpFiles}. */
+  static final String THP = "thp";
+
   private static final Pattern VM_NAME = Pattern.compile("(?i)^vm\\.[\\w-]+");
-  private static final Pattern FILE = Pattern.compile("(/proc/sys/[\\w/-]+|/sys/[\\w/]+):(.*)");
+  private static final Pattern FILE = Pattern.compile("(/proc/sys/[\\w/-]+|/sys/[\\w/-]+):(.*)");
   private static final Pattern CAT = Pattern.compile(".*\\bcat +(/proc/sys/\\S+|/sys/\\S+)");
   private static final Pattern UNAME =
       Pattern.compile("(?:Linux \\S+ )?([2-9]\\.[0-9]{1,2}\\.[0-9]+[\\w.+~-]*)(?: .*)?");
@@ -100,11 +105,20 @@ final class SysctlLines {
 
   private static void file(String path, String value, PastedLine line, PastedFacts facts) {
     String parameter = path.replace(ZSWAP, "");
+    String ofThp = path.replace(ThpFiles.DIRECTORY, "");
     if (path.startsWith("/proc/sys/")) {
       sysctl(path.substring("/proc/sys/".length()), value, line, Rank.RUNNING, facts);
     } else if (path.equals("/sys/kernel/mm/lru_gen/enabled")) {
       String lru = value.matches("0x.*[1357]") ? "mglru" : "classic";
       facts.add(KEYS, "machine.lru", lru, line, Rank.RUNNING);
+    } else if (!ThpFiles.choices(ofThp).isEmpty()) {
+      String word = FolioSpec.selected(value);
+      if (!ThpFiles.choices(ofThp).contains(word)) {
+        throw line.error(
+            "expected %s in brackets, not %s"
+                .formatted(Section.listed(ThpFiles.choices(ofThp)), PastedLine.shortened(value)));
+      }
+      facts.add(THP, ofThp, word, line, Rank.RUNNING);
     } else if (SYSFS.containsKey(path)) {
       facts.add(KEYS, SYSFS.getOrDefault(path, ""), value, line, Rank.RUNNING);
     } else if (ZSWAP_PARAMETERS.contains(parameter)) {

@@ -62,6 +62,22 @@ class ScalesTest {
   }
 
   @Test
+  void largeFoliosKeepEnoughMemoryAndSwapClusters() {
+    String huge = "machine.hugepages.2048kB=always";
+    assertThat(automatic(LAPTOP, huge).search()).isBetween(4, 32);
+    assertThat(automatic(LAPTOP, "machine.hugepages.2048kB=madvise").search()).isEqualTo(128);
+    assertThat(automatic(LAPTOP, huge, "groups.g.memory-max=512MiB", "processes.browser.group=g"))
+        .isEqualTo(Scales.FULL);
+    assertThat(automatic(LAPTOP, huge, "swap.a.size=64MiB")).isEqualTo(Scales.FULL);
+  }
+
+  @Test
+  void aScaleThatLeavesFewFoliosGetsAWarning() throws IOException {
+    assertThat(curve("--scale 4 --set machine.hugepages.2048kB=always").err())
+        .contains("large folios and swap clusters are not scaled; use --scale 1");
+  }
+
+  @Test
   void systemdOomdNeedsTheFullSize() {
     assertThat(automatic(LAPTOP, "systemd-oomd.ManagedOOMSwap=kill")).isEqualTo(Scales.FULL);
   }

@@ -8,6 +8,7 @@ import io.faultline.actors.machine.MachineReport;
 import io.faultline.actors.observe.VmstatItem;
 import io.faultline.config.Experiment;
 import io.faultline.config.ExperimentReader;
+import io.faultline.config.FolioSpec;
 import io.faultline.config.Kernel;
 import io.faultline.config.Lru;
 import io.faultline.config.Observed;
@@ -186,6 +187,31 @@ class SnapshotTest {
     assertThat(snapshot.notes())
         .contains("Linux 5.14 on this machine has MGLRU, so it is emulated as 6.1.");
     assertThat(swapModels(experiment)).containsExactly("nvme", "hard-disk");
+  }
+
+  @Test
+  void smallerFolioSizesAreCopiedAndHugePagesGetANote() throws IOException {
+    MachineCopies copies = MachineCopies.of("rhel9", directory);
+    assertThat(read(copies.snapshot()).machine().folios()).isEqualTo(FolioSpec.NONE);
+    assertThat(copies.snapshot().notes()).anyMatch(note -> note.contains("2048kB = always"));
+
+    for (Path root : List.of(copies.before(), copies.after())) {
+      Path thp = root.resolve("sys/kernel/mm/transparent_hugepage");
+      Files.writeString(thp.resolve("defrag"), "always defer [defer+madvise] madvise never\n");
+      for (String each :
+          List.of("16kB [madvise]", "32kB [never]", "64kB [inherit]", "2048kB [never]")) {
+        String[] parts = each.split(" ", -1);
+        Path size = Files.createDirectory(thp.resolve("hugepages-" + parts[0]));
+        Files.writeString(size.resolve("enabled"), "always " + parts[1]);
+      }
+      Files.writeString(root.resolve("proc/vmstat"), "pswpin 0\nzswpout 70\n");
+    }
+    Snapshot snapshot = copies.snapshot();
+    assertThat(read(snapshot).machine().folios())
+        .isEqualTo(new FolioSpec(16, 4, FolioSpec.Setting.MADVISE, 1, false));
+    assertThat(snapshot.notes())
+        .anyMatch(note -> note.startsWith("Large folios of 64kB are emulated"))
+        .noneMatch(note -> note.contains("2048kB"));
   }
 
   @Test

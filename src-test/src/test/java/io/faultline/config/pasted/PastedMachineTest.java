@@ -53,6 +53,20 @@ class PastedMachineTest {
     return paste(Optional.empty(), texts).reader();
   }
 
+  @Test
+  void hugePagesAndAnUnknownInheritedSettingAreLeftOutWithANote() throws IOException {
+    String size = ThpFiles.DIRECTORY + "hugepages-%dkB/enabled:%s~";
+    ExperimentReader reader =
+        paste(size.formatted(2048, "[always] never") + size.formatted(64, "[inherit] never"));
+
+    assertThat(reader.read().machine().folios().anySizes()).isZero();
+    assertThat(reader.notes())
+        .anyMatch(note -> note.contains("2048kB = always"))
+        .anyMatch(note -> note.contains("64kB are not emulated, because they inherit"));
+    assertThatThrownBy(() -> paste(size.formatted(64, "always never")))
+        .hasMessageContaining("line 1: expected always, inherit, madvise or never in brackets");
+  }
+
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -80,6 +94,9 @@ class PastedMachineTest {
           ; old~-vm/swappiness=10~net.ipv4.ip_forward = 1~vm.swappiness = 20 | machine.swappiness | 20
           kernel.osrelease = 5.14.0-427.el9~vm.dirty_ratio = 0 | kernel | 5.14.0-427.el9
           [root@a b]# cat /proc/sys/vm/page-cluster~1~[root@a b]# nproc~12 | machine.cpus | 12
+          $ cat /sys/kernel/mm/transparent_hugepage/enabled~always madvise [never] | machine.transparent-hugepage | false
+          /sys/kernel/mm/transparent_hugepage/hugepages-64kB/enabled:always [inherit] madvise never~/sys/kernel/mm/transparent_hugepage/enabled:always [madvise] never | machine.hugepages.64kB | madvise
+          /sys/kernel/mm/transparent_hugepage/hugepages-16kB/enabled:[always] inherit madvise never~/sys/kernel/mm/transparent_hugepage/defrag:always [defer] defer+madvise madvise never | machine.hugepages.defrag | defer
           /sys/module/zswap/parameters/enabled:Y | zswap.enabled | true
           MemTotal: 2097152 kB~[zram0] | swap.zram0.size | 1GiB
           [zram0] | swap.zram0.size | 4GiB
