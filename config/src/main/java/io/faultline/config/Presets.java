@@ -29,6 +29,7 @@ public final class Presets {
           "li-2012",
           "li-2012-mix",
           "striping",
+          "fragmented-swap",
           "swapoff-2025",
           "swapoff-under-load",
           "tebibyte",

@@ -54,6 +54,7 @@ import org.jspecify.annotations.Nullable;
  * @param pressure pressure stall information for memory
  * @param slotOwners whose the slots were, when the measured phase began and when it ended; empty
  *     unless it was asked for
+ * @param clusters the clusters of swap at the end; null unless large folios are enabled
  * @param invariants what was checked at the end
  */
 public record MachineReport(
@@ -81,6 +82,7 @@ public record MachineReport(
     long busyNanos,
     PressureReport pressure,
     List<SlotOwners> slotOwners,
+    @Nullable SwapClusters clusters,
     List<Invariant> invariants) {
 
   /**

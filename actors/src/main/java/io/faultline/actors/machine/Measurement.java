@@ -180,6 +180,9 @@ final class Measurement {
         state.cpuTime.busyNanos(runtime.now()) - busyBefore,
         state.psi.report(runtime.now()),
         List.copyOf(slotOwners),
+        state.experiment.machine().folios().anySizes() == 0 || state.areas.isEmpty()
+            ? null
+            : SwapClusters.of(state),
         new Invariants(state).check());
   }
 

@@ -26,6 +26,9 @@ public enum ResultFiles {
       begins("swaps", "Filename\tType\tSize\tUsed\tPriority\n"),
       begins("zswap", "[a-z_]+ [0-9]+\n"),
       begins("report\\.html", "<!DOCTYPE html>\n<html lang=\"en\"(?s:.*) - Faultline</title>"),
+      begins(
+          "clusters\\.csv",
+          "area,cluster,order,vma,whole_pages,leftover_pages,single_pages[,\r\n]"),
       begins("latency\\.csv", "task,from_ns,to_ns,faults[,\r\n]"),
       begins("ledger\\.csv", "matrix,from,spent_by,hits[,\r\n]"),
       begins("pressure\\.csv", "cgroup,from_ns,to_ns,some_ns,full_ns[,\r\n]"),

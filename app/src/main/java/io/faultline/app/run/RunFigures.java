@@ -20,9 +20,12 @@ public final class RunFigures {
             List.of(
                 WindowFigure.of(report, cast),
                 LedgerFigure.of(report.ledger(), cast),
-                SlotsFigure.of(report),
-                LatencyFigure.of(report, cast),
-                QueueFigure.of(report)));
+                SlotsFigure.of(report)));
+    if (report.clusters() != null) {
+      figures.add(ClustersFigure.of(report.clusters()));
+    }
+    figures.add(LatencyFigure.of(report, cast));
+    figures.add(QueueFigure.of(report));
     figures.add(pressureFirst ? 0 : figures.size(), PressureFigure.of(report));
     return figures;
   }

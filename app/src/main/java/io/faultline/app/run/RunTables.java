@@ -122,6 +122,10 @@ final class RunTables {
     section("zram", summary.memory().zramTable(all));
     section("large folios", folios());
     section("devices", devices());
+    if (summary.swapClusters() != null) {
+      section("swap clusters at the end", summary.swapClusters().orderTable());
+      section(summary.swapClusters().vmaTitle(all), summary.swapClusters().vmaTable(all));
+    }
     section("invariants", invariants());
     return sections;
   }

@@ -45,6 +45,7 @@ import org.jspecify.annotations.Nullable;
  * @param builds in the order of the experiment
  * @param devices in the order of the experiment
  * @param swaps areas as {@code /proc/swaps} has them
+ * @param swapClusters those of swap at the end; null, and not printed, without large folios
  * @param zswap what zswap counted; null, and not printed, where it is off
  * @param folios large folios that faults read, by size; not printed where none was tried
  * @param memory what is free, zram, and who was killed
@@ -78,6 +79,7 @@ public record Summary(
     List<Build> builds,
     List<Device> devices,
     List<Swap> swaps,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable ClusterSummary swapClusters,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Zswap zswap,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<FolioCounters.Size> folios,
     MemorySummary memory,
@@ -298,6 +300,7 @@ public record Summary(
         report.builds().stream().map(build -> build(report, build)).toList(),
         report.devices().stream().map(Summary::device).toList(),
         report.areas().stream().map(Summary::swap).toList(),
+        report.clusters() == null ? null : ClusterSummary.of(report.clusters()),
         report.zswap() == null ? null : zswap(report.zswap()),
         report.folios(),
         MemorySummary.of(report),
