@@ -37,6 +37,8 @@ public final class Presets {
           "khlebnikov-2012",
           "pham-2g",
           "pham-3g-cold",
+          "li-2024",
+          "sridhar-2024",
           "ghiti-2026",
           "song-2026");
 

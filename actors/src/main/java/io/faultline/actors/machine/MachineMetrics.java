@@ -20,7 +20,7 @@ public final class MachineMetrics {
 
   private MachineMetrics() {}
 
-  /** Their names. The counters of {@code /proc/vmstat} come last. */
+  /** Their names. The counters of {@code /proc/vmstat} and the {@link FolioMetrics} come last. */
   public static List<String> names() {
     return new ArrayList<>(ALL.keySet());
   }
@@ -56,6 +56,7 @@ public final class MachineMetrics {
     for (VmstatItem item : VmstatItem.values()) {
       all.put(item.kernelName(), run -> counter(run, item));
     }
+    FolioMetrics.addTo(all);
     return all;
   }
 

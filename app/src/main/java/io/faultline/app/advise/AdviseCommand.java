@@ -53,7 +53,7 @@ import picocli.CommandLine.Spec;
     name = "advise",
     description = {
       "Recommend swap settings for a workload.",
-      "Emulates the workload with zram, zswap, both LRUs and the vm tunables. Prints the best"
+      "Emulates the workload with zram, zswap, both LRUs, the vm tunables and, where it can, large folios. Prints the best"
           + " settings, the model error, and the commands that try, persist and undo the change."
           + " It does not run these commands. With --goal, it can instead keep one process"
           + " responsive, or find out how little memory it needs.",
@@ -327,8 +327,28 @@ public final class AdviseCommand implements Callable<Integer> {
                 trials.progress() < total
                     ? " (the total is an estimate)"
                     : " (past the estimate: " + trials.progress() + " runs so far)")) {
-      return verdict(trials, units, bound, checked);
+      return goal.kind() == Goal.Kind.FAST && mayChangeFolios(subject)
+          ? fastest(trials, FolioKnob.of(trials.stated, scales), checked)
+          : verdict(trials, units, bound, checked);
     }
+  }
+
+  /**
+   * What large folios gain depends on which pages are neighbors. The workload of a snapshot or a
+   * bundled scenario stands in for real programs, and does not have their addresses.
+   */
+  private boolean mayChangeFolios(Subject subject) {
+    return subject.observed().isEmpty()
+        && !isScenario()
+        && (!thisMachine || new SystemFiles(Path.of("/")).exists(FolioKnob.RECORDED.file()));
+  }
+
+  /** The search of the goal {@code fast}, with further knobs after those of the machine. */
+  private static Verdict fastest(Trials trials, List<Knob> further, int seeds)
+      throws InterruptedException {
+    List<Knob> knobs =
+        Stream.concat(Stream.<Knob>of(MachineKnob.values()), further.stream()).toList();
+    return new Adviser(trials, knobs, ModelError.MEASURED, seeds).verdict();
   }
 
   /** Runs the search that the goal of the trials needs. */
@@ -336,7 +356,7 @@ public final class AdviseCommand implements Callable<Integer> {
       throws InterruptedException {
     ModelError error = ModelError.MEASURED;
     return switch (trials.goal.kind()) {
-      case FAST -> new Adviser(trials, List.of(MachineKnob.values()), error, seeds).verdict();
+      case FAST -> fastest(trials, List.of(), seeds);
       case RESPONSIVE ->
           new Adviser(trials, ResponsiveKnobs.of(trials.goal, units), error, seeds).verdict();
       case SMALL -> new Squeeze(trials, units, bound, seeds).verdict(error);

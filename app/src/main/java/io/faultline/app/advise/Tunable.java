@@ -37,7 +37,9 @@ record Tunable(String name, String group, String path, String value, boolean opt
 
   /** Saves the previous value, unless an earlier attempt has saved it, and sets the new one. */
   List<String> set() {
-    String save = "[ -s %s ] || cat %s > %1$s".formatted(saved(), path);
+    // Such a file lists all values, with the current one in brackets.
+    String read = path.startsWith("/" + FolioKnob.DIRECTORY) ? "awk -F'[][]' '{print $2}'" : "cat";
+    String save = "[ -s %s ] || %s %s > %1$s".formatted(saved(), read, path);
     String write =
         isSysctl() ? "sysctl -w vm." + name + "=" + value : "echo " + value + " > " + path;
     return optional

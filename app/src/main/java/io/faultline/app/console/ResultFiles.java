@@ -29,6 +29,7 @@ public enum ResultFiles {
       begins(
           "clusters\\.csv",
           "area,cluster,order,vma,whole_pages,leftover_pages,single_pages[,\r\n]"),
+      begins("folios\\.csv", "size,pages,anon_fault_alloc,"),
       begins("latency\\.csv", "task,from_ns,to_ns,faults[,\r\n]"),
       begins("ledger\\.csv", "matrix,from,spent_by,hits[,\r\n]"),
       begins("pressure\\.csv", "cgroup,from_ns,to_ns,some_ns,full_ns[,\r\n]"),

@@ -1,5 +1,6 @@
 package io.faultline.app.laboratory;
 
+import io.faultline.actors.machine.FolioMetrics;
 import io.faultline.app.console.ExperimentChoice;
 import io.faultline.app.console.Failures;
 import io.faultline.app.console.Json;
@@ -207,7 +208,8 @@ public final class CompareCommand implements Callable<Integer> {
     kept.addAll(ElapsedTime.NEEDS);
     Predicate<String> needed = Metrics.meantBy(kept);
     // The time series of a suite would give runs.csv more columns than a spreadsheet can open.
-    Predicate<String> saved = needed.or(metric -> !metric.contains(".inTime."));
+    Predicate<String> saved =
+        needed.or(metric -> !metric.contains(".inTime.") && !FolioMetrics.includes(metric));
     List<WorkloadRuns> runs =
         trial.run(metrics, directory == null ? needed : saved, commandLine.getErr());
     PatchTable table =
@@ -246,7 +248,8 @@ public final class CompareCommand implements Callable<Integer> {
     boolean acceptsKills = PressureMetrics.areAmong(wanted);
     wanted.addAll(Claims.METRICS);
     wanted.add(PressureMetrics.KILLS);
-    Predicate<String> kept = directory == null ? Metrics.meantBy(wanted) : metric -> true;
+    Predicate<String> kept =
+        Metrics.meantBy(wanted).or(metric -> directory != null && !FolioMetrics.includes(metric));
     Emulator emulator = new Emulator();
     Measurement measurement;
     try (Progress progress =

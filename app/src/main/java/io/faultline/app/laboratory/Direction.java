@@ -19,7 +19,8 @@ enum Direction {
   private static final Pattern COST =
       Pattern.compile(
           "pg(maj)?fault|pswp(in|out)|zswp(in|out|wb)|pgpg(in|out)|oom_kill|crossTalk|pressure"
-              + "|(workingset_refault|allocstall|pgscan)_\\w+|(some|full)(Share|Avg[0-9]+)");
+              + "|(workingset_refault|allocstall|pgscan)_\\w+|(some|full)(Share|Avg[0-9]+)"
+              + "|\\w+_fallback(_charge)?");
 
   private final int sign;
   private final String gain;
@@ -44,7 +45,10 @@ enum Direction {
       return HIGHER_IS_BETTER;
     }
     boolean isDuration = unit == Unit.TIME && !last.equals("atNanos");
-    return isDuration || COST.matcher(last).matches() || metric.startsWith(PressureMetrics.KILLS)
+    return isDuration
+            || COST.matcher(last).matches()
+            || metric.startsWith(PressureMetrics.KILLS)
+            || metric.startsWith("hugepages.unused.")
         ? LOWER_IS_BETTER
         : NEITHER;
   }

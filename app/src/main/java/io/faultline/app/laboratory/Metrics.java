@@ -2,6 +2,7 @@ package io.faultline.app.laboratory;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.faultline.actors.machine.FolioMetrics;
 import io.faultline.actors.machine.MachineMetrics;
 import io.faultline.actors.machine.MachineReport;
 import io.faultline.app.console.Failures;
@@ -51,6 +52,8 @@ public final class Metrics {
   private static final String NANOS_IN_A_SECOND = "nanos";
   private static final double NANOS_PER_SECOND = 1e9;
   private static final Set<String> NO_RESULTS = Set.of("seed", "wallNanos", "messages");
+  private static final List<String> OF_FOLIOS =
+      MachineMetrics.names().stream().filter(FolioMetrics::includes).toList();
   private static final ObjectMapper MAPPER = new ObjectMapper();
 
   private Metrics() {}
@@ -129,6 +132,11 @@ public final class Metrics {
     }
     if (!summary.countsHits()) {
       figures.keySet().removeIf(name -> name.endsWith("swap_ra_hit"));
+    }
+    for (String name : OF_FOLIOS) {
+      if (wanted.test(name)) {
+        figures.put(name, MachineMetrics.value(name, report));
+      }
     }
     NO_RESULTS.forEach(figures::remove);
     figures.keySet().removeIf(name -> name.startsWith("timeline."));
@@ -224,7 +232,11 @@ public final class Metrics {
         java.util.Arrays.stream(pattern.split("\\*", -1))
             .map(Pattern::quote)
             .collect(java.util.stream.Collectors.joining(".*"));
-    return Pattern.compile(quoted).asMatchPredicate();
+    Predicate<String> matches = Pattern.compile(quoted).asMatchPredicate();
+    // Most of these are 0 in any run, so a wildcard selects them only if it names them.
+    return FolioMetrics.includes(pattern)
+        ? matches
+        : matches.and(name -> !FolioMetrics.includes(name));
   }
 
   private static void flatten(String path, JsonNode node, Map<String, Double> figures) {

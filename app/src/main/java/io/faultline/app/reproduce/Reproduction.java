@@ -25,6 +25,11 @@ public interface Reproduction {
     return List.of();
   }
 
+  /** Whether all figures are percentages, whose errors are then printed in points. */
+  default boolean isInPercent() {
+    return false;
+  }
+
   /** What a reader should know of the figures: one sentence each. */
   default List<String> remarks() {
     return List.of();

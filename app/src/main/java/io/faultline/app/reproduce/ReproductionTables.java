@@ -3,7 +3,9 @@ package io.faultline.app.reproduce;
 import io.faultline.app.console.Figures;
 import io.faultline.app.console.Terminal;
 import io.faultline.app.console.TextTable;
+import java.util.Comparator;
 import java.util.Locale;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** A reproduction as text. */
@@ -50,7 +52,7 @@ final class ReproductionTables {
           cell.row(),
           figure(cell.published()),
           figure(cell.emulated()),
-          percent(cell.relativeError()),
+          reproduction.isInPercent() ? points(difference(cell)) : percent(cell.relativeError()),
           cell.role());
     }
     return table;
@@ -59,13 +61,17 @@ final class ReproductionTables {
   private TextTable summary() {
     TextTable table = new TextTable().left("").left("").right("");
     Double median = result.medianPredictedError();
-    table.row(
-        "median error",
-        "predicted cells",
-        median == null ? NOTHING : String.format(Locale.ROOT, "%.1f %%", 100 * median));
-    result
-        .rankCorrelation()
-        .forEach((column, value) -> table.row("rank correlation", column, share(value)));
+    if (reproduction.isInPercent()) {
+      table.row("largest error", "all cells", points(largestDifference()));
+    } else {
+      table.row(
+          "median error",
+          "predicted cells",
+          median == null ? NOTHING : String.format(Locale.ROOT, "%.1f %%", 100 * median));
+      result
+          .rankCorrelation()
+          .forEach((column, value) -> table.row("rank correlation", column, share(value)));
+    }
     result
         .totalVariationDistance()
         .forEach((row, value) -> table.row("total variation distance", row, share(value)));
@@ -74,13 +80,31 @@ final class ReproductionTables {
     return table;
   }
 
+  private @Nullable Double largestDifference() {
+    return result.cells().stream()
+        .map(ReproductionTables::difference)
+        .filter(Objects::nonNull)
+        .max(Comparator.comparingDouble(Math::abs))
+        .orElse(null);
+  }
+
+  private static @Nullable Double difference(ReproductionResult.CellResult cell) {
+    Double emulated = cell.emulated();
+    return emulated == null ? null : emulated - cell.published();
+  }
+
+  private static String points(@Nullable Double difference) {
+    return difference == null ? NOTHING : String.format(Locale.ROOT, "%+.1f points", difference);
+  }
+
   /** At least three digits that count. */
-  private static String figure(@Nullable Double value) {
+  private String figure(@Nullable Double value) {
     if (value == null) {
       return NOTHING;
     }
     double size = Math.abs(value);
-    int decimals = size >= 1000 ? 0 : size >= 100 ? 1 : size >= 1 ? 2 : 4;
+    int decimals =
+        reproduction.isInPercent() ? 1 : size >= 1000 ? 0 : size >= 100 ? 1 : size >= 1 ? 2 : 4;
     return String.format(Locale.ROOT, "%." + decimals + "f", value);
   }
 

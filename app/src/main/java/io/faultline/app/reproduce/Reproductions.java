@@ -20,7 +20,9 @@ public final class Reproductions {
           PhamZswap.coldData(),
           new Huang2017(),
           new Ghiti2026(),
-          new Song2026());
+          new Song2026(),
+          new Li2024(),
+          new Sridhar2024());
 
   private Reproductions() {}
 

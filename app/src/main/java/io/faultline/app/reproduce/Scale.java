@@ -49,6 +49,9 @@ public record Scale(int divisor) {
     settings.add("machine.memory=" + size(full.machine().memoryPages()));
     for (GroupSpec group : full.groups()) {
       settings.add("groups." + group.name() + ".memory-max=" + size(group.memoryMaxPages()));
+      if (group.limits().highPages() != Long.MAX_VALUE) {
+        settings.add("groups." + group.name() + ".memory-high=" + size(group.limits().highPages()));
+      }
     }
     for (SwapAreaSpec area : full.swapAreas()) {
       settings.add("swap." + area.name() + ".size=" + size(area.pages()));

@@ -57,6 +57,9 @@ public final class Findings {
   /** One sentence or two on each line. */
   List<String> sentences() {
     List<String> sentences = memoryAndReadahead();
+    if (summary.unusedPages() != null) {
+      sentences.addAll(new FolioTables(summary, summary.unusedPages()).sentences());
+    }
     for (ClassSummary each : summary.parameters()) {
       sentences.add(each.sentence());
     }

@@ -238,6 +238,9 @@ public final class RunCommand implements Callable<Integer> {
     if (summary.zswap() != null) {
       files.put("zswap", KernelText.zswap(summary.zswap()));
     }
+    if (summary.unusedPages() != null) {
+      files.put(FolioTables.CSV, new FolioTables(summary, summary.unusedPages()).csv());
+    }
     files.put("summary.json", Json.text(summary));
     files.putAll(page);
     return files;

@@ -120,7 +120,11 @@ final class RunTables {
     section("vmstat", vmstat());
     section("zswap", zswap());
     section("zram", summary.memory().zramTable(all));
-    section("large folios", folios());
+    if (summary.unusedPages() != null) {
+      FolioTables folios = new FolioTables(summary, summary.unusedPages());
+      section("large folios", folios.counters(all));
+      section("pages of large folios that no task accessed", folios.unusedPages(all));
+    }
     section("devices", devices());
     if (summary.swapClusters() != null) {
       section("swap clusters at the end", summary.swapClusters().orderTable());
@@ -344,12 +348,6 @@ final class RunTables {
                 }
               });
     }
-    return table;
-  }
-
-  private TextTable folios() {
-    TextTable table = new TextTable().right("pages").right("swpin").right("swpin_fallback");
-    summary.folios().forEach(size -> table.row(size.pages(), size.swpin(), size.swpinFallback()));
     return table;
   }
 

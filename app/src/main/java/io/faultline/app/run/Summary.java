@@ -5,7 +5,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import io.faultline.actors.machine.Invariant;
 import io.faultline.actors.machine.MachineReport;
 import io.faultline.actors.observe.VmstatItem;
-import io.faultline.actors.swap.FolioCounters;
+import io.faultline.actors.vma.UnusedPages;
 import io.faultline.actors.zswap.ZswapCounters;
 import io.faultline.app.console.Version;
 import io.faultline.config.Experiment;
@@ -47,7 +47,9 @@ import org.jspecify.annotations.Nullable;
  * @param swaps areas as {@code /proc/swaps} has them
  * @param swapClusters those of swap at the end; null, and not printed, without large folios
  * @param zswap what zswap counted; null, and not printed, where it is off
- * @param folios large folios that faults read, by size; not printed where none was tried
+ * @param folios the counters of large folios, by size; not printed where all are 0
+ * @param unusedPages pages of large folios that no task accessed; null, and not printed, without
+ *     {@code folios}
  * @param memory what is free, zram, and who was killed
  * @param pressure how long tasks were stalled on memory
  * @param timeline when it thrashed and who was killed; empty if neither happened
@@ -81,7 +83,8 @@ public record Summary(
     List<Swap> swaps,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable ClusterSummary swapClusters,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Zswap zswap,
-    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<FolioCounters.Size> folios,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<FolioSummary> folios,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable UnusedPages unusedPages,
     MemorySummary memory,
     PressureSummary pressure,
     List<Timeline.Entry> timeline,
@@ -278,6 +281,7 @@ public record Summary(
    */
   public static Summary of(MachineReport report, long wallNanos, @Nullable Answer answer) {
     Experiment experiment = report.experiment();
+    boolean hasFolios = !report.folios().isEmpty();
     return new Summary(
         Version.number(),
         experiment.name(),
@@ -302,7 +306,8 @@ public record Summary(
         report.areas().stream().map(Summary::swap).toList(),
         report.clusters() == null ? null : ClusterSummary.of(report.clusters()),
         report.zswap() == null ? null : zswap(report.zswap()),
-        report.folios(),
+        hasFolios ? report.folios().stream().map(FolioSummary::new).toList() : List.of(),
+        hasFolios ? report.unused() : null,
         MemorySummary.of(report),
         PressureSummary.of(report),
         Timeline.of(report),

@@ -43,7 +43,7 @@ record Criterion(String metric) {
                   .orElse("")
               + "\nvalid metrics are "
               + String.join(", ", names.subList(0, names.indexOf("pgpgin")))
-              + " and the counters of /proc/vmstat");
+              + ", those of large folios such as hugepages.swpout_fallback, and the counters of /proc/vmstat");
     }
     return new Criterion(name);
   }

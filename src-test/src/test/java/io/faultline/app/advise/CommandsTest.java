@@ -87,6 +87,25 @@ class CommandsTest {
   }
 
   @Test
+  void aFolioSizeIsRestoredToTheWordInBrackets() throws Exception {
+    String file = FolioKnob.RECORDED.file();
+    machine.with(file, "always [inherit] madvise never");
+    Commands commands = commands(unseen(), Map.of(FolioKnob.RECORDED, "always"));
+
+    assertThat(machine.run(commands.tryNow())).isEmpty();
+    assertThat(machine.run(commands.persist())).isEmpty();
+    assertThat(machine.state())
+        .containsEntry(file, "always")
+        .containsEntry(
+            "etc/tmpfiles.d/00-faultline-hugepages-64kB.conf", "w ./" + file + " - - - - always");
+    assertThat(commands.introduction()).contains("free block", "anon_fault_fallback");
+
+    assertThat(machine.run(commands.undo())).isEmpty();
+    assertThat(machine.read(file)).isEqualTo("inherit");
+    assertThat(machine.state().keySet()).noneMatch(name -> name.contains("faultline"));
+  }
+
+  @Test
   void zramIsSizedByTheReadersMemoryAndNeverLeftBehindZswap() throws Exception {
     machine.with(Host.ZSWAP + "enabled", "Y");
     Commands commands = commands(unseen(), ZRAM);

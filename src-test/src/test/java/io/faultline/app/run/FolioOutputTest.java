@@ -1,0 +1,89 @@
+package io.faultline.app.run;
+
+import static io.faultline.app.Typed.typed;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.faultline.app.Typed;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What the commands say about 64 large folios, of which a task uses one page each. */
+class FolioOutputTest {
+
+  private static final String SPARSE = "src/test/resources/cases/sparse-folios.conf";
+
+  @TempDir private Path directory;
+
+  @Test
+  void theCountersAndTheUnusedPagesAreInEveryOutput() throws IOException {
+    Typed typed = typed("run", SPARSE, "--out", directory.toString());
+
+    assertThat(typed.exitCode()).as(typed.err()).isZero();
+    assertThat(typed.out())
+        .containsPattern("counter +64kB\n +anon_fault_alloc +64\n +swpout +64\n +swpin +64\n")
+        .containsPattern("zeroed +960 ")
+        .contains("Faults zeroed 960 pages", "Faults read 960 pages")
+        .doesNotContain("split_failed");
+    JsonNode json = new ObjectMapper().readTree(directory.resolve("summary.json").toFile());
+    assertThat(json.get("folios").toString())
+        .startsWith("[{\"pages\":16,\"swpin\":64,\"swpinFallback\":0,\"size\":\"64kB\",")
+        .contains("\"swpout\":64", "\"nr_anon\":64");
+    assertThat(json.get("unusedPages").get("read").asLong()).isEqualTo(960);
+    assertThat(Files.readString(directory.resolve("folios.csv")))
+        .startsWith("size,pages,anon_fault_alloc,")
+        .contains("\n64kB,16,64,0,0,64,");
+    assertThat(Files.readString(directory.resolve("report.html")))
+        .contains("Faults zeroed 960 pages", "swpout_fallback");
+
+    Path other = directory.resolve("other");
+    Typed without =
+        typed("run", SPARSE, "--set", "machine.hugepages.64kB=never", "--out", other.toString());
+    assertThat(without.exitCode()).as(without.err()).isZero();
+    assertThat(without.out()).doesNotContain("large folio");
+    assertThat(Files.readString(other.resolve("summary.json")))
+        .doesNotContain("\"folios\"", "unusedPages");
+    assertThat(other.resolve("folios.csv")).doesNotExist();
+  }
+
+  @Test
+  void fallbacksAreExplained() {
+    assertThat(typed("run", SPARSE, "--set", "machine.hugepages.free-block=0").out())
+        .contains("tried to get a 64kB folio, 100.0 % fell back to a smaller size.");
+    assertThat(
+            typed("run", SPARSE, "--set", "groups.g.swap-max=32KiB", "--set", "processes.p.group=g")
+                .out())
+        .contains("100.0 % were split because they got no range of 16 slots.");
+  }
+
+  @Test
+  void aRunWithoutLargeFoliosIsABaselineForTheirMetrics() throws IOException {
+    Typed typed =
+        typed(
+            "compare",
+            SPARSE,
+            "--vary",
+            "machine.hugepages.64kB=never,always",
+            "--seeds",
+            "2",
+            "--metric",
+            "hugepages.64kB.swpout",
+            "--metric",
+            "hugepages.unused.z*",
+            "--metric",
+            "*swpin",
+            "--out",
+            directory.toString());
+
+    assertThat(typed.exitCode()).as(typed.err()).isZero();
+    assertThat(typed.out())
+        .containsPattern("(?s)hugepages\\.64kB\\.swpout\\b.* 0\\.00 .* 64\\.00 ")
+        .contains("hugepages.unused.zeroed")
+        .doesNotContain("hugepages.swpin");
+    assertThat(Files.readString(directory.resolve("runs.csv"))).doesNotContain("hugepages.32kB");
+  }
+}
