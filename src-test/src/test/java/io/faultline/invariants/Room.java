@@ -2,8 +2,10 @@ package io.faultline.invariants;
 
 import io.faultline.actors.memory.Watermarks;
 import io.faultline.config.Experiment;
+import io.faultline.config.Footprint;
 import io.faultline.config.GroupSpec;
 import io.faultline.config.GroupTree;
+import io.faultline.config.KernelRule;
 import io.faultline.config.ObjectSpec;
 import io.faultline.config.SwapAreaSpec;
 import io.faultline.config.VmaSpec;
@@ -54,7 +56,11 @@ final class Room {
         slots += area.pages() - 1;
       }
     }
-    long pool = experiment.zswap().map(z -> memory * z.maxPoolPercent() / 100).orElse(0L);
+    long pool =
+        experiment
+            .zswap()
+            .map(z -> memory * z.maxPoolPercent() / 100 + excess(experiment))
+            .orElse(0L);
     long compressed = zsmallocPages(Math.min(zram, pages)) + pool; // hibernation cannot reclaim it
     long unavailable =
         compressed
@@ -64,8 +70,21 @@ final class Room {
         && experiment.machine().minTtlMillis() == 0
         && experiment.hibernation().stream().allMatch(image -> image.imagePages() >= compressed)
         && slots >= slotsFor(pages, experiment.machine().cpus())
-        && memory - unavailable >= WORKING_PAGES
+        && memory - unavailable >= workingPages(experiment)
         && experiment.groups().stream().allMatch(group -> isLeftIn(experiment, group, pool));
+  }
+
+  /** Zswap checks its limit once for a large folio, so the pool may exceed it by that folio. */
+  private static long excess(Experiment experiment) {
+    int folio = new Footprint(experiment).largestFolioPages();
+    boolean whole = folio > 1 && KernelRule.ZSWAP_STORES_LARGE_FOLIOS.in(experiment.kernel());
+    return whole ? zsmallocPages(folio) : 0;
+  }
+
+  /** A store that copies a shared page holds its whole folio while it waits for memory. */
+  private static long workingPages(Experiment experiment) {
+    boolean forks = experiment.processes().stream().anyMatch(each -> each.forkOf().isPresent());
+    return WORKING_PAGES + (forks ? new Footprint(experiment).largestFolioPages() - 1L : 0);
   }
 
   /** The memory for so many objects. The first object of a size class takes a whole block. */
@@ -83,7 +102,7 @@ final class Room {
             .skip(1)
             .mapToLong(index -> experiment.groups().get(index - 1).protection().minPages())
             .sum();
-    return group.memoryMaxPages() - compressed - protectedBelow >= WORKING_PAGES
+    return group.memoryMaxPages() - compressed - protectedBelow >= workingPages(experiment)
         && group.limits().swapMaxPages() == Long.MAX_VALUE
         && group.zswapWriteback();
   }
