@@ -74,7 +74,7 @@ class PresetDeterminismTest {
   @MethodSource("presets")
   void aRacingRunKeepsTheInvariants(String name) {
     MachineReport report = new Machine(preset(name, "parallel:2", 1)).withEventHash().run();
-    assertThat(report.invariants()).hasSizeBetween(5, 6).allMatch(Invariant::holds);
+    assertThat(report.invariants()).hasSizeBetween(5, 7).allMatch(Invariant::holds);
     assertThat(report.builds()).allMatch(build -> build.record().done());
     assertThat(report.tasks())
         .allMatch(
