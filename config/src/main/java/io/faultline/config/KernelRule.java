@@ -67,6 +67,16 @@ public final class KernelRule<V> {
           .since(6, 12, true, "is freed")
           .from("remap_page 6.1.195, 6.12.122, 7.3 [V]");
 
+  public static final KernelRule<Boolean> DISCARD_FREES_PAGE_TABLES =
+      rule("page table that MADV_DONTNEED empties", false, "stays and prevents a folio of 2 MiB")
+          .since(6, 14, true, "is freed")
+          .from("zap_pte_range 6.12.122, 7.3 [V]; since 6.14 [M]");
+
+  public static final KernelRule<Boolean> DISCARD_FREES_SLOT_RANGES =
+      rule("slots of a discarded large folio are released", false, "like those of single pages")
+          .since(6, 12, true, "together and immediately")
+          .from("__swap_entries_free 6.12.122 [V]; since 6.12 [M]");
+
   public static final KernelRule<Boolean> FAULT_MAPS_CACHED_FOLIO =
       rule("a fault on a large folio in the swap cache maps", false, "one page")
           .since(6, 11, true, "the whole folio")

@@ -58,10 +58,14 @@ public sealed interface SwapAreasMessage {
   /**
    * Nothing refers to a slot any more.
    *
-   * @param cpu processor whose return list takes it
+   * @param cpu processor whose return list takes it, or {@link #AT_ONCE}
    * @param entry the slot
    */
-  record Free(int cpu, long entry) implements SwapAreasMessage {}
+  record Free(int cpu, long entry) implements SwapAreasMessage {
+
+    /** The slot goes straight back to its area. */
+    public static final int AT_ONCE = -1;
+  }
 
   /**
    * Subscribes to shortages of free slots.

@@ -122,8 +122,9 @@ public sealed interface SwapCacheMessage
    *
    * @param cpu processor whose return list takes the slots
    * @param entries the entry of each pte
+   * @param inRanges whether consecutive slots that nothing else uses bypass that list
    */
-  record FreeEntries(int cpu, long[] entries) implements SwapCacheMessage {}
+  record FreeEntries(int cpu, long[] entries, boolean inRanges) implements SwapCacheMessage {}
 
   /**
    * The last ptes that mapped pages of the swap cache are gone ({@code free_page_and_swap_cache}).

@@ -97,7 +97,9 @@ final class SwapDevices {
       DeviceSpec spec = specs.get(i);
       JitterSource jitter = experiment.deviceJitter().source(experiment.seed(), spec.name());
       ServiceTimeModel model =
-          spec.figures() instanceof Zram stated && spec.postProcessing().isUsed()
+          spec.figures() instanceof Zram stated
+                  && (spec.postProcessing().isUsed()
+                      || experiment.machine().folios().anySizes() != 0)
               ? new ZramReadTimes(stated)
               : spec.figures().serviceTimes(Math.max(1, used[i]));
       devices.add(

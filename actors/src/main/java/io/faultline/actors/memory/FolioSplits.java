@@ -3,6 +3,7 @@ package io.faultline.actors.memory;
 import io.faultline.actors.swap.FolioCounters;
 import io.faultline.actors.swap.FolioStat;
 import io.faultline.actors.zswap.ShrinkerDriver;
+import io.faultline.config.FolioSpec;
 import io.faultline.config.Kernel;
 import io.faultline.config.KernelRule;
 import io.faultline.protocol.VmaMessage.Remap;
@@ -84,8 +85,13 @@ final class FolioSplits {
   }
 
   private int[] split(ReclaimJob job, int head) {
-    int[] pages = Objects.requireNonNull(frames.folio(head)).frames;
+    Folio folio = Objects.requireNonNull(frames.folio(head));
+    int[] pages = folio.frames;
     int vma = frames.vmaOfFolio(head);
+    if (vma != Frames.NONE && !folio.isQueued() && pages.length < FolioSpec.LARGEST) {
+      // unmap_folio removes one pte at a time, so the folio is partly mapped for a moment.
+      counters.count(FolioStat.SPLIT_DEFERRED, pages.length);
+    }
     counters.count(FolioStat.SPLIT, pages.length);
     job.unbilledNanos += pages.length * pageNanos;
     frames.split(head);

@@ -218,7 +218,7 @@ final class Pageout {
       to = from + slots.folioPages(entries[from]);
       index = indexOf(slots.frame(entries[from]), heads, index);
       AtOnce atOnce = io.atOnce(entries[from]);
-      cpuNanos += atOnce == null ? 0 : (to - from) * atOnce.writeNanos();
+      cpuNanos += atOnce == null ? 0 : io.writeNanos(atOnce, entries, tags, from, to);
       if (!submit(entries, tags, from, to)) {
         fates[index] = refused(entries, from, to);
       } else if (atOnce != null) {
@@ -353,7 +353,7 @@ final class Pageout {
       } else if (stored.stay()[from] || !submit(entries, eviction.contents(), from, to)) {
         eviction.fates()[index] = refused(entries, from, to);
       } else if (atOnce != null) {
-        cpuNanos += (to - from) * atOnce.writeNanos();
+        cpuNanos += io.writeNanos(atOnce, entries, eviction.contents(), from, to);
         eviction.fates()[index] = writtenAtOnce(first, to - from, kept);
       }
     }

@@ -5,6 +5,8 @@ import io.faultline.protocol.MemoryMessage;
 import io.faultline.protocol.MemoryMessage.Release;
 import io.faultline.protocol.MemoryMessage.SlotWanted;
 import io.faultline.protocol.MemoryMessage.Unmapped;
+import io.faultline.protocol.SwapAreasMessage.Free;
+import io.faultline.protocol.SwapCacheMessage.FreeEntries;
 import io.faultline.protocol.SwapEntry;
 import io.faultline.protocol.VmaMessage.GiveUpSlot;
 import java.util.Arrays;
@@ -29,17 +31,32 @@ final class PagesLetGo {
   }
 
   /** {@code free_swap_and_cache}. */
-  void freeEntries(int cpu, long[] entries) {
+  void freeEntries(FreeEntries free) {
+    long[] entries = free.entries();
     count = 0;
-    for (long entry : entries) {
-      slots.putEntry(entry);
-      if (slots.free(entry)) {
-        references.freed(entry, cpu);
-      } else if (deletable(entry)) {
-        delete(entry, cpu);
+    for (int from = 0, to; from < entries.length; from = to) {
+      to = from + 1;
+      while (free.inRanges() && to < entries.length && entries[to] == entries[to - 1] + 1) {
+        to++;
+      }
+      boolean atOnce = to - from > 1;
+      for (int i = from; atOnce && i < to; i++) {
+        atOnce = slots.count(entries[i]) == 1 && !slots.cached(entries[i]);
+      }
+      for (int i = from; i < to; i++) {
+        putEntry(entries[i], atOnce ? Free.AT_ONCE : free.cpu());
       }
     }
     releaseDeleted();
+  }
+
+  private void putEntry(long entry, int cpu) {
+    slots.putEntry(entry);
+    if (slots.free(entry)) {
+      references.freed(entry, cpu);
+    } else if (deletable(entry)) {
+      delete(entry, cpu);
+    }
   }
 
   /** {@code free_page_and_swap_cache}. */

@@ -56,7 +56,11 @@ public final class SwapAreas extends MachineActor<SwapAreasMessage> {
   @Override
   protected void onMessage(SwapAreasMessage message) {
     if (message instanceof Free free) {
-      slots.free(free.cpu(), free.entry());
+      if (free.cpu() == Free.AT_ONCE) {
+        slots.areas().free(free.entry());
+      } else {
+        slots.free(free.cpu(), free.entry());
+      }
     } else if (message instanceof Allocate allocate) {
       long[] entries = allocate(allocate.cpu(), allocate.orders());
       allocate.replyTo().tell(new SlotsAllocated(allocate.job(), entries));

@@ -261,7 +261,7 @@ public final class SwapCache extends MachineActor<SwapCacheMessage> {
         slots.duplicate(entry);
       }
     } else if (message instanceof FreeEntries free) {
-      letGo.freeEntries(free.cpu(), free.entries());
+      letGo.freeEntries(free);
     } else if (message instanceof Unmapped unmapped) {
       letGo.unmapped(unmapped.cpu(), unmapped.entries());
     } else if (message instanceof FreeUnreferenced free) {

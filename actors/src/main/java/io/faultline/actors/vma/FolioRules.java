@@ -18,6 +18,9 @@ import java.util.function.IntPredicate;
  * @param reclaims whether a fault may reclaim for a large folio
  * @param countsBusy whether a size that the swap cache does not allow counts as a fallback
  * @param mapsWhole whether a fault maps all pages of a folio that it finds in the swap cache
+ * @param discardFreesTables whether {@code MADV_DONTNEED} frees the page tables that it empties
+ * @param freesSlotRanges whether the consecutive slots of a range that is given back are freed at
+ *     once
  * @param isZero whether a content tag stands for zeros
  */
 public record FolioRules(
@@ -26,18 +29,28 @@ public record FolioRules(
     boolean reclaims,
     boolean countsBusy,
     boolean mapsWhole,
+    boolean discardFreesTables,
+    boolean freesSlotRanges,
     IntPredicate isZero) {
 
   /** Single pages alone, as by default. */
-  public static final FolioRules NEVER = new FolioRules(0, 0, false, false, false, tag -> false);
+  public static final FolioRules NEVER =
+      new FolioRules(0, 0, false, false, false, false, false, tag -> false);
 
   /**
    * The largest new folio around a page that is smaller than a given one. All its other ptes are
    * empty. Returns 1 if there is none.
    */
   int newFolio(PageTable table, int page, int below) {
+    int limit =
+        hasHuge() && table.pmds().keepsTable(page) ? Math.min(below, PmdEntries.PTES) : below;
     return Math.max(
-        1, Integer.highestOneBit(suitable(table, page, sizes & (below - 1), table::none)));
+        1, Integer.highestOneBit(suitable(table, page, sizes & (limit - 1), table::none)));
+  }
+
+  /** Whether new folios may have 2 MiB. */
+  boolean hasHuge() {
+    return (sizes & PmdEntries.PTES) != 0;
   }
 
   /** What the swap cache is asked about a fault. */

@@ -186,6 +186,9 @@ final class HandleMmFault {
     for (int i = 0; i < pages; i++) {
       table.mapZeroed(first + i, frames[i]);
     }
+    if (pages == PmdEntries.PTES) {
+      table.pmds().mapHuge(first);
+    }
     table.reuse(fault.page());
     memory.tell(new MappedRun(frames, state.vma(), first));
     long nanos = pages * costs.copyNanos() + CpuCosts.entries(pages) * costs.mapNanos();

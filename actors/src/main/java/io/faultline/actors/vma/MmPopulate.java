@@ -96,6 +96,9 @@ final class MmPopulate {
     for (int i = 0; i < frames.length; i++) {
       table.mapNew(populated + i, frames[i], true);
     }
+    if (folioPages == PmdEntries.PTES) {
+      table.pmds().mapHuge(populated);
+    }
     if (!state.object()) {
       state.vmstat().count(VmstatItem.PGFAULT, faults);
     }

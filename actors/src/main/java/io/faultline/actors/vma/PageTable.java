@@ -2,6 +2,7 @@ package io.faultline.actors.vma;
 
 import io.faultline.protocol.SwapEntry;
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The page table of one VMA. A pte is empty, present (a frame, and the swap entry that still backs
@@ -53,6 +54,7 @@ public final class PageTable {
   private final boolean object;
   private long mismatches;
   private boolean anyFolio;
+  private @Nullable PmdEntries pmds;
   private UnusedPages departed = UnusedPages.NONE;
 
   @SuppressWarnings("UnusedVariable") // what nobody keeps the compiler would not read
@@ -112,6 +114,14 @@ public final class PageTable {
   /** The first pte of the aligned range of a size that a pte is in. */
   int firstOfFolio(int page, int size) {
     return page - firstPte(page) % size;
+  }
+
+  /** Kept only for a VMA that may have folios of 2 MiB. */
+  PmdEntries pmds() {
+    if (pmds == null) {
+      pmds = new PmdEntries(this);
+    }
+    return pmds;
   }
 
   /** Row that a pte is in, from 0. */
@@ -548,6 +558,9 @@ public final class PageTable {
    */
   public void unmap(int page, long entry, boolean written) {
     departs(page, written);
+    if (pmds != null) {
+      pmds.split(page);
+    }
     flags[page] &= IN_FAULT;
     frame(page, NO_FRAME);
     entry(page, entry);

@@ -37,6 +37,7 @@ final class ZapPteRange {
   private final ActorRef<SwapCacheMessage> swapCache;
   private final ActorRef<MemoryMessage> memory;
   private final ActorRef<CpusMessage> cpus;
+  private final FolioRules folios;
   private final List<Range> unfinished = new ArrayList<>();
   private int[] released = new int[64];
   private int held;
@@ -52,6 +53,7 @@ final class ZapPteRange {
     this.swapCache = outside.swapCache();
     this.memory = outside.memory();
     this.cpus = outside.cpus();
+    this.folios = outside.folios();
   }
 
   /**
@@ -60,6 +62,9 @@ final class ZapPteRange {
    * @param forgets whether the address space ends, and with it its readahead word
    */
   void zap(Zap zap, boolean forgets) {
+    if (folios.hasHuge()) {
+      table.pmds().zap(zap.first(), zap.end(), forgets || folios.discardFreesTables());
+    }
     Range range = new Range(zap, forgets);
     if (!zap(range)) {
       unfinished.add(range);
@@ -117,6 +122,8 @@ final class ZapPteRange {
       } else if (table.swapped(page)) {
         addFreed(table.entry(page));
         table.clear(page);
+      } else if (table.mapsZeroPage(page)) {
+        table.clear(page);
       }
     }
     send(cpu);
@@ -167,7 +174,8 @@ final class ZapPteRange {
       swapCache.tell(new Unmapped(cpu, Arrays.copyOf(unmapped, unmappedCount)));
     }
     if (freedCount > 0) {
-      swapCache.tell(new FreeEntries(cpu, Arrays.copyOf(freed, freedCount)));
+      swapCache.tell(
+          new FreeEntries(cpu, Arrays.copyOf(freed, freedCount), folios.freesSlotRanges()));
     }
     releasedCount = 0;
     unmappedCount = 0;
