@@ -26,13 +26,15 @@ static void remember(size_t from, size_t to) {
     for (size_t name = from; name < to; name++) before[order][name] = counter(order, name);
 }
 
-/* khugepaged scans once when it gets its first VMA, and then sleeps for longer than any run. So it gets an empty one. */
+/* khugepaged scans once when it gets its first VMA, and then sleeps for longer than any run. So it gets a spare one. */
 void keep_folios_from_recorder(void) {
   if (!job.folio_sizes) return;
-  void *empty = mmap(0, 2 * VMA_ALIGNMENT, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
-  if (empty == MAP_FAILED || madvise(empty, 2 * VMA_ALIGNMENT, MADV_HUGEPAGE)) die("madvise");
+  char *spare = mmap(0, 2 * VMA_ALIGNMENT, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
+  if (spare == MAP_FAILED) die("mmap");
+  *(volatile char *)spare = 1; /* khugepaged ignores a VMA that has never had a page */
+  if (madvise(spare, 2 * VMA_ALIGNMENT, MADV_HUGEPAGE)) die("madvise");
   rest(SECOND / 50);
-  munmap(empty, 2 * VMA_ALIGNMENT);
+  munmap(spare, 2 * VMA_ALIGNMENT);
   if (prctl(PR_SET_THP_DISABLE, 1, 0, 0, 0)) die("prctl");
 }
 
