@@ -15,6 +15,7 @@ public sealed interface SwapCacheMessage
         SwapCacheMessage.Reuse,
         SwapCacheMessage.Duplicate,
         SwapCacheMessage.FreeEntries,
+        SwapCacheMessage.FreeRanges,
         SwapCacheMessage.Unmapped,
         SwapCacheMessage.FreeUnreferenced,
         SwapCacheMessage.NextInUse,
@@ -122,9 +123,14 @@ public sealed interface SwapCacheMessage
    *
    * @param cpu processor whose return list takes the slots
    * @param entries the entry of each pte
-   * @param inRanges whether consecutive slots that nothing else uses bypass that list
    */
-  record FreeEntries(int cpu, long[] entries, boolean inRanges) implements SwapCacheMessage {}
+  record FreeEntries(int cpu, long[] entries) implements SwapCacheMessage {}
+
+  /**
+   * The same, except that consecutive slots which nothing else uses bypass the return list ({@code
+   * __swap_entries_free}).
+   */
+  record FreeRanges(int cpu, long[] entries) implements SwapCacheMessage {}
 
   /**
    * The last ptes that mapped pages of the swap cache are gone ({@code free_page_and_swap_cache}).

@@ -259,7 +259,7 @@ class SwapCacheTest {
   @Test
   void aFreeSlotInAWindowBeginsAnotherRequest() {
     ActorRef<SwapCacheMessage> swapCache = swapCache();
-    scene.tell(swapCache, new SwapCacheMessage.FreeEntries(0, new long[] {slot(19)}, false));
+    scene.tell(swapCache, new SwapCacheMessage.FreeEntries(0, new long[] {slot(19)}));
 
     scene.tell(swapCache, window(read(0, 20), 8));
     charge(swapCache, 1, 7);

@@ -6,7 +6,6 @@ import io.faultline.protocol.MemoryMessage.Release;
 import io.faultline.protocol.MemoryMessage.SlotWanted;
 import io.faultline.protocol.MemoryMessage.Unmapped;
 import io.faultline.protocol.SwapAreasMessage.Free;
-import io.faultline.protocol.SwapCacheMessage.FreeEntries;
 import io.faultline.protocol.SwapEntry;
 import io.faultline.protocol.VmaMessage.GiveUpSlot;
 import java.util.Arrays;
@@ -31,12 +30,11 @@ final class PagesLetGo {
   }
 
   /** {@code free_swap_and_cache}. */
-  void freeEntries(FreeEntries free) {
-    long[] entries = free.entries();
+  void freeEntries(int cpu, long[] entries, boolean inRanges) {
     count = 0;
     for (int from = 0, to; from < entries.length; from = to) {
       to = from + 1;
-      while (free.inRanges() && to < entries.length && entries[to] == entries[to - 1] + 1) {
+      while (inRanges && to < entries.length && entries[to] == entries[to - 1] + 1) {
         to++;
       }
       boolean atOnce = to - from > 1;
@@ -44,7 +42,7 @@ final class PagesLetGo {
         atOnce = slots.count(entries[i]) == 1 && !slots.cached(entries[i]);
       }
       for (int i = from; i < to; i++) {
-        putEntry(entries[i], atOnce ? Free.AT_ONCE : free.cpu());
+        putEntry(entries[i], atOnce ? Free.AT_ONCE : cpu);
       }
     }
     releaseDeleted();

@@ -261,7 +261,9 @@ public final class SwapCache extends MachineActor<SwapCacheMessage> {
         slots.duplicate(entry);
       }
     } else if (message instanceof FreeEntries free) {
-      letGo.freeEntries(free);
+      letGo.freeEntries(free.cpu(), free.entries(), false);
+    } else if (message instanceof SwapCacheMessage.FreeRanges free) {
+      letGo.freeEntries(free.cpu(), free.entries(), true);
     } else if (message instanceof Unmapped unmapped) {
       letGo.unmapped(unmapped.cpu(), unmapped.entries());
     } else if (message instanceof FreeUnreferenced free) {

@@ -174,8 +174,11 @@ final class ZapPteRange {
       swapCache.tell(new Unmapped(cpu, Arrays.copyOf(unmapped, unmappedCount)));
     }
     if (freedCount > 0) {
+      long[] entries = Arrays.copyOf(freed, freedCount);
       swapCache.tell(
-          new FreeEntries(cpu, Arrays.copyOf(freed, freedCount), folios.freesSlotRanges()));
+          folios.freesSlotRanges()
+              ? new SwapCacheMessage.FreeRanges(cpu, entries)
+              : new FreeEntries(cpu, entries));
     }
     releasedCount = 0;
     unmappedCount = 0;
