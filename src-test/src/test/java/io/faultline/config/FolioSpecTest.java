@@ -69,8 +69,13 @@ class FolioSpecTest {
     "64kB = allways, did you mean always?",
     "defrag = true, 'must be always, madvise or never'",
     "free-block = 1.5, from 0 to 1",
-    "64KiB = always, the nearest known key is",
-    "8kB = always, unknown key"
+    "64KiB = always, the nearest known key is machine.hugepages.64kB",
+    "2MB = always, the nearest known key is machine.hugepages.2048kB",
+    "1m = always, the nearest known key is machine.hugepages.1024kB",
+    "hugepages-32kB = always, the nearest known key is machine.hugepages.32kB",
+    "swapin = false, the nearest known key is machine.hugepages.swap-in",
+    "8kB = always, '; the valid keys here are 16kB, 32kB'",
+    "enabled = always, '; the valid keys here are 16kB, 32kB'"
   })
   void aWrongValueIsExplained(String setting, String problem) {
     assertThatThrownBy(() -> folios(setting)).hasMessageContaining(problem);

@@ -12,7 +12,6 @@ import io.faultline.app.run.MemorySummary;
 import io.faultline.app.run.Summary;
 import io.faultline.config.ConfigError;
 import io.faultline.config.hocon.NearestName;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -214,14 +213,18 @@ public final class Metrics {
             "--metric "
                 + typed
                 + ": unknown metric"
-                + NearestName.similar(typed, new ArrayList<>(names))
-                    .map(near -> "; did you mean " + near + "?")
-                    .orElse("")
+                + nearest(typed, names).map(near -> "; did you mean " + near + "?").orElse("")
                 + "\nvalid metrics are "
                 + String.join(", ", USUAL)
                 + ", pressure, kills and the path of any number in summary.json");
       }
     }
+  }
+
+  /** The tables of a run show the counters of large folios without their prefix. */
+  private static Optional<String> nearest(String typed, Collection<String> names) {
+    String ofFolios = "hugepages." + typed;
+    return OF_FOLIOS.contains(ofFolios) ? Optional.of(ofFolios) : NearestName.similar(typed, names);
   }
 
   private static Predicate<String> meant(String pattern) {

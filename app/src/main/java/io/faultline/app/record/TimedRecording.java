@@ -11,12 +11,14 @@ import io.faultline.app.record.TimedRun.ProcessTime;
 import io.faultline.config.ConfigError;
 import io.faultline.config.Experiment;
 import io.faultline.config.ExperimentReader;
+import io.faultline.config.FolioSpec;
 import io.faultline.config.Kernel;
 import io.faultline.protocol.OomMessage.Killer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -108,8 +110,13 @@ public record TimedRecording(ExperimentReader experiment, List<TimedRun> runs, S
             GROUP_COLUMNS,
             processes.keySet(),
             row -> new Group(row.text("group"), counters(row, TimedRun.GROUP_COUNTERS)));
+    Set<String> sizesOfRuns = new HashSet<>();
     Map<String, List<Folios>> folios =
-        byRun(directory.resolve(FOLIOS), FOLIO_COLUMNS, processes.keySet(), TimedRecording::folios);
+        byRun(
+            directory.resolve(FOLIOS),
+            FOLIO_COLUMNS,
+            processes.keySet(),
+            row -> folios(row, sizesOfRuns));
     List<TimedRun> runs = new ArrayList<>();
     table.forEach(RUN_COLUMNS, row -> runs.add(run(row, processes, kills, groups, folios)));
     if (runs.isEmpty()) {
@@ -175,10 +182,17 @@ public record TimedRecording(ExperimentReader experiment, List<TimedRun> runs, S
   }
 
   /** An empty cell is a counter that the kernel lacks. */
-  private static Folios folios(CsvFile.Row row) {
+  private static Folios folios(CsvFile.Row row, Set<String> sizesOfRuns) {
+    int size = row.integer("size_kb");
+    if (Integer.bitCount(size) != 1 || size < 8 || size / 4 > FolioSpec.LARGEST) {
+      throw row.wrong("size_kb", "a power of two from 8 to 2048");
+    }
+    if (!sizesOfRuns.add(runId(row) + " " + size)) {
+      throw row.wrong("size_kb", "unique within its run");
+    }
     Map<String, Long> counters = counters(row, TimedRun.FOLIO_COUNTERS);
     counters.keySet().removeIf(name -> row.text(name).isEmpty());
-    return new Folios(row.integer("size_kb"), counters);
+    return new Folios(size, counters);
   }
 
   private static Map<String, Long> counters(CsvFile.Row row, List<String> names) {

@@ -118,7 +118,7 @@ record FolioTables(Summary summary, UnusedPages unused) {
     long tried = split + size.get(FolioStat.SWPOUT) + size.get(FolioStat.ZSWPOUT);
     if (isNotable(split, tried)) {
       said.add(
-          "Of %s folios of %s that were swapped out, %s were split because they got no range of %s slots."
+          "Of %s folios of %s that reclaim tried to swap out, %s were split because they got no range of %s slots."
               .formatted(
                   tried, size.size(), Figures.percent(split, tried), size.counters().pages()));
     }

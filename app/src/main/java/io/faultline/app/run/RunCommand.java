@@ -16,6 +16,8 @@ import io.faultline.app.events.EventsFile;
 import io.faultline.config.ConfigError;
 import io.faultline.config.Experiment;
 import io.faultline.config.ExperimentReader;
+import io.faultline.config.Footprint;
+import io.faultline.config.KernelRule;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -117,12 +119,27 @@ public final class RunCommand implements Callable<Integer> {
   private long measuringSince;
   private long measuringUntil;
 
+  /** The reader's notes cover the sizes that the kernel lacks, and those set to madvise. */
+  private static boolean enablesFoliosInVain(Experiment experiment) {
+    return experiment.machine().folios().always()
+            >= KernelRule.SMALLEST_LARGE_FOLIO.in(experiment.kernel())
+        && new Footprint(experiment).largestFolioPages() == 1;
+  }
+
   @Override
   public Integer call() {
     CommandLine commandLine = Objects.requireNonNull(spec).commandLine();
     Delivery way = delivery();
     ExperimentReader reader = reader();
     Experiment checked = reader.read();
+    if (enablesFoliosInVain(checked)) {
+      commandLine
+          .getErr()
+          .println(
+              "faultline: machine.hugepages has no effect, because no VMA is large enough for an"
+                  + " enabled size and accepts it; files and tmpfs get no large folios");
+      commandLine.getErr().flush();
+    }
     ResultDirectory directory =
         out == null
             ? null

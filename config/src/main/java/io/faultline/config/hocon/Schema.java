@@ -92,6 +92,10 @@ public final class Schema {
    */
   String hint(String path, String key, List<String> known) {
     String prefix = path.isEmpty() ? "" : path + ".";
+    Optional<String> ofSizes = SizeKeys.hint(prefix, key, known);
+    if (ofSizes.isPresent()) {
+      return ofSizes.get();
+    }
     Optional<String> meant =
         NearestName.similar(key, known).map(near -> prefix + near).or(() -> sameNameElsewhere(key));
     if (meant.isPresent()) {

@@ -2,6 +2,7 @@ package io.faultline.app.recorded;
 
 import static io.faultline.app.Typed.typed;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.faultline.app.Typed;
@@ -64,6 +65,22 @@ class RecordedFoliosTest {
     assertThat(copy.resolve("folios.csv")).hasSameTextualContentAs(SPLIT.resolve("folios.csv"));
     assertThat(recording.runs().get(1).folios().get(0).counters()).doesNotContainKey("swpin");
     assertThat(recording.runs().get(4).folios().get(0).counters()).containsEntry("swpin", 0L);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "'3,48', a power of two",
+    "'3,4096', a power of two",
+    "'2,64', unique within its run"
+  })
+  void aWrongOrRepeatedSizeIsRefused(String start, String problem, @TempDir Path copy)
+      throws IOException {
+    TimedRecording.read(SPLIT).write(ResultDirectory.at(copy.toString()));
+    Path table = copy.resolve("folios.csv");
+    Files.writeString(table, Files.readString(table).replace("\n3,64", "\n" + start));
+
+    assertThatThrownBy(() -> TimedRecording.read(copy))
+        .hasMessageContainingAll("folios.csv:3: size_kb", problem);
   }
 
   @Test

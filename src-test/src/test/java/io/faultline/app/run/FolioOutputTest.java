@@ -61,6 +61,43 @@ class FolioOutputTest {
   }
 
   @Test
+  void aCounterWithoutItsPrefixGetsAHint() {
+    Typed typed =
+        typed(
+            "compare",
+            SPARSE,
+            "--vary",
+            "machine.hugepages.64kB=never,always",
+            "--seeds",
+            "2",
+            "--metric",
+            "swpout_fallback");
+
+    assertThat(typed.exitCode()).isEqualTo(2);
+    assertThat(typed.err()).contains("did you mean hugepages.swpout_fallback?");
+  }
+
+  @Test
+  void aSizeThatNoVmaCanGetIsPointedOut() {
+    String note = "machine.hugepages has no effect";
+    assertThat(
+            typed(
+                    "run",
+                    SPARSE,
+                    "--set",
+                    "processes.p.vmas.v.pages=256",
+                    "--set",
+                    "machine.hugepages.64kB=never",
+                    "--set",
+                    "machine.hugepages.2048kB=always")
+                .err())
+        .contains(note);
+    assertThat(typed("run", SPARSE, "--set", "processes.p.vmas.v.madvise=nohugepage").err())
+        .contains(note);
+    assertThat(typed("run", SPARSE).err()).doesNotContain(note);
+  }
+
+  @Test
   void aRunWithoutLargeFoliosIsABaselineForTheirMetrics() throws IOException {
     Typed typed =
         typed(
