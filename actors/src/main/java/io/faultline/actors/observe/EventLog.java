@@ -9,7 +9,9 @@ import com.fasterxml.jackson.core.io.CharacterEscapes;
 import com.fasterxml.jackson.core.io.SerializedString;
 import com.fasterxml.jackson.core.json.JsonWriteFeature;
 import io.faultline.actors.virtualtime.DeliveryListener;
+import io.faultline.protocol.SwapAreasMessage;
 import io.faultline.protocol.SwapEntry;
+import io.faultline.protocol.VmaMessage;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.io.Writer;
@@ -19,6 +21,7 @@ import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -163,11 +166,21 @@ public final class EventLog implements DeliveryListener {
   private void writeComponents(Object record) throws IOException {
     for (Component component : COMPONENTS.get(record.getClass())) {
       Object value = value(component, record);
+      if (record instanceof VmaMessage.FolioMapped folio
+          && component.key().getValue().equals("slotsKept")) {
+        // Scripts read one value per page.
+        value = Collections.nCopies(folio.frames().length, value).toArray();
+      }
       if (value == null || said(value)) {
         json.writeFieldName(component.key());
         write(value);
         writePlace(component.key().getValue(), value);
       }
+    }
+    if (record instanceof SwapAreasMessage.Allocate request) {
+      // Scripts read the number of slots.
+      json.writeNumberField(
+          "slots", Arrays.stream(request.orders()).map(order -> 1 << order).sum());
     }
   }
 

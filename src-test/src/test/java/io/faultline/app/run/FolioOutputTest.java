@@ -51,6 +51,25 @@ class FolioOutputTest {
   }
 
   @Test
+  void theEventLogCountsSlotsAndTellsOfEachPageWhetherItKeepsItsSlot() throws IOException {
+    Path log = directory.resolve("events.jsonl");
+
+    assertThat(typed("run", SPARSE, "--events", log.toString()).exitCode()).isZero();
+
+    int slots = 0;
+    int pages = 0;
+    ObjectMapper mapper = new ObjectMapper();
+    for (String line : Files.readAllLines(log)) {
+      JsonNode event = mapper.readTree(line);
+      slots += event.get("event").asText().equals("Allocate") ? event.get("slots").asInt() : 0;
+      pages +=
+          event.get("event").asText().equals("FolioMapped") ? event.get("slotsKept").size() : 0;
+    }
+    assertThat(slots).isEqualTo(1024);
+    assertThat(pages).as("the pages beside the one that faulted").isEqualTo(64 * 15);
+  }
+
+  @Test
   void fallbacksAreExplained() {
     assertThat(typed("run", SPARSE, "--set", "machine.hugepages.free-block=0").out())
         .contains("tried to get a 64kB folio, 100.0 % fell back to a smaller size.");
