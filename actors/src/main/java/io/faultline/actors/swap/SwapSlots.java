@@ -1,7 +1,6 @@
 package io.faultline.actors.swap;
 
 import io.faultline.protocol.SwapEntry;
-import java.util.Arrays;
 import java.util.function.LongConsumer;
 
 /**
@@ -65,25 +64,6 @@ public final class SwapSlots {
       }
     }
     return areas.allocate(cpu, 1, single) == 0 ? SwapEntry.NONE : single[0];
-  }
-
-  /**
-   * Allocates slots one after the other.
-   *
-   * @param cpu the CPU that asks, from 0
-   * @return so many, or as many as there are
-   */
-  public long[] allocate(int cpu, int slots) {
-    long[] entries = new long[slots];
-    int count = 0;
-    while (count < slots) {
-      long entry = allocate(cpu);
-      if (entry == SwapEntry.NONE) {
-        return Arrays.copyOf(entries, count);
-      }
-      entries[count++] = entry;
-    }
-    return entries;
   }
 
   /**
