@@ -1,0 +1,91 @@
+/** Horizontal bars or dots with intervals, on one scale. It is a table, so a screen reader gets the same numbers. */
+
+import { type Child, h } from "./dom";
+
+export type Tone = "plain" | "baseline" | "better" | "worse" | "unsure";
+
+export type Bar = {
+  label: Child;
+  /** Without a value the row has no mark. */
+  value: number | null;
+  low?: number | null;
+  high?: number | null;
+  /** A value to compare with, drawn as a gray bar above this one. */
+  beside?: number | null;
+  /** Columns of text after the mark. */
+  cells: Child[];
+  tone?: Tone;
+};
+
+export type BarStyle = {
+  /** Labels the ticks of the scale. */
+  format: (value: number) => string;
+  /** The heads of the labels, of the marks and of each of the cells. */
+  heads: Child[];
+  /** Where a dashed line crosses all rows. */
+  reference?: number | null;
+  /** Dots instead of bars from zero, as in a forest plot. */
+  dots?: boolean;
+};
+
+const known = (value: number | null | undefined): value is number => Number.isFinite(value);
+
+/** At most five round values that span zero and all the values. */
+function ticks(values: number[]): number[] {
+  const least = values.reduce((a, b) => Math.min(a, b), 0);
+  const most = values.reduce((a, b) => Math.max(a, b), 0);
+  if (least === most) return [0];
+  const power = 10 ** Math.floor(Math.log10((most - least) / 4));
+  const steps = (step: number) => Math.ceil(most / step) - Math.floor(least / step);
+  const step = [1, 2, 2.5, 5, 10, 20].map((factor) => factor * power).find((each) => steps(each) <= 4) ?? most - least;
+  return Array.from({ length: steps(step) + 1 }, (_, i) => (Math.floor(least / step) + i) * step);
+}
+
+export function bars(name: string, rows: Bar[], { format, heads, reference, dots }: BarStyle): HTMLElement {
+  const scale = ticks([reference, ...rows.flatMap((row) => [row.value, row.low, row.high, row.beside])].filter(known));
+  const [first = 0, last = 0] = [scale[0], scale.at(-1)];
+  const share = (value: number) => (last === first ? 0.5 : (value - first) / (last - first));
+  const mark = (kind: string, from: number, to = from, ...text: string[]) => {
+    const element = h("span", { class: `bars-${kind}` }, ...text);
+    element.style.left = `${100 * share(Math.min(from, to))}%`;
+    if (from !== to) element.style.width = `${100 * Math.abs(share(to) - share(from))}%`;
+    return element;
+  };
+  const track = (...marks: (HTMLElement | false)[]) =>
+    h("div", { class: "bars-track", "aria-hidden": "true" }, ...marks.filter((each) => each !== false));
+  const line = ({ label, value, low, high, beside, cells, tone = "plain" }: Bar) =>
+    h(
+      "tr",
+      { class: `is-${tone}` },
+      h("th", { scope: "row" }, label),
+      h(
+        "td",
+        { class: "bars-plot" },
+        track(
+          ...scale.map((tick) => mark(tick === 0 ? "zero" : "rule", tick)),
+          known(beside) && mark("beside", 0, beside),
+          known(value) && !dots && mark("bar", 0, value),
+          known(reference) && mark("reference", reference),
+          known(low) && known(high) && low !== high && mark("interval", low, high),
+          known(value) && !!dots && mark("dot", value),
+        ),
+      ),
+      ...cells.map((cell) => h("td", {}, cell)),
+    );
+  const [labels = "", marks = "", ...others] = heads;
+  const head = h(
+    "tr",
+    {},
+    h("th", { scope: "col" }, labels),
+    h(
+      "th",
+      { scope: "col", class: "bars-plot" },
+      h("span", { class: "bars-unseen" }, marks),
+      track(...scale.map((tick) => mark("tick", tick, tick, format(tick)))),
+    ),
+    ...others.map((each) => h("th", { scope: "col" }, each)),
+  );
+  const table = h("table", { "aria-label": name }, h("thead", {}, head), h("tbody", {}, ...rows.map(line)));
+  table.style.setProperty("--cells", `${Math.max(1, others.length)}`);
+  return h("div", { class: "bars" }, table);
+}
