@@ -3,7 +3,18 @@
 export type Unit = "COUNT" | "TIME" | "RATE" | "SHARE";
 export type Entry = { kind: string; source: string; description: string };
 export type Term = { words: string[]; meaning: string };
-export type Slider = { key: string; label: string; meaning: string; values: string[]; stated: string };
+export type Setting = {
+  key: string;
+  label: string;
+  meaning: string;
+  group: string;
+  control: "menu" | "switch" | "slider";
+  values: string[];
+  labels: string[];
+  stated: string;
+  value: string;
+};
+export type Headline = { sentence: string; elapsedNanos: number; majorFaults: number; pressure: number; kills: number };
 export type AreaMap = { slotsPerCell: number; cells: string };
 
 /** Counts are sums since the beginning. */
@@ -37,6 +48,7 @@ export type Summary = {
   tasks: { process: string; name: string; pgmajfault: number; virtualNanos: number }[];
 };
 export type Finished = {
+  headline: Headline;
   summary: Summary;
   findings: string[];
   episodes: Episode[];

@@ -2,6 +2,7 @@ import type { Unit } from "./api";
 
 export const number = (value: number) =>
   `${Math.abs(value) >= 1000 ? Math.round(value) : Number(value.toPrecision(3))}`;
+export const count = (value: number) => value.toLocaleString("en-US");
 export const percent = (share: number) => `${(100 * share).toFixed(1)}\u00a0%`;
 export const signed = (share: number) =>
   Math.abs(share) < 0.0005 ? percent(0) : `${share > 0 ? "+" : ""}${percent(share)}`;

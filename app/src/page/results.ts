@@ -1,9 +1,11 @@
 /** What came of a run, and the way back to the command line. */
 
-import { type Finished, job, type Latest, type Parameters, type Summary } from "./api";
-import { button, type Child, h, Status, table } from "./dom";
+import { type Entry, type Finished, get, job, Latest, type Summary } from "./api";
+import { button, h, Status, table } from "./dom";
 import { duration, percent } from "./figures";
-import { card, explained, term } from "./terms";
+import type { Run } from "./run";
+import type { Pane } from "./tabs";
+import { explained, term } from "./terms";
 
 const MOST_TASKS = 8;
 
@@ -26,7 +28,7 @@ function figures(summary: Summary): Map<string, string> {
 }
 
 /** The figures of some runs, by the heads of their columns. */
-export function figuresOf(runs: Record<string, Summary>): HTMLElement {
+function figuresOf(runs: Record<string, Summary>): HTMLElement {
   const columns = Object.values(runs).map(figures);
   const names = new Set(columns.flatMap((column) => [...column.keys()]));
   return table(
@@ -36,16 +38,41 @@ export function figuresOf(runs: Record<string, Summary>): HTMLElement {
   );
 }
 
-export function results(findings: string[], runs: Record<string, Summary>): HTMLElement {
-  const more = Object.values(runs).some((run) => run.tasks.length > MOST_TASKS);
-  const element = card(
-    "Results",
-    `These results cover the whole run and use one seed.${more ? ` Only the first ${MOST_TASKS} tasks are listed. See report.html for more.` : ""}`,
-    h("ul", { class: "findings" }, ...findings.map((sentence) => h("li", {}, ...explained(sentence)))),
-    figuresOf(runs),
-  );
-  element.classList.add("results");
-  return element;
+/** The findings and the counters of each run, beside those that a saved run has stored. */
+export class ResultsPane implements Pane {
+  readonly name = "Results";
+  readonly element = h("div", { class: "pair" });
+  private readonly status = new Status();
+  private readonly loading = new Latest((why) => this.status.say(why, true));
+  private shown: (Finished | undefined)[] = [];
+
+  constructor(private readonly entries: Entry[]) {}
+
+  show(runs: Run[]): boolean {
+    const all = runs.map((run) => run.finished);
+    if (all.length === this.shown.length && all.every((each, i) => each === this.shown[i])) return all.some(Boolean);
+    this.shown = all;
+    this.loading.stop();
+    this.status.say("");
+    const columns = Object.fromEntries(
+      runs.flatMap(({ name, finished }) => (finished ? [[runs.length > 1 ? name : "this run", finished.summary]] : [])),
+    );
+    const findings = runs.flatMap(({ name, finished }) =>
+      (finished?.findings ?? []).map((sentence) => (runs.length > 1 ? `${name}: ${sentence}` : sentence)),
+    );
+    const list = h("ul", { class: "findings" }, ...findings.map((sentence) => h("li", {}, ...explained(sentence))));
+    const draw = (summaries: Record<string, Summary>) =>
+      this.element.replaceChildren(list, figuresOf(summaries), this.status.element);
+    draw(columns);
+    const source = runs[0]?.parameters.source ?? "";
+    if (this.entries.some((entry) => entry.source === source && entry.kind === "run"))
+      this.loading.begin(async (signal) => {
+        const { content } = await get<{ content: Summary }>("work", { source }, signal);
+        if (!content.vmstat) throw new Error(`${source} does not contain a valid Faultline run.`);
+        draw({ ...columns, [`saved by ${content.version}`]: content });
+      });
+    return all.some(Boolean);
+  }
 }
 
 function save(name: string, text: string): void {
@@ -54,36 +81,65 @@ function save(name: string, text: string): void {
   URL.revokeObjectURL(href);
 }
 
-export function wayBack(run: Finished, parameters: Parameters, exporting: Latest): HTMLElement {
-  const status = new Status();
-  const copy = (what: string, text: () => string): Child =>
-    button(`Copy ${what}`, async () => {
+/** The way back to the command line. */
+export class ReproducePane implements Pane {
+  readonly name = "Reproduce";
+  readonly element = h("div");
+  private readonly status = new Status();
+  private readonly exporting = new Latest((why) => this.status.say(why, true));
+  private shown: (Finished | undefined)[] = [];
+
+  show(runs: Run[]): boolean {
+    const all = runs.map((run) => run.finished);
+    if (all.length !== this.shown.length || all.some((each, i) => each !== this.shown[i])) {
+      this.shown = all;
+      this.exporting.stop();
+      this.status.say("");
+      this.element.replaceChildren(
+        h(
+          "p",
+          { class: "hint" },
+          "In the directory where the server was started, this command gives exactly the same results.",
+        ),
+        ...runs.flatMap((run) => (run.finished ? this.section(run, run.finished, runs.length > 1) : [])),
+        this.status.element,
+      );
+    }
+    return all.some(Boolean);
+  }
+
+  private section({ name, parameters }: Run, { command, experiment }: Finished, named: boolean): HTMLElement {
+    const report = button("Save report.html", () =>
+      this.exporting.begin(async (signal) => {
+        this.status.say("Creating the report ...");
+        save("report.html", await job<string>("report", parameters, signal).finally(() => this.status.say("")));
+      }),
+    );
+    return h(
+      "section",
+      { "aria-label": `Reproduce run ${name}` },
+      named ? h("h3", {}, `Run ${name}`) : "",
+      h("pre", { class: "command" }, command),
+      h(
+        "p",
+        { class: "row" },
+        this.copy("command", () => command),
+        this.copy("experiment", () => experiment),
+        this.copy("link", () => location.href),
+        report,
+      ),
+      h("details", {}, h("summary", {}, "Experiment file"), h("pre", { class: "command" }, experiment)),
+    );
+  }
+
+  private copy(what: string, text: () => string): HTMLElement {
+    return button(`Copy ${what}`, async () => {
       try {
         await navigator.clipboard.writeText(text());
-        status.say(`Copied the ${what}.`);
+        this.status.say(`Copied the ${what}.`);
       } catch {
-        status.say("The browser blocked access to the clipboard. Select and copy the text instead.", true);
+        this.status.say("The browser blocked access to the clipboard. Select and copy the text instead.", true);
       }
     });
-  const report = button("Save report.html", () =>
-    exporting.begin(async (signal) => {
-      status.say("Creating the report ...");
-      save("report.html", await job<string>("report", parameters, signal).finally(() => status.say("")));
-    }),
-  );
-  return card(
-    "Reproduce this run",
-    "Run this command in the directory where the server was started to get exactly the same results.",
-    h("pre", { class: "command" }, run.command),
-    h(
-      "p",
-      { class: "row" },
-      copy("command", () => run.command),
-      copy("experiment", () => run.experiment),
-      copy("link", () => location.href),
-      report,
-    ),
-    status.element,
-    h("details", {}, h("summary", {}, "Experiment file"), h("pre", { class: "command" }, run.experiment)),
-  );
+  }
 }

@@ -1,8 +1,9 @@
 import { type Change, type Finished, job, Latest, type Metric } from "./api";
-import { h, Status, table } from "./dom";
+import { h, type Status, table } from "./dom";
 import { figure, signed } from "./figures";
-import type { Panel } from "./panel";
-import { card, term } from "./terms";
+import type { Run } from "./run";
+import type { Pane } from "./tabs";
+import { term } from "./terms";
 
 const SIGNIFICANT =
   "A difference is significant if random variation alone would produce one this large less than 5 % of the time (p < 0.05). If it is not, either there is no difference or more seeds are needed to detect it.";
@@ -37,43 +38,47 @@ function differences(a: Finished, b: Finished): string[][] {
   return [...rows].map(([key, values]) => [key, ...values]);
 }
 
-/** What differs between the two runs, and whether that is more than chance. */
-export class Versus {
-  private readonly tables = h("div", { class: "pair" });
-  private readonly status = new Status();
-  private readonly seeds = new Latest((why) => this.status.say(why, true));
-  readonly element = card(
-    "A compared with B",
-    "The tables show the settings that differ and each metric's mean over five seeds. The seeds run in the background.",
-    this.tables,
-    this.status.element,
-  );
+function verdict(change: Change | null | undefined): string {
+  if (!change || change.low === null || change.high === null || (change.low === 0 && change.high === 0)) return "";
+  const interval = `95\u00a0% CI ${signed(change.low)} to ${signed(change.high)}`;
+  return `Over five seeds, the change in time is ${change.significant ? "" : "not "}significant (${interval}).`;
+}
 
-  show(a: Panel, b: Panel): void {
-    this.seeds.stop();
-    this.element.hidden = b.element.hidden;
-    this.tables.replaceChildren();
-    const settings = a.finished && b.finished && differences(a.finished, b.finished);
-    if (!settings?.length) {
-      this.status.say(
-        settings
-          ? "Both runs have the same settings. Move a slider to compare them."
-          : "The comparison starts when both runs have finished.",
-      );
-      return;
+/** What differs between the two runs, and whether that is more than chance. */
+export class Versus implements Pane {
+  readonly name = "A against B";
+  readonly element = h("div", { class: "pair versus" });
+  private readonly seeds = new Latest((why) => this.status.say(why, true));
+  private shown: (Finished | undefined)[] = [];
+
+  /** The status stands beside the answer. */
+  constructor(private readonly status: Status) {}
+
+  show([a, b]: Run[]): boolean {
+    if (this.shown[0] !== a?.finished || this.shown[1] !== b?.finished) {
+      this.shown = [a?.finished, b?.finished];
+      this.seeds.stop();
+      this.status.say("");
+      this.element.replaceChildren();
+      const settings = a?.finished && b?.finished ? differences(a.finished, b.finished) : [];
+      if (a && b && settings.length > 0) this.compare(a, b, settings);
     }
-    this.tables.append(table("Settings that differ", ["setting", "A", "B"], settings));
-    this.status.say("Running five seeds for A and B ...");
+    return this.element.firstChild !== null;
+  }
+
+  private compare(a: Run, b: Run, settings: string[][]): void {
+    this.element.append(table("Settings that differ", ["setting", "A", "B"], settings));
+    this.status.say("Running five seeds of each ...");
     this.seeds.begin(async (signal) => {
-      const other = Object.entries(b.link.all()).map(([key, value]) => [`b.${key}`, value]);
-      const metrics = await job<Metric[]>("chance", { ...a.link.all(), ...Object.fromEntries(other) }, signal);
+      const other = Object.entries(b.parameters).map(([key, value]) => [`b.${key}`, value]);
+      const metrics = await job<Metric[]>("chance", { ...a.parameters, ...Object.fromEntries(other) }, signal);
       const rows = metrics.map(({ name, unit, combinations }) => [
         term(name),
         ...combinations.map((run) => figure(run.average, unit)),
         ...changeCells(combinations[1]?.difference),
       ]);
-      this.tables.append(table("Means of five seeds", ["metric", "A", "B", ...changeHeads()], rows));
-      this.status.say("");
+      this.element.prepend(table("Means of five seeds", ["mean of five seeds", "A", "B", ...changeHeads()], rows));
+      this.status.say(verdict(metrics[0]?.combinations[1]?.difference));
     });
   }
 }

@@ -80,7 +80,7 @@ public final class ReportPage {
     page.raw("<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\"/>\n");
     page.raw("<meta name=\"color-scheme\" content=\"light dark\"/>\n");
     page.element("title", summary.experiment() + " - Faultline").line();
-    page.open("style").line().raw(style()).close().line();
+    page.open("style").line().raw(style("palette.css") + style("report.css")).close().line();
     page.close().line();
   }
 
@@ -245,10 +245,10 @@ public final class ReportPage {
                 .line());
   }
 
-  private static String style() {
-    try (InputStream style = ReportPage.class.getResourceAsStream("report.css")) {
+  private static String style(String file) {
+    try (InputStream style = ReportPage.class.getResourceAsStream(file)) {
       if (style == null) {
-        throw new IllegalStateException("report.css is missing");
+        throw new IllegalStateException(file + " is missing");
       }
       return new String(style.readAllBytes(), StandardCharsets.UTF_8);
     } catch (IOException e) {

@@ -37,8 +37,6 @@ record Routes(Gate gate, Folders folders, Limits limits, Streams streams) {
           "page.js",
           "/page.css",
           "page.css",
-          "/report.css",
-          "/io/faultline/app/run/report.css",
           "/uplot.js",
           CHARTS + "uPlot.esm.js",
           "/uplot.css",

@@ -1,13 +1,13 @@
 /** Finished work, from the files that the commands wrote. */
 
-import type { Metric, Summary, Unit } from "./api";
-import { Chart } from "./chart";
-import { h, series, table } from "./dom";
-import { figure, number, percent, signed } from "./figures";
-import type { Link } from "./link";
+import type { Metric, Summary, Unit } from "../api";
+import { Chart } from "../chart";
+import { h, series, table } from "../dom";
+import { figure, number, percent, signed } from "../figures";
+import type { Link } from "../link";
+import { card, explained, term } from "../terms";
+import { changeCells, changeHeads } from "../versus";
 import { type Sweep, showSweep } from "./sweep";
-import { card, explained, term } from "./terms";
-import { changeCells, changeHeads } from "./versus";
 
 type Point = { x: number; label: string; average: number | null; low: number | null; high: number | null };
 type Curve = {

@@ -1,9 +1,9 @@
-import type { Unit } from "./api";
-import { Chart } from "./chart";
-import { h, select, series, slider, table } from "./dom";
-import { figure, sum } from "./figures";
-import type { Link } from "./link";
-import { card, term } from "./terms";
+import type { Unit } from "../api";
+import { Chart } from "../chart";
+import { h, select, series, slider, table } from "../dom";
+import { figure, sum } from "../figures";
+import type { Link } from "../link";
+import { card, term } from "../terms";
 
 /** A row has the values of the axes, then the figures. */
 export type Sweep = { axes: string[]; metrics: string[]; units: Unit[]; rows: (string | number | null)[][] };

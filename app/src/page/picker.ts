@@ -1,0 +1,27 @@
+import type { Entry } from "./api";
+import { h } from "./dom";
+
+const HEADINGS: Record<string, string> = {
+  question: "Scenarios",
+  preset: "Presets",
+  experiment: "Experiments",
+  trace: "Traces",
+};
+
+/** Kinds that are run. The others are saved results, which are only looked at. */
+export const isRunnable = (entry: Entry) => entry.kind in HEADINGS || entry.kind === "run";
+
+/** The menu of all that the server can open. */
+export function picker(entries: Entry[], source: string, chosen: (source: string) => void): HTMLSelectElement {
+  const element = h("select", { "aria-label": "Experiment or results" });
+  if (!entries.some((entry) => entry.source === source)) element.append(new Option(source, source));
+  for (const kind of new Set(entries.map((entry) => entry.kind))) {
+    const options = entries
+      .filter((entry) => entry.kind === kind)
+      .map((entry) => new Option(entry.source, entry.source));
+    element.append(h("optgroup", { label: HEADINGS[kind] ?? `Saved ${kind}s` }, ...options));
+  }
+  element.value = source;
+  element.addEventListener("change", () => chosen(element.value));
+  return element;
+}

@@ -1,0 +1,186 @@
+import { Answer, type Difference } from "./answer";
+import { type Entry, get, Latest, type Parameters, type Setting } from "./api";
+import { Clock } from "./clock";
+import { button, h } from "./dom";
+import { FaultPane } from "./fault/fault";
+import { isRunnable, picker } from "./picker";
+import { ReproducePane, ResultsPane } from "./results";
+import { Runner } from "./run";
+import { labelOf, SettingsPanel } from "./settings";
+import { Tabs } from "./tabs";
+import { hitsPane, swapPane } from "./timeline/panes";
+import { Timeline } from "./timeline/timeline";
+import { type Stage, Tour } from "./tour/tour";
+import { Versus } from "./versus";
+
+/** One run or two: their settings, the answer, the timeline and the details. */
+export class RunView implements Stage {
+  readonly element: HTMLElement;
+  private readonly clock = new Clock();
+  private readonly a = new Runner("A", () => this.show());
+  private readonly b = new Runner("B", () => this.show());
+  private readonly source = h("div", { class: "source" });
+  private readonly panel = new SettingsPanel((setting, value) => this.set(this.edited, setting, value));
+  private readonly answer = new Answer();
+  private readonly faults = new FaultPane(this.clock);
+  private readonly timeline: Timeline;
+  private readonly tabs: Tabs;
+  private readonly tour?: Tour;
+
+  /** If the settings cannot be read, neither can the run, and that reports it. */
+  private readonly loading = new Latest(() => this.panel.show([], []));
+
+  private edited = this.a;
+  private differences: Difference[] = [];
+
+  /** What the menu and the buttons above the settings were last made for. */
+  private sourceShown = "";
+
+  constructor(
+    private readonly entries: Entry[],
+    toured: boolean,
+  ) {
+    const { clock, faults } = this;
+    this.timeline = new Timeline(clock, (run, nanos, task) => {
+      faults.follow(run, nanos, task);
+      this.tabs.open(faults.name);
+      this.tabs.element.scrollIntoView({ block: "nearest", behavior: "smooth" });
+    });
+    this.tabs = new Tabs([
+      faults,
+      hitsPane(clock),
+      swapPane(clock),
+      new Versus(this.answer.chance),
+      new ResultsPane(entries),
+      new ReproducePane(),
+    ]);
+    const lead = h("div", { class: "lead" }, this.answer.element);
+    this.element = h(
+      "div",
+      { class: "run-view" },
+      h("aside", { class: "side", "aria-label": "Settings" }, h("div", {}, this.source, this.panel.element)),
+      lead,
+      h("div", { class: "rest" }, this.timeline.element, this.tabs.element),
+    );
+    this.tour = toured ? new Tour(this) : undefined;
+    if (this.tour) lead.prepend(this.tour.element);
+    if (!this.a.isOpen) {
+      const [a, b] = [this.a.link.all(), this.b.link.all()];
+      this.edited = b.source ? this.b : this.a;
+      this.run({ ...a, source: a.source || "mixed" }, b.source ? b : {});
+    }
+  }
+
+  open(a: Parameters, b: Parameters = {}, pane?: string): void {
+    this.edited = b.source ? this.b : this.a;
+    this.clock.select(0, Infinity);
+    this.run(a, b);
+    if (pane) this.tabs.open(pane);
+  }
+
+  private get runs(): Runner[] {
+    return [this.a, this.b].filter((run) => run.isOpen);
+  }
+
+  private run(a: Parameters, b: Parameters): void {
+    this.a.link.replace(a);
+    this.b.link.replace(b);
+    this.a.open(a);
+    this.b.open(b);
+    this.showSource();
+    this.loading.begin((signal) => this.loadSettings(signal));
+    this.show();
+  }
+
+  private change(run: Runner, parameters: Parameters): void {
+    this.run(run === this.a ? parameters : this.a.parameters, run === this.b ? parameters : this.b.parameters);
+  }
+
+  /** A value that the experiment has anyway is left out of the link. */
+  private set(run: Runner, { key, stated }: Setting, value: string): void {
+    const others = Object.entries(run.parameters).filter(([other]) => other !== key);
+    this.change(run, Object.fromEntries(value === stated ? others : [...others, [key, value]]));
+  }
+
+  private async loadSettings(signal: AbortSignal): Promise<void> {
+    const [a = [], b] = await Promise.all(this.runs.map((run) => get<Setting[]>("settings", run.parameters, signal)));
+    const run = b ? this.b : this.a;
+    const againstA = b !== undefined && this.a.parameters.source === this.b.parameters.source;
+    this.differences = (b ?? a).flatMap((setting) => {
+      const base = againstA ? a.find(({ key }) => key === setting.key) : undefined;
+      const before = base?.value ?? setting.stated;
+      const chosen = this.runs.some(({ parameters }) => setting.key in parameters);
+      if (!chosen || before === setting.value) return [];
+      const undo = () => {
+        this.set(run, setting, before);
+        this.source.querySelector("select")?.focus({ preventScroll: true });
+      };
+      return { setting, before: labelOf(base ?? setting, before), undo };
+    });
+    this.panel.show(
+      (this.edited === this.b && b) || a,
+      this.differences.map(({ setting }) => setting.key),
+    );
+    this.show();
+  }
+
+  private showSource(): void {
+    const { a, b, edited } = this;
+    const source = edited.parameters.source ?? "";
+    const wanted = `${edited.name} ${b.isOpen} ${source}`;
+    if (wanted === this.sourceShown) return;
+    this.sourceShown = wanted;
+    const entry = this.entries.find((each) => each.source === source);
+    const menu = picker(b.isOpen ? this.entries.filter(isRunnable) : this.entries, source, (other) => this.pick(other));
+    const edit = (run: Runner, other: Parameters) => () => {
+      this.edited = run;
+      this.run(a.parameters, other.source ? (b.isOpen ? b.parameters : a.parameters) : {});
+      (this.source.querySelector<HTMLElement>("[aria-pressed=true]") ?? this.source.querySelector("button"))?.focus();
+    };
+    const which = [a, b].map((run) =>
+      button(`Run ${run.name}`, edit(run, b.parameters), { "aria-pressed": `${run === edited}` }),
+    );
+    const compare = b.isOpen
+      ? [
+          h("div", { class: "segmented", role: "group", "aria-label": "The run whose settings are shown" }, ...which),
+          button("Close B", edit(a, {})),
+        ]
+      : [button("Compare with a second run", edit(b, a.parameters))];
+    const advice = h(
+      "a",
+      { class: "button primary", href: `#${new URLSearchParams({ view: "advise", "q.source": source })}` },
+      "Find the best settings",
+    );
+    const focused = this.source.querySelector("select") === document.activeElement;
+    this.source.replaceChildren(
+      menu,
+      h("p", { class: "hint" }, entry?.description ?? ""),
+      ...(entry?.kind === "question" ? [h("div", { class: "row" }, advice)] : []),
+      h("div", { class: "row" }, ...compare),
+    );
+    if (focused) menu.focus();
+  }
+
+  private pick(source: string): void {
+    if (this.entries.some((entry) => entry.source === source && !isRunnable(entry))) {
+      location.hash = `${new URLSearchParams({ "a.source": source })}`;
+      return;
+    }
+    this.clock.select(0, Infinity);
+    this.change(this.edited, { source });
+  }
+
+  private show(): void {
+    const { runs } = this;
+    this.element.ariaBusy = `${runs.some((run) => run.isRunning)}`;
+    this.clock.endsAt(Math.max(0, ...runs.map((run) => run.film?.frames.at(-1)?.nanos ?? 0)));
+    this.answer.show(runs, this.differences);
+    this.timeline.element.classList.toggle(
+      "stale",
+      runs.some((run) => run.stale),
+    );
+    this.timeline.show(runs);
+    this.tabs.show(runs);
+    this.tour?.show(runs);
+  }
+}

@@ -1,0 +1,30 @@
+import { type Entry, get } from "./api";
+import { h } from "./dom";
+import { Link } from "./link";
+import { picker } from "./picker";
+import { showWork, type Work } from "./saved/work";
+
+/** Results that a command has saved, below the menu that leads to other results. */
+export function savedView(entries: Entry[], { source, kind }: Entry): HTMLElement {
+  const place = h("div", { class: "cards", "aria-busy": "true" });
+  const menu = picker(entries, source, (other) => {
+    location.hash = `${new URLSearchParams({ "a.source": other })}`;
+  });
+  const show = (work: Work) => {
+    try {
+      showWork(work, place, new Link("a."));
+    } catch {
+      throw new Error(`${source} does not contain a valid Faultline ${kind}.`);
+    }
+  };
+  get<Work>("work", { source })
+    .then(show)
+    .catch((error: Error) => place.replaceChildren(h("p", { class: "failed", role: "alert" }, error.message)))
+    .finally(() => place.removeAttribute("aria-busy"));
+  return h(
+    "div",
+    { class: "saved-view" },
+    h("div", { class: "row" }, menu, h("span", { class: "chip" }, `Saved ${kind}`)),
+    place,
+  );
+}

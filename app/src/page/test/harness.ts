@@ -1,0 +1,137 @@
+/**
+ * Shared by all tests. Drives the page in Chromium, which has to be on the PATH, against ./faultline serve.
+ * Times are printed and not judged. With SCREENSHOTS=FOLDER every view is saved in three widths, light and dark.
+ */
+
+import assert from "node:assert/strict";
+import { execSync, spawn } from "node:child_process";
+import { once } from "node:events";
+import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join, resolve } from "node:path";
+import { after, afterEach } from "node:test";
+import axe from "axe-core";
+import { chromium, type Locator } from "playwright-core";
+
+export const HOSTILE = "<img src=x onerror=alert(1)>";
+export const checkout = resolve(import.meta.dirname, "../../../..");
+export const folder = mkdtempSync(join(tmpdir(), "faultline-page-"));
+const options = { cwd: folder, env: { ...process.env, PATH: `${folder}/bin:${process.env.PATH}` } };
+export const typed = (command: string) => execSync(command, { ...options, encoding: "utf8", stdio: "pipe" });
+export const read = (file: string) => readFileSync(resolve(folder, file), "utf8");
+
+mkdirSync(join(folder, "bin"));
+symlinkSync(process.env.FAULTLINE ?? join(checkout, "faultline"), join(folder, "bin/faultline"));
+for (const work of ["curve", "compare", "reproduce"])
+  cpSync(join(checkout, "src-test/src/test/resources/released", work), join(folder, "work", work), { recursive: true });
+cpSync(
+  join(checkout, "config/src/main/resources/io/faultline/config/traces/sort.trace"),
+  join(folder, "work/sort.trace"),
+);
+writeFileSync(
+  join(folder, `work/${HOSTILE}.conf`),
+  'include classpath("io/faultline/config/presets/mixed.conf")\nzswap.max-pool-percent = 2\ninit = parallel',
+);
+
+const server = spawn("faultline", ["serve", "work", "--port", "0"], options);
+process.on("exit", () => server.kill());
+export const address = /http:\S+/.exec(`${await once(server.stdout, "data")}`)?.[0];
+const browser = await chromium.launch({
+  executablePath: typed("command -v chromium").trim(),
+  args: ["--disable-gpu", "--disable-quic", "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1"],
+});
+export const page = await browser.newPage({
+  viewport: { width: 1280, height: 800 },
+  permissions: ["clipboard-read", "clipboard-write"],
+});
+const troubles: string[] = [];
+page.setDefaultTimeout(40_000);
+page.on("pageerror", (error) => troubles.push(error.message));
+page.on("console", (message) => /Content Security/.test(message.text()) && troubles.push(message.text()));
+page.on("request", (request) => request.url().includes(`${address}`) || troubles.push(request.url()));
+afterEach(() => assert.deepEqual(troubles.splice(0), []));
+after(async () => {
+  await browser.close();
+  server.kill();
+  rmSync(folder, { recursive: true });
+});
+
+export const press = (name: string) => page.getByRole("button", { name, exact: true }).first().click();
+/** Waits until the answer is there and nothing on the page is busy. */
+export const finished = async () => {
+  await page.locator(".answer h2:not(.stale):not(:empty)").waitFor();
+  await page.waitForFunction(() => !document.querySelector('[aria-busy="true"]'));
+};
+export const tab = (name: string) => page.getByRole("tab", { name, exact: true }).click();
+
+export async function visit(link: string): Promise<void> {
+  await page.goto("about:blank");
+  await page.goto(link);
+}
+
+export const link = (state: Record<string, string>) => visit(`${address}#${new URLSearchParams(state)}`);
+export const open = (source: string) => link({ "a.source": source });
+
+export async function cells(name: string, within: Locator = page.locator("main")): Promise<Record<string, string[]>> {
+  const table = within.getByRole("table", { name, exact: true });
+  await table.waitFor();
+  const rows = await table
+    .locator("tbody tr")
+    .evaluateAll((all) => all.map((row) => [...row.children].map((cell) => cell.textContent)));
+  return Object.fromEntries(rows.map(([head, ...rest]) => [head, rest]));
+}
+
+export async function copied(what: string): Promise<string> {
+  await tab("Reproduce");
+  await press(`Copy ${what}`);
+  await page.getByText(`Copied the ${what}.`).waitFor();
+  return page.evaluate(() => navigator.clipboard.readText());
+}
+
+/** Cells of which the edge of their table shows only a part. */
+const cutCells = () =>
+  page.locator(".scroll td:visible").evaluateAll((all) =>
+    all.flatMap((cell) => {
+      const { left, right } = cell.getBoundingClientRect();
+      const edge = cell.closest(".scroll")?.getBoundingClientRect().right ?? 0;
+      return left < edge - 3 && right > edge + 3 ? [cell.textContent] : [];
+    }),
+  );
+
+/** No width makes the page scroll sideways or cuts a figure, and axe finds nothing in either theme. */
+export async function inspect(view: string): Promise<void> {
+  await page.evaluate(axe.source);
+  for (const colorScheme of ["dark", "light"] as const) {
+    await page.emulateMedia({ colorScheme });
+    for (const width of process.env.SCREENSHOTS ? [390, 2560, 1280] : [390, 1280]) {
+      await page.setViewportSize({ width, height: 800 });
+      await page.waitForFunction(() =>
+        [...document.querySelectorAll(".chart, html")].every((each) => each.scrollWidth <= each.clientWidth),
+      );
+      assert.deepEqual(await cutCells(), []);
+      if (process.env.SCREENSHOTS) {
+        // once the charts have their new size
+        await page.evaluate(async () => {
+          for (let frame = 0; frame < 3; frame++) await new Promise(requestAnimationFrame);
+        });
+        await page.screenshot({
+          path: `${process.env.SCREENSHOTS}/${view}-${width}-${colorScheme}.png`,
+          fullPage: true,
+        });
+      }
+    }
+    const found = await page.evaluate<axe.AxeResults>("axe.run({ runOnly: ['wcag2a', 'wcag2aa', 'wcag21aa'] })");
+    assert.deepEqual(
+      found.violations.map((each) => `${each.id}: ${each.nodes[0]?.html}`),
+      [],
+    );
+  }
+}
+
+export const framesASecond = () =>
+  page.evaluate(async () => {
+    let frames = 0;
+    for (const end = performance.now() + 2000; performance.now() < end; frames++)
+      await new Promise(requestAnimationFrame);
+    return frames / 2;
+  });
