@@ -326,6 +326,11 @@ public final class ExperimentReader {
     return Collections.unmodifiableSet(new LinkedHashSet<>(origin.files()));
   }
 
+  /** The trace files that {@link #read} will open, including those of settings. */
+  public List<Path> traces() {
+    return TraceReader.files(layered());
+  }
+
   /** The key under which a process was stated: its name, or that of what it is a copy of. */
   public String keyOf(ProcessSpec process) {
     String key = "processes." + process.name();

@@ -58,6 +58,11 @@ enum Direction {
     return this != NEITHER && sign * difference < 0;
   }
 
+  /** 1 if higher is better, -1 if lower is, and 0 if neither is. */
+  int better() {
+    return this == NEITHER ? 0 : sign;
+  }
+
   /** What a difference other than 0 is called. */
   String word(double difference) {
     return sign * difference > 0 ? gain : loss;

@@ -173,6 +173,11 @@ public final class Metrics {
         : Unit.COUNT;
   }
 
+  /** 1 if a higher value of a metric is better, -1 if a lower one is, and 0 if neither is. */
+  public static int better(String metric) {
+    return Direction.of(metric).better();
+  }
+
   /** A figure as it is printed. */
   public static String printed(double figure, Unit unit) {
     return switch (unit) {

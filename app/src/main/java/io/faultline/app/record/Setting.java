@@ -14,7 +14,9 @@ import java.util.regex.Pattern;
 /** Overrides of an experiment on one line of HOCON, such as {@code a.b=1, c=2}. */
 public final class Setting {
 
-  private static final Pattern INCLUDE = Pattern.compile("(^|[\\s,{])include\\s*[\"a-z]");
+  /** HOCON's white space is more than {@code \s}: it has the no-break space, for example. */
+  private static final Pattern INCLUDE =
+      Pattern.compile("(?<![\\w.\"=:-])include[\\s\\p{Z}\\p{C}]*[\"a-z]");
 
   private Setting() {}
 

@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -49,6 +50,9 @@ public record TimedRecording(ExperimentReader experiment, List<TimedRun> runs, S
   /** The names of all files of a recording. */
   static final List<String> FILES =
       List.of(RUNS, PROCESSES, KILLS, GROUPS, FOLIOS, EXPERIMENT, CONSOLE);
+
+  /** The names of the files that {@link #read} looks at. */
+  public static final List<String> INPUTS = FILES.subList(0, FILES.indexOf(CONSOLE));
 
   private static final int FORMAT = 1;
   private static final List<String> RUN_COLUMNS =
@@ -95,6 +99,18 @@ public record TimedRecording(ExperimentReader experiment, List<TimedRun> runs, S
    * @throws ConfigError if a file is missing or wrong
    */
   public static TimedRecording read(Path directory) {
+    List<TimedRun> runs = runs(directory);
+    return new TimedRecording(ExperimentReader.file(directory.resolve(EXPERIMENT)), runs, "");
+  }
+
+  /** The same with the guard of {@link ExperimentReader#file(Path, Consumer)}. */
+  public static TimedRecording read(Path directory, Consumer<Path> guard) {
+    List<TimedRun> runs = runs(directory);
+    return new TimedRecording(
+        ExperimentReader.file(directory.resolve(EXPERIMENT), guard), runs, "");
+  }
+
+  private static List<TimedRun> runs(Path directory) {
     CsvFile table = new CsvFile(directory.resolve(RUNS));
     if (table.has(List.of("format"))) {
       table.forEach(List.of("format"), TimedRecording::checkFormat);
@@ -122,7 +138,7 @@ public record TimedRecording(ExperimentReader experiment, List<TimedRun> runs, S
     if (runs.isEmpty()) {
       throw new ConfigError(directory.resolve(RUNS) + " has no runs");
     }
-    return new TimedRecording(ExperimentReader.file(directory.resolve(EXPERIMENT)), runs, "");
+    return runs;
   }
 
   /** Comes first, because another format may have other files and columns. */

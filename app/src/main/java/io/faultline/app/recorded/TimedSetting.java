@@ -62,19 +62,23 @@ record TimedSetting(Path directory, String machine, TimedRecording recording, Li
     List<TimedSetting> settings = new ArrayList<>();
     unique.forEach(
         (absolute, directory) -> {
-          TimedRecording recording = TimedRecording.read(directory);
-          String machine = Failures.oneLine(shared.relativize(absolute).toString());
-          Map<List<String>, List<TimedRun>> groups = new LinkedHashMap<>();
-          for (TimedRun run : recording.runs()) {
-            groups
-                .computeIfAbsent(List.of(run.setting(), run.kernel()), key -> new ArrayList<>())
-                .add(run);
-          }
-          groups
-              .values()
-              .forEach(runs -> settings.add(new TimedSetting(directory, machine, recording, runs)));
+          String machine = shared.relativize(absolute).toString();
+          settings.addAll(of(directory, machine, TimedRecording.read(directory)));
         });
     return settings;
+  }
+
+  /** The settings of one recording. */
+  static List<TimedSetting> of(Path directory, String machine, TimedRecording recording) {
+    Map<List<String>, List<TimedRun>> groups = new LinkedHashMap<>();
+    for (TimedRun run : recording.runs()) {
+      groups
+          .computeIfAbsent(List.of(run.setting(), run.kernel()), key -> new ArrayList<>())
+          .add(run);
+    }
+    return groups.values().stream()
+        .map(runs -> new TimedSetting(directory, Failures.oneLine(machine), recording, runs))
+        .toList();
   }
 
   private static Path sharedParent(List<Path> directories) {
@@ -106,13 +110,26 @@ record TimedSetting(Path directory, String machine, TimedRecording recording, Li
         seeds == null
             ? runs.stream().mapToLong(TimedRun::seed).distinct()
             : LongStream.rangeClosed(1, seeds);
+    ExperimentReader stated = reader();
     try {
-      ExperimentReader stated = recording.reader(runs.get(0));
       ExperimentReader reader = interleaving == null ? stated : stated.interleaving(interleaving);
       return chosen.mapToObj(seed -> reader.seed(seed).read()).toList();
     } catch (ConfigError e) {
-      String run = Failures.oneLine(runs.get(0).id());
-      throw new ConfigError(directory + ", run " + run + ": " + e.getMessage(), e);
+      throw located(e);
     }
+  }
+
+  /** The baseline with this setting and kernel. */
+  ExperimentReader reader() {
+    try {
+      return recording.reader(runs.get(0));
+    } catch (ConfigError e) {
+      throw located(e);
+    }
+  }
+
+  private ConfigError located(ConfigError e) {
+    String run = Failures.oneLine(runs.get(0).id());
+    return new ConfigError(directory + ", run " + run + ": " + e.getMessage(), e);
   }
 }

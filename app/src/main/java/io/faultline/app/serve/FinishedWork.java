@@ -1,6 +1,7 @@
 package io.faultline.app.serve;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.faultline.app.console.CsvFile;
@@ -22,7 +23,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * What a command has left in a directory.
  *
- * @param content its JSON; of a sweep a {@link Table}
+ * @param content its JSON; of a sweep a {@link Table}; of a recording its path, for {@link
+ *     Recordings}
  */
 record FinishedWork(String kind, Object content) {
 
@@ -51,12 +53,37 @@ record FinishedWork(String kind, Object content) {
                     new Refusal(
                         Refusal.UNKNOWN, Failures.oneLine(source) + " contains no saved results"));
     Path file = folders.checked(directory.resolve(work.file));
+    checkSize(file);
+    return new FinishedWork(
+        work.word(),
+        switch (work) {
+          case RUN -> json(file);
+          case SWEEP -> table(file);
+          case CURVE -> listing(file, "lines", "name");
+          case COMPARISON -> comparison(listing(file, "metrics", "name"));
+          case SUITE -> listing(file, "rows", "workload", "measure", "metric", "unit", "result");
+          case REPRODUCTION -> reproduction(listing(file, "cells", "row", "column", "role"));
+          case RECORDING -> source;
+        });
+  }
+
+  /** Refuses a file of results that is too large for the page. */
+  static void checkSize(Path file) {
     try {
       if (Files.size(file) > MOST_BYTES) {
         throw new Refusal(Refusal.TOO_LARGE, file + " is larger than the web UI's limit of 64 MiB");
       }
-      return new FinishedWork(
-          work.word(), work == Folders.Work.SWEEP ? table(file) : json(file, work));
+    } catch (IOException e) {
+      throw Failures.unreadable(file, e);
+    }
+  }
+
+  private static ObjectNode json(Path file) {
+    try {
+      if (new ObjectMapper().readTree(file.toFile()) instanceof ObjectNode content) {
+        return content;
+      }
+      throw new ConfigError(file + " does not contain a JSON object");
     } catch (JsonProcessingException e) {
       throw new ConfigError(file + " is not valid JSON", e);
     } catch (IOException e) {
@@ -64,16 +91,35 @@ record FinishedWork(String kind, Object content) {
     }
   }
 
-  /** The file of a reproduction does not say what its figures are, so that is added. */
-  private static ObjectNode json(Path file, Folders.Work work) throws IOException {
-    if (!(new ObjectMapper().readTree(file.toFile()) instanceof ObjectNode content)) {
-      throw new ConfigError(file + " does not contain a JSON object");
+  /** An object with a list, of which each element has some texts. */
+  private static ObjectNode listing(Path file, String list, String... texts) {
+    ObjectNode content = json(file);
+    if (!content.path(list).isArray() || content.path(list).isEmpty()) {
+      throw new ConfigError(file + " has no " + list);
     }
-    if (work == Folders.Work.REPRODUCTION) {
-      for (Reproduction known : Reproductions.all()) {
-        if (known.name().equals(content.path("name").asText())) {
-          content.put("description", known.description()).putPOJO("style", known.chart());
+    for (JsonNode element : content.path(list)) {
+      for (String key : texts) {
+        if (!element.path(key).isTextual()) {
+          throw new ConfigError(file + ": an element of " + list + " has no " + key);
         }
+      }
+    }
+    return content;
+  }
+
+  /** Adds to each metric which direction is better. */
+  private static ObjectNode comparison(ObjectNode content) {
+    for (JsonNode metric : content.path("metrics")) {
+      ((ObjectNode) metric).put("better", Metrics.better(metric.path("name").asText()));
+    }
+    return content;
+  }
+
+  /** The file of a reproduction does not say what its figures are, so that is added. */
+  private static ObjectNode reproduction(ObjectNode content) {
+    for (Reproduction known : Reproductions.all()) {
+      if (known.name().equals(content.path("name").asText())) {
+        content.put("description", known.description()).putPOJO("style", known.chart());
       }
     }
     return content;

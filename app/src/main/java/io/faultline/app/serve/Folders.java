@@ -1,6 +1,7 @@
 package io.faultline.app.serve;
 
 import io.faultline.app.console.Failures;
+import io.faultline.app.record.TimedRecording;
 import io.faultline.config.ConfigError;
 import io.faultline.trace.Traces;
 import java.io.IOException;
@@ -25,7 +26,9 @@ final class Folders {
     SWEEP("results.csv"),
     CURVE("curve.json"),
     COMPARISON("compare.json"),
-    REPRODUCTION("reproduce.json");
+    SUITE("table.json"),
+    REPRODUCTION("reproduce.json"),
+    RECORDING(TimedRecording.RUNS);
     final String file;
 
     Work(String file) {

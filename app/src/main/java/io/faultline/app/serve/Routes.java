@@ -71,6 +71,8 @@ record Routes(Gate gate, Folders folders, Limits limits, Streams streams) {
       case "/api/catalogue" -> json(catalogue());
       case "/api/sliders" -> json(Choice.sliders(query.getOrElse("source", ""), folders));
       case "/api/work" -> json(FinishedWork.read(query.getOrElse("source", ""), folders));
+      case "/api/validation" ->
+          events(Recordings.validation(query.getOrElse("source", ""), folders, limits));
       case "/api/run" -> events(Jobs.run(choice(query, "")));
       case "/api/report" -> events(Jobs.report(choice(query, "")));
       case "/api/decisions" -> events(Jobs.decisions(choice(query, ""), after(query)));

@@ -54,6 +54,9 @@ class FoldersTest {
         "results.csv | run.point,run.seed,pswpin | has no rows with metrics",
         "summary.json | null | does not contain a JSON object",
         "curve.json | '' | does not contain a JSON object",
+        "table.json | {\"rows\": []} | has no rows",
+        "table.json | {\"rows\": [1]} | an element of rows has no workload",
+        "reproduce.json | {} | has no cells",
         "compare.json | { | is not valid JSON"
       })
   void aDamagedFileIsNamed(String file, String lines, String why, @TempDir Path folder) {

@@ -1,0 +1,54 @@
+package io.faultline.app.serve;
+
+import io.faultline.app.record.TimedRecording;
+import io.faultline.app.recorded.StepwiseValidation;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.CancellationException;
+
+/** Emulates what {@code faultline record} wrote, within the served directories and the limits. */
+final class Recordings {
+
+  private static final int MOST_RUNS = 256;
+
+  private Recordings() {}
+
+  /**
+   * The job that validates a recording.
+   *
+   * @throws Refusal or a {@link io.faultline.config.ConfigError}, with what is wrong
+   */
+  static Jobs.Job validation(String source, Folders folders, Limits limits) {
+    Path directory = folders.path(source);
+    folders.checked(directory.resolve(TimedRecording.RUNS));
+    for (String name : TimedRecording.INPUTS) {
+      Path file = directory.resolve(name);
+      folders.guard(file);
+      if (Files.exists(file)) {
+        FinishedWork.checkSize(file);
+      }
+    }
+    TimedRecording recording = TimedRecording.read(directory, folders::guard);
+    if (recording.runs().size() > MOST_RUNS) {
+      throw new Refusal(
+          Refusal.TOO_LARGE,
+          "the web UI allows at most %d runs per recording, but this one has %d; use 'faultline validate' instead"
+              .formatted(MOST_RUNS, recording.runs().size()));
+    }
+    StepwiseValidation validation = new StepwiseValidation(directory, recording, folders::guard);
+    try {
+      validation.experiments().forEach(limits::check);
+    } catch (Refusal refusal) {
+      String why = String.valueOf(refusal.getMessage());
+      throw new Refusal(refusal.status, why.replace("faultline run", "faultline validate"));
+    }
+    return progress -> {
+      try {
+        return validation.run(progress);
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+        throw new CancellationException("the job was cancelled");
+      }
+    };
+  }
+}
