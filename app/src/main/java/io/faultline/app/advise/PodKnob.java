@@ -76,7 +76,7 @@ record PodKnob(String block, String pod, String group) implements Knob {
         .orElseThrow();
   }
 
-  private long pages(Experiment experiment) {
+  long pages(Experiment experiment) {
     Container container = container(experiment);
     return (block.equals(REQUESTS) ? container.requestBytes() : container.limitBytes()) / PAGE;
   }

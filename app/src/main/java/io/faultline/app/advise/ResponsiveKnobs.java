@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 /** Chooses the knobs of the goal {@code responsive}. Those aimed at the process come first. */
 final class ResponsiveKnobs {
 
-  private static final List<String> SHARES = List.of("25%", "50%", "75%");
+  static final List<String> SHARES = List.of("25%", "50%", "75%");
 
   /** memory.high is tried on this many of the other cgroups. */
   private static final int MOST_LIMITED = 2;

@@ -146,7 +146,7 @@ record SwapSize() implements Knob {
     return areas;
   }
 
-  private static long pages(Experiment experiment) {
+  static long pages(Experiment experiment) {
     return areas(experiment).stream().mapToLong(SwapAreaSpec::pages).sum();
   }
 

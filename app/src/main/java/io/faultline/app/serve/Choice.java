@@ -7,14 +7,13 @@ import io.faultline.config.TraceExperiment;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * What a visitor has picked, and where they have moved the sliders.
+ * What a visitor has picked, and how they have changed its settings.
  *
  * @param command what gives this run, typed where the server was started
  */
@@ -27,32 +26,20 @@ record Choice(Experiment experiment, String command) {
    */
   static Choice of(Function<String, Optional<String>> parameters, Folders folders, Limits limits) {
     String source = source(parameters.apply("source").orElse(""), folders);
-    ExperimentReader reader = reader(source, folders);
-    Experiment stated = reader.read();
+    Settings settings = new Settings(reader(source, folders), parameters, limits);
+    settings.refuseUnknownValues();
+    Draft result = settings.result();
+    limits.check(result.experiment());
     List<String> words = new ArrayList<>(List.of("faultline", "run", source));
-    for (Slider slider : Slider.values()) {
-      Slider.Shown shown = slider.shown(stated);
-      String value = parameters.apply(slider.key()).orElse(shown.stated());
-      if (!shown.values().contains(value)) {
-        throw new Refusal(
-            Refusal.WRONG, slider.key() + " must be one of " + String.join(", ", shown.values()));
-      }
-      if (!value.equals(shown.stated())) {
-        for (String setting : slider.settings(value, reader)) {
-          reader = reader.set(setting);
-          Collections.addAll(words, "--set", setting);
-        }
-      }
-    }
-    Experiment experiment = reader.read();
-    limits.check(experiment);
-    return new Choice(experiment, ShellWords.line(words));
+    result.assignments().forEach(assignment -> Collections.addAll(words, "--set", assignment));
+    return new Choice(result.experiment(), ShellWords.line(words));
   }
 
-  /** The sliders of a source, as it is stated. */
-  static List<Slider.Shown> sliders(String source, Folders folders) {
-    Experiment stated = reader(source(source, folders), folders).read();
-    return Arrays.stream(Slider.values()).map(slider -> slider.shown(stated)).toList();
+  /** The settings that apply to a request. A value that is not offered is ignored. */
+  static List<Settings.Shown> settings(
+      Function<String, Optional<String>> parameters, Folders folders, Limits limits) {
+    String source = source(parameters.apply("source").orElse(""), folders);
+    return new Settings(reader(source, folders), parameters, limits).shown();
   }
 
   /** The directory of a run stands for its experiment. */

@@ -12,6 +12,7 @@ import io.faultline.app.laboratory.Sample;
 import io.faultline.app.laboratory.Sampling;
 import io.faultline.app.run.Answer;
 import io.faultline.app.run.Findings;
+import io.faultline.app.run.Headline;
 import io.faultline.app.run.ReportPage;
 import io.faultline.app.run.Summary;
 import io.faultline.config.Experiment;
@@ -37,6 +38,7 @@ final class Jobs {
    */
   record Finished(
       Summary summary,
+      Headline headline,
       List<String> findings,
       List<WindowStory.Episode> episodes,
       boolean toldAll,
@@ -73,6 +75,7 @@ final class Jobs {
                       key.getKey().replace("\"", ""), String.valueOf(key.getValue().unwrapped())));
       return new Finished(
           summary,
+          Headline.of(summary),
           Findings.of(summary),
           camera.episodes(),
           camera.toldAll(),

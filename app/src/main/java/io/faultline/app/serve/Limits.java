@@ -26,6 +26,15 @@ record Limits(int runs, long accesses) {
   /** Ends what no other limit foresees, such as a task in the background beside one that sleeps. */
   static final Duration TIME = Duration.ofMinutes(10);
 
+  boolean allow(Experiment experiment) {
+    try {
+      check(experiment);
+      return true;
+    } catch (Refusal refusal) {
+      return false;
+    }
+  }
+
   void check(Experiment experiment) {
     if (experiment.interleaving() instanceof Interleaving.Parallel) {
       throw new Refusal(

@@ -69,7 +69,7 @@ record Routes(Gate gate, Folders folders, Limits limits, Streams streams) {
   private HttpResponse served(String path, Query query) throws IOException, InterruptedException {
     return switch (path) {
       case "/api/catalogue" -> json(catalogue());
-      case "/api/sliders" -> json(Choice.sliders(query.getOrElse("source", ""), folders));
+      case "/api/settings" -> json(Choice.settings(query::get, folders, limits));
       case "/api/work" -> json(FinishedWork.read(query.getOrElse("source", ""), folders));
       case "/api/validation" ->
           events(Recordings.validation(query.getOrElse("source", ""), folders, limits));

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -66,9 +67,16 @@ class BoundaryTest {
     return before;
   }
 
+  private Object settings(String source) {
+    return Choice.settings(
+        key -> Optional.of(source).filter(any -> key.equals("source")),
+        folders,
+        new Limits(1, Long.MAX_VALUE));
+  }
+
   private Supplier<Object> experiment(String text) throws IOException {
     Path file = Files.writeString(served.resolve("e.conf"), text.replace("TOP", top.toString()));
-    return () -> Choice.sliders(file.toString(), folders);
+    return () -> settings(file.toString());
   }
 
   @ParameterizedTest
@@ -99,7 +107,7 @@ class BoundaryTest {
   @ParameterizedTest
   @ValueSource(strings = {"out/a.conf", "out/back/base.conf", "d/link.conf", "d/detour.conf"})
   void aRequestThatLooksOutsideIsRefused(String source) throws IOException {
-    assertThat(onlyAnswer(() -> Choice.sliders(top + "/" + source, folders))).startsWith("403");
+    assertThat(onlyAnswer(() -> settings(top + "/" + source))).startsWith("403");
   }
 
   @Test

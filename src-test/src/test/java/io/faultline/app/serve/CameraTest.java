@@ -11,8 +11,6 @@ import io.faultline.config.SmallPresets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -65,27 +63,5 @@ class CameraTest {
             Decisions.after(
                 -1, ExperimentReader.preset("sequential").set("machine.page-cluster=0").read()))
         .isEmpty();
-  }
-
-  @Test
-  void eachEndOfEachSliderGivesAnExperiment() {
-    Folders none = new Folders(List.of());
-    for (String source :
-        List.of("mixed", "sequential", "two-programs", "kubernetes-node", "khlebnikov-2012")) {
-      for (Slider.Shown slider : Choice.sliders(source, none)) {
-        for (String value :
-            List.of(slider.values().get(0), slider.values().get(slider.values().size() - 1))) {
-          Map<String, String> asked = Map.of("source", source, slider.key(), value);
-          Choice choice =
-              Choice.of(
-                  key -> Optional.ofNullable(asked.get(key)), none, new Limits(1, Long.MAX_VALUE));
-          assertThat(choice.experiment().equals(Presets.read(source)))
-              .as(choice.command())
-              .isEqualTo(
-                  value.equals(slider.stated())
-                      || (value.equals("vma") && Presets.read(source).readahead().vma()));
-        }
-      }
-    }
   }
 }

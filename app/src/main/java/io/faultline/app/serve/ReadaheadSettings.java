@@ -1,0 +1,57 @@
+package io.faultline.app.serve;
+
+import io.faultline.app.serve.Setting.Control;
+import io.faultline.app.serve.Setting.Group;
+import io.faultline.config.Experiment;
+import io.faultline.config.ReadaheadSpec;
+import java.util.List;
+
+/** The choices of swap readahead that a real kernel does not offer separately. */
+final class ReadaheadSettings {
+
+  private ReadaheadSettings() {}
+
+  static Setting counter(Experiment experiment) {
+    ReadaheadSpec own = experiment.readahead();
+    boolean isOffered =
+        own.algorithm().equals(ReadaheadSpec.HITS) && own.scope() != ReadaheadSpec.Scope.ANON_VMA;
+    return new Setting(
+        "counter",
+        Group.READAHEAD.caption(
+            "Hit counter",
+            "Which tasks share the hit counter that sizes a window. Cluster readahead has one"
+                + " global counter, and VMA readahead has one per VMA. A choice here overrides"
+                + " the kernel's."),
+        Control.MENU,
+        isOffered ? own.scope().word() : Setting.OWN,
+        List.of("global", "process", "vma"),
+        scope ->
+            switch (scope) {
+              case "global" -> "Global";
+              case "process" -> "Per process";
+              case "vma" -> "Per VMA";
+              default -> own.algorithm() + " (" + own.scope().word() + ")";
+            },
+        scope ->
+            scope.equals("process")
+                ? List.of("readahead=cluster", "readahead.scope=process")
+                : List.of(scope.equals("vma") ? "readahead=vma" : "readahead=cluster"));
+  }
+
+  static Setting placement(Experiment experiment) {
+    ReadaheadSpec own = experiment.readahead();
+    return new Setting(
+        "placement",
+        Group.READAHEAD.caption(
+            "Window covers",
+            "Whether a window is a range of neighboring swap slots, as in cluster readahead, or of"
+                + " neighboring virtual addresses, as in VMA readahead."),
+        Control.MENU,
+        own.placement().word(),
+        own.algorithm().equals(ReadaheadSpec.NO_READAHEAD)
+            ? List.of()
+            : List.of("slots", "addresses"),
+        placement -> placement.equals("slots") ? "Swap slots" : "Addresses",
+        placement -> List.of("readahead.placement=" + placement));
+  }
+}

@@ -1,0 +1,145 @@
+package io.faultline.app.serve;
+
+import io.faultline.app.advise.Tuning;
+import io.faultline.app.serve.Setting.Control;
+import io.faultline.config.DeviceSpec;
+import io.faultline.config.ExperimentReader;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * The settings of an experiment, with a visitor's changes. They are applied in a fixed order, and
+ * each one sees the experiment as the earlier ones left it. A change that the earlier ones rule
+ * out, such as MGLRU on an old kernel, is ignored.
+ */
+final class Settings {
+
+  /**
+   * A setting as the page draws it.
+   *
+   * @param labels one for each value
+   * @param stated the value without the visitor's change of this setting
+   */
+  record Shown(
+      String key,
+      String label,
+      String meaning,
+      String group,
+      String control,
+      List<String> values,
+      List<String> labels,
+      String stated,
+      String value) {}
+
+  private record Applied(Setting setting, Draft before, String value) {}
+
+  /** Their values do not depend on other settings, so an unknown one is a mistake. */
+  private static final List<String> INDEPENDENT =
+      List.of("kernel", "memory", "random", "think", "page-cluster", "counter");
+
+  private final Function<String, Optional<String>> asked;
+  private final Limits limits;
+  private final List<Applied> applied = new ArrayList<>();
+  private Draft draft;
+
+  Settings(ExperimentReader reader, Function<String, Optional<String>> asked, Limits limits) {
+    this.asked = asked;
+    this.limits = limits;
+    draft = Draft.of(reader);
+    apply(MachineSettings.kernel(draft.experiment()));
+    for (DeviceSpec drive : MachineSettings.drives(draft.experiment())) {
+      apply(MachineSettings.drive(drive, draft.experiment()));
+    }
+    // These are shares of the machine's memory. They come first to keep their size if it changes.
+    Tuning.ofUserSpace(draft.experiment()).forEach(this::apply);
+    apply(MachineSettings.memory(draft.experiment()));
+    apply(WorkloadSettings.randomTasks(draft));
+    apply(WorkloadSettings.thinkTime(draft));
+    WorkloadSettings.layout(draft.experiment()).ifPresent(this::apply);
+    Tuning.ofKernel(draft.experiment()).forEach(this::apply);
+    MachineSettings.minTtl(draft.experiment()).ifPresent(this::apply);
+    apply(ReadaheadSettings.counter(draft.experiment()));
+    apply(ReadaheadSettings.placement(draft.experiment()));
+  }
+
+  private void apply(Tuning tuning) {
+    TuningSettings.of(tuning, draft.experiment()).ifPresent(this::apply);
+  }
+
+  private void apply(Setting setting) {
+    String value = asked.apply(setting.key()).orElse(setting.stated());
+    Optional<Draft> changed =
+        !value.equals(setting.stated()) && setting.values().contains(value)
+            ? draft.with(setting.assignments().apply(value), limits)
+            : Optional.empty();
+    applied.add(new Applied(setting, draft, changed.isPresent() ? value : setting.stated()));
+    draft = changed.orElse(draft);
+  }
+
+  /** The experiment with all changes. */
+  Draft result() {
+    return draft;
+  }
+
+  /** Throws a {@link Refusal} for a value that no combination of settings would allow. */
+  void refuseUnknownValues() {
+    for (Applied each : applied) {
+      Setting setting = each.setting;
+      String value = asked.apply(setting.key()).orElse(Setting.OWN);
+      if (INDEPENDENT.contains(setting.key())
+          && !value.equals(Setting.OWN)
+          && !setting.values().contains(value)) {
+        throw new Refusal(
+            Refusal.WRONG,
+            setting.key() + " must be one of " + String.join(", ", setting.values()));
+      }
+    }
+  }
+
+  /** The settings that leave a choice, in the order of the panel. */
+  List<Shown> shown() {
+    return applied.stream()
+        .sorted(
+            Comparator.comparing((Applied each) -> each.setting.caption().group())
+                .thenComparing(each -> each.setting.caption().heading()))
+        .map(this::shown)
+        .filter(shown -> shown.values.size() > 1)
+        .toList();
+  }
+
+  private Shown shown(Applied each) {
+    Setting setting = each.setting;
+    List<String> values = new ArrayList<>(setting.values());
+    if (setting.control() == Control.SLIDER) {
+      // The valid values of a quantity are a range, so only its ends need a test.
+      while (!isValid(each, values.get(0))) {
+        values.remove(0);
+      }
+      while (!isValid(each, values.get(values.size() - 1))) {
+        values.remove(values.size() - 1);
+      }
+    } else {
+      values.removeIf(value -> !isValid(each, value));
+    }
+    return new Shown(
+        setting.key(),
+        setting.caption().label(),
+        setting.caption().meaning(),
+        setting.caption().heading(),
+        setting.control().name().toLowerCase(Locale.ROOT),
+        values,
+        values.stream().map(setting.words()).toList(),
+        setting.stated(),
+        each.value);
+  }
+
+  private boolean isValid(Applied each, String value) {
+    return value.equals(each.setting.stated())
+        || value.equals(each.value)
+        || each.before.with(each.setting.assignments().apply(value), limits).isPresent();
+  }
+}
