@@ -1,1 +1,166 @@
-import "./harness";
+/** The answer, the settings and the comparison of two runs. */
+
+import assert from "node:assert/strict";
+import { mkdirSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { test } from "node:test";
+import type { Locator } from "playwright-core";
+import type { Summary } from "../api";
+import { count, duration } from "../figures";
+import {
+  cells,
+  copied,
+  finished,
+  folder,
+  HOSTILE,
+  inspect,
+  link,
+  open,
+  page,
+  press,
+  read,
+  tab,
+  typed,
+  visit,
+} from "./harness";
+
+const answer = page.getByRole("region", { name: "Answer" });
+const menu = page.getByLabel("Experiment or results");
+const slider = (name: string) => page.getByRole("slider", { name, exact: true });
+const choice = (name: string) => page.getByRole("combobox", { name, exact: true });
+const highlighted = () => page.locator(".setting.changed > .term").allInnerTexts();
+
+/** A changed setting starts a run at once, so the page is busy before this looks. */
+async function change(action: Promise<unknown>): Promise<void> {
+  await action;
+  await finished();
+}
+
+async function assertOnFirstScreen(...parts: Locator[]): Promise<void> {
+  await page.evaluate(() => scrollTo(0, 0));
+  for (const part of parts) {
+    const box = await part.first().boundingBox();
+    assert.ok(box && box.y >= 0 && box.y + Math.min(box.height, 150) <= 800, `${part} is at ${box?.y}`);
+  }
+}
+
+const firstScreen = () => [
+  answer.locator("h2"),
+  answer.locator(".numbers"),
+  answer.locator("button.chip"),
+  page.locator(".rest canvas"),
+];
+
+test("the answer is on top, and its numbers are those of the copied command, experiment and report", async (t) => {
+  await open("mixed");
+  await finished();
+  await choice("Kernel").selectOption("7.3");
+  await change(choice("LRU").selectOption("mglru"));
+  for (const [name, key] of Object.entries({
+    "page-cluster": "ArrowRight",
+    "Memory limit": "ArrowLeft",
+    "Random tasks": "ArrowRight",
+  })) {
+    await slider(name).focus();
+    const began = performance.now();
+    await page.keyboard.press(key);
+    await page.waitForFunction(() => !document.querySelector(".rest > .stale"));
+    t.diagnostic(`${name}: the first picture after ${Math.round(performance.now() - began)} ms`);
+    await finished();
+    assert.equal(await page.locator(":focus").getAttribute("aria-label"), name);
+  }
+  assert.deepEqual(await highlighted(), ["Kernel", "Memory limit", "page-cluster", "Random tasks", "LRU"]);
+  assert.equal(await slider("Memory limit").getAttribute("aria-valuetext"), "48 MiB");
+  await assertOnFirstScreen(...firstScreen());
+  await inspect("run");
+
+  typed(`${await copied("command")} --out work/run`);
+  const summary: Summary = JSON.parse(read("work/run/summary.json"));
+  const [elapsed, faults, , kills] = await answer.locator("dd b").allInnerTexts();
+  assert.deepEqual(
+    [elapsed, faults, kills],
+    [duration(summary.virtualNanos), count(summary.vmstat.pgmajfault ?? -1), "0"],
+  );
+  assert.equal(await copied("experiment"), read("work/run/experiment.conf"));
+  const [download] = await Promise.all([page.waitForEvent("download"), press("Save report.html")]);
+  assert.ok(read(await download.path()) === read("work/run/report.html"));
+  await tab("Results");
+  const shown = await cells("Results");
+  assert.deepEqual(shown["event hash"], [summary.eventHash]);
+  for (const name of ["pswpin", "pswpout", "swap_ra", "swap_ra_hit"])
+    assert.deepEqual(shown[name], [`${summary.vmstat[name]}`]);
+
+  await link({ "a.source": "work/run", "tab.name": "Results" });
+  await page.getByRole("columnheader", { name: /^saved by/ }).waitFor();
+  await finished();
+  assert.deepEqual((await cells("Results"))["event hash"], [summary.eventHash, summary.eventHash]);
+  await page.goto("about:blank");
+  await page.setContent(read("work/run/report.html"));
+  for (const folded of await page.locator("summary h2").all()) await folded.click();
+  await inspect("report");
+});
+
+test("a second run is compared in the answer, with whether the difference is chance", async () => {
+  await open("mixed");
+  await finished();
+  await change(press("Compare with a second run"));
+  assert.match(await answer.locator("h2").innerText(), /^Both runs have the same settings/);
+  await change(choice("Hit counter").selectOption("vma"));
+  await answer.getByText(/^Over five seeds/).waitFor();
+  assert.match(
+    await answer.locator("h2").innerText(),
+    /^With Hit counter set to Per VMA, the run takes .* instead of /,
+  );
+  assert.match(await answer.locator("dd").nth(1).innerText(), /%\s+A: [\d,]+$/);
+  await assertOnFirstScreen(...firstScreen(), page.locator(".setting.changed"));
+  await tab("A against B");
+  const means = await cells("Means of five seeds");
+  assert.deepEqual([means["hit-ratio"]?.[3], means.pswpout?.[3]], ["yes", "equal"]);
+  assert.deepEqual((await cells("Settings that differ"))["readahead.scope"], ["global", "vma"]);
+  await inspect("two");
+
+  await visit(await copied("link"));
+  await finished();
+  assert.deepEqual(await highlighted(), ["Hit counter"]);
+  await change(answer.getByRole("button", { name: /^Undo Hit counter/ }).click());
+  assert.match(await answer.locator("h2").innerText(), /^Both runs have the same settings/);
+  await change(press("Close B"));
+  assert.equal(await page.locator(":focus").innerText(), "Compare with a second run");
+  assert.doesNotMatch(page.url(), /b\.source/);
+});
+
+test("a slider that is moved quickly ends in the run of its last value", async () => {
+  await open("mixed");
+  await finished();
+  await slider("page-cluster").press("End");
+  for (let step = 0; step < 6; step++) await page.keyboard.press("ArrowLeft", { delay: 25 * step });
+  await finished();
+  assert.equal(await copied("command"), "faultline run mixed --set machine.page-cluster=0");
+  assert.equal(await page.getByRole("tab", { name: "Hits" }).count(), 0, "there is nothing to show");
+  await page.getByRole("tab", { name: "Reproduce" }).press("ArrowLeft");
+  assert.equal(await page.getByRole("tab", { selected: true }).innerText(), "Results");
+  await press("Memory pressure");
+  assert.match(await page.locator(".meaning").innerText(), /PSI/);
+});
+
+test("a trace and a file run, a name stays text, and a link of the released page opens", async () => {
+  await open("work/sort.trace");
+  await finished();
+  await change(menu.selectOption(`work/${HOSTILE}.conf`));
+  assert.equal(await copied("command"), `faultline run 'work/${HOSTILE}.conf'`);
+  assert.equal(await page.locator("img").count(), 0);
+  await inspect("zswap");
+  await link({ "a.source": "mixed", "a.memory": "50%", "a.counter": "as stated", "t.to": "0", "t.at": "x" });
+  await finished();
+  assert.deepEqual(await highlighted(), ["Memory limit"]);
+});
+
+test("the menu leaves out what the server refuses, and a link to it gets the reason", async () => {
+  await open("tebibyte");
+  assert.match(await answer.locator(".failed").innerText(), /the web UI allows at most/);
+  assert.equal(await menu.locator("optgroup option[value=tebibyte]").count(), 0);
+  mkdirSync(join(folder, "work/damaged"));
+  writeFileSync(join(folder, "work/damaged/summary.json"), "{}");
+  await open("work/damaged");
+  assert.match(await answer.locator(".failed").innerText(), /^work\/damaged/);
+});
