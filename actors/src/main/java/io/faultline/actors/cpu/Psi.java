@@ -248,6 +248,26 @@ public final class Psi {
     }
   }
 
+  /** What a thread is doing. Call this only while no actor runs. */
+  public Activity activity(int thread) {
+    ThreadState state = threads[thread];
+    if (state.stall != null
+        && state.stall != Stall.SWAP_REFAULT
+        && state.stall != Stall.FILE_REFAULT) {
+      return Activity.RECLAIM;
+    } else if ((state.flags & RUNNABLE) != 0) {
+      return (state.flags & ON_CPU) != 0 ? Activity.RUNNING : Activity.RUNNABLE;
+    } else if ((state.flags & IO_WAIT) != 0) {
+      return state.sleepsFor == Reason.RECLAIM ? Activity.RECLAIM : Activity.IO;
+    }
+    return Activity.IDLE;
+  }
+
+  /** A monitor of the whole machine that counts from now on. */
+  public PressureMonitor monitor(long now) {
+    return new PressureMonitor(groups[0], now);
+  }
+
   /** A read of a cgroup's {@code memory.pressure}. */
   Pressure read(int group, long now) {
     catchUp(now);

@@ -87,6 +87,10 @@ final class PsiGroup {
     fullNanos += growth.fullNanos();
   }
 
+  Growth collectInto(PsiCollector collector, long now) {
+    return collector.collect(used, now);
+  }
+
   void endSample(long now) {
     samples.add(sample(sampler.collect(used, now), now));
     causesAtSample = causesUpTo(now);

@@ -1,11 +1,17 @@
 package io.faultline.actors.machine;
 
+import io.faultline.actors.cpu.Activity;
+import io.faultline.actors.cpu.PressureMonitor;
 import io.faultline.actors.vma.PageTable;
 import io.faultline.actors.vma.VmaState;
+import io.faultline.actors.workload.OomKiller;
+import io.faultline.actors.workload.TaskRecord;
 import io.faultline.actors.zswap.ZswapEntries;
 import io.faultline.protocol.SwapEntry;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
 
 /** What a {@link Spectator} can see of a machine at rest. */
 public final class MachineView {
@@ -30,6 +36,47 @@ public final class MachineView {
   /** Names of the rows of the ledger: tasks, swapoffs and builds. */
   public List<String> tasks() {
     return state.ledgerRows.names();
+  }
+
+  /** The number of tasks, swapoffs and workers of builds, which are numbered in this order. */
+  public int threads() {
+    return state.ledgerRows.tasks();
+  }
+
+  /** The index in {@link #tasks} of a thread. */
+  public int row(int thread) {
+    return state.ledgerRows.of(thread);
+  }
+
+  /** What a thread is doing. The thread with the number {@link #threads} is kswapd. */
+  public Activity activity(int thread) {
+    return state.psi.activity(thread);
+  }
+
+  /** What a thread has experienced so far; empty for a swapoff. */
+  public Optional<TaskRecord> record(int thread) {
+    if (thread < state.tasks.size()) {
+      return Optional.of(state.tasks.get(thread).record());
+    }
+    int worker = thread - state.tasks.size() - state.swapoffs.size();
+    return worker < 0 ? Optional.empty() : Optional.of(state.workers.get(worker).record());
+  }
+
+  /** A monitor of the machine's memory pressure that counts from now on. */
+  public PressureMonitor pressure(long now) {
+    return state.psi.monitor(now);
+  }
+
+  /** The processes that have been killed so far, also in the setup phase. */
+  public List<OomKiller.Victim> victims() {
+    return List.copyOf(state.victims);
+  }
+
+  /** Slots in use, in all swap areas. */
+  public long usedSlots() {
+    return IntStream.range(0, state.areas.size())
+        .mapToLong(area -> state.slots.areas().slots(area).inUse())
+        .sum();
   }
 
   /** Names of the VMAs, each after its process or build and a dot, and of the tmpfs objects. */

@@ -1,9 +1,11 @@
 package io.faultline.app.serve;
 
+import io.faultline.actors.cpu.PressureMonitor;
 import io.faultline.actors.machine.MachineView;
 import io.faultline.actors.machine.Spectator;
 import io.faultline.actors.observe.LedgerListener;
 import io.faultline.actors.observe.LedgerRows;
+import io.faultline.actors.workload.TaskRecord;
 import io.faultline.app.chart.Palette;
 import io.faultline.app.events.WindowStory;
 import io.faultline.app.run.Cast;
@@ -18,7 +20,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes a film of a run. However long the run is, the film has at most 256 frames: when they are
+ * Makes a film of a run, or of a time range of it. However long the run is, the film has at most 256 frames: when they are
  * used up, every second one goes. Counts are sums since the beginning, so that nothing is lost by
  * that.
  */
@@ -30,7 +32,12 @@ final class Camera implements Spectator {
       List<String> owners,
       List<String> devices,
       List<String> areas,
+      List<Lanes.Lane> lanes,
+      List<Kill> kills,
       List<Frame> frames) {}
+
+  /** A process that was killed; {@code nanos} is negative in the setup phase. */
+  record Kill(long nanos, String process, String killer, String why) {}
 
   /**
    * A moment, in nanoseconds of the measured phase.
@@ -38,6 +45,10 @@ final class Camera implements Spectator {
    * @param pages of the windows of each task
    * @param spent hits, by earner and spender
    * @param held requests of each device, times the nanoseconds for which it held them
+   * @param busy nanoseconds, by lane and activity
+   * @param faults major faults of each task
+   * @param some nanoseconds in which some thread was stalled on memory
+   * @param full nanoseconds in which all threads with work were
    */
   record Frame(
       long nanos,
@@ -46,6 +57,11 @@ final class Camera implements Spectator {
       long[] earned,
       long[][] spent,
       long[] held,
+      long[][] busy,
+      long[] accesses,
+      long[] faults,
+      long some,
+      long full,
       Census.Count where) {}
 
   static final int MOST_FRAMES = 256;
@@ -56,10 +72,18 @@ final class Camera implements Spectator {
   /** So that looking at all pages takes less time than the run between two looks. */
   private static final int PTES_AN_INSTANT = 64;
 
+  /**
+   * Before its range, a film has one frame. It is taken again each time this fraction of the
+   * remaining time has passed, so it ends up close to the last instant before the range.
+   */
+  private static final int APPROACH = 16;
+
   private static final long SHOWN_EVERY_NANOS = 200_000_000;
 
   private final Experiment experiment;
   private final Consumer<Film> audience;
+  private final long from;
+  private final long to;
   private final Cast devices;
   private final long[] calls = new long[Palette.SERIES];
   private final long[] pages = new long[Palette.SERIES];
@@ -72,9 +96,11 @@ final class Camera implements Spectator {
   private Stories stories = new Stories(List.of());
   private @Nullable MachineView view;
   private @Nullable Census census;
+  private @Nullable Lanes lanes;
+  private @Nullable PressureMonitor pressure;
   private long beganAt;
   private long restedAt;
-  private long apart = 1 << 12;
+  private long apart;
   private long nextAt;
   private long instants;
   private long decisions;
@@ -82,11 +108,23 @@ final class Camera implements Spectator {
 
   /** A camera that shows what it has five times a second, and at the end. */
   Camera(Experiment experiment, Consumer<Film> audience) {
+    this(experiment, 0, Long.MAX_VALUE, audience);
+  }
+
+  /** A camera that ends the run after a time range, and shows only the complete film of it. */
+  Camera(Experiment experiment, long from, long to, Consumer<Film> audience) {
     this.experiment = experiment;
     this.audience = audience;
+    this.from = from;
+    this.to = to;
+    apart = isWhole() ? 1 << 12 : (to - from) / (MOST_FRAMES - 4) + 1;
     devices = Cast.inOrder(experiment.devices().stream().map(DeviceSpec::name).toList());
     held = new long[devices.size()];
     holds = new int[experiment.devices().size()];
+  }
+
+  private boolean isWhole() {
+    return to == Long.MAX_VALUE;
   }
 
   @Override
@@ -97,6 +135,8 @@ final class Camera implements Spectator {
     tasks = Cast.inOrder(seen.tasks());
     stories = new Stories(tasks.names());
     census = new Census(seen, experiment.swapAreas().size());
+    lanes = new Lanes(seen, tasks);
+    pressure = seen.pressure(nanos);
     take(0, false);
   }
 
@@ -117,7 +157,7 @@ final class Camera implements Spectator {
         for (int earner = 0; earner < rows.boot(); earner++) {
           spent[tasks.part(earner)][task] += taken[earner];
         }
-        if (++decisions <= MOST_TOLD) {
+        if (isWhole() && ++decisions <= MOST_TOLD) {
           stories.decided(nanos - beganAt, name, rows, spender, window, taken);
         }
       }
@@ -130,22 +170,30 @@ final class Camera implements Spectator {
       held[devices.part(device)] += holds[device] * (nanos - restedAt);
       holds[device] = Objects.requireNonNull(view).requests(device);
     }
+    Objects.requireNonNull(lanes).atRest(nanos - beganAt, nanos - restedAt);
     restedAt = nanos;
     instants++;
-    if (last || nanos - beganAt >= nextAt) {
-      take(nanos - beganAt, last);
+    boolean ends = last || nanos - beganAt >= to;
+    if (ends || nanos - beganAt >= nextAt) {
+      take(nanos - beganAt, ends);
     }
-    return true;
+    return !ends;
   }
 
   private void take(long nanos, boolean last) {
     Census counter = Objects.requireNonNull(census);
+    Lanes threads = Objects.requireNonNull(lanes);
+    PressureMonitor stalls = Objects.requireNonNull(pressure);
+    stalls.sample(beganAt + nanos);
     Census.Count where;
     if (last || instants * PTES_AN_INSTANT >= counter.ptes()) {
       where = counter.count();
-      instants = 0;
+      instants = Math.max(0, instants - counter.ptes() / PTES_AN_INSTANT);
     } else {
       where = frames.get(frames.size() - 1).where();
+    }
+    if (nanos < from) {
+      frames.clear();
     }
     while (frames.size() >= MOST_FRAMES) {
       thin();
@@ -154,18 +202,24 @@ final class Camera implements Spectator {
         Arrays.stream(spent).limit(tasks.size()).map(this::ofTasks).toArray(long[][]::new);
     frames.add(
         new Frame(
-            nanos, ofTasks(calls), ofTasks(pages), ofTasks(earned), flow, held.clone(), where));
-    nextAt = (nanos / apart + 1) * apart;
-    if (last || System.nanoTime() - shownAt > SHOWN_EVERY_NANOS) {
+            nanos, ofTasks(calls), ofTasks(pages), ofTasks(earned), flow, held.clone(), threads.busy(), threads.sums(TaskRecord::accesses), threads.sums(TaskRecord::majorFaults), stalls.someNanos(), stalls.fullNanos(), where));
+    nextAt = nanos < from ? nanos + (from - nanos) / APPROACH : (nanos / apart + 1) * apart;
+    if (last || (isWhole() && System.nanoTime() - shownAt > SHOWN_EVERY_NANOS)) {
       audience.accept(
           new Film(
               tasks.names(),
               counter.owners.names(),
               devices.names(),
               experiment.swapAreas().stream().map(SwapAreaSpec::name).toList(),
-              List.copyOf(frames)));
+threads.all(), kills(), List.copyOf(frames)));
       shownAt = System.nanoTime();
     }
+  }
+
+  private List<Kill> kills() {
+    return Objects.requireNonNull(view).victims().stream()
+        .map(victim -> new Kill(victim.atNanos() - beganAt, victim.process(), victim.killer().subject(), victim.why()))
+        .toList();
   }
 
   private long[] ofTasks(long[] counts) {

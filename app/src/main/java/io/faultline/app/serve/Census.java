@@ -17,8 +17,9 @@ final class Census {
    * @param memory pages that each owner maps; then those of files, those that hold compressed ones,
    *     and all others in use
    * @param zswap bytes of each owner
+   * @param slots in use, in all swap areas
    */
-  record Count(long[] memory, long[] zswap, List<AreaMap> areas) {}
+  record Count(long[] memory, long[] zswap, long slots, List<AreaMap> areas) {}
 
   /**
    * A swap area, as far as it was ever used.
@@ -83,6 +84,7 @@ final class Census {
     return new Count(
         memory,
         zswap,
+        view.usedSlots(),
         IntStream.range(0, shifts.length)
             .mapToObj(area -> map(1L << shifts[area], met[area], swapped[area]))
             .toList());

@@ -85,6 +85,19 @@ final class Jobs {
     };
   }
 
+  /** A finer film of a time range. The run is repeated up to the end of that range. */
+  static Job film(Choice choice, long from, long to) {
+    if (from < 0 || to <= from) {
+      throw new Refusal(Refusal.WRONG, "from must be at least 0 and less than to");
+    }
+    return progress -> {
+      List<Camera.Film> films = new ArrayList<>();
+      Experiment experiment = choice.experiment();
+      new Machine(experiment).watchedBy(new Camera(experiment, from, to, films::add)).run();
+      return films.get(0);
+    };
+  }
+
   /** {@code report.html}, as {@code run --out} writes it. */
   static Job report(Choice choice) {
     return progress -> {

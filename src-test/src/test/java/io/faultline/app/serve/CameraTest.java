@@ -1,7 +1,9 @@
 package io.faultline.app.serve;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.faultline.actors.cpu.Activity;
 import io.faultline.actors.machine.Machine;
 import io.faultline.actors.machine.MachineReport;
 import io.faultline.config.Experiment;
@@ -47,6 +49,62 @@ class CameraTest {
         .isEqualTo(experiment.machine().memoryPages() - report.memory().free());
     assertThat(frames)
         .allMatch(frame -> Arrays.stream(frame.where().memory()).allMatch(pages -> pages >= 0));
+    assertThat(last.where().slots())
+        .isEqualTo(report.areas().stream().mapToLong(MachineReport.AreaReport::used).sum());
+    if (experiment.machine().cpus() == 1) {
+      assertThat(last.some()).isEqualTo(report.pressure().machine().some().totalNanos());
+      assertThat(last.full()).isEqualTo(report.pressure().machine().full().totalNanos());
+    }
+    Camera.Film film = films.get(films.size() - 1);
+    for (MachineReport.TaskReport task : report.tasks()) {
+      int lane = film.tasks().indexOf(task.process() + "." + task.spec().name());
+      if (lane >= 0) {
+        assertThat(last.faults()[lane]).isEqualTo(task.record().majorFaults());
+        assertThat(last.accesses()[lane]).isEqualTo(task.record().accesses());
+        assertThat(film.lanes().get(lane).endNanos()).isEqualTo(task.record().virtualNanos());
+      }
+    }
+  }
+
+  @Test
+  void aLoneReaderRunsOrWaitsUntilItEnds() {
+    Experiment experiment = SmallPresets.of("sequential").read();
+    List<Camera.Film> films = new ArrayList<>();
+    MachineReport report = new Machine(experiment).watchedBy(new Camera(experiment, films::add)).run();
+
+    List<Camera.Frame> frames = films.get(films.size() - 1).frames();
+    long[] busy = frames.get(frames.size() - 1).busy()[0];
+    assertThat(Arrays.stream(busy).sum()).isEqualTo(report.virtualNanos());
+    assertThat(busy[Activity.RUNNING.ordinal()]).isPositive();
+    assertThat(busy[Activity.IO.ordinal()]).isPositive();
+  }
+
+  @Test
+  void theFilmOfARangeIsFinerAndAgreesWithTheWholeFilm() {
+    Experiment experiment = SmallPresets.of("mixed").read();
+    List<Camera.Film> films = new ArrayList<>();
+    new Machine(experiment).watchedBy(new Camera(experiment, films::add)).run();
+    List<Camera.Frame> whole = films.get(films.size() - 1).frames();
+    Camera.Frame from = whole.get(40);
+    Camera.Frame to = whole.get(50);
+
+    Camera.Film film = (Camera.Film) Jobs.film(new Choice(experiment, ""), from.nanos(), to.nanos()).run(progress -> {});
+
+    List<Camera.Frame> fine = film.frames();
+    assertThat(fine).hasSizeBetween(30, Camera.MOST_FRAMES);
+    assertThat(fine.get(0).nanos()).isLessThan(from.nanos());
+    assertThat(List.of(fine.get(1), fine.get(fine.size() - 1)))
+        .usingRecursiveComparison()
+        .ignoringFields("where", "some", "full")
+        .isEqualTo(List.of(from, to));
+  }
+
+  @Test
+  void aRangeBehindTheEndHasTheLastFrameAndAnEmptyRangeIsRefused() {
+    Choice choice = new Choice(SmallPresets.of("sequential").read(), "");
+    Camera.Film film = (Camera.Film) Jobs.film(choice, 1L << 50, 1L << 51).run(progress -> {});
+    assertThat(film.frames()).hasSize(1);
+    assertThatThrownBy(() -> Jobs.film(choice, 5, 5)).hasMessageContaining("less than to");
   }
 
   @Test
