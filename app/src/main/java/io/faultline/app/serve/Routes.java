@@ -74,8 +74,9 @@ record Routes(Gate gate, Folders folders, Limits limits, Streams streams) {
       case "/api/validation" ->
           events(Recordings.validation(query.getOrElse("source", ""), folders, limits));
       case "/api/run" -> events(Jobs.run(choice(query, "")));
+      case "/api/film" -> events(Jobs.film(choice(query, ""), nanos(query, "from"), nanos(query, "to")));
       case "/api/report" -> events(Jobs.report(choice(query, "")));
-      case "/api/decisions" -> events(Jobs.decisions(choice(query, ""), after(query)));
+      case "/api/decisions" -> events(Jobs.decisions(choice(query, ""), nanos(query, "after")));
       case "/api/chance" -> events(Jobs.chance(choice(query, ""), choice(query, "b.")));
       default -> file(path);
     };
@@ -85,13 +86,13 @@ record Routes(Gate gate, Folders folders, Limits limits, Streams streams) {
     return Choice.of(key -> query.get(prefix + key), folders, limits);
   }
 
-  private static long after(Query query) {
+  private static long nanos(Query query, String key) {
     return query
-        .get("after")
+        .get(key)
         .filter(text -> text.matches("-?[0-9]{1,18}"))
         .map(Long::valueOf)
         .orElseThrow(
-            () -> new Refusal(Refusal.WRONG, "after must be a whole number of nanoseconds"));
+            () -> new Refusal(Refusal.WRONG, key + " must be a whole number of nanoseconds"));
   }
 
   private Catalogue catalogue() {
