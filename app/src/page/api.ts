@@ -25,9 +25,17 @@ export type Frame = {
   earned: number[];
   spent: number[][];
   held: number[];
-  where: { memory: number[]; zswap: number[]; areas: AreaMap[] };
+  busy: number[][];
+  accesses: number[];
+  faults: number[];
+  some: number;
+  full: number;
+  where: { memory: number[]; zswap: number[]; slots: number; areas: AreaMap[] };
 };
-export type Film = { tasks: string[]; owners: string[]; devices: string[]; areas: string[]; frames: Frame[] };
+export type Film = { tasks: string[]; owners: string[]; devices: string[]; areas: string[];
+lanes: { name: string; threads: number; endNanos: number }[];
+kills: { nanos: number; process: string; killer: string; why: string }[];
+frames: Frame[] };
 export type Decision = { nanos: number; task: string; window: number; stolen: boolean; why: string };
 export type Episode = {
   task: string;

@@ -1,6 +1,97 @@
-import type { Clock } from "../clock";
-import { h } from "../dom";
-import type { Pane } from "../tabs";
+/** The tabs that follow the cursor of the timeline. */
 
-export const hitsPane = (_clock: Clock): Pane => ({ name: "Hits", element: h("div"), show: () => false });
-export const swapPane = (_clock: Clock): Pane => ({ name: "Swap map", element: h("div"), show: () => false });
+import type { Film, Frame } from "../api";
+import type { Clock } from "../clock";
+import { type Child, h } from "../dom";
+import type { Run } from "../run";
+import type { Pane } from "../tabs";
+import { explained } from "../terms";
+import { coloursOf } from "./colours";
+import { frameAt, framesOf } from "./films";
+import { flow, mostHits } from "./flow";
+import { moment } from "./row";
+import { SwapMap } from "./swap-map";
+
+/** A run at the start of the range, at the cursor, and at the end of the range. */
+type Scene = { run: Run; film: Film; from: Frame; at: Frame; to: Frame };
+
+/** Makes the content of each run's column. It is called whenever a frame changes. */
+type Columns = (scenes: Scene[]) => Child[][];
+
+function pane(name: string, caption: string, clock: Clock, has: (film: Film) => boolean, columns: Columns): Pane {
+  const when = h("b");
+  const words = h("span");
+  const place = h("div", { class: "runs" });
+  const element = h("div", { class: "follows" }, h("p", { class: "hint" }, when, " ", words), place);
+  let runs: Run[] = [];
+  let shown: Frame[] = [];
+  const draw = () => {
+    if (!element.offsetParent) return;
+    if (!words.firstChild) words.append(...explained(caption));
+    when.textContent = `At ${moment(clock.at, clock)}.`;
+    const scenes = runs.flatMap((run) => {
+      const frames = framesOf(run, clock);
+      const [from, at, to] = [clock.from, clock.at, clock.to].map((nanos) => frameAt(frames, nanos));
+      return run.film && from && at && to ? { run, film: run.film, from, at, to } : [];
+    });
+    const wanted = scenes.flatMap(({ from, at, to }) => [from, at, to]);
+    if (wanted.length === shown.length && wanted.every((frame, i) => frame === shown[i])) return;
+    shown = wanted;
+    const title = (i: number) => (scenes.length > 1 ? h("h3", {}, `Run ${scenes[i]?.run.name}`) : "");
+    const all = columns(scenes).map((content, i) => h("div", {}, title(i), h("div", {}, ...content)));
+    place.replaceChildren(...all);
+  };
+  clock.listen(draw);
+  return {
+    name,
+    element,
+    opened: draw,
+    show(all) {
+      runs = all;
+      draw();
+      return runs.some(({ film }) => film && has(film));
+    },
+  };
+}
+
+/** Left out for a single task, which can only spend its own hits. */
+export const hitsPane = (clock: Clock): Pane =>
+  pane(
+    "Hits",
+    "Who spent whose hits since the start of the range. Crossing ribbons are cross-talk.",
+    clock,
+    ({ tasks, frames }) => tasks.length > 1 && (frames.at(-1)?.spent.flat().some(Boolean) ?? false),
+    (scenes) => {
+      const colours = coloursOf(scenes.map(({ run }) => run));
+      const most = Math.max(...scenes.map(({ from, to }) => mostHits(from, to)));
+      return scenes.map(({ run, film, from, at }) =>
+        flow(scenes.length > 1 ? `Hits of run ${run.name}` : "Hits", film.tasks, colours, from, at, most),
+      );
+    },
+  );
+
+export function swapPane(clock: Clock): Pane {
+  const maps = new Map<string, SwapMap>();
+  return pane(
+    "Swap map",
+    "Which process owns the slots. In a fainter cell, more slots are free or their pages are back in memory.",
+    clock,
+    ({ frames }) => frames.some(({ where }) => where.slots > 0),
+    (scenes) => {
+      const colours = coloursOf(scenes.map(({ run }) => run));
+      const before = new Map(maps);
+      maps.clear();
+      return scenes.map(({ run, film, at }) => {
+        const owners = film.owners.map((name) => ({ name, colour: colours.owner(name) }));
+        const figures = at.where.areas.map((area, i) => {
+          const key = JSON.stringify([run.name, film.areas[i], owners]);
+          const map = before.get(key) ?? new SwapMap(film.areas[i] ?? "", owners);
+          maps.set(key, map);
+          map.show(area);
+          return map.element;
+        });
+        return figures.length ? figures : ["This machine has no swap."];
+      });
+    },
+  );
+}

@@ -1,0 +1,132 @@
+/** What the counter tracks show. */
+
+import type { Film, Frame } from "../api";
+import { series } from "../dom";
+import { count, number, percent, sum } from "../figures";
+import type { Colours } from "./colours";
+
+export type Series = {
+  name: string;
+  colour: string;
+  task?: string;
+  filled?: boolean;
+
+  /** `before` is the frame before, or for a total the first frame of the range. */
+  value(frame: Frame, before: Frame): number;
+};
+
+export type Track = {
+  name: string;
+  unit?: string;
+  meaning: string;
+
+  /**
+   * A mean describes the time before its frame. The others are valid until the next frame: a level is found there,
+   * a total is counted from the start of the range, and a decision is missing from frames without one.
+   */
+  kind: "mean" | "level" | "total" | "decision";
+  stacked?: boolean;
+  format(value: number): string;
+  series(film: Film, colours: Colours): Series[];
+};
+
+const PAGE_BYTES = 4096;
+
+function bytes(value: number): string {
+  const step = Math.max(1, Math.min(3, Math.floor(Math.log2(value) / 10)));
+  return value === 0 ? "0" : `${number(value / 1024 ** step)} ${["KiB", "MiB", "GiB"][step - 1]}`;
+}
+
+const growth = (of: (frame: Frame) => number | undefined) => (frame: Frame, before: Frame) =>
+  (of(frame) ?? 0) - (of(before) ?? 0);
+const ratio = (of: (frame: Frame) => number | undefined, per: typeof of): Series["value"] => {
+  const [above, below] = [growth(of), growth(per)];
+  return (frame, before) => above(frame, before) / below(frame, before);
+};
+const time = (frame: Frame) => frame.nanos;
+const crossTalk = ({ spent }: Frame) => sum(spent.map((hits, earner) => sum(hits) - (hits[earner] ?? 0)));
+const eachTask = (film: Film, colours: Colours, value: (task: number) => Series["value"]) =>
+  film.tasks.map((name, i) => ({ name, task: name, colour: colours.task(name), value: value(i) }));
+
+export const WINDOWS: Track = {
+  name: "Readahead window",
+  unit: "pages",
+  meaning: "The number of pages that one fault may read. Where decisions are close together, the line is their mean.",
+  kind: "decision",
+  format: number,
+  series: (film, colours) =>
+    eachTask(film, colours, (task) =>
+      ratio(
+        (frame) => frame.pages[task],
+        (frame) => frame.calls[task],
+      ),
+    ),
+};
+
+export const BELOW_WINDOWS: Track[] = [
+  {
+    name: "Hits earned",
+    meaning:
+      "A task earns a hit when it uses a page that was read ahead. The next major fault spends the hits to size its window. The lines count from the start of the range.",
+    kind: "total",
+    format: count,
+    series: (film, colours) => [
+      ...eachTask(film, colours, (task) => growth((frame) => frame.earned[task])),
+      { name: "spent by others", colour: "--cross-talk", filled: true, value: growth(crossTalk) },
+    ],
+  },
+  {
+    name: "Memory",
+    meaning:
+      "Resident memory, stacked by process. The swap cache counts only pages that no process maps: they were read ahead or are being swapped out. Compressed is the memory that zswap and zram use.",
+    kind: "level",
+    stacked: true,
+    format: bytes,
+    series: (film, colours) =>
+      [
+        ...film.owners.map((name) => ({ name, colour: colours.owner(name) })),
+        { name: "page cache", colour: "--several" },
+        { name: "compressed", colour: "--series-6" },
+        { name: "swap cache", colour: "--series-7" },
+      ].map((each, i) => ({ ...each, value: ({ where }) => PAGE_BYTES * (where.memory[i] ?? 0) })),
+  },
+  {
+    name: "Swap",
+    meaning: "The slots in use in all swap areas. A page in zswap or zram has a slot too.",
+    kind: "level",
+    format: bytes,
+    series: () => [{ name: "in use", colour: "--series-5", value: ({ where }) => PAGE_BYTES * where.slots }],
+  },
+  {
+    name: "zswap",
+    meaning: "The compressed size of each process's pages in zswap, excluding pool overhead.",
+    kind: "level",
+    stacked: true,
+    format: bytes,
+    series: (film, colours) =>
+      film.owners.map((name, i) => ({ name, colour: colours.owner(name), value: ({ where }) => where.zswap[i] ?? 0 })),
+  },
+  {
+    name: "Pressure",
+    unit: "PSI",
+    meaning:
+      "The share of time in which some tasks, or all tasks with work (full), were stalled on memory, as in /proc/pressure/memory.",
+    kind: "mean",
+    format: percent,
+    series: () =>
+      (["some", "full"] as const).map((name) => {
+        const share = ratio((frame) => frame[name], time);
+        const colour = name === "some" ? "--series-4" : "--reclaim";
+        return { name, colour, filled: name === "full", value: (...frames) => Math.min(1, share(...frames)) };
+      }),
+  },
+  {
+    name: "Device queue",
+    unit: "requests",
+    meaning: "The mean number of requests that are queued or in flight on each device.",
+    kind: "mean",
+    format: number,
+    series: (film) =>
+      film.devices.map((name, i) => ({ name, colour: series(14 - i), value: ratio((frame) => frame.held[i], time) })),
+  },
+];
