@@ -30,12 +30,17 @@ export type Frame = {
   faults: number[];
   some: number;
   full: number;
-  where: { memory: number[]; zswap: number[]; slots: number; areas: AreaMap[] };
+  where: { memory: number[]; zswap: number[]; slots: number; swapped: number; areas: AreaMap[] };
 };
-export type Film = { tasks: string[]; owners: string[]; devices: string[]; areas: string[];
-lanes: { name: string; threads: number; endNanos: number }[];
-kills: { nanos: number; process: string; killer: string; why: string }[];
-frames: Frame[] };
+export type Film = {
+  tasks: string[];
+  owners: string[];
+  devices: string[];
+  areas: string[];
+  lanes: { name: string; threads: number; endNanos: number }[];
+  kills: { nanos: number; process: string; killer: string; why: string }[];
+  frames: Frame[];
+};
 export type Decision = { nanos: number; task: string; window: number; stolen: boolean; why: string };
 export type Episode = {
   task: string;

@@ -9,7 +9,8 @@ export const union = <T>(lists: (T[] | undefined)[]) => [...new Set(lists.flatMa
 /** An owner of memory has the colour of its first task, or one that no task has. */
 export function coloursOf(runs: Run[]): Colours {
   const tasks = union(runs.map((run) => run.film?.tasks));
-  const taskOf = (owner: string) => tasks.findIndex((task) => task.startsWith(`${owner}.`) || task === `build ${owner}`);
+  const taskOf = (owner: string) =>
+    tasks.findIndex((task) => task.startsWith(`${owner}.`) || task === `build ${owner}`);
   const idle = union(runs.map((run) => run.film?.owners)).filter((owner) => taskOf(owner) < 0);
   return {
     task: (name) => (tasks.includes(name) ? series(tasks.indexOf(name)) : "--quiet"),

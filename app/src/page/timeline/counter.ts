@@ -172,6 +172,6 @@ class Counter implements Row {
         context.fill();
       }
     }
-    if (this.top) caption(context, track.format(this.top), 5, 8);
+    if (this.top) caption(context, `0–${track.format(this.top)}`, 5, 8);
   }
 }

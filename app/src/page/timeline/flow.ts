@@ -15,7 +15,14 @@ export function mostHits(from: Frame, to: Frame): number {
 }
 
 /** Hits from one frame to another, as ribbons from earners to spenders. `most` hits have the full width. */
-export function flow(name: string, tasks: string[], colours: Colours, from: Frame, to: Frame, most: number): HTMLElement[] {
+export function flow(
+  name: string,
+  tasks: string[],
+  colours: Colours,
+  from: Frame,
+  to: Frame,
+  most: number,
+): HTMLElement[] {
   const hits = spent(from, to);
   const scale = 0.8 / most;
   const tops = (totals: number[]) => totals.map((total, task) => task + 0.5 - (scale * total) / 2);

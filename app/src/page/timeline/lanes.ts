@@ -70,7 +70,7 @@ class Lane implements Row {
     const faults = (last?.faults[index] ?? 0) - (first?.faults[index] ?? 0);
     const parts = this.overall().flatMap((share, i) => (share > 0 ? `${ACTIVITIES[i]?.name} ${whole(share)}` : []));
     if (faults > 0) parts.push(`${count(faults)} major faults`);
-    if (run.finished) parts.push(`last active at ${duration(this.lane.endNanos)}`);
+    if (run.finished) parts.push(`${this.isTask ? "ends" : "last active"} at ${duration(this.lane.endNanos)}`);
     const text = `${this.name}${this.runs.length > 1 ? ` in run ${run.name}` : ""}: ${parts.join(", ")}`;
     this.surface.element.ariaLabel = text;
     this.value.title = text;
@@ -96,16 +96,19 @@ class Lane implements Row {
     return this.index < (this.run.film?.tasks.length ?? 0);
   }
 
-  private shares(from?: Frame, to?: Frame, nanos = (to?.nanos ?? 0) - (from?.nanos ?? 0)): number[] {
+  /** The time of a frame, or the end of the task if that is earlier. */
+  private until(frame?: Frame): number {
+    return Math.min(frame?.nanos ?? 0, this.isTask ? this.lane.endNanos : Infinity);
+  }
+
+  private shares(from?: Frame, to?: Frame): number[] {
+    const nanos = this.until(to) - (from?.nanos ?? 0);
     const busy = nanos > 0 ? (to?.busy[this.index] ?? []) : [];
     return busy.map((each, i) => (each - (from?.busy[this.index]?.[i] ?? 0)) / nanos / this.lane.threads);
   }
 
-  /** The shares of the range, up to the end of the task. */
   private overall(): number[] {
-    const [first, last] = [this.frames[0], this.frames.at(-1)];
-    const end = Math.min(last?.nanos ?? 0, this.isTask ? this.lane.endNanos : Infinity);
-    return this.shares(first, last, end - (first?.nanos ?? 0));
+    return this.shares(this.frames[0], this.frames.at(-1));
   }
 
   private paint(context: CanvasRenderingContext2D, width: number, height: number): void {
@@ -117,8 +120,9 @@ class Lane implements Row {
     grid(context, clock, width, height);
     context.globalAlpha = run === this.runs.at(-1) ? 1 : 0.6;
     for (const [i, frame] of frames.entries()) {
-      const shares = this.shares(frames[i - 1] ?? frame, frame);
-      const [left, right] = [inside(frames[i - 1]?.nanos ?? 0), inside(frame.nanos)];
+      const before = frames[i - 1] ?? frame;
+      const shares = this.shares(before, frame);
+      const [left, right] = [inside(before.nanos), inside(this.until(frame))];
       for (const [state, share] of shares.entries()) {
         const bottom = sum(shares.slice(0, state));
         context.fillStyle = fills[state] ?? "";
@@ -134,7 +138,7 @@ class Lane implements Row {
     context.setLineDash(run === this.runs.at(-1) ? [] : [3, 3]);
     context.beginPath();
     for (const frame of accesses ? frames : [])
-      context.lineTo(inside(Math.min(frame.nanos, endNanos)), y((frame.accesses[index] ?? 0) / (accesses ?? 1)));
+      context.lineTo(inside(this.until(frame)), y((frame.accesses[index] ?? 0) / (accesses ?? 1)));
     context.stroke();
     if (endNanos < clock.from || endNanos > clock.to) return;
     const end = inside(endNanos);

@@ -30,7 +30,13 @@ export class SwapMap {
       .filter((_, i) => i < owners.length || (i === SEVERAL && owners.length > 1))
       .map((owner) => h("li", {}, swatch(owner.colour), owner.name));
     const canvas = this.surface.element;
-    this.element = h("figure", {}, h("div", { class: "map" }, canvas), this.caption, h("ul", { class: "keys" }, ...keys));
+    this.element = h(
+      "figure",
+      {},
+      h("div", { class: "map" }, canvas),
+      this.caption,
+      h("ul", { class: "keys" }, ...keys),
+    );
     canvas.addEventListener("pointermove", (event) => this.point(event));
     canvas.addEventListener("pointerleave", () => this.show(this.map));
   }

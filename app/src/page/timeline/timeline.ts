@@ -218,7 +218,9 @@ export class Timeline {
         ...runs.flatMap((run) =>
           (run.film?.kills ?? [])
             .filter(({ nanos }) => nanos >= clock.from && nanos <= clock.to)
-            .map(({ nanos }) => this.place(h("div", { class: run === runs.at(-1) ? "killed" : "killed dashed" }), nanos)),
+            .map(({ nanos }) =>
+              this.place(h("div", { class: run === runs.at(-1) ? "killed" : "killed dashed" }), nanos),
+            ),
         ),
       );
     }

@@ -92,10 +92,14 @@ export const BELOW_WINDOWS: Track[] = [
   },
   {
     name: "Swap",
-    meaning: "The slots in use in all swap areas. A page in zswap or zram has a slot too.",
+    meaning:
+      "The slots in use in all swap areas, and the pages among them that no process maps. A page can keep its slot after it is swapped in. A page in zswap or zram has a slot too.",
     kind: "level",
     format: bytes,
-    series: () => [{ name: "in use", colour: "--series-5", value: ({ where }) => PAGE_BYTES * where.slots }],
+    series: () => [
+      { name: "slots in use", colour: "--series-7", value: ({ where }) => PAGE_BYTES * where.slots },
+      { name: "swapped out", colour: "--series-5", filled: true, value: ({ where }) => PAGE_BYTES * where.swapped },
+    ],
   },
   {
     name: "zswap",

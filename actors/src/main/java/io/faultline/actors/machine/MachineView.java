@@ -53,6 +53,11 @@ public final class MachineView {
     return state.psi.activity(thread);
   }
 
+  /** Whether a thread is a task that has not ended, even if it sleeps now. */
+  public boolean isLiveTask(int thread) {
+    return thread < state.tasks.size() && !state.tasks.get(thread).record().done();
+  }
+
   /** What a thread has experienced so far; empty for a swapoff. */
   public Optional<TaskRecord> record(int thread) {
     if (thread < state.tasks.size()) {

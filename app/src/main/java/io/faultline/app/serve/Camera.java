@@ -20,9 +20,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes a film of a run, or of a time range of it. However long the run is, the film has at most 256 frames: when they are
- * used up, every second one goes. Counts are sums since the beginning, so that nothing is lost by
- * that.
+ * Makes a film of a run, or of a time range of it. However long the run is, the film has at most
+ * 256 frames: when they are used up, every second one goes. Counts are sums since the beginning, so
+ * that nothing is lost by that.
  */
 final class Camera implements Spectator {
 
@@ -202,7 +202,18 @@ final class Camera implements Spectator {
         Arrays.stream(spent).limit(tasks.size()).map(this::ofTasks).toArray(long[][]::new);
     frames.add(
         new Frame(
-            nanos, ofTasks(calls), ofTasks(pages), ofTasks(earned), flow, held.clone(), threads.busy(), threads.sums(TaskRecord::accesses), threads.sums(TaskRecord::majorFaults), stalls.someNanos(), stalls.fullNanos(), where));
+            nanos,
+            ofTasks(calls),
+            ofTasks(pages),
+            ofTasks(earned),
+            flow,
+            held.clone(),
+            threads.busy(),
+            threads.sums(TaskRecord::accesses),
+            threads.sums(TaskRecord::majorFaults),
+            stalls.someNanos(),
+            stalls.fullNanos(),
+            where));
     nextAt = nanos < from ? nanos + (from - nanos) / APPROACH : (nanos / apart + 1) * apart;
     if (last || (isWhole() && System.nanoTime() - shownAt > SHOWN_EVERY_NANOS)) {
       audience.accept(
@@ -211,14 +222,22 @@ final class Camera implements Spectator {
               counter.owners.names(),
               devices.names(),
               experiment.swapAreas().stream().map(SwapAreaSpec::name).toList(),
-threads.all(), kills(), List.copyOf(frames)));
+              threads.all(),
+              kills(),
+              List.copyOf(frames)));
       shownAt = System.nanoTime();
     }
   }
 
   private List<Kill> kills() {
     return Objects.requireNonNull(view).victims().stream()
-        .map(victim -> new Kill(victim.atNanos() - beganAt, victim.process(), victim.killer().subject(), victim.why()))
+        .map(
+            victim ->
+                new Kill(
+                    victim.atNanos() - beganAt,
+                    victim.process(),
+                    victim.killer().subject(),
+                    victim.why()))
         .toList();
   }
 

@@ -18,8 +18,9 @@ final class Census {
    *     and all others in use
    * @param zswap bytes of each owner
    * @param slots in use, in all swap areas
+   * @param swapped pages that have a slot and that no process maps
    */
-  record Count(long[] memory, long[] zswap, long slots, List<AreaMap> areas) {}
+  record Count(long[] memory, long[] zswap, long slots, long swapped, List<AreaMap> areas) {}
 
   /**
    * A swap area, as far as it was ever used.
@@ -61,12 +62,14 @@ final class Census {
     long[] zswap = new long[owners.size()];
     int[][] met = new int[shifts.length][CELLS];
     int[][] swapped = new int[shifts.length][CELLS];
+    long[] unmapped = {0};
     widened = false;
     ptes =
         view.walk(
             (vma, mapped, entry, bytes) -> {
               int owner = ownerOfVma[vma];
               memory[owner] += mapped ? 1 : 0;
+              unmapped[0] += mapped ? 0 : 1;
               zswap[owner] += bytes;
               if (entry != SwapEntry.NONE && SwapEntry.area(entry) < shifts.length) {
                 int area = SwapEntry.area(entry);
@@ -85,6 +88,7 @@ final class Census {
         memory,
         zswap,
         view.usedSlots(),
+        unmapped[0],
         IntStream.range(0, shifts.length)
             .mapToObj(area -> map(1L << shifts[area], met[area], swapped[area]))
             .toList());

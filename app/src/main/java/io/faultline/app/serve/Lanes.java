@@ -15,7 +15,7 @@ final class Lanes {
   /**
    * The threads of one lane.
    *
-   * @param endNanos the last moment so far at which one of them had work
+   * @param endNanos the last moment so far at which one of them had work, or had not ended
    */
   record Lane(String name, int threads, long endNanos) {}
 
@@ -23,6 +23,7 @@ final class Lanes {
   private final Cast tasks;
   private final int[] laneOfThread;
   private final Activity[] doing;
+  private final boolean[] live;
   private final long[][] busy;
   private final long[] ends;
 
@@ -35,6 +36,7 @@ final class Lanes {
         thread -> thread < view.threads() ? tasks.part(view.row(thread)) : tasks.size());
     doing = new Activity[laneOfThread.length];
     Arrays.setAll(doing, view::activity);
+    live = new boolean[laneOfThread.length];
     busy = new long[tasks.size() + 1][Activity.IDLE.ordinal()];
     ends = new long[busy.length];
   }
@@ -44,8 +46,11 @@ final class Lanes {
     for (int thread = 0; thread < doing.length; thread++) {
       if (doing[thread] != Activity.IDLE) {
         busy[laneOfThread[thread]][doing[thread].ordinal()] += passed;
+      }
+      if (doing[thread] != Activity.IDLE || live[thread]) {
         ends[laneOfThread[thread]] = nanos;
       }
+      live[thread] = view.isLiveTask(thread);
       doing[thread] = view.activity(thread);
     }
   }

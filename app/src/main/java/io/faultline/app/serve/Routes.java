@@ -74,7 +74,8 @@ record Routes(Gate gate, Folders folders, Limits limits, Streams streams) {
       case "/api/validation" ->
           events(Recordings.validation(query.getOrElse("source", ""), folders, limits));
       case "/api/run" -> events(Jobs.run(choice(query, "")));
-      case "/api/film" -> events(Jobs.film(choice(query, ""), nanos(query, "from"), nanos(query, "to")));
+      case "/api/film" ->
+          events(Jobs.film(choice(query, ""), nanos(query, "from"), nanos(query, "to")));
       case "/api/report" -> events(Jobs.report(choice(query, "")));
       case "/api/decisions" -> events(Jobs.decisions(choice(query, ""), nanos(query, "after")));
       case "/api/chance" -> events(Jobs.chance(choice(query, ""), choice(query, "b.")));

@@ -61,7 +61,8 @@ class CameraTest {
       if (lane >= 0) {
         assertThat(last.faults()[lane]).isEqualTo(task.record().majorFaults());
         assertThat(last.accesses()[lane]).isEqualTo(task.record().accesses());
-        assertThat(film.lanes().get(lane).endNanos()).isEqualTo(task.record().virtualNanos());
+        assertThat(film.lanes().get(lane).endNanos())
+            .isBetween(task.record().virtualNanos(), report.virtualNanos());
       }
     }
   }
@@ -70,13 +71,26 @@ class CameraTest {
   void aLoneReaderRunsOrWaitsUntilItEnds() {
     Experiment experiment = SmallPresets.of("sequential").read();
     List<Camera.Film> films = new ArrayList<>();
-    MachineReport report = new Machine(experiment).watchedBy(new Camera(experiment, films::add)).run();
+    MachineReport report =
+        new Machine(experiment).watchedBy(new Camera(experiment, films::add)).run();
 
     List<Camera.Frame> frames = films.get(films.size() - 1).frames();
     long[] busy = frames.get(frames.size() - 1).busy()[0];
     assertThat(Arrays.stream(busy).sum()).isEqualTo(report.virtualNanos());
     assertThat(busy[Activity.RUNNING.ordinal()]).isPositive();
     assertThat(busy[Activity.IO.ordinal()]).isPositive();
+  }
+
+  @Test
+  void aLaneEndsWithItsTask() {
+    Experiment experiment = SmallPresets.of("mixed").read();
+    List<Camera.Film> films = new ArrayList<>();
+    MachineReport report =
+        new Machine(experiment).watchedBy(new Camera(experiment, films::add)).run();
+
+    assertThat(films.get(films.size() - 1).lanes().subList(0, 2))
+        .extracting(Lanes.Lane::endNanos)
+        .isEqualTo(report.tasks().stream().map(task -> task.record().virtualNanos()).toList());
   }
 
   @Test
@@ -88,7 +102,9 @@ class CameraTest {
     Camera.Frame from = whole.get(40);
     Camera.Frame to = whole.get(50);
 
-    Camera.Film film = (Camera.Film) Jobs.film(new Choice(experiment, ""), from.nanos(), to.nanos()).run(progress -> {});
+    Camera.Film film =
+        (Camera.Film)
+            Jobs.film(new Choice(experiment, ""), from.nanos(), to.nanos()).run(progress -> {});
 
     List<Camera.Frame> fine = film.frames();
     assertThat(fine).hasSizeBetween(30, Camera.MOST_FRAMES);
