@@ -41,6 +41,7 @@ public final class DeviceQueue<P> {
 
   private int[] contents = new int[1024];
   private @Nullable WritebackThrottle<P> throttle;
+  private @Nullable RequestListener tracer;
   private int headPage;
   private long headSince;
 
@@ -86,6 +87,11 @@ public final class DeviceQueue<P> {
   /** Switches writeback throttling on. Call it before anything is submitted. */
   public void throttleWrites(WritebackThrottle<P> by) {
     throttle = by;
+  }
+
+  /** Has every request told from now on, when its service begins. */
+  public void traceTo(RequestListener heard) {
+    tracer = heard;
   }
 
   /** Whether writeback throttling holds back writes to swap. */
@@ -288,6 +294,9 @@ public final class DeviceQueue<P> {
                   headPage,
                   headSince));
       statistics.started(now);
+      if (tracer != null) {
+        tracer.started(request.write(), request.firstPage, request.mergedPages, now, now + nanos);
+      }
       if (last != null
           && last.plug == request.plug
           && lastNanos == nanos

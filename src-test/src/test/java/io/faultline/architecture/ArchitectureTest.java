@@ -90,6 +90,7 @@ class ArchitectureTest {
                 "chart",
                 "console",
                 "events",
+                "perfetto",
                 "run",
                 "emulate",
                 "laboratory",

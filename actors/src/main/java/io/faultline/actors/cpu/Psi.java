@@ -5,6 +5,7 @@ import static io.faultline.actors.cpu.PsiGroupCpu.ON_CPU;
 import static io.faultline.actors.cpu.PsiGroupCpu.RUNNABLE;
 import static io.faultline.actors.cpu.PsiGroupCpu.STALLED;
 
+import io.faultline.actors.observe.StallListener;
 import io.faultline.protocol.CpusMessage.Reason;
 import io.faultline.protocol.Pressure;
 import io.faultline.protocol.Stall;
@@ -26,6 +27,8 @@ public final class Psi {
   private static final long SHORTEST_SAMPLE_NANOS = 1_000_000;
 
   private static final class ThreadState {
+    final int thread;
+
     /** Its cgroup and all ancestors. */
     final PsiGroup[] groups;
 
@@ -45,7 +48,8 @@ public final class Psi {
     long stalledSince;
     long stallNanos;
 
-    ThreadState(PsiGroup[] groups) {
+    ThreadState(int thread, PsiGroup[] groups) {
+      this.thread = thread;
       this.groups = groups;
       this.onCpu = new PsiGroupCpu[groups.length];
     }
@@ -55,6 +59,7 @@ public final class Psi {
   private final ThreadState[] threads;
   private long sampleNanos = SHORTEST_SAMPLE_NANOS;
   private int samples;
+  private @Nullable StallListener tracer;
   private long sampleEnd = Long.MAX_VALUE;
   private long periodEnd = Long.MAX_VALUE;
 
@@ -76,13 +81,28 @@ public final class Psi {
         path.add(groups[group]);
       }
       path.add(groups[0]);
-      threads[thread] = new ThreadState(path.toArray(new PsiGroup[0]));
+      threads[thread] = new ThreadState(thread, path.toArray(new PsiGroup[0]));
     }
   }
 
   /** The number of threads, including those of the kernel and of daemons. */
   int threads() {
     return threads.length;
+  }
+
+  /** Has every stall told from now on. */
+  public void traceTo(StallListener heard) {
+    tracer = heard;
+  }
+
+  /** Tells the stalls that are under way as if they ended now, and no further ones. */
+  public void endTrace(long now) {
+    for (ThreadState state : threads) {
+      if (tracer != null && state.stall != null) {
+        tracer.stalled(state.thread, state.stall, state.stalledSince, now);
+      }
+    }
+    tracer = null;
   }
 
   /** The measured phase begins. */
@@ -170,6 +190,9 @@ public final class Psi {
       return;
     }
     state.stallNanos += nanos;
+    if (tracer != null) {
+      tracer.stalled(thread, cause, now - nanos, now);
+    }
     for (int level = 0; level < state.groups.length; level++) {
       state.onCpu[level].ranStalled(nanos, now);
       state.groups[level].stallBegins(cause, now - nanos);
@@ -188,12 +211,15 @@ public final class Psi {
     }
   }
 
-  private static void unmark(ThreadState state, long now) {
+  private void unmark(ThreadState state, long now) {
     Stall cause = state.stall;
     if (cause != null) {
       state.stall = null;
       state.stallEndsOnCpu = false;
       state.stallNanos += now - state.stalledSince;
+      if (tracer != null) {
+        tracer.stalled(state.thread, cause, state.stalledSince, now);
+      }
       for (PsiGroup group : state.groups) {
         group.stallEnds(cause, now);
       }

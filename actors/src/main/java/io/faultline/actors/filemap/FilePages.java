@@ -1,5 +1,6 @@
 package io.faultline.actors.filemap;
 
+import io.faultline.actors.observe.FaultListener;
 import io.faultline.actors.observe.Vmstat;
 import io.faultline.config.FileSpec;
 import io.faultline.protocol.MemoryMessage;
@@ -37,6 +38,7 @@ public final class FilePages {
   private int charges;
   private final FileSpec spec;
   private final Vmstat vmstat = new Vmstat();
+  private @Nullable FaultListener tracer;
 
   /** A file of which nothing is in memory. */
   public FilePages(FileSpec spec) {
@@ -112,5 +114,14 @@ public final class FilePages {
       chunks[page / CHUNK] = chunk;
     }
     return chunk;
+  }
+
+  /** Has every fault told from now on. */
+  public void traceTo(FaultListener heard) {
+    tracer = heard;
+  }
+
+  @Nullable FaultListener tracer() {
+    return tracer;
   }
 }

@@ -4,6 +4,7 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Behaviors;
 import io.faultline.actors.filemap.FileReadahead.Window;
+import io.faultline.actors.observe.FaultListener;
 import io.faultline.actors.observe.VmstatItem;
 import io.faultline.config.CpuCosts;
 import io.faultline.config.JitterSource;
@@ -446,6 +447,10 @@ public final class PageCache extends MachineActor<VmaMessage> {
       if (!run.write() && (access.missed || access.waited || access.readAhead)) {
         readahead(run).faultHits(around.map(access.page, true));
       }
+    }
+    FaultListener tracer = pages.tracer();
+    if (tracer != null) {
+      tracer.served(run.task(), access.page, 1, served, access.since, now + owed);
     }
     run.replyTo()
         .tell(

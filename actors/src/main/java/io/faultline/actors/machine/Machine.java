@@ -41,6 +41,7 @@ public final class Machine {
   private @Nullable EventHash eventHash;
   private @Nullable EventLog eventLog;
   private @Nullable Spectator spectator;
+  private @Nullable Tracing tracing;
   private boolean measuring;
   private boolean checkAlways;
   private boolean stepByStep;
@@ -170,6 +171,12 @@ public final class Machine {
     return this;
   }
 
+  /** Has the measured phase traced, which changes nothing of the run. */
+  public Machine tracedBy(Tracer tracer) {
+    tracing = new Tracing(state, tracer);
+    return this;
+  }
+
   /**
    * Checks all invariants whenever an instant has nothing left to do, and fails at the first
    * violation.
@@ -296,6 +303,9 @@ public final class Machine {
         && runtime.deliveries() > mostMessages + periodicMessages.applyAsLong(now)) {
       runtime.fail(new IllegalStateException("no end after " + mostMessages + " messages"));
     }
+    if (tracing != null && measuring) {
+      tracing.atRest(now, finished);
+    }
     boolean seenEnough = measuring && spectator != null && !spectator.atRest(now, finished);
     if (finished || seenEnough) {
       runtime.stop();
@@ -338,6 +348,9 @@ public final class Machine {
         if (spectator != null) {
           spectator.begins(runtime.now(), new MachineView(state));
           state.logTo(spectator::counter);
+        }
+        if (tracing != null) {
+          tracing.begin(runtime.now());
         }
         onMeasuring.run();
       }

@@ -71,6 +71,7 @@ public final class HitLedger {
 
   private LongSupplier now = () -> 0;
   private @Nullable LedgerListener listener;
+  private @Nullable HitQueueListener tracer;
 
   /** What a decision took of each earner; only a listener wants to know. */
   private int[] taken = {};
@@ -104,6 +105,14 @@ public final class HitLedger {
     taken = new int[rows.count()];
   }
 
+  /** Has every change to the counters told from now on, starting with what they hold. */
+  public void traceTo(HitQueueListener heard) {
+    tracer = heard;
+    for (int counter = 0; counter < counters.length; counter++) {
+      heard.changed(now.getAsLong(), counter, pending(counter));
+    }
+  }
+
   /**
    * A fault found its page in the swap cache.
    *
@@ -127,6 +136,9 @@ public final class HitLedger {
       earned.add(earner, 1);
       provided.add(from, 1);
       inTime.add(earner * LANES + Lane.EARNED.ordinal(), inTime.bucket(at), 1);
+      if (tracer != null) {
+        tracer.earned(at, counter, task, provider, more > 0);
+      }
       if (more > 0) {
         queue.add(HitQueue.kind(earner, from), 1);
         more--;
@@ -135,7 +147,7 @@ public final class HitLedger {
         forgottenByProvider.add(from, 1);
       }
     }
-    settle(queue, more);
+    settle(counter, more);
     if (flagged && listener != null) {
       listener.hit(at, rows.of(task), rows.of(provider), left);
     }
@@ -153,7 +165,8 @@ public final class HitLedger {
   public boolean decided(int counter, int task, int window, int left) {
     HitQueue queue = counters[counter];
     int spender = rows.of(task);
-    int take = queue.hits() - left;
+    int lost = queue.hits() - left;
+    int take = lost;
     int own = 0;
     int others = 0;
     if (window > 0 && (take > 0 || window >= lastWindow[counter])) {
@@ -178,7 +191,7 @@ public final class HitLedger {
         taken[earner] += hits;
       }
     }
-    settle(queue, -take);
+    settle(counter, -take);
     countInTime(spender, window, own, others);
     boolean stolen = window > 1 && stolenFromOthers(counter, spender);
     if (window > 0) {
@@ -187,6 +200,9 @@ public final class HitLedger {
     if (listener != null) {
       listener.decision(now.getAsLong(), spender, window, taken, left, stolen);
       Arrays.fill(taken, 0);
+    }
+    if (tracer != null) {
+      tracer.decided(now.getAsLong(), counter, task, window, Math.max(0, lost), stolen);
     }
     return stolen;
   }
@@ -234,7 +250,7 @@ public final class HitLedger {
    * @param left what the counter holds now
    */
   public void changed(int counter, int left) {
-    settle(counters[counter], left - counters[counter].hits());
+    settle(counter, left - counters[counter].hits());
   }
 
   /**
@@ -243,20 +259,26 @@ public final class HitLedger {
    * @param left what it holds now
    */
   public void restarted(int counter, int left) {
-    HitQueue queue = counters[counter];
-    forget(queue, queue.hits());
-    settle(queue, left);
+    settle(counter, -pending(counter));
+    settle(counter, left);
     opens(counter);
     lastWindow[counter] = 0;
   }
 
-  private void settle(HitQueue queue, int more) {
+  private void settle(int counter, int more) {
+    if (more == 0) {
+      return;
+    }
+    HitQueue queue = counters[counter];
+    if (tracer != null) {
+      tracer.changed(now.getAsLong(), counter, more);
+    }
     if (more > 0) {
       int boot = rows.boot();
       queue.add(HitQueue.kind(boot, boot), more);
       earned.add(boot, more);
       provided.add(boot, more);
-    } else if (more < 0) {
+    } else {
       forget(queue, -more);
     }
   }

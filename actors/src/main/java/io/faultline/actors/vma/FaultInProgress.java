@@ -102,6 +102,7 @@ final class FaultInProgress {
   /** A new page has been mapped, and so many nanoseconds later the next is asked for. */
   void goOnToNewPage(long nanos) {
     note(Served.MINOR, 0);
+    accessedAt += nanos;
     askedForMemoryAt += nanos;
     accesses++;
     page++;

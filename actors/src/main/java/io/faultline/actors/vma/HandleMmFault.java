@@ -241,7 +241,7 @@ final class HandleMmFault {
 
   private void answerPresent(FaultInProgress fault) {
     Served served = fault.foundSwapEntry() ? Served.SWAP_CACHE : Served.MINOR;
-    answer(fault, served, jitter.apply(clock.now(), costs.mapNanos()));
+    answer(fault, 1, served, jitter.apply(clock.now(), costs.mapNanos()));
   }
 
   /** {@code wp_page_copy}: asks for the new frame. */
@@ -328,7 +328,7 @@ final class HandleMmFault {
     long each = costs.copyNanos() + costs.mapNanos();
     long varying = jitter.apply(clock.now(), frames.length * each + others * costs.accessNanos());
     fault.madeMore(others);
-    answer(fault, Served.MINOR, others * costs.faultEntryNanos() + varying);
+    answer(fault, frames.length, Served.MINOR, others * costs.faultEntryNanos() + varying);
     faults.wakeFollowers(fault);
     vma.goOn(fault);
   }
@@ -478,15 +478,16 @@ final class HandleMmFault {
     } else if (state.object()) {
       table.access(fault.page(), fault.write());
     }
-    answer(fault, served, jitter.apply(clock.now(), cost));
+    answer(fault, 1, served, jitter.apply(clock.now(), cost));
     faults.wakeFollowers(fault);
     vma.goOn(fault);
     zapping.goOn();
   }
 
-  private void answer(FaultInProgress fault, Served served, long owed) {
+  private void answer(FaultInProgress fault, int pages, Served served, long owed) {
     long latency = served == Served.MINOR ? 0 : clock.now() + owed - fault.accessedAt();
     Served told = !fault.file() ? served : served == Served.MINOR ? Served.RESIDENT : Served.FILE;
+    state.served(fault, pages, told, clock.now() + owed);
     long mayTake = Math.min(runQuantumNanos, fault.sliceEnd() - clock.now());
     if (fault.mayGoOn(owed, mayTake)) {
       fault.goOn(told, latency, owed);

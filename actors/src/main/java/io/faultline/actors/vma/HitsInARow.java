@@ -104,6 +104,7 @@ final class HitsInARow {
       times[i] = at;
       table.mapSwappedIn(first + i, frames[i], true, found.contents()[i], false);
       at += jitter.apply(at, mapNanos);
+      state.served(fault, 1, Served.SWAP_CACHE, at);
       fault.goOnToNext(Served.SWAP_CACHE, at);
       at += faultEntryNanos;
     }

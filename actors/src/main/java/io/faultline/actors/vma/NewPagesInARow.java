@@ -5,6 +5,7 @@ import io.faultline.config.JitterSource;
 import io.faultline.protocol.MemoryMessage;
 import io.faultline.protocol.MemoryMessage.Charge;
 import io.faultline.protocol.MemoryMessage.ChargeRun;
+import io.faultline.protocol.TaskMessage.Served;
 import io.faultline.protocol.VirtualClock;
 import java.util.Arrays;
 
@@ -67,7 +68,9 @@ final class NewPagesInARow {
     table.leaveFault(fault.page());
     for (int i = 0; i < frames.length - 1; i++) {
       table.mapNew(fault.page(), frames[i], fault.write());
-      fault.goOnToNewPage(jitter.apply(clock.now(), mapNanos) + faultEntryNanos);
+      long nanos = jitter.apply(clock.now(), mapNanos) + faultEntryNanos;
+      state.served(fault, 1, Served.MINOR, fault.accessedAt() + nanos);
+      fault.goOnToNewPage(nanos);
     }
     state.vmstat().count(VmstatItem.PGFAULT, frames.length - 1);
   }

@@ -1,12 +1,14 @@
 package io.faultline.actors.vma;
 
 import io.faultline.actors.observe.Blocks;
+import io.faultline.actors.observe.FaultListener;
 import io.faultline.actors.observe.HitLedger;
 import io.faultline.actors.observe.LedgerRows;
 import io.faultline.actors.observe.Vmstat;
 import io.faultline.actors.observe.WindowHistogram;
 import io.faultline.actors.readahead.VmaReadahead;
 import io.faultline.protocol.MemoryMessage;
+import io.faultline.protocol.TaskMessage.Served;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -33,6 +35,7 @@ public final class VmaState {
   private final long firstVirtualPage;
   private final Vmstat vmstat = new Vmstat();
   private final long[] readaheadWords;
+  private @Nullable FaultListener tracer;
   private long hitsLost;
   private boolean beingCharged;
   private @Nullable PagesBySlot pagesBySlot;
@@ -110,6 +113,18 @@ public final class VmaState {
     readaheadWord(page, 0);
     int word = word(page);
     ledger.restarted(word, hits(word));
+  }
+
+  /** Has every fault told from now on. */
+  public void traceTo(FaultListener heard) {
+    tracer = heard;
+  }
+
+  /** Tells a tracer, if there is one, that the fault of a task ends at a virtual time. */
+  void served(FaultInProgress fault, int faults, Served served, long at) {
+    if (tracer != null) {
+      tracer.served(fault.task(), fault.page(), faults, served, fault.accessedAt(), at);
+    }
   }
 
   /** Its page table. */

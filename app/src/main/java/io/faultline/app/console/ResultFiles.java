@@ -1,5 +1,6 @@
 package io.faultline.app.console;
 
+import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -12,6 +13,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.zip.GZIPInputStream;
 
 /**
  * What a command writes, and how its files are told from somebody else's of the same name: by how
@@ -71,10 +73,15 @@ public enum ResultFiles {
       begins("status\\.json", "\\{\\s+\"phase\" : ")),
   /** A file of any name. */
   EVENTS(begins(".*", "\\{\"ns\":[0-9]+,\"seq\":[0-9]+,")),
+  /** A file of any name, which may be compressed. */
+  PERFETTO(new Kind(Pattern.compile("(?s).*"), ResultFiles::isTrace)),
   /** A file of any name. */
   VALIDATE(begins(".*", "\\{\\s+\"(rows|traces)\" : \\[")),
   /** A file of any name. */
   CALIBRATE(begins(".*", "# Written by faultline calibrate "));
+
+  /** The name in the first packet of a Perfetto trace, by which such a file is recognized. */
+  public static final String FIRST_TRACK = "Faultline machine";
 
   private static final int BEGINNING = 16_384;
 
@@ -173,6 +180,18 @@ public enum ResultFiles {
       }
     }
     return false;
+  }
+
+  private static boolean isTrace(Path file) throws IOException {
+    try (InputStream in = new BufferedInputStream(Files.newInputStream(file))) {
+      in.mark(2);
+      boolean gzip = (in.read() | (in.read() << Byte.SIZE)) == GZIPInputStream.GZIP_MAGIC;
+      in.reset();
+      try (InputStream plain = gzip ? new GZIPInputStream(in) : in) {
+        String start = new String(plain.readNBytes(64), StandardCharsets.ISO_8859_1);
+        return start.matches("(?s)\n.P\\x01.{9}" + FIRST_TRACK + ".*");
+      }
+    }
   }
 
   private static String name(Path file) {

@@ -4,17 +4,19 @@ import io.faultline.actors.observe.EventLog;
 import io.faultline.app.console.ResultDirectory;
 import io.faultline.app.console.ResultFiles;
 import io.faultline.app.console.Stamp;
+import io.faultline.app.console.StreamedFile;
 import io.faultline.app.console.UnwritableOutput;
 import io.faultline.config.ConfigError;
 import io.faultline.trace.TextFile;
 import java.io.BufferedReader;
 import java.io.BufferedWriter;
 import java.io.IOException;
+import java.io.OutputStreamWriter;
 import java.io.UncheckedIOException;
 import java.io.Writer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,14 +28,11 @@ public final class EventsFile {
   /** What it is called in a directory of results. */
   static final String NAME = "events.jsonl";
 
-  private final Path file;
-  private final Path incomplete;
-  private @Nullable Lines out;
-  private boolean kept;
+  private final StreamedFile file;
+  private @Nullable Writer out;
 
-  private EventsFile(Path file, Path incomplete) {
+  private EventsFile(StreamedFile file) {
     this.file = file;
-    this.incomplete = incomplete;
   }
 
   /**
@@ -42,38 +41,23 @@ public final class EventsFile {
    * @throws UnwritableOutput if it cannot
    */
   public static EventsFile at(String name) {
-    Path file = ResultDirectory.path(name);
-    ResultDirectory.checkFile("--events", file, ResultFiles.EVENTS);
-    boolean special = Files.exists(file) && !Files.isRegularFile(file);
-    return new EventsFile(
-        file,
-        special
-            ? file
-            : file.resolveSibling("." + file.getFileName() + "." + ProcessHandle.current().pid()));
+    return new EventsFile(new StreamedFile("--events", name, ResultFiles.EVENTS));
   }
 
   /** Begins it. */
   public EventLog begin() {
-    try {
-      Path parent = file.getParent();
-      if (parent != null) {
-        ResultDirectory.createDirectories(parent);
-      }
-      if (!incomplete.equals(file)) {
-        incomplete.toFile().deleteOnExit(); // also of a run that is stopped
-      }
-      Lines writer = new Lines(Files.newBufferedWriter(incomplete));
-      out = writer;
-      return new EventLog(writer, Stamp.keys());
-    } catch (IOException e) {
-      throw new UnwritableOutput("cannot write to " + file + ": " + e.getMessage(), e);
-    }
+    out = new BufferedWriter(new OutputStreamWriter(file.open(), StandardCharsets.UTF_8));
+    return new EventLog(out, Stamp.keys());
   }
 
   /** Nothing more comes. Unless it is kept afterwards, it was for nothing. */
   public void end() {
-    if (out != null) {
-      out.close();
+    try {
+      if (out != null) {
+        out.close();
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 
@@ -83,60 +67,7 @@ public final class EventsFile {
    * @throws UnwritableOutput if it could not be written wholly
    */
   public void keep() {
-    try {
-      if (out != null) {
-        out.check();
-      }
-      if (!kept && !incomplete.equals(file)) {
-        Files.move(incomplete, file, StandardCopyOption.REPLACE_EXISTING);
-      }
-      kept = true;
-    } catch (IOException e) {
-      if (!incomplete.equals(file)) { // a device or a pipe stays
-        incomplete.toFile().delete();
-      }
-      throw ResultDirectory.unwritable(file, e);
-    }
-  }
-
-  /** Takes all that comes; what a full disk refused is told at the end, and the run goes on. */
-  private static final class Lines extends Writer {
-
-    private final BufferedWriter out;
-    private @Nullable IOException failure;
-
-    Lines(BufferedWriter out) {
-      this.out = out;
-    }
-
-    @Override
-    public void write(char[] text, int from, int length) {
-      if (failure == null) {
-        try {
-          out.write(text, from, length);
-        } catch (IOException e) {
-          failure = e;
-        }
-      }
-    }
-
-    @Override
-    public void flush() {}
-
-    @Override
-    public void close() {
-      try {
-        out.close();
-      } catch (IOException e) {
-        failure = failure == null ? e : failure;
-      }
-    }
-
-    void check() throws IOException {
-      if (failure != null) {
-        throw failure;
-      }
-    }
+    file.keep();
   }
 
   /**

@@ -13,11 +13,13 @@ import io.faultline.app.console.ResultFiles;
 import io.faultline.app.console.ShellWords;
 import io.faultline.app.console.Terminal;
 import io.faultline.app.events.EventsFile;
+import io.faultline.app.perfetto.PerfettoFile;
 import io.faultline.config.ConfigError;
 import io.faultline.config.Experiment;
 import io.faultline.config.ExperimentReader;
 import io.faultline.config.Footprint;
 import io.faultline.config.KernelRule;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -106,6 +108,27 @@ public final class RunCommand implements Callable<Integer> {
   private @Nullable String events;
 
   @Option(
+      names = "--perfetto",
+      paramLabel = "FILE",
+      description =
+          "Write a trace for the Perfetto UI to FILE, such as run.pftrace, with tracks for tasks, devices and"
+              + " counters. A name that ends in .gz is compressed. The trace ends after 2"
+              + " million events. See docs/formats.md.")
+  private @Nullable String perfetto;
+
+  @Option(
+      names = "--perfetto-from",
+      paramLabel = "TIME",
+      description = "Start the Perfetto trace at this virtual time, such as 250ms.")
+  private @Nullable String perfettoFrom;
+
+  @Option(
+      names = "--perfetto-to",
+      paramLabel = "TIME",
+      description = "End the Perfetto trace at this virtual time.")
+  private @Nullable String perfettoTo;
+
+  @Option(
       names = "--all",
       description =
           "Also print counters that are zero, invariant checks that passed, and every"
@@ -157,8 +180,12 @@ public final class RunCommand implements Callable<Integer> {
       machine.mappingSlots();
     }
     EventsFile log = events == null ? null : EventsFile.at(events);
+    PerfettoFile trace = perfetto(checked);
     if (log != null) {
       machine.withEventLog(log.begin());
+    }
+    if (trace != null) {
+      trace.follow(machine);
     }
     Optional<CompletableFuture<MachineReport>> enough =
         Answer.asksFor(checked)
@@ -193,11 +220,31 @@ public final class RunCommand implements Callable<Integer> {
     if (log != null) {
       log.keep();
     }
+    if (trace != null) {
+      trace.keep(report, commandLine.getErr());
+    }
     if (directory != null) {
       directory.write(
           files(checked, summary, new ReportPage(report, summary, typed(commandLine)).files()));
     }
     return exitCode;
+  }
+
+  private @Nullable PerfettoFile perfetto(Experiment experiment) {
+    if (perfetto == null) {
+      if (perfettoFrom != null || perfettoTo != null) {
+        throw new ConfigError("--perfetto-from and --perfetto-to need --perfetto FILE");
+      }
+      return null;
+    }
+    Path file = ResultDirectory.path(perfetto);
+    if (events != null && ResultDirectory.path(events).equals(file)) {
+      throw new ConfigError("--perfetto and --events must name different files");
+    }
+    if (out != null && ResultDirectory.path(out).startsWith(file)) {
+      throw new ConfigError("--perfetto must name a file, not a directory that --out needs");
+    }
+    return new PerfettoFile(perfetto, perfettoFrom, perfettoTo, experiment);
   }
 
   /** The command that repeats this run: every option that affects the result, and no other. */

@@ -84,6 +84,7 @@ class ResultFilesTest {
   @ValueSource(
       strings = {
         "run X --events OUT",
+        "run X --perfetto OUT",
         "calibrate righi-page-cluster --scale 1000 --out OUT",
         "validate --rows s-cluster_hdd-pc3-seq-r-cold --out OUT"
       })
@@ -99,6 +100,8 @@ class ResultFilesTest {
       strings = {
         "run X --out OUT",
         "run X --events OUT/events.jsonl",
+        "run X --perfetto OUT/run.pftrace",
+        "run X --perfetto OUT/run.pftrace.gz",
         "compare X --seeds 2 --distribution slowest --out OUT",
         "curve X --x seed=1,2 --seeds 2 --out OUT",
         "search --mixtures 2 --refinements 0 --seeds 1 --out OUT",
