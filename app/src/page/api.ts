@@ -98,11 +98,11 @@ export async function get<T>(what: string, parameters: Parameters = {}, signal?:
 }
 
 /** Follows a job's events to its result. EventSource would hide why a job is refused, and start it again. */
-export async function job<T>(
+export async function job<T, P = Film>(
   what: string,
   parameters: Parameters,
   signal: AbortSignal,
-  progress?: (film: Film) => void,
+  progress?: (progress: P) => void,
 ): Promise<T> {
   const reader = (await ask(what, parameters, signal)).body?.pipeThrough(new TextDecoderStream()).getReader();
   const read = () => reader?.read().catch(() => undefined);

@@ -2,13 +2,14 @@
 
 import { type Child, h } from "./dom";
 
-export type Tone = "plain" | "baseline" | "better" | "worse" | "unsure";
+export type Tone = "plain" | "baseline" | "better" | "worse" | "unsure" | "fitted";
 
 export type Bar = {
   label: Child;
   /** Without a value the row has no mark. */
   value: number | null;
   low?: number | null;
+  /** Infinity draws an interval without an upper end. */
   high?: number | null;
   /** A value to compare with, drawn as a gray bar above this one. */
   beside?: number | null;
@@ -63,10 +64,11 @@ export function bars(name: string, rows: Bar[], { format, heads, reference, dots
         { class: "bars-plot" },
         track(
           ...scale.map((tick) => mark(tick === 0 ? "zero" : "rule", tick)),
-          known(beside) && mark("beside", 0, beside),
+          beside !== undefined && mark(known(beside) ? "beside" : "beside is-missing", 0, beside ?? 0),
           known(value) && !dots && mark("bar", 0, value),
           known(reference) && mark("reference", reference),
           known(low) && known(high) && low !== high && mark("interval", low, high),
+          known(low) && high === Infinity && mark("interval is-open", low, last),
           known(value) && !!dots && mark("dot", value),
         ),
       ),
@@ -80,7 +82,7 @@ export function bars(name: string, rows: Bar[], { format, heads, reference, dots
     h(
       "th",
       { scope: "col", class: "bars-plot" },
-      h("span", { class: "bars-unseen" }, marks),
+      h("span", { class: "spoken" }, marks),
       track(...scale.map((tick) => mark("tick", tick, tick, format(tick)))),
     ),
     ...others.map((each) => h("th", { scope: "col" }, each)),

@@ -12,7 +12,7 @@ export function savedView(entries: Entry[], { source, kind }: Entry): HTMLElemen
   });
   const show = (work: Work) => {
     try {
-      showWork(work, place, new Link("a."));
+      return showWork(work, place, new Link("a."));
     } catch {
       throw new Error(`${source} does not contain a valid Faultline ${kind}.`);
     }

@@ -1,93 +1,173 @@
+/** What sweep wrote. The controls choose a combination, and each axis has a chart that goes through it. */
+
 import type { Unit } from "../api";
-import { Chart } from "../chart";
-import { h, select, series, slider, table } from "../dom";
+import { bars } from "../bars";
+import { h, select, slider, table } from "../dom";
 import { figure, sum } from "../figures";
 import type { Link } from "../link";
-import { card, term } from "../terms";
+import { term } from "../terms";
+import { numeric } from "./axes";
+import { lineChart } from "./chart";
+import { answer, assigned, behind, counted, distinct, legend, panel, spoken, tick, wide } from "./parts";
 
-/** A row has the values of the axes, then the figures. */
-export type Sweep = { axes: string[]; metrics: string[]; units: Unit[]; rows: (string | number | null)[][] };
+/** The values of the axes, then the figures. */
+type Row = (string | number | null)[];
 
-/** A slider for each axis chooses a point; each axis has a chart that goes through it. */
-export function showSweep({ axes, metrics, units, rows }: Sweep, place: HTMLElement, link: Link): void {
-  const values = axes.map((_, axis) => [...new Set(rows.map((row) => `${row[axis]}`))]);
-  const linked = (key: string, among: string[]) => among.find((each) => each === link.all()[key]) ?? among[0] ?? "";
-  const point = () => values.map((among, axis) => linked(`axis${axis}`, among));
+export type Sweep = { axes: string[]; metrics: string[]; units: Unit[]; rows: Row[] };
 
-  /** Mean, least and most; of rates the harmonic mean, as everywhere. */
-  const spread = (runs: Sweep["rows"], metric: number) => {
-    const figures = runs
+/** One line for each category of another axis stays readable up to here. */
+const MOST_LINES = 6;
+
+const FIRST_METRICS = ["slowest", "throughput", "pgmajfault"];
+
+export function sweep({ axes: names, metrics, units, rows }: Sweep, link: Link): HTMLElement[] {
+  const axes = names.map((name, index) => {
+    const stated = distinct(rows.map((row) => `${row[index]}`));
+    const scale = numeric(name, stated);
+    return { name, index, scale, values: scale?.points.map((point) => point.label) ?? stated };
+  });
+  const key = (values: Row) => JSON.stringify(values.slice(0, axes.length));
+  const combinations = new Map<string, Row[]>();
+  for (const row of rows) combinations.get(key(row))?.push(row) ?? combinations.set(key(row), [row]);
+
+  /** Over the seeds of a combination. Of rates the mean is harmonic, as everywhere. */
+  function spread(at: Row, metric: number) {
+    const figures = (combinations.get(key(at)) ?? [])
       .map((row) => row[axes.length + metric])
       .filter((each) => typeof each === "number")
       .sort((a, b) => a - b);
     const turned = (each: number) => (units[metric] === "RATE" ? 1 / each : each);
-    return [
-      figures.length ? turned(sum(figures.map(turned)) / figures.length) : null,
-      figures[0] ?? null,
-      figures.at(-1) ?? null,
-    ];
-  };
+    const value = figures.length ? turned(sum(figures.map(turned)) / figures.length) : null;
+    return { value, low: figures[0] ?? null, high: figures.at(-1) ?? null };
+  }
 
-  const draw = () => {
-    const at = point();
-    const name = linked("metric", metrics);
-    const metric = metrics.indexOf(name);
-    const along = (free: number) =>
-      rows.filter((row) => at.every((value, axis) => axis === free || row[axis] === value));
-    while (controls.nextSibling) controls.nextSibling.remove();
-    for (const [axis, among] of values.entries()) {
-      const runs = along(axis);
-      const spreads = among.map((value) =>
-        spread(
-          runs.filter((row) => row[axis] === value),
-          metric,
-        ),
-      );
-      const line = (which: number) => spreads.map((each) => each[which] ?? null);
-      const title = `${name} by ${axes[axis]}`;
-      const chart = new Chart(
-        title,
-        axes[axis] ?? "",
-        (i) => among[i] ?? "",
-        (y) => figure(y, units[metric] ?? "COUNT"),
-      );
-      place.append(
-        card(
-          title,
-          "The other axes are fixed at their slider values. The shaded area spans the minimum to the maximum over all seeds.",
-          chart.element,
-        ),
-      );
-      chart.show([...among.keys()], [{ name: "mean", colour: series(0), values: line(0), band: [line(1), line(2)] }]);
+  /** The combinations that have a metric, by its mean. */
+  const ranked = (metric: number) =>
+    [...combinations.values()]
+      .flatMap(([at = []]) => {
+        const { value } = spread(at, metric);
+        return value === null ? [] : { at, value };
+      })
+      .sort((a, b) => a.value - b.value);
+
+  const varies = (name: string) => {
+    const all = metrics.includes(name) ? ranked(metrics.indexOf(name)) : [];
+    return all[0]?.value !== all.at(-1)?.value;
+  };
+  const usual = [...FIRST_METRICS, ...metrics].find(varies) ?? metrics[0] ?? "";
+  const linked = (name: string, among: string[]) => among.find((each) => each === link.all()[name]);
+  const chosenMetric = () => linked("metric", metrics) ?? usual;
+  const bestFirst = (metric: number) => (units[metric] === "RATE" ? ranked(metric).reverse() : ranked(metric));
+
+  /** A link names the axes that are not at their first value. Without any, the page starts at its answer. */
+  const isLinked = axes.some(({ index }) => `axis${index}` in link.all());
+  const start = isLinked ? [] : (bestFirst(metrics.indexOf(chosenMetric()))[0]?.at ?? []);
+  const at = axes.map(({ index, values }) => linked(`axis${index}`, values) ?? `${start[index] ?? values[0]}`);
+  const named = (at: Row, among = axes) =>
+    assigned(Object.fromEntries(among.map(({ name, index }) => [name, `${at[index]}`])));
+
+  function sentence(metric: number): string {
+    const all = bestFirst(metric);
+    const [best, other, name, unit] = [all[0], all.at(-1), spoken(chosenMetric()), units[metric] ?? "COUNT"];
+    if (!best || !other) return `No run has a value of ${chosenMetric()}.`;
+    if (best.value === other.value) return `In every combination, ${name} is ${figure(best.value, unit)}.`;
+    const tied = all.filter((each) => each.value === best.value).length - 1;
+    const also = tied ? ` and ${counted(tied, "other combination")}` : "";
+    const ends = unit === "RATE" ? ["highest", "lowest"] : ["lowest", "highest"];
+    return `With ${named(best.at)}${also}, ${name} is ${ends[0]} at ${figure(best.value, unit)}; the ${ends[1]} is ${figure(other.value, unit)}.`;
+  }
+
+  function chart(axis: (typeof axes)[number], metric: number): HTMLElement {
+    const { name, index, scale, values } = axis;
+    const unit = units[metric] ?? "COUNT";
+    const title = `${metrics[metric]} by ${name}`;
+    const split =
+      scale && axes.find((other) => !other.scale && other.values.length > 1 && other.values.length <= MOST_LINES);
+    const fixed = named(
+      at,
+      axes.filter((other) => other !== axis && other !== split),
+    );
+    const cells = ({ value, low, high }: ReturnType<typeof spread>) => [value, low, high].map((y) => figure(y, unit));
+    const along = (from: string[]) => values.map((label) => ({ label, ...spread(from.with(index, label), metric) }));
+    const caption = h(
+      "div",
+      { class: "row" },
+      fixed && `at ${fixed}`,
+      legend([scale ? "band" : "interval", "range of the seeds"]),
+    );
+    if (!scale) {
+      const marks = along(at).map((each) => ({ ...each, cells: cells(each) }));
+      const heads = [name, "mean and range", "mean", "min", "max"];
+      return panel(title, caption, bars(title, marks, { format: tick(unit), heads }));
     }
-    const runs = along(-1);
-    const failed = runs.filter((row) => row.slice(axes.length).every((each) => each === null)).length;
-    place.append(
-      card(
-        "Selected combination",
-        `Runs: ${runs.length}; failed: ${failed}.`,
-        table(
-          "Results",
-          ["metric", "mean", "min", "max"],
-          metrics.map((each, i) => [term(each), ...spread(runs, i).map((value) => figure(value, units[i] ?? "COUNT"))]),
+    const lines = split?.values.map((value) => ({ name: value, points: along(at.with(split.index, value)) })) ?? [
+      { name: "mean", points: along(at) },
+    ];
+    const drawn = lines.map(({ name, points }) => ({
+      name,
+      values: points.map((point) => point.value),
+      low: points.map((point) => point.low),
+      high: points.map((point) => point.high),
+    }));
+    const selected = scale.points
+      .filter((point) => point.label === at[index])
+      .map(({ x }) => ({ x, label: "selected" }));
+    return panel(
+      title,
+      caption,
+      lineChart(title, scale, drawn, unit, selected),
+      behind(
+        title,
+        [split ? `${name}, ${split.name}` : name, "mean", "min", "max"],
+        lines.flatMap((line) =>
+          line.points.map((each) => [split ? `${each.label}, ${line.name}` : each.label, ...cells(each)]),
         ),
       ),
     );
-  };
+  }
 
-  const change = (key: string) => (value: string) => {
-    link.set(key, value);
+  const failed = (runs: Row[]) => runs.filter((row) => row.slice(axes.length).every((each) => each === null)).length;
+  const tally = (runs: Row[]) => `${counted(runs.length, "run")}${failed(runs) ? `, ${failed(runs)} failed` : ""}`;
+  const charts = h("div", { class: "cards" });
+  const selection = h("div", { class: "aside" });
+
+  function draw(): void {
+    const metric = metrics.indexOf(chosenMetric());
+    const results = metrics.map((name, i) => [
+      term(name),
+      ...Object.values(spread(at, i)).map((value) => figure(value, units[i] ?? "COUNT")),
+    ]);
+    lead.querySelector("h2")?.replaceChildren(sentence(metric));
+    charts.replaceChildren(...axes.filter((axis) => axis.values.length > 1).map((axis) => wide(chart(axis, metric))));
+    const caption = [named(at), tally(combinations.get(key(at)) ?? [])].filter(Boolean).join(" · ");
+    selection.replaceChildren(
+      panel("Selected combination", caption, table("Results", ["metric", "mean", "min", "max"], results)),
+    );
+  }
+
+  function choose(changed: Record<string, string>): void {
+    link.replace({ ...link.all(), ...Object.fromEntries(at.map((value, i) => [`axis${i}`, value])), ...changed });
     draw();
-  };
-  const sliders = values.map((among, axis) =>
-    slider(term(axes[axis] ?? ""), among, point()[axis] ?? "", change(`axis${axis}`)),
+  }
+
+  const controls = axes.map(({ name, index, scale, values }) => {
+    const changed = (value: string) => {
+      at[index] = value;
+      choose({});
+    };
+    const value = at[index] ?? "";
+    return scale ? slider(term(name), values, value, changed) : select(name, values, value, changed);
+  });
+  const lead = answer(
+    "",
+    `${counted(combinations.size, "combination")} · ${tally(rows)}`,
+    h(
+      "div",
+      { class: "choices" },
+      select("Metric", metrics, chosenMetric(), (metric) => choose({ metric })),
+      ...controls,
+    ),
   );
-  const controls = h(
-    "div",
-    { class: "card controls whole" },
-    h("div", { class: "sliders" }, ...sliders),
-    h("p", {}, select("Metric", metrics, linked("metric", metrics), change("metric"))),
-  );
-  place.append(controls);
   draw();
+  return [lead, charts, selection];
 }

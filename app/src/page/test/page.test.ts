@@ -1,3 +1,4 @@
 /** All browser tests. They share one server and one browser, so they are one file to the test runner. */
 
 import "./run";
+import "./saved";

@@ -61,7 +61,7 @@ record FinishedWork(String kind, Object content) {
           case SWEEP -> table(file);
           case CURVE -> listing(file, "lines", "name");
           case COMPARISON -> comparison(listing(file, "metrics", "name"));
-          case SUITE -> listing(file, "rows", "workload", "measure", "metric", "unit", "result");
+          case SUITE -> suite(file);
           case REPRODUCTION -> reproduction(listing(file, "cells", "row", "column", "role"));
           case RECORDING -> source;
         });
@@ -101,6 +101,19 @@ record FinishedWork(String kind, Object content) {
       for (String key : texts) {
         if (!element.path(key).isTextual()) {
           throw new ConfigError(file + ": an element of " + list + " has no " + key);
+        }
+      }
+    }
+    return content;
+  }
+
+  /** The page would show a number that was saved as text as a missing one. */
+  private static ObjectNode suite(Path file) {
+    ObjectNode content = listing(file, "rows", "workload", "measure", "metric", "unit", "result");
+    for (JsonNode row : content.path("rows")) {
+      for (String key : List.of("base", "patched", "change", "low", "high")) {
+        if (!row.path(key).isNumber() && !row.path(key).isNull()) {
+          throw new ConfigError(file + ": " + key + " must be a number or null in every row");
         }
       }
     }

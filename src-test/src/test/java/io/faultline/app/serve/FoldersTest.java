@@ -46,6 +46,15 @@ class FoldersTest {
     assertThat(Streams.json(sweep)).contains("[[3297.54,1.125]]");
   }
 
+  @Test
+  void aSuiteWithANumberAsTextIsRefused(@TempDir Path folder) {
+    String row =
+        "{'workload':'w','measure':'time','metric':'slowest','unit':'TIME','result':'slower','base':'12'}";
+    assertThatThrownBy(
+            () -> work(folder, "table.json", ("{'rows':[" + row + "]}").replace('\'', '"')))
+        .hasMessageContaining("base must be a number");
+  }
+
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',

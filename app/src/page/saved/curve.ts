@@ -1,0 +1,122 @@
+/** What curve wrote: lines with their confidence intervals and crossovers. */
+
+import type { Unit } from "../api";
+import { bars } from "../bars";
+import { table } from "../dom";
+import { figure, number } from "../figures";
+import { isVersion } from "./axes";
+import { type Line, lineChart } from "./chart";
+import { answer, counted, legend, notes, panel, spoken, tick, wide } from "./parts";
+
+type Point = {
+  x: number;
+  label: string;
+  average: number | null;
+  low: number | null;
+  high: number | null;
+  runsWithKill?: number;
+};
+
+export type Curve = {
+  title: string;
+  experiment: string;
+  x: string;
+  xUnit: string;
+  metric: string;
+  unit: Unit;
+  seeds: number;
+  lines: { name: string; points: Point[] }[];
+  crossovers: { lowerBefore: string; lowerAfter: string; x: number; from: number; to: number }[];
+  failedRuns: number;
+};
+
+const named = (line: string) => (line === "as it is" ? "unchanged" : line);
+
+export function curve({
+  title,
+  experiment,
+  x,
+  xUnit,
+  metric,
+  unit,
+  seeds,
+  crossovers,
+  ...saved
+}: Curve): HTMLElement[] {
+  const all = saved.lines.flatMap((line) => line.points);
+  const points = [...new Map(all.map((point) => [point.x, point])).values()].sort((a, b) => a.x - b.x);
+  const lines = saved.lines.map<Line>((line) => {
+    const own = points.map((point) => line.points.find((each) => each.x === point.x));
+    return {
+      name: named(line.name),
+      values: own.map((point) => point?.average ?? null),
+      // version 0.1 wrote intervals that reach below 0
+      low: own.map((point) => (typeof point?.low === "number" ? Math.max(0, point.low) : null)),
+      high: own.map((point) => point?.high ?? null),
+    };
+  });
+  const place = (at: number) => `${number(at)}${xUnit && ` ${xUnit}`}`;
+  const crossings = crossovers.map(
+    (each) =>
+      `Up to ${x} = ${place(each.x)}, ${spoken(metric)} is lower with “${named(each.lowerBefore)}”; above that, with “${named(each.lowerAfter)}”.`,
+  );
+
+  function sentence(): string {
+    const lowest = points.flatMap(({ label }, i) => {
+      const known = lines.filter((line) => line.values[i] !== null);
+      const [line] = known.sort((a, b) => (a.values[i] ?? 0) - (b.values[i] ?? 0));
+      const tied = known[1]?.values[i] === line?.values[i];
+      return line ? { label, name: tied ? "" : line.name, value: figure(line.values[i], unit) } : [];
+    });
+    const [first, last] = [lowest[0], lowest.at(-1)];
+    if (!first || !last) return "No run produced a result.";
+    if (lines.length === 1)
+      return `From ${x} = ${first.label} to ${last.label}, ${spoken(metric)} goes from ${first.value} to ${last.value}.`;
+    return first.name && lowest.every((each) => each.name === first.name)
+      ? `At every point, ${spoken(metric)} is lowest with “${first.name}”.`
+      : `The lines do not cross significantly, and no line is the lowest at every point.`;
+  }
+
+  const axis = { name: xUnit ? `${x} (${xUnit})` : x, points };
+  const marks = crossovers.map((each) => ({
+    ...each,
+    label: `crossover at ${place(each.x)} (${number(each.from)} to ${number(each.to)})`,
+  }));
+  const rows = points.flatMap((point, i) =>
+    lines.map(({ name, values, low, high }) => ({
+      label: lines.length > 1 ? `${point.label}, ${name}` : point.label,
+      value: values[i] ?? null,
+      low: low[i],
+      high: high[i],
+      cells: [figure(values[i], unit)],
+    })),
+  );
+  const kills = all.reduce((runs, point) => runs + (point.runsWithKill ?? 0), 0);
+  const basis = [
+    experiment,
+    counted(seeds, "seed"),
+    saved.failedRuns && `${counted(saved.failedRuns, "run")} failed`,
+    kills && `${counted(kills, "run")} with an OOM kill`,
+  ];
+  return [
+    answer(crossings[0] ?? sentence(), basis.filter(Boolean).join(" · "), notes(crossings.slice(1))),
+    wide(
+      panel(
+        title,
+        legend([isVersion(x) ? "interval" : "band", `95 % confidence interval of ${metric}`]),
+        isVersion(x)
+          ? bars(title, rows, { format: tick(unit), heads: [x, "mean with its 95 % confidence interval", "mean"] })
+          : lineChart(title, axis, lines, unit, marks),
+      ),
+    ),
+    panel(
+      "Points",
+      `mean of ${metric}`,
+      table(
+        "Points",
+        [axis.name, ...lines.map((line) => line.name)],
+        points.map(({ label }, i) => [label, ...lines.map((line) => figure(line.values[i], unit))]),
+      ),
+    ),
+  ];
+}

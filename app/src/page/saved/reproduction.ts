@@ -1,0 +1,71 @@
+/** What reproduce wrote: each published figure beside its emulation. */
+
+import { type Bar, bars } from "../bars";
+import { h } from "../dom";
+import { number, percent } from "../figures";
+import { term } from "../terms";
+import { answer, change, counted, distinct, legend, panel, tick } from "./parts";
+
+type Cell = {
+  row: string;
+  column: string;
+  published: number;
+  emulated: number | null;
+  relativeError: number | null;
+  role: string;
+};
+
+export type Reproduction = {
+  name: string;
+  scale: number;
+  cells: Cell[];
+  medianPredictedError: number | null;
+  description?: string;
+  style?: { title: string; rows: string; values: string };
+};
+
+export function reproduction({
+  name,
+  scale,
+  cells,
+  medianPredictedError,
+  description,
+  style,
+}: Reproduction): HTMLElement[] {
+  const predicted = cells.filter((cell) => cell.role === "predicted" && cell.relativeError !== null).length;
+  const sentence =
+    typeof medianPredictedError === "number"
+      ? `The emulation differs from the published results by ${percent(medianPredictedError)}, the median of ${counted(predicted, "predicted value")}.`
+      : "No published value was predicted, so there is no error to report.";
+  const bar = (cell: Cell): Bar => ({
+    label:
+      cell.role === "calibrated" ? h("span", {}, `${cell.row} `, h("span", { class: "chip" }, cell.role)) : cell.row,
+    value: cell.emulated,
+    beside: cell.published,
+    tone: cell.role === "calibrated" ? "fitted" : "plain",
+    cells: [
+      number(cell.published),
+      cell.emulated === null ? "failed" : number(cell.emulated),
+      change(cell.relativeError),
+    ],
+  });
+  const heads = [style?.rows ?? "row", "published beside emulated", "published", "emulated", "error"];
+  return [
+    answer(
+      sentence,
+      `${description ?? name} · emulated at ${scale === 1 ? "full size" : `1/${scale} of its size`}`,
+      legend(
+        ["beside", "published"],
+        ["plain", h("span", {}, "emulated, ", term("predicted"))],
+        ["fitted", h("span", {}, "emulated, ", term("calibrated"))],
+      ),
+    ),
+    ...distinct(cells.map((cell) => cell.column)).map((column) =>
+      panel(
+        style ? `${style.title}: ${column}` : column,
+        style && style.values !== "value" ? style.values : "",
+        bars(column, cells.filter((cell) => cell.column === column).map(bar), { format: tick("COUNT"), heads }),
+      ),
+    ),
+  ];
+}

@@ -1,0 +1,122 @@
+/** Saved results: each kind has its answer and its chart, with the numbers of its files. */
+
+import assert from "node:assert/strict";
+import { cpSync, mkdirSync, rmSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { test } from "node:test";
+import { duration, percent, signed } from "../figures";
+import { numeric } from "../saved/axes";
+import type { Validation } from "../saved/recording";
+import { cells, checkout, finished, folder, HOSTILE, inspect, open, page, read, typed, visit } from "./harness";
+
+const resources = join(checkout, "src-test/src/test/resources");
+const answer = () => page.locator(".answer h2").innerText();
+const table = (name: string) => page.getByRole("table", { name, exact: true });
+
+function save(directory: string, file: string, content: string): string {
+  mkdirSync(join(folder, "work", directory), { recursive: true });
+  writeFileSync(join(folder, "work", directory, file), content);
+  return `work/${directory}`;
+}
+
+test("only amounts of one kind make a numeric axis, in their order and to scale", () => {
+  const xs = (name: string, ...labels: string[]) => numeric(name, labels)?.points.map((point) => point.x);
+  assert.deepEqual(xs("think", "1ms", "0", "20 us"), [0, 2e4, 1e6]);
+  assert.deepEqual(xs("memory", "1GiB", "512MiB"), [2 ** 29, 2 ** 30]);
+  assert.equal(xs("kernel", "6.1", "6.8", "6.12"), undefined);
+  assert.equal(xs("memory-max", "64MiB", "max"), undefined);
+  assert.equal(xs("odd", "1ms", "1MiB"), undefined);
+});
+
+test("a sweep has lines along numbers and bars for categories, and a link brings its selection back", async () => {
+  const rows = [4, 0, 1].flatMap((cluster) =>
+    ["6.8", "6.12"].flatMap((kernel, k) =>
+      [1, 2].map((seed) => `0,${cluster},${kernel},${seed},0,${1000 - 100 * cluster - 10 * k + 2 * seed}`),
+    ),
+  );
+  await open(save("sweep", "results.csv", ["run.point,cluster,kernel,run.seed,pswpout,pswpin", ...rows].join("\n")));
+  assert.equal(await answer(), "With cluster=4, kernel=6.12, pswpin is lowest at 593; the highest is 1003.");
+  assert.equal(await page.getByRole("figure").count(), 1);
+  assert.ok(await page.getByRole("figure", { name: "pswpin by cluster" }).isVisible());
+  await page.getByRole("slider", { name: "cluster" }).press("ArrowLeft");
+  await page.getByRole("combobox", { name: "kernel" }).selectOption("6.8");
+  await visit(page.url());
+  assert.deepEqual((await cells("Results")).pswpin, ["903", "902", "904"]);
+  assert.deepEqual((await cells("pswpin by kernel"))["6.12"], ["", "893", "892", "894"]);
+  await inspect("sweep");
+});
+
+test("a sweep, a curve, a comparison and a reproduction of version 0.1 open", async () => {
+  cpSync(join(resources, "released/sweep"), join(folder, "work/old-sweep"), { recursive: true });
+  await open("work/old-sweep");
+  assert.deepEqual((await cells("Results")).pgmajfault, ["39", "39", "39"]);
+
+  await open("work/curve");
+  assert.deepEqual((await cells("Points"))["0"], ["46.3 ms", "103 ms"]);
+  assert.match(await answer(), /^Up to random tasks = 0.438, .* lower with “fixed”; above that, with “none”/);
+
+  await open("work/compare");
+  assert.equal(await answer(), "No metric differs significantly from the baseline, readahead.scope=global.");
+  assert.deepEqual(await cells("slowest"), {
+    global: ["", "564 µs", "", "baseline"],
+    vma: ["", "564 µs", signed(0), "equal"],
+  });
+  assert.equal(await table("slowest").locator(".bars-interval").count(), 2);
+  assert.equal((await cells("pgmajfault")).vma?.[3], "not significant");
+  await page.getByLabel("Table: slowest in full").press("Enter");
+  assert.equal((await cells("slowest in full")).vma?.[4], "1");
+
+  await open("work/reproduce");
+  assert.deepEqual((await cells("1"))["vanilla-5.6 calibrated"], ["", "49290", "80640", signed(0.636)]);
+  assert.equal(await table("1").locator(".is-fitted").count(), 1);
+  assert.equal(await page.getByRole("figure").count(), 0);
+  assert.match(await page.locator(".answer").innerText(), /Righi and Huang/);
+});
+
+test("a suite is a forest plot, and the name of a workload stays text", async () => {
+  const suite = read(join(import.meta.dirname, "table.json")).replaceAll('"mixed"', JSON.stringify(HOSTILE));
+  await open(save("suite", "table.json", suite));
+  assert.deepEqual((await cells("pswpin"))[HOSTILE], ["", "34147", "27056", signed(-0.208), "better"]);
+  assert.match(await answer(), /^vm.page-cluster=0 gives 1 improvement and 2 regressions in 3 workloads; .*699.4/);
+  const [zero, interval] = await Promise.all(
+    ["zero", "interval"].map((mark) => page.locator(`.is-better .bars-${mark}`).boundingBox()),
+  );
+  assert.ok(zero && interval);
+  assert.equal(((zero.x - interval.x) / interval.width).toFixed(1), (27.8 / (27.8 - 13.7)).toFixed(1));
+  await inspect("suite");
+  assert.equal(await page.locator("img").count(), 0);
+});
+
+test("a recording stands beside its emulation, with the numbers of validate", async () => {
+  cpSync(join(resources, "recordings/timed/scenarios/out-of-memory"), join(folder, "work/real"), { recursive: true });
+  await open("work/real");
+  const { rows, summary }: Validation = JSON.parse(typed("faultline validate work/real --format json"));
+  await finished();
+  assert.ok((await answer()).includes(`Linux 6.12 by ${percent(summary.medianError ?? 0)}`));
+  const steady = rows[0]?.processes.find((process) => process.name === "steady");
+  assert.deepEqual((await cells("Elapsed time of steady")).baseline, [
+    "",
+    duration(steady?.recordedNanos ?? 0),
+    duration(steady?.emulatedNanos ?? 0),
+    signed(steady?.error ?? 0),
+  ]);
+  assert.deepEqual((await cells("Runs with a kill"))["leak, baseline"]?.slice(1, 3), ["2 of 2", "1 of 1"]);
+  await page.getByRole("combobox", { name: "Setting" }).selectOption("machine.lru=mglru");
+  const { recorded = 0, emulated = 0 } = rows[1]?.counters.pswpout ?? {};
+  assert.deepEqual(
+    (await cells("Faults and swap")).pswpout?.slice(1, 3).map((cell) => Number(cell.replaceAll(",", ""))),
+    [recorded, emulated].map(Math.round),
+  );
+  await inspect("recording");
+});
+
+test("a damaged file gets one line", async () => {
+  await open(save("broken-recording", "timed.csv", "format\n2\n"));
+  assert.match(await page.getByRole("alert").innerText(), /^work\/broken-recording\/timed.csv:2: format must be 1.*$/);
+  await open(save("broken-curve", "curve.json", '{"lines": [{"name": "a"}]}'));
+  assert.equal(
+    await page.getByRole("alert").innerText(),
+    "work/broken-curve does not contain a valid Faultline curve.",
+  );
+  for (const kind of ["recording", "curve"]) rmSync(join(folder, `work/broken-${kind}`), { recursive: true });
+});
