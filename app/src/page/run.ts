@@ -2,7 +2,7 @@ import { type Film, type Finished, job, Latest, type Parameters } from "./api";
 import { Link } from "./link";
 
 /** What the views know of a run. */
-export type Run = { name: "A" | "B"; parameters: Parameters; film?: Film; finished?: Finished };
+export type Run = { name: "A" | "B"; parameters: Parameters; film?: Film; finished?: Finished; failure?: string };
 
 /** An arrow key that is held down starts one run, not one for each step. */
 const SETTLE_MILLIS = 100;

@@ -1,17 +1,339 @@
+import { job, Latest } from "../api";
 import type { Clock } from "../clock";
-import { h } from "../dom";
+import { button, h, Status } from "../dom";
+import { duration, sum } from "../figures";
+import { Link } from "../link";
 import type { Run } from "../run";
 import type { Pane } from "../tabs";
+import { Diagram } from "./diagram";
+import { type Batch, colored, type Fault, KINDS, type Step } from "./faults";
+import { windowOf } from "./window";
 
+/**
+ * The first fault at or after `at` whose number is at least `number`, and `shift` faults on from it.
+ * Each of `kinds` is tried until one has a fault.
+ */
+type Wanted = { kinds: string[]; at?: number; number?: number; shift?: number; step?: number };
+
+/** These say less than the other kinds of the same fault. */
+const UNLABELED = ["any", "decision", "readahead"];
+
+const count = (run: Run, counter: string) => run.finished?.summary.vmstat[counter] ?? 0;
+const steals = (run: Run) => (run.finished?.summary.ledger.crossTalk ?? 0) > 0;
+const swapsIn = (run: Run) => ["pswpin", "zswpin", "swpin_zero", "swap_ra_hit"].some((each) => count(run, each) > 0);
+const hasFaults = (task: string) => !task.startsWith("swapoff ");
+const whole = (text?: string) => (/^\d{1,15}$/.test(text ?? "") ? Number(text) : undefined);
+
+/** The most telling kinds that a run may have, best first. */
+const telling = (run: Run) => [
+  ...(steals(run) ? ["stolen"] : []),
+  ...(count(run, "swap_ra") > 0 ? ["readahead"] : []),
+  "any",
+];
+
+/** The first of the faults that spend the most hits of other tasks, or else that read the most pages. */
+function mostTelling({ faults }: Batch): number {
+  const scores = faults.map(({ task, decision, pages }) => {
+    const foreign = Object.entries(decision?.hits ?? {}).filter(([earner]) => earner !== task && earner !== "boot");
+    return 100 * sum(foreign.map(([, hits]) => hits)) + pages.filter(({ part }) => part !== "FREE").length;
+  });
+  return scores.indexOf(Math.max(...scores));
+}
+
+/** Follows one swap fault through the actors. The server replays the run to find it. */
 export class FaultPane implements Pane {
   readonly name = "Follow a fault";
-  readonly element = h("div");
+  readonly element: HTMLElement;
+  private readonly link = new Link("f.");
+  private readonly status = new Status();
+  private readonly loading = new Latest((why) => this.fail(why, true));
+  private readonly runMenu = h("div", { class: "segmented", role: "group", "aria-label": "The run to follow" });
+  private readonly taskMenu = h("select", { "aria-label": "Task of the fault" });
+  private readonly kindMenu = h("select", { "aria-label": "Kind of fault" });
+  private readonly previous = button("Previous fault", () => this.turn(-1));
+  private readonly next = button("Next fault", () => this.turn(1));
+  private readonly back = button("←", () => this.stepTo(this.step - 1), { "aria-label": "Previous step" });
+  private readonly forward = button("→", () => this.stepTo(this.step + 1), { "aria-label": "Next step" });
+  private readonly position = h("span", { class: "hint" });
+  private readonly detail = h("div", { class: "detail" });
+  private readonly announced = h("p", { class: "spoken", "aria-live": "polite" });
+  private readonly heading = h("div");
+  private readonly drawn = h("div");
+  private readonly body: HTMLElement;
 
-  constructor(readonly clock: Clock) {}
+  private runs: Run[] = [];
+  private offered = true;
 
-  show(_runs: Run[]): boolean {
-    return false;
+  /** The settings that the choice below was made for. */
+  private settings?: string;
+
+  private runName?: string;
+  private task = "";
+  private kind = "any";
+
+  /** What is still to be fetched; "telling" if the visitor has chosen nothing. */
+  private wanted?: Wanted | "telling" = "telling";
+
+  /** The link and the cursor of the timeline follow only what the visitor has chosen. */
+  private chosen = false;
+
+  private batch?: Batch;
+  private index = 0;
+  private step = 0;
+  private diagram?: Diagram;
+
+  constructor(private readonly clock: Clock) {
+    const { run, task, kind, number, step } = this.link.all();
+    if (kind !== undefined && KINDS.has(kind)) {
+      this.runName = run;
+      this.task = task ?? "";
+      this.wanted = { kinds: [kind], number: whole(number), step: (whole(step) ?? 1) - 1 };
+      this.chosen = true;
+    }
+    this.kindMenu.append(...[...KINDS].map(([value, label]) => new Option(label, value)));
+    for (const menu of [this.taskMenu, this.kindMenu]) menu.addEventListener("change", () => this.filter());
+    const stepper = h("div", { class: "row" }, this.back, this.forward, this.position);
+    const stage = h("div", { class: "stage" }, h("div", { class: "current" }, stepper, this.detail), this.drawn);
+    stage.addEventListener("keydown", (event) => this.key(event));
+    this.body = h("div", { class: "shown", hidden: "" }, this.heading, stage);
+    this.element = h(
+      "div",
+      { class: "fault" },
+      h(
+        "div",
+        { class: "row" },
+        this.runMenu,
+        this.taskMenu,
+        this.kindMenu,
+        h("div", { class: "row" }, this.previous, this.next),
+        this.status.element,
+      ),
+      this.body,
+      this.announced,
+    );
+    this.showControls();
   }
 
-  follow(_run: Run, _nanos: number, _task?: string): void {}
+  show(runs: Run[]): boolean {
+    this.runs = runs;
+    const settings = JSON.stringify(runs.map(({ parameters }) => parameters));
+    if (settings !== this.settings && this.settings !== undefined) this.forget();
+    this.settings = settings;
+    if (this.settled) this.offered = runs.some(swapsIn);
+    if (this.offered) this.fetch();
+    return this.offered;
+  }
+
+  opened(): void {
+    this.fetch();
+  }
+
+  /** Shows the next readahead decision from a moment on, or the next fault of a run without readahead. */
+  follow(run: Run, nanos: number, task?: string): void {
+    this.runName = run.name;
+    this.task = task !== undefined && hasFaults(task) ? task : "";
+    this.choose({ kinds: ["decision", "any"], at: Math.max(0, Math.floor(nanos)) });
+  }
+
+  /** The replay must not take the server's time from a run. */
+  private get settled(): boolean {
+    return this.runs.every((run) => run.finished || run.failure);
+  }
+
+  private get run(): Run | undefined {
+    const done = this.runs.filter((run) => run.finished);
+    return done.find(({ name }) => name === this.runName) ?? done.find(steals) ?? done.find(swapsIn);
+  }
+
+  private get fault(): Fault | undefined {
+    return this.batch?.faults[this.index];
+  }
+
+  private forget(): void {
+    this.loading.stop();
+    this.link.replace({});
+    this.runName = undefined;
+    this.task = "";
+    this.wanted = "telling";
+    this.chosen = false;
+    this.batch = undefined;
+    this.body.inert = true;
+    this.showControls();
+  }
+
+  private choose(wanted: Wanted): void {
+    this.wanted = wanted;
+    this.chosen = true;
+    this.fetch();
+  }
+
+  private filter(): void {
+    this.task = this.taskMenu.value;
+    this.choose({ kinds: [this.kindMenu.value], at: this.fault?.nanos });
+  }
+
+  private fetch(): void {
+    const { run, task } = this;
+    if (!this.wanted || this.element.closest("[hidden]")) return;
+    if (!this.settled || !run) {
+      this.status.say("Waiting for the run to finish…");
+      return;
+    }
+    const wanted: Wanted = this.wanted === "telling" ? { kinds: telling(run) } : this.wanted;
+    this.wanted = undefined;
+    this.runName = run.name;
+    this.status.say("Replaying the run…");
+    this.loading.begin(async (signal) => {
+      for (const kind of wanted.kinds) {
+        const query = { "fault.kind": kind, "fault.task": task };
+        const place = { "fault.at": `${wanted.at ?? 0}`, "fault.number": `${wanted.number ?? 0}` };
+        this.batch = await job<Batch>("faults", { ...run.parameters, ...query, ...place }, signal);
+        this.kind = kind;
+        if (this.batch.faults.length === 0) continue;
+        this.status.say("");
+        const index = Math.max(0, this.batch.wanted + (wanted.shift ?? 0));
+        this.open(this.chosen ? index : mostTelling(this.batch), wanted.step);
+        return;
+      }
+      this.fail(`This run has no such fault${task && ` of ${task}`}.`);
+    });
+  }
+
+  private fail(why: string, failed = false): void {
+    if (failed) this.batch = undefined;
+    this.status.say(why, failed);
+    this.body.hidden = true;
+    this.showControls();
+    this.remember();
+  }
+
+  private turn(by: number): void {
+    const { batch, fault } = this;
+    if (!batch || !fault || !this.canTurn(by)) return;
+    this.chosen = true;
+    if (batch.faults[this.index + by]) {
+      this.loading.stop();
+      this.status.say("");
+      this.open(this.index + by);
+    } else if (by > 0) this.choose({ kinds: [this.kind], number: fault.number + 1 });
+    else this.choose({ kinds: [this.kind], number: fault.number, shift: -1 });
+  }
+
+  private canTurn(by: number): boolean {
+    const { batch } = this;
+    return !!batch && !!this.fault && (!!batch.faults[this.index + by] || (by > 0 ? batch.later : batch.earlier));
+  }
+
+  private open(index: number, step = 0): void {
+    this.index = index;
+    const { fault, batch } = this;
+    if (!fault || !batch) return;
+    this.diagram = new Diagram(fault, (chosen) => this.stepTo(chosen));
+    this.drawn.replaceChildren(this.diagram.element);
+    const title = `${fault.task} faults on page ${fault.page} of ${fault.vma}`;
+    const when = `at ${duration(fault.nanos, 6)}, for ${duration(fault.latencyNanos)}`;
+    const kinds = fault.kinds.filter((kind) => !UNLABELED.includes(kind));
+    this.heading.replaceChildren(
+      h(
+        "div",
+        { class: "row title" },
+        h("h3", {}, title),
+        h("span", { class: "hint" }, when),
+        ...kinds.map((kind) => h("span", { class: `chip ${kind}` }, KINDS.get(kind) ?? kind)),
+      ),
+      windowOf(fault, batch.tasks),
+    );
+    colored(this.body, batch.tasks, fault.task);
+    this.body.hidden = false;
+    this.body.inert = false;
+    this.showControls();
+    this.select(step);
+    if (this.chosen) this.announced.textContent = `${title}, ${when}.`;
+  }
+
+  private showControls(): void {
+    const tasks = (this.batch?.tasks ?? []).filter(hasFaults);
+    const values = [...new Set(["", ...tasks, this.task])];
+    this.taskMenu.replaceChildren(...values.map((task) => new Option(task || "Any task", task)));
+    this.taskMenu.value = this.task;
+    this.taskMenu.hidden = tasks.length < 2 && this.task === "";
+    this.kindMenu.value = this.kind;
+    // A disabled button would lose the focus.
+    this.previous.ariaDisabled = `${!this.canTurn(-1)}`;
+    this.next.ariaDisabled = `${!this.canTurn(1)}`;
+    this.runMenu.hidden = this.runs.length < 2;
+    if (!this.runMenu.hasChildNodes())
+      this.runMenu.append(...["A", "B"].map((name) => button(`Run ${name}`, () => this.switchTo(name), { name })));
+    for (const each of this.runMenu.querySelectorAll("button")) each.ariaPressed = `${each.name === this.runName}`;
+  }
+
+  private switchTo(name: string): void {
+    this.runName = name;
+    this.choose({ kinds: [...new Set([this.kind, "decision", "any"])], at: this.fault?.nanos });
+  }
+
+  private key(event: KeyboardEvent): void {
+    const { step } = this;
+    const keys = { ArrowUp: step - 1, ArrowLeft: step - 1, ArrowDown: step + 1, ArrowRight: step + 1 };
+    const to = { ...keys, Home: 0, End: Infinity }[event.key];
+    if (to === undefined || event.altKey || event.ctrlKey || event.metaKey) return;
+    event.preventDefault();
+    this.stepTo(to);
+  }
+
+  private stepTo(step: number): void {
+    this.chosen = true;
+    this.select(step);
+    const inDiagram = this.drawn.contains(document.activeElement);
+    this.announced.textContent = inDiagram ? "" : (this.fault?.steps[this.step]?.sentence ?? "");
+  }
+
+  private select(wanted: number): void {
+    const { fault } = this;
+    const last = (fault?.steps.length ?? 0) - 1;
+    this.step = Math.max(0, Math.min(last, wanted));
+    const step = fault?.steps[this.step];
+    if (!fault || !step) return;
+    this.diagram?.select(this.step);
+    this.position.textContent = `Step ${this.step + 1} of ${last + 1}`;
+    this.back.ariaDisabled = `${this.step === 0}`;
+    this.forward.ariaDisabled = `${this.step === last}`;
+    this.detail.replaceChildren(...this.described(fault, step));
+    if (this.chosen) this.clock.reveal(step.nanos);
+    this.remember();
+  }
+
+  private described(fault: Fault, step: Step): HTMLElement[] {
+    const [from, to] = [fault.lanes[step.from]?.role, fault.lanes[step.to]?.role];
+    const fields = Object.entries({ time: `${step.nanos} ns`, ...step.fields }).map(([name, value]) =>
+      h(
+        "div",
+        {},
+        h("dt", {}, name),
+        h("dd", {}, /^\d+ ns$/.test(value) ? duration(Number.parseInt(value, 10), 10) : value),
+      ),
+    );
+    return [
+      h("h4", {}, step.message, " ", h("span", { class: "hint" }, from === to ? `${to}` : `${from} → ${to}`)),
+      h("p", {}, step.sentence),
+      h(
+        "p",
+        { class: "mirrors" },
+        h("span", { class: "hint" }, `In Linux ${this.batch?.kernel}`),
+        h("code", {}, `${step.function}()`),
+      ),
+      h("dl", {}, ...fields),
+    ];
+  }
+
+  private remember(): void {
+    if (!this.chosen) return;
+    const { fault } = this;
+    this.link.replace({
+      ...(this.runs.length > 1 && { run: this.runName ?? "A" }),
+      ...(this.task && { task: this.task }),
+      kind: this.kind,
+      ...(fault && { number: `${fault.number}`, step: `${this.step + 1}` }),
+    });
+  }
 }

@@ -2,3 +2,4 @@
 
 import "./run";
 import "./saved";
+import "./fault";

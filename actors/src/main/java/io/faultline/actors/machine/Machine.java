@@ -42,6 +42,7 @@ public final class Machine {
   private @Nullable EventLog eventLog;
   private @Nullable Spectator spectator;
   private @Nullable Tracing tracing;
+  private @Nullable DeliveryListener follower;
   private boolean measuring;
   private boolean checkAlways;
   private boolean stepByStep;
@@ -177,6 +178,20 @@ public final class Machine {
     return this;
   }
 
+  /** What is needed to tell whose fault a message belongs to. */
+  public FaultView faultView() {
+    return new FaultView(state);
+  }
+
+  /**
+   * Shows a listener every delivery. Each fault then takes its own messages, as with {@link
+   * #stepByStep}, which changes no counter and no time.
+   */
+  public Machine followedBy(DeliveryListener listener) {
+    follower = listener;
+    return stepByStep();
+  }
+
   /**
    * Checks all invariants whenever an instant has nothing left to do, and fails at the first
    * violation.
@@ -286,6 +301,9 @@ public final class Machine {
     List<DeliveryListener> logs = new ArrayList<>();
     if (eventLog != null) {
       logs.add(eventLog);
+    }
+    if (follower != null) {
+      logs.add(follower);
     }
     if (DeliveryLog.enabled()) {
       logs.add(new DeliveryLog());

@@ -6,6 +6,7 @@ import io.faultline.actors.swap.FolioStat;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** What memory owns. */
 public final class MemoryState {
@@ -23,10 +24,21 @@ public final class MemoryState {
   /** The same without a list's checks: it is asked for every page. */
   private Group[] byIndex = new Group[1];
 
+  private @Nullable ReclaimJobs reclaims;
+
   private MemoryState(Frames frames, Watermarks watermarks, LruKind lru) {
     this.frames = frames;
     this.watermarks = watermarks;
     this.lru = lru;
+  }
+
+  void reclaims(ReclaimJobs jobs) {
+    reclaims = jobs;
+  }
+
+  /** The task whose direct reclaim has a number; -1 if no direct reclaim has it. */
+  public int reclaimingTask(int job) {
+    return reclaims == null ? -1 : reclaims.taskOf(job);
   }
 
   /** All page frames. */

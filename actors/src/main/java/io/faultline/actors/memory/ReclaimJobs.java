@@ -33,6 +33,7 @@ final class ReclaimJobs {
     this.frames = state.frames();
     this.lru = state.lru();
     this.directGoal = directGoal;
+    state.reclaims(this);
   }
 
   /** The reclaim of that number; throws an exception if it is not under way. */
@@ -42,6 +43,12 @@ final class ReclaimJobs {
       throw new IllegalStateException("reclaim " + number + " is not under way");
     }
     return job;
+  }
+
+  /** The task that does a direct reclaim; -1 for any other reclaim, or one that is over. */
+  int taskOf(int number) {
+    ReclaimJob job = number >= 0 && number < jobs.size() ? jobs.get(number) : null;
+    return job != null && job.requester instanceof PendingCharge charge ? charge.task : -1;
   }
 
   /** Reclaims that are under way, those that wait for something among them. */

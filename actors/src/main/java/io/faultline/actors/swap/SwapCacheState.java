@@ -43,6 +43,17 @@ public record SwapCacheState(
         null);
   }
 
+  /** The slots of a request that is under way. The caller must not change them. */
+  public long[] entriesOf(int request) {
+    return plugs.get(request).entries();
+  }
+
+  /** The task whose miss a read request is for; -1 if it is for none. */
+  public int readerOf(int request) {
+    PlugInFlight plug = plugs.get(request);
+    return plug.fault() == null ? slots.reader(plug.entries()[0]) : plug.fault().task();
+  }
+
   /** The same of a kernel that knows pages of zeros. */
   public SwapCacheState withZeroMap(IntPredicate isZero) {
     return new SwapCacheState(slots, plugs, stores, vmstat, use, folios, charges, isZero);

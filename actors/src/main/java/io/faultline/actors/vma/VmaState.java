@@ -197,6 +197,16 @@ public final class VmaState {
     return fault != null && fault.inProgress() ? fault.page() : -1;
   }
 
+  /** Virtual time of the access that a task's fault is for. */
+  public long accessedAt(int task) {
+    return fault(task).accessedAt();
+  }
+
+  /** How many faults the task's run of accesses has had before the present one. */
+  public int earlierFaults(int task) {
+    return fault(task).earlierCount();
+  }
+
   /** Whether any task waits for a page in a fault on this VMA. */
   public boolean anyFault() {
     return allFaults.stream().anyMatch(fault -> fault.inProgress() && fault.page() >= 0);

@@ -116,6 +116,21 @@ class ServerTest {
         .contains(why);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "link.conf, 403, outside the directories",
+    "too-long.conf, 413, at most 1000000000 accesses",
+    "endless.conf&fault.kind=minor, 400, fault.kind must be one of",
+    "endless.conf&fault.at=-1, 400, fault.at must be a whole number",
+    "endless.conf, 200, ChooseWindow"
+  })
+  void aReplayHasTheLimitsOfARunAndEndsEarly(String source, int status, String text)
+      throws IOException {
+    assertThat(answer("/api/faults?source=" + named + "/" + source, OWN))
+        .startsWith("HTTP/1.1 " + status)
+        .contains(text);
+  }
+
   @Test
   void nothingButThePageIsServedByItsPath() throws IOException {
     assertThat(answer("/../reference.conf", OWN)).startsWith("HTTP/1.1 404");

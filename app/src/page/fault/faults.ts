@@ -1,0 +1,67 @@
+/** What `/api/faults` answers, as the records `Fault` and `FaultSearch.Batch` have it. */
+
+import { series } from "../dom";
+
+export type Lane = { actor: string; role: string; name: string };
+export type Step = {
+  nanos: number;
+  from: number;
+  to: number;
+  message: string;
+  batched: boolean;
+  label: string;
+  fields: Record<string, string>;
+  sentence: string;
+  function: string;
+};
+export type Decision = { window: number; hits: Record<string, number>; stolen: boolean; why: string };
+export type Page = {
+  slot: number;
+  part: "FAULT" | "AHEAD" | "FOLIO" | "CACHED" | "FREE";
+  vma: string | null;
+  page: number;
+  use: "USED" | "DROPPED" | "NEVER" | "NOT_YET" | null;
+  useNanos: number;
+};
+export type Fault = {
+  number: number;
+  nanos: number;
+  latencyNanos: number;
+  task: string;
+  vma: string;
+  page: number;
+  kinds: string[];
+  lanes: Lane[];
+  steps: Step[];
+  decision: Decision | null;
+  pages: Page[];
+};
+export type Batch = {
+  kernel: string;
+  tasks: string[];
+  faults: Fault[];
+  wanted: number;
+  earlier: boolean;
+  later: boolean;
+};
+
+export const KINDS = new Map([
+  ["any", "Any swap fault"],
+  ["major", "Major fault"],
+  ["decision", "Readahead decision"],
+  ["readahead", "Reads ahead"],
+  ["stolen", "Stolen window"],
+  ["hit", "Swap cache hit"],
+  ["wait", "Waits for an earlier read"],
+  ["reclaim", "Direct reclaim"],
+  ["zswap", "From zswap"],
+  ["zram", "From zram"],
+  ["folio", "Large folio"],
+]);
+
+/** Gives an element the color that a task has in the timeline. Those beyond the seventh share the last. */
+export function colored<E extends HTMLElement>(element: E, tasks: string[], task: string | undefined): E {
+  const index = tasks.indexOf(task ?? "");
+  element.style.setProperty("--task", `var(${index < 0 ? "--quiet" : series(Math.min(index, 7))})`);
+  return element;
+}
