@@ -9,7 +9,7 @@ const USES = { DROPPED: "wasted", NEVER: "never used", NOT_YET: "not used yet" }
 
 /** More pages are drawn as squares without words, and more hits as a number alone. */
 const MOST_LABELED = 8;
-const MOST_COINS = 64;
+const MOST_COINS = 32;
 
 const later = (page: Page, fault: Fault) => `${duration(page.useNanos - fault.nanos)} later`;
 
@@ -54,6 +54,16 @@ function cell(page: Page, fault: Fault, tasks: string[]): HTMLElement {
   return colored(element, tasks, ownerOf(page, fault, tasks));
 }
 
+function legend(fault: Fault, tasks: string[]): HTMLElement {
+  const owners = new Map(fault.pages.flatMap((page) => (page.vma ? [[page.vma, ownerOf(page, fault, tasks)]] : [])));
+  return h(
+    "ul",
+    { class: "keys hint", "aria-hidden": "true" },
+    ...[...owners].map(([vma, task]) => colored(h("li", {}, h("span"), vma), tasks, task)),
+    h("li", {}, "solid: faulting · tinted: read with it · empty: cached · ✓ used later"),
+  );
+}
+
 function strip(fault: Fault, tasks: string[]): HTMLElement {
   const { pages, decision } = fault;
   const count = (wanted: (page: Page) => boolean, what: string) => {
@@ -78,6 +88,7 @@ function strip(fault: Fault, tasks: string[]): HTMLElement {
       { class: pages.length > MOST_LABELED ? "pages many" : "pages", "aria-label": "Pages of the window" },
       ...pages.map((page) => cell(page, fault, tasks)),
     ),
+    pages.length > MOST_LABELED ? legend(fault, tasks) : "",
   );
 }
 
