@@ -73,7 +73,7 @@ export class Clock {
 
   /** Scales the range, and leaves one moment where it is. */
   zoom(factor: number, around = this.cursor ?? this.from + this.span / 2): void {
-    const span = Math.max(SHORTEST_NANOS, this.span * factor);
+    const span = Math.min(this.end, Math.max(SHORTEST_NANOS, this.span * factor));
     this.view(around - span * this.share(around), span);
   }
 

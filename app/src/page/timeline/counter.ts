@@ -114,8 +114,9 @@ class Counter implements Row {
   /** The total of the range, or its mean. */
   private overall({ series, steps }: Line, frames: Frame[]): number | undefined {
     const { clock } = this;
-    const [first, last] = [frames[0], frameAt(frames, clock.to)];
-    if (["total", "decision"].includes(this.track.kind)) return first && last && series.value(last, first);
+    const { kind } = this.track;
+    const [first, last] = [frames[0], kind === "mean" ? frames.at(-1) : frameAt(frames, clock.to)];
+    if (kind !== "level") return first && last && series.value(last, first);
     const weight = ({ from, to }: Step) => clock.share(to) - clock.share(from);
     return sum(steps.map((step) => step.value * weight(step))) / sum(steps.map(weight));
   }
@@ -160,7 +161,7 @@ class Counter implements Row {
         trace([...upper, ...edge(steps, (step) => step.bottom).reverse()]);
         context.fill();
       }
-      context.globalAlpha = quiet ? 0.7 : 1;
+      context.globalAlpha = quiet ? 0.85 : 1;
       context.lineWidth = quiet ? 1 : 1.4;
       context.setLineDash(quiet ? [3, 3] : []);
       trace(upper);

@@ -55,13 +55,13 @@ export class Refiner {
 
   refine(runs: Run[]): void {
     const { clock } = this;
-    const coarse = runs.flatMap(({ film, finished, parameters }) => {
+    const coarse = runs.flatMap(({ name, film, finished, parameters }) => {
       if (!film || !finished || clock.from >= endOf(film)) return [];
       const { from, to } = finest(film, clock);
-      return to - from > COARSEST * clock.span ? { film, parameters } : [];
+      return to - from > COARSEST * clock.span ? { name, film, parameters } : [];
     });
     const next = coarse.at(-1);
-    const asked = next ? JSON.stringify([next.parameters, clock.from, clock.to]) : "";
+    const asked = next ? JSON.stringify([next.name, next.parameters, clock.from, clock.to]) : "";
     if (asked === this.asked) return;
     this.asked = asked;
     this.fetching.stop();

@@ -70,7 +70,7 @@ class Lane implements Row {
     const faults = (last?.faults[index] ?? 0) - (first?.faults[index] ?? 0);
     const parts = this.overall().flatMap((share, i) => (share > 0 ? `${ACTIVITIES[i]?.name} ${whole(share)}` : []));
     if (faults > 0) parts.push(`${count(faults)} major faults`);
-    if (run.finished) parts.push(`${this.isTask ? "ends" : "last active"} at ${duration(this.lane.endNanos)}`);
+    if (run.finished) parts.push(this.ending);
     const text = `${this.name}${this.runs.length > 1 ? ` in run ${run.name}` : ""}: ${parts.join(", ")}`;
     this.surface.element.ariaLabel = text;
     this.value.title = text;
@@ -94,6 +94,15 @@ class Lane implements Row {
 
   private get isTask(): boolean {
     return this.index < (this.run.film?.tasks.length ?? 0);
+  }
+
+  private get isKilled(): boolean {
+    const { name, lane, run } = this;
+    return run.film?.kills.some((kill) => name.startsWith(`${kill.process}.`) && kill.nanos <= lane.endNanos) ?? false;
+  }
+
+  private get ending(): string {
+    return `${this.isKilled ? "killed" : this.isTask ? "ends" : "last active"} at ${duration(this.lane.endNanos)}`;
   }
 
   /** The time of a frame, or the end of the task if that is earlier. */
@@ -129,7 +138,7 @@ class Lane implements Row {
         context.fillRect(left, y(bottom + share), right - left, y(bottom) - y(bottom + share));
       }
     }
-    // the number of accesses is known only at the end
+    // the number of accesses is known only if the task has made them all
     const accesses = run.film?.frames.at(-1)?.accesses[index];
     if (!run.finished || !this.isTask) return;
     const { endNanos } = this.lane;
@@ -137,13 +146,13 @@ class Lane implements Row {
     context.globalAlpha = 0.75;
     context.setLineDash(run === this.runs.at(-1) ? [] : [3, 3]);
     context.beginPath();
-    for (const frame of accesses ? frames : [])
+    for (const frame of accesses && !this.isKilled ? frames : [])
       context.lineTo(inside(this.until(frame)), y((frame.accesses[index] ?? 0) / (accesses ?? 1)));
     context.stroke();
     if (endNanos < clock.from || endNanos > clock.to) return;
     const end = inside(endNanos);
     context.fillRect(end - 2, 1, 2, height - 2);
-    const text = `ends at ${duration(endNanos)}`;
+    const text = this.ending;
     if (end + 8 + context.measureText(text).width < width) caption(context, text, end + 6, height / 2);
   }
 }

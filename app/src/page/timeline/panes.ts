@@ -54,13 +54,17 @@ function pane(name: string, caption: string, clock: Clock, has: (film: Film) => 
   };
 }
 
+/** The number of tasks that earn or spend any of these hits. */
+const involved = (spent: number[][]) =>
+  spent.filter((earned, task) => earned.some(Boolean) || spent.some((row) => row[task])).length;
+
 /** Left out for a single task, which can only spend its own hits. */
 export const hitsPane = (clock: Clock): Pane =>
   pane(
     "Hits",
     "Who spent whose hits since the start of the range. Crossing ribbons are cross-talk.",
     clock,
-    ({ tasks, frames }) => tasks.length > 1 && (frames.at(-1)?.spent.flat().some(Boolean) ?? false),
+    ({ frames }) => involved(frames.at(-1)?.spent ?? []) > 1,
     (scenes) => {
       const colours = coloursOf(scenes.map(({ run }) => run));
       const most = Math.max(...scenes.map(({ from, to }) => mostHits(from, to)));

@@ -121,7 +121,12 @@ export const BELOW_WINDOWS: Track[] = [
       (["some", "full"] as const).map((name) => {
         const share = ratio((frame) => frame[name], time);
         const colour = name === "some" ? "--series-4" : "--reclaim";
-        return { name, colour, filled: name === "full", value: (...frames) => Math.min(1, share(...frames)) };
+        return {
+          name,
+          colour,
+          filled: name === "full",
+          value: (...frames) => Math.max(0, Math.min(1, share(...frames))),
+        };
       }),
   },
   {

@@ -289,9 +289,14 @@ public final class Psi {
     return Activity.IDLE;
   }
 
-  /** A monitor of the whole machine that counts from now on. */
-  public PressureMonitor monitor(long now) {
-    return new PressureMonitor(groups[0], now);
+  /**
+   * The machine's total of {@code some} or {@code full}, as a report would have it now. On several
+   * CPUs it can shrink a little when their weights change. Call this only while no actor runs.
+   */
+  public long totalNanos(boolean full, long now) {
+    catchUp(now);
+    PsiCollector.Growth totals = groups[0].peek(now);
+    return full ? totals.fullNanos() : totals.someNanos();
   }
 
   /** A read of a cgroup's {@code memory.pressure}. */

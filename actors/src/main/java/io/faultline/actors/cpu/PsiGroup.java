@@ -87,8 +87,10 @@ final class PsiGroup {
     fullNanos += growth.fullNanos();
   }
 
-  Growth collectInto(PsiCollector collector, long now) {
-    return collector.collect(used, now);
+  /** The totals up to now. Unlike a read, this does not change how the CPUs are weighted. */
+  Growth peek(long now) {
+    Growth open = totals.peek(used, now);
+    return new Growth(someNanos + open.someNanos(), fullNanos + open.fullNanos());
   }
 
   void endSample(long now) {

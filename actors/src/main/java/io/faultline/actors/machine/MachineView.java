@@ -1,7 +1,6 @@
 package io.faultline.actors.machine;
 
 import io.faultline.actors.cpu.Activity;
-import io.faultline.actors.cpu.PressureMonitor;
 import io.faultline.actors.vma.PageTable;
 import io.faultline.actors.vma.VmaState;
 import io.faultline.actors.workload.OomKiller;
@@ -67,9 +66,14 @@ public final class MachineView {
     return worker < 0 ? Optional.empty() : Optional.of(state.workers.get(worker).record());
   }
 
-  /** A monitor of the machine's memory pressure that counts from now on. */
-  public PressureMonitor pressure(long now) {
-    return state.psi.monitor(now);
+  /** The time so far in which some thread was stalled on memory. */
+  public long someNanos(long now) {
+    return state.psi.totalNanos(false, now);
+  }
+
+  /** The time so far in which all threads with work were stalled on memory. */
+  public long fullNanos(long now) {
+    return state.psi.totalNanos(true, now);
   }
 
   /** The processes that have been killed so far, also in the setup phase. */

@@ -1,6 +1,5 @@
 package io.faultline.app.serve;
 
-import io.faultline.actors.cpu.PressureMonitor;
 import io.faultline.actors.machine.MachineView;
 import io.faultline.actors.machine.Spectator;
 import io.faultline.actors.observe.LedgerListener;
@@ -72,6 +71,9 @@ final class Camera implements Spectator {
   /** So that looking at all pages takes less time than the run between two looks. */
   private static final int PTES_AN_INSTANT = 64;
 
+  /** A short range has few instants, so it may look as often as if it had so many more. */
+  private static final int INSTANTS_FOR_A_RANGE = 1 << 17;
+
   /**
    * Before its range, a film has one frame. It is taken again each time this fraction of the
    * remaining time has passed, so it ends up close to the last instant before the range.
@@ -97,12 +99,12 @@ final class Camera implements Spectator {
   private @Nullable MachineView view;
   private @Nullable Census census;
   private @Nullable Lanes lanes;
-  private @Nullable PressureMonitor pressure;
   private long beganAt;
   private long restedAt;
   private long apart;
   private long nextAt;
   private long instants;
+  private int killedAtCount;
   private long decisions;
   private long shownAt = System.nanoTime();
 
@@ -136,7 +138,6 @@ final class Camera implements Spectator {
     stories = new Stories(tasks.names());
     census = new Census(seen, experiment.swapAreas().size());
     lanes = new Lanes(seen, tasks);
-    pressure = seen.pressure(nanos);
     take(0, false);
   }
 
@@ -183,11 +184,15 @@ final class Camera implements Spectator {
   private void take(long nanos, boolean last) {
     Census counter = Objects.requireNonNull(census);
     Lanes threads = Objects.requireNonNull(lanes);
-    PressureMonitor stalls = Objects.requireNonNull(pressure);
-    stalls.sample(beganAt + nanos);
+    MachineView seen = Objects.requireNonNull(view);
+    int killed = seen.victims().size();
+    if (!isWhole() && nanos >= from && frames.size() == 1) {
+      instants += INSTANTS_FOR_A_RANGE;
+    }
     Census.Count where;
-    if (last || instants * PTES_AN_INSTANT >= counter.ptes()) {
+    if (last || killed > killedAtCount || instants * PTES_AN_INSTANT >= counter.ptes()) {
       where = counter.count();
+      killedAtCount = killed;
       instants = Math.max(0, instants - counter.ptes() / PTES_AN_INSTANT);
     } else {
       where = frames.get(frames.size() - 1).where();
@@ -211,8 +216,8 @@ final class Camera implements Spectator {
             threads.busy(),
             threads.sums(TaskRecord::accesses),
             threads.sums(TaskRecord::majorFaults),
-            stalls.someNanos(),
-            stalls.fullNanos(),
+            nanos == 0 ? 0 : seen.someNanos(beganAt + nanos),
+            nanos == 0 ? 0 : seen.fullNanos(beganAt + nanos),
             where));
     nextAt = nanos < from ? nanos + (from - nanos) / APPROACH : (nanos / apart + 1) * apart;
     if (last || (isWhole() && System.nanoTime() - shownAt > SHOWN_EVERY_NANOS)) {

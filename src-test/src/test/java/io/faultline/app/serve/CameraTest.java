@@ -32,8 +32,8 @@ class CameraTest {
     MachineReport report =
         new Machine(experiment).withEventHash().watchedBy(new Camera(experiment, films::add)).run();
 
-    assertThat(report.eventHash())
-        .isEqualTo(new Machine(experiment).withEventHash().run().eventHash());
+    MachineReport unwatched = new Machine(experiment).withEventHash().run();
+    assertThat(report.eventHash()).isEqualTo(unwatched.eventHash());
     List<Camera.Frame> frames = films.get(films.size() - 1).frames();
     Camera.Frame last = frames.get(frames.size() - 1);
     assertThat(frames)
@@ -51,10 +51,9 @@ class CameraTest {
         .allMatch(frame -> Arrays.stream(frame.where().memory()).allMatch(pages -> pages >= 0));
     assertThat(last.where().slots())
         .isEqualTo(report.areas().stream().mapToLong(MachineReport.AreaReport::used).sum());
-    if (experiment.machine().cpus() == 1) {
       assertThat(last.some()).isEqualTo(report.pressure().machine().some().totalNanos());
       assertThat(last.full()).isEqualTo(report.pressure().machine().full().totalNanos());
-    }
+    assertThat(report.pressure()).isEqualTo(unwatched.pressure());
     Camera.Film film = films.get(films.size() - 1);
     for (MachineReport.TaskReport task : report.tasks()) {
       int lane = film.tasks().indexOf(task.process() + "." + task.spec().name());
@@ -111,7 +110,7 @@ class CameraTest {
     assertThat(fine.get(0).nanos()).isLessThan(from.nanos());
     assertThat(List.of(fine.get(1), fine.get(fine.size() - 1)))
         .usingRecursiveComparison()
-        .ignoringFields("where", "some", "full")
+        .ignoringFields("where")
         .isEqualTo(List.of(from, to));
   }
 
