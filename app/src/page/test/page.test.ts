@@ -3,3 +3,4 @@
 import "./run";
 import "./saved";
 import "./fault";
+import "./timeline";

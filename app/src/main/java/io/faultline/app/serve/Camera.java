@@ -78,7 +78,7 @@ final class Camera implements Spectator {
    * Before its range, a film has one frame. It is taken again each time this fraction of the
    * remaining time has passed, so it ends up close to the last instant before the range.
    */
-  private static final int APPROACH = 16;
+  private static final int APPROACH = 256;
 
   private static final long SHOWN_EVERY_NANOS = 200_000_000;
 

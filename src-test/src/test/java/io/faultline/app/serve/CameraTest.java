@@ -51,8 +51,8 @@ class CameraTest {
         .allMatch(frame -> Arrays.stream(frame.where().memory()).allMatch(pages -> pages >= 0));
     assertThat(last.where().slots())
         .isEqualTo(report.areas().stream().mapToLong(MachineReport.AreaReport::used).sum());
-      assertThat(last.some()).isEqualTo(report.pressure().machine().some().totalNanos());
-      assertThat(last.full()).isEqualTo(report.pressure().machine().full().totalNanos());
+    assertThat(last.some()).isEqualTo(report.pressure().machine().some().totalNanos());
+    assertThat(last.full()).isEqualTo(report.pressure().machine().full().totalNanos());
     assertThat(report.pressure()).isEqualTo(unwatched.pressure());
     Camera.Film film = films.get(films.size() - 1);
     for (MachineReport.TaskReport task : report.tasks()) {

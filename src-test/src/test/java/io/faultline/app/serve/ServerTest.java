@@ -131,6 +131,21 @@ class ServerTest {
         .contains(text);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "link.conf&from=0&to=9, 403, outside the directories",
+    "too-long.conf&from=0&to=9, 413, at most 1000000000 accesses",
+    "endless.conf&from=0, 400, to must be a whole number",
+    "endless.conf&from=9&to=9, 400, less than to",
+    "endless.conf&from=0&to=100000, 200, event: done"
+  })
+  void theFilmOfARangeHasTheSameLimitsAndEndsWithItsRange(String query, int status, String text)
+      throws IOException {
+    assertThat(answer("/api/film?source=" + named + "/" + query, OWN))
+        .startsWith("HTTP/1.1 " + status)
+        .contains(text);
+  }
+
   @Test
   void nothingButThePageIsServedByItsPath() throws IOException {
     assertThat(answer("/../reference.conf", OWN)).startsWith("HTTP/1.1 404");
