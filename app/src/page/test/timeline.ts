@@ -146,13 +146,38 @@ test("the keyboard moves the cursor and the range, and passes a row of phases in
 
   const [seq, rnd] = await timeline.locator(".phases").all();
   assert.ok(seq && rnd);
-  await seq.getByRole("button").first().focus();
-  assert.match(await seq.locator(".tip").innerText(), /^p1.seq.*lost to other tasks: \d+ to p2.rnd/);
+  await seq.getByRole("button").first().press("ArrowRight");
+  assert.match(await seq.locator(".tip").innerText(), /^p1.seq.* wide .*lost to other tasks: \d+ to p2.rnd/);
   await page.keyboard.press("Tab");
-  await page.keyboard.press("ArrowRight");
-  assert.equal(await rnd.locator(".tip").innerText(), await rnd.getByRole("button").nth(1).getAttribute("aria-label"));
+  assert.equal(await rnd.locator(".tip").innerText(), await rnd.getByRole("button").first().getAttribute("aria-label"));
+  await seq
+    .getByRole("button", { name: / wide / })
+    .first()
+    .focus();
   await page.keyboard.press("Enter");
   assert.match(page.url(), /t\.from=.*t\.to=/);
+  await press("Whole run");
+});
+
+test("two fingers zoom, and one finger pans", async () => {
+  const { to: end } = await range();
+  const session = await page.context().newCDPSession(page);
+  const swipe = async (from: number[], to: number[]) => {
+    for (const [type, shares] of [
+      ["touchStart", from],
+      ["touchMove", to],
+      ["touchEnd", []],
+    ] as const) {
+      const points = await Promise.all(shares.map((share) => point(/^Memory/, share)));
+      await session.send("Input.dispatchTouchEvent", { type, touchPoints: points.map(([x, y], id) => ({ x, y, id })) });
+    }
+    return range();
+  };
+  const pinched = await swipe([0.4, 0.6], [0.4, 0.8]);
+  near(pinched.from, 0.2 * end, end);
+  near(pinched.to, 0.7 * end, end);
+  near((await swipe([0.6], [0.4])).from, 0.3 * end, end);
+  await session.detach();
   await press("Whole run");
 });
 
