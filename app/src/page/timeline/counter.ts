@@ -6,7 +6,7 @@ import type { Run } from "../run";
 import { term } from "../terms";
 import { type Colours, swatch, union } from "./colours";
 import { frameAt, framesOf } from "./films";
-import { caption, grid, named, type Picked, type Plan, type Row, round, row, xOf } from "./row";
+import { grid, named, type Picked, type Plan, type Row, round, row, xOf } from "./row";
 import { Surface } from "./surface";
 import type { Series, Track } from "./tracks";
 
@@ -48,6 +48,7 @@ const stepAt = (steps: Step[], nanos: number) => steps.findLast(({ from, to }) =
 class Counter implements Row {
   readonly element: HTMLElement;
   private readonly surface = new Surface((...area) => this.paint(...area));
+  private readonly scale = h("small", { title: "The vertical scale" });
   private readonly lines: Line[];
   private top = 1;
 
@@ -64,7 +65,7 @@ class Counter implements Row {
       const cells = runs.map((run) => lines.find((line) => line.run === run)?.cell ?? cell());
       return h("div", {}, swatch(series.colour), named(series.name), ...cells);
     });
-    const title = h("h3", {}, term(track.name, track.meaning), h("small", {}, ` ${track.unit ?? ""}`));
+    const title = h("h3", {}, term(track.name, track.meaning), this.scale);
     this.element = row(`counter is-${track.kind}`, [title, ...keys], this.surface.element);
   }
 
@@ -85,6 +86,7 @@ class Counter implements Row {
     // sizes are rounded in their own unit
     const unit = track.kind === "level" ? 1024 ** Math.floor(Math.log2(most || 1) / 10) : 1;
     this.top = most && unit * round(most / unit, [1, 1.5, 2, 3, 4, 5, 6, 8]);
+    this.scale.textContent = this.top ? `0–${track.format(this.top).replace(/\.0(?=\s)/, "")} ${track.unit ?? ""}` : "";
     this.surface.element.ariaLabel = `${track.name}. ${this.lines.map((line) => this.described(line)).join(" ")}`;
     this.surface.paint();
   }
@@ -173,6 +175,5 @@ class Counter implements Row {
         context.fill();
       }
     }
-    if (this.top) caption(context, `0–${track.format(this.top)}`, 5, 8);
   }
 }

@@ -6,7 +6,7 @@ import type { Run } from "../run";
 import { term } from "../terms";
 import { type Colours, swatch, union } from "./colours";
 import { frameAt, framesOf } from "./films";
-import { caption, grid, named, type Picked, type Plan, type Row, row, tag, xOf } from "./row";
+import { grid, named, type Picked, type Plan, type Row, row, tag, xOf } from "./row";
 import { Surface, snapped } from "./surface";
 
 /** In the order of the enum `Activity`. */
@@ -35,7 +35,7 @@ export function lanes(runs: Run[], colours: Colours, clock: Clock): Plan[] {
   const legend = (): Row => {
     const keys = used.map((each) => h("li", {}, swatch(each.colour), each.name));
     const list = h("ul", {}, ...keys, h("li", {}, h("span", { class: "stroke" }), "progress"));
-    return { element: row("legend", [h("h3", {}, term("Tasks", MEANING))], list), draw: () => {} };
+    return { element: row("states", [h("h3", {}, term("Tasks", MEANING))], list), draw: () => {} };
   };
   return plans.length ? [{ key: used, make: legend }, ...plans] : [];
 }
@@ -153,6 +153,6 @@ class Lane implements Row {
     const end = inside(endNanos);
     context.fillRect(end - 2, 1, 2, height - 2);
     const text = this.ending;
-    if (end + 8 + context.measureText(text).width < width) caption(context, text, end + 6, height / 2);
+    if (end + 8 + context.measureText(text).width < width) context.fillText(text, end + 6, height / 2 + 0.5);
   }
 }

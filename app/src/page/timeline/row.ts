@@ -57,13 +57,3 @@ export function grid(context: CanvasRenderingContext2D, clock: Clock, width: num
   }
   return ticks;
 }
-
-/** Text that stays readable on top of lines. */
-export function caption(context: CanvasRenderingContext2D, text: string, x: number, y: number): void {
-  context.globalAlpha = 0.8;
-  context.fillStyle = colour("--paper");
-  context.fillRect(x - 2, y - 6, context.measureText(text).width + 4, 12);
-  context.globalAlpha = 1;
-  context.fillStyle = colour("--quiet");
-  context.fillText(text, x, y + 0.5);
-}

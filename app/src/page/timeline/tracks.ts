@@ -1,7 +1,6 @@
 /** What the counter tracks show. */
 
 import type { Film, Frame } from "../api";
-import { series } from "../dom";
 import { count, number, percent, sum } from "../figures";
 import type { Colours } from "./colours";
 
@@ -111,8 +110,7 @@ export const BELOW_WINDOWS: Track[] = [
       film.owners.map((name, i) => ({ name, colour: colours.owner(name), value: ({ where }) => where.zswap[i] ?? 0 })),
   },
   {
-    name: "Pressure",
-    unit: "PSI",
+    name: "Pressure (PSI)",
     meaning:
       "The share of time in which some tasks, or all tasks with work (full), were stalled on memory, as in /proc/pressure/memory.",
     kind: "mean",
@@ -135,7 +133,11 @@ export const BELOW_WINDOWS: Track[] = [
     meaning: "The mean number of requests that are queued or in flight on each device.",
     kind: "mean",
     format: number,
-    series: (film) =>
-      film.devices.map((name, i) => ({ name, colour: series(14 - i), value: ratio((frame) => frame.held[i], time) })),
+    series: (film, colours) =>
+      film.devices.map((name, i) => ({
+        name,
+        colour: colours.device(name),
+        value: ratio((frame) => frame.held[i], time),
+      })),
   },
 ];
