@@ -4,3 +4,4 @@ import "./run";
 import "./saved";
 import "./fault";
 import "./timeline";
+import "./tour";

@@ -8,7 +8,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /** A setting that an administrator can change: its values, and their keys in an experiment. */
-interface Knob {
+sealed interface Knob
+    permits CgroupKnob, FolioKnob, KubeletKnob, MachineKnob, OomdKnob, PodKnob, SwapSize {
 
   /** The order in which knobs are applied and listed. */
   Comparator<Knob> ORDER = Comparator.comparingInt(Knob::rank).thenComparing(Knob::word);

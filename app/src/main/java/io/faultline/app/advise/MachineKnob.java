@@ -1,6 +1,7 @@
 package io.faultline.app.advise;
 
 import io.faultline.actors.memory.Watermarks;
+import io.faultline.config.DeviceSpec;
 import io.faultline.config.Experiment;
 import io.faultline.config.Kernel;
 import io.faultline.config.KernelRule;
@@ -143,13 +144,14 @@ enum MachineKnob implements Knob {
                   ? before.machine().memoryPages()
                   : zram.stream().mapToLong(SwapAreaSpec::pages).sum();
           long limit = zramLimitPages(before);
+          String added = unusedName(before);
           settings.add(
               "devices.%s={ model = zram, compressor = %s%s }"
                   .formatted(
-                      ADDED, compressor, limit == 0 ? "" : ", mem-limit = " + 4 * limit + "KiB"));
+                      added, compressor, limit == 0 ? "" : ", mem-limit = " + 4 * limit + "KiB"));
           settings.add(
               "swap.%s={ device = %1$s, priority = 32767, size = %2$sKiB }"
-                  .formatted(ADDED, 4 * pages));
+                  .formatted(added, 4 * pages));
         }
       }
       case SIZE -> {
@@ -167,6 +169,16 @@ enum MachineKnob implements Knob {
       default -> settings.add(word + "=" + value);
     }
     return settings;
+  }
+
+  /** A saved experiment may have the device that an earlier change added. */
+  private static String unusedName(Experiment experiment) {
+    List<String> used = experiment.devices().stream().map(DeviceSpec::name).toList();
+    String name = ADDED;
+    for (int number = 2; used.contains(name); number++) {
+      name = ADDED + number;
+    }
+    return name;
   }
 
   /** Compressed swap is left to {@link Commands}, because its commands depend on the host. */

@@ -5,6 +5,7 @@ import io.faultline.config.Experiment;
 import io.faultline.config.FolioSpec;
 import io.faultline.config.GroupSpec;
 import io.faultline.config.SwapAreaSpec;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -77,8 +78,12 @@ public final class Tuning {
     Experiment experiment = units.experiment();
     GroupSpec spec = CgroupKnob.spec(group, experiment);
     List<String> values = new ArrayList<>(ResponsiveKnobs.SHARES);
+    long memory = experiment.machine().memoryPages();
     LongStream.of(1, 2, 3)
-        .forEach(part -> values.add(Share.of(spec.memoryMaxPages() * part / 4, experiment)));
+        .map(quarters -> spec.memoryMaxPages() * quarters / 4)
+        .filter(pages -> pages > 0 && pages != file.pages(spec) && spec.memoryMaxPages() < memory)
+        .mapToObj(pages -> BigDecimal.valueOf(100.0 * pages / memory).stripTrailingZeros())
+        .forEach(percent -> values.add(percent.toPlainString() + "%"));
     if (file != File.HIGH) {
       values.add("0%");
     }

@@ -53,7 +53,7 @@ record Choice(Experiment experiment, String command) {
         : named;
   }
 
-  private static ExperimentReader reader(String source, Folders folders) {
+  static ExperimentReader reader(String source, Folders folders) {
     if (!source.contains("/")) {
       return ExperimentReader.preset(source);
     }

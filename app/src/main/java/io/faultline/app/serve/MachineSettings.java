@@ -1,6 +1,7 @@
 package io.faultline.app.serve;
 
 import io.faultline.app.serve.Setting.Control;
+import io.faultline.app.serve.Setting.Doubt;
 import io.faultline.app.serve.Setting.Group;
 import io.faultline.config.DeviceSpec;
 import io.faultline.config.Experiment;
@@ -36,7 +37,8 @@ final class MachineSettings {
         experiment.kernel().release(),
         Arrays.stream(Kernel.values()).map(Kernel::release).toList(),
         release -> "Linux " + release,
-        release -> onKernel(Kernel.of(release).orElseThrow(), experiment));
+        release -> onKernel(Kernel.of(release).orElseThrow(), experiment),
+        Doubt.ENDS);
   }
 
   private static List<String> onKernel(Kernel kernel, Experiment experiment) {
@@ -161,7 +163,8 @@ final class MachineSettings {
                 "groups." + group.name() + ".memory-max=" + size(group.memoryMaxPages(), share));
           }
           return assignments;
-        });
+        },
+        Doubt.ENDS);
   }
 
   private static boolean isInside(GroupSpec group, List<GroupSpec> others, Experiment experiment) {

@@ -1,6 +1,7 @@
 package io.faultline.app.serve;
 
 import io.faultline.app.serve.Setting.Control;
+import io.faultline.app.serve.Setting.Doubt;
 import io.faultline.app.serve.Setting.Group;
 import io.faultline.config.Experiment;
 import io.faultline.config.ReadaheadSpec;
@@ -52,6 +53,7 @@ final class ReadaheadSettings {
             ? List.of()
             : List.of("slots", "addresses"),
         placement -> placement.equals("slots") ? "Swap slots" : "Addresses",
-        placement -> List.of("readahead.placement=" + placement));
+        placement -> List.of("readahead.placement=" + placement),
+        Doubt.EACH);
   }
 }

@@ -11,11 +11,9 @@ import akka.http.javadsl.model.headers.RawHeader;
 import akka.http.scaladsl.model.IllegalUriException;
 import io.faultline.app.catalogue.Glossary;
 import io.faultline.config.ConfigError;
-import io.faultline.config.Presets;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.InvalidPathException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -23,9 +21,9 @@ import java.util.Objects;
 /**
  * What is answered to which request. It may read files, so it is not called on Akka's own threads.
  */
-record Routes(Gate gate, Folders folders, Limits limits, Streams streams) {
+record Routes(Gate gate, Folders folders, Limits limits, Catalogue catalogue, Streams streams) {
 
-  record Catalogue(List<Folders.Entry> entries, List<Glossary.Term> terms) {}
+  record Offer(List<Folders.Entry> entries, List<Glossary.Term> terms) {}
 
   private static final String CHARTS = "/META-INF/resources/webjars/uplot/1.6.30/dist/";
 
@@ -68,7 +66,7 @@ record Routes(Gate gate, Folders folders, Limits limits, Streams streams) {
 
   private HttpResponse served(String path, Query query) throws IOException, InterruptedException {
     return switch (path) {
-      case "/api/catalogue" -> json(catalogue());
+      case "/api/catalogue" -> json(new Offer(catalogue.entries(), Glossary.read().terms()));
       case "/api/settings" -> json(Choice.settings(query::get, folders, limits));
       case "/api/work" -> json(FinishedWork.read(query.getOrElse("source", ""), folders));
       case "/api/validation" ->
@@ -95,15 +93,6 @@ record Routes(Gate gate, Folders folders, Limits limits, Streams streams) {
         .map(Long::valueOf)
         .orElseThrow(
             () -> new Refusal(Refusal.WRONG, key + " must be a whole number of nanoseconds"));
-  }
-
-  private Catalogue catalogue() {
-    List<Folders.Entry> entries = new ArrayList<>(folders.entries());
-    Presets.QUESTIONS.forEach(
-        name -> entries.add(new Folders.Entry("question", name, Presets.description(name))));
-    Presets.names()
-        .forEach(name -> entries.add(new Folders.Entry("preset", name, Presets.description(name))));
-    return new Catalogue(entries, Glossary.read().terms());
   }
 
   private HttpResponse events(Jobs.Job job) throws InterruptedException {

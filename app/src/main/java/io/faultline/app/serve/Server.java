@@ -28,6 +28,7 @@ final class Server implements AutoCloseable {
       """;
 
   private final ActorSystem<Void> system;
+  private final Catalogue catalogue;
   private final String address;
 
   /**
@@ -37,6 +38,7 @@ final class Server implements AutoCloseable {
    * @throws ConfigError if it cannot
    */
   Server(String host, int port, Folders folders, Limits limits) {
+    catalogue = new Catalogue(folders, limits);
     system =
         ActorSystem.create(
             Behaviors.empty(),
@@ -47,6 +49,7 @@ final class Server implements AutoCloseable {
             new Gate(host.toLowerCase(Locale.ROOT)),
             folders,
             limits,
+            catalogue,
             new Streams(system, limits.runs()));
     Executor blocking = system.dispatchers().lookup(DispatcherSelector.blocking());
     try {
@@ -85,6 +88,7 @@ final class Server implements AutoCloseable {
 
   @Override
   public void close() {
+    catalogue.close();
     system.terminate();
     awaitEnd();
   }

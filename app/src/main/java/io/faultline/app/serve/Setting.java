@@ -15,6 +15,7 @@ import java.util.stream.Stream;
  * @param values those that may be offered; {@code stated} is added to them
  * @param words gives the label of a value
  * @param assignments gives the arguments of {@code --set} for a value other than {@code stated}
+ * @param doubt which values the rest of the experiment may rule out
  */
 record Setting(
     String key,
@@ -23,7 +24,8 @@ record Setting(
     String stated,
     List<String> values,
     UnaryOperator<String> words,
-    Function<String, List<String>> assignments) {
+    Function<String, List<String>> assignments,
+    Doubt doubt) {
 
   /** The value of an experiment whose own setting is none of the usual ones. */
   static final String OWN = "as stated";
@@ -36,6 +38,14 @@ record Setting(
     SWITCH,
     /** Its values are {@link #OWN}, {@link #MAX} or numbers that have the same unit. */
     SLIDER
+  }
+
+  /** A doubtful value is tried before it is offered, which takes a few milliseconds. */
+  enum Doubt {
+    NONE,
+    /** The valid values are a range, so only the ends of the list are tried. */
+    ENDS,
+    EACH
   }
 
   /** The groups of the panel, in its order. */
@@ -74,6 +84,22 @@ record Setting(
     values =
         (control == Control.SLIDER ? all.sorted(Comparator.comparing(Setting::amount)) : all)
             .toList();
+  }
+
+  /** A setting whose values suit every experiment. */
+  Setting(
+      String key,
+      Caption caption,
+      Control control,
+      String stated,
+      List<String> values,
+      UnaryOperator<String> words,
+      Function<String, List<String>> assignments) {
+    this(key, caption, control, stated, values, words, assignments, Doubt.NONE);
+  }
+
+  Setting doubting(Doubt which) {
+    return new Setting(key, caption, control, stated, values, words, assignments, which);
   }
 
   private static double amount(String value) {

@@ -1,7 +1,7 @@
 package io.faultline.app.serve;
 
 import io.faultline.app.advise.Tuning;
-import io.faultline.app.serve.Setting.Control;
+import io.faultline.app.serve.Setting.Doubt;
 import io.faultline.config.DeviceSpec;
 import io.faultline.config.ExperimentReader;
 import java.util.ArrayList;
@@ -114,15 +114,14 @@ final class Settings {
   private Shown shown(Applied each) {
     Setting setting = each.setting;
     List<String> values = new ArrayList<>(setting.values());
-    if (setting.control() == Control.SLIDER) {
-      // The valid values of a quantity are a range, so only its ends need a test.
+    if (setting.doubt() == Doubt.ENDS) {
       while (!isValid(each, values.get(0))) {
         values.remove(0);
       }
       while (!isValid(each, values.get(values.size() - 1))) {
         values.remove(values.size() - 1);
       }
-    } else {
+    } else if (setting.doubt() == Doubt.EACH) {
       values.removeIf(value -> !isValid(each, value));
     }
     return new Shown(

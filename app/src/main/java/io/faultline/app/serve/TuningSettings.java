@@ -3,6 +3,7 @@ package io.faultline.app.serve;
 import io.faultline.app.advise.Tuning;
 import io.faultline.app.serve.Setting.Caption;
 import io.faultline.app.serve.Setting.Control;
+import io.faultline.app.serve.Setting.Doubt;
 import io.faultline.app.serve.Setting.Group;
 import io.faultline.config.Experiment;
 import io.faultline.config.Sizes;
@@ -18,7 +19,22 @@ record TuningSettings(Tuning tuning, Experiment experiment) {
   static Optional<Setting> of(Tuning tuning, Experiment experiment) {
     return tuning.values(experiment).isEmpty()
         ? Optional.empty()
-        : Optional.of(new TuningSettings(tuning, experiment).setting());
+        : Optional.of(new TuningSettings(tuning, experiment).setting().doubting(doubt(tuning)));
+  }
+
+  private static Doubt doubt(Tuning tuning) {
+    return switch (tuning.name()) {
+      case "compressed swap", "the LRU" -> Doubt.EACH;
+      case "the percent of memory for compressed swap",
+          "swap on drives",
+          "vm.swappiness",
+          "vm.min_free_kbytes",
+          "requests.memory",
+          "limits.memory",
+          "evictionHard.memory.available" ->
+          Doubt.ENDS;
+      default -> Doubt.NONE;
+    };
   }
 
   private Setting setting() {

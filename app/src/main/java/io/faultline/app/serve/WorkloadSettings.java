@@ -1,6 +1,7 @@
 package io.faultline.app.serve;
 
 import io.faultline.app.serve.Setting.Control;
+import io.faultline.app.serve.Setting.Doubt;
 import io.faultline.app.serve.Setting.Group;
 import io.faultline.config.Experiment;
 import io.faultline.config.GroupSpec;
@@ -35,7 +36,8 @@ final class WorkloadSettings {
         String.valueOf(random(draft.experiment()).size()),
         List.of("0", "1", "2", "3", "4", "5", "6"),
         count -> count,
-        count -> randomTasks(Integer.parseInt(count), draft));
+        count -> randomTasks(Integer.parseInt(count), draft),
+        Doubt.ENDS);
   }
 
   private static List<String> randomTasks(int count, Draft draft) {

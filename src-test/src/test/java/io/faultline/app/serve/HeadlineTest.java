@@ -1,0 +1,66 @@
+package io.faultline.app.serve;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.faultline.app.Typed;
+import io.faultline.app.run.Headline;
+import java.io.IOException;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The answer on top of the web UI. */
+class HeadlineTest {
+
+  private static Headline headline(Choice choice) {
+    return ((Jobs.Finished) Jobs.run(choice).run(film -> {})).headline();
+  }
+
+  @Tag("campaign")
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "mixed | p2.rnd spent readahead hits that p1.seq earned",
+        "mixed&random=0 | swapped in 64 MiB; readahead fetched 87.5 % of it",
+        "random | with no readahead",
+        "zram-or-zswap | mainly waiting for pages to return from swap",
+        "zram-or-zswap&memory=400% | did not swap",
+        "sort | longer than with enough memory, mainly from waiting for pages"
+      })
+  void theSentenceNamesWhatMattersMost(String query, String cause) {
+    assertThat(headline(SettingsTest.choice(query)).sentence())
+        .contains(cause)
+        .endsWith(".")
+        .doesNotContain(". ");
+  }
+
+  @Test
+  void theCommandGivesTheSameNumbers() throws IOException {
+    Choice choice =
+        SettingsTest.choice("pod-with-swap&compression=zram with lz4&memory=50%&random=1");
+    String[] words =
+        Pattern.compile("'([^']*)'|\\S+")
+            .matcher(choice.command() + " --json")
+            .results()
+            .map(word -> word.group(1) == null ? word.group() : word.group(1))
+            .skip(1)
+            .toArray(String[]::new);
+    JsonNode json = new ObjectMapper().readTree(Typed.typed(words).out());
+    Headline headline = headline(choice);
+    assertThat(json.at("/experimentSha256").asText()).isEqualTo(choice.experiment().sha256());
+    assertThat(headline)
+        .isEqualTo(
+            new Headline(
+                headline.sentence(),
+                json.at("/virtualNanos").asLong(),
+                json.at("/vmstat/pgmajfault").asLong(),
+                json.at("/pressure/someShare").asDouble(),
+                json.at("/memory/killed").size()));
+    assertThat(headline.sentence()).startsWith("The OOM killer killed ").contains(" because ");
+  }
+}

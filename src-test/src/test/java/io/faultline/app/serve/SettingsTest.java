@@ -1,0 +1,155 @@
+package io.faultline.app.serve;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.faultline.app.serve.Settings.Shown;
+import io.faultline.config.Experiment;
+import io.faultline.config.ExperimentReader;
+import io.faultline.config.Presets;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** The settings of the web UI show real values, and none that they offer is refused. */
+class SettingsTest {
+
+  private static final Folders NONE = new Folders(List.of());
+  private static final Limits LIMITS = new Limits(1, 50_000_000);
+
+  /** The parameters of a query that begins with its source. */
+  private static Function<String, Optional<String>> asked(String query) {
+    Map<String, String> asked = new TreeMap<>();
+    for (String pair : ("source=" + query).split("&", -1)) {
+      asked.put(pair.substring(0, pair.indexOf('=')), pair.substring(pair.indexOf('=') + 1));
+    }
+    return key -> Optional.ofNullable(asked.get(key));
+  }
+
+  static Choice choice(String query) {
+    return Choice.of(asked(query), NONE, LIMITS);
+  }
+
+  private static List<Shown> shown(String query) {
+    return Choice.settings(asked(query), NONE, LIMITS);
+  }
+
+  private static Optional<Shown> shown(String query, String key) {
+    return shown(query).stream().filter(setting -> setting.key().equals(key)).findFirst();
+  }
+
+  static Stream<String> bundled() {
+    return Stream.concat(Presets.QUESTIONS.stream(), Presets.names().stream())
+        .filter(name -> LIMITS.allow(Presets.read(name)));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "mixed, memory, 64 MiB",
+    "mixed&memory=50%, memory, 32 MiB",
+    "mixed&counter=as stated&think=as stated, counter, Global",
+    "mixed&drive=sata-ssd, counter, Per VMA",
+    "mixed&memory-high.t=3.125%, memory-high.t, 32 MiB",
+    "zram-or-zswap, think, 80 µs",
+    "zram-or-zswap&memory=50%&compression=zram with zstd&zram-size=50, zram-size, 16 MiB",
+    "zram-or-zswap&compression=zswap with lz4&zram-size=50, zswap-pool, 12.8 MiB (20%)",
+    "pod-with-swap, limits-memory.web, 8 MiB"
+  })
+  void aSettingShowsItsRealValue(String query, String key, String label) {
+    Shown setting = shown(query, key).orElseThrow();
+    assertThat(setting.labels().get(setting.values().indexOf(setting.value()))).isEqualTo(label);
+  }
+
+  @Test
+  void aChangeThatAnOldKernelRulesOutIsIgnored() {
+    String query = "zram-or-zswap&kernel=5.6&lru=mglru&min-ttl=1000&swappiness=180";
+    assertThat(choice(query).command())
+        .isEqualTo("faultline run zram-or-zswap --set kernel=5.6 --set machine.lru=classic");
+    assertThat(shown(query)).extracting(Shown::key).doesNotContain("lru", "min-ttl");
+    assertThat(shown(query, "swappiness").orElseThrow().values()).endsWith("100");
+  }
+
+  @Test
+  void aValuePastTheLimitsIsNotOffered() {
+    assertThat(Choice.settings(asked("mixed"), NONE, new Limits(1, 50_000)))
+        .filteredOn(setting -> setting.key().equals("random"))
+        .flatExtracting(Shown::values)
+        .containsExactly("0", "1", "2");
+  }
+
+  @Test
+  void textNeverBecomesASetting() {
+    assertThat(choice("mixed&drive=nvme, read = 1s&swappiness=7&seed=2").command())
+        .isEqualTo("faultline run mixed");
+    assertThatThrownBy(() -> choice("mixed&memory=51%")).hasMessageContaining("must be one of");
+    assertThat(shown("mixed&memory=51%", "memory").orElseThrow().value()).isEqualTo("100%");
+  }
+
+  @Test
+  void theCompressorOfASavedExperimentCanBeChangedAgain() {
+    String saved = choice("zram-or-zswap&compression=zram with lz4").experiment().render();
+    Experiment changed =
+        new Settings(
+                ExperimentReader.text("saved", saved),
+                asked("saved&compression=zram with zstd"),
+                LIMITS)
+            .result()
+            .experiment();
+    assertThat(changed.swapAreas())
+        .anyMatch(area -> changed.device(area.device()).figures().toString().contains("zstd"));
+  }
+
+  @Test
+  void theThresholdsOfOomdCanBeSet() {
+    ExperimentReader reader =
+        ExperimentReader.preset("desktop-and-leak")
+            .set("groups.user={ ManagedOOMMemoryPressure = kill, ManagedOOMSwap = kill }");
+    String query = "any&oomd-pressure.user=10%&oomd-duration=2s&oomd-swap=50%";
+    assertThat(new Settings(reader, asked(query), LIMITS).result().assignments())
+        .containsExactly(
+            "groups.user.ManagedOOMMemoryPressureLimit=\"10%\"",
+            "systemd-oomd.DefaultMemoryPressureDurationSec=\"2s\"",
+            "systemd-oomd.SwapUsedLimit=\"50%\"");
+  }
+
+  /** Sets every setting, each to one of the values that are offered at first. */
+  @Tag("campaign")
+  @ParameterizedTest
+  @MethodSource("bundled")
+  void noCombinationIsRefused(String source) {
+    Random random = new Random(source.hashCode());
+    StringBuilder query = new StringBuilder(source);
+    for (Shown setting : shown(source)) {
+      assertThat(setting.labels()).doesNotHaveDuplicates().doesNotContain(Setting.OWN);
+      String value = setting.values().get(random.nextInt(setting.values().size()));
+      query.append('&').append(setting.key()).append('=').append(value);
+    }
+    assertThat(choice(query.toString()).experiment()).isNotEqualTo(Presets.read(source));
+  }
+
+  @EnabledIfSystemProperty(named = "faultline.test.long", matches = "true")
+  @ParameterizedTest
+  @MethodSource("bundled")
+  void everyOfferedValueChangesTheExperiment(String source) {
+    ExperimentReader reader = ExperimentReader.preset(source);
+    Experiment stated = reader.read();
+    for (Shown setting : shown(source)) {
+      for (String value : setting.values()) {
+        String query = source + "&" + setting.key() + "=" + value;
+        assertThat(new Settings(reader, asked(query), LIMITS).result().experiment().equals(stated))
+            .as(query)
+            .isEqualTo(value.equals(setting.stated()));
+      }
+    }
+  }
+}
