@@ -3,10 +3,8 @@ package io.faultline.app.serve;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.faultline.app.Typed;
 import io.faultline.app.run.Headline;
-import java.io.IOException;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -40,17 +38,17 @@ class HeadlineTest {
   }
 
   @Test
-  void theCommandGivesTheSameNumbers() throws IOException {
+  void theCommandGivesTheSameNumbers() {
     Choice choice =
         SettingsTest.choice("pod-with-swap&compression=zram with lz4&memory=50%&random=1");
     String[] words =
         Pattern.compile("'([^']*)'|\\S+")
-            .matcher(choice.command() + " --json")
+            .matcher(choice.command() + " --format json")
             .results()
             .map(word -> word.group(1) == null ? word.group() : word.group(1))
             .skip(1)
             .toArray(String[]::new);
-    JsonNode json = new ObjectMapper().readTree(Typed.typed(words).out());
+    JsonNode json = Typed.typed(words).json();
     Headline headline = headline(choice);
     assertThat(json.at("/experimentSha256").asText()).isEqualTo(choice.experiment().sha256());
     assertThat(headline)
