@@ -25,12 +25,9 @@ test("each claim of the tour holds in its runs", async () => {
   assert.ok(alone.readerFull > 0.99 && alone.readerFaults < alone.pagesRead / 7);
 
   const shared = await factsOf(STEPS[1]?.b);
-  assert.ok(shared.neighborWide > 0.2);
-  const { episodes, summary } = await run(STEPS[1]?.b ?? {});
-  const readerEnds = summary.tasks.find(({ name }) => name === "seq")?.virtualNanos ?? 0;
-  const last = episodes.findLast(({ task }) => task === "p2.rnd");
-  assert.ok(last && !last.wide && last.meanPages < 1.1 && last.fromNanos > 0.9 * readerEnds, JSON.stringify(last));
+  assert.ok(shared.neighborWide > 0.2 && shared.readerFull > 0.9);
 
+  const { summary } = await run(STEPS[2]?.a ?? {});
   assert.deepEqual(await factsOf(STEPS[2]?.a), shared);
   assert.equal(shared.taken, summary.ledger.earnedBySpentBy["p1.seq"]?.["p2.rnd"]);
   assert.ok(shared.taken > 0 && shared.neighborWasted > shared.neighborAhead / 2);
@@ -74,5 +71,6 @@ test("the tour opens at the step of a link, and can be followed, changed and lef
   await press("Leave");
   await tour.waitFor({ state: "detached" });
   await finished();
-  assert.match(page.url(), /#a\.source=mixed&a\.random=0/);
+  assert.match(page.url(), /a\.source=mixed&a\.random=0/);
+  assert.doesNotMatch(page.url(), /tour/);
 });

@@ -72,7 +72,7 @@ export const STEPS: Step[] = [
     tell: (_, b) =>
       "In 2012, Shaohua Li asked what happens when a random task runs beside the reader. Its next page cannot be " +
       `predicted, so it should read one page at a time. Yet ${b("neighborWide")} of its windows are larger.`,
-    look: "In the track Readahead window, p2.rnd falls back to 1 page only after p1.seq has finished.",
+    look: "In the track Readahead window, p2.rnd keeps rising above 1 page, while p1.seq stays near 8.",
   },
   {
     title: "The shared counter",
