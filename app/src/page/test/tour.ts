@@ -59,7 +59,7 @@ test("the tour opens at the step of a link, and can be followed, changed and lef
   await press("Next");
   assert.match(page.url(), /tour\.step=5/);
   assert.match(page.url(), /b\.layout=parallel/);
-  await page.getByRole("combobox", { name: "Window covers" }).selectOption("addresses");
+  await page.getByRole("combobox", { name: "Placement" }).selectOption("addresses");
   await tour.getByText("You have changed the settings of this step.").waitFor();
   await press("Restore this step");
   await tour.getByText("Dickins answered").waitFor();

@@ -63,7 +63,7 @@ export const STEPS: Step[] = [
       "On a major fault, Linux reads a window of pages from swap. Each of them that is then used earns a hit, and " +
       `hits make the next window larger. A sequential reader gets the full 8 pages in ${a("readerFull")} of its ` +
       `windows, so it reads ${a("pagesRead")} pages with only ${a("readerFaults")} major faults.`,
-    look: "The track Readahead window rises to 8 pages and stays there.",
+    look: "In the timeline, the readahead window rises to 8 pages and stays there.",
   },
   {
     title: "A random neighbor",
@@ -72,7 +72,7 @@ export const STEPS: Step[] = [
     tell: (_, b) =>
       "In 2012, Shaohua Li asked what happens when a random task runs beside the reader. Its next page cannot be " +
       `predicted, so it should read one page at a time. Yet ${b("neighborWide")} of its windows are larger.`,
-    look: "In the track Readahead window, p2.rnd keeps rising above 1 page, while p1.seq stays near 8.",
+    look: "The readahead window of p2.rnd keeps rising above 1 page, while that of p1.seq stays near 8.",
   },
   {
     title: "The shared counter",
@@ -82,7 +82,7 @@ export const STEPS: Step[] = [
       "Hugh Dickins's heuristic has one hit counter for the whole machine, and whoever faults next spends it. The " +
       `random task spends ${a("taken")} hits that the reader earned. It reads ${a("neighborAhead")} pages ahead, ` +
       `and ${a("neighborWasted")} of them are never used.`,
-    look: "The tab Hits, below the timeline, shows the hits that flow from p1.seq to p2.rnd.",
+    look: "The Hits tab, below the timeline, shows the hits that flow from p1.seq to p2.rnd.",
   },
   {
     title: "A counter per VMA",
@@ -105,7 +105,7 @@ export const STEPS: Step[] = [
       "slots holds the neighbor's pages too. Even with its own counter, the reader then takes " +
       `${b("readerFaults")} major faults instead of ${a("readerFaults")}, and ${b("wasted")} pages are read in vain.`,
     look:
-      "The tab Swap map shows the mixed pages. Set Window covers to Addresses, as in the VMA readahead of " +
-      "Linux 4.14, and the reader's extra faults disappear.",
+      "The Swap map tab shows the mix. Set Placement to Addresses, as VMA readahead does since " +
+      "Linux 4.14, and the reader recovers.",
   },
 ];

@@ -30,7 +30,7 @@ public record Headline(
             .orElseGet(
                 () ->
                     "The run took "
-                        + Figures.duration(summary.virtualNanos())
+                        + duration(summary.virtualNanos())
                         + stolenHits(summary)
                             .or(() -> stalls(summary))
                             .orElseGet(() -> swapping(summary))),
@@ -53,7 +53,7 @@ public record Headline(
                         first.process(),
                         first.atNanos() < 0
                             ? "in the setup phase"
-                            : "after " + Figures.duration(first.atNanos()),
+                            : "after " + duration(first.atNanos()),
                         first.why(),
                         more == 0
                             ? ""
@@ -64,6 +64,7 @@ public record Headline(
   /** A swapoff that failed matters more than one that was slow. */
   private static Optional<String> swapoff(Summary summary) {
     return summary.swapoffs().stream()
+        .filter(swapoff -> swapoff.pages() > 0 || !swapoff.emptied())
         .min(
             Comparator.comparing(Summary.Swapoff::emptied)
                 .thenComparingLong(swapoff -> -swapoff.elapsedNanos()))
@@ -77,7 +78,7 @@ public record Headline(
                             : "Swapoff of area %s ran out of memory after %s and %s.")
                     .formatted(
                         swapoff.area(),
-                        Figures.duration(swapoff.elapsedNanos()),
+                        duration(swapoff.elapsedNanos()),
                         Sizes.inWords(swapoff.pages())));
   }
 
@@ -85,9 +86,7 @@ public record Headline(
     String took =
         "%s took %s with %s"
             .formatted(
-                answer.program(),
-                Figures.duration(answer.nanos()),
-                Sizes.inWords(answer.memoryPages()));
+                answer.program(), duration(answer.nanos()), Sizes.inWords(answer.memoryPages()));
     double times = (double) answer.nanos() / Math.max(1, answer.enoughNanos());
     if (times < 1.001) {
       return took + ", and more memory would not make it faster.";
@@ -167,6 +166,10 @@ public record Headline(
         ? "%s, with a hit ratio of %s."
             .formatted(read, Figures.percent(summary.counter(VmstatItem.SWAP_RA_HIT), ahead))
         : read + ".";
+  }
+
+  private static String duration(long nanos) {
+    return Figures.duration(nanos).replace(" us", " µs");
   }
 
   private static long swappedIn(Summary summary) {

@@ -44,7 +44,7 @@ final class ReadaheadSettings {
     return new Setting(
         "placement",
         Group.READAHEAD.caption(
-            "Window covers",
+            "Placement",
             "Whether a window is a range of neighboring swap slots, as in cluster readahead, or of"
                 + " neighboring virtual addresses, as in VMA readahead."),
         Control.MENU,

@@ -104,14 +104,14 @@ final class WorkloadSettings {
             new Setting(
                 "layout",
                 Group.WORKLOAD.caption(
-                    "Memory is filled",
+                    "Swap layout",
                     "Whether the tasks fill their memory one after another or all at once in the"
                         + " setup phase. Tasks that swap out at the same time mix their pages on"
                         + " swap."),
                 Control.MENU,
                 experiment.init().word(),
                 List.of(Init.SERIAL.word(), Init.PARALLEL.word()),
-                init -> init.equals(Init.SERIAL.word()) ? "Task by task" : "All at once",
+                init -> init.equals(Init.SERIAL.word()) ? "Separate" : "Interleaved",
                 init -> List.of("init=" + init)))
         .filter(any -> tasks > 1 && experiment.init() != Init.NONE);
   }
