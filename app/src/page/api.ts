@@ -83,18 +83,31 @@ export type Parameters = Record<string, string>;
 const BUSY = 429;
 const TRIES = 8;
 
-async function ask(what: string, parameters: Parameters, signal?: AbortSignal, tries = TRIES): Promise<Response> {
-  const response = await fetch(`/api/${what}?${new URLSearchParams(parameters)}`, { signal }).catch(() => {
+/** A request with a body, which is JSON, is a POST. */
+async function ask(
+  what: string,
+  parameters: Parameters,
+  signal?: AbortSignal,
+  body?: string,
+  tries = TRIES,
+): Promise<Response> {
+  const post = body && { method: "POST", headers: { "Content-Type": "application/json" }, body };
+  const response = await fetch(`/api/${what}?${new URLSearchParams(parameters)}`, { signal, ...post }).catch(() => {
     throw new Error("The server is not responding. Check that faultline serve is still running.");
   });
   if (response.ok) return response;
   const why = await response.text();
-  if (response.status === BUSY && tries > 1) return ask(what, parameters, signal, tries - 1);
+  if (response.status === BUSY && tries > 1) return ask(what, parameters, signal, body, tries - 1);
   throw new Error(why.trim());
 }
 
-export async function get<T>(what: string, parameters: Parameters = {}, signal?: AbortSignal): Promise<T> {
-  return (await ask(what, parameters, signal)).json();
+export async function get<T>(
+  what: string,
+  parameters: Parameters = {},
+  signal?: AbortSignal,
+  body?: string,
+): Promise<T> {
+  return (await ask(what, parameters, signal, body)).json();
 }
 
 /** Follows a job's events to its result. EventSource would hide why a job is refused, and start it again. */
@@ -103,8 +116,9 @@ export async function job<T, P = Film>(
   parameters: Parameters,
   signal: AbortSignal,
   progress?: (progress: P) => void,
+  body?: string,
 ): Promise<T> {
-  const reader = (await ask(what, parameters, signal)).body?.pipeThrough(new TextDecoderStream()).getReader();
+  const reader = (await ask(what, parameters, signal, body)).body?.pipeThrough(new TextDecoderStream()).getReader();
   const read = () => reader?.read().catch(() => undefined);
   let rest = "";
   for (let part = await read(); part && !part.done; part = await read()) {

@@ -25,6 +25,8 @@ export type BarStyle = {
   heads: Child[];
   /** Where a dashed line crosses all rows. */
   reference?: number | null;
+  /** A range that is shaded in all rows. */
+  band?: [number, number];
   /** Dots instead of bars from zero, as in a forest plot. */
   dots?: boolean;
 };
@@ -42,8 +44,10 @@ function ticks(values: number[]): number[] {
   return Array.from({ length: steps(step) + 1 }, (_, i) => (Math.floor(least / step) + i) * step);
 }
 
-export function bars(name: string, rows: Bar[], { format, heads, reference, dots }: BarStyle): HTMLElement {
-  const scale = ticks([reference, ...rows.flatMap((row) => [row.value, row.low, row.high, row.beside])].filter(known));
+export function bars(name: string, rows: Bar[], { format, heads, reference, band, dots }: BarStyle): HTMLElement {
+  const scale = ticks(
+    [reference, ...(band ?? []), ...rows.flatMap((row) => [row.value, row.low, row.high, row.beside])].filter(known),
+  );
   const [first = 0, last = 0] = [scale[0], scale.at(-1)];
   const share = (value: number) => (last === first ? 0.5 : (value - first) / (last - first));
   const mark = (kind: string, from: number, to = from, ...text: string[]) => {
@@ -66,6 +70,7 @@ export function bars(name: string, rows: Bar[], { format, heads, reference, dots
           ...scale.map((tick) => mark(tick === 0 ? "zero" : "rule", tick)),
           beside !== undefined && mark(known(beside) ? "beside" : "beside is-missing", 0, beside ?? 0),
           known(value) && !dots && mark("bar", 0, value),
+          !!band && mark("band", ...band),
           known(reference) && mark("reference", reference),
           known(low) && known(high) && low !== high && mark("interval", low, high),
           known(low) && high === Infinity && mark("interval is-open", low, last),

@@ -5,3 +5,4 @@ import "./saved";
 import "./fault";
 import "./timeline";
 import "./tour";
+import "./advise";

@@ -1,12 +1,10 @@
 package io.faultline.app.advise;
 
-import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.faultline.app.console.ExperimentChoice;
 import io.faultline.app.console.Printing;
 import io.faultline.app.console.Progress;
 import io.faultline.app.emulate.Emulator;
 import io.faultline.app.laboratory.ScaleChoice;
-import io.faultline.app.laboratory.Scales;
 import io.faultline.app.record.Recorder;
 import io.faultline.app.record.TimedRun;
 import io.faultline.app.snapshot.Snapshot;
@@ -14,13 +12,9 @@ import io.faultline.app.snapshot.SystemFiles;
 import io.faultline.config.ConfigError;
 import io.faultline.config.Experiment;
 import io.faultline.config.ExperimentReader;
-import io.faultline.config.Footprint;
-import io.faultline.config.Lru;
-import io.faultline.config.Observed;
 import io.faultline.config.Presets;
 import io.faultline.config.ProcessSpec;
 import io.faultline.config.TraceExperiment;
-import io.faultline.config.scaling.Scaling;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
@@ -33,13 +27,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.Callable;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -73,58 +66,8 @@ import picocli.CommandLine.Spec;
     })
 public final class AdviseCommand implements Callable<Integer> {
 
-  /** An estimate for the progress line. */
-  private static final int USUAL_RUNS = 150;
-
-  /** The same for the settings that run on the larger machine with each seed. */
-  private static final int USUAL_FINALISTS = 6;
-
-  /** The same for the loads that the search for the headroom tries. */
-  private static final int USUAL_LOADS = 16;
-
-  private static final int USUAL_SEEDS = 8;
-
-  /** The runs of a large machine cost more and vary less. */
-  private static final int SCALED_SEEDS = 3;
-
   /** Seeds per setting on the real kernel, where a run takes tens of seconds. */
   private static final int RECORDED_SEEDS = 3;
-
-  /**
-   * The JSON output.
-   *
-   * @param verdict null if the self-check fails, or if no load that was tried needs a change
-   * @param adviceLoad the multiple of the current load that the verdict is about
-   */
-  record Advice(
-      @JsonUnwrapped @Nullable Verdict verdict,
-      @Nullable Verification verification,
-      List<String> premises,
-      @Nullable SelfCheck selfCheck,
-      @Nullable Headroom headroom,
-      double adviceLoad) {
-
-    Advice with(Verdict found, @Nullable Verification verified) {
-      return new Advice(found, verified, premises, selfCheck, headroom, adviceLoad);
-    }
-
-    /** Everything but the commands. */
-    String text() {
-      Commands commands = verdict == null ? null : verdict.commands();
-      return Stream.of(
-              premises.stream().map(premise -> premise + "\n").collect(Collectors.joining()),
-              selfCheck == null ? "" : selfCheck.text(),
-              headroom == null ? "" : headroom.text(),
-              headroom == null || verdict == null
-                  ? ""
-                  : "The rest of this answer is for " + headroom.at(adviceLoad) + ".\n",
-              verdict == null ? "" : new VerdictText(verdict).render(),
-              verification == null ? "" : verification.text(),
-              commands == null ? "" : commands.introduction())
-          .filter(paragraph -> !paragraph.isEmpty())
-          .collect(Collectors.joining("\n"));
-    }
-  }
 
   @Mixin private final ExperimentChoice choice = new ExperimentChoice();
 
@@ -145,9 +88,9 @@ public final class AdviseCommand implements Callable<Integer> {
       description =
           "Number of new random seeds on which the result is checked, 2 to 1000. Default:"
               + " "
-              + USUAL_SEEDS
+              + Consultation.USUAL_SEEDS
               + ", or "
-              + SCALED_SEEDS
+              + Consultation.SCALED_SEEDS
               + " if the experiment is scaled down.")
   private @Nullable Integer seeds;
 
@@ -182,29 +125,25 @@ public final class AdviseCommand implements Callable<Integer> {
       throw new ConfigError(
           "--kernel needs --verify. To emulate another version, use --set kernel=VERSION");
     }
-    double bound = aim.bound();
-    Subject subject = subject().withCompressorsOfItsRelease();
-    Experiment stated = subject.reader().read();
-    if (stated.machine().lru() instanceof Lru.UserClass own) {
-      throw new ConfigError(
-          "advise cannot use the eviction policy "
-              + own.word()
-              + ", because a real kernel cannot run it; use faultline compare or faultline search");
-    }
-    Goal goal = aim.goal(isScenario() ? choice.typed() : "", stated);
-    Advice advice = examined(subject, goal);
-    if ((advice.selfCheck != null && !advice.selfCheck.agrees())
-        || (advice.headroom != null && advice.headroom.trouble() == null)) {
-      print(advice);
-      return CommandLine.ExitCode.OK;
-    }
-    Subject loaded = subject.loaded(advice.adviceLoad);
-    Verdict verdict = search(loaded, goal, bound);
+    aim.bound(); // a mistake is reported before a snapshot is taken
+    Consultation consultation =
+        new Consultation(subject(), isScenario() ? choice.typed() : "", aim, scale);
+    boolean mayHaveFolios =
+        !thisMachine || new SystemFiles(Path.of("/")).exists(FolioKnob.RECORDED.file());
+    Advice advice = consultation.advice(new Emulator(), new Terminal(), seeds, mayHaveFolios);
+    Verdict verdict = advice.verdict();
     Verification verification;
     try {
-      verification = verify ? verified(loaded.reader(), verdict, goal.counts()).orElse(null) : null;
+      verification =
+          verify && verdict != null
+              ? verified(
+                      consultation.subject.loaded(advice.adviceLoad()).reader(),
+                      verdict,
+                      consultation.goal.counts())
+                  .orElse(null)
+              : null;
     } catch (ConfigError notRecorded) {
-      print(advice.with(verdict, null)); // the search need not be repeated
+      print(advice); // the search need not be repeated
       throw notRecorded;
     }
     print(advice.with(verdict, verification));
@@ -254,115 +193,6 @@ public final class AdviseCommand implements Callable<Integer> {
         .running(snapshot.files());
   }
 
-  /** Checks a snapshot, and lets the load grow if the machine has no trouble with it. */
-  private Advice examined(Subject subject, Goal goal) throws InterruptedException {
-    if (subject.observed().isEmpty()) {
-      return new Advice(null, null, subject.premises(), null, null, 1);
-    }
-    Observed observed = subject.observed().get();
-    Rates.Run now = emulated(subject);
-    SelfCheck check = observed.seconds() > 0 ? SelfCheck.of(observed, now) : null;
-    List<String> premises =
-        check != null
-            ? subject.premises()
-            : subject
-                .noting("The snapshot has only one sample, so the emulation cannot be checked.")
-                .premises();
-    boolean calm =
-        check != null
-            ? check.agrees() && !(check.underPressure() && now.rates().isUnderPressure())
-            : !now.rates().isUnderPressure() && now.kills().isEmpty();
-    Experiment current = subject.reader().read();
-    if (!calm || goal.kind() == Goal.Kind.SMALL || new Footprint(current).tracedPages() > 0) {
-      return new Advice(null, null, premises, check, null, 1);
-    }
-    tell("the machine is not under pressure; emulating larger loads");
-    AtomicLong done = new AtomicLong();
-    Headroom headroom;
-    try (Progress progress =
-        Progress.of(
-            err(),
-            "loads",
-            USUAL_LOADS,
-            () -> Math.min(USUAL_LOADS - 1, done.get()),
-            () -> " (the total is an estimate)")) {
-      headroom =
-          Headroom.of(
-              current,
-              load -> {
-                Rates.Run run = load == 1 ? now : emulated(subject.loaded(load));
-                done.incrementAndGet();
-                return run;
-              });
-    }
-    return new Advice(
-        null, null, premises, check, headroom, Objects.requireNonNullElse(headroom.trouble(), 1.0));
-  }
-
-  /** One run with the current settings, at the size of a search. */
-  private Rates.Run emulated(Subject subject) throws InterruptedException {
-    Experiment full = subject.reader().read();
-    Scaling smaller = new Scaling(1.0 / scale.scales(List.of(full), note -> {}).search());
-    return new Emulator().run(List.of(smaller.of(full)), Rates.Run::of).get(0);
-  }
-
-  private Verdict search(Subject subject, Goal goal, double bound) throws InterruptedException {
-    ExperimentReader reader = subject.reader();
-    Host host = subject.host();
-    Units units =
-        aim.units(reader.read())
-            .knowing(subject.observed().map(Observed::cgroups).orElseGet(TreeMap::new));
-    Scales scales = scale.scales(List.of(units.experiment()), this::tell);
-    Trials trials = new Trials(reader, new Emulator(), goal, host, scales);
-    int checked = seeds != null ? seeds : scales.isFull() ? USUAL_SEEDS : SCALED_SEEDS;
-    long total =
-        USUAL_RUNS + (scales.isFull() ? 0 : (long) scales.weight() * USUAL_FINALISTS * checked);
-    try (Progress progress =
-        Progress.of(
-            err(),
-            "runs",
-            total,
-            () -> Math.min(total - 1, trials.progress()),
-            () ->
-                trials.progress() < total
-                    ? " (the total is an estimate)"
-                    : " (past the estimate: " + trials.progress() + " runs so far)")) {
-      return goal.kind() == Goal.Kind.FAST && mayChangeFolios(subject)
-          ? fastest(trials, FolioKnob.of(trials.stated, scales), checked)
-          : verdict(trials, units, bound, checked);
-    }
-  }
-
-  /**
-   * What large folios gain depends on which pages are neighbors. The workload of a snapshot or a
-   * bundled scenario stands in for real programs, and does not have their addresses.
-   */
-  private boolean mayChangeFolios(Subject subject) {
-    return subject.observed().isEmpty()
-        && !isScenario()
-        && (!thisMachine || new SystemFiles(Path.of("/")).exists(FolioKnob.RECORDED.file()));
-  }
-
-  /** The search of the goal {@code fast}, with further knobs after those of the machine. */
-  private static Verdict fastest(Trials trials, List<Knob> further, int seeds)
-      throws InterruptedException {
-    List<Knob> knobs =
-        Stream.concat(Stream.<Knob>of(MachineKnob.values()), further.stream()).toList();
-    return new Adviser(trials, knobs, ModelError.MEASURED, seeds).verdict();
-  }
-
-  /** Runs the search that the goal of the trials needs. */
-  static Verdict verdict(Trials trials, Units units, double bound, int seeds)
-      throws InterruptedException {
-    ModelError error = ModelError.MEASURED;
-    return switch (trials.goal.kind()) {
-      case FAST -> fastest(trials, List.of(), seeds);
-      case RESPONSIVE ->
-          new Adviser(trials, ResponsiveKnobs.of(trials.goal, units), error, seeds).verdict();
-      case SMALL -> new Squeeze(trials, units, bound, seeds).verdict(error);
-    };
-  }
-
   private Optional<Verification> verified(
       ExperimentReader reader, Verdict verdict, Predicate<String> counts) {
     Optional<Verdict.Alternative> subject = Verification.subject(verdict);
@@ -391,8 +221,22 @@ public final class AdviseCommand implements Callable<Integer> {
   }
 
   private void print(Advice advice) {
-    Commands commands = advice.verdict == null ? null : advice.verdict.commands();
+    Commands commands = advice.commands();
     printing.print(advice, advice.text(), commands == null ? "" : commands.steps());
+  }
+
+  /** Reports on standard error. */
+  private final class Terminal implements Follower {
+
+    @Override
+    public void tell(String note) {
+      AdviseCommand.this.tell(note);
+    }
+
+    @Override
+    public Count count(String what, long total, LongSupplier done, Supplier<String> note) {
+      return Progress.of(err(), what, total, done, note)::close;
+    }
   }
 
   private PrintWriter err() {

@@ -1,5 +1,6 @@
 package io.faultline.app.advise;
 
+import io.faultline.app.advise.Follower.Stage;
 import io.faultline.app.advise.Verdict.Alternative;
 import io.faultline.app.advise.Verdict.Effect;
 import io.faultline.app.advise.Verdict.Sensitivity;
@@ -39,10 +40,12 @@ final class Adviser {
       trials.learnCurrentVictims();
     }
     Map<Knob, String> fastest = descent.best();
+    trials.follower.reach(Stage.SELECTION);
     Map<Knob, String> selected =
         goal.kind() == Goal.Kind.RESPONSIVE
             ? preferringTargeted(selection.from(fastest))
             : selection.from(fastest);
+    trials.follower.reach(Stage.CONFIRMATION);
     Finalists finalists = trials.scales.isFull() ? null : finalists(selected);
     Map<Knob, String> leader = finalists == null ? selected : finalists.winner();
     Map<Knob, String> winner = preferringZswap(leader, finalists);
@@ -58,6 +61,7 @@ final class Adviser {
     boolean timed = !best.isEmpty() && contrast.isTimed();
     List<Effect> effects = timed ? contrast.effects() : List.of();
     Sensitivity cpuCosts = timed ? sensitivity(Map.of(), best) : null;
+    trials.follower.reach(Stage.ALTERNATIVES);
     Optional<Map<Knob, String>> second = best.isEmpty() ? Optional.empty() : runnerUp(best);
     Alternative runnerUp = second.isEmpty() ? null : alternative(best, second.get());
     Optional<Map<Knob, String>> other = descent.otherKind(best);

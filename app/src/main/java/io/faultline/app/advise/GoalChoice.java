@@ -66,6 +66,28 @@ final class GoalChoice {
               + " commands use it. Repeat the option for more cgroups.")
   private Map<String, String> paths = new LinkedHashMap<>();
 
+  /** Options as the command line would have parsed them; null for one that is not given. */
+  static GoalChoice of(
+      Goal.@Nullable Kind kind, @Nullable String process, @Nullable String maxPressure) {
+    GoalChoice choice = new GoalChoice();
+    choice.kind = kind;
+    choice.favoured = process;
+    choice.maxPressure = maxPressure;
+    return choice;
+  }
+
+  /** The processes that {@code --for} can name with a goal. */
+  static List<String> processes(Goal.Kind kind, Experiment experiment) {
+    return Stream.concat(
+            experiment.processes().stream()
+                .filter(process -> !process.tasks().isEmpty())
+                .map(ProcessSpec::name),
+            experiment.builds().stream()
+                .filter(build -> kind == Goal.Kind.FAST)
+                .map(BuildSpec::name))
+        .toList();
+  }
+
   Units units(Experiment experiment) {
     return new Units(experiment, paths);
   }
@@ -100,15 +122,7 @@ final class GoalChoice {
     if (!paths.isEmpty() && chosen == Goal.Kind.FAST) {
       throw new ConfigError("--cgroup needs --goal responsive or --goal small");
     }
-    List<String> names =
-        Stream.concat(
-                experiment.processes().stream()
-                    .filter(process -> !process.tasks().isEmpty())
-                    .map(ProcessSpec::name),
-                experiment.builds().stream()
-                    .filter(build -> chosen == Goal.Kind.FAST)
-                    .map(BuildSpec::name))
-            .toList();
+    List<String> names = processes(chosen, experiment);
     if (favoured == null && chosen == Goal.Kind.FAST) {
       return Goal.FASTEST;
     }

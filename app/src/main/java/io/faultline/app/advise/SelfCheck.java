@@ -22,6 +22,14 @@ record SelfCheck(
   /** Rates agree if neither is more than so many times the other. Chosen, not measured. */
   static final int TOLERANCE = 3;
 
+  static final String REFUSAL =
+      "No recommendation: this model does not describe the machine well enough.";
+
+  private static final String RETRY =
+      "Take a longer snapshot while the load is steady, with 'faultline snapshot --seconds 60"
+          + " --measure-working-set', or correct the processes in the snapshot's file. See"
+          + " docs/tuning.md.";
+
   private static final String PRESSURE = "memory pressure (some)";
 
   /**
@@ -94,10 +102,15 @@ record SelfCheck(
   }
 
   private String refusal() {
-    return (killed.isEmpty() ? "" : "The emulation kills " + String.join(", ", killed) + ".\n")
-        + "\nNo recommendation: this model does not describe the machine well enough.\n"
-        + "Take a longer snapshot while the load is steady, with 'faultline snapshot --seconds 60"
-        + " --measure-working-set', or correct the processes in the snapshot's file. See"
-        + " docs/tuning.md.\n";
+    return (killed.isEmpty() ? "" : kills() + "\n") + "\n" + REFUSAL + "\n" + RETRY + "\n";
+  }
+
+  private String kills() {
+    return "The emulation kills " + String.join(", ", killed) + ".";
+  }
+
+  /** What to say after {@link #REFUSAL}. */
+  List<String> remedy() {
+    return killed.isEmpty() ? List.of(RETRY) : List.of(kills(), RETRY);
   }
 }

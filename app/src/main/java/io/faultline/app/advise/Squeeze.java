@@ -107,6 +107,7 @@ final class Squeeze {
       long middle = (enough + tooLittle) / 2;
       if (isEnough(middle)) {
         enough = middle;
+        trials.follower.lead(() -> trials.changes(limit(middle)), null);
       } else {
         tooLittle = middle;
       }
@@ -116,6 +117,7 @@ final class Squeeze {
       Experience run = trials.run(List.of(limit(enough)), 0, 1).get(0).get(0);
       enough = Math.max(enough, run.usage().getOrDefault(group, 0L));
     }
+    trials.follower.reach(Follower.Stage.CONFIRMATION);
     enough = roundedUp(Math.round(MARGIN * (double) enough));
     while (enough < current
         && !holds(trials.larger(), limit(enough), Descent.SEEDS, seeds, CpuCostScale.AS_SET)) {

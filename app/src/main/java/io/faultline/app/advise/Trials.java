@@ -39,12 +39,18 @@ final class Trials {
   final Host host;
   final Goal goal;
   final Scales scales;
+
+  /** Hears how the search goes. */
+  Follower follower = Follower.NOBODY;
+
+  private double leastCost = Double.POSITIVE_INFINITY;
   private final int divisor;
   private final Scaling scaling;
   private final @Nullable Trials larger;
   private final AtomicLong done = new AtomicLong();
   private final ExperimentReader reader;
   private final Emulator emulator;
+  private @Nullable Experience current;
   private Set<String> doomed = Set.of();
   private boolean postponementCounts;
   private final Map<String, Experience> known = new HashMap<>();
@@ -238,8 +244,26 @@ final class Trials {
 
   double[] costs(List<Map<Knob, String>> settings, int seeds, CpuCostScale scale)
       throws InterruptedException {
-    return run(settings, 0, seeds, scale).stream()
-        .mapToDouble(runs -> StatUtils.mean(costs(runs)))
-        .toArray();
+    List<List<Experience>> all = run(settings, 0, seeds, scale);
+    for (int i = 0; i < all.size() && scale == CpuCostScale.AS_SET; i++) {
+      offer(settings.get(i), all.get(i).get(0));
+    }
+    return all.stream().mapToDouble(runs -> StatUtils.mean(costs(runs))).toArray();
+  }
+
+  /** Tells the follower if a setting is the best so far with the first seed. */
+  private void offer(Map<Knob, String> setting, Experience run) {
+    double cost = costs(List.of(run))[0];
+    if (setting.isEmpty()) {
+      current = run;
+    }
+    if (cost < leastCost && goal.kind() != Goal.Kind.SMALL) {
+      leastCost = cost;
+      follower.lead(
+          () -> changes(setting),
+          current == null || setting.isEmpty() || goal.isDefeated(current) || goal.isDefeated(run)
+              ? null
+              : Math.expm1(goal.measure(run) - goal.measure(current)));
+    }
   }
 }

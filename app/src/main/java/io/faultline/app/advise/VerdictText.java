@@ -87,8 +87,13 @@ record VerdictText(Verdict verdict) {
         .collect(Collectors.joining(" and "));
   }
 
+  /** The recommendation, and then what it does to kills and waits. */
+  List<String> opening() {
+    return isForSpeed() ? recommendation() : new WaitText(verdict).answer();
+  }
+
   private List<String> answer() {
-    List<String> said = isForSpeed() ? recommendation() : new WaitText(verdict).answer();
+    List<String> said = opening();
     List<Effect> effects = verdict.effects();
     for (int i = 0; i < effects.size(); i++) {
       if (i < MOST_NAMED / 2 || i >= effects.size() - MOST_NAMED / 2) {
@@ -102,9 +107,16 @@ record VerdictText(Verdict verdict) {
     if (overall != null && effects.size() > 1 && isForSpeed()) {
       said.add("Overall, the workload takes " + shift(overall, TIME, "") + ".");
     }
+    said.addAll(drawbacks());
+    return said;
+  }
+
+  /** Who gets slower, and the notes. */
+  List<String> drawbacks() {
+    List<String> said = new ArrayList<>();
     if (!verdict.slower().isEmpty()) {
       said.add("Slower with this change: " + String.join(", ", verdict.slower()) + ".");
-    } else if (!effects.isEmpty()) {
+    } else if (!verdict.effects().isEmpty()) {
       said.add("No process is significantly slower.");
     }
     said.addAll(verdict.notes());
@@ -136,6 +148,13 @@ record VerdictText(Verdict verdict) {
               + "."
               + comparison(rejected));
     }
+    said.addAll(indifference());
+    return said;
+  }
+
+  /** The settings that do not matter; empty if all do. */
+  List<String> indifference() {
+    List<String> said = new ArrayList<>();
     if (!verdict.noDifference().isEmpty()) {
       said.add(
           "Changing any one of these settings makes less than "
@@ -152,8 +171,21 @@ record VerdictText(Verdict verdict) {
   }
 
   private String comparison(Alternative other) {
-    return difference(other)
-        + other.objections().stream().map(this::reason).collect(Collectors.joining());
+    return difference(other) + objections(other);
+  }
+
+  /** Why parts of a candidate were dropped. Each sentence begins with a space. */
+  String objections(Alternative other) {
+    return other.objections().stream().map(this::reason).collect(Collectors.joining());
+  }
+
+  /** Whether a difference is within the model error. */
+  boolean isWithinError(Shift shift) {
+    return Math.abs(shift.change()) <= verdict.goal().minimumGain();
+  }
+
+  static boolean isInsignificant(Shift shift) {
+    return shift.low() < 0 && shift.high() > 0;
   }
 
   private String difference(Alternative other) {
@@ -168,9 +200,9 @@ record VerdictText(Verdict verdict) {
             verdict.set().isEmpty() ? " than the current settings" : " than the recommendation")
         + "."
         + (other.killed().isEmpty() ? "" : victims(other))
-        + (Math.abs(shift.change()) <= verdict.goal().minimumGain()
+        + (isWithinError(shift)
             ? " The two are indistinguishable within the model error."
-            : shift.low() < 0 && shift.high() > 0 ? " The difference is not significant." : "");
+            : isInsignificant(shift) ? " The difference is not significant." : "");
   }
 
   private static String victims(Alternative other) {
@@ -205,7 +237,7 @@ record VerdictText(Verdict verdict) {
         .formatted(objection.cpuCostFactor() < 1 ? "half" : "twice", part, outcome);
   }
 
-  private List<String> basis() {
+  List<String> basis() {
     List<String> said = new ArrayList<>();
     said.add("Assumed machine: " + verdict.assumed().machine() + ".");
     said.add("Assumed workload: " + verdict.assumed().workload() + ".");

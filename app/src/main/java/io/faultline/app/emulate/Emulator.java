@@ -13,7 +13,9 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
@@ -23,19 +25,34 @@ public final class Emulator {
 
   private final AtomicInteger done = new AtomicInteger();
   private final boolean reportsRefusals;
+  private final @Nullable Allowance allowance;
+
+  private record Allowance(int threads, Consumer<Experiment> starting) {}
 
   /** One that throws the {@link ConfigError} of an experiment that a machine refuses. */
   public Emulator() {
-    this(false);
+    this(false, null);
   }
 
-  private Emulator(boolean reportsRefusals) {
+  private Emulator(boolean reportsRefusals, @Nullable Allowance allowance) {
+    this.allowance = allowance;
     this.reportsRefusals = reportsRefusals;
   }
 
   /** One that makes such an error the failure of that trial alone. */
   public static Emulator reportingRefusals() {
-    return new Emulator(true);
+    return new Emulator(true, null);
+  }
+
+  /**
+   * One that shares its process with other work. It runs at most so many machines at a time, and
+   * returns only when they have stopped, also if it is interrupted.
+   *
+   * @param starting is called by the thread of each run before it starts, and may refuse it with a
+   *     {@link ConfigError}
+   */
+  public static Emulator within(int threads, Consumer<Experiment> starting) {
+    return new Emulator(false, new Allowance(threads, starting));
   }
 
   /**
@@ -69,7 +86,17 @@ public final class Emulator {
     List<Callable<T>> tasks = new ArrayList<>();
     try (SpareRuntimes spares = new SpareRuntimes()) {
       experiments.forEach(experiment -> tasks.add(() -> reading.apply(tried(experiment, spares))));
-      return sideBySide(tasks, 1);
+      return allowance == null ? sideBySide(tasks, 1) : confined(tasks, allowance.threads());
+    }
+  }
+
+  private static <T> List<T> confined(List<Callable<T>> tasks, int threads)
+      throws InterruptedException {
+    ExecutorService pool = Executors.newFixedThreadPool(threads, task -> new Thread(task, "trial"));
+    try {
+      return results(tasks, pool);
+    } finally {
+      pool.awaitTermination(1, TimeUnit.DAYS);
     }
   }
 
@@ -83,8 +110,12 @@ public final class Emulator {
       throws InterruptedException {
     LoggerFactory.getILoggerFactory(); // once, before threads ask for it at the same time
     int cores = Runtime.getRuntime().availableProcessors();
-    ExecutorService pool =
-        Executors.newFixedThreadPool(Math.max(1, Math.min(tasks.size(), cores / threads)));
+    return results(
+        tasks, Executors.newFixedThreadPool(Math.max(1, Math.min(tasks.size(), cores / threads))));
+  }
+
+  private static <T> List<T> results(List<Callable<T>> tasks, ExecutorService pool)
+      throws InterruptedException {
     try {
       List<T> results = new ArrayList<>();
       for (Future<T> running : pool.invokeAll(tasks)) {
@@ -102,6 +133,9 @@ public final class Emulator {
   }
 
   private Trial tried(Experiment experiment, SpareRuntimes spares) {
+    if (allowance != null) {
+      allowance.starting().accept(experiment);
+    }
     try {
       return new Trial(experiment, new Machine(experiment).run(spares), null);
     } catch (ConfigError refused) {

@@ -43,7 +43,7 @@ record Choice(Experiment experiment, String command) {
   }
 
   /** The directory of a run stands for its experiment. */
-  private static String source(String named, Folders folders) {
+  static String source(String named, Folders folders) {
     if (!named.contains("/")) {
       return named;
     }

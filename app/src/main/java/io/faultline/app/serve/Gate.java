@@ -3,6 +3,7 @@ package io.faultline.app.serve;
 import akka.http.javadsl.model.HttpHeader;
 import akka.http.javadsl.model.HttpMethods;
 import akka.http.javadsl.model.HttpRequest;
+import akka.http.javadsl.model.MediaTypes;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -18,6 +19,23 @@ record Gate(String host) {
   /** A foreign name may have been made to lead here; an address in digits cannot. */
   private static final Pattern ADDRESS = Pattern.compile("[0-9]+(\\.[0-9]+){3}|\\[[0-9a-f:.]+]");
 
+  /** The only path that takes a request body. */
+  static final String POSTED = "/api/advise";
+
+  /** In bytes. The output of {@code sysctl -a} has about a tenth of it. */
+  static final int LARGEST_BODY = 1 << 20;
+
+  /** Whether a request has a body that may be read. */
+  boolean admitsBody(HttpRequest request) {
+    try {
+      check(request);
+      return request.method().equals(HttpMethods.POST);
+    } catch (Refusal refused) {
+      return false;
+    }
+  }
+
+  /** Looks only at the headers, so that a body is refused before it has been sent. */
   void check(HttpRequest request) {
     String called = header(request, "host").orElse("").toLowerCase(Locale.ROOT);
     if (!isOwn(called.replaceFirst(":[0-9]+$", ""))) {
@@ -38,8 +56,30 @@ record Gate(String host) {
     if (otherOrigin || (otherSite && !followsLink)) {
       throw new Refusal(Refusal.FORBIDDEN, "requests from another origin are not allowed");
     }
-    if (!request.method().equals(HttpMethods.GET)) {
-      throw new Refusal(Refusal.WRONG, "only GET requests are supported");
+    if (request.getUri().path().equals(POSTED)) {
+      checkPost(request);
+    } else if (!request.method().equals(HttpMethods.GET)) {
+      throw new Refusal(Refusal.WRONG, "only GET requests are supported at this path");
+    }
+  }
+
+  private static void checkPost(HttpRequest request) {
+    if (!request.method().equals(HttpMethods.POST)) {
+      throw new Refusal(Refusal.WRONG, "only POST requests are supported at this path");
+    }
+    // no form can send this type, and a foreign script would need a preflight, which is refused
+    if (!request.entity().getContentType().mediaType().equals(MediaTypes.APPLICATION_JSON)) {
+      throw new Refusal(Refusal.WRONG_TYPE, "the Content-Type must be application/json");
+    }
+    long bytes =
+        request
+            .entity()
+            .getContentLengthOption()
+            .orElseThrow(() -> new Refusal(Refusal.NO_LENGTH, "a Content-Length is required"));
+    if (bytes > LARGEST_BODY) {
+      throw new Refusal(
+          Refusal.TOO_LARGE,
+          "a question with its pasted text may have at most 1 MiB; paste only a part");
     }
   }
 

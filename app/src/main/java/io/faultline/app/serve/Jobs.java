@@ -29,6 +29,11 @@ final class Jobs {
   /** Work that may say how far it is, and has a result. It ends when its thread is interrupted. */
   interface Job {
     Object run(Consumer<Object> progress);
+
+    /** How many machines it runs at a time. Each counts as a concurrent run. */
+    default int machines() {
+      return 1;
+    }
   }
 
   /**

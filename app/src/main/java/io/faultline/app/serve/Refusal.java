@@ -6,7 +6,10 @@ final class Refusal extends RuntimeException {
   static final int WRONG = 400;
   static final int FORBIDDEN = 403;
   static final int UNKNOWN = 404;
+  static final int TOO_SLOW = 408;
+  static final int NO_LENGTH = 411;
   static final int TOO_LARGE = 413;
+  static final int WRONG_TYPE = 415;
   static final int TOO_MANY = 429;
 
   final int status;

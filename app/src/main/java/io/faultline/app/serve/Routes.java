@@ -53,6 +53,12 @@ record Routes(Gate gate, Folders folders, Limits limits, Catalogue catalogue, St
   private HttpResponse servedOrRefused(HttpRequest request) {
     try {
       gate.check(request);
+      if (request.getUri().path().equals(Gate.POSTED)) {
+        Inquiry inquiry = new Inquiry(Posted.read(request.entity()), folders, limits);
+        return request.getUri().query().get("preview").isPresent()
+            ? json(inquiry.preview())
+            : events(inquiry);
+      }
       return served(request.getUri().path(), request.getUri().query());
     } catch (Refusal refusal) {
       return line(refusal.status, refusal);

@@ -8,9 +8,11 @@ import akka.http.javadsl.model.HttpRequest;
 import com.typesafe.config.ConfigFactory;
 import io.faultline.app.console.Failures;
 import io.faultline.config.ConfigError;
+import java.time.Duration;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 
 /** Akka HTTP on one address. */
@@ -26,6 +28,8 @@ final class Server implements AutoCloseable {
       akka.http.server { request-timeout = 10m, idle-timeout = 11m, server-header = "" }
       akka.http.server.parsing.illegal-header-warnings = off
       """;
+
+  private static final Duration BODY_TIME = Duration.ofSeconds(30);
 
   private final ActorSystem<Void> system;
   private final Catalogue catalogue;
@@ -57,10 +61,8 @@ final class Server implements AutoCloseable {
           Http.get(system)
               .newServerAt(host, port)
               .bind(
-                  (HttpRequest request) -> {
-                    request.discardEntityBytes(system);
-                    return CompletableFuture.supplyAsync(() -> routes.answer(request), blocking);
-                  })
+                  (HttpRequest request) ->
+                      received(request, routes.gate()).thenApplyAsync(routes::answer, blocking))
               .toCompletableFuture()
               .join()
               .localAddress()
@@ -76,6 +78,19 @@ final class Server implements AutoCloseable {
               + ": the port is in use or the address is not local; --port 0 picks a free port",
           e);
     }
+  }
+
+  /** A request with its whole body, if that is admitted and comes in time. No thread waits. */
+  private CompletionStage<HttpRequest> received(HttpRequest request, Gate gate) {
+    if (!gate.admitsBody(request)) {
+      // beyond Akka's own limit, the connection would be closed before the refusal is sent
+      request.entity().withoutSizeLimit().discardBytes(system);
+      return CompletableFuture.completedFuture(request);
+    }
+    return request
+        .entity()
+        .toStrict(BODY_TIME.toMillis(), system)
+        .handle((body, late) -> body == null ? request : request.withEntity(body));
   }
 
   String address() {

@@ -3,11 +3,14 @@ package io.faultline.app.serve;
 import io.faultline.app.advise.Tuning;
 import io.faultline.app.serve.Setting.Doubt;
 import io.faultline.config.DeviceSpec;
+import io.faultline.config.Experiment;
 import io.faultline.config.ExperimentReader;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -78,6 +81,27 @@ final class Settings {
             : Optional.empty();
     applied.add(new Applied(setting, draft, changed.isPresent() ? value : setting.stated()));
     draft = changed.orElse(draft);
+  }
+
+  /** The parameters that turn one experiment into exactly another; empty if there are none. */
+  static Optional<Map<String, String>> between(
+      ExperimentReader from, ExperimentReader to, Limits limits) {
+    Map<String, String> parameters = new LinkedHashMap<>();
+    Function<String, Optional<String>> asked = key -> Optional.ofNullable(parameters.get(key));
+    Settings wanted = new Settings(to, asked, limits);
+    Settings reached = new Settings(from, asked, limits);
+    for (Applied each : wanted.applied) {
+      String key = each.setting.key();
+      if (reached.applied.stream()
+          .anyMatch(own -> own.setting.key().equals(key) && !own.value.equals(each.value))) {
+        parameters.put(key, each.value);
+        reached = new Settings(from, asked, limits);
+      }
+    }
+    Experiment goal = wanted.draft.experiment();
+    return limits.allow(goal) && reached.draft.experiment().sha256().equals(goal.sha256())
+        ? Optional.of(parameters)
+        : Optional.empty();
   }
 
   /** The experiment with all changes. */

@@ -38,7 +38,8 @@ final class Streams {
   /** Starts a job, after a short wait for one that its page has just given up. */
   @SuppressWarnings("FutureReturnValueIgnored") // however a stream ends, its job ends
   Source<ByteString, NotUsed> start(Jobs.Job job) throws InterruptedException {
-    if (!places.tryAcquire(1, TimeUnit.SECONDS)) {
+    int machines = job.machines();
+    if (!places.tryAcquire(machines, 1, TimeUnit.SECONDS)) {
       throw new Refusal(
           Refusal.TOO_MANY,
           "too many concurrent runs (--max-runs " + most + "); try again when one has finished");
@@ -56,7 +57,7 @@ final class Streams {
               } catch (RuntimeException | OutOfMemoryError e) {
                 events.offer(event("failed", Failures.describe(e)));
               } finally {
-                places.release();
+                places.release(machines);
                 events.complete();
               }
             },

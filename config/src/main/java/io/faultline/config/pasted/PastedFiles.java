@@ -9,7 +9,10 @@ import io.faultline.trace.Pipes;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /** Recognizes the files that people paste by their content, and passes each part to its reader. */
@@ -18,7 +21,7 @@ public final class PastedFiles {
   /** How many bytes of a file decide whether it is a pasted one. */
   private static final int HEAD = 1 << 15;
 
-  private static final int MOST_BYTES = 1 << 20;
+  static final int MOST_BYTES = 1 << 20;
 
   /** A line that only an experiment, a sweep or a curve has. */
   private static final Pattern OF_EXPERIMENT =
@@ -35,10 +38,27 @@ public final class PastedFiles {
    * @throws ConfigError if it is such a file, but has a line that cannot be used
    */
   public static boolean isPasted(String typed) {
-    if (!isFile(typed)) {
-      return false;
+    return isFile(typed)
+        && isPasted(PastedText.read(Path.of(typed), HEAD), () -> TraceExperiment.isTrace(typed));
+  }
+
+  /**
+   * Refuses a text that would be taken for something else if it were in a file.
+   *
+   * @throws ConfigError unless it has something that is read here, or only comments
+   */
+  static void requirePasted(Path name, byte[] text) {
+    PastedText head =
+        PastedText.of(name, Arrays.copyOf(text, Math.min(text.length, HEAD + 1)), HEAD);
+    if (!content(head.lines()).isEmpty() && !isPasted(head, () -> false)) {
+      throw new ConfigError(
+          name
+              + " is not recognized; paste /proc/meminfo, the output of free, zramctl or swapon,"
+              + " sysctls, zram-generator.conf, a systemd unit or a pod's YAML");
     }
-    PastedText head = PastedText.read(Path.of(typed), HEAD);
+  }
+
+  private static boolean isPasted(PastedText head, BooleanSupplier isTrace) {
     List<PastedLine> content = content(head.lines());
     if (content.stream().anyMatch(line -> line.text().matches("\"?apiVersion\"?:.*"))) {
       return true;
@@ -53,8 +73,7 @@ public final class PastedFiles {
       unread += read(output, new PastedFacts()).size();
     }
     // a trace may start with a few lines about its machine
-    return unread < content.size()
-        && (2 * unread < content.size() || !TraceExperiment.isTrace(typed));
+    return unread < content.size() && (2 * unread < content.size() || !isTrace.getAsBoolean());
   }
 
   /** Whether it names a file with only comments and prompts, like an untouched sysctl.conf. */
@@ -81,15 +100,17 @@ public final class PastedFiles {
   /**
    * What the files say.
    *
+   * @param contents gives the bytes of a file, and may stop after {@link #MOST_BYTES} and one more
    * @throws ConfigError if one cannot be read, or has a line that cannot be used
    */
-  static PastedFacts read(List<Path> files) {
+  static PastedFacts read(List<Path> files, Function<Path, byte[]> contents) {
     PastedFacts facts = new PastedFacts();
     for (Path file : files) {
-      if (PastedText.head(file, MOST_BYTES + 1).length > MOST_BYTES) {
+      byte[] bytes = contents.apply(file);
+      if (bytes.length > MOST_BYTES) {
         throw new ConfigError(file + ": exceeds the limit of 1 MiB for a pasted file");
       }
-      PastedText text = PastedText.read(file, MOST_BYTES);
+      PastedText text = PastedText.of(file, bytes, MOST_BYTES);
       List<PastedLine> unread = new ArrayList<>();
       for (List<PastedLine> output : text.outputs()) {
         for (int next = 0; next < output.size(); ) {

@@ -15,11 +15,14 @@ import io.faultline.config.hocon.SkippedSetting;
 import io.faultline.config.pasted.PastedFacts.Fact;
 import io.faultline.config.scaling.Scaling;
 import java.math.BigInteger;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -54,8 +57,36 @@ public final class PastedMachine {
       Optional<ExperimentReader> experiment,
       boolean scenario,
       List<String> overrides) {
+    return of(
+        files,
+        file -> PastedText.head(file, PastedFiles.MOST_BYTES + 1),
+        experiment,
+        scenario,
+        overrides);
+  }
+
+  /**
+   * The same for texts that are in no file. Their paths only name them, and are never opened.
+   *
+   * @throws ConfigError if a text cannot be used, or is something else, such as an experiment
+   */
+  public static PastedMachine ofTexts(
+      Map<Path, String> texts, Optional<ExperimentReader> experiment, boolean scenario) {
+    Function<Path, byte[]> contents =
+        name -> texts.getOrDefault(name, "").getBytes(StandardCharsets.UTF_8);
+    List<Path> names = texts.keySet().stream().sorted().toList();
+    names.forEach(name -> PastedFiles.requirePasted(name, contents.apply(name)));
+    return of(names, contents, experiment, scenario, List.of());
+  }
+
+  private static PastedMachine of(
+      List<Path> files,
+      Function<Path, byte[]> contents,
+      Optional<ExperimentReader> experiment,
+      boolean scenario,
+      List<String> overrides) {
     List<Path> sorted = files.stream().distinct().sorted().toList();
-    PastedFacts facts = PastedFiles.read(sorted);
+    PastedFacts facts = PastedFiles.read(sorted, contents);
     Optional<Fact> total =
         facts.size(MemoryReport.MEMORY, MemoryReport.TOTAL).map(PastedMachine::checked);
     Config base = experiment.map(ExperimentReader::layered).orElse(ConfigFactory.empty());

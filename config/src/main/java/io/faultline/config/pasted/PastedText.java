@@ -66,7 +66,11 @@ record PastedText(List<List<PastedLine>> outputs, boolean whole) {
    * @throws ConfigError if it cannot be read
    */
   static PastedText read(Path file, int mostBytes) {
-    byte[] bytes = head(file, mostBytes + 1);
+    return of(file, head(file, mostBytes + 1), mostBytes);
+  }
+
+  /** The same for bytes that have been read. The path only names them. */
+  static PastedText of(Path file, byte[] bytes, int mostBytes) {
     String decoded =
         new String(
             bytes, TextFile.isUtf16(bytes) ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8);

@@ -141,7 +141,7 @@ class GoalsTest {
 
   private static Verdict small(double bound, String more) throws InterruptedException {
     Trials trials = trials(Goal.Kind.SMALL, more);
-    return AdviseCommand.verdict(trials, new Units(trials.stated, Map.of()), bound, 2);
+    return Consultation.verdict(trials, new Units(trials.stated, Map.of()), bound, 2);
   }
 
   private static double percent(Verdict verdict) {

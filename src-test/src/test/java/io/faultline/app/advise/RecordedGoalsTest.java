@@ -56,7 +56,7 @@ class RecordedGoalsTest {
   @MethodSource("scenarios")
   void theKernelConfirmsTheRecommendation(String scenario) throws InterruptedException {
     Trials trials = trials(scenario);
-    Verdict verdict = AdviseCommand.verdict(trials, new Units(trials.stated, Map.of()), 0.01, 8);
+    Verdict verdict = Consultation.verdict(trials, new Units(trials.stated, Map.of()), 0.01, 8);
     assertThat(verdict.set()).isNotEmpty();
     Verification verified = verify(trials, verdict, verdict.settings());
     assertThat(verified.agrees())
@@ -82,7 +82,7 @@ class RecordedGoalsTest {
   @Test
   void aLimitWithoutTheMarginExceedsTheBoundOnTheKernel() throws InterruptedException {
     Trials trials = trials("squeeze-a-service");
-    Verdict verdict = AdviseCommand.verdict(trials, new Units(trials.stated, Map.of()), 0.01, 2);
+    Verdict verdict = Consultation.verdict(trials, new Units(trials.stated, Map.of()), 0.01, 2);
     assertThat(verify(trials, verdict, verdict.settings()).agrees()).isTrue();
     Verification tight = verify(trials, verdict, List.of("groups.cache.memory-high=8400KiB"));
     assertThat(tight.advised().cgroupSome()).as("PSI alone would pass it").isLessThan(0.01);

@@ -1,0 +1,127 @@
+/** The answer to a question: a sentence and its numbers, the candidates, the steps and the caveats. */
+
+import { button, type Child, h, Status, table } from "../dom";
+import { count, duration, number, percent, signed } from "../figures";
+import { card, list, sentence } from "./parts";
+import { interval, ranking } from "./ranking";
+import type { Answered, Question, SelfCheck, Verdict } from "./types";
+
+const tile = (label: string, ...parts: Child[]) => h("div", {}, h("dt", {}, label), h("dd", {}, ...parts));
+
+/** Four numbers at most. Each is that of the recommendation, followed by the current one. */
+function numbers({ set, overall, effects, why, goal, pressure: { now, advised } }: Verdict): HTMLElement {
+  const pair = (label: string, before: number | null, after: number, format: (value: number) => string) =>
+    tile(
+      label,
+      h("b", {}, format(after)),
+      ...(set.length > 0 && before !== null ? [h("small", {}, `now ${format(before)}`)] : []),
+    );
+  const time = (nanos: number) => duration(nanos);
+  const tiles: HTMLElement[] = [];
+  if (overall && goal.name === "fast") {
+    const gain = h("b", { class: "better" }, signed(overall.change));
+    const range = interval(overall).replace(/^[^a]/, "95\u00a0% CI $&");
+    tiles.push(tile(`Elapsed time${goal.process ? ` of ${goal.process}` : ""}`, gain, h("small", {}, range)));
+  }
+  if (advised.waitNanos !== null) tiles.push(pair(`${goal.process} waits`, now.waitNanos, advised.waitNanos, time));
+  if (now.kills.length + advised.kills.length > 0)
+    tiles.push(pair("Kills", now.kills.length, advised.kills.length, count));
+  const own = effects.filter((effect) => effect.name === goal.process);
+  for (const effect of (own.length > 0 ? own : effects).slice(0, 3 - tiles.length))
+    tiles.push(pair(`${effect.name} takes`, effect.nowNanos, effect.advisedNanos, time));
+  tiles.push(pair("Memory pressure", now.some, advised.some, percent));
+  const faults = why.find((cause) => cause.name === "major faults");
+  if (faults) tiles.push(pair("Major faults", faults.now, faults.advised, (each) => count(Math.round(each))));
+  return h("dl", { class: "numbers" }, ...tiles.slice(0, 4));
+}
+
+function copyable(title: string, hint: string, what: string, text: string): HTMLElement {
+  const status = new Status();
+  const copy = async () => {
+    try {
+      await navigator.clipboard.writeText(text);
+      status.say("Copied.");
+    } catch {
+      status.say("The browser blocked access to the clipboard. Select and copy the text instead.");
+    }
+  };
+  return h(
+    "div",
+    { class: "step" },
+    h(
+      "div",
+      { class: "heading" },
+      h("h4", {}, title),
+      h("p", { class: "hint" }, hint),
+      status.element,
+      button("Copy", copy, { "aria-label": `Copy ${what}` }),
+    ),
+    h("pre", { class: "command" }, text),
+  );
+}
+
+function steps({ commands }: Verdict): HTMLElement[] {
+  if (!commands) return [];
+  const step = (name: string, hint: string, lines: string[]) =>
+    copyable(name, hint, `the ${name} step`, lines.join("\n"));
+  return [
+    card(
+      "Steps",
+      // the rest is about an option of the command line
+      h("p", { class: "hint" }, commands.audience.replace(/\. .*/, ".")),
+      ...list(commands.warnings.map((warning) => `Warning: ${warning}`)),
+      step("Apply", "Lasts until the next reboot.", commands.tryNow),
+      step("Persist", "Takes effect at the next reboot.", commands.persist),
+      step("Undo", "Reverts both. If you have rebooted since Persist, reboot again.", commands.undo),
+    ),
+  ];
+}
+
+function selfCheck({ agrees, rates }: SelfCheck): HTMLElement {
+  const rows = rates.map(({ name, observed, emulated, factor }) => {
+    const format = name.includes("pressure") ? percent : number;
+    return [name, format(observed), format(emulated), factor.toFixed(2)];
+  });
+  return card(
+    "Self-check",
+    h("p", { class: "hint" }, `The emulation ${agrees ? "agrees" : "disagrees"} with what the machine did.`),
+    table("Self-check", ["Rate", "Observed", "Emulated", "Factor"], rows),
+  );
+}
+
+function comparison(source: string, { advised }: Answered): HTMLElement[] {
+  if (!advised) return [];
+  const state = new URLSearchParams({ "a.source": source, "b.source": source });
+  for (const [key, value] of Object.entries(advised)) state.set(`b.${key}`, value);
+  // in a new tab, because leaving would lose an answer that took minutes
+  return [h("a", { class: "button", href: `#${state}`, target: "_blank" }, "Compare both runs")];
+}
+
+export function reply(question: Question, answered: Answered): HTMLElement[] {
+  const { advice, findings, caveats, notes, command, text } = answered;
+  const verdict = advice.goal ? advice : undefined;
+  const saved = question.files.length > 0 ? "Save the pasted files under their names first." : "";
+  return [
+    h(
+      "section",
+      { class: "card answer", "aria-label": "Answer" },
+      h(
+        "div",
+        { class: "heading" },
+        h("h2", { tabindex: "-1" }, answered.sentence),
+        ...comparison(question.source, answered),
+      ),
+      ...(verdict ? [numbers(verdict)] : []),
+      ...list(findings),
+    ),
+    ...(verdict ? ranking(answered, verdict) : []),
+    ...(advice.selfCheck ? [selfCheck(advice.selfCheck)] : []),
+    ...(caveats.length + notes.length > 0 ? [card("Caveats", ...list([...caveats, ...notes.map(sentence)]))] : []),
+    ...(verdict ? steps(verdict) : []),
+    card(
+      "On the command line",
+      copyable("Command", saved, "the command", command),
+      h("details", {}, h("summary", {}, "The answer as text"), h("pre", { class: "command" }, text)),
+    ),
+  ];
+}
