@@ -1,6 +1,6 @@
 import type { Headline, Setting } from "./api";
 import { button, type Child, h, Status } from "./dom";
-import { count, duration, percent, signed } from "./figures";
+import { count, elapsed, percent, signed } from "./figures";
 import type { Runner } from "./run";
 import { labelOf } from "./settings";
 import { term } from "./terms";
@@ -9,14 +9,17 @@ import { term } from "./terms";
 export type Difference = { setting: Setting; before: string; undo: () => void };
 
 const points = (a: number, b: number) => `${b > a ? "+" : ""}${(100 * (b - a)).toFixed(1)}\u00a0points`;
-const relative = (a: number, b: number) => (a === 0 ? `+${count(b)}` : signed(b / a - 1));
+function relative(a: number, b: number): string {
+  if (a === 0) return "more";
+  return b >= 3 * a ? `${(b / a).toFixed(1)}×` : signed(b / a - 1);
+}
 
 /** The headline numbers. For each of them, lower is better. */
 const NUMBERS = [
   {
     key: "elapsedNanos",
     label: "Elapsed time",
-    format: (nanos: number) => duration(nanos),
+    format: elapsed,
     change: relative,
     meaning: "The emulated time from the start of the measured phase until the last task has finished.",
   },
@@ -44,26 +47,26 @@ const NUMBERS = [
 ] as const;
 
 /** Says what run B changes. A run with a kill ends early, so kills come before times. */
-function contrast(a: Headline, b: Headline, cause: string): string {
+function contrast(a: Headline, b: Headline, change: string): string {
   if (a.kills !== b.kills) {
     const killed = b.kills === 0 ? "nothing is" : b.kills === 1 ? "1 process is" : `${b.kills} processes are`;
-    return `${cause}, ${killed} killed, compared with ${a.kills === 0 ? "none" : a.kills} in run A.`;
+    return `In run B${change}, ${killed} killed, compared with ${a.kills === 0 ? "none" : a.kills} in run A.`;
   }
   const ratio = b.elapsedNanos / a.elapsedNanos;
   if (!Number.isFinite(ratio) || Math.abs(ratio - 1) < 0.0005)
-    return `${cause}, the run takes the same time, ${duration(b.elapsedNanos)}.`;
-  const change =
+    return `Run B${change} takes the same time as run A, ${elapsed(b.elapsedNanos)}.`;
+  const by =
     ratio >= 2
-      ? `${ratio.toFixed(1)} times as long`
-      : `${percent(Math.abs(ratio - 1))} ${ratio > 1 ? "more" : "less"} time`;
-  return `${cause}, the run takes ${change}: ${duration(b.elapsedNanos)} instead of ${duration(a.elapsedNanos)}.`;
+      ? `${ratio.toFixed(1)} times as long as`
+      : `${percent(Math.abs(ratio - 1))} ${ratio > 1 ? "more" : "less"} time than`;
+  return `Run B${change} takes ${by} run A: ${elapsed(b.elapsedNanos)} instead of ${elapsed(a.elapsedNanos)}.`;
 }
 
+/** Names what sets run B apart, if that is one thing. */
 function cause(a: Runner, b: Runner, differences: Difference[]): string {
   const [only, second] = differences;
-  if (a.parameters.source !== b.parameters.source)
-    return `With ${b.parameters.source} instead of ${a.parameters.source}`;
-  return only && !second ? `With ${only.setting.label} set to ${labelOf(only.setting)}` : "With the settings of run B";
+  if (a.parameters.source !== b.parameters.source) return ` (${b.parameters.source})`;
+  return only && !second ? ` (${only.setting.label}: ${labelOf(only.setting).replace(/ \(.*/, "")})` : "";
 }
 
 /** One sentence and four numbers, on top of the page. */

@@ -18,3 +18,9 @@ export function figure(value: number | null | undefined, unit: Unit): string {
   if (typeof value !== "number") return "-";
   return { TIME: duration(value), SHARE: percent(value), RATE: `${number(value)}/s`, COUNT: number(value) }[unit];
 }
+
+/** A duration with three digits also if the last are zeros, as the command line writes it. */
+export const elapsed = (nanos: number) =>
+  duration(nanos).replace(/^[\d.]+(?= [µm]?s)/, (value) =>
+    Number(value) < 100 ? Number(value).toPrecision(3) : value,
+  );

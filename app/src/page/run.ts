@@ -4,7 +4,8 @@ import { Link } from "./link";
 /** What the views know of a run. */
 export type Run = { name: "A" | "B"; parameters: Parameters; film?: Film; finished?: Finished; failure?: string };
 
-/** An arrow key that is held down starts one run, not one for each step. */
+/** A change that follows another this closely waits a little, so that a held arrow key starts few runs. */
+const REPEAT_MILLIS = 300;
 const SETTLE_MILLIS = 100;
 
 /** Keeps one run in step with its part of the link. */
@@ -18,6 +19,7 @@ export class Runner implements Run {
   /** Whether the film is still that of the settings before. */
   stale = false;
 
+  private changedAt = -Infinity;
   private readonly running = new Latest((why) => {
     this.failure = why;
     this.film = undefined;
@@ -53,7 +55,9 @@ export class Runner implements Run {
   }
 
   private async run(signal: AbortSignal): Promise<void> {
-    if (this.stale) await new Promise((settled) => setTimeout(settled, SETTLE_MILLIS));
+    const repeated = performance.now() - this.changedAt < REPEAT_MILLIS;
+    this.changedAt = performance.now();
+    if (repeated) await new Promise((settled) => setTimeout(settled, SETTLE_MILLIS));
     this.finished = await job<Finished>("run", this.parameters, signal, (film: Film) => {
       this.film = film;
       this.stale = false;

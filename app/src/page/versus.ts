@@ -48,7 +48,7 @@ function verdict(change: Change | null | undefined): string {
 export class Versus implements Pane {
   readonly name = "A against B";
   readonly element = h("div", { class: "pair versus" });
-  private readonly seeds = new Latest((why) => this.status.say(why, true));
+  private readonly seeds = new Latest((why) => this.status.say(`Five seeds could not be compared. ${why}`));
   private shown: (Finished | undefined)[] = [];
 
   /** The status stands beside the answer. */
@@ -68,6 +68,8 @@ export class Versus implements Pane {
 
   private compare(a: Run, b: Run, settings: string[][]): void {
     this.element.append(table("Settings that differ", ["setting", "A", "B"], settings));
+    // A run with a kill does less work, so its figures cannot be compared.
+    if ([a, b].some((run) => run.finished?.headline.kills)) return;
     this.status.say("Running five seeds of each ...");
     this.seeds.begin(async (signal) => {
       const other = Object.entries(b.parameters).map(([key, value]) => [`b.${key}`, value]);

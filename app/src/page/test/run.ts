@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import type { Locator } from "playwright-core";
 import type { Summary } from "../api";
-import { count, duration } from "../figures";
+import { count, elapsed } from "../figures";
 import {
   cells,
   copied,
@@ -76,11 +76,8 @@ test("the answer is on top, and its numbers are those of the copied command, exp
 
   typed(`${await copied("command")} --out work/run`);
   const summary: Summary = JSON.parse(read("work/run/summary.json"));
-  const [elapsed, faults, , kills] = await answer.locator("dd b").allInnerTexts();
-  assert.deepEqual(
-    [elapsed, faults, kills],
-    [duration(summary.virtualNanos), count(summary.vmstat.pgmajfault ?? -1), "0"],
-  );
+  const [time, faults, , kills] = await answer.locator("dd b").allInnerTexts();
+  assert.deepEqual([time, faults, kills], [elapsed(summary.virtualNanos), count(summary.vmstat.pgmajfault ?? -1), "0"]);
   assert.equal(await copied("experiment"), read("work/run/experiment.conf"));
   const [download] = await Promise.all([page.waitForEvent("download"), press("Save report.html")]);
   assert.ok(read(await download.path()) === read("work/run/report.html"));
@@ -109,7 +106,7 @@ test("a second run is compared in the answer, with whether the difference is cha
   await answer.getByText(/^Over five seeds/).waitFor();
   assert.match(
     await answer.locator("h2").innerText(),
-    /^With Hit counter set to Per VMA, the run takes .* instead of /,
+    /^Run B \(Hit counter: Per VMA\) takes .* than run A: .* instead of /,
   );
   assert.match(await answer.locator("dd").nth(1).innerText(), /%\s+A: [\d,]+$/);
   await assertOnFirstScreen(...firstScreen(), page.locator(".setting.changed"));
@@ -135,7 +132,7 @@ test("a slider that is moved quickly ends in the run of its last value", async (
   await slider("page-cluster").press("End");
   for (let step = 0; step < 6; step++) await page.keyboard.press("ArrowLeft", { delay: 25 * step });
   await finished();
-  assert.equal(await copied("command"), "faultline run mixed --set machine.page-cluster=0");
+  assert.equal(await copied("command"), "faultline run mixed --set vm.page-cluster=0");
   assert.equal(await page.getByRole("tab", { name: "Hits" }).count(), 0, "there is nothing to show");
   await page.getByRole("tab", { name: "Reproduce" }).press("ArrowLeft");
   assert.equal(await page.getByRole("tab", { selected: true }).innerText(), "Results");

@@ -9,6 +9,7 @@ import io.faultline.app.advise.Verdict.Change;
 import io.faultline.app.advise.Verdict.Outcome;
 import io.faultline.app.advise.Verdict.Shift;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /** How the web UI gets the advice ranked and worded. */
@@ -18,13 +19,15 @@ class ReplyTest {
     return List.of(new Change("vm.swappiness", "60", value));
   }
 
-  private static Alternative other(String value, Shift shift, String... killed) {
+  private static Alternative other(String value, @Nullable Shift shift, String... killed) {
     return new Alternative(
         swappiness(value), List.of(), shift, List.of(), List.of(killed), List.of());
   }
 
   private static Verdict verdict(
-      Alternative runnerUp, Alternative otherKind, Alternative rejected) {
+      @Nullable Alternative runnerUp,
+      @Nullable Alternative otherKind,
+      @Nullable Alternative rejected) {
     Outcome outcome = new Outcome(0, 0, null, null, null, null, List.of());
     return new Verdict(
         "e",
