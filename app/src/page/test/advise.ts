@@ -57,7 +57,7 @@ test("an answer has the numbers and the steps of the command line", async () => 
   await link({ view: "advise", "q.source": "work/asked.conf" });
   await page.getByRole("combobox", { name: "Goal" }).selectOption("responsive");
   await press("Ask");
-  const command = "faultline advise work/asked.conf --goal responsive";
+  const command = "faultline advise work/asked.conf --goal responsive --for db";
   const printed = JSON.parse(typed(`${command} --format json`));
 
   const answer = await region("Answer").innerText();

@@ -106,7 +106,9 @@ final class Camera implements Spectator {
   private long instants;
   private int killedAtCount;
   private long decisions;
-  private long shownAt = System.nanoTime();
+
+  /** The first picture is due after a quarter of the usual time. */
+  private long shownAt = System.nanoTime() - SHOWN_EVERY_NANOS * 3 / 4;
 
   /** A camera that shows what it has five times a second, and at the end. */
   Camera(Experiment experiment, Consumer<Film> audience) {

@@ -21,7 +21,7 @@ import picocli.CommandLine.Spec;
     name = "serve",
     description = {
       "Explore experiments in a web UI.",
-      "Starts a local web server. Moving a slider reruns the experiment and redraws"
+      "Starts a local web server. Changing a setting reruns the experiment and redraws"
           + " the charts. Press Ctrl-C to stop the server."
     },
     sortOptions = false,
@@ -91,7 +91,7 @@ public final class ServeCommand implements Callable<Integer> {
     return CommandLine.ExitCode.OK;
   }
 
-  /** While the browser starts, so that the first slider meets compiled code. */
+  /** While the browser starts, so that the first change meets compiled code. */
   private static void warmUp() {
     for (String preset : List.of("mixed", "mixed-vma")) {
       Streams.json(Jobs.run(new Choice(Presets.read(preset), "")).run(Streams::json));
