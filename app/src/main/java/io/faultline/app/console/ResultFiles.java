@@ -156,7 +156,7 @@ public enum ResultFiles {
   }
 
   /** Whether a file has a name that is among these. */
-  boolean names(Path file) {
+  public boolean names(Path file) {
     return kinds.stream().anyMatch(kind -> kind.name().matcher(name(file)).matches());
   }
 

@@ -238,11 +238,20 @@ public final class RunCommand implements Callable<Integer> {
       return null;
     }
     Path file = ResultDirectory.path(perfetto);
-    if (events != null && ResultDirectory.path(events).equals(file)) {
-      throw new ConfigError("--perfetto and --events must name different files");
+    if (events != null) {
+      Path log = ResultDirectory.path(events);
+      if (log.startsWith(file) || file.startsWith(log)) {
+        throw new ConfigError(
+            "--perfetto and --events must name different files, and neither may be inside the other");
+      }
     }
     if (out != null && ResultDirectory.path(out).startsWith(file)) {
       throw new ConfigError("--perfetto must name a file, not a directory that --out needs");
+    }
+    if (out != null
+        && ResultDirectory.path(out).equals(file.getParent())
+        && ResultFiles.RUN.names(file)) {
+      throw new ConfigError("--perfetto names a file that --out also writes; choose another name");
     }
     return new PerfettoFile(perfetto, perfettoFrom, perfettoTo, experiment);
   }

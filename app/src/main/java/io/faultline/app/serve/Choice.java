@@ -1,9 +1,11 @@
 package io.faultline.app.serve;
 
 import io.faultline.app.console.ShellWords;
+import io.faultline.config.ConfigError;
 import io.faultline.config.Experiment;
 import io.faultline.config.ExperimentReader;
 import io.faultline.config.TraceExperiment;
+import io.faultline.config.hocon.Section;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -55,10 +57,23 @@ record Choice(Experiment experiment, String command) {
 
   static ExperimentReader reader(String source, Folders folders) {
     if (!source.contains("/")) {
-      return ExperimentReader.preset(source);
+      return preset(source);
     }
     return TraceExperiment.isTrace(source)
         ? ExperimentReader.of(source)
         : ExperimentReader.file(Path.of(source), folders::guard);
+  }
+
+  /** The command line's message would suggest that a file of that name was looked for. */
+  private static ExperimentReader preset(String name) {
+    try {
+      return ExperimentReader.preset(name);
+    } catch (ConfigError unknown) {
+      throw new ConfigError(
+          "there is no preset named "
+              + Section.printable(name)
+              + "; choose one from the menu, or give a file's path with a slash, such as ./my.conf",
+          unknown);
+    }
   }
 }

@@ -35,7 +35,8 @@ record FaultQuery(Fault.Kind kind, String task, long nanos, long number) {
   private static long whole(Function<String, Optional<String>> parameters, String key) {
     String text = parameters.apply(key).orElse("0");
     if (!text.matches("[0-9]{1,18}")) {
-      throw new Refusal(Refusal.WRONG, key + " must be a whole number of at least 0");
+      throw new Refusal(
+          Refusal.WRONG, key + " must be a whole number of at least 0, with at most 18 digits");
     }
     return Long.parseLong(text);
   }

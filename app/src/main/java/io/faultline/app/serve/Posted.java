@@ -1,6 +1,7 @@
 package io.faultline.app.serve;
 
 import akka.http.javadsl.model.HttpEntity;
+import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.faultline.app.advise.Question;
@@ -30,7 +31,9 @@ record Posted(
   static final int MOST_FILES = 32;
 
   private static final ObjectMapper JSON =
-      new ObjectMapper().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
+      new ObjectMapper()
+          .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+          .enable(JsonParser.Feature.STRICT_DUPLICATE_DETECTION);
 
   /** Throws a {@link Refusal} if it is no question. */
   static Posted read(HttpEntity body) {
@@ -46,7 +49,7 @@ record Posted(
     if (posted == null) {
       throw new Refusal(
           Refusal.WRONG,
-          "the body must be a JSON object with the keys source, goal, process, maxPressure and files");
+          "the body must be a JSON object with the keys source, goal, process, maxPressure and files, each at most once");
     }
     return posted;
   }

@@ -10,6 +10,7 @@ import akka.http.javadsl.model.Query;
 import akka.http.javadsl.model.headers.RawHeader;
 import akka.http.scaladsl.model.IllegalUriException;
 import io.faultline.app.catalogue.Glossary;
+import io.faultline.app.console.Failures;
 import io.faultline.config.ConfigError;
 import java.io.IOException;
 import java.io.InputStream;
@@ -17,6 +18,8 @@ import java.nio.file.InvalidPathException;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * What is answered to which request. It may read files, so it is not called on Akka's own threads.
@@ -71,12 +74,14 @@ record Routes(Gate gate, Folders folders, Limits limits, Catalogue catalogue, St
   }
 
   private HttpResponse served(String path, Query query) throws IOException, InterruptedException {
+    if (path.startsWith("/api/")) {
+      refuseRepeated(query);
+    }
     return switch (path) {
       case "/api/catalogue" -> json(new Offer(catalogue.entries(), Glossary.read().terms()));
-      case "/api/settings" -> json(Choice.settings(query::get, folders, limits));
-      case "/api/work" -> json(FinishedWork.read(query.getOrElse("source", ""), folders));
-      case "/api/validation" ->
-          events(Recordings.validation(query.getOrElse("source", ""), folders, limits));
+      case "/api/settings" -> json(Choice.settings(parameters(query, ""), folders, limits));
+      case "/api/work" -> json(FinishedWork.read(source(query, ""), folders));
+      case "/api/validation" -> events(Recordings.validation(source(query, ""), folders, limits));
       case "/api/run" -> events(Jobs.run(choice(query, "")));
       case "/api/film" ->
           events(Jobs.film(choice(query, ""), nanos(query, "from"), nanos(query, "to")));
@@ -89,7 +94,32 @@ record Routes(Gate gate, Folders folders, Limits limits, Catalogue catalogue, St
   }
 
   private Choice choice(Query query, String prefix) {
-    return Choice.of(key -> query.get(prefix + key), folders, limits);
+    return Choice.of(parameters(query, prefix), folders, limits);
+  }
+
+  private static void refuseRepeated(Query query) {
+    query
+        .toMultiMap()
+        .forEach(
+            (key, values) -> {
+              if (values.size() > 1) {
+                throw new Refusal(
+                    Refusal.WRONG, Failures.oneLine(key) + " is given more than once");
+              }
+            });
+  }
+
+  /** The parameters of one run, of which the source is required. */
+  private static Function<String, Optional<String>> parameters(Query query, String prefix) {
+    return key ->
+        key.equals("source") ? Optional.of(source(query, prefix)) : query.get(prefix + key);
+  }
+
+  private static String source(Query query, String prefix) {
+    return query
+        .get(prefix + "source")
+        .filter(source -> !source.isEmpty())
+        .orElseThrow(() -> new Refusal(Refusal.WRONG, prefix + "source is missing"));
   }
 
   private static long nanos(Query query, String key) {

@@ -190,6 +190,22 @@ class PerfettoTraceTest {
   }
 
   @Test
+  void theJobsOfABuildHaveSlicesThatDoNotOverlap() throws IOException {
+    trace(
+        """
+        machine.cpus = 2
+        groups.g.memory-max = 3MiB
+        devices.d.model = nvme
+        swap.a { device = d, size = 32MiB }
+        builds.b { group = g, jobs = 3, units = 8, cpu = 5ms, pages = 400, bursts = 4, revisits = 100 }
+        """,
+        "0s",
+        1_000_000);
+
+    assertThat(new ParsedTrace(file()).named("major fault")).isNotEmpty();
+  }
+
+  @Test
   void aRangeAfterTheEndOfTheRunIsReported() {
     trace(NEIGHBOURS, "100s", 500);
 
@@ -212,6 +228,9 @@ class PerfettoTraceTest {
     "--perfetto=FILE --perfetto-from=soon, must be a time such as",
     "--perfetto=FILE --perfetto-from=2s --perfetto-to=1s, must be later than",
     "--perfetto=FILE --events=FILE, must name different files",
+    "--perfetto=FILE/a --events=FILE, neither may be inside the other",
+    "--perfetto=FILE --events=FILE/a, neither may be inside the other",
+    "--perfetto=FILE/summary.json --out=FILE, a file that --out also writes",
     "--perfetto=FILE --out=FILE, not a directory that --out needs",
     "--perfetto=FILE --interleaving=parallel, Use fifo or shuffled"
   })

@@ -102,6 +102,13 @@ class InquiryTest {
     }
   }
 
+  @Test
+  void aRepeatedKeyIsRefused() throws IOException {
+    assertThat(answer(PREVIEW, "{\"source\": \"mixed\", \"source\": \"random\"}"))
+        .startsWith("HTTP/1.1 400")
+        .contains("each at most once");
+  }
+
   private Map<String, Object> about(String file) {
     return Map.of("source", named + "/" + file);
   }

@@ -146,6 +146,22 @@ class ServerTest {
         .contains(text);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "run, source is missing",
+    "settings?source=, source is missing",
+    "validation, source is missing",
+    "chance?source=mixed, b.source is missing",
+    "run?source=mixed&memory=50%25&memory=25%25, memory is given more than once",
+    "run?source=no%0Asuch, there is no preset named no",
+    "faults?source=mixed&fault.at=99999999999999999999, at most 18 digits"
+  })
+  void aWrongParameterIsNamedInOneLine(String request, String why) throws IOException {
+    String answer = answer("/api/" + request, OWN);
+    assertThat(answer).startsWith("HTTP/1.1 400");
+    assertThat(answer.substring(answer.indexOf("\r\n\r\n")).strip()).contains(why).hasLineCount(1);
+  }
+
   @Test
   void nothingButThePageIsServedByItsPath() throws IOException {
     assertThat(answer("/../reference.conf", OWN)).startsWith("HTTP/1.1 404");
