@@ -14,7 +14,7 @@ function numbers({ set, overall, effects, why, goal, pressure: { now, advised } 
     tile(
       label,
       h("b", {}, format(after)),
-      ...(set.length > 0 && before !== null ? [h("small", {}, `now ${format(before)}`)] : []),
+      ...(set.length > 0 && before !== null ? [h("small", {}, `currently ${format(before)}`)] : []),
     );
   const time = (nanos: number) => duration(nanos);
   const tiles: HTMLElement[] = [];

@@ -7,6 +7,7 @@ import type { Run } from "../run";
 import type { Pane } from "../tabs";
 import { Diagram } from "./diagram";
 import { type Batch, colored, type Fault, KINDS, type Step } from "./faults";
+import { fieldsOf } from "./fields";
 import { windowOf } from "./window";
 
 /**
@@ -17,6 +18,8 @@ type Wanted = { kinds: string[]; at?: number; number?: number; shift?: number; s
 
 /** These say less than the other kinds of the same fault. */
 const UNLABELED = ["any", "decision", "readahead"];
+
+const BATCH = "The emulator sends a task's accesses in batches. This arrow shows one access of a batch.";
 
 const count = (run: Run, counter: string) => run.finished?.summary.vmstat[counter] ?? 0;
 const steals = (run: Run) => (run.finished?.summary.ledger.crossTalk ?? 0) > 0;
@@ -182,6 +185,7 @@ export class FaultPane implements Pane {
     const wanted: Wanted = this.wanted === "telling" ? { kinds: telling(run) } : this.wanted;
     this.wanted = undefined;
     this.runName = run.name;
+    this.showRun();
     this.status.say("Replaying the run…");
     this.loading.begin(async (signal) => {
       for (const kind of wanted.kinds) {
@@ -261,6 +265,10 @@ export class FaultPane implements Pane {
     // A disabled button would lose the focus.
     this.previous.ariaDisabled = `${!this.canTurn(-1)}`;
     this.next.ariaDisabled = `${!this.canTurn(1)}`;
+    this.showRun();
+  }
+
+  private showRun(): void {
     this.runMenu.hidden = this.runs.length < 2;
     if (!this.runMenu.hasChildNodes())
       this.runMenu.append(...["A", "B"].map((name) => button(`Run ${name}`, () => this.switchTo(name), { name })));
@@ -305,14 +313,7 @@ export class FaultPane implements Pane {
 
   private described(fault: Fault, step: Step): HTMLElement[] {
     const [from, to] = [fault.lanes[step.from]?.role, fault.lanes[step.to]?.role];
-    const fields = Object.entries({ time: `${step.nanos} ns`, ...step.fields }).map(([name, value]) =>
-      h(
-        "div",
-        {},
-        h("dt", {}, name),
-        h("dd", {}, /^\d+ ns$/.test(value) ? duration(Number.parseInt(value, 10), 10) : value),
-      ),
-    );
+    const fields = fieldsOf(step).map(([name, value]) => h("div", {}, h("dt", {}, name), h("dd", {}, value)));
     return [
       h("h4", {}, step.message, " ", h("span", { class: "hint" }, from === to ? `${to}` : `${from} → ${to}`)),
       h("p", {}, step.sentence),
@@ -323,6 +324,7 @@ export class FaultPane implements Pane {
         h("code", {}, `${step.function}()`),
       ),
       h("dl", {}, ...fields),
+      ...(step.batched ? [h("div", { class: "hint batch" }, BATCH)] : []),
     ];
   }
 

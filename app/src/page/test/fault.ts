@@ -65,6 +65,7 @@ test("a stolen window is shown first, with the messages of the event log, and ca
   await pane.locator("[aria-current=step]").focus();
   await page.keyboard.press("End");
   assert.match(await pane.locator(":focus").innerText(), /Touched/);
+  assert.match(await pane.locator("dl").innerText(), /duration of the fault\s+[\d.]+ µs\s+batch answered at/);
   await inspect("fault");
 
   await press("Next fault");

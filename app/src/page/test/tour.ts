@@ -41,6 +41,8 @@ test("each claim of the tour holds in its runs", async () => {
   assert.ok(mixedUp.readerFaults > 2 * perVma.readerFaults && mixedUp.wasted > 100 * perVma.wasted);
   const byAddress = await factsOf({ ...STEPS[4]?.b, placement: "addresses" });
   assert.ok(byAddress.readerFaults < 1.01 * perVma.readerFaults);
+  const elapsed = async (parameters = {}) => (await run(parameters)).headline.elapsedNanos;
+  assert.ok((await elapsed({ ...STEPS[4]?.b, placement: "addresses" })) > 1.1 * (await elapsed(STEPS[4]?.a)));
 });
 
 test("the tour opens at the step of a link, and can be followed, changed and left", async () => {

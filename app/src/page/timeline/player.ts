@@ -77,7 +77,7 @@ export class Player {
     this.fetching.begin(async (signal) => {
       if (this.ahead.run !== asked || this.ahead.nanos !== clock.cursor || this.ahead.decisions.length === 0) {
         const nanos = clock.cursor ?? clock.from - 1;
-        this.status.say("Replaying to this time ...");
+        this.status.say("Looking for the next decision ...");
         const decisions = await job<Decision[]>("decisions", { ...run.parameters, after: `${nanos}` }, signal);
         this.ahead = { run: asked, nanos, decisions };
       }

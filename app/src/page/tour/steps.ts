@@ -106,6 +106,6 @@ export const STEPS: Step[] = [
       `${b("readerFaults")} major faults instead of ${a("readerFaults")}, and ${b("wasted")} pages are read in vain.`,
     look:
       "The Swap map tab shows the mix. Set Placement to Addresses, as VMA readahead does since " +
-      "Linux 4.14, and the reader recovers.",
+      "Linux 4.14. The reader's extra faults disappear, but the run stays slower.",
   },
 ];

@@ -34,7 +34,7 @@ export class Tour {
   private readonly text = h("div", { class: "text", "aria-live": "polite" }, this.story, this.look);
   private readonly back = button("Back", () => this.go(this.at - 1));
   private readonly next = button("Next", () => (this.isLast ? leave() : this.go(this.at + 1)), { class: "primary" });
-  private readonly restore = button("Restore this step", () => this.go(this.at), { hidden: "" });
+  private readonly restore = button("Restore this step", () => this.go(this.at), { class: "restore", hidden: "" });
   private readonly marks = STEPS.map(({ title }, i) =>
     button(`${i + 1}`, () => this.go(i), { title, "aria-label": `Step ${i + 1} of ${STEPS.length}: ${title}` }),
   );
@@ -49,8 +49,9 @@ export class Tour {
       { class: "card tour", "aria-label": "Guided tour" },
       h("div", { class: "marks", role: "group", "aria-label": "Steps" }, ...this.marks),
       this.title,
-      h("div", { class: "row" }, this.restore, this.back, this.next, button("Leave", leave)),
+      h("div", { class: "row" }, this.back, this.next, button("Leave", leave)),
       this.text,
+      this.restore,
     );
     // A link that has runs keeps them, because its author may have changed a setting.
     if (!new Link("a.").all().source) this.go(this.at);
