@@ -99,12 +99,13 @@ final class ZswapStage implements AutoCloseable {
   void evict(int pages) {
     for (int i = 0; i < pages; i++) {
       slot++;
+      int[] page = {frame++};
       scene.tell(
           swapCache,
           new Evict(
               slot,
-              new int[] {frame++},
-              new int[] {frame++},
+              page,
+              page,
               new long[] {SwapEntry.of(0, slot)},
               new boolean[] {true},
               new int[] {slot},

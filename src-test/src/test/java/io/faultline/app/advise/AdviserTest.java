@@ -137,9 +137,7 @@ class AdviserTest {
 
   @Test
   void aGainThatVanishesOnASlowerCpuIsNotRecommended() throws InterruptedException {
-    Trials trials =
-        trials(
-            "devices.d.model = nvme-pcie4, devices.advised-zram { model = zram, decompress = 12us }");
+    Trials trials = trials("devices.d { model = nvme-pcie4, read = 12us }");
     Selection selection = selection(trials, ERROR);
     assertThat(selection.change(Map.of(), ZRAM, CpuCostScale.AS_SET)).isLessThan(-0.1);
     Selection.Pruned pruned = selection.pruned(ZRAM);
