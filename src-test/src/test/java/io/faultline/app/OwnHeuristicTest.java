@@ -25,6 +25,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -57,6 +58,7 @@ class OwnHeuristicTest {
   }
 
   @Test
+  @Tag("campaign")
   void theExampleOnThePageRunsAsItStandsThere() throws Exception {
     saveTheFilesOfThePage();
     List<String> typed =
@@ -78,6 +80,7 @@ class OwnHeuristicTest {
   }
 
   @Test
+  @Tag("campaign")
   void theVariableDoesWhatTheOptionDoesAndTakesSeveral() throws Exception {
     makeTheJarOfThePage(work.resolve("doubling.jar"));
     Files.createDirectory(work.resolve("classes"));

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -72,6 +73,7 @@ class ReadableOutputTest {
         COMPARE + "vm.page-cluster=0,3|compare.txt",
         CURVE + LINES + "|curve.txt"
       })
+  @Tag("campaign")
   void filesDoNotDependOnTheTerminal(String command, String file) {
     Path narrow = directory.resolve("narrow");
     Path piped = directory.resolve("piped");

@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -49,6 +50,7 @@ class PresetDeterminismTest {
 
   @ParameterizedTest
   @MethodSource("presets")
+  @Tag("campaign")
   void shuffledRunsOfOneSeedHaveTheSameHashAndFiguresWithEitherDelivery(String name) {
     repeatsWithEitherDelivery(preset(name, "shuffled", 7));
   }
@@ -72,6 +74,7 @@ class PresetDeterminismTest {
 
   @ParameterizedTest
   @MethodSource("presets")
+  @Tag("campaign")
   void aRacingRunKeepsTheInvariants(String name) {
     MachineReport report = new Machine(preset(name, "parallel:2", 1)).withEventHash().run();
     assertThat(report.invariants()).hasSizeBetween(5, 7).allMatch(Invariant::holds);

@@ -96,6 +96,7 @@ class AnyExperimentTest {
   }
 
   @Property(tries = 24)
+  @Tag("campaign")
   void everySwapoffEndsAndConserves(@ForAll("switchedOff") SmallExperiment experiment) {
     endsAndConserves(experiment.read());
   }
@@ -176,6 +177,7 @@ class AnyExperimentTest {
   }
 
   @Property(tries = 16)
+  @Tag("campaign")
   void everyRunWithObjectsAndBuildsEndsAndConserves(@ForAll("shared") SmallExperiment experiment) {
     endsAndConserves(experiment.read());
   }

@@ -80,6 +80,7 @@ class RandomExperimentTest {
 
   /** It exceeds the bound on messages, because reclaim offers the refused pages again and again. */
   @Test
+  @Tag("campaign")
   void zswapBeforeAFullZramEndsWithAKill() {
     assertThat(CheckedRun.mortal(read("zswap-before-full-zram")).killed()).isNotEmpty();
   }

@@ -14,6 +14,7 @@ import io.faultline.actors.observe.LedgerReport;
 import java.util.List;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -67,6 +68,7 @@ class MixtureTest {
   }
 
   @Test
+  @Tag("campaign")
   void atTheRecordedSizeTheSequentialTaskTakesTheRecordedFaults() {
     List<MachineReport> mixtures = runs(seed -> full("mixed", "seed=" + seed));
 

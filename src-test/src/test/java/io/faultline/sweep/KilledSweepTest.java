@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A sweep in one process that is ended from outside. */
+@Tag("campaign")
 class KilledSweepTest {
 
   private static final int POINTS = 100;
@@ -66,7 +67,6 @@ class KilledSweepTest {
   }
 
   @Test
-  @Tag("campaign")
   void aSnapshotThatIsDamagedIsReplacedByTheEventsAlsoUnderFiveThousandQuestions()
       throws Exception {
     int points = 400;
@@ -114,7 +114,6 @@ class KilledSweepTest {
   }
 
   @Test
-  @Tag("campaign")
   void twentyKillsLoseNothingAndRepeatAtMostAPointForEachWorker() throws Exception {
     int points = 2000;
     SmallSweep small = new SmallSweep(256, points / 4);

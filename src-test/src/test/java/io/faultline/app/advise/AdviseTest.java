@@ -13,6 +13,7 @@ import io.faultline.invariants.RandomEviction;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -102,6 +103,7 @@ class AdviseTest {
   }
 
   @Test
+  @Tag("campaign")
   void aVerdictOnAHandfulOfFaultsSaysSo() {
     assertThat(
             Typed.typed("advise", "random", "--set", "processes.p.vmas.v.pages=40", "--seeds", "3")

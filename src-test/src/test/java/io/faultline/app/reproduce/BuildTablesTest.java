@@ -36,6 +36,7 @@ class BuildTablesTest {
   }
 
   @Test
+  @Tag("campaign")
   void aLargerWindowReadsMoreAndSavesFaults() throws InterruptedException {
     Map<String, Double> emulated =
         emulated(new Khlebnikov2012(), new Scale(8), "RA=0", "RA=1", "RA=3", "RA=4");

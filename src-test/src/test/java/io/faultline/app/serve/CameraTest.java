@@ -13,6 +13,7 @@ import io.faultline.config.SmallPresets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -26,6 +27,7 @@ class CameraTest {
 
   @ParameterizedTest
   @MethodSource("presets")
+  @Tag("campaign")
   void theLastFrameHasTheSumsOfTheReport(String preset) {
     Experiment experiment = SmallPresets.of(preset).read();
     List<Camera.Film> films = new ArrayList<>();
