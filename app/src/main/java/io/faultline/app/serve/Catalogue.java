@@ -1,5 +1,6 @@
 package io.faultline.app.serve;
 
+import io.faultline.app.record.TimedRecording;
 import io.faultline.app.serve.Folders.Entry;
 import io.faultline.config.Experiment;
 import io.faultline.config.ExperimentReader;
@@ -22,8 +23,8 @@ import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 
 /**
- * What the menu offers: saved results, and the experiments that the server will run. Experiments
- * are read in the background, and again only when their file has changed.
+ * What the menu offers: saved results, and the experiments and recordings that the server will run.
+ * These are read in the background, and again only when their file has changed.
  */
 final class Catalogue implements AutoCloseable {
 
@@ -93,16 +94,26 @@ final class Catalogue implements AutoCloseable {
   }
 
   private static boolean isChecked(Entry entry) {
-    File file = new File(entry.source());
+    File file = file(entry);
     return file.isFile() && file.length() <= LARGEST_CHECKED && isInput(entry);
   }
 
   private static boolean isInput(Entry entry) {
-    return entry.kind().equals("experiment") || entry.kind().equals("trace");
+    return entry.kind().equals("experiment") || entry.kind().equals("trace") || isRecording(entry);
+  }
+
+  private static boolean isRecording(Entry entry) {
+    return entry.kind().equals("recording");
+  }
+
+  private static File file(Entry entry) {
+    return isRecording(entry)
+        ? new File(entry.source(), TimedRecording.RUNS)
+        : new File(entry.source());
   }
 
   private Future<String> check(Entry entry) {
-    File file = new File(entry.source());
+    File file = file(entry);
     long modified = file.lastModified();
     long bytes = file.length();
     return files.compute(
@@ -121,7 +132,7 @@ final class Catalogue implements AutoCloseable {
     } catch (TimeoutException slow) {
       return Optional.of(unread(entry));
     } catch (ExecutionException refused) {
-      if (entry.kind().equals("experiment")) {
+      if (!entry.kind().equals("trace")) {
         files.remove(entry.source()); // The mistake may be in a file that it includes.
       }
       return Optional.empty();
@@ -130,6 +141,10 @@ final class Catalogue implements AutoCloseable {
 
   /** The comment that an experiment begins with, or else what it consists of. */
   private String description(Entry entry) {
+    if (isRecording(entry)) {
+      Recordings.validation(entry.source(), folders, limits); // Only its refusal matters here.
+      return unread(entry);
+    }
     Experiment experiment = Choice.reader(entry.source(), folders).read();
     limits.check(experiment);
     String first =

@@ -116,6 +116,15 @@ class RecordingsTest {
   }
 
   @Test
+  void theMenuOffersARecordingOnlyIfItIsWithinTheLimits() throws Exception {
+    try (Catalogue roomy = new Catalogue(folders, new Limits(1, 1000));
+        Catalogue tight = new Catalogue(folders, new Limits(1, 1))) {
+      assertThat(roomy.entries()).extracting(Folders.Entry::kind).contains("recording");
+      assertThat(tight.entries()).extracting(Folders.Entry::kind).doesNotContain("recording");
+    }
+  }
+
+  @Test
   void tooManyRunsAreRefused() throws IOException {
     writeRuns(Collections.nCopies(257, ""));
     assertThatThrownBy(this::job).hasMessageContaining("at most 256 runs");
