@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -164,6 +165,7 @@ class PresetsTest {
   }
 
   @Test
+  @Tag("campaign")
   void ofTwoRealProgramsTheOneThatJumpsAboutSpendsTheHitsOfTheOther() {
     MachineReport shared = new Machine(Presets.read("two-programs")).run();
     MachineReport apart =

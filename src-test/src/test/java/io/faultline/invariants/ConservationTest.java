@@ -7,6 +7,7 @@ import io.faultline.actors.machine.MachineReport;
 import io.faultline.actors.observe.VmstatItem;
 import io.faultline.actors.virtualtime.MachineFailure;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -132,6 +133,7 @@ class ConservationTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"fifo", "shuffled", "parallel:2"})
+  @Tag("campaign")
   void thinkingLongerThanAnythingElseTakes(String interleaving) {
     CheckedRun.of(
         PAIR,

@@ -8,11 +8,13 @@ import io.faultline.actors.observe.Vmstat;
 import io.faultline.actors.observe.VmstatItem;
 import io.faultline.actors.swap.ZramPool;
 import io.faultline.actors.workload.OomKiller;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Small experiments made from public questions and reports; each file says which. */
+@Tag("campaign")
 class PublicQuestionsTest {
 
   private static MachineReport run(String name, String... settings) {

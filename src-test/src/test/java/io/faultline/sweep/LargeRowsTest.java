@@ -10,10 +10,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Rows, plans and pages of more than a frame of Akka's, between two nodes on loopback. */
+@Tag("campaign")
 class LargeRowsTest {
 
   private static final int FIGURES = 20_000;

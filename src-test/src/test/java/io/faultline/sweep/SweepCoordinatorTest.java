@@ -17,6 +17,7 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A coordinator whose neighbours are probes and whose journal is in memory. */
@@ -364,6 +365,7 @@ class SweepCoordinatorTest {
   }
 
   @Test
+  @Tag("campaign")
   void rowsOfManyMetricsComeBackWithTheirNamesAcrossPages() {
     int points = 700;
     SweepPlan plan = plan("s", points);

@@ -10,10 +10,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Recorded programs, emulated from their traces and held against what the kernel counted. */
+@Tag("campaign")
 class ValidateProgramsTest {
 
   private static final Path RECORDED = Path.of("src/test/resources/recordings/programs");

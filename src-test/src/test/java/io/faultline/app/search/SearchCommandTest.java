@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -36,6 +37,7 @@ class SearchCommandTest {
   }
 
   @Test
+  @Tag("campaign")
   void aSearchThatWasInterruptedAnywhereEndsWithTheSameBytes() throws IOException {
     Path whole = directory.resolve("whole");
     Typed typed = search(whole);
