@@ -16,9 +16,9 @@ async function begin(main: HTMLElement): Promise<void> {
     h("a", { href: `#view=${key}`, ...(key === view && { "aria-current": "page" }) }, name),
   );
   document.querySelector("nav")?.append(...links);
-  const { entries, terms } = await get<{ entries: Entry[]; terms: Term[] }>("catalogue");
+  const { entries, found, terms } = await get<{ entries: Entry[]; found: Entry[]; terms: Term[] }>("catalogue");
   learn(terms);
-  const saved = entries.find((entry) => entry.source === state["a.source"] && !isRunnable(entry));
+  const saved = found.find((entry) => entry.source === state["a.source"] && !isRunnable(entry));
   if (view === "advise") main.replaceChildren(adviseView(entries));
   else if (saved && view === "run") main.replaceChildren(savedView(entries, saved));
   else main.replaceChildren(new RunView(entries, view === "tour").element);

@@ -26,7 +26,13 @@ import java.util.function.Function;
  */
 record Routes(Gate gate, Folders folders, Limits limits, Catalogue catalogue, Streams streams) {
 
-  record Offer(List<Folders.Entry> entries, List<Glossary.Term> terms) {}
+  /**
+   * What the page starts with.
+   *
+   * @param entries what the menu offers
+   * @param found all that the directories contain, so that a link to a refused entry shows why
+   */
+  record Offer(List<Folders.Entry> entries, List<Folders.Entry> found, List<Glossary.Term> terms) {}
 
   private static final String CHARTS = "/META-INF/resources/webjars/uplot/1.6.30/dist/";
 
@@ -78,7 +84,8 @@ record Routes(Gate gate, Folders folders, Limits limits, Catalogue catalogue, St
       refuseRepeated(query);
     }
     return switch (path) {
-      case "/api/catalogue" -> json(new Offer(catalogue.entries(), Glossary.read().terms()));
+      case "/api/catalogue" ->
+          json(new Offer(catalogue.entries(), folders.entries(), Glossary.read().terms()));
       case "/api/settings" -> json(Choice.settings(parameters(query, ""), folders, limits));
       case "/api/work" -> json(FinishedWork.read(source(query, ""), folders));
       case "/api/validation" -> events(Recordings.validation(source(query, ""), folders, limits));
