@@ -47,6 +47,25 @@ public record CpuCosts(
     return Math.max(0, allocateNanos - swapCacheNanos);
   }
 
+  /** These costs with all kernel code slower by a factor. A task's own access stays. */
+  CpuCosts slowedBy(double factor) {
+    return new CpuCosts(
+        accessNanos,
+        Math.round(factor * faultEntryNanos),
+        Math.round(factor * allocateNanos),
+        Math.round(factor * unplugNanos),
+        Math.round(factor * mapNanos),
+        Math.round(factor * copyNanos),
+        Math.round(factor * reclaimScanNanos),
+        Math.round(factor * reclaimPageNanos),
+        Math.round(factor * windowSlotNanos),
+        Math.round(factor * pteScanNanos),
+        Math.round(factor * swapoffLookupNanos),
+        Math.round(factor * swapCacheNanos),
+        Math.round(factor * pageoutNanos),
+        Math.round(factor * splitNanos));
+  }
+
   /** The page table entries that map a folio: one for each page, or one PMD for all. */
   public static int entries(int folioPages) {
     return folioPages == FolioSpec.LARGEST ? 1 : folioPages;

@@ -9,7 +9,9 @@ import java.util.Arrays;
  *
  * @param scheduler who runs next where more want to run than there are processors
  * @param timeSliceNanos time a task may keep a CPU while another waits, at least 1
- * @param costs what the kernel's work costs
+ * @param costs the instruction times of the kernel's work
+ * @param model what caches and other CPUs add to them
+ * @param lockScale how many times larger the machine is whose number of locks this one has
  * @param emulated whether an instruction that reads and writes a place faults for reading first
  * @param switchesInAging whether a task that reclaims loses its CPU between any two walks
  */
@@ -17,8 +19,12 @@ public record CpuSpec(
     CpuScheduler scheduler,
     long timeSliceNanos,
     CpuCosts costs,
+    CpuModel model,
+    double lockScale,
     boolean emulated,
     boolean switchesInAging) {
+
+  private static final double LARGEST_LOCK_SCALE = 1 << 20;
 
   static CpuSpec read(Section section) {
     Section costs = section.section("costs");
@@ -26,11 +32,33 @@ public record CpuSpec(
         section.choice("scheduler", CpuScheduler::word, Arrays.asList(CpuScheduler.values())),
         section.nanos("time-slice", 1),
         CpuCosts.read(costs),
+        CpuModel.read(section),
+        section.real("lock-scale", 1, false, LARGEST_LOCK_SCALE),
         section.flag("emulated"),
         section.flag("switches-in-aging"));
   }
 
+  /** The times that the work takes on this model of CPU. */
+  public CpuCosts effectiveCosts() {
+    return costs.slowedBy(model.slowdown());
+  }
+
+  /** These CPUs with another model. */
+  public CpuSpec with(CpuModel other) {
+    return new CpuSpec(scheduler, timeSliceNanos, costs, other, lockScale, emulated, switchesInAging);
+  }
+
+  /** These CPUs in a machine whose sizes are multiplied by a factor. A smaller one keeps its locks. */
+  public CpuSpec scaled(double factor) {
+    double scale = Math.max(1, Math.min(LARGEST_LOCK_SCALE, lockScale / factor));
+    return new CpuSpec(scheduler, timeSliceNanos, costs, model, scale, emulated, switchesInAging);
+  }
+
   void print(Node node) {
+    model.print(node);
+    if (lockScale != 1) {
+      node.real("lock-scale", lockScale);
+    }
     if (scheduler != CpuScheduler.KERNEL) {
       node.put("scheduler", scheduler.word());
     }

@@ -660,6 +660,90 @@ public final class KernelRule<V> {
           .since(6, 3, 8)
           .from("CONFIG_ZSMALLOC_CHAIN_SIZE [M]; pools recorded from 6.1, 6.12");
 
+  // --- locks and TLB shootdowns ---
+
+  /** What one lock of a class covers. */
+  public enum LockScope {
+    NONE,
+    MACHINE,
+    AREA,
+    /** 64 MiB of a swap area. */
+    ADDRESS_SPACE,
+    CLUSTER,
+    CGROUP
+  }
+
+  public static final KernelRule<LockScope> SLOT_COUNT_LOCK =
+      rule("lock of the slots' counts", LockScope.MACHINE, "one for the machine")
+          .since(3, 9, LockScope.AREA, "one per area")
+          .since(4, 11, LockScope.CLUSTER, "one per cluster")
+          .from("lock_cluster_or_swap_info 6.1.176, 6.12.117 [V]; the patches of 3.9 and 4.11");
+
+  public static final KernelRule<Boolean> AREA_LOCK_GUARDS_LISTS_ONLY =
+      rule("the swap area's lock is held", false, "to allocate and to free slots")
+          .since(6, 14, true, "to move a cluster between lists")
+          .from("mm/swapfile.c 6.12.117, 7.3.8 [V]; the patches of 6.14");
+
+  public static final KernelRule<Boolean> FRAGMENTED_AREA_GIVES_SINGLE_SLOTS =
+      rule("slots per hold of the area's lock without a free cluster", true, "1")
+          .since(5, 8, false, "up to 64")
+          .from("the patch 20200427030023.264780-1-ying.huang@intel.com, in 5.8");
+
+  public static final KernelRule<LockScope> SWAP_CACHE_LOCK =
+      rule("lock of the swap cache", LockScope.MACHINE, "one for the machine")
+          .since(3, 9, LockScope.AREA, "one per area")
+          .since(4, 11, LockScope.ADDRESS_SPACE, "one per 64 MiB")
+          .since(6, 18, LockScope.CLUSTER, "that of the cluster")
+          .from("mm/swap_state.c 6.1.176, 6.12.117, 7.3.8 [V]; the patches of 3.9, 4.11 and 6.18");
+
+  public static final KernelRule<LockScope> SWAP_CGROUP_LOCK =
+      rule("lock of the swap cgroup", LockScope.AREA, "one per area")
+          .since(6, 14, LockScope.NONE, "none")
+          .from("swap_cgroup_record 6.1.176, 6.12.117, 6.15 [V]; since 6.14 [M]");
+
+  public static final KernelRule<LockScope> LRU_LOCK =
+      rule("LRU lock", LockScope.MACHINE, "one for the machine")
+          .since(5, 11, LockScope.CGROUP, "one per cgroup")
+          .from("mm/vmscan.c 6.1.176 [V]; the patches of 5.11");
+
+  public static final KernelRule<Boolean> RECLAIM_COST_TAKES_LOCKS =
+      rule("the cost of a reclaim batch is noted", true, "under the LRU lock of each ancestor")
+          .since(7, 2, false, "without a lock")
+          .from("lru_note_cost 6.12.117, 7.1, 7.3.8 [V]; in 7.2 [R]");
+
+  public static final KernelRule<Boolean> ZSWAP_INDEX_IS_SPLIT =
+      rule("lock of zswap's index", false, "one per area")
+          .since(6, 9, true, "one per 64 MiB")
+          .from("mm/zswap.c 6.1.176, 6.12.117 [V]; the patches of 6.9");
+
+  public static final KernelRule<Boolean> ZSWAP_INDEX_IS_XARRAY =
+      rule("a lookup in zswap's index", false, "takes its lock")
+          .since(6, 10, true, "takes no lock")
+          .from("zswap_load 6.1.176, 6.12.117 [V]; the patch of 6.10");
+
+  public static final KernelRule<LockScope> ZSWAP_LRU_LOCK =
+      rule("lock of zswap's LRU list", LockScope.NONE, "that of the allocator")
+          .since(6, 5, LockScope.MACHINE, "one for the machine")
+          .since(6, 13, LockScope.CGROUP, "one per cgroup")
+          .from("mm/list_lru.c 6.12.117, 7.3.8 [V]; since 6.5 and 6.13 [M]");
+
+  public static final KernelRule<Integer> ZSWAP_POOLS =
+      rule("pools that zswap spreads its pages over", 1)
+          .since(6, 6, 32)
+          .since(6, 11, 1)
+          .from("ZSWAP_NR_ZPOOLS 6.8 [V]; from 6.6 to 6.10 [M]");
+
+  public static final KernelRule<Boolean> ZSMALLOC_LOCK_PER_POOL =
+      rule("lock of zsmalloc", false, "one per size class")
+          .since(6, 1, true, "one per pool")
+          .since(6, 11, false, "one per size class")
+          .from("mm/zsmalloc.c 6.1.176, 6.12.117, 7.3.8 [V]; before 6.1 and since 6.11 [M]");
+
+  public static final KernelRule<Boolean> RECLAIM_BATCHES_TLB_FLUSHES =
+      rule("TLB shootdowns for clean pages", false, "one per page")
+          .since(4, 3, true, "one per batch")
+          .from("try_to_unmap_flush 6.1.176, 6.12.117, 7.3.8 [V]; the patches of 4.3");
+
   // --- CPU scheduling ---
 
   public static final KernelRule<CpuScheduler> CPU_SCHEDULER =

@@ -1,5 +1,8 @@
 package io.faultline.config;
 
+import java.util.TreeMap;
+import java.util.SortedMap;
+import java.util.Collections;
 import io.faultline.config.hocon.Node;
 import io.faultline.config.hocon.Section;
 
@@ -9,20 +12,46 @@ import io.faultline.config.hocon.Section;
  *
  * @param zswapReadaheadBypass whether a fault on a page in zswap reads that page alone
  * @param mglruSwappiness whether MGLRU divides its scan between anonymous and file pages
+ * @param locks into how many parts each lock of a class is split; 0 if the class is removed
  */
-public record PatchesSpec(boolean zswapReadaheadBypass, boolean mglruSwappiness) {
+public record PatchesSpec(
+    boolean zswapReadaheadBypass, boolean mglruSwappiness, SortedMap<LockClass, Integer> locks) {
+
+  private static final String REMOVED = "removed";
+  private static final int MOST_WAYS = 1024;
 
   static final String KEY = "patches";
 
   static PatchesSpec read(Section root) {
     Section section = root.section(KEY);
     return new PatchesSpec(
-        section.flag("zswap-readahead-bypass"), section.flag("mglru-swappiness"));
+        section.flag("zswap-readahead-bypass"), section.flag("mglru-swappiness"), locks(section.section("locks")));
+  }
+
+  private static SortedMap<LockClass, Integer> locks(Section section) {
+    SortedMap<LockClass, Integer> changed = new TreeMap<>();
+    for (LockClass lock : LockClass.values()) {
+      String what = REMOVED + " or a number from 1 to " + MOST_WAYS;
+      String text = section.text(lock.word(), what);
+      int ways = text.matches("[0-9]{1,4}") ? Integer.parseInt(text) : 0;
+      if ((ways < 1 || ways > MOST_WAYS) && !text.equals(REMOVED)) {
+        throw section.error(lock.word(), "must be " + what + ", not " + section.shown(lock.word()));
+      }
+      if (ways != 1) {
+        changed.put(lock, ways);
+      }
+    }
+    return Collections.unmodifiableSortedMap(changed);
+  }
+
+  /** Into how many parts each lock of a class is split; 0 if the class is removed. */
+  public int ways(LockClass lock) {
+    return locks.getOrDefault(lock, 1);
   }
 
   /** Whether any patch is applied. */
   public boolean any() {
-    return zswapReadaheadBypass || mglruSwappiness;
+    return zswapReadaheadBypass || mglruSwappiness || !locks.isEmpty();
   }
 
   /** Prints the patches that are applied, so that a new one changes no other experiment's text. */
@@ -32,6 +61,10 @@ public record PatchesSpec(boolean zswapReadaheadBypass, boolean mglruSwappiness)
     }
     if (mglruSwappiness) {
       node.flag("mglru-swappiness", true);
+    }
+    if (!locks.isEmpty()) {
+      Node changed = node.child("locks");
+      locks.forEach((lock, ways) -> changed.put(lock.word(), ways == 0 ? REMOVED : ways.toString()));
     }
   }
 }

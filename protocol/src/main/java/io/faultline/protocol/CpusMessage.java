@@ -33,7 +33,7 @@ public sealed interface CpusMessage {
   record Ready(
       int task,
       ActorRef<? super Dispatched> replyTo,
-      @Nullable ActorRef<? super TaskMessage.Preempted> preemptible)
+      @Nullable ActorRef<TaskMessage> preemptible)
       implements CpusMessage {
 
     /** A task wants to run in user space. */
@@ -74,6 +74,19 @@ public sealed interface CpusMessage {
    * chooses again, which takes effect at the thread's next {@link CondResched}.
    */
   record Interrupted(int task) implements CpusMessage {}
+
+  /**
+   * Reclaim has unmapped folios of one process, so the CPUs that run it have to flush their TLBs.
+   *
+   * @param cpu the CPU of the reclaim
+   * @param row which process's copy of the VMA it is
+   * @param dirty the folios whose ptes were dirty
+   * @param clean the other folios
+   * @param replyTo told how long the reclaim has to wait, unless that is 0
+   */
+  record FlushTlb(
+      int cpu, int vma, int row, int dirty, int clean, ActorRef<? super MemoryMessage.TlbFlushed> replyTo)
+      implements CpusMessage {}
 
   /** Asks to be told once, when a thread first has to wait for a CPU. */
   record WatchContention(ActorRef<? super MemoryMessage.CpusContended> replyTo)

@@ -368,6 +368,9 @@ public sealed interface MemoryMessage {
   /** CPU time that something took for a reclaim besides its own: compressing its pages. */
   record CpuSpent(int job, long cpuNanos) implements MemoryMessage {}
 
+  /** A reclaim on this CPU has waited so long for the targets of its TLB shootdowns. */
+  record TlbFlushed(int cpu, long nanos) implements MemoryMessage {}
+
   /**
    * Answers {@link ZswapMessage.Shrink}, once the CPU time of the walk has passed.
    *

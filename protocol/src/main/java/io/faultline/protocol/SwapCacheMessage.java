@@ -13,6 +13,7 @@ public sealed interface SwapCacheMessage
         SwapCacheMessage.Unplugged,
         SwapCacheMessage.Unuse,
         SwapCacheMessage.FreeSlots,
+        SwapCacheMessage.SlotsSearched,
         SwapCacheMessage.Reuse,
         SwapCacheMessage.Duplicate,
         SwapCacheMessage.FreeEntries,
@@ -210,6 +211,7 @@ public sealed interface SwapCacheMessage
    * those whose slot holds the same, writes the others, and answers memory with {@link Evicted}.
    *
    * @param job reclaim that unmapped them
+   * @param cpu the CPU that it runs on
    * @param frames frames that hold the pages
    * @param heads see {@link Heads}
    * @param entries their slots
@@ -222,6 +224,7 @@ public sealed interface SwapCacheMessage
    */
   record Evict(
       int job,
+      int cpu,
       int[] frames,
       int[] heads,
       long[] entries,
@@ -245,7 +248,18 @@ public sealed interface SwapCacheMessage
    *
    * @param heads see {@link Heads}
    */
-  record Drop(int job, int[] frames, int[] heads, int evictionAge, int[] tiers)
+  record Drop(int job, int cpu, int[] frames, int[] heads, int evictionAge, int[] tiers)
+      implements SwapCacheMessage {}
+
+  /**
+   * A CPU has taken slots from one area, for which it needs the locks of the area.
+   *
+   * @param entry one of the slots
+   * @param searches the calls of the area's allocator
+   * @param fragmented the slots that were found while the area had no free cluster
+   * @param listMoves how often clusters have changed their lists since the last such message
+   */
+  record SlotsSearched(int cpu, long entry, int searches, int slots, int fragmented, int listMoves)
       implements SwapCacheMessage {}
 
   /**

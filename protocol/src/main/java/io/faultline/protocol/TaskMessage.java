@@ -12,6 +12,7 @@ public sealed interface TaskMessage
         TaskMessage.Slept,
         Dispatched,
         TaskMessage.EndTurn,
+        TaskMessage.Shootdown,
         TaskMessage.Preempted,
         TaskMessage.Resume,
         TaskMessage.Touched,
@@ -53,6 +54,9 @@ public sealed interface TaskMessage
 
   /** The task makes the last access of its turn. */
   record EndTurn() implements TaskMessage {}
+
+  /** TLB shootdowns have taken so much CPU time from the task. It pays after its next access. */
+  record Shootdown(long nanos) implements TaskMessage {}
 
   /**
    * Another task shall have the processor: the running one gives it up as soon as the access that

@@ -312,7 +312,7 @@ public sealed interface VmaMessage
    * An {@link Age} of single pages that nothing can come behind. If no old page needs a slot or a
    * write, memory has nothing to decide: the VMA unmaps them at once, as for an {@link Unmap}.
    */
-  record AgeAndUnmap(int job, int[] frames, int[] pages, int evictionAge, int[] tiers)
+  record AgeAndUnmap(int job, int cpu, int[] frames, int[] pages, int evictionAge, int[] tiers)
       implements VmaMessage {}
 
   /**
@@ -330,6 +330,7 @@ public sealed interface VmaMessage
    * cache.
    *
    * @param job reclaim that asks
+   * @param cpu the CPU that it runs on
    * @param frames frames to unmap
    * @param pages the pages of this VMA that they are mapped at
    * @param heads see {@link Heads}; a folio is unmapped whole or not at all
@@ -338,7 +339,7 @@ public sealed interface VmaMessage
    * @param tiers tier of each page among generations, else 0; kept as well
    */
   record Unmap(
-      int job, int[] frames, int[] pages, int[] heads, long[] entries, int evictionAge, int[] tiers)
+      int job, int cpu, int[] frames, int[] pages, int[] heads, long[] entries, int evictionAge, int[] tiers)
       implements VmaMessage {}
 
   /** Counts what a process has in a range of ptes, for {@code oom_badness}. */

@@ -26,6 +26,7 @@ public sealed interface ZswapMessage {
    */
   record Store(
       int requestId,
+      int cpu,
       long[] entries,
       int[] heads,
       int[] contents,
@@ -45,6 +46,7 @@ public sealed interface ZswapMessage {
    */
   record Load(
       int requestId,
+      int cpu,
       long[] entries,
       int[] groups,
       boolean alone,
@@ -56,7 +58,7 @@ public sealed interface ZswapMessage {
       implements ZswapMessage {}
 
   /** A slot is free: what zswap has of it is worth nothing ({@code zswap_invalidate}). */
-  record Invalidate(long entry) implements ZswapMessage {}
+  record Invalidate(int cpu, long entry) implements ZswapMessage {}
 
   /**
    * The swap cache has taken a page over that {@link SwapCacheMessage.WriteBack} gave it, and the

@@ -1,5 +1,7 @@
 package io.faultline.golden;
 
+import io.faultline.config.CpuModel;
+import io.faultline.actors.cpu.Tlb;
 import akka.actor.typed.ActorRef;
 import io.faultline.actors.cpu.CpuTime;
 import io.faultline.actors.cpu.Cpus;
@@ -119,6 +121,7 @@ abstract class SwappedProcess implements AutoCloseable {
                 SLICE_NANOS,
                 new CpuTime(),
                 new Psi(new int[1], new int[1 + KernelThreads.FIXED]),
+ new Tlb((anyVma, anyRow) -> new int[0], 1, Kernel.V6_1, CpuModel.of(CpuModel.Kind.GUEST)),
                 List.of()),
             "cpus");
     swapAreas = scene.spawn(SwapAreas.create(new SwapSlots(areas, 1, true, true)), "swap-areas");
@@ -150,7 +153,7 @@ abstract class SwappedProcess implements AutoCloseable {
                 new ReadaheadScope(
                     HitsHeuristic.BY_SLOTS, readahead, clusterWindows, new HitLedger(rows, 1)),
                 pageCluster,
-                false),
+ false, null),
             "readahead");
     ActorRef<BlockDeviceMessage> device =
         scene.spawn(BlockDevice.create(disk, scene.clock()), "device");
@@ -192,8 +195,9 @@ abstract class SwappedProcess implements AutoCloseable {
                     false,
                     false,
                     false,
-                    15,
-                    FolioRules.NEVER,
+                    false,
+ 15,
+ FolioRules.NEVER,
                     swapCache,
                     memory,
                     cpus)),

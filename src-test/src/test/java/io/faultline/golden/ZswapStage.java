@@ -105,7 +105,7 @@ final class ZswapStage implements AutoCloseable {
       scene.tell(
           swapCache,
           new Evict(
-              slot,
+              slot, 0,
               page,
               page,
               new long[] {SwapEntry.of(0, slot)},

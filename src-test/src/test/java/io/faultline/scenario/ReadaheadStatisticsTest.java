@@ -37,7 +37,7 @@ class ReadaheadStatisticsTest {
   private BehaviorTestKit<ReadaheadMessage> statistics(ReadaheadState state, int pageCluster) {
     HitLedger ledger = new HitLedger(new LedgerRows(List.of("seq", "rnd"), new int[] {0, 1}), 1);
     ReadaheadScope scope = new ReadaheadScope(HitsHeuristic.BY_SLOTS, state, windows, ledger);
-    return BehaviorTestKit.create(ReadaheadStatistics.create(scope, pageCluster, false));
+    return BehaviorTestKit.create(ReadaheadStatistics.create(scope, pageCluster, false, null));
   }
 
   private SwapFault fault(int task, int slot) {

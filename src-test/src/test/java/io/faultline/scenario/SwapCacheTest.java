@@ -193,7 +193,7 @@ class SwapCacheTest {
 
   private static Evict evict(int job, int slot, boolean dirty) {
     return new Evict(
-        job,
+        job, 0,
         new int[] {100 + slot},
         new int[] {100 + slot},
         new long[] {slot(slot)},
@@ -564,7 +564,7 @@ class SwapCacheTest {
 
     scene.tell(swapCache, new WriteCompleted(write.requestId(), write.pages()));
     assertThat(memory.next(WritebackEnded.class).frames()).containsExactly(116);
-    scene.tell(swapCache, new Drop(2, new int[] {116}, new int[] {116}, AGE, new int[1]));
+    scene.tell(swapCache, new Drop(2, 0, new int[] {116}, new int[] {116}, AGE, new int[1]));
     assertThat(fates()).containsExactly(Fate.FREED);
   }
 
@@ -585,7 +585,7 @@ class SwapCacheTest {
     scene.tell(swapCache, new WriteCompleted(write.requestId(), write.pages()));
     scene.tell(
         swapCache,
-        new Drop(2, new int[] {116}, new int[] {116}, AGE, new int[1])); // it is mapped again
+        new Drop(2, 0, new int[] {116}, new int[] {116}, AGE, new int[1])); // it is mapped again
     memory.next(WritebackEnded.class);
     assertThat(fates()).containsExactly(Fate.BUSY);
   }
@@ -620,16 +620,16 @@ class SwapCacheTest {
     ActorRef<SwapCacheMessage> swapCache = swapCache();
     scene.tell(swapCache, window(read(0, 16), 8));
     // memory has put the frames on its lists, the charge is not answered yet
-    scene.tell(swapCache, new Drop(1, new int[] {117}, new int[] {117}, AGE, new int[1]));
+    scene.tell(swapCache, new Drop(1, 0, new int[] {117}, new int[] {117}, AGE, new int[1]));
     Charge charge = memory.next(Charge.class);
     assertThat(fates()).containsExactly(Fate.BUSY);
 
     scene.tell(swapCache, new Charged(charge.requestId(), upTo(116, 123)));
-    scene.tell(swapCache, new Drop(2, new int[] {117, 123}, new int[] {117, 123}, AGE, new int[2]));
+    scene.tell(swapCache, new Drop(2, 0, new int[] {117, 123}, new int[] {117, 123}, AGE, new int[2]));
     assertThat(fates()).containsExactly(Fate.BUSY, Fate.BUSY);
 
     completeRead(swapCache, 16, 23);
-    scene.tell(swapCache, new Drop(3, new int[] {117}, new int[] {117}, AGE, new int[1]));
+    scene.tell(swapCache, new Drop(3, 0, new int[] {117}, new int[] {117}, AGE, new int[1]));
     assertThat(fates()).containsExactly(Fate.FREED);
   }
 
@@ -641,7 +641,7 @@ class SwapCacheTest {
 
     scene.tell(
         swapCache,
-        new Drop(1, new int[] {117, 118, 119}, new int[] {117, 118, 119}, AGE, new int[3]));
+        new Drop(1, 0, new int[] {117, 118, 119}, new int[] {117, 118, 119}, AGE, new int[3]));
 
     assertThat(fates()).containsExactly(Fate.BUSY, Fate.BUSY, Fate.FREED);
   }
@@ -652,7 +652,7 @@ class SwapCacheTest {
     scene.tell(swapCache, window(read(1, 17), 8)); // 17 is cached; it missed before
     Charge rest = memory.next(Charge.class);
     assertThat(rest.groups()).hasSize(6);
-    scene.tell(swapCache, new Drop(1, new int[] {117}, new int[] {117}, AGE, new int[1]));
+    scene.tell(swapCache, new Drop(1, 0, new int[] {117}, new int[] {117}, AGE, new int[1]));
     assertThat(fates()).containsExactly(Fate.FREED);
 
     scene.tell(swapCache, new Charged(rest.requestId(), upTo(118, 123)));

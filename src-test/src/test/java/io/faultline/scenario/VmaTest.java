@@ -115,8 +115,9 @@ class VmaTest {
                     storeFreesSlot,
                     false,
                     true,
-                    15,
-                    FolioRules.NEVER,
+                    false,
+ 15,
+ FolioRules.NEVER,
                     swapCache.ref(),
                     memory.ref(),
                     cpus.ref())),
@@ -193,7 +194,7 @@ class VmaTest {
     scene.tell(
         vma,
         new Unmap(
-            9,
+            9, 0,
             new int[] {page},
             new int[] {page},
             new int[] {page},
@@ -409,7 +410,7 @@ class VmaTest {
     age(vma, 0);
     age(vma, 2);
 
-    scene.tell(vma, new AgeAndUnmap(9, new int[] {0, 1, 2}, new int[] {0, 1, 2}, 3, new int[3]));
+    scene.tell(vma, new AgeAndUnmap(9, 0, new int[] {0, 1, 2}, new int[] {0, 1, 2}, 3, new int[3]));
 
     assertThat(memory.next(Aged.class).references())
         .containsExactly(Reference.UNMAPPED, Reference.YOUNG_WITH_SLOT, Reference.UNMAPPED);
@@ -425,7 +426,7 @@ class VmaTest {
     age(vma, 1);
     scene.tell(vma, new VmaMessage.GiveUpSlot(0, 1, slot(1)));
 
-    scene.tell(vma, new AgeAndUnmap(9, new int[] {0, 1}, new int[] {0, 1}, 3, new int[2]));
+    scene.tell(vma, new AgeAndUnmap(9, 0, new int[] {0, 1}, new int[] {0, 1}, 3, new int[2]));
 
     assertThat(memory.next(Aged.class).references())
         .containsExactly(Reference.OLD_WITH_SLOT, Reference.OLD_WITHOUT_SLOT);
@@ -521,7 +522,7 @@ class VmaTest {
     scene.tell(
         vma,
         new Unmap(
-            9,
+            9, 0,
             new int[] {0, 55, 1},
             new int[] {0, 5, 1},
             new int[] {0, 55, 1},

@@ -174,7 +174,7 @@ class ZswapTest {
 
   private static Evict evict(int slot, boolean dirty) {
     return new Evict(
-        7,
+        7, 0,
         new int[] {100 + slot},
         new int[] {100 + slot},
         new long[] {slot(slot)},
@@ -307,7 +307,7 @@ class ZswapTest {
     scene.tell(swapCache, new Charged(charge.requestId(), new int[] {108, 109}));
     scene.runUntilIdle();
 
-    scene.tell(swapCache, new Drop(3, new int[] {109}, new int[] {109}, AGE, new int[1]));
+    scene.tell(swapCache, new Drop(3, 0, new int[] {109}, new int[] {109}, AGE, new int[1]));
 
     assertThat(last(Evicted.class).fates()).containsExactly(Fate.FREED);
     assertThat(pool.reading().storedPages()).isOne();

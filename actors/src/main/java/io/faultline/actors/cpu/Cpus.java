@@ -1,5 +1,8 @@
 package io.faultline.actors.cpu;
 
+import io.faultline.protocol.TaskMessage.Shootdown;
+import io.faultline.protocol.MemoryMessage.TlbFlushed;
+import io.faultline.protocol.CpusMessage.FlushTlb;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Behaviors;
@@ -67,6 +70,7 @@ public final class Cpus extends MachineActor<CpusMessage> {
   private final BitSet killed = new BitSet();
   private final TurnReplay replay;
   private final Psi psi;
+  private final Tlb tlb;
 
   /** How each task asks to run in user space; null for threads that only run kernel code. */
   private final @Nullable Ready[] inUserSpace;
@@ -85,6 +89,7 @@ public final class Cpus extends MachineActor<CpusMessage> {
       long timeSliceNanos,
       CpuTime time,
       Psi psi,
+      Tlb tlb,
       List<Turn> turns,
       ActorRef<CpusMessage> self) {
     int all = psi.threads();
@@ -93,6 +98,7 @@ public final class Cpus extends MachineActor<CpusMessage> {
     this.tasks = tasks;
     this.worker = index(KernelThreads.ZSWAP_WORKER);
     this.psi = psi;
+    this.tlb = tlb;
     this.queue = new CpuQueue(cpus, all);
     this.time = time;
     this.policy =
@@ -122,6 +128,7 @@ public final class Cpus extends MachineActor<CpusMessage> {
    * @param time records how long the processors are busy
    * @param psi records how long threads are stalled on memory; it has an entry for each task, and
    *     then for each of {@link KernelThreads}
+   * @param tlb sends and counts TLB shootdowns
    * @param turns the order in which tasks have the processors once they are told to {@link
    *     TakeTurns}, whoever would be next otherwise; empty if tasks take no turns
    */
@@ -134,6 +141,7 @@ public final class Cpus extends MachineActor<CpusMessage> {
       long timeSliceNanos,
       CpuTime time,
       Psi psi,
+      Tlb tlb,
       List<Turn> turns) {
     return Behaviors.setup(
         context ->
@@ -146,6 +154,7 @@ public final class Cpus extends MachineActor<CpusMessage> {
                 timeSliceNanos,
                 time,
                 psi,
+                tlb,
                 turns,
                 clock.shortcut(context.getSelf())));
   }
@@ -162,6 +171,8 @@ public final class Cpus extends MachineActor<CpusMessage> {
       yields(message);
     } else if (message instanceof CondResched resched) {
       condResched(resched);
+    } else if (message instanceof FlushTlb unmapped) {
+      flushTlb(unmapped);
     } else if (message instanceof StallBegins stall) {
       psi.stallBegins(index(stall.task()), stall.cause(), clock.now());
     } else if (message instanceof StallEnds stall) {
@@ -239,6 +250,20 @@ public final class Cpus extends MachineActor<CpusMessage> {
   private void interrupt(int task) {
     if (queue.cpuOf(task) != CpuQueue.NONE && queue.contended()) {
       policy.interrupted(task, clock.now());
+    }
+  }
+
+  private void flushTlb(FlushTlb unmapped) {
+    long nanos = tlb.flush(unmapped, clock.now(), queue, this::shootDown);
+    if (nanos > 0) {
+      unmapped.replyTo().tell(new TlbFlushed(unmapped.cpu(), nanos));
+    }
+  }
+
+  private void shootDown(int task, long nanos) {
+    Ready ready = inUserSpace[task];
+    if (ready != null) {
+      Objects.requireNonNull(ready.preemptible()).tell(new Shootdown(nanos));
     }
   }
 

@@ -56,6 +56,7 @@ import org.jspecify.annotations.Nullable;
  * @param reclaim what the writers to {@code memory.reclaim} achieved
  * @param builds in the order of the experiment
  * @param busyNanos CPU time that everything took, kernel threads included
+ * @param locks the statistics of locks and TLB shootdowns
  * @param pressure pressure stall information for memory
  * @param slotOwners whose the slots were, when the measured phase began and when it ended; empty
  *     unless it was asked for
@@ -85,6 +86,7 @@ public record MachineReport(
     ReclaimReport reclaim,
     List<BuildReport> builds,
     long busyNanos,
+    LockReport locks,
     PressureReport pressure,
     List<SlotOwners> slotOwners,
     @Nullable SwapClusters clusters,

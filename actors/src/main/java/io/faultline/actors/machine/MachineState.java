@@ -1,5 +1,10 @@
 package io.faultline.actors.machine;
 
+import io.faultline.actors.zswap.ZswapLocks;
+import io.faultline.actors.swap.SwapLocks;
+import io.faultline.actors.memory.LruLocks;
+import io.faultline.actors.work.LockAccount;
+import io.faultline.actors.cpu.Tlb;
 import io.faultline.actors.cpu.CpuTime;
 import io.faultline.actors.cpu.Psi;
 import io.faultline.actors.daemon.Inaction;
@@ -99,6 +104,12 @@ final class MachineState {
   final List<Inaction> inactions = new ArrayList<>();
   final CpuTime cpuTime = new CpuTime();
   final Psi psi;
+  final Tlb tlb;
+
+  /** The locks of each actor that has any. */
+  final List<LockAccount> locks = new ArrayList<>();
+
+  final LockAccount hitCounter;
   final List<SwapoffPlace> swapoffs = new ArrayList<>();
   final MemoryState memory;
   final SwapSlots slots;
@@ -134,7 +145,12 @@ final class MachineState {
             machine.cpus(),
             KernelRule.SLOT_CACHE_PER_CPU.in(kernel),
             KernelRule.FREED_SLOTS_GATHER_PER_CPU.in(kernel));
-    SwapCacheState empty = SwapCacheState.empty(swapDevices.areaPages());
+    int[] areaPages = swapDevices.areaPages();
+    double lockScale = machine.cpu().lockScale();
+    SwapCacheState unlocked = SwapCacheState.empty(areaPages);
+    SwapCacheState empty =
+        unlocked.withLocks(
+            new SwapLocks(newLocks(), unlocked.charges(), kernel, lockScale, areaPages, swapDevices.rotationalAreas()));
     PageContents contents = new PageContents(experiment);
     folios = new FolioSizes(experiment, contents);
     boolean zeroMap = KernelRule.ZERO_MAP.in(kernel) && (contents.anyZero() || folios.any());
@@ -142,6 +158,8 @@ final class MachineState {
     memory =
         MemoryState.free(
             machine.memoryPages(), Watermarks.of(machine, kernel), Lrus.of(experiment));
+    memory.locks(new LruLocks(newLocks(), kernel));
+    hitCounter = newLocks();
     swapDevices.chargeZram(swapCache.charges(), contents);
     Cgroups.add(experiment, memory, swapCache.charges());
     KernelMemory.add(experiment, memory);
@@ -155,6 +173,16 @@ final class MachineState {
             .zswap()
             .map(spec -> CompressedPool.of(experiment, spec, swapDevices.areaPages()))
             .orElse(null);
+    if (zswap != null) {
+      zswap.locks(new ZswapLocks(newLocks(), kernel, lockScale, areaPages));
+    }
+    tlb = new Tlb(new AddressSpaces(this), machine.cpus(), kernel, machine.cpu().model());
+  }
+
+  private LockAccount newLocks() {
+    LockAccount account = LockAccount.of(experiment);
+    locks.add(account);
+    return account;
   }
 
   /** A row for each task and swapoff, one for all processes of a build. */

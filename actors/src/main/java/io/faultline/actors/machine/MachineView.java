@@ -1,5 +1,7 @@
 package io.faultline.actors.machine;
 
+import io.faultline.actors.cpu.Shootdowns;
+import io.faultline.config.LockClass;
 import io.faultline.actors.cpu.Activity;
 import io.faultline.actors.vma.PageTable;
 import io.faultline.actors.vma.VmaState;
@@ -74,6 +76,16 @@ public final class MachineView {
   /** The time so far in which all threads with work were stalled on memory. */
   public long fullNanos(long now) {
     return state.psi.totalNanos(true, now);
+  }
+
+  /** The time that all CPUs have spun on a class of locks, since the measured phase began. */
+  public long lockWaitNanos(LockClass lock) {
+    return state.locks.stream().mapToLong(account -> account.waitNanos(lock)).sum();
+  }
+
+  /** The TLB shootdowns so far, including those of the setup phase. */
+  public Shootdowns shootdowns() {
+    return state.tlb.shootdowns();
   }
 
   /** The processes that have been killed so far, also in the setup phase. */

@@ -1,5 +1,6 @@
 package io.faultline.actors.machine;
 
+import io.faultline.actors.readahead.HitCounterLine;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.ActorContext;
@@ -74,6 +75,7 @@ record MachineWiring(
                 machine.cpu().timeSliceNanos(),
                 state.cpuTime,
                 state.psi,
+                state.tlb,
                 turns),
             "cpus");
     List<ActorRef<ReadaheadMessage>> statistics = statistics(context);
@@ -130,7 +132,7 @@ record MachineWiring(
                     memory,
                     cpus,
                     runtime,
-                    WorkAccount.withoutJitter(machine.cpu().costs()),
+                    WorkAccount.withoutJitter(machine.cpu().effectiveCosts()),
                     KernelRule.SWAPPED_IN_STORE_KEEPS_SLOT.in(experiment.kernel()),
                     zswap(context, memory, runtime, cpus))),
             "swap-cache");
@@ -153,6 +155,7 @@ record MachineWiring(
                                 experiment.kernel()),
                             lru.hearsOfAccesses(),
                             lru.hearsOfMapping(),
+                            machine.cpus() > 1,
                             KernelRule.PAGEVEC_SIZE.in(experiment.kernel()),
                             vma.object()
                                 ? FolioRules.NEVER
@@ -215,12 +218,14 @@ record MachineWiring(
   private List<ActorRef<ReadaheadMessage>> statistics(ActorContext<?> context) {
     List<ActorRef<ReadaheadMessage>> statistics = new ArrayList<>();
     for (ReadaheadScope scope : state.scopes.all) {
+      HitCounterLine line =
+          statistics.size() == state.scopes.global() ? new HitCounterLine(state.hitCounter, runtime) : null;
       boolean byAddresses = state.scopes.byAddresses(statistics.size());
       String name = state.scopes.name(statistics.size());
       statistics.add(
           actor(
               context,
-              ReadaheadStatistics.create(scope, experiment.machine().pageCluster(), byAddresses),
+              ReadaheadStatistics.create(scope, experiment.machine().pageCluster(), byAddresses, line),
               name));
     }
     return statistics;
@@ -358,6 +363,6 @@ record MachineWiring(
 
   private WorkAccount workAccount(String actor) {
     return WorkAccount.of(
-        experiment.machine().cpu().costs(), experiment.jitter().source(experiment.seed(), actor));
+        experiment.machine().cpu().effectiveCosts(), experiment.jitter().source(experiment.seed(), actor));
   }
 }

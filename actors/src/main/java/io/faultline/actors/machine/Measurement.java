@@ -1,5 +1,7 @@
 package io.faultline.actors.machine;
 
+import io.faultline.actors.work.LockAccount;
+import io.faultline.actors.cpu.Shootdowns;
 import io.faultline.actors.daemon.Inaction;
 import io.faultline.actors.observe.EventHash;
 import io.faultline.actors.observe.LedgerReport;
@@ -32,6 +34,7 @@ final class Measurement {
   private final List<SlotOwners> slotOwners = new ArrayList<>();
   private long measuredFrom;
   private long busyBefore;
+  private Shootdowns shootdownsBefore = new Shootdowns(0, 0, 0, 0);
   private long measuredFromDeliveries;
   private Placement placementBefore = Placement.NONE;
   private List<Placement> placementsBefore = List.of();
@@ -63,6 +66,8 @@ final class Measurement {
     measuredFrom = now;
     busyBefore = state.cpuTime.busyNanos(measuredFrom);
     measuredFromDeliveries = deliveries;
+    state.locks.forEach(LockAccount::reset);
+    shootdownsBefore = state.tlb.shootdowns();
     vmstatBefore = state.vmstat();
     foliosBefore = state.folioCounters();
     unusedBefore = state.unused(PageTable::unusedDeparted);
@@ -131,6 +136,7 @@ final class Measurement {
     Vmstat vmstat = state.vmstat().since(vmstatBefore);
     vmstat.count(
         VmstatItem.OOM_KILL, state.victims.stream().mapToInt(OomKiller.Victim::oomKills).sum());
+    long busyNanos = state.cpuTime.busyNanos(runtime.now()) - busyBefore;
     return new MachineReport(
         experiment,
         eventHash == null ? null : eventHash.hex(),
@@ -177,7 +183,8 @@ final class Measurement {
             .toList(),
         ReclaimReport.of(state, runtime.now()),
         builds(),
-        state.cpuTime.busyNanos(runtime.now()) - busyBefore,
+        busyNanos,
+        LockReport.of(state.locks, state.tlb.shootdowns().since(shootdownsBefore), busyNanos),
         state.psi.report(runtime.now()),
         List.copyOf(slotOwners),
         state.experiment.machine().folios().anySizes() == 0 || state.areas.isEmpty()

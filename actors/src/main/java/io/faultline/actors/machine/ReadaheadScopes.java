@@ -54,6 +54,12 @@ final class ReadaheadScopes {
     addObjectsToScope(vmas);
   }
 
+  /** The index of the statistics that the whole machine shares; -1 if there are none. */
+  int global() {
+    ReadaheadSpec spec = experiment.readahead();
+    return spec.scope() == ReadaheadSpec.Scope.GLOBAL && !spec.vma() ? 0 : objectScope;
+  }
+
   private void addToScope(int process) {
     int scope =
         switch (experiment.readahead().scope()) {

@@ -1,5 +1,6 @@
 package io.faultline.actors.machine;
 
+import java.util.BitSet;
 import akka.actor.typed.ActorRef;
 import io.faultline.actors.filemap.FilePages;
 import io.faultline.actors.swap.ActiveAreas;
@@ -199,7 +200,7 @@ final class SwapDevices {
         actors.get(stated.backing().map(backing -> indexes.of(backing.device())).orElse(device)),
         firstBlocks[device],
         experiment.kernel(),
-        WorkAccount.withoutJitter(experiment.machine().cpu().costs()),
+        WorkAccount.withoutJitter(experiment.machine().cpu().effectiveCosts()),
         repetitions);
   }
 
@@ -234,6 +235,15 @@ final class SwapDevices {
         experiment.machine().cpus(),
         rotational,
         SlotAllocators.of(experiment, area.spec(), rotational));
+  }
+
+  /** The indexes of the areas on rotational devices. */
+  BitSet rotationalAreas() {
+    BitSet rotational = new BitSet();
+    for (int area = 0; area < areas.size(); area++) {
+      rotational.set(area, devices.get(areas.get(area).device()).spec().rotational());
+    }
+    return rotational;
   }
 
   /** Slots of each area. */

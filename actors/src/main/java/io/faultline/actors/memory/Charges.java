@@ -392,12 +392,20 @@ final class Charges {
   private void answer(Charge charge, int[] charged, int[] restored, long readNanos) {
     int folios = charged.length / frames.pages(charged[0]);
     Work allocation = charge.pastCache() ? Work.ALLOCATE_UNCACHED : Work.ALLOCATE;
+    long now = outside.clock().now();
     long delay =
-        outside.work().add(allocation, folios).addNanos(readNanos).settle(outside.clock().now());
-    lastAnswerAt = Math.max(lastAnswerAt, outside.clock().now() + delay);
+        outside.work().add(allocation, folios).addNanos(readNanos).settle(now)
+            + lockLru(charge, folios, now);
+    lastAnswerAt = Math.max(lastAnswerAt, now + delay);
     outside
         .clock()
         .tellAfter(delay, charge.replyTo(), new Charged(charge.requestId(), charged, restored));
+  }
+
+  /** Takes the LRU lock for new folios if it is due, and returns the time that the CPU has lost. */
+  long lockLru(Charge charge, int folios, long now) {
+    boolean drains = windowsDrain && folios > 1 && !charge.pastCache();
+    return state.locks().add(charge.cpu(), now, charge.groups()[0], folios, drains);
   }
 
   /** Reads file pages that are in memory, which need no charge. */

@@ -331,6 +331,8 @@ public final class Memory extends MachineActor<MemoryMessage> {
       charges.swapoffOver(over.replyTo());
     } else if (message instanceof CpuSpent spent) {
       jobs.get(spent.job()).work.addNanos(spent.cpuNanos());
+    } else if (message instanceof MemoryMessage.TlbFlushed flushed) {
+      state.locks().owe(flushed.cpu(), clock.now(), flushed.nanos());
     } else if (message instanceof ZswapUses uses) {
       groups.get(uses.group()).compressed(uses.groupPages());
       pool.resize(uses.poolPages());

@@ -28,6 +28,7 @@ public final class MemoryState {
 
   private @Nullable ReclaimJobs reclaims;
   private long metadataPages;
+  private LruLocks locks = LruLocks.none();
 
   private MemoryState(Frames frames, Watermarks watermarks, LruKind lru) {
     this.frames = frames;
@@ -66,6 +67,15 @@ public final class MemoryState {
    */
   public void addReclaimWriter(int thread, int group) {
     reclaimWriters.add(new ReclaimWriter(thread, groups.get(group)));
+  }
+
+  public LruLocks locks() {
+    return locks;
+  }
+
+  /** Gives the lists their locks, before the machine starts. */
+  public void locks(LruLocks ofKernel) {
+    locks = ofKernel;
   }
 
   public DirtyFiles dirtyFiles() {

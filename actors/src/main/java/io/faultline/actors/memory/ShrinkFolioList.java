@@ -110,6 +110,7 @@ final class ShrinkFolioList {
     int pages = job.batch.pages();
     job.batchTaken(pages);
     counters.scanned(job, pages);
+    state.locks().isolate(job, clock.now());
     lookAt(job);
   }
 
@@ -179,7 +180,7 @@ final class ShrinkFolioList {
     if (droppable != 0) {
       int[] dropped = batch.framesOfPages(droppable, Frames.NONE);
       int[] heads = frames.heads(dropped);
-      neighbours.swapCache().tell(new Drop(job.number, dropped, heads, evictionAge, tiers(heads)));
+      neighbours.swapCache().tell(new Drop(job.number, job.cpu, dropped, heads, evictionAge, tiers(heads)));
     }
     boolean lookAround = looksAround && !job.scan.agingActive && !job.isAdvised();
     for (long rest = batch.pending() & ~unmapped; rest != 0; ) {
@@ -189,7 +190,7 @@ final class ShrinkFolioList {
       vma(batch, part)
           .tell(
               atOnce
-                  ? new AgeAndUnmap(job.number, mapped, pages, evictionAge, tiers(mapped))
+                  ? new AgeAndUnmap(job.number, job.cpu, mapped, pages, evictionAge, tiers(mapped))
                   : new Age(
                       job.number, mapped, pages, frames.heads(mapped), lookAround, pastBatch));
       batch.answersAwaited++;
@@ -427,6 +428,7 @@ final class ShrinkFolioList {
           .tell(
               new Unmap(
                   job.number,
+                  job.cpu,
                   mapped,
                   frames.pagesOfVma(mapped),
                   heads,
@@ -517,6 +519,8 @@ final class ShrinkFolioList {
     long left = batch.all() & ~batch.with(Outcome.LATER);
     int pages = batch.pages(left);
     long back = left & ~batch.with(Outcome.FREED);
+    boolean notesCost = !looksAround && !job.isAdvised() && (back != 0 || batch.pagesWritten > 0);
+    state.locks().putBack(job, clock.now(), Long.bitCount(back), notesCost);
     // a page of a file that is freed remembers how many were activated before it
     if (back != 0 && batch.goBack(back) && !job.scan.ofFiles) {
       lru.putBack(state.group(batch.frame(first(back))), batch, back);
@@ -581,7 +585,8 @@ final class ShrinkFolioList {
 
   /** Continues the job after the CPU time of its work has passed. */
   private void settleWork(ReclaimJob job) {
-    job.batch.evicted.takes(job.work.settle(clock.now()));
+    long now = clock.now();
+    job.batch.evicted.takes(job.work.settle(now) + state.locks().settle(job, now));
     beginPart(job);
   }
 

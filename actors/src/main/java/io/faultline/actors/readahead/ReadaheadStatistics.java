@@ -1,5 +1,7 @@
 package io.faultline.actors.readahead;
 
+import akka.actor.typed.ActorRef;
+import org.jspecify.annotations.Nullable;
 import akka.actor.typed.Behavior;
 import io.faultline.protocol.CpusMessage.HitsCounted;
 import io.faultline.protocol.MachineActor;
@@ -31,10 +33,12 @@ public final class ReadaheadStatistics extends MachineActor<ReadaheadMessage> {
   private final ReadaheadHeuristic heuristic;
   private final int pageCluster;
   private final boolean byAddresses;
+  private final @Nullable HitCounterLine line;
   private ReadaheadState state;
 
-  private ReadaheadStatistics(ReadaheadScope scope, int pageCluster, boolean byAddresses) {
+  private ReadaheadStatistics(ReadaheadScope scope, int pageCluster, boolean byAddresses, @Nullable HitCounterLine line) {
     this.scope = scope;
+    this.line = line;
     this.heuristic = scope.heuristic();
     this.state = scope.state();
     this.pageCluster = Math.min(pageCluster, LARGEST_ORDER);
@@ -48,10 +52,11 @@ public final class ReadaheadStatistics extends MachineActor<ReadaheadMessage> {
    * @param pageCluster base-2 logarithm of the largest window, at least 0; more than 30 counts as
    *     30
    * @param byAddresses whether windows lie around addresses rather than slots
+   * @param line null unless the whole machine shares these statistics
    */
   public static Behavior<ReadaheadMessage> create(
-      ReadaheadScope scope, int pageCluster, boolean byAddresses) {
-    return new ReadaheadStatistics(scope, pageCluster, byAddresses);
+      ReadaheadScope scope, int pageCluster, boolean byAddresses, @Nullable HitCounterLine line) {
+    return new ReadaheadStatistics(scope, pageCluster, byAddresses, line);
   }
 
   @Override
@@ -59,6 +64,9 @@ public final class ReadaheadStatistics extends MachineActor<ReadaheadMessage> {
     if (message instanceof Hit hit) {
       SwapFault fault = hit.fault();
       heuristic.hit(state, position(fault), hit.flagged());
+      if (line != null && hit.flagged()) {
+        line.hit(fault.cpu(), 1);
+      }
       scope.ledger().found(0, fault.task(), hit.provider(), hit.flagged(), state.hits());
     } else if (message instanceof ChooseWindow miss) {
       if (miss.largest()) {
@@ -90,6 +98,9 @@ public final class ReadaheadStatistics extends MachineActor<ReadaheadMessage> {
 
   private void count(Hits hits) {
     SwapFault first = hits.run().fault();
+    if (line != null) {
+      line.hit(first.cpu(), hits.times().length);
+    }
     for (int i = 0; i < hits.times().length; i++) {
       heuristic.hit(state, position(first.vma(), first.page() + i, hits.run().entries()[i]), true);
       scope.ledger().found(0, first.task(), hits.provider(), true, state.hits(), hits.times()[i]);
@@ -120,9 +131,18 @@ public final class ReadaheadStatistics extends MachineActor<ReadaheadMessage> {
     int counted = pageCluster > 0 ? window : 0;
     boolean stolen = scope.ledger().decided(0, fault.task(), counted, state.hits());
     if (byAddresses) {
-      fault.replyTo().tell(new PlaceWindow(fault, window, previous, stride, behind, stolen));
+      answer(fault, fault.replyTo(), new PlaceWindow(fault, window, previous, stride, behind, stolen));
     } else {
-      miss.replyTo().tell(new ReadWindow(fault, window, stride, behind, stolen));
+      answer(fault, miss.replyTo(), new ReadWindow(fault, window, stride, behind, stolen));
+    }
+  }
+
+  /** Answers a miss when its CPU has the cache line of the counter. */
+  private <T> void answer(SwapFault fault, ActorRef<T> receiver, T window) {
+    if (line == null || pageCluster == 0) {
+      receiver.tell(window);
+    } else {
+      line.miss(fault.cpu(), receiver, window);
     }
   }
 

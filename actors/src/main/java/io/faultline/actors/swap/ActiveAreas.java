@@ -1,5 +1,7 @@
 package io.faultline.actors.swap;
 
+import io.faultline.protocol.SwapCacheMessage.SlotsSearched;
+import java.util.function.Consumer;
 import io.faultline.protocol.SwapEntry;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -32,7 +34,7 @@ public final class ActiveAreas {
   private long usedSlots;
   private int rotational;
 
-  private record Area(int index, AreaSlots slots, int priority, boolean refusesLargeFolios) {}
+  private record Area(int index, AreaSlots slots, int priority, boolean refusesLargeFolios, AreaSearches searches) {}
 
   /** Adds an area on a block device, and returns its index. */
   public int add(AreaSlots slots, int priority) {
@@ -53,7 +55,7 @@ public final class ActiveAreas {
     if (index == SwapEntry.MAX_AREAS) {
       throw new IllegalStateException("more than " + SwapEntry.MAX_AREAS + " swap areas");
     }
-    Area area = new Area(index, slots, priority, refusesLargeFolios);
+    Area area = new Area(index, slots, priority, refusesLargeFolios, new AreaSearches(slots));
     areas.add(area);
     totalSlots += slots.pages();
     usedSlots += slots.inUse();
@@ -110,6 +112,9 @@ public final class ActiveAreas {
     for (int k = 0; k < found; k++) {
       out[k] = SwapEntry.of(area.index, slots[k]);
     }
+    if (found > 0) {
+      area.searches.found(out[0], found);
+    }
     return found;
   }
 
@@ -144,6 +149,7 @@ public final class ActiveAreas {
     if (area.slots.freeSlots() == 0) {
       line.remove(area);
     }
+    area.searches.found(SwapEntry.of(area.index, first), 1);
     return SwapEntry.of(area.index, first);
   }
 
@@ -207,6 +213,13 @@ public final class ActiveAreas {
     usedSlots++;
     if (area.slots.inUse() == area.slots.pages()) {
       line.remove(area);
+    }
+  }
+
+  /** Reports the searches since the last call, as those of one CPU. */
+  void reportSearches(int cpu, Consumer<SlotsSearched> to) {
+    for (Area area : areas) {
+      area.searches.report(cpu, to);
     }
   }
 

@@ -53,6 +53,7 @@ public final class ClusterLists implements SlotAllocator {
 
   private final Search search;
   private boolean rotational;
+  private long moves;
 
   /**
    * Where each CPU goes on for each order, or all do; SwapMap.NONE if its cluster has no more room.
@@ -290,8 +291,14 @@ public final class ClusterLists implements SlotAllocator {
     }
   }
 
+  /** How often a cluster has been put on a list. */
+  long moves() {
+    return moves;
+  }
+
   /** Moves a cluster to the end of a list. */
   private void move(int cluster, int to) {
+    moves++;
     int from = list[cluster];
     if (from != NONE) {
       int before = previous[cluster];

@@ -1,5 +1,6 @@
 package io.faultline.actors.swap;
 
+import io.faultline.protocol.VirtualClock;
 import akka.actor.typed.ActorRef;
 import io.faultline.actors.observe.Vmstat;
 import io.faultline.actors.observe.VmstatItem;
@@ -35,6 +36,8 @@ final class Pageout {
   private final SlotTable slots;
   private final PlugTable plugs;
   private final SwapCharges charges;
+  private final SwapLocks locks;
+  private final VirtualClock clock;
   private final StoresUnderWay stores;
   private final Vmstat vmstat;
   private final @Nullable IntPredicate zeroMap;
@@ -64,6 +67,8 @@ final class Pageout {
     this.slots = state.slots();
     this.plugs = state.plugs();
     this.charges = state.charges();
+    this.locks = state.locks();
+    this.clock = outside.clock();
     this.stores = state.stores();
     this.vmstat = state.vmstat();
     this.zeroMap = state.zeroMap();
@@ -79,6 +84,7 @@ final class Pageout {
 
   /** Writes unmapped folios to swap; frees those that swap has already. */
   void evict(Evict evict) {
+    locks.runsOn(evict.cpu(), clock.now());
     int[] heads = Heads.distinct(evict.heads());
     Fate[] fates = new Fate[heads.length];
     boolean[] unchanged = slots.asInSlot(evict.entries());
@@ -97,7 +103,12 @@ final class Pageout {
     for (int i = from; i < to; i++) {
       clean &= unchanged[i] && !evict.dirty()[i];
     }
+    if (!clean && !slots.cached(entries[from])) {
+      locks.added(entries[from]);
+    }
+    locks.unmapped(entries[from], evict.ptes()[from]);
     if (clean) {
+      locks.deleted(entries[from]);
       for (int i = from; i < to; i++) {
         slots.evict(entries[i], evict.ptes()[i], shadow);
       }
@@ -118,6 +129,7 @@ final class Pageout {
       write(entries[i], evict.contents()[i]);
     }
     slots.join(entries[from], to - from);
+    locks.writes(entries[from]);
     return Fate.WRITEBACK;
   }
 
@@ -145,6 +157,7 @@ final class Pageout {
 
   /** Drops folios that nobody maps. */
   void drop(Drop drop) {
+    locks.runsOn(drop.cpu(), clock.now());
     int[] heads = Heads.distinct(drop.heads());
     Fate[] fates = new Fate[heads.length];
     boolean[] unused = slots.unused(drop.frames());
@@ -181,7 +194,7 @@ final class Pageout {
     }
     if (!dirty) {
       for (long entry = first; entry < end; entry++) {
-        references.delete(entry, 0);
+        references.deleteWritten(entry);
       }
       return Fate.FREED;
     }
@@ -190,6 +203,7 @@ final class Pageout {
       write(entry, slots.content(entry));
     }
     slots.join(first, (int) (end - first));
+    locks.writes(first);
     return Fate.WRITEBACK;
   }
 
@@ -233,7 +247,7 @@ final class Pageout {
     for (int i = 0; i < writes; i++) {
       if (io.atOnce(toWrite[i]) != null) {
         slots.endWriteback(toWrite[i]);
-        slots.delete(toWrite[i]);
+        references.leaveCache(toWrite[i]);
       }
     }
     return cpuNanos;
@@ -246,7 +260,11 @@ final class Pageout {
         return false;
       }
     }
+    AtOnce atOnce = io.atOnce(entries[from]);
     for (int i = from; i < to; i++) {
+      if (atOnce != null) {
+        locks.stored(entries[i], io.writeNanos(atOnce, entries, tags, i, i + 1));
+      }
       write(entries[i], tags[i]);
     }
     folios.count(FolioStat.SWPOUT, to - from);
@@ -280,9 +298,9 @@ final class Pageout {
   private void freeZero(long entry) {
     vmstat.count(VmstatItem.SWPOUT_ZERO);
     slots.endWriteback(entry);
-    slots.delete(entry);
+    references.leaveCache(entry);
     if (zswap != null) {
-      zswap.tell(new Invalidate(entry));
+      zswap.tell(new Invalidate(locks.account().cpu(), entry));
     }
   }
 
@@ -313,8 +331,9 @@ final class Pageout {
   /** Memory hears what an eviction took before it hears what it gave. */
   private void spend(int job, long cpuNanos) {
     charges.tell(memory);
-    if (cpuNanos > 0) {
-      memory.tell(new CpuSpent(job, cpuNanos));
+    long nanos = cpuNanos + locks.settle();
+    if (nanos > 0) {
+      memory.tell(new CpuSpent(job, nanos));
     }
   }
 
@@ -328,13 +347,15 @@ final class Pageout {
       groups[i] = slots.group(entries[i]);
       headOfPage[i] = slots.frame(entries[i] & -slots.folioPages(entries[i]));
     }
-    int request = stores.add(new StoresUnderWay.Eviction(job, heads, fates, entries, tags));
-    zswap.tell(new Store(request, entries, headOfPage, tags, groups, self));
+    int cpu = locks.account().cpu();
+    int request = stores.add(new StoresUnderWay.Eviction(job, cpu, heads, fates, entries, tags));
+    zswap.tell(new Store(request, cpu, entries, headOfPage, tags, groups, self));
   }
 
   /** Zswap has stored some folios of an eviction; the device gets the rest. */
   void stored(Stored stored) {
     StoresUnderWay.Eviction eviction = stores.take(stored.requestId());
+    locks.runsOn(eviction.cpu(), clock.now());
     long[] entries = eviction.entries();
     Written kept = new Written(entries.length);
     writes = 0;
@@ -377,7 +398,7 @@ final class Pageout {
     }
     for (long entry = first; entry < first + pages; entry++) {
       if (!wanted || slots.endWriteback(entry)) {
-        references.delete(entry, 0);
+        references.deleteWritten(entry);
       }
     }
     return wanted ? Fate.WRITEBACK : Fate.FREED;
@@ -406,7 +427,7 @@ final class Pageout {
     written.add(slots.frame(first), slots.mapped(first));
     for (long entry = first; entry < first + pages; entry++) {
       if (slots.endWriteback(entry)) {
-        references.delete(entry, 0);
+        references.deleteWritten(entry);
       } else {
         lock.wakeWaiters(entry);
       }

@@ -49,7 +49,7 @@ final class PagesLetGo {
   }
 
   private void putEntry(long entry, int cpu) {
-    slots.putEntry(entry);
+    references.zapped(entry, cpu);
     if (slots.free(entry)) {
       references.freed(entry, cpu);
     } else if (deletable(entry)) {
@@ -156,8 +156,7 @@ final class PagesLetGo {
     }
     for (long entry = any & -pages, end = entry + pages; entry < end; entry++) {
       frames[count++] = slots.frame(entry);
-      slots.delete(entry);
-      references.freed(entry, cpu);
+      references.delete(entry, cpu);
     }
   }
 

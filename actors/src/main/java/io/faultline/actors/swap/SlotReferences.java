@@ -1,5 +1,6 @@
 package io.faultline.actors.swap;
 
+import io.faultline.protocol.VirtualClock;
 import akka.actor.typed.ActorRef;
 import io.faultline.actors.swap.SwapCache.AtOnce;
 import io.faultline.actors.swap.SwapCache.Backing;
@@ -20,6 +21,8 @@ final class SlotReferences {
 
   private final SlotTable slots;
   private final SwapCharges charges;
+  private final SwapLocks locks;
+  private final VirtualClock clock;
   private final ActorRef<SwapAreasMessage> swapAreas;
   private final @Nullable ActorRef<ZswapMessage> zswap;
   private final boolean storesKeepSlots;
@@ -27,9 +30,17 @@ final class SlotReferences {
   private final boolean anyAlone;
   private boolean swapFull;
 
+  /** The folio that left the swap cache last. Its other pages follow without taking the locks. */
+  private long folio;
+
+  private int folioPages;
+  private int restOfFolio;
+
   SlotReferences(SwapCacheState state, Surroundings outside) {
     this.slots = state.slots();
     this.charges = state.charges();
+    this.locks = state.locks();
+    this.clock = outside.clock();
     this.swapAreas = outside.swapAreas();
     this.zswap = outside.zswap();
     this.storesKeepSlots = outside.storesKeepSlots();
@@ -55,6 +66,7 @@ final class SlotReferences {
     long entry = fault.entry();
     boolean mappedBefore = slots.mapped(entry); // by another process of its fork family
     slots.map(entry, fault.vma(), fault.page());
+    locks.mapped(fault.cpu(), entry, 1);
     if (triesToFree(fault)
         && !mappedBefore
         && (fault.unuse() || slots.folioPages(entry) == 1)
@@ -117,18 +129,55 @@ final class SlotReferences {
 
   /** Takes a page out of the swap cache. */
   void delete(long entry, int cpu) {
-    slots.delete(entry);
+    locks.runsOn(cpu, clock.now());
+    remove(entry, cpu);
+  }
+
+  /** The same for reclaim and the end of a write, whose slots go to the return list of CPU 0. */
+  void deleteWritten(long entry) {
+    locks.runsOn(SwapLocks.SAME_CPU, clock.now());
+    remove(entry, 0);
+  }
+
+  private void remove(long entry, int cpu) {
+    leaveCache(entry);
     if (slots.free(entry)) {
-      freed(entry, cpu);
+      release(entry, cpu);
     }
+  }
+
+  /** Removes the page of a slot, under the locks of the CPU that they were last told. */
+  void leaveCache(long entry) {
+    if (restOfFolio > 0 && (entry & -folioPages) == folio) {
+      restOfFolio--;
+    } else if (!slots.pastCache(entry)) {
+      folioPages = slots.folioPages(entry);
+      folio = entry & -folioPages;
+      restOfFolio = folioPages - 1;
+      locks.deleted(entry);
+    }
+    slots.delete(entry);
+  }
+
+  /** A pte with a swap entry is removed without a fault. */
+  void zapped(long entry, int cpu) {
+    locks.runsOn(cpu, clock.now());
+    locks.zapped(entry);
+    slots.putEntry(entry);
   }
 
   /** Nothing refers to a slot any more: it goes to the return list of a CPU. */
   void freed(long entry, int cpu) {
+    locks.runsOn(cpu, clock.now());
+    release(entry, cpu);
+  }
+
+  private void release(long entry, int cpu) {
+    locks.freed(entry);
     swapAreas.tell(new Free(cpu, entry));
     charges.free(entry, slots.group(entry));
     if (zswap != null) {
-      zswap.tell(new Invalidate(entry));
+      zswap.tell(new Invalidate(locks.account().cpu(), entry));
     }
   }
 }

@@ -1,5 +1,6 @@
 package io.faultline.actors.swap;
 
+import io.faultline.actors.work.SlotRanges;
 import java.util.Arrays;
 
 /**
@@ -17,7 +18,7 @@ import java.util.Arrays;
 public final class SsdClusters implements SlotAllocator {
 
   /** Slots of one address space of the swap cache, {@code SWAP_ADDRESS_SPACE_PAGES}. */
-  public static final int ADDRESS_SPACE = 16384;
+  public static final int ADDRESS_SPACE = SlotRanges.ADDRESS_SPACE;
 
   private static final int NONE = -1;
 
@@ -168,6 +169,10 @@ public final class SsdClusters implements SlotAllocator {
       }
       cpuCluster[cursor] = NONE;
     }
+  }
+
+  boolean hasFreeCluster() {
+    return head != NONE;
   }
 
   private void append(int cluster) {

@@ -17,7 +17,7 @@ public final class StoresUnderWay {
    * @param entries slots that zswap is asked about
    * @param contents tags of what their pages hold
    */
-  record Eviction(int job, int[] frames, Fate[] fates, long[] entries, int[] contents) {}
+  record Eviction(int job, int cpu, int[] frames, Fate[] fates, long[] entries, int[] contents) {}
 
   private final List<@Nullable Eviction> evictions = new ArrayList<>();
 

@@ -63,6 +63,9 @@ public final class SwapAreas extends MachineActor<SwapAreasMessage> {
       }
     } else if (message instanceof Allocate allocate) {
       long[] entries = allocate(allocate.cpu(), allocate.orders());
+      if (watcher != null) {
+        slots.areas().reportSearches(allocate.cpu(), watcher::tell);
+      }
       allocate.replyTo().tell(new SlotsAllocated(allocate.job(), entries));
       long[] passed = slots.areas().takePassed();
       if (passed.length > 0 && watcher != null) {

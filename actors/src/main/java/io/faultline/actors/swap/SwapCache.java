@@ -160,6 +160,8 @@ public final class SwapCache extends MachineActor<SwapCacheMessage> {
   private final SlotTable slots;
   private final PlugTable plugs;
   private final SwapCharges charges;
+  private final SwapLocks locks;
+  private final VirtualClock clock;
   private final ActorRef<SwapAreasMessage> swapAreas;
   private final ActorRef<MemoryMessage> memory;
   private final Vmstat vmstat;
@@ -183,6 +185,8 @@ public final class SwapCache extends MachineActor<SwapCacheMessage> {
     this.slots = state.slots();
     this.plugs = state.plugs();
     this.charges = state.charges();
+    this.locks = state.locks();
+    this.clock = outside.clock();
     this.memory = outside.memory();
     this.vmstat = state.vmstat();
     this.readahead = outside.readahead();
@@ -239,6 +243,9 @@ public final class SwapCache extends MachineActor<SwapCacheMessage> {
       unuse(unuse.fault(), unuse.rules());
     } else if (message instanceof Evict evict) {
       pageout.evict(evict);
+    } else if (message instanceof SwapCacheMessage.SlotsSearched search) {
+      locks.runsOn(search.cpu(), clock.now());
+      locks.searched(search);
     } else if (message instanceof WhoMaps asked) {
       pageout.whoMaps(asked);
     } else if (message instanceof Drop drop) {
@@ -374,6 +381,7 @@ public final class SwapCache extends MachineActor<SwapCacheMessage> {
       slots.clearReadahead(entries[i]);
       slots.map(entries[i], fault.vma(), fault.page() + i);
     }
+    locks.mapped(fault.cpu(), entries[hits - 1], hits);
     vmstat.count(VmstatItem.SWAP_RA_HIT, hits);
     ActorRef<ReadaheadMessage> statistics = vmaDecides(fault) ? null : statistics(fault);
     fault.replyTo().tell(new FoundRun(run, frames, provider, contents, statistics));

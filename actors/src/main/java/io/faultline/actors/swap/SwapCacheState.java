@@ -23,6 +23,7 @@ public record SwapCacheState(
     ReadaheadUse use,
     FolioCounters folios,
     SwapCharges charges,
+    SwapLocks locks,
     @Nullable IntPredicate zeroMap) {
 
   /**
@@ -32,6 +33,7 @@ public record SwapCacheState(
    */
   public static SwapCacheState empty(int[] areaPages) {
     ReadaheadUse use = new ReadaheadUse();
+    SwapCharges charges = new SwapCharges();
     return new SwapCacheState(
         new SlotTable(areaPages, use),
         new PlugTable(),
@@ -39,7 +41,8 @@ public record SwapCacheState(
         new Vmstat(),
         use,
         new FolioCounters(),
-        new SwapCharges(),
+        charges,
+        SwapLocks.none(charges),
         null);
   }
 
@@ -56,6 +59,11 @@ public record SwapCacheState(
 
   /** The same of a kernel that knows pages of zeros. */
   public SwapCacheState withZeroMap(IntPredicate isZero) {
-    return new SwapCacheState(slots, plugs, stores, vmstat, use, folios, charges, isZero);
+    return new SwapCacheState(slots, plugs, stores, vmstat, use, folios, charges, locks, isZero);
+  }
+
+  /** The same with the locks of a kernel. */
+  public SwapCacheState withLocks(SwapLocks ofKernel) {
+    return new SwapCacheState(slots, plugs, stores, vmstat, use, folios, charges, ofKernel, zeroMap);
   }
 }

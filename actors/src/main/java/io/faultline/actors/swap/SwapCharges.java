@@ -94,6 +94,17 @@ public final class SwapCharges {
     return pool != null && pool.holds(onDevice(entry));
   }
 
+  /** The size class of a slot's object in zram; -1 if it has none. */
+  int sizeClass(long entry) {
+    ZramPool pool = zramOfArea[SwapEntry.area(entry)];
+    return pool == null ? -1 : pool.sizeClass(onDevice(entry));
+  }
+
+  /** The number of the zram pool of a slot that has a {@link #sizeClass}. */
+  int pool(long entry) {
+    return pools.indexOf(zramOfArea[SwapEntry.area(entry)]);
+  }
+
   private int onDevice(long entry) {
     return firstPages[SwapEntry.area(entry)] + SwapEntry.slot(entry);
   }

@@ -42,6 +42,7 @@ final class Swapin {
 
   private final SlotTable slots;
   private final SwapCharges charges;
+  private final SwapLocks locks;
   private final PlugTable plugs;
   private final Vmstat vmstat;
   private final @Nullable IntPredicate zeroMap;
@@ -73,6 +74,7 @@ final class Swapin {
       ActorRef<SwapCacheMessage> self) {
     this.slots = state.slots();
     this.charges = state.charges();
+    this.locks = state.locks();
     this.plugs = state.plugs();
     this.vmstat = state.vmstat();
     this.zeroMap = state.zeroMap();
@@ -181,8 +183,16 @@ final class Swapin {
       slots.takePastCache(entry, fault.task());
     }
     slots.join(first, pages);
-    memory.tell(
-        new ChargeFolio(open(PlugInFlight.ofFolio(entries, lookup), fault), lookup.reclaims()));
+    locks.runsOn(fault.cpu(), clock.now());
+    locks.claimedPastCache(first);
+    ChargeFolio charge =
+        new ChargeFolio(open(PlugInFlight.ofFolio(entries, lookup), fault), lookup.reclaims());
+    long lost = locks.settle();
+    if (lost > 0) {
+      clock.tellAfter(lost, memory, charge);
+    } else {
+      memory.tell(charge);
+    }
   }
 
   /** Takes a slot of a window unless it is free or cached, and notes it in {@link #window}. */
@@ -226,7 +236,20 @@ final class Swapin {
       return;
     }
     PlugInFlight plug = new PlugInFlight(Arrays.copyOf(window, count), fault, asleep, alone);
-    clock.tellAfter(cpuNanos, memory, open(plug, fault));
+    claim(plug, fault);
+    clock.tellAfter(cpuNanos + locks.settle(), memory, open(plug, fault));
+  }
+
+  /** Takes the locks for the slots of a plug. */
+  private void claim(PlugInFlight plug, SwapFault fault) {
+    locks.runsOn(fault.cpu(), clock.now());
+    for (long entry : plug.entries()) {
+      if (slots.pastCache(entry)) {
+        locks.claimedPastCache(entry);
+      } else {
+        locks.claimed(entry);
+      }
+    }
   }
 
   /** Opens a plug, and returns the charge for its frames. */
@@ -308,7 +331,8 @@ final class Swapin {
       if (plug.fault() != null) {
         lock.stalls.decompressing(plug.fault().task());
       }
-      zswap.tell(new Load(request, entries, groupsOf(entries), plug.alone(), self));
+      int cpu = plug.fault() == null ? 0 : plug.fault().cpu();
+      zswap.tell(new Load(request, cpu, entries, groupsOf(entries), plug.alone(), self));
       return;
     }
     io.read(request, entries);

@@ -121,6 +121,11 @@ public final class ZramPool {
     return true;
   }
 
+  /** The size class of a page's object; -1 if it has none. */
+  int sizeClass(int page) {
+    return objects.get(page) ? zsmalloc.sizeClass(size(page)) : -1;
+  }
+
   void shrink(ShrinkZsmalloc asked) {
     zsmalloc.shrink(asked);
   }

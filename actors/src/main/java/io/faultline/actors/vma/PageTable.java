@@ -163,6 +163,11 @@ public final class PageTable {
     return (flags[page] & DIRTY) != 0;
   }
 
+  /** Whether the pte itself is dirty. A page can be dirty without that, if it has lost its slot. */
+  boolean storedTo(int page) {
+    return (flags[page] & (DIRTY | WRITABLE)) == (DIRTY | WRITABLE);
+  }
+
   /** The mapped frame, -1 if none. */
   public int frame(int page) {
     return (int) words[2 * page + 1] - 1;

@@ -32,6 +32,7 @@ final class Rmap {
   private final VmaState state;
   private final PageTable table;
   private final YoungPages young;
+  private final TlbBatch tlb;
   private final IntPredicate isZero;
   private final boolean accessesAreTold;
   private final ActorRef<MemoryMessage> memory;
@@ -42,6 +43,7 @@ final class Rmap {
     this.state = state;
     this.table = state.table();
     this.young = new YoungPages(table);
+    this.tlb = new TlbBatch(state, outside);
     this.isZero = outside.folios().isZero();
     this.memory = outside.memory();
     this.swapCache = outside.swapCache();
@@ -151,10 +153,12 @@ final class Rmap {
       entries[n] = table.entry(found[i]);
       contents[n] = table.tag(found[i]);
       tiers[n] = asked.tiers()[i];
-      ptes[n] = unmap(frames[n], found[i], entries[n], false);
+      ptes[n] = unmap(frames[n], found[i], entries[n], false, true);
     }
+    tlb.flush(asked.cpu());
     return new Evict(
         asked.job(),
+        asked.cpu(),
         frames,
         frames,
         entries,
@@ -242,9 +246,10 @@ final class Rmap {
         dirty[count] = table.dirty(page);
         contents[count] = table.tag(page);
         tiers[count] = unmap.tiers()[i];
-        ptes[count] = unmap(frames[count], page, entries[count], written);
+        ptes[count] = unmap(frames[count], page, entries[count], written, i == from);
       }
     }
+    tlb.flush(unmap.cpu());
     if (busyCount > 0) {
       Fate[] fates = new Fate[busyCount];
       Arrays.fill(fates, Fate.BUSY);
@@ -255,6 +260,7 @@ final class Rmap {
       swapCache.tell(
           new Evict(
               unmap.job(),
+              unmap.cpu(),
               all ? frames : Arrays.copyOf(frames, count),
               all ? heads : Arrays.copyOf(heads, count),
               all ? entries : Arrays.copyOf(entries, count),
@@ -305,16 +311,23 @@ final class Rmap {
   }
 
   /** Replaces all ptes of a frame and returns their number. */
-  private int unmap(int frame, int first, long entry, boolean written) {
-    table.unmap(first, entry, written);
+  private int unmap(int frame, int first, long entry, boolean written, boolean isHead) {
+    clear(first, entry, written, isHead);
     int ptes = 1;
     for (int pte = first + table.rowPages(); pte < table.pages(); pte += table.rowPages()) {
       if (table.frame(pte) == frame) {
-        table.unmap(pte, entry, written);
+        clear(pte, entry, written, isHead);
         ptes++;
       }
     }
     state.wentToSlot(entry, first);
     return ptes;
+  }
+
+  private void clear(int pte, long entry, boolean written, boolean isHead) {
+    if (isHead) {
+      tlb.add(pte);
+    }
+    table.unmap(pte, entry, written);
   }
 }

@@ -69,6 +69,7 @@ public final class Vma extends MachineActor<VmaMessage> {
    *     to v5.17
    * @param tellsAccesses whether memory is told of every access, as the exact LRU needs
    * @param tellsMapping whether memory is told at once of each page from swap that is mapped
+   * @param hasOtherCpus whether the machine has several CPUs, so that there are TLB shootdowns
    */
   public record Surroundings(
       VirtualClock clock,
@@ -80,6 +81,7 @@ public final class Vma extends MachineActor<VmaMessage> {
       boolean storeFreesSlot,
       boolean tellsAccesses,
       boolean tellsMapping,
+      boolean hasOtherCpus,
       int pagevecSize,
       FolioRules folios,
       ActorRef<SwapCacheMessage> swapCache,

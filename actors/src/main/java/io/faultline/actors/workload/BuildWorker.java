@@ -1,5 +1,6 @@
 package io.faultline.actors.workload;
 
+import io.faultline.protocol.TaskMessage.Shootdown;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Behaviors;
@@ -86,6 +87,7 @@ public final class BuildWorker extends MachineActor<TaskMessage> {
   private long revokedSliceEnd = -1;
   private final Computation computation;
   private long owedNanos;
+  private long interruptedNanos;
 
   private BuildWorker(
       int task, Surroundings outside, TaskRecord record, ActorRef<TaskMessage> self) {
@@ -120,6 +122,8 @@ public final class BuildWorker extends MachineActor<TaskMessage> {
       sliceEnd = dispatched.sliceEnd();
       revokedSliceEnd = -1;
       goOn();
+    } else if (message instanceof Shootdown shootdown) {
+      interruptedNanos += shootdown.nanos();
     } else if (message instanceof Preempted preempted) {
       preempted(preempted.sliceEnd());
     } else if (message instanceof Kill kill) {
@@ -226,7 +230,8 @@ public final class BuildWorker extends MachineActor<TaskMessage> {
     next += touched.accesses();
     cpu = touched.cpu();
     sliceEnd = touched.sliceEnd();
-    owedNanos = touched.owedNanos();
+    owedNanos = touched.owedNanos() + interruptedNanos;
+    interruptedNanos = 0;
     record.touched(touched.accesses(), touched.served(), touched.latencyNanos());
     record.computed(touched.accesses() * outside.accessNanos());
     goOn();

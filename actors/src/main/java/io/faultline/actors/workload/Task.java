@@ -1,5 +1,6 @@
 package io.faultline.actors.workload;
 
+import io.faultline.protocol.TaskMessage.Shootdown;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Behaviors;
@@ -117,6 +118,7 @@ public final class Task extends MachineActor<TaskMessage> {
   private boolean throttled;
   private boolean sliceIsEmpty;
   private long owedNanos;
+  private long interruptedNanos;
   private int burstLeft;
   private int turn;
   private boolean turnIsOver;
@@ -172,6 +174,8 @@ public final class Task extends MachineActor<TaskMessage> {
     } else if (message instanceof EndTurn) {
       endsTurn = true;
       access();
+    } else if (message instanceof Shootdown shootdown) {
+      interruptedNanos += shootdown.nanos();
     } else if (message instanceof Preempted preempted) {
       throttled |= preempted.throttled();
       preempted(preempted.sliceEnd());
@@ -365,7 +369,8 @@ public final class Task extends MachineActor<TaskMessage> {
     done += touched.accesses();
     cpu = touched.cpu();
     sliceEnd = touched.sliceEnd();
-    owedNanos = touched.owedNanos();
+    owedNanos = touched.owedNanos() + interruptedNanos;
+    interruptedNanos = 0;
     burstLeft -= touched.accesses();
     if (turn < turnEnds.length && done > turnEnds[turn]) {
       turn++;

@@ -1,5 +1,6 @@
 package io.faultline.actors.workload;
 
+import io.faultline.protocol.TaskMessage.Shootdown;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Behaviors;
@@ -87,6 +88,7 @@ public final class TracedTask extends MachineActor<TaskMessage> {
   private boolean inRun;
   private final Computation computation;
   private long owedNanos;
+  private long interruptedNanos;
   private long askedAt;
   private long dueSleepNanos;
   private boolean sleeps;
@@ -153,6 +155,8 @@ public final class TracedTask extends MachineActor<TaskMessage> {
       goOn();
     } else if (message instanceof Zapped zapped) {
       onZapped(zapped);
+    } else if (message instanceof Shootdown shootdown) {
+      interruptedNanos += shootdown.nanos();
     } else if (message instanceof Preempted preempted) {
       onPreempted(preempted.sliceEnd());
     } else if (message instanceof Await await) {
@@ -336,7 +340,8 @@ public final class TracedTask extends MachineActor<TaskMessage> {
     next += touched.accesses();
     cpu = touched.cpu();
     sliceEnd = touched.sliceEnd();
-    owedNanos = touched.owedNanos();
+    owedNanos = touched.owedNanos() + interruptedNanos;
+    interruptedNanos = 0;
     for (int fault = 0; fault < touched.earlierFaults().length; fault++) {
       record.touched(0, touched.served(fault), touched.latencyNanos(fault));
       faults -= touched.latencyNanos(fault);

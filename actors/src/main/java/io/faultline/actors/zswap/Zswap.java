@@ -1,5 +1,6 @@
 package io.faultline.actors.zswap;
 
+import io.faultline.actors.work.LockAccount;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Behaviors;
@@ -49,6 +50,7 @@ public final class Zswap extends MachineActor<ZswapMessage> {
 
   private final ZswapPool pool;
   private final ZswapPool.Rules rules;
+  private final LockAccount locks;
   private final ActorRef<MemoryMessage> memory;
   private final VirtualClock clock;
   private final ActorRef<ZswapMessage> self;
@@ -63,6 +65,7 @@ public final class Zswap extends MachineActor<ZswapMessage> {
   private Zswap(ZswapPool pool, Surroundings outside, ActorRef<ZswapMessage> self) {
     this.pool = pool;
     this.rules = pool.rules();
+    this.locks = pool.locks().account();
     this.memory = outside.memory();
     this.clock = outside.clock();
     this.self = self;
@@ -90,7 +93,8 @@ public final class Zswap extends MachineActor<ZswapMessage> {
       flushLimitedGroups(store.groups()[0]);
       goOn(new Storing(store));
     } else if (message instanceof Invalidate invalidate) {
-      pool.invalidate(invalidate.entry());
+      locks.runsOn(invalidate.cpu(), clock.now());
+      pool.slotFreed(invalidate.entry());
     } else if (message instanceof WrittenBack done) {
       writtenBack(done.writeback());
     } else if (message instanceof NotWrittenBack failed) {
@@ -143,6 +147,7 @@ public final class Zswap extends MachineActor<ZswapMessage> {
    * first; if that fails, the page is refused. Reclaim waits, and pays for the writeback.
    */
   private void goOn(Storing storing) {
+    locks.runsOn(storing.asked.cpu(), clock.now());
     while (!storing.isOver()) {
       if (!storing.beginsFolio()) { // the limits are checked once for a folio
         storeNext(storing);
@@ -170,7 +175,8 @@ public final class Zswap extends MachineActor<ZswapMessage> {
     for (int i = 0; i < stay.length; i++) {
       stay[i] = !storing.stored[i] && !pool.usesDevice(asked.groups()[i]);
     }
-    asked.replyTo().tell(new Stored(asked.requestId(), storing.stored, stay, storing.cpuNanos()));
+    long cpuNanos = storing.cpuNanos() + locks.settle();
+    asked.replyTo().tell(new Stored(asked.requestId(), storing.stored, stay, cpuNanos));
   }
 
   /** {@code obj_cgroup_may_zswap} needs current statistics to check {@code memory.zswap.max}. */
@@ -195,7 +201,9 @@ public final class Zswap extends MachineActor<ZswapMessage> {
         worker.wake();
       }
     }
-    storing.done(stored, (pool.compressions() - before) * rules.spec().compressNanos());
+    long nanos = (pool.compressions() - before) * rules.spec().compressNanos();
+    locks.pass(nanos);
+    storing.done(stored, nanos);
   }
 
   /** One page that is not stored undoes the others of its folio. */
@@ -221,6 +229,7 @@ public final class Zswap extends MachineActor<ZswapMessage> {
 
   /** {@code zswap_load} for the pages of a window. */
   private void load(Load load) {
+    locks.runsOn(load.cpu(), clock.now());
     if (load.alone()) {
       pool.swappedIn(load.groups()[0]);
     }
@@ -234,11 +243,12 @@ public final class Zswap extends MachineActor<ZswapMessage> {
         found[i] = true;
         contents[i] = pool.entries().content(entry);
         cpuNanos += pool.decompressNanos(entry);
+        locks.pass(pool.decompressNanos(entry));
       }
     }
     boolean dirty = rules.spec().exclusiveLoads();
     Loaded loaded = new Loaded(load.requestId(), found, contents, dirty);
-    clock.tellAfter(cpuNanos, load.replyTo(), loaded);
+    clock.tellAfter(cpuNanos + locks.settle(), load.replyTo(), loaded);
   }
 
   /** {@code do_shrink_slab}. */
@@ -294,6 +304,7 @@ public final class Zswap extends MachineActor<ZswapMessage> {
       throw new IllegalStateException("an entry was written back that is gone");
     }
     long cpuNanos = pool.decompressNanos(entry) + rules.spec().writebackNanos();
+    locks.runsOn(locks.cpu(), clock.now()); // A writeback names no CPU.
     pool.writtenBack(entry);
     writeback.walk().writtenBack();
     if (writeback.shrinking() != null) { // which takes its writeback when the time has passed

@@ -109,6 +109,7 @@ public final class ZswapPool {
   private long sameFilled;
   private boolean shortOfFrames;
   private long compressions;
+  private ZswapLocks locks = ZswapLocks.none();
 
   /**
    * An empty pool.
@@ -140,6 +141,15 @@ public final class ZswapPool {
 
   Rules rules() {
     return rules;
+  }
+
+  public ZswapLocks locks() {
+    return locks;
+  }
+
+  /** Gives it the locks of a kernel, before the machine starts. */
+  public void locks(ZswapLocks ofKernel) {
+    locks = ofKernel;
   }
 
   /** Events counted here. */
@@ -259,6 +269,14 @@ public final class ZswapPool {
     }
   }
 
+  /** The same when the slot is freed, which locks the index of a pool that has any entries. */
+  void slotFreed(long slot) {
+    if (entries.size() > 0 && entries.find(slot) == ZswapEntries.NONE) {
+      locks.missed(slot);
+    }
+    invalidate(slot);
+  }
+
   /**
    * {@code zswap_store} of one page whose group may store it. A stale entry of its slot goes in any
    * case.
@@ -289,6 +307,7 @@ public final class ZswapPool {
       }
     }
     int entry = entries.add(slot, content, group, isSameFilled ? 0 : Math.max(1, bytes), handle);
+    locks.stored(slot, group, sizeClass(entry));
     groupStored[group]++;
     if (isSameFilled) {
       sameFilled++;
@@ -336,6 +355,7 @@ public final class ZswapPool {
       shrinkers[group].readFromDevice();
       return entry;
     }
+    locks.loaded(slot, entries.bytes(entry) > 0);
     vmstat.count(VmstatItem.ZSWPIN);
     if (rules.spec().exclusiveLoads()) {
       remove(entry);
@@ -359,8 +379,15 @@ public final class ZswapPool {
     vmstat.count(VmstatItem.ZSWPWB);
   }
 
+  /** The size class of an entry's object; -1 if it has none. zbud has one lock, as of class 0. */
+  private int sizeClass(int entry) {
+    int bytes = entries.bytes(entry);
+    return bytes == 0 ? -1 : zpool instanceof Zsmalloc zsmalloc ? zsmalloc.sizeClass(bytes) : 0;
+  }
+
   private void remove(int entry) {
     int group = entries.group(entry);
+    locks.removed(entries.slot(entry), group, sizeClass(entry));
     int bytes = entries.bytes(entry);
     if (bytes == 0) {
       sameFilled--;

@@ -38,7 +38,8 @@ import java.util.concurrent.ConcurrentHashMap;
  * <p>A smaller machine waits for swap writes. Otherwise its memory could fit into the queue of a
  * drive, and it would have kills that the full size does not have.
  *
- * <p>Its lists also run empty sooner, so it flushes the memcg statistics more often.
+ * <p>Its lists also run empty sooner, so it flushes the memcg statistics more often. It keeps the
+ * number of locks that the full size has.
  *
  * <p>The canonical text of the result is an ordinary experiment, unless it has a {@link
  * SampledTrace}.
@@ -170,7 +171,7 @@ public final class Scaling {
         (int) factor.of(machine.minTtlMillis(), 1, MOST_TTL_MILLIS),
         machine.slotAllocator(),
         machine.initialReadahead(),
-        machine.cpu(),
+        machine.cpu().scaled(factor.value()),
         machine.runQuantumNanos(),
         machine.tasksPerInstant());
   }

@@ -1,0 +1,54 @@
+package io.faultline.actors.machine;
+
+import io.faultline.actors.cpu.Shootdowns;
+import io.faultline.actors.work.LockAccount;
+import io.faultline.actors.work.LockStat;
+import io.faultline.config.LockClass;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The locks and TLB shootdowns of the measured phase.
+ *
+ * @param classes one for each {@link LockClass}, in that order
+ * @param busyNanos the CPU time of all threads, including their spinning
+ */
+public record LockReport(List<LockStat> classes, Shootdowns shootdowns, long busyNanos) {
+
+  /** Locks limit a run if CPUs spin for at least this share of their busy time. */
+  public static final double LIMITING_SHARE = 0.1;
+
+  static LockReport of(List<LockAccount> accounts, Shootdowns shootdowns, long busyNanos) {
+    List<LockStat> sums = new ArrayList<>(accounts.get(0).stats());
+    for (LockAccount account : accounts.subList(1, accounts.size())) {
+      for (LockStat stat : account.stats()) {
+        sums.set(stat.lock().ordinal(), sums.get(stat.lock().ordinal()).plus(stat));
+      }
+    }
+    return new LockReport(List.copyOf(sums), shootdowns, busyNanos);
+  }
+
+  /** The statistics of one class. */
+  public LockStat stat(LockClass lock) {
+    return classes.get(lock.ordinal());
+  }
+
+  /** The time spent spinning on any lock. */
+  public long waitNanos() {
+    return classes.stream().mapToLong(LockStat::waitNanos).sum();
+  }
+
+  /** A CPU time as a share of the busy time, from 0 to 1. */
+  public double share(long nanos) {
+    return busyNanos == 0 ? 0 : Math.min(1, (double) nanos / busyNanos);
+  }
+
+  /** The class with the longest wait, if locks limit the run. */
+  public Optional<LockStat> limit() {
+    return share(waitNanos()) < LIMITING_SHARE
+        ? Optional.empty()
+        : classes.stream().max(Comparator.comparingLong(LockStat::waitNanos));
+  }
+}

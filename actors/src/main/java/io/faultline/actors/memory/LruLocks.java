@@ -1,0 +1,107 @@
+package io.faultline.actors.memory;
+
+import io.faultline.actors.work.Hold;
+import io.faultline.actors.work.LockAccount;
+import io.faultline.actors.work.Work;
+import io.faultline.config.Kernel;
+import io.faultline.config.KernelRule;
+
+/**
+ * {@code lru_lock}, which reclaim takes for each batch and faults take for each batch of new pages.
+ *
+ * <p>Source: mm/vmscan.c and mm/swap.c, 6.1.176, 6.12.117 and 7.3.8 [V].
+ */
+public final class LruLocks {
+
+  private final LockAccount account;
+  private final boolean perGroup;
+  private final boolean costTakesLocks;
+  private final int batch;
+
+  /** For each CPU, the new pages that wait in its batch, and the cgroup of the last one. */
+  private final int[] waiting;
+
+  private final int[] groups;
+
+  public LruLocks(LockAccount account, Kernel kernel) {
+    this.account = account;
+    this.perGroup = KernelRule.LRU_LOCK.in(kernel) == KernelRule.LockScope.CGROUP;
+    this.costTakesLocks = KernelRule.RECLAIM_COST_TAKES_LOCKS.in(kernel);
+    this.batch = KernelRule.PAGEVEC_SIZE.in(kernel);
+    this.waiting = new int[account.cpus()];
+    this.groups = new int[account.cpus()];
+  }
+
+  static LruLocks none() {
+    return new LruLocks(LockAccount.withoutLocks(), Kernel.V6_12);
+  }
+
+  public LockAccount account() {
+    return account;
+  }
+
+  /**
+   * {@code folio_add_lru} for new folios. Returns the time that the CPU has lost.
+   *
+   * @param drains whether {@code lru_add_drain} follows
+   */
+  long add(int cpu, long now, int group, int folios, boolean drains) {
+    account.runsOn(cpu, now);
+    int on = account.cpu();
+    groups[on] = group;
+    for (waiting[on] += folios; waiting[on] >= batch; waiting[on] -= batch) {
+      account.take(Hold.LRU_MOVE, number(group), batch, 0);
+    }
+    if (drains) {
+      drain();
+    }
+    return account.settle();
+  }
+
+  /** {@code isolate_lru_folios}, after {@code lru_add_drain}. */
+  void isolate(ReclaimJob job, long now) {
+    account.runsOn(job.cpu, now);
+    drain();
+    account.take(Hold.LRU_ISOLATE, number(job.group().index()), job.batch.size(), 0);
+    account.pass(Work.RECLAIM_SCAN, 50 * job.batch.size());
+  }
+
+  /**
+   * {@code move_folios_to_lru} at the end of a batch.
+   *
+   * @param notesCost whether {@code lru_note_cost} follows, for the cgroup and each ancestor
+   */
+  void putBack(ReclaimJob job, long now, int folios, boolean notesCost) {
+    account.runsOn(job.cpu, now);
+    account.take(Hold.LRU_MOVE, number(job.group().index()), 1 + folios, 0);
+    if (notesCost && costTakesLocks && perGroup) {
+      for (Group group = job.group(); group != null; group = group.parent()) {
+        account.take(Hold.LRU_COST, group.index());
+      }
+    }
+  }
+
+  /** A CPU has waited for the targets of TLB shootdowns. */
+  void owe(int cpu, long now, long nanos) {
+    account.runsOn(cpu, now);
+    account.owe(nanos);
+  }
+
+  /** The time that a reclaim's CPU has lost. */
+  long settle(ReclaimJob job, long now) {
+    account.runsOn(job.cpu, now);
+    return account.settle();
+  }
+
+  private void drain() {
+    int on = account.cpu();
+    if (waiting[on] > 0) {
+      account.take(Hold.LRU_MOVE, number(groups[on]), waiting[on], 0);
+      waiting[on] = 0;
+    }
+  }
+
+  private int number(int group) {
+    return perGroup ? group : 0;
+  }
+}

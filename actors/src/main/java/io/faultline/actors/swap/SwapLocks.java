@@ -1,0 +1,272 @@
+package io.faultline.actors.swap;
+
+import io.faultline.actors.work.Hold;
+import io.faultline.actors.work.LockAccount;
+import io.faultline.actors.work.SlotRanges;
+import io.faultline.actors.work.Work;
+import io.faultline.actors.zswap.PoolLocks;
+import io.faultline.config.Kernel;
+import io.faultline.config.KernelRule;
+import io.faultline.config.KernelRule.LockScope;
+import io.faultline.protocol.SwapCacheMessage.SlotsSearched;
+import io.faultline.protocol.SwapEntry;
+import java.util.BitSet;
+
+/**
+ * The locks that guard a slot, for each step in its life. They are those of its area, its cluster,
+ * the swap cache, the swap cgroup and zram's pool. A large folio takes them once.
+ *
+ * <p>Source: mm/swapfile.c, mm/swap_state.c and mm/swap_cgroup.c, 6.1.176, 6.12.117 and 7.3.8 [V].
+ */
+public final class SwapLocks {
+
+  /** Stands for the CPU of the last step, where a message names none. */
+  static final int SAME_CPU = -1;
+
+  private final LockAccount account;
+  private final SwapCharges charges;
+  private final PoolLocks pools;
+  private final SlotRanges areas;
+  private final SlotRanges clusters;
+  private final SlotRanges trees;
+  private final BitSet withoutClusterLocks = new BitSet();
+  private final boolean cacheIsTable;
+  private final boolean cgroupHasLock;
+  private final boolean areaGuardsListsOnly;
+  private final boolean refillsSingly;
+  private final boolean keepsShadows;
+  private final int freedTogether;
+
+  /** For each CPU, the slots in its return list, and the time that their inner locks took. */
+  private final int[] returning;
+
+  private final long[] returningNanos;
+
+  /** For each CPU, the pages that it has mapped since it last took a lock, and the last of them. */
+  private final int[] mapped;
+
+  private final long[] lastMapped;
+
+  /**
+   * The locks of a kernel.
+   *
+   * @param lockScale {@code machine.cpu.lock-scale}
+   * @param rotational the areas on rotational devices
+   */
+  public SwapLocks(
+      LockAccount account,
+      SwapCharges charges,
+      Kernel kernel,
+      double lockScale,
+      int[] areaPages,
+      BitSet rotational) {
+    this.account = account;
+    this.charges = charges;
+    this.pools = new PoolLocks(account, kernel);
+    LockScope cache = KernelRule.SWAP_CACHE_LOCK.in(kernel);
+    LockScope counts = KernelRule.SLOT_COUNT_LOCK.in(kernel);
+    areas = counts == LockScope.MACHINE ? SlotRanges.ofMachine() : SlotRanges.ofAreas();
+    clusters = SlotRanges.of(ClusterLists.CLUSTER, lockScale, areaPages);
+    trees =
+        cache == LockScope.ADDRESS_SPACE
+            ? SlotRanges.of(SlotRanges.ADDRESS_SPACE, lockScale, areaPages)
+            : areas;
+    if (counts != LockScope.CLUSTER) {
+      withoutClusterLocks.set(0, areaPages.length);
+    } else if (!KernelRule.ROTATIONAL_AREAS_HAVE_CLUSTER_LISTS.in(kernel)) {
+      withoutClusterLocks.or(rotational);
+    }
+    cacheIsTable = cache == LockScope.CLUSTER;
+    cgroupHasLock = KernelRule.SWAP_CGROUP_LOCK.in(kernel) == LockScope.AREA;
+    areaGuardsListsOnly = KernelRule.AREA_LOCK_GUARDS_LISTS_ONLY.in(kernel);
+    refillsSingly = KernelRule.FRAGMENTED_AREA_GIVES_SINGLE_SLOTS.in(kernel);
+    keepsShadows = KernelRule.ANON_REFAULTS_ARE_TRACKED.in(kernel);
+    freedTogether = KernelRule.FREED_SLOTS_GATHER_PER_CPU.in(kernel) ? SlotCache.SIZE : 1;
+    returning = new int[account.cpus()];
+    returningNanos = new long[account.cpus()];
+    mapped = new int[account.cpus()];
+    lastMapped = new long[account.cpus()];
+  }
+
+  static SwapLocks none(SwapCharges charges) {
+    return new SwapLocks(
+        LockAccount.withoutLocks(), charges, Kernel.V6_12, 1, new int[0], new BitSet());
+  }
+
+  public LockAccount account() {
+    return account;
+  }
+
+  /** The steps that follow run on this CPU. A negative number means {@link #SAME_CPU}. */
+  void runsOn(int cpu, long now) {
+    account.runsOn(cpu < 0 ? account.cpu() : cpu, now);
+    int on = account.cpu();
+    for (; mapped[on] > 0; mapped[on]--) {
+      count(lastMapped[on]);
+      account.pass(Work.MAP, 50);
+    }
+  }
+
+  /** The time that the CPU has lost to these locks. Its thread has to be delayed by that. */
+  long settle() {
+    return account.settle();
+  }
+
+  /** Reclaim has taken slots from an area. */
+  void searched(SlotsSearched search) {
+    long entry = search.entry();
+    int area = areas.number(entry);
+    if (areaGuardsListsOnly) {
+      for (int i = 0; i < search.listMoves(); i++) {
+        account.take(Hold.AREA_LIST, area);
+      }
+      return;
+    }
+    int searches =
+        refillsSingly ? Math.max(search.searches(), search.fragmented()) : search.searches();
+    for (int i = 0; i < searches; i++) {
+      int slots = (search.slots() + i) / searches;
+      long nested = 0;
+      for (int slot = 0; slot < slots && hasClusterLocks(entry); slot++) {
+        nested += account.take(Hold.CLUSTER_COUNT, clusters.number(entry));
+      }
+      account.take(Hold.AREA_SEARCH, area, slots, nested);
+      account.pass(Work.RECLAIM_SCAN, 50);
+    }
+  }
+
+  /** {@code folio_alloc_swap} and {@code add_to_swap_cache}. */
+  void added(long entry) {
+    if (areaGuardsListsOnly) {
+      slotCounters(entry);
+      if (!cacheIsTable) {
+        count(entry);
+      }
+    }
+    cgroup(entry);
+    cache(entry);
+  }
+
+  /** {@code swap_duplicate} for each pte of an unmapped page. */
+  void unmapped(long entry, int ptes) {
+    for (int i = 0; i < ptes; i++) {
+      count(entry);
+    }
+    account.pass(Work.RECLAIM_PAGE, 50);
+  }
+
+  /** {@code swap_writepage} checks the slot before it writes. */
+  void writes(long entry) {
+    count(entry);
+    account.pass(Work.PAGEOUT, 25);
+  }
+
+  /** A device that answers at once has stored a page, which took so long. */
+  void stored(long entry, long nanos) {
+    account.pass(nanos);
+    int sizeClass = charges.sizeClass(entry);
+    if (sizeClass >= 0) {
+      pools.store(charges.pool(entry), sizeClass);
+    }
+  }
+
+  /** A folio leaves the swap cache. */
+  void deleted(long entry) {
+    cache(entry);
+    if (!cacheIsTable) {
+      count(entry); // put_swap_folio
+    }
+    account.pass(Work.RECLAIM_PAGE, 25);
+  }
+
+  /** {@code __read_swap_cache_async} claims a slot for a read. */
+  void claimed(long entry) {
+    count(entry);
+    if (!cacheIsTable) {
+      count(entry); // swapcache_prepare
+    }
+    cache(entry);
+    read(entry);
+  }
+
+  /** A fault reads past the swap cache: {@code swapcache_prepare} and {@code swapcache_clear}. */
+  void claimedPastCache(long entry) {
+    count(entry);
+    count(entry);
+    read(entry);
+  }
+
+  private void read(long entry) {
+    if (charges.sizeClass(entry) >= 0) {
+      pools.map(charges.pool(entry));
+    }
+    account.pass(Work.ALLOCATE_UNCACHED, 50);
+  }
+
+  /**
+   * A fault has mapped pages ({@code swap_free}). One message may serve several faults, so their
+   * locks are booked with the next step of the CPU.
+   */
+  void mapped(int cpu, long entry, int pages) {
+    int on = account.cpus() == 1 ? 0 : cpu;
+    mapped[on] += pages;
+    lastMapped[on] = entry;
+  }
+
+  /** A pte with a swap entry is removed without a fault. */
+  void zapped(long entry) {
+    count(entry);
+  }
+
+  /** {@code swap_entry_range_free}. Before 6.14 all its locks are nested in that of the area. */
+  void freed(long entry) {
+    long nested = cgroup(entry);
+    int sizeClass = charges.sizeClass(entry);
+    if (sizeClass >= 0) {
+      nested += pools.free(charges.pool(entry), sizeClass);
+    }
+    if (keepsShadows && !cacheIsTable) {
+      nested += account.take(Hold.CACHE_SHADOW, trees.number(entry));
+    }
+    if (areaGuardsListsOnly) {
+      slotCounters(entry);
+      return;
+    }
+    int cpu = account.cpu();
+    returningNanos[cpu] += nested + (hasClusterLocks(entry) ? count(entry) : 0);
+    if (++returning[cpu] == freedTogether) {
+      account.take(Hold.AREA_FREE, areas.number(entry), freedTogether, returningNanos[cpu]);
+      returning[cpu] = 0;
+      returningNanos[cpu] = 0;
+    }
+  }
+
+  private boolean hasClusterLocks(long entry) {
+    return !withoutClusterLocks.get(SwapEntry.area(entry));
+  }
+
+  /** {@code lock_cluster_or_swap_info}. */
+  private long count(long entry) {
+    return hasClusterLocks(entry)
+        ? account.take(Hold.CLUSTER_COUNT, clusters.number(entry))
+        : account.take(Hold.AREA_COUNT, areas.number(entry));
+  }
+
+  private void cache(long entry) {
+    if (cacheIsTable) {
+      account.take(Hold.CLUSTER_TABLE, clusters.number(entry));
+    } else {
+      account.take(Hold.CACHE_UPDATE, trees.number(entry));
+    }
+  }
+
+  private long cgroup(long entry) {
+    return cgroupHasLock ? account.take(Hold.CGROUP_RECORD, SwapEntry.area(entry)) : 0;
+  }
+
+  /** {@code nr_swap_pages}, and the area's {@code inuse_pages}. */
+  private void slotCounters(long entry) {
+    account.take(Hold.SLOT_COUNTER, 0);
+    account.take(Hold.SLOT_COUNTER, 1 + SwapEntry.area(entry));
+  }
+}

@@ -1,0 +1,174 @@
+package io.faultline.actors.work;
+
+import io.faultline.config.CpuCosts;
+import io.faultline.config.Experiment;
+import io.faultline.config.LockClass;
+import io.faultline.config.MachineSpec;
+import java.util.Arrays;
+import java.util.List;
+
+/**
+ * The locks that one actor owns, and the time that each CPU has lost to them.
+ *
+ * <p>The actor names the CPU for which it works, and then takes that CPU's locks one after the
+ * other. Spinning and the transfers of cache lines become a debt of the CPU. The actor {@link
+ * #settle settles} it when it next delays a thread on that CPU. All times are in nanoseconds.
+ */
+public final class LockAccount {
+
+  /**
+   * Some work takes no virtual time, such as freeing the slots at exit. Its holds are booked only
+   * this far ahead, which bounds the periods that a lock remembers.
+   */
+  private static final long HORIZON_NANOS = 4_000_000;
+
+  private final LocksOfClass[] byClass = new LocksOfClass[LockClass.values().length];
+  private final long[] workNanos = new long[Hold.values().length];
+  private final long[] unitNanos = new long[Work.values().length];
+  private final long transferNanos;
+
+  /** For each CPU, the time up to which its holds are booked. */
+  private final long[] reached;
+
+  private final long[] owed;
+  private int cpu;
+  private long now;
+
+  private LockAccount(int cpus, long transferNanos) {
+    this.transferNanos = transferNanos;
+    this.reached = new long[cpus];
+    this.owed = new long[cpus];
+  }
+
+  /** Creates the account of an actor. */
+  public static LockAccount of(Experiment experiment) {
+    MachineSpec machine = experiment.machine();
+    LockAccount account =
+        new LockAccount(machine.cpus(), machine.cpu().model().lineTransferNanos());
+    CpuCosts costs = machine.cpu().effectiveCosts();
+    for (Work work : Work.values()) {
+      account.unitNanos[work.ordinal()] = work.unitNanos(costs);
+    }
+    for (Hold hold : Hold.values()) {
+      account.workNanos[hold.ordinal()] = hold.partOf.unitNanos(costs) * hold.percent / 100;
+    }
+    for (LockClass lock : LockClass.values()) {
+      account.byClass[lock.ordinal()] = new LocksOfClass(lock, experiment.patches().ways(lock));
+    }
+    return account;
+  }
+
+  /** Creates an account in which all locks are removed, for any number of CPUs. */
+  public static LockAccount withoutLocks() {
+    LockAccount account = new LockAccount(1, 0);
+    for (LockClass lock : LockClass.values()) {
+      account.byClass[lock.ordinal()] = new LocksOfClass(lock, 0);
+    }
+    return account;
+  }
+
+  /** The number of CPUs that it tells apart. */
+  public int cpus() {
+    return reached.length;
+  }
+
+  /** The CPU for which the actor works, below {@link #cpus}. */
+  public int cpu() {
+    return cpu;
+  }
+
+  /** The holds that follow are of this CPU. They begin now, or after its earlier ones. */
+  public void runsOn(int onCpu, long time) {
+    cpu = reached.length == 1 ? 0 : onCpu;
+    now = time;
+    reached[cpu] = Math.max(reached[cpu], time);
+  }
+
+  /** The CPU works outside of the locks. Its thread pays for that elsewhere. */
+  public void pass(long nanos) {
+    reached[cpu] = Math.min(reached[cpu] + nanos, Math.max(reached[cpu], horizon()));
+  }
+
+  /** The same for a share of one unit of work. */
+  public void pass(Work work, int percent) {
+    pass(unitNanos[work.ordinal()] * percent / 100);
+  }
+
+  /**
+   * Takes and releases one lock.
+   *
+   * @param number which lock of the class, from 0
+   * @return how long that took, including the wait
+   */
+  public long take(Hold hold, int number) {
+    return take(hold, number, 1, 0);
+  }
+
+  /**
+   * The same for several units of work at once.
+   *
+   * @param nestedNanos the time of the inner locks, which were taken and paid for already
+   */
+  public long take(Hold hold, int number, int units, long nestedNanos) {
+    LocksOfClass locks = byClass[hold.lock.ordinal()];
+    long work = units * workNanos[hold.ordinal()] + nestedNanos;
+    if (locks.isRemoved()) {
+      pass(work);
+      return work;
+    }
+    locks.acquisitions++;
+    if (work + transferNanos == 0) {
+      return 0;
+    }
+    SpinLock lock = locks.get(number, cpu);
+    long asked = reached[cpu];
+    if (reached.length == 1 || asked >= horizon()) {
+      lock.heldNanos += work;
+      locks.holdNanos += work;
+      return work;
+    }
+    reached[cpu] = lock.book(now, asked, cpu, work, hold.lines * transferNanos);
+    long took = reached[cpu] - asked;
+    long waited = took - lock.lastHold();
+    locks.holdNanos += lock.lastHold();
+    locks.waitNanos += waited;
+    locks.contentions += waited > 0 ? 1 : 0;
+    owed[cpu] += took - work;
+    return took;
+  }
+
+  private long horizon() {
+    return now + owed[cpu] + HORIZON_NANOS;
+  }
+
+  /** The CPU has waited for something else, such as the targets of a TLB shootdown. */
+  public void owe(long nanos) {
+    owed[cpu] += nanos;
+    reached[cpu] += nanos;
+  }
+
+  /** Removes the debt of the CPU, and returns it. */
+  public long settle() {
+    long due = owed[cpu];
+    owed[cpu] = 0;
+    return due;
+  }
+
+  /** The measured phase begins. It inherits no statistics and no debts. */
+  public void reset() {
+    Arrays.fill(owed, 0);
+    for (LocksOfClass locks : byClass) {
+      locks.reset();
+    }
+  }
+
+  /** The statistics of all classes, in their order. This visits every lock. */
+  public List<LockStat> stats() {
+    return Arrays.stream(byClass).map(LocksOfClass::stat).toList();
+  }
+
+  /** The time that CPUs have spun on a class of locks since the last {@link #reset}. */
+  public long waitNanos(LockClass lock) {
+    return byClass[lock.ordinal()].waitNanos;
+  }
+}

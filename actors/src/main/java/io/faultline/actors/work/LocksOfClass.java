@@ -1,0 +1,66 @@
+package io.faultline.actors.work;
+
+import io.faultline.config.LockClass;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+
+/** The locks of one class that an actor owns, and their statistics. Each is made when first used. */
+final class LocksOfClass {
+
+  private final LockClass lock;
+
+  /** By the part that a CPU uses if a patch has split the locks, and then by number. */
+  private final @Nullable SpinLock[][] parts;
+
+  long acquisitions;
+  long contentions;
+  long waitNanos;
+  long holdNanos;
+
+  /** Each lock is split into so many. With 0, the class is removed. */
+  LocksOfClass(LockClass lock, int ways) {
+    this.lock = lock;
+    this.parts = new SpinLock[ways][0];
+  }
+
+  boolean isRemoved() {
+    return parts.length == 0;
+  }
+
+  SpinLock get(int number, int cpu) {
+    int part = parts.length == 1 ? 0 : cpu % parts.length;
+    if (number >= parts[part].length) {
+      parts[part] = Arrays.copyOf(parts[part], Math.max(number + 1, 2 * parts[part].length));
+    }
+    SpinLock found = parts[part][number];
+    if (found == null) {
+      found = new SpinLock();
+      parts[part][number] = found;
+    }
+    return found;
+  }
+
+  void reset() {
+    acquisitions = 0;
+    contentions = 0;
+    waitNanos = 0;
+    holdNanos = 0;
+    for (@Nullable SpinLock[] part : parts) {
+      for (SpinLock each : part) {
+        if (each != null) {
+          each.heldNanos = 0;
+        }
+      }
+    }
+  }
+
+  LockStat stat() {
+    long busiest = 0;
+    for (@Nullable SpinLock[] part : parts) {
+      for (SpinLock each : part) {
+        busiest = each == null ? busiest : Math.max(busiest, each.heldNanos);
+      }
+    }
+    return new LockStat(lock, acquisitions, contentions, waitNanos, holdNanos, busiest);
+  }
+}

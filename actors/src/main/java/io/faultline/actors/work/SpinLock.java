@@ -1,0 +1,139 @@
+package io.faultline.actors.work;
+
+import java.util.Arrays;
+
+/**
+ * A spinlock in virtual time: the periods in which it is held, from now on.
+ *
+ * <p>An actor books all holds of a batch in one message, each at its own time, so requests do not
+ * arrive in the order of their times. A request therefore takes the free time that follows it, in
+ * as many pieces as it needs. No time is given out twice, and none is lost between two holds.
+ */
+final class SpinLock {
+
+  private static final int NO_CPU = -1;
+  private static final int START = 0;
+  private static final int END = 1;
+  private static final int LAST_CPU = 2;
+  private static final int FIELDS = 3;
+
+  /** The periods from {@link #first} to {@link #limit}, in order. They do not touch each other. */
+  private long[] periods = new long[FIELDS];
+
+  private int first;
+  private int limit;
+
+  /** The last holder before the first period. */
+  private int earlierCpu = NO_CPU;
+
+  private long contendedAt = -1;
+  private long lastHold;
+
+  /** The time for which it was held since the statistics were reset. */
+  long heldNanos;
+
+  /**
+   * Books a hold, and returns the time at which the CPU releases the lock.
+   *
+   * @param now the clock; no later request is for an earlier time
+   * @param at when the CPU asks for the lock, at least {@code now}
+   * @param work the length of the hold if this CPU had the lock before
+   * @param transfer what is added if another CPU had it
+   */
+  long book(long now, long at, int cpu, long work, long transfer) {
+    forgetUntil(now);
+    int next = firstAfter(at);
+    int before = next - FIELDS;
+    boolean follows = before >= first;
+    long start = follows ? Math.max(at, periods[before + END]) : at;
+    long holder = follows ? periods[before + LAST_CPU] : earlierCpu;
+    if (start > at) {
+      contendedAt = now; // The CPUs that keep it busy will come between the holds of this batch.
+    }
+    boolean moves = contendedAt == now || (holder != cpu && holder != NO_CPU);
+    lastHold = work + (moves ? transfer : 0);
+    heldNanos += lastHold;
+
+    long end = start + lastHold;
+    long lastCpu = cpu;
+    int after = next;
+    for (; after < limit && periods[after + START] < end; after += FIELDS) {
+      end += periods[after + END] - periods[after + START];
+    }
+    long released = end;
+    if (after < limit && periods[after + START] == end) {
+      end = periods[after + END];
+      lastCpu = periods[after + LAST_CPU];
+      after += FIELDS;
+    }
+    if (follows && periods[before + END] == start) {
+      replace(before, after, periods[before + START], end, lastCpu);
+    } else {
+      replace(next, after, start, end, lastCpu);
+    }
+    return released;
+  }
+
+  /** The length of the hold that was booked last. */
+  long lastHold() {
+    return lastHold;
+  }
+
+  private void forgetUntil(long now) {
+    if (first == limit) {
+      return;
+    } else if (periods[limit - FIELDS + END] <= now) {
+      earlierCpu = (int) periods[limit - FIELDS + LAST_CPU];
+      first = 0;
+      limit = 0;
+      return;
+    }
+    for (; periods[first + END] <= now; first += FIELDS) {
+      earlierCpu = (int) periods[first + LAST_CPU];
+    }
+  }
+
+  /** The position of the first period that starts after a time; {@link #limit} if none does. */
+  private int firstAfter(long time) {
+    if (first == limit || periods[limit - FIELDS + START] <= time) {
+      return limit;
+    }
+    int low = first / FIELDS;
+    int high = limit / FIELDS - 1;
+    while (low < high) {
+      int middle = (low + high) >>> 1;
+      if (periods[middle * FIELDS + START] > time) {
+        high = middle;
+      } else {
+        low = middle + 1;
+      }
+    }
+    return low * FIELDS;
+  }
+
+  /** Puts one period in the place of those from one position up to another. */
+  private void replace(int from, int to, long start, long end, long cpu) {
+    int shift = from == to && limit == periods.length ? makeRoom() : 0;
+    int at = from - shift;
+    int rest = to - shift;
+    if (rest < limit && rest != at + FIELDS) {
+      System.arraycopy(periods, rest, periods, at + FIELDS, limit - rest);
+    }
+    limit += at + FIELDS - rest;
+    periods[at + START] = start;
+    periods[at + END] = end;
+    periods[at + LAST_CPU] = cpu;
+  }
+
+  /** Moves the periods to the front of a large enough array, and returns how far they moved. */
+  private int makeRoom() {
+    int shift = first;
+    System.arraycopy(periods, first, periods, 0, limit - first);
+    limit -= first;
+    first = 0;
+    if (2 * limit > periods.length) {
+      periods = Arrays.copyOf(periods, 2 * periods.length);
+    }
+    return shift;
+  }
+}

@@ -1,0 +1,50 @@
+package io.faultline.actors.zswap;
+
+import io.faultline.actors.work.Hold;
+import io.faultline.actors.work.LockAccount;
+import io.faultline.config.Kernel;
+import io.faultline.config.KernelRule;
+
+/**
+ * The locks of zsmalloc pools, for zram and zswap. Each method returns how long its locks took.
+ *
+ * <p>Source: mm/zsmalloc.c, 6.1.176, 6.12.117 and 7.3.8 [V].
+ */
+public final class PoolLocks {
+
+  private static final int SIZE_CLASSES = 256;
+
+  private final LockAccount account;
+  private final boolean onePerPool;
+
+  public PoolLocks(LockAccount account, Kernel kernel) {
+    this.account = account;
+    this.onePerPool = KernelRule.ZSMALLOC_LOCK_PER_POOL.in(kernel);
+  }
+
+  /** {@code zs_malloc}, the copy into the object, and the statistics of its owner. */
+  public long store(int pool, int sizeClass) {
+    return object(pool, sizeClass) + map(pool) + account.take(Hold.POOL_COUNTER, pool);
+  }
+
+  /** {@code zs_map_object}. */
+  public long map(int pool) {
+    return onePerPool ? account.take(Hold.POOL_MAP, pool * SIZE_CLASSES) : readLock(pool);
+  }
+
+  /** {@code zs_free}, and the statistics of the owner. */
+  public long free(int pool, int sizeClass) {
+    return (onePerPool ? 0 : readLock(pool))
+        + object(pool, sizeClass)
+        + account.take(Hold.POOL_COUNTER, pool);
+  }
+
+  private long object(int pool, int sizeClass) {
+    return account.take(Hold.POOL_OBJECT, pool * SIZE_CLASSES + (onePerPool ? 0 : sizeClass));
+  }
+
+  /** Readers do not exclude each other, but taking and releasing the lock both write to it. */
+  private long readLock(int pool) {
+    return account.take(Hold.POOL_COUNTER, pool) + account.take(Hold.POOL_COUNTER, pool);
+  }
+}

@@ -1,0 +1,37 @@
+package io.faultline.config;
+
+import java.util.Locale;
+
+/**
+ * The kinds of lock that are emulated. As in {@code /proc/lock_stat}, a class has many locks, and
+ * results are added up by class. A shared counter is a lock that does no work.
+ */
+public enum LockClass {
+  SWAP_AREA("the swap area's lock (si->lock)"),
+  SWAP_CLUSTER("the lock of a swap cluster (ci->lock)"),
+  SWAP_CACHE("the swap cache's lock (xa_lock)"),
+  SWAP_CGROUP("the swap cgroup's lock (ctrl->lock)"),
+  SWAP_COUNTERS("the shared counters of swap slots (nr_swap_pages)"),
+  LRU("the LRU lock (lru_lock)"),
+  ZSWAP_TREE("the lock of zswap's index"),
+  ZSWAP_LRU("the lock of zswap's LRU list"),
+  ZSMALLOC("zsmalloc's lock"),
+  POOL_COUNTERS("the shared counters of a compressed pool"),
+  READAHEAD_HITS("the global hit counter (swapin_readahead_hits)");
+
+  private final String description;
+
+  LockClass(String description) {
+    this.description = description;
+  }
+
+  /** Its name in experiments and results, such as {@code swap-area}. */
+  public String word() {
+    return name().toLowerCase(Locale.ROOT).replace('_', '-');
+  }
+
+  /** Its name in a sentence, with the kernel's identifier. */
+  public String description() {
+    return description;
+  }
+}
