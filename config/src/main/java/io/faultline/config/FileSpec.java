@@ -2,7 +2,6 @@ package io.faultline.config;
 
 import io.faultline.config.hocon.Node;
 import io.faultline.config.hocon.Section;
-import io.faultline.device.Zram;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -30,7 +29,7 @@ public record FileSpec(String name, String device, int pages, int readAheadPages
     }
     List<String> drives =
         devices.stream()
-            .filter(device -> !(device.figures() instanceof Zram))
+            .filter(device -> device.model().queued())
             .map(DeviceSpec::name)
             .toList();
     Map<String, Long> used = new TreeMap<>();
@@ -44,7 +43,7 @@ public record FileSpec(String name, String device, int pages, int readAheadPages
       if (machine.lru() == Lru.EXACT) {
         throw file.error("needs machine.lru = classic or mglru, not exact");
       }
-      String device = file.reference("device", "device other than zram", drives);
+      String device = file.reference("device", "drive", drives);
       long pages = file.pages("size", 1, VmaSpec.MOST_PAGES);
       if (used.merge(device, pages, Long::sum) > Integer.MAX_VALUE) {
         throw file.error(

@@ -1,6 +1,5 @@
 package io.faultline.config;
 
-import io.faultline.device.Zram;
 import io.faultline.trace.TraceMapping;
 import java.util.List;
 import java.util.Optional;
@@ -17,7 +16,7 @@ public final class TracedFiles {
   public static List<FileSpec> of(Experiment experiment, ProcessSpec process) {
     Optional<DeviceSpec> drive =
         experiment.devices().stream()
-            .filter(device -> !(device.figures() instanceof Zram))
+            .filter(device -> device.model().queued())
             .findFirst();
     if (drive.isEmpty() || experiment.machine().lru() == Lru.EXACT) {
       return List.of();

@@ -13,7 +13,8 @@ public enum DeviceModel {
   CLOUD_DISK("cloud-disk", Flash::read),
   SD_CARD("sd-card", Flash::read),
   HARD_DISK("hard-disk", Disk::read),
-  ZRAM("zram", Zram::read);
+  ZRAM("zram", Zram::read),
+  RAMDISK("ramdisk", RamDisk::read);
 
   private final String word;
 
@@ -30,14 +31,17 @@ public enum DeviceModel {
     return word;
   }
 
-  /** Whether an experiment may say that such a device rotates; the driver of zram says no. */
+  /** Whether an experiment may say that such a device rotates; one in RAM does not. */
   public boolean mayRotate() {
-    return this != ZRAM;
+    return queued();
   }
 
-  /** Whether requests go through a queue, which may have an {@link IoScheduler}. */
+  /**
+   * Whether requests go through a queue, which may have an {@link IoScheduler}. Otherwise the CPU
+   * that asks does the work ({@code SWP_SYNCHRONOUS_IO}), and the device holds only swap areas.
+   */
   public boolean queued() {
-    return this != ZRAM;
+    return this != ZRAM && this != RAMDISK;
   }
 
   /** The figures of a device of this model. */

@@ -70,7 +70,7 @@ class ConfigErrorTest {
           machine.compression-ratio=4,5        | a number must not contain a comma; write 4.5 or 1000
           kernel=new                           | kernel must be a version from 3.6 to 7.3, not new
           groups.t.memory-max=2GiB             | groups.t.memory-max must be at most machine.memory, 1GiB, not 2GiB
-          devices.d.model=nvm                  | devices.d.model must be null-blk, nvme, virtio-blk, disk, nvme-pcie4, sata-ssd, cloud-disk, sd-card, hard-disk or zram, not nvm; did you mean nvme?
+          devices.d.model=nvm                  | devices.d.model must be null-blk, nvme, virtio-blk, disk, nvme-pcie4, sata-ssd, cloud-disk, sd-card, hard-disk, zram or ramdisk, not nvm; did you mean nvme?
           devices.d.queue-depth=0              | devices.d.queue-depth must be a whole number from 1 to 65535, not 0
           swap.a.device=e                      | swap.a.device names the device e, but the choices are d; did you mean d?
           swap.a.size=4KiB                     | swap.a.size must be a size from 8KiB to 4TiB such as 64MiB, not 4KiB

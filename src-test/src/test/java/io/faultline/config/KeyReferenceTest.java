@@ -125,7 +125,7 @@ class KeyReferenceTest {
       // The chapter on null-blk says that its keys of the block layer exist in every drive.
       Stream<String> shared =
           keysInChapters("Device model null-blk")
-              .filter(key -> !model.word().equals("zram") && !key.endsWith(".latency"));
+              .filter(key -> model.queued() && !key.endsWith(".latency"));
       Stream<String> own = keysInChapters("Devices|Device model " + model.word());
 
       assertThat(Stream.concat(own, shared).distinct())

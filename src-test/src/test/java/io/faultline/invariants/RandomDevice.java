@@ -43,6 +43,7 @@ final class RandomDevice {
           entry("segment-size", "1MiB 4MiB"),
           entry("min-prefetch", "0 64KiB"),
           entry("sequential-after", "0 8KiB 1MiB"),
+          entry("copy", "0us 700ns 20us"),
           entry("compressor", "lzo lzo-rle lz4 zstd"),
           entry("mem-limit", "0 128KiB"));
 

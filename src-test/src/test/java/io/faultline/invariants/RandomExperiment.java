@@ -99,7 +99,7 @@ public final class RandomExperiment {
               ? DeviceModel.ZRAM
               : dice.of(List.of(DeviceModel.values()));
       lines.add(RandomDevice.of(dice, device, model));
-      if (model != DeviceModel.ZRAM && hasFiles()) {
+      if (model.queued() && hasFiles()) {
         drives.add(device);
       }
     }

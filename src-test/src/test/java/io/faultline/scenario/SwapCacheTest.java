@@ -820,7 +820,7 @@ class SwapCacheTest {
 
   @Test
   void aPageOnZramIsReadAloneWhileItsTaskKeepsItsProcessorAndItsSlotIsFreeAtOnce() {
-    atOnce = new SwapCache.AtOnce(6_000, true, false, false, true);
+    atOnce = new SwapCache.AtOnce(6_000, true, true, false, false, true);
     ActorRef<SwapCacheMessage> swapCache = swapCache();
     SwapFault fault = read(0, 18);
 
@@ -840,7 +840,7 @@ class SwapCacheTest {
 
   @Test
   void aPageOnZramIsReadAheadAsAnyOtherBefore4_15() {
-    atOnce = new SwapCache.AtOnce(6_000, false, false, false, true);
+    atOnce = new SwapCache.AtOnce(6_000, true, false, false, false, true);
     ActorRef<SwapCacheMessage> swapCache = swapCache();
 
     scene.tell(swapCache, new Lookup(read(0, 18)));
@@ -850,7 +850,7 @@ class SwapCacheTest {
 
   @Test
   void reclaimItselfWritesToZramAndHasTheFrameAtOnce() {
-    atOnce = new SwapCache.AtOnce(6_000, true, false, false, true);
+    atOnce = new SwapCache.AtOnce(6_000, true, true, false, false, true);
     ActorRef<SwapCacheMessage> swapCache = swapCache();
 
     scene.tell(swapCache, evict(3, 5, true));

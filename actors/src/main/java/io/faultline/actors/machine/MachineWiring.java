@@ -288,9 +288,10 @@ record MachineWiring(
     boolean synchronous =
         device.postProcessing().backing().isEmpty()
             || KernelRule.ZRAM_WITH_BACKING_DEV_IS_SYNCHRONOUS.in(kernel);
-    return device.figures() instanceof Zram zram
+    return !device.model().queued()
         ? new SwapCache.AtOnce(
-            zram.compressNanos(),
+            device.writeCpuNanos(),
+            device.figures() instanceof Zram,
             synchronous && KernelRule.SYNCHRONOUS_READS_SKIP_SWAP_CACHE.in(kernel),
             KernelRule.OBJECTS_SKIP_SWAP_CACHE_TOO.in(kernel),
             KernelRule.SYNCHRONOUS_READS_ARE_ALONE.in(kernel),

@@ -137,10 +137,10 @@ final class SwapDevices {
         : WritebackThrottle.Mode.FAVORS_KSWAPD;
   }
 
-  /** Whether a device has writeback throttling. zram has no request queue. */
+  /** Whether a device has writeback throttling. That needs a request queue. */
   boolean throttles(DeviceSpec device) {
     return KernelRule.WRITEBACK_THROTTLING.in(experiment.kernel())
-        && !(device.figures() instanceof Zram);
+        && device.model().queued();
   }
 
   /** Has what is written to zram take memory. */
@@ -148,7 +148,7 @@ final class SwapDevices {
     for (int i = 0; i < areas.size(); i++) {
       AreaPlace area = areas.get(i);
       DeviceSpec device = devices.get(area.device()).spec();
-      if (device.figures() instanceof Zram stated && !stated.isIdeal()) {
+      if (device.figures() instanceof Zram stated && device.hasZsmallocPool()) {
         charges.onZram(
             i,
             pools.computeIfAbsent(area.device(), any -> pool(device, stated, contents)),

@@ -124,18 +124,20 @@ final class PageIo {
       postProcessed.accessed(pages);
     }
     backing.device().tell(new Write(request, pages, contents, writer, self));
-    for (int i = 0; zeroMap != null && backing.atOnce() != null && i < pages.length; i++) {
+    AtOnce atOnce = backing.atOnce();
+    for (int i = 0; zeroMap != null && atOnce != null && atOnce.skipsZeros() && i < pages.length; i++) {
       if (isZeroInFolio(entries[i], contents[i])) {
         backing.device().tell(new SetReadTime(pages[i], 0));
       }
     }
   }
 
-  /** The CPU time of writing a folio to zram, which does not compress its pages of zeros. */
+  /** The CPU time of writing a folio at once. zram does not compress its pages of zeros. */
   long writeNanos(AtOnce atOnce, long[] entries, int[] contents, int from, int to) {
     long nanos = 0;
     for (int i = from; i < to; i++) {
-      nanos += isZeroInFolio(entries[i], contents[i]) ? 0 : atOnce.writeNanos();
+      boolean skipped = atOnce.skipsZeros() && isZeroInFolio(entries[i], contents[i]);
+      nanos += skipped ? 0 : atOnce.writeNanos();
     }
     return nanos;
   }

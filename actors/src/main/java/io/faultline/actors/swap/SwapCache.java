@@ -100,6 +100,7 @@ public final class SwapCache extends MachineActor<SwapCacheMessage> {
    * A device that answers at once: the CPU that asks does its work.
    *
    * @param writeNanos CPU time that writing a page takes, in nanoseconds
+   * @param skipsZeros whether a page of zeros in a large folio takes no time to write or read
    * @param readsPastCache whether a page is read past the swap cache if one pte refers to its slot
    * @param objectsToo whether that holds for pages of tmpfs objects as well
    * @param readsAlone whether no fault reads ahead there, and a slot is free as soon as no pte
@@ -108,6 +109,7 @@ public final class SwapCache extends MachineActor<SwapCacheMessage> {
    */
   public record AtOnce(
       long writeNanos,
+      boolean skipsZeros,
       boolean readsPastCache,
       boolean objectsToo,
       boolean readsAlone,

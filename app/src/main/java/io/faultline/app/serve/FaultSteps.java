@@ -7,7 +7,7 @@ import io.faultline.actors.machine.FaultTracer;
 import io.faultline.actors.observe.LedgerRows;
 import io.faultline.config.Experiment;
 import io.faultline.config.ReadaheadSpec;
-import io.faultline.device.Zram;
+import io.faultline.device.DeviceModel;
 import io.faultline.protocol.BlockDeviceMessage;
 import io.faultline.protocol.Charged;
 import io.faultline.protocol.CpusMessage;
@@ -320,7 +320,7 @@ final class FaultSteps {
     KernelFunction function =
         done.requestId() < 0
             ? KernelFunction.ZRAM_BACKING_READ
-            : isZram(delivery.sender()) ? KernelFunction.UNLOCK : KernelFunction.READ_END;
+            : model(delivery.sender()).queued() ? KernelFunction.READ_END : KernelFunction.UNLOCK;
     return new Words(function, pages, sentence).with("pages", addresses(done.pages()));
   }
 
@@ -471,7 +471,7 @@ final class FaultSteps {
             pastCache ? KernelFunction.ALLOCATE_PAST_CACHE : KernelFunction.ALLOCATE,
             pages,
             pastCache
-                ? "zram is synchronous, so there is no readahead. Memory allocates one frame."
+                ? "The device is synchronous, so there is no readahead. Memory allocates one frame."
                 : "Memory allocates frames for %s.".formatted(pages))
         .with("pages", charge.groups().length);
   }
@@ -538,8 +538,12 @@ final class FaultSteps {
                 KernelFunction.ZRAM_BACKING_READ,
                 pages,
                 "zram has written the data back, so it must be read from the backing device.");
-      } else if (isZram(delivery.receiver())) {
+      } else if (model(delivery.receiver()) == DeviceModel.ZRAM) {
         words = new Words(KernelFunction.ZRAM_READ, pages, "zram reads %s.".formatted(pages));
+      } else if (model(delivery.receiver()) == DeviceModel.RAMDISK) {
+        words =
+            new Words(
+                KernelFunction.SUBMIT, pages, "The CPU copies %s from the RAM disk.".formatted(pages));
       } else {
         words =
             new Words(
@@ -571,9 +575,8 @@ final class FaultSteps {
     return null;
   }
 
-  private boolean isZram(String actor) {
-    return experiment.device(actor.substring(Role.DEVICE.prefix.length())).figures()
-        instanceof Zram;
+  private DeviceModel model(String actor) {
+    return experiment.device(actor.substring(Role.DEVICE.prefix.length())).model();
   }
 
   private String task(int task) {

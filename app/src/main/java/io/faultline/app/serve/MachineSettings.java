@@ -82,12 +82,12 @@ final class MachineSettings {
                 experiment.files().stream().map(FileSpec::device))
             .distinct()
             .map(experiment::device)
-            .filter(device -> device.model() != DeviceModel.ZRAM)
+            .filter(device -> device.model().queued())
             .limit(MOST_DRIVES)
             .toList();
     return used.isEmpty()
         ? experiment.devices().stream()
-            .filter(device -> device.model() != DeviceModel.ZRAM)
+            .filter(device -> device.model().queued())
             .limit(1)
             .toList()
         : used;
@@ -106,7 +106,7 @@ final class MachineSettings {
         Control.MENU,
         drive.model().word(),
         Arrays.stream(DeviceModel.values())
-            .filter(model -> model != DeviceModel.ZRAM)
+            .filter(DeviceModel::queued)
             .map(DeviceModel::word)
             .toList(),
         MachineSettings::driveInWords,

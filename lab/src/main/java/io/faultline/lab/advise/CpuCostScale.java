@@ -5,6 +5,7 @@ import com.typesafe.config.ConfigFactory;
 import io.faultline.config.DeviceSpec;
 import io.faultline.config.Experiment;
 import io.faultline.config.ExperimentReader;
+import io.faultline.device.RamDisk;
 import io.faultline.device.Zram;
 import java.util.ArrayList;
 import java.util.List;
@@ -50,6 +51,8 @@ enum CpuCostScale {
       if (device.figures() instanceof Zram zram) {
         settings.add(scaled("devices." + device.name() + ".compress", zram.compressNanos()));
         settings.add(scaled("devices." + device.name() + ".decompress", zram.decompressNanos()));
+      } else if (device.figures() instanceof RamDisk disk) {
+        settings.add(scaled("devices." + device.name() + ".copy", disk.copyNanos()));
       }
       String recomp = "devices." + device.name() + ".recomp-";
       for (Zram secondary : device.postProcessing().secondary().stream().toList()) {

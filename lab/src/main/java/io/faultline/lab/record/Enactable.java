@@ -12,6 +12,7 @@ import io.faultline.config.ReadaheadSpec;
 import io.faultline.config.SwapAreaSpec;
 import io.faultline.config.TaskSpec;
 import io.faultline.config.ZramRequestSpec;
+import io.faultline.device.RamDisk;
 import io.faultline.device.Zram;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,6 +48,10 @@ final class Enactable {
     List<String> reasons = new ArrayList<>();
     add(reasons, processes.stream().anyMatch(p -> p.trace().isPresent()), "traces of programs");
     add(reasons, processes.stream().anyMatch(p -> p.forkOf().isPresent()), "forked processes");
+    add(
+        reasons,
+        experiment.devices().stream().anyMatch(device -> device.figures() instanceof RamDisk),
+        "RAM disks");
     add(reasons, !experiment.builds().isEmpty(), "builds");
     add(reasons, !experiment.objects().isEmpty(), "tmpfs objects");
     add(reasons, !experiment.swapoffs().isEmpty(), "swapoff");
