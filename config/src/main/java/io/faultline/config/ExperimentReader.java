@@ -338,6 +338,13 @@ public final class ExperimentReader {
     return layered().hasPath(key) ? key : key.substring(0, key.lastIndexOf('-'));
   }
 
+  /** The key under which a task was stated: its name, or that of what it is a copy of. */
+  public String keyOf(ProcessSpec process, TaskSpec task) {
+    String tasks = keyOf(process) + ".tasks.";
+    String original = tasks + task.name().replaceFirst("-[0-9]+$", "");
+    return layered().hasPath(tasks + task.name()) ? tasks + task.name() : original;
+  }
+
   /**
    * What a reader of the results should know of the input, a sentence each: what was taken for
    * something else, and what the file says twice.

@@ -1,5 +1,6 @@
 package io.faultline.config;
 
+import io.faultline.config.TaskReader.Copy;
 import io.faultline.config.hocon.InputLimits;
 import io.faultline.config.hocon.Section;
 import java.util.ArrayList;
@@ -79,16 +80,27 @@ final class ProcessReader {
     long tasks = jobs(builds);
     long vmas = 0;
     for (Section process : sections.values()) {
-      long copies = process.has("copies") ? process.count("copies", 0, MOST_COPIES) : 1;
+      long copies = copiesOf(process);
       Section owner =
           process.has("fork-of")
               ? sections.getOrDefault(process.shown("fork-of"), process)
               : process;
-      tasks += copies * Math.max(1, process.size("tasks"));
+      tasks += copies == 0 ? 0 : copies * Math.max(1, countTasks(process));
       vmas += copies * owner.size("vmas");
     }
     InputLimits.Count.TASKS.check(root, tasks);
     InputLimits.Count.VMAS.check(root, vmas);
+  }
+
+  private static long countTasks(Section process) {
+    if (process.size("tasks") == 0 || TraceReader.isTrace(process)) {
+      return 0;
+    }
+    return process.named("tasks").values().stream().mapToLong(ProcessReader::copiesOf).sum();
+  }
+
+  private static int copiesOf(Section section) {
+    return section.has("copies") ? section.count("copies", 0, MOST_COPIES) : 1;
   }
 
   private static long jobs(List<BuildSpec> builds) {
@@ -101,7 +113,7 @@ final class ProcessReader {
       Section section,
       SortedMap<String, Section> sections,
       SortedMap<String, ProcessSpec> processes) {
-    int copies = section.count("copies", 0, MOST_COPIES);
+    int copies = copiesOf(section);
     if (copies == 0) {
       section.acceptAll();
     }
@@ -151,15 +163,29 @@ final class ProcessReader {
   }
 
   private List<TaskSpec> tasks(String process, Section section, List<VmaSpec> vmas, int copy) {
-    List<TaskSpec> tasks = new ArrayList<>();
-    if (section.has("tasks")) {
-      Map<String, Integer> sizes = new TreeMap<>();
-      vmas.forEach(vma -> sizes.put(vma.name(), vma.pages()));
-      section
-          .named("tasks")
-          .forEach((key, task) -> tasks.add(taskReader.read(process, key, task, sizes, copy)));
+    if (!section.has("tasks")) {
+      return List.of();
     }
-    return tasks;
+    Map<String, Integer> sizes = new TreeMap<>();
+    vmas.forEach(vma -> sizes.put(vma.name(), vma.pages()));
+    SortedMap<String, Section> sections = section.named("tasks");
+    SortedMap<String, TaskSpec> tasks = new TreeMap<>();
+    sections.forEach(
+        (name, task) -> {
+          int copies = copiesOf(task);
+          if (copies == 0) {
+            task.acceptAll();
+          }
+          for (int index = 0; index < copies; index++) {
+            String called = task.has("copies") ? name + "-" + (index + 1) : name;
+            if (task.has("copies") && sections.containsKey(called)) {
+              throw task.error("copies", "creates a task " + called + ", which already exists");
+            }
+            Copy which = new Copy(copy, index, copies, task.has("copies"));
+            tasks.put(called, taskReader.read(process, called, task, sizes, which));
+          }
+        });
+    return List.copyOf(tasks.values());
   }
 
   private static boolean exits(Section section, List<TaskSpec> tasks) {

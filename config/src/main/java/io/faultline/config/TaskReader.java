@@ -32,6 +32,24 @@ final class TaskReader {
   private final long seed;
   private long allPhases;
 
+  /**
+   * Which copy of a task is read.
+   *
+   * @param ofProcess the copy of its process, from 0
+   * @param index the copy of the task within that process, from 0
+   * @param count the copies of the task in each process, at least 1
+   * @param stated whether the task has the key {@code copies}
+   */
+  record Copy(int ofProcess, int index, int count, boolean stated) {
+
+    /** Its number among the copies in all processes, from 0. */
+    long number() {
+      return (long) ofProcess * count + index;
+    }
+  }
+
+  private record Region(int firstPage, int pages) {}
+
   /** A reader for an experiment with these objects and files, and this seed. */
   TaskReader(List<ObjectSpec> objects, List<FileSpec> files, long seed) {
     objects.forEach(object -> this.objects.put(object.name(), object.pages()));
@@ -44,10 +62,10 @@ final class TaskReader {
    *
    * @param vmas the pages of each VMA of the process, in the order of their names
    */
-  TaskSpec read(String process, String name, Section stated, Map<String, Integer> vmas, int copy) {
+  TaskSpec read(String process, String name, Section stated, Map<String, Integer> vmas, Copy copy) {
     Section task = stated.overTemplate("task");
     long ownSeed =
-        task.has("seed") ? task.seed("seed") + copy : Seeds.derive(seed, process + "/" + name);
+        task.has("seed") ? task.seed("seed") + copy.number() : Seeds.derive(seed, process + "/" + name);
     long repeat = task.whole("repeat", 1, MOST_PASSES);
     List<Phase> phases = new ArrayList<>();
     long accesses = 0;
@@ -58,7 +76,7 @@ final class TaskReader {
       Section phase = each.overTemplate("task");
       Optional<Chunks> chunks = chunks(phase);
       long seedOfPhase = TaskLife.seed(ownSeed, phases.size());
-      TaskSpec work = work(name, phase, vmas, seedOfPhase, task.flag("background"), chunks);
+      TaskSpec work = work(name, phase, vmas, seedOfPhase, task.flag("background"), chunks, copy);
       phases.add(new Phase(work, phase.nanos("sleep", 0), giveBack(phase, work), chunks));
       if (work.accesses() > (MOST_ACCESSES - accesses) / repeat) {
         throw task.error("makes more than " + MOST_ACCESSES + " accesses");
@@ -177,7 +195,8 @@ final class TaskReader {
       Map<String, Integer> vmas,
       long ownSeed,
       boolean background,
-      Optional<Chunks> chunks) {
+      Optional<Chunks> chunks,
+      Copy copy) {
     Target target = target(section);
     Map<String, Integer> sizes =
         switch (target) {
@@ -206,7 +225,9 @@ final class TaskReader {
               + pages);
     }
     chunks.ifPresent(each -> checkChunks(section, each, target, firstPage, pages));
-    int walked = chunks.map(Chunks::pages).orElse(pages);
+    Region whole = new Region(firstPage, pages);
+    Region region = section.flag("split") ? part(section, whole, chunks, copy) : whole;
+    int walked = chunks.map(Chunks::pages).orElse(region.pages());
     long accesses = accesses(section, walked, chunks.isPresent() ? 1 : 0);
     long times = chunks.map(Chunks::count).orElse(1L);
     if (accesses > MOST_ACCESSES / times) {
@@ -215,8 +236,8 @@ final class TaskReader {
     return new TaskSpec(
         name,
         place,
-        firstPage,
-        pages,
+        region.firstPage(),
+        region.pages(),
         accesses == 0 && !section.has("pattern")
             ? new Sequential()
             : PatternKind.read(section, walked),
@@ -228,6 +249,28 @@ final class TaskReader {
         background,
         target,
         TaskLife.PLAIN);
+  }
+
+  /** The part of one copy. Parts consist of whole chunks, or pages, and differ by at most one. */
+  private static Region part(Section section, Region whole, Optional<Chunks> chunks, Copy copy) {
+    if (!copy.stated()) {
+      throw section.error("split", "applies only to a task with copies = ...");
+    }
+    int unit = chunks.map(Chunks::pages).orElse(1);
+    long units = whole.pages() / unit;
+    if (units < copy.count()) {
+      throw section.error(
+          "split",
+          "needs a "
+              + (chunks.isPresent() ? "chunk" : "page")
+              + " for each of the "
+              + copy.count()
+              + " copies, but the region has only "
+              + units);
+    }
+    int from = (int) (units * copy.index() / copy.count());
+    int to = (int) (units * (copy.index() + 1) / copy.count());
+    return new Region(whole.firstPage() + from * unit, (to - from) * unit);
   }
 
   private static Target target(Section section) {

@@ -174,23 +174,25 @@ final class RandomWorkload {
     for (int i = 0; i < count; i++) {
       boolean background = dice.percent(8);
       ends &= !background;
+      int copies = dice.percent(12) ? dice.between(1, 3) : 0;
       lines.add(
           block(
               path + ".tasks.t" + i,
               dice.percent(20)
                   ? "phases = [{ "
-                      + work(vmas, background)
+                      + work(vmas, background, copies)
                       + " }, { "
-                      + work(vmas, background)
+                      + work(vmas, background, copies)
                       + " }]"
-                  : work(vmas, background),
+                  : work(vmas, background, copies),
+              copies > 0 ? "copies = " + copies : "",
               background ? "background = true" : dice.maybe(10, "background", "false"),
               dice.maybe(10, "seed", "0 7 -1"),
               dice.maybe(15, "start", "1us 500us 20ms"),
               dice.maybe(10, "repeat", "2 3"),
               foreground.isEmpty() || dice.percent(85) ? "" : "after = " + dice.of(foreground)));
       if (!background) {
-        foreground.add(process + ".t" + i);
+        foreground.add(process + ".t" + i + (copies > 0 ? "-" + copies : ""));
       }
     }
     if (ends && dice.percent(40)) {
@@ -199,7 +201,7 @@ final class RandomWorkload {
   }
 
   /** A background task sleeps, or it would make millions of accesses while others wait for I/O. */
-  private String work(List<Place> vmas, boolean background) {
+  private String work(List<Place> vmas, boolean background, int copies) {
     boolean own = shared.isEmpty() || dice.percent(55);
     Place place = dice.of(own ? vmas : shared);
     int partial = folios ? 35 : 20;
@@ -209,7 +211,10 @@ final class RandomWorkload {
     first -= chunk > 0 ? first % chunk : 0;
     int rest = place.pages() - first;
     int region = dice.percent(partial) ? dice.between(Math.max(1, chunk), rest) : rest;
-    int walked = chunk > 0 ? chunk : region;
+    boolean split = copies > 0 && region >= copies * Math.max(1, chunk) && dice.percent(60);
+    region -= split && chunk == 0 ? region % copies : 0; // a stride must divide every part
+    int part = split ? region / copies : region;
+    int walked = chunk > 0 ? chunk : part;
     boolean onlyGivesBack = own && chunk == 0 && dice.percent(5);
     return all(
         place.key() + " = " + place.name(),
@@ -222,6 +227,7 @@ final class RandomWorkload {
         chunk > 0 ? chunks(chunk, region, own) : "",
         first > 0 ? "first-page = " + first : "",
         region < rest ? "pages = " + region : "",
+        split ? "split = true" : dice.maybe(5, "split", "false"),
         pattern(walked),
         dice.maybe(70, "write", "true true false"),
         onlyGivesBack ? "accesses = 0" : accesses(walked),

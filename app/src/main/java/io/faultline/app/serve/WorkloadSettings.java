@@ -86,8 +86,7 @@ final class WorkloadSettings {
             thinkers.stream()
                 .flatMap(
                     process ->
-                        process.tasks().stream()
-                            .map(task -> draft.reader().keyOf(process) + ".tasks." + task.name()))
+                        process.tasks().stream().map(task -> draft.reader().keyOf(process, task)))
                 .distinct()
                 .map(task -> task + ".think=" + time)
                 .toList());

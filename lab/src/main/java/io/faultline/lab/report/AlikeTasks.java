@@ -44,9 +44,10 @@ record AlikeTasks(List<Summary.Task> tasks) {
   private static String starred(Summary.Task task) {
     // copies of p1 and copies of p2 stay apart
     String copy = task.process().replaceFirst("-[0-9]+$", "-*");
-    return copy.equals(task.process())
+    String thread = task.name().replaceFirst("-[0-9]+$", "-*");
+    return copy.equals(task.process()) && thread.equals(task.name())
         ? task.fullName().replaceAll("[0-9]+", "*")
-        : copy + "." + task.name();
+        : copy + "." + thread;
   }
 
   boolean many() {

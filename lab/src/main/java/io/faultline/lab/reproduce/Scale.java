@@ -76,7 +76,7 @@ public record Scale(int divisor) {
       }
       for (TaskSpec task : process.tasks()) {
         if (task.life().repeat() > 1) {
-          settings.add(key + ".tasks." + task.name() + ".repeat=" + count(task.life().repeat()));
+          settings.add(reader.keyOf(process, task) + ".repeat=" + count(task.life().repeat()));
         }
       }
     }
