@@ -9,8 +9,8 @@ import { tick } from "./parts";
 export type Values = (number | null)[];
 export type Line = { name: string; values: Values; low: Values; high: Values };
 
-/** Its points ascend. */
-export type Axis = { name: string; points: { x: number; label: string }[] };
+/** Its points ascend. They decide whether it is logarithmic, unless that is stated. */
+export type Axis = { name: string; logarithmic?: boolean | undefined; points: { x: number; label: string }[] };
 
 /** A dashed line across the chart, in a shaded range if its place is uncertain. */
 export type Mark = { x: number; from?: number; to?: number; label?: string };
@@ -57,7 +57,7 @@ export function lineChart(name: string, axis: Axis, lines: Line[], unit: Unit, m
   const xs = axis.points.map((point) => point.x);
   const labels = axis.points.map((point) => point.label);
   const label = (x: number | null) => (x === null ? "" : (labels[xs.indexOf(x)] ?? ""));
-  const logarithmic = isLogarithmic(xs);
+  const logarithmic = axis.logarithmic ?? isLogarithmic(xs);
   const [first = 0, last = 0] = [xs[0], xs.at(-1)];
   const share = (x: number) =>
     logarithmic ? Math.log(x / first) / Math.log(last / first) : (x - first) / (last - first);

@@ -22,6 +22,7 @@ export type Curve = {
   experiment: string;
   x: string;
   xUnit: string;
+  xLogarithmic?: boolean;
   metric: string;
   unit: Unit;
   seeds: number;
@@ -77,7 +78,7 @@ export function curve({
       : `The lines do not cross significantly, and no line is the lowest at every point.`;
   }
 
-  const axis = { name: xUnit ? `${x} (${xUnit})` : x, points };
+  const axis = { name: xUnit ? `${x} (${xUnit})` : x, logarithmic: saved.xLogarithmic, points };
   const marks = crossovers.map((each) => ({
     ...each,
     label: `crossover at ${place(each.x)} (${number(each.from)} to ${number(each.to)})`,

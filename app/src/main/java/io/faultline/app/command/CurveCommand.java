@@ -69,6 +69,13 @@ public final class CurveCommand implements Callable<Integer> {
   private @Nullable String x;
 
   @Option(
+      names = "--log-x",
+      description =
+          "Draw the x axis logarithmically. Its values must be above 0. In a curve file, set"
+              + " x.logarithmic = true.")
+  private boolean logarithmic;
+
+  @Option(
       names = CurveRequest.LINE,
       paramLabel = "NAME:KEY=V,...",
       description =
@@ -126,7 +133,7 @@ public final class CurveCommand implements Callable<Integer> {
     ResultDirectory directory = out == null ? null : ResultDirectory.at(out, ResultFiles.CURVE);
     CurveStudy study =
         new CurveStudy(
-            new CurveRequest(choice.inputs(), x, lines, metric, seeds),
+            new CurveRequest(choice.inputs(), x, logarithmic, lines, metric, seeds),
             scale.choice(),
             new Runner(),
             tell);

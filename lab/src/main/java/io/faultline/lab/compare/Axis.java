@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
  *
  * @param name of the quantity
  * @param unit of its figures, empty for none
- * @param logarithmic whether its points stand at equal ratios
+ * @param logarithmic whether equal ratios are drawn at equal distances
  * @param points at least 2, ascending
  */
 public record Axis(String name, String unit, boolean logarithmic, List<Point> points) {
@@ -50,7 +50,8 @@ public record Axis(String name, String unit, boolean logarithmic, List<Point> po
   /**
    * Checks the order.
    *
-   * @throws ConfigError if the points do not ascend or are fewer than two
+   * @throws ConfigError if the points do not ascend, are fewer than two, or do not fit on a
+   *     logarithmic axis
    */
   public Axis {
     points = List.copyOf(points);
@@ -69,6 +70,22 @@ public record Axis(String name, String unit, boolean logarithmic, List<Point> po
                 + points.get(i - 1).label());
       }
     }
+    if (logarithmic && points.get(0).x() <= 0) {
+      throw new ConfigError(
+          "the points of a logarithmic axis must be above 0, but "
+              + name
+              + " has "
+              + points.get(0).label());
+    }
+  }
+
+  /**
+   * The same points on a logarithmic or a linear axis.
+   *
+   * @throws ConfigError if it is to be logarithmic and a point is not above 0
+   */
+  Axis withLogarithmic(boolean wanted) {
+    return new Axis(name, unit, wanted, points);
   }
 
   /**

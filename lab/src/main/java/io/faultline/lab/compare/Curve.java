@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param experiment its name
  * @param x what it is drawn over
  * @param xUnit unit of that, empty for none
+ * @param xLogarithmic whether that axis is logarithmic; omitted if it is not
  * @param metric what was read from each run
  * @param unit what that counts
  * @param average what the averages are
@@ -29,6 +30,7 @@ public record Curve(
     String experiment,
     String x,
     String xUnit,
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean xLogarithmic,
     String metric,
     Unit unit,
     String average,
@@ -111,6 +113,7 @@ public record Curve(
         measurement.experimentName(0),
         plan.axis().name(),
         plan.axis().unit(),
+        plan.axis().logarithmic(),
         plan.metric(),
         unit,
         unit.average(),

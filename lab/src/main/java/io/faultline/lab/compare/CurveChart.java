@@ -12,8 +12,8 @@ import java.util.Optional;
 import org.jfree.chart.ChartFactory;
 import org.jfree.chart.JFreeChart;
 import org.jfree.chart.annotations.XYPointerAnnotation;
-import org.jfree.chart.axis.LogAxis;
 import org.jfree.chart.axis.NumberAxis;
+import org.jfree.chart.axis.ValueAxis;
 import org.jfree.chart.plot.PlotOrientation;
 import org.jfree.chart.plot.XYPlot;
 import org.jfree.chart.renderer.xy.DeviationRenderer;
@@ -42,14 +42,12 @@ final class CurveChart {
   /**
    * The chart as SVG, the same bytes for the same curve; empty where the system has no fonts to
    * measure the texts with.
-   *
-   * @param logarithmic whether the horizontal axis is
    */
-  static Optional<String> svg(Curve curve, boolean logarithmic) {
-    return SvgChart.document(() -> chart(curve, logarithmic), WIDTH, HEIGHT);
+  static Optional<String> svg(Curve curve) {
+    return SvgChart.document(() -> chart(curve), WIDTH, HEIGHT);
   }
 
-  private static JFreeChart chart(Curve curve, boolean logarithmic) {
+  private static JFreeChart chart(Curve curve) {
     double most =
         curve.lines().stream()
             .flatMap(line -> line.points().stream())
@@ -63,7 +61,7 @@ final class CurveChart {
       YIntervalSeries series = new YIntervalSeries(CurveTables.label(line));
       for (Curve.Point point : line.points()) {
         Double average = point.average();
-        if (average != null && !(logarithmic && point.x() <= 0)) {
+        if (average != null) {
           double low = point.low() == null ? average : point.low();
           double high = point.high() == null ? average : point.high();
           series.add(
@@ -92,9 +90,14 @@ final class CurveChart {
     plot.setDomainGridlinePaint(Color.LIGHT_GRAY);
     plot.setOutlineVisible(false);
     kills.forEach(plot::addAnnotation);
-    if (logarithmic) {
-      LogAxis axis = new LogAxis(across);
-      axis.setNumberFormatOverride(figures());
+    if (curve.xLogarithmic()) {
+      double[] points = curve.lines().get(0).points().stream().mapToDouble(Curve.Point::x).toArray();
+      ValueAxis themed = plot.getDomainAxis();
+      PointsLogAxis axis = new PointsLogAxis(across, points);
+      axis.setLabelFont(themed.getLabelFont());
+      axis.setLabelPaint(themed.getLabelPaint());
+      axis.setTickLabelFont(themed.getTickLabelFont());
+      axis.setTickLabelPaint(themed.getTickLabelPaint());
       plot.setDomainAxis(axis);
     } else if (plot.getDomainAxis() instanceof NumberAxis axis) {
       axis.setAutoRangeIncludesZero(false);

@@ -122,7 +122,12 @@ public record CurvePlan(
   }
 
   private static Axis axis(String source, Config x) {
-    allow(source, "x", x, Set.of("name", "keys", "values", "points"));
+    allow(source, "x", x, Set.of("name", "keys", "values", "points", "logarithmic"));
+    Axis axis = points(source, x);
+    return x.hasPath("logarithmic") ? axis.withLogarithmic(x.getBoolean("logarithmic")) : axis;
+  }
+
+  private static Axis points(String source, Config x) {
     String name = x.getString("name");
     if (!x.hasPath("points")) {
       return Axis.over(source, name, x.getStringList("keys"), x.getString("values"));

@@ -20,7 +20,7 @@ final class CurvePlot {
   /**
    * The plot and its key; empty if all figures are the same, or the lines too many to tell apart.
    */
-  static String of(Curve curve, boolean logarithmic, Terminal terminal) {
+  static String of(Curve curve, Terminal terminal) {
     List<Double> averages = CurveTables.averages(curve);
     if (Set.copyOf(averages).size() < 2 || curve.lines().size() > LETTERS.length()) {
       return "";
@@ -36,7 +36,7 @@ final class CurvePlot {
     for (Curve.Line line : curve.lines()) {
       char letter = LETTERS.charAt(key.size());
       key.add(letter + "=" + line.name());
-      draw(grid, letter, line.points(), logarithmic, low, high);
+      draw(grid, letter, line.points(), curve.xLogarithmic(), low, high);
     }
     StringBuilder text = new StringBuilder();
     for (int row = HEIGHT - 1; row >= 0; row--) {
@@ -53,7 +53,7 @@ final class CurvePlot {
     return text
         + "\nx axis: "
         + curve.x()
-        + (logarithmic ? " (logarithmic)\n" : "\n")
+        + (curve.xLogarithmic() ? " (logarithmic)\n" : "\n")
         + String.join("; ", key)
         + (curve.lines().stream()
                 .flatMap(line -> line.points().stream())

@@ -20,11 +20,13 @@ import org.jspecify.annotations.Nullable;
  *
  * @param inputs a curve, a trace or an experiment
  * @param x the axis, as {@code KEY=VALUES}
+ * @param logarithmic whether to draw the axis logarithmically, wherever its points come from
  * @param lines each as {@code NAME:KEY=VALUE,...}
  */
 public record CurveRequest(
     Inputs inputs,
     @Nullable String x,
+    boolean logarithmic,
     List<String> lines,
     @Nullable String metric,
     @Nullable Integer seeds) {
@@ -71,7 +73,8 @@ public record CurveRequest(
     String experiment = written.map(CurvePlan::experiment).orElse(inputs.typed());
     String title =
         written.map(CurvePlan::title).orElse(title(program, what) + " over " + axis.name());
-    return new CurvePlan(title, experiment, axis, drawn, what, wanted);
+    return new CurvePlan(
+        title, experiment, logarithmic ? axis.withLogarithmic(true) : axis, drawn, what, wanted);
   }
 
   private String title(Optional<ProcessSpec> program, String what) {

@@ -62,7 +62,7 @@ public final class CurveResult {
 
   public String text(Terminal terminal) {
     return (memory == null
-            ? new CurveTables(curve).render(plan.axis().logarithmic(), terminal)
+            ? new CurveTables(curve).render(terminal)
             : memory.render(terminal) + lacks(program.orElseThrow()))
         + (error == null ? "" : "\n" + error.text())
         + "\n"
@@ -80,10 +80,9 @@ public final class CurveResult {
         memory == null || faults == null
             ? CurveTables.csv(curve)
             : CurveTables.csv(memory.time(), faults));
-    Optional<String> chart =
-        CurveChart.svg(memory == null ? curve : memory.time(), plan.axis().logarithmic());
+    Optional<String> chart = CurveChart.svg(memory == null ? curve : memory.time());
     if (faults != null) {
-      CurveChart.svg(faults, false).ifPresent(svg -> files.put(FAULTS_CHART, svg));
+      CurveChart.svg(faults).ifPresent(svg -> files.put(FAULTS_CHART, svg));
     }
     chart.ifPresent(svg -> files.put(CHART, svg));
     return files;

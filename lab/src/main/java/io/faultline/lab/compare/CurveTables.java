@@ -26,7 +26,7 @@ final class CurveTables {
   }
 
   /** The text. */
-  String render(boolean logarithmic, Terminal terminal) {
+  String render(Terminal terminal) {
     boolean several = curve.lines().size() > 1;
     StringBuilder text = new StringBuilder(several ? leaders() : "");
     curve
@@ -48,7 +48,7 @@ final class CurveTables {
             curve.seeds() == 1
                 ? " seed\n\n"
                 : " seeds; +- is the 95 % confidence interval, relative to the mean\n\n");
-    text.append(several ? CurvePlot.of(curve, logarithmic, terminal) : "")
+    text.append(several ? CurvePlot.of(curve, terminal) : "")
         .append(points(several).render(terminal));
     text.append(several ? "\n" + crossovers(terminal) : "");
     if (curve.failedRuns() > 0) {

@@ -29,6 +29,30 @@ class AxisTest {
     assertThat(axis.points()).extracting(Axis.Point::x).containsExactly(1.0, 10.0, 100.0, 1000.0);
   }
 
+  private static Axis inFile(String x) {
+    String text =
+        "curve { title = t, experiment = mixed, lines = [], metric = m, seeds = 2, x { name = n, "
+            + x
+            + " } }";
+    return CurvePlan.read("it", text).axis();
+  }
+
+  @Test
+  void aCurveFileSaysWhetherItsAxisIsLogarithmic() {
+    String points = "points = [{ x = 1, set = [] }, { x = 8, set = [] }]";
+
+    assertThat(inFile(points).logarithmic()).isFalse();
+    assertThat(inFile(points + ", logarithmic = true").logarithmic()).isTrue();
+    assertThat(inFile("keys = [a], values = \"1,2,4\", logarithmic = true").logarithmic()).isTrue();
+  }
+
+  @Test
+  void aLogarithmicAxisRefusesZero() {
+    assertThatThrownBy(() -> inFile("keys = [a], values = \"0,1\", logarithmic = true"))
+        .isInstanceOf(ConfigError.class)
+        .hasMessage("the points of a logarithmic axis must be above 0, but n has 0");
+  }
+
   @Test
   void valuesInSeveralUnitsStandWhereTheyBelong() {
     Axis axis = Axis.parse("--x", "think=0,500us,2ms");

@@ -58,6 +58,27 @@ class CurveCommandTest {
   }
 
   @Test
+  void aLogarithmicAxisIsLabeledWithItsPointsAndKnownToEveryFormat() throws IOException {
+    Path out = directory.resolve("out");
+
+    Typed typed =
+        curve(
+            "--x=processes.p1.tasks.seq.accesses=3,17,129",
+            "--log-x",
+            "--line=a:readahead.algorithm=hits",
+            "--line=b:readahead.algorithm=none",
+            "--metric=tasks.p1.seq.pgmajfault",
+            "--seeds=2",
+            "--out=" + out);
+
+    assertThat(typed.exitCode()).as(typed.err()).isZero();
+    assertThat(typed.out()).contains("x axis: accesses (logarithmic)");
+    assertThat(Files.readString(out.resolve("curve.json"))).containsPattern("xLogarithmic\" ?: true");
+    assertThat(Files.readString(out.resolve("curve.svg")))
+        .contains(">3</text>", ">17</text>", ">129</text>");
+  }
+
+  @Test
   void linesOfOneNameAreToldApartAndFormulasStayTexts() throws IOException {
     Path out = directory.resolve("out");
 
@@ -123,6 +144,7 @@ class CurveCommandTest {
       {"--x", "machine.page-clutser=1,2"},
       {"--x", "machine.page-cluster=1,2,x"},
       {"--x", "machine.page-cluster=3,99"},
+      {"--x", "machine.page-cluster=0,1", "--log-x"},
       {"--x", "machine.page-cluster=1,2", "--line", "hits"},
       {"--x", "machine.page-cluster=1,2", "--line", "hits:readahead.algorithm=hit"},
       {"--x", "machine.page-cluster=1,2", "--seeds", "1"},
