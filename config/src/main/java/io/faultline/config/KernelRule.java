@@ -699,7 +699,8 @@ public final class KernelRule<V> {
   public static final KernelRule<LockScope> SWAP_CGROUP_LOCK =
       rule("lock of the swap cgroup", LockScope.AREA, "one per area")
           .since(6, 14, LockScope.NONE, "none")
-          .from("swap_cgroup_record 6.1.176, 6.12.117, 6.15 [V]; since 6.14 [M]");
+          .since(7, 2, LockScope.CLUSTER, "that of the cluster")
+          .from("swap_cgroup_record 6.1.176, 6.12.117, 6.15, 7.3.8 [V]; since 6.14 [M] and 7.2 [R]");
 
   public static final KernelRule<LockScope> LRU_LOCK =
       rule("LRU lock", LockScope.MACHINE, "one for the machine")
@@ -707,7 +708,7 @@ public final class KernelRule<V> {
           .from("mm/vmscan.c 6.1.176 [V]; the patches of 5.11");
 
   public static final KernelRule<Boolean> RECLAIM_COST_TAKES_LOCKS =
-      rule("the cost of a reclaim batch is noted", true, "under the LRU lock of each ancestor")
+      rule("the costs of reclaim are noted and read", true, "under the LRU lock")
           .since(7, 2, false, "without a lock")
           .from("lru_note_cost 6.12.117, 7.1, 7.3.8 [V]; in 7.2 [R]");
 
@@ -720,6 +721,17 @@ public final class KernelRule<V> {
       rule("a lookup in zswap's index", false, "takes its lock")
           .since(6, 10, true, "takes no lock")
           .from("zswap_load 6.1.176, 6.12.117 [V]; the patch of 6.10");
+
+  public static final KernelRule<Boolean> WRITE_LOCKS_ZSWAP_INDEX =
+      rule("a write that zswap does not store", false, "ignores its index")
+          .since(6, 8, true, "locks its index, even if zswap is off")
+          .from("zswap_store 6.12.122, 7.3 [V]; since 6.8 [M]");
+
+  public static final KernelRule<Boolean> FREE_LOCKS_EMPTY_ZSWAP_INDEX =
+      rule("freeing a slot while zswap is empty", false, "ignores its index")
+          .since(6, 6, true, "locks its index")
+          .since(6, 13, false, "ignores its index")
+          .from("zswap_invalidate 6.12.122, 7.3 [V]; from 6.6 to 6.12 [M]");
 
   public static final KernelRule<LockScope> ZSWAP_LRU_LOCK =
       rule("lock of zswap's LRU list", LockScope.NONE, "that of the allocator")

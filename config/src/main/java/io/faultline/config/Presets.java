@@ -40,7 +40,13 @@ public final class Presets {
           "li-2024",
           "sridhar-2024",
           "ghiti-2026",
-          "song-2026");
+          "song-2026",
+          "one-thread-2024",
+          "chen-2017",
+          "huang-2020",
+          "he-2025",
+          "song-2025",
+          "song-2024");
 
   /** Experiments that stand for what administrators ask; docs/tuning.md lists them. */
   public static final List<String> QUESTIONS =

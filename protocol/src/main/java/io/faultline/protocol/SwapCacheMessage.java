@@ -257,9 +257,9 @@ public sealed interface SwapCacheMessage
    * @param entry one of the slots
    * @param searches the calls of the area's allocator
    * @param fragmented the slots that were found while the area had no free cluster
-   * @param listMoves how often clusters have changed their lists since the last such message
+   * @param listOperations how often the lists of clusters were used since the last such message
    */
-  record SlotsSearched(int cpu, long entry, int searches, int slots, int fragmented, int listMoves)
+  record SlotsSearched(int cpu, long entry, int searches, int slots, int fragmented, int listOperations)
       implements SwapCacheMessage {}
 
   /**

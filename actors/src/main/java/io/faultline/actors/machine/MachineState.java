@@ -150,7 +150,7 @@ final class MachineState {
     SwapCacheState unlocked = SwapCacheState.empty(areaPages);
     SwapCacheState empty =
         unlocked.withLocks(
-            new SwapLocks(newLocks(), unlocked.charges(), kernel, lockScale, areaPages, swapDevices.rotationalAreas()));
+            new SwapLocks(newLocks(), unlocked.charges(), kernel, lockScale, experiment.zswap().isEmpty(), areaPages, swapDevices.rotationalAreas()));
     PageContents contents = new PageContents(experiment);
     folios = new FolioSizes(experiment, contents);
     boolean zeroMap = KernelRule.ZERO_MAP.in(kernel) && (contents.anyZero() || folios.any());
@@ -158,7 +158,7 @@ final class MachineState {
     memory =
         MemoryState.free(
             machine.memoryPages(), Watermarks.of(machine, kernel), Lrus.of(experiment));
-    memory.locks(new LruLocks(newLocks(), kernel));
+    memory.locks(new LruLocks(newLocks(), kernel, lockScale));
     hitCounter = newLocks();
     swapDevices.chargeZram(swapCache.charges(), contents);
     Cgroups.add(experiment, memory, swapCache.charges());

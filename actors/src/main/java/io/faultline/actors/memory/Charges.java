@@ -404,7 +404,8 @@ final class Charges {
 
   /** Takes the LRU lock for new folios if it is due, and returns the time that the CPU has lost. */
   long lockLru(Charge charge, int folios, long now) {
-    boolean drains = windowsDrain && folios > 1 && !charge.pastCache();
+    // do_swap_page drains the batch before it checks whether a store may reuse the folio.
+    boolean drains = windowsDrain && (charge.forStore() || (folios > 1 && !charge.pastCache()));
     return state.locks().add(charge.cpu(), now, charge.groups()[0], folios, drains);
   }
 

@@ -16,14 +16,23 @@ public final class LruLocks {
   private final LockAccount account;
   private final boolean perGroup;
   private final boolean costTakesLocks;
+  private final boolean passTakesLock;
   private final int batch;
+  private final double lockScale;
 
   /** For each CPU, the new pages that wait in its batch, and the cgroup of the last one. */
   private final int[] waiting;
 
   private final int[] groups;
 
-  public LruLocks(LockAccount account, Kernel kernel) {
+  /** For each CPU, the share of a real machine's reclaim batch that has not taken the lock yet. */
+  private final double[] unbooked;
+
+  /** The locks of a kernel. {@code lockScale} is {@code machine.cpu.lock-scale}. */
+  public LruLocks(LockAccount account, Kernel kernel, double lockScale) {
+    this.lockScale = lockScale;
+    this.unbooked = new double[account.cpus()];
+    this.passTakesLock = KernelRule.SCAN_SHARES_FOLLOW_COST.in(kernel) && KernelRule.RECLAIM_COST_TAKES_LOCKS.in(kernel);
     this.account = account;
     this.perGroup = KernelRule.LRU_LOCK.in(kernel) == KernelRule.LockScope.CGROUP;
     this.costTakesLocks = KernelRule.RECLAIM_COST_TAKES_LOCKS.in(kernel);
@@ -33,7 +42,7 @@ public final class LruLocks {
   }
 
   static LruLocks none() {
-    return new LruLocks(LockAccount.withoutLocks(), Kernel.V6_12);
+    return new LruLocks(LockAccount.withoutLocks(), Kernel.V6_12, 1);
   }
 
   public LockAccount account() {
@@ -58,20 +67,46 @@ public final class LruLocks {
     return account.settle();
   }
 
-  /** {@code isolate_lru_folios}, after {@code lru_add_drain}. */
-  void isolate(ReclaimJob job, long now) {
-    account.runsOn(job.cpu, now);
-    drain();
-    account.take(Hold.LRU_ISOLATE, number(job.group().index()), job.batch.size(), 0);
-    account.pass(Work.RECLAIM_SCAN, 50 * job.batch.size());
+  /**
+   * {@code prepare_scan_control} of the classic LRU reads the costs. A scaled machine needs several
+   * passes for the first one of the real machine.
+   */
+  void beginPass(ReclaimJob job, long now) {
+    int earlier = ReclaimJob.DEF_PRIORITY - job.round().priority;
+    if (passTakesLock && (earlier == 0 || 1 << earlier > lockScale)) {
+      account.runsOn(job.cpu, now);
+      account.take(Hold.LRU_COST, number(job.target().index()));
+    }
   }
 
   /**
-   * {@code move_folios_to_lru} at the end of a batch.
+   * {@code isolate_lru_folios}, after {@code lru_add_drain}. The short lists of a scaled machine
+   * give small batches. These take the lock together, as the real machine's one batch would.
+   */
+  void isolate(ReclaimJob job, long now) {
+    account.runsOn(job.cpu, now);
+    int folios = job.batch.size();
+    double real = Math.max(folios, Math.min(Memory.SWAP_CLUSTER_MAX, folios * lockScale));
+    unbooked[account.cpu()] += folios / real;
+    job.batchTakesLock = unbooked[account.cpu()] >= 1;
+    if (job.batchTakesLock) {
+      unbooked[account.cpu()]--;
+      drain();
+      account.take(Hold.LRU_ISOLATE, number(job.group().index()), (int) real, 0);
+    }
+    account.pass(Work.RECLAIM_SCAN, 50 * folios);
+  }
+
+  /**
+   * {@code move_folios_to_lru} at the end of a batch. A kernel that notes the costs under the lock takes
+   * it even if no folio goes back.
    *
    * @param notesCost whether {@code lru_note_cost} follows, for the cgroup and each ancestor
    */
   void putBack(ReclaimJob job, long now, int folios, boolean notesCost) {
+    if (!job.batchTakesLock || (folios == 0 && !costTakesLocks)) {
+      return;
+    }
     account.runsOn(job.cpu, now);
     account.take(Hold.LRU_MOVE, number(job.group().index()), 1 + folios, 0);
     if (notesCost && costTakesLocks && perGroup) {

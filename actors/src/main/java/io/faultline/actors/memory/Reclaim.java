@@ -1,5 +1,6 @@
 package io.faultline.actors.memory;
 
+import io.faultline.protocol.VirtualClock;
 import akka.actor.typed.ActorRef;
 import io.faultline.actors.memory.Memory.Surroundings;
 import io.faultline.actors.observe.Vmstat;
@@ -23,6 +24,9 @@ final class Reclaim {
 
   private final Vmstat vmstat;
   private final LruPolicy lru;
+  private final LruLocks locks;
+  private final VirtualClock clock;
+  private final boolean isClassic;
   private final LruAddBatch adds;
   private final CpuBatches batches;
   private final ShrinkFolioList folioList;
@@ -60,6 +64,9 @@ final class Reclaim {
     this.highWatermark = state.watermarks().high();
     this.vmstat = state.vmstat();
     this.lru = lru;
+    this.locks = state.locks();
+    this.clock = outside.clock();
+    this.isClassic = !outside.lru().looksAround();
     this.adds = adds;
     this.batches = batches;
     this.folioList = folioList;
@@ -100,6 +107,9 @@ final class Reclaim {
             job.resumeWalk();
           }
           lru.beginPass(job);
+          if (isClassic) {
+            locks.beginPass(job, clock.now());
+          }
         }
         if (lru.spares(job)) {
           if (!job.walk.next() && endPass(job)) {

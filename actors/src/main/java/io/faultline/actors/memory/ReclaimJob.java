@@ -63,6 +63,9 @@ public final class ReclaimJob {
 
   int cpu;
 
+  /** False if {@link LruLocks} counts its present batch as a part of a later one. */
+  boolean batchTakesLock = true;
+
   /** Whether its task has asked for a CPU and has no answer yet. */
   boolean waitsForCpu;
 

@@ -11,11 +11,11 @@ final class AreaSearches {
   private int searches;
   private int slots;
   private int fragmented;
-  private long reportedMoves;
+  private long reportedOperations;
 
   AreaSearches(AreaSlots area) {
     this.area = area;
-    this.reportedMoves = listMoves();
+    this.reportedOperations = listOperations();
   }
 
   /** One search has found so many slots, starting with an entry. */
@@ -31,16 +31,16 @@ final class AreaSearches {
   /** Reports the searches, if there were any. */
   void report(int cpu, Consumer<SlotsSearched> to) {
     if (searches > 0) {
-      int moves = (int) (listMoves() - reportedMoves);
-      to.accept(new SlotsSearched(cpu, entry, searches, slots, fragmented, moves));
-      reportedMoves += moves;
+      int operations = (int) (listOperations() - reportedOperations);
+      to.accept(new SlotsSearched(cpu, entry, searches, slots, fragmented, operations));
+      reportedOperations += operations;
       searches = 0;
       slots = 0;
       fragmented = 0;
     }
   }
 
-  private long listMoves() {
-    return area.allocator() instanceof ClusterLists lists ? lists.moves() : 0;
+  private long listOperations() {
+    return area.allocator() instanceof ClusterLists lists ? lists.listOperations() : 0;
   }
 }

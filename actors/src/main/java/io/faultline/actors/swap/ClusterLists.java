@@ -53,7 +53,7 @@ public final class ClusterLists implements SlotAllocator {
 
   private final Search search;
   private boolean rotational;
-  private long moves;
+  private long listOperations;
 
   /**
    * Where each CPU goes on for each order, or all do; SwapMap.NONE if its cluster has no more room.
@@ -203,6 +203,7 @@ public final class ClusterLists implements SlotAllocator {
     if (roomFirst) {
       slot = findInList(area, WITH_ROOM, tail[WITH_ROOM + order], order);
     }
+    listOperations += slot == SwapMap.NONE ? 1 : 0;
     if (slot == SwapMap.NONE && head[FREE] != NONE) {
       slot = findIn(area, head[FREE], 0, order);
     }
@@ -237,6 +238,7 @@ public final class ClusterLists implements SlotAllocator {
    * the newest fragmented one. A folio as large as a cluster tries none.
    */
   private int findInList(SwapMap area, int kind, int last, int order) {
+    listOperations++;
     if (last == NONE || (order > 0 && (1 << order) == clusterSlots)) {
       return SwapMap.NONE;
     }
@@ -291,14 +293,14 @@ public final class ClusterLists implements SlotAllocator {
     }
   }
 
-  /** How often a cluster has been put on a list. */
-  long moves() {
-    return moves;
+  /** How often a list has been asked for a cluster, or has been given one. */
+  long listOperations() {
+    return listOperations;
   }
 
   /** Moves a cluster to the end of a list. */
   private void move(int cluster, int to) {
-    moves++;
+    listOperations++;
     int from = list[cluster];
     if (from != NONE) {
       int before = previous[cluster];

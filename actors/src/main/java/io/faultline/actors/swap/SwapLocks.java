@@ -1,5 +1,6 @@
 package io.faultline.actors.swap;
 
+import io.faultline.actors.zswap.ZswapLocks;
 import io.faultline.actors.work.Hold;
 import io.faultline.actors.work.LockAccount;
 import io.faultline.actors.work.SlotRanges;
@@ -31,7 +32,10 @@ public final class SwapLocks {
   private final SlotRanges trees;
   private final BitSet withoutClusterLocks = new BitSet();
   private final boolean cacheIsTable;
-  private final boolean cgroupHasLock;
+  private final LockScope cgroupLock;
+  private final SlotRanges zswapIndex;
+  private final boolean writeLocksZswap;
+  private final boolean freeLocksZswap;
   private final boolean areaGuardsListsOnly;
   private final boolean refillsSingly;
   private final boolean keepsShadows;
@@ -51,6 +55,7 @@ public final class SwapLocks {
    * The locks of a kernel.
    *
    * @param lockScale {@code machine.cpu.lock-scale}
+   * @param zswapIsOff whether no zswap actor exists to own the lock of its empty index
    * @param rotational the areas on rotational devices
    */
   public SwapLocks(
@@ -58,6 +63,7 @@ public final class SwapLocks {
       SwapCharges charges,
       Kernel kernel,
       double lockScale,
+      boolean zswapIsOff,
       int[] areaPages,
       BitSet rotational) {
     this.account = account;
@@ -77,7 +83,10 @@ public final class SwapLocks {
       withoutClusterLocks.or(rotational);
     }
     cacheIsTable = cache == LockScope.CLUSTER;
-    cgroupHasLock = KernelRule.SWAP_CGROUP_LOCK.in(kernel) == LockScope.AREA;
+    cgroupLock = KernelRule.SWAP_CGROUP_LOCK.in(kernel);
+    zswapIndex = ZswapLocks.indexes(kernel, lockScale, areaPages);
+    writeLocksZswap = zswapIsOff && KernelRule.WRITE_LOCKS_ZSWAP_INDEX.in(kernel);
+    freeLocksZswap = zswapIsOff && KernelRule.FREE_LOCKS_EMPTY_ZSWAP_INDEX.in(kernel);
     areaGuardsListsOnly = KernelRule.AREA_LOCK_GUARDS_LISTS_ONLY.in(kernel);
     refillsSingly = KernelRule.FRAGMENTED_AREA_GIVES_SINGLE_SLOTS.in(kernel);
     keepsShadows = KernelRule.ANON_REFAULTS_ARE_TRACKED.in(kernel);
@@ -90,7 +99,7 @@ public final class SwapLocks {
 
   static SwapLocks none(SwapCharges charges) {
     return new SwapLocks(
-        LockAccount.withoutLocks(), charges, Kernel.V6_12, 1, new int[0], new BitSet());
+        LockAccount.withoutLocks(), charges, Kernel.V6_12, 1, false, new int[0], new BitSet());
   }
 
   public LockAccount account() {
@@ -117,7 +126,7 @@ public final class SwapLocks {
     long entry = search.entry();
     int area = areas.number(entry);
     if (areaGuardsListsOnly) {
-      for (int i = 0; i < search.listMoves(); i++) {
+      for (int i = 0; i < search.listOperations(); i++) {
         account.take(Hold.AREA_LIST, area);
       }
       return;
@@ -143,6 +152,9 @@ public final class SwapLocks {
         count(entry);
       }
     }
+    if (cgroupLock == LockScope.CLUSTER) {
+      count(entry);
+    }
     cgroup(entry);
     cache(entry);
   }
@@ -158,6 +170,9 @@ public final class SwapLocks {
   /** {@code swap_writepage} checks the slot before it writes. */
   void writes(long entry) {
     count(entry);
+    if (writeLocksZswap) {
+      account.take(Hold.ZSWAP_MISS, zswapIndex.number(entry));
+    }
     account.pass(Work.PAGEOUT, 25);
   }
 
@@ -220,6 +235,9 @@ public final class SwapLocks {
 
   /** {@code swap_entry_range_free}. Before 6.14 all its locks are nested in that of the area. */
   void freed(long entry) {
+    if (freeLocksZswap) {
+      account.take(Hold.ZSWAP_MISS, zswapIndex.number(entry));
+    }
     long nested = cgroup(entry);
     int sizeClass = charges.sizeClass(entry);
     if (sizeClass >= 0) {
@@ -261,7 +279,7 @@ public final class SwapLocks {
   }
 
   private long cgroup(long entry) {
-    return cgroupHasLock ? account.take(Hold.CGROUP_RECORD, SwapEntry.area(entry)) : 0;
+    return cgroupLock == LockScope.AREA ? account.take(Hold.CGROUP_RECORD, SwapEntry.area(entry)) : 0;
   }
 
   /** {@code nr_swap_pages}, and the area's {@code inuse_pages}. */

@@ -275,6 +275,7 @@ final class Swapin {
         fault.cpu(),
         mayFail,
         pastCache,
+        fault.cause() == SwapFault.Cause.STORE && !pastCache,
         asleep || fault.unuse() ? MemoryMessage.NO_TASK : fault.task(),
         self);
   }

@@ -36,6 +36,8 @@ public enum Hold {
   LRU_COST(LockClass.LRU, Work.RECLAIM_SCAN, 10, 2),
   /** An entry is stored in zswap's index, looked up or erased. */
   ZSWAP_INDEX(LockClass.ZSWAP_TREE, Work.PAGEOUT, 12, 4),
+  /** zswap's index is searched for a slot that has no entry. */
+  ZSWAP_MISS(LockClass.ZSWAP_TREE, Work.PAGEOUT, 2, 1),
   /** An entry enters or leaves zswap's LRU list. */
   ZSWAP_LIST(LockClass.ZSWAP_LRU, Work.PAGEOUT, 3, 3),
   /** A compressed object is allocated or freed. */

@@ -25,14 +25,18 @@ public final class ZswapLocks {
   public ZswapLocks(LockAccount account, Kernel kernel, double lockScale, int[] areaPages) {
     this.account = account;
     this.pools = new PoolLocks(account, kernel);
-    this.trees =
-        KernelRule.ZSWAP_INDEX_IS_SPLIT.in(kernel)
-            ? SlotRanges.of(SlotRanges.ADDRESS_SPACE, lockScale, areaPages)
-            : SlotRanges.ofAreas();
+    this.trees = indexes(kernel, lockScale, areaPages);
     this.isXarray = KernelRule.ZSWAP_INDEX_IS_XARRAY.in(kernel);
     this.hasList = KernelRule.ZSWAP_LRU_LOCK.in(kernel) != KernelRule.LockScope.NONE;
     this.listPerGroup = KernelRule.ZSWAP_LRU_LOCK.in(kernel) == KernelRule.LockScope.CGROUP;
     this.poolCount = KernelRule.ZSWAP_POOLS.in(kernel);
+  }
+
+  /** The slots that each lock of the index covers. */
+  public static SlotRanges indexes(Kernel kernel, double lockScale, int[] areaPages) {
+    return KernelRule.ZSWAP_INDEX_IS_SPLIT.in(kernel)
+        ? SlotRanges.of(SlotRanges.ADDRESS_SPACE, lockScale, areaPages)
+        : SlotRanges.ofAreas();
   }
 
   static ZswapLocks none() {
@@ -74,7 +78,7 @@ public final class ZswapLocks {
 
   /** {@code zswap_invalidate} locks the index, although the slot has no entry. */
   void missed(long slot) {
-    index(slot);
+    account.take(Hold.ZSWAP_MISS, trees.number(slot));
   }
 
   private void index(long slot) {

@@ -43,4 +43,17 @@ public record Cell(
         List.of(run),
         reports -> reading.applyAsDouble(reports.get(0)));
   }
+
+  /** The quotient of two figures that one run each gives. It has the role of the dividend. */
+  static Cell ratio(String row, String column, Cell dividend, Cell divisor) {
+    return new Cell(
+        row,
+        column,
+        dividend.published / divisor.published,
+        dividend.role,
+        List.of(dividend.runs.get(0), divisor.runs.get(0)),
+        reports ->
+            dividend.reading.applyAsDouble(reports.subList(0, 1))
+                / divisor.reading.applyAsDouble(reports.subList(1, 2)));
+  }
 }

@@ -22,7 +22,13 @@ public final class Reproductions {
           new Ghiti2026(),
           new Song2026(),
           new Li2024(),
-          new Sridhar2024());
+          new Sridhar2024(),
+          ServerTable.ONE_THREAD,
+          ServerTable.CHEN,
+          ServerTable.HUANG,
+          ServerTable.HE,
+          ServerTable.SONG,
+          new Song2024());
 
   private Reproductions() {}
 

@@ -114,8 +114,8 @@ final class Sridhar2024 implements Reproduction {
         "The compression ratio and the CPU time to compress a page were fitted to zswpout and the"
             + " sys time of 'split first'. The SATA SSD was chosen after seeing the published"
             + " write rate",
-        "The published times include contention for locks among 30 CPUs and the exit of the"
-            + " writers. Neither is emulated, so the fitted CPU time stands in for both");
+        "The preset uses the CPU model guest, and the writers do not exit. The fitted CPU time"
+            + " therefore stands in for cache misses, TLB shootdowns and the exit");
   }
 
   @Override
