@@ -20,7 +20,7 @@ public final class MachineMetrics {
 
   private MachineMetrics() {}
 
-  /** Their names. The counters of {@code /proc/vmstat} and the {@link FolioMetrics} come last. */
+  /** Their names. The counters of vmstat, {@link FolioMetrics} and {@link LockMetrics} come last. */
   public static List<String> names() {
     return new ArrayList<>(ALL.keySet());
   }
@@ -57,6 +57,7 @@ public final class MachineMetrics {
       all.put(item.kernelName(), run -> counter(run, item));
     }
     FolioMetrics.addTo(all);
+    LockMetrics.addTo(all);
     return all;
   }
 

@@ -26,10 +26,12 @@ public final class SweepEvidence {
   private static final Evidence UNKNOWN = Evidence.of(List.of(), 0);
 
   /**
-   * These axes change neither the tasks, the CPUs nor the release, so one value of each is read.
+   * These axes change neither the tasks, the CPUs, their model nor the release, so one value of
+   * each is read.
    */
   private static final Pattern TUNING =
-      Pattern.compile("(vm|readahead|zswap|devices|swap|groups|jitter)\\b.*|machine\\.(?!cpus).*");
+      Pattern.compile(
+          "(vm|readahead|zswap|devices|swap|groups|jitter)\\b.*|machine\\.(?!cpus|cpu\\.model|cpu$).*");
 
   private SweepEvidence() {}
 

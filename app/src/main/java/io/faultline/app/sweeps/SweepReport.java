@@ -1,5 +1,6 @@
 package io.faultline.app.sweeps;
 
+import io.faultline.actors.machine.LockMetrics;
 import io.faultline.config.sweep.SweepSpec;
 import io.faultline.lab.compare.Compared;
 import io.faultline.lab.compare.ComparedTables;
@@ -104,7 +105,11 @@ final class SweepReport {
   /** The tables of some metrics. */
   Document document(List<String> chosen, Evidence stored) {
     List<WorkloadRuns.Side> sides = new ArrayList<>();
-    combinations().forEach((settings, rows) -> sides.add(side(settings, rows, chosen)));
+    List<String> read = new ArrayList<>(chosen);
+    if (metrics.contains(LockMetrics.WAIT_SHARE)) {
+      read.add(LockMetrics.WAIT_SHARE);
+    }
+    combinations().forEach((settings, rows) -> sides.add(side(settings, rows, read)));
     if (sides.isEmpty()) {
       sides.add(side(Map.of(), List.of(), chosen));
     }
@@ -132,6 +137,7 @@ final class SweepReport {
       text.append(
           "With so few seeds, only large differences can be significant. Try seeds = 10.\n");
     }
+    text.append(ComparedTables.lockError(compared));
     text.append(PressureMetrics.notice(runsWithKill));
     List<Block> blocks = new ArrayList<>(List.of(Sentences.of(text.toString())));
     compared

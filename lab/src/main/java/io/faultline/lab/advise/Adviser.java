@@ -5,6 +5,7 @@ import io.faultline.lab.advise.Follower.Stage;
 import io.faultline.lab.advise.Verdict.Alternative;
 import io.faultline.lab.advise.Verdict.Effect;
 import io.faultline.lab.advise.Verdict.Sensitivity;
+import io.faultline.lab.compare.Rule;
 import io.faultline.lab.record.Recorder;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,10 +21,10 @@ final class Adviser {
   private final Trials trials;
   private final Descent descent;
   private final StressCheck stress;
-  private final Selection selection;
   private final List<Knob> targeted;
   private final ModelError error;
   private final int seeds;
+  private Selection selection;
 
   /** An adviser that checks its result on so many new seeds, at least 2. */
   Adviser(Trials trials, List<Knob> knobs, ModelError error, int seeds) {
@@ -42,6 +43,9 @@ final class Adviser {
       trials.learnCurrentVictims();
     }
     Map<Knob, String> fastest = descent.best();
+    if (isLimitedByLock(List.of(Map.of(), fastest))) {
+      selection = new Selection(trials, descent, selection.error().atLeast(Rule.LOCK_ERROR), stress);
+    }
     trials.follower.reach(Stage.SELECTION);
     Map<Knob, String> selected =
         goal.kind() == Goal.Kind.RESPONSIVE
@@ -109,6 +113,12 @@ final class Adviser {
         List.of(),
         scale,
         stressed);
+  }
+
+  private boolean isLimitedByLock(List<Map<Knob, String>> settings) throws InterruptedException {
+    return trials.run(settings, 0, 1).stream()
+        .flatMap(List::stream)
+        .anyMatch(Experience::limitedByLock);
   }
 
   /** The setting to show as rejected for its small gain; {@code best} if there is none. */

@@ -108,15 +108,19 @@ record Contrast(Trials trials, List<Experience> before, List<Experience> after) 
         shift.high());
   }
 
-  private static Shift shift(double[] logsBefore, double[] logsAfter) {
+  private Shift shift(double[] logsBefore, double[] logsAfter) {
     Effect effect = judged(logsBefore, logsAfter);
     Statistics.Interval interval = effect.interval().orElseThrow();
     return new Shift(effect.change(), interval.low(), interval.high());
   }
 
-  private static Effect judged(double[] logsBefore, double[] logsAfter) {
+  private Effect judged(double[] logsBefore, double[] logsAfter) {
+    boolean limited =
+        Stream.concat(before.stream(), after.stream()).anyMatch(Experience::limitedByLock);
     return Effect.between(
-        Sample.of(Unit.TIME, logsBefore), Sample.of(Unit.TIME, logsAfter), Rule.ofLogarithms(0));
+        Sample.of(Unit.TIME, logsBefore),
+        Sample.of(Unit.TIME, logsAfter),
+        Rule.ofLogarithms(0).withLockLimit(limited));
   }
 
   /** The counters that change by more than a tenth. */

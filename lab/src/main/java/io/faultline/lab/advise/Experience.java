@@ -33,6 +33,7 @@ import java.util.stream.Collectors;
  * @param victims by whom and when each of them was killed
  * @param usage the pages of each cgroup at the end
  * @param waits of each process with tasks, by the same names and in the same unit as {@code nanos}
+ * @param limitedByLock whether a lock limits the run
  */
 record Experience(
     Map<String, Double> nanos,
@@ -45,7 +46,8 @@ record Experience(
     Map<String, Wait> waits,
     Pressure pressure,
     Map<String, Long> usage,
-    Hang hang) {
+    Hang hang,
+    boolean limitedByLock) {
 
   /**
    * The time that the most delayed task of a process lost. It includes every wait, whether or not
@@ -88,7 +90,8 @@ record Experience(
           Map.of(),
           Pressure.NONE,
           Map.of(),
-          Hang.NONE);
+          Hang.NONE,
+          false);
     }
     Observation observed = Observation.of(report);
     return new Experience(
@@ -105,7 +108,8 @@ record Experience(
         observed.pressure(),
         report.memory().groups().stream()
             .collect(Collectors.toMap(GroupReport::name, GroupReport::currentPages)),
-        Hang.of(report));
+        Hang.of(report),
+        report.locks().limit().isPresent());
   }
 
   /** What this run stands for on a machine that is so many times as large. */
@@ -121,7 +125,8 @@ record Experience(
         changed(waits, (name, wait) -> wait.times(lengthening(name, factor))),
         pressure,
         changed(usage, (name, pages) -> pages * factor),
-        hang);
+        hang,
+        limitedByLock);
   }
 
   /** A million accesses take as long at any size. */

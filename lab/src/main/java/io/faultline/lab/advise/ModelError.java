@@ -14,6 +14,11 @@ record ModelError(double median, double ninetiethPercentile) {
    */
   static final ModelError MEASURED = new ModelError(0.088, 0.38);
 
+  /** This error as a threshold that no smaller gain passes. */
+  ModelError atLeast(double gain) {
+    return new ModelError(Math.max(gain, median), ninetiethPercentile);
+  }
+
   /** Whether a relative change of time, in either direction, is too small to trust. */
   boolean covers(double change) {
     return Math.abs(change) <= median;

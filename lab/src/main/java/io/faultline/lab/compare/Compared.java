@@ -49,6 +49,7 @@ public record Compared(
    * @param spreadOfInterleavings between interleavings at a fixed seed; null with one interleaving
    * @param difference from the baseline; null for the baseline itself and where there is none
    * @param outcomes null unless the metric is a time that falls into two groups
+   * @param limit the lock that limits the combination; null if none does
    */
   public record Column(
       Map<String, String> values,
@@ -60,7 +61,8 @@ public record Compared(
       @Nullable Double spreadOfSeeds,
       @Nullable Double spreadOfInterleavings,
       @Nullable Change difference,
-      @Nullable TwoOutcomes outcomes) {}
+      @Nullable TwoOutcomes outcomes,
+      @Nullable LockLimit limit) {}
 
   /**
    * A difference.
@@ -74,6 +76,7 @@ public record Compared(
    * @param adjustedP corrected for the number of combinations
    * @param significant whether that is below 0.05
    * @param deterministic whether every seed gave the same difference, so that nothing was tested
+   * @param withinLockError whether a lock limits a side and the difference is too small to trust
    */
   public record Change(
       String test,
@@ -83,7 +86,8 @@ public record Compared(
       @Nullable Double p,
       @Nullable Double adjustedP,
       boolean significant,
-      boolean deterministic) {
+      boolean deterministic,
+      boolean withinLockError) {
 
     private static Change of(Effect effect, boolean paired) {
       return new Change(
@@ -94,12 +98,14 @@ public record Compared(
           finite(effect.isDeterministic() ? effect.rankingP() : effect.p()),
           finite(effect.rankingP()),
           effect.isSignificant(),
-          effect.isDeterministic());
+          effect.isDeterministic(),
+          effect.isWithinLockError());
     }
 
-    /** Whether the two sides differ by more than chance. */
+    /** Whether the two sides differ by more than chance and the error of the lock model. */
     public boolean differs() {
-      return significant || (deterministic && (relative == null || relative != 0));
+      return !withinLockError
+          && (significant || (deterministic && (relative == null || relative != 0)));
     }
   }
 
@@ -166,7 +172,8 @@ public record Compared(
               finite(sample.spreadBetweenSeeds()),
               finite(sample.spreadBetweenInterleavings()),
               change,
-              TwoOutcomes.of(sample)));
+              TwoOutcomes.of(sample),
+              side.limit()));
     }
     Unit unit = Metrics.unit(name);
     return new Metric(name, unit, unit.average(), all);
@@ -197,6 +204,9 @@ public record Compared(
           others > 1
               ? ", after Holm's correction for the " + others + " comparisons of a metric."
               : ".");
+    }
+    if (others > 0 && measurement.sides().stream().anyMatch(side -> side.limit() != null)) {
+      words.append(' ').append(LockFindings.RULE);
     }
     return words.toString();
   }

@@ -3,11 +3,13 @@ package io.faultline.lab.compare;
 import io.faultline.lab.output.Figures;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What a comparison found, in sentences. */
@@ -32,6 +34,10 @@ final class ComparedFindings {
     if (metrics.isEmpty()) {
       return "No run produced a result.\n";
     }
+    return differences() + withinLockError() + locks();
+  }
+
+  private String differences() {
     Compared.Metric first = metrics.get(0);
     List<Compared.Column> columns = first.combinations();
     if (columns.size() == 1) {
@@ -52,6 +58,9 @@ final class ComparedFindings {
             .boxed()
             .toList();
     String baseline = named(compared.baseline(), Map.of());
+    if (differing.isEmpty() && !withinLockError().isEmpty()) {
+      return "No metric differs from " + baseline + " by more than " + LockFindings.ERROR + ".\n";
+    }
     if (differing.isEmpty()) {
       return "No metric differs significantly from "
           + baseline
@@ -95,9 +104,73 @@ final class ComparedFindings {
     return text.toString();
   }
 
+  /** Names the metrics that have a difference of at least 1 % that is too small to trust. */
+  private String withinLockError() {
+    List<String> names =
+        metrics.stream()
+            .filter(
+                metric ->
+                    metric.combinations().stream()
+                        .flatMap(column -> Stream.ofNullable(column.difference()))
+                        .filter(Compared.Change::withinLockError)
+                        .flatMap(change -> Stream.ofNullable(change.relative()))
+                        .anyMatch(relative -> Math.abs(relative) >= ComparedTables.ALIKE))
+            .map(Compared.Metric::name)
+            .toList();
+    return names.isEmpty()
+        ? ""
+        : "A difference in %s is within %s.\n"
+            .formatted(
+                names.size() > MOST_NAMED ? names.size() + " metrics" : String.join(", ", names),
+                LockFindings.ERROR);
+  }
+
+  /** Names the limiting lock of each combination, if any of them has one. */
+  private String locks() {
+    List<Compared.Column> columns = metrics.get(0).combinations();
+    Map<String, List<Compared.Column>> byLock = new LinkedHashMap<>();
+    for (Compared.Column column : columns) {
+      if (column.limit() != null || column.seeds() > 0) {
+        byLock
+            .computeIfAbsent(LockLimit.named(column.limit()), lock -> new ArrayList<>())
+            .add(column);
+      }
+    }
+    boolean patched =
+        columns.stream()
+            .anyMatch(column -> LockFindings.patchesLock(compared.baseline(), column.values()));
+    if (byLock.isEmpty() || (!patched && columns.stream().allMatch(one -> one.limit() == null))) {
+      return "";
+    }
+    Stream<List<Compared.Column>> groups =
+        columns.size() <= MOST_TOLD
+            ? columns.stream()
+                .filter(column -> column.limit() != null || column.seeds() > 0)
+                .map(List::of)
+            : byLock.values().stream();
+    return "Runs are limited "
+        + groups.map(ComparedFindings::limit).collect(Collectors.joining("; "))
+        + ".\n"
+        + (patched ? LockFindings.UPPER_BOUND + "\n" : "");
+  }
+
+  /** The limit that some combinations share. */
+  private static String limit(List<Compared.Column> columns) {
+    LockLimit limit = columns.get(0).limit();
+    String settings =
+        columns.size() > MOST_NAMED
+            ? columns.size() + " combinations"
+            : columns.stream()
+                .map(column -> named(column.values(), Map.of()))
+                .collect(Collectors.joining(", "));
+    return (settings.isEmpty() ? "" : "for " + settings + " ")
+        + "by "
+        + (columns.size() == 1 ? LockLimit.withShare(limit) : LockLimit.named(limit));
+  }
+
   static boolean isStarred(Compared.Column column) {
     Compared.Change change = column.difference();
-    return change != null && change.significant();
+    return change != null && change.significant() && !change.withinLockError();
   }
 
   private static boolean differs(Compared.Metric metric, int combination) {

@@ -120,7 +120,7 @@ public final class ComparedTables {
     if (tests.contains("welch")) {
       text.append("Runs with different seeds are compared with Welch's t-test.\n");
     }
-    text.append(marker(others));
+    text.append(marker(others)).append(lockError(compared));
     if (!columns.isEmpty()
         && columns.stream()
             .allMatch(column -> Objects.requireNonNullElse(column.spreadOfSeeds(), 0.0) == 0)) {
@@ -150,6 +150,17 @@ public final class ComparedTables {
                 ? ", Holm-corrected for " + comparisons + " comparisons per metric"
                 : "")
             + ").\n";
+  }
+
+  /** The line that states the error of the lock model; empty if it applies to no difference. */
+  public static String lockError(Compared compared) {
+    boolean applies =
+        compared.metrics().stream()
+            .map(Compared.Metric::combinations)
+            .filter(columns -> columns.size() > 1)
+            .flatMap(List::stream)
+            .anyMatch(column -> column.limit() != null);
+    return applies ? LockFindings.RULE + "\n" : "";
   }
 
   private static boolean isOfTask(Compared.Metric metric) {
@@ -217,18 +228,22 @@ public final class ComparedTables {
         Compared.Change change = column.difference();
 
         cells.add(isBase ? "baseline" : change == null ? "-" : Figures.change(change.relative()));
-        cells.add(
-            change == null
-                ? ""
-                : change.deterministic() && change.differs()
-                    ? "deterministic"
-                    : range(Figures.change(change.low()), Figures.change(change.high())));
+        cells.add(change == null ? "" : certainty(change));
         cells.add(ComparedFindings.isStarred(column) ? "*" : "");
         cells.add(Objects.requireNonNullElse(column.average(), 0.0) / most);
       }
       table.row(cells.toArray());
     }
     return Section.of(metric.name(), table);
+  }
+
+  private static String certainty(Compared.Change change) {
+    if (change.withinLockError()) {
+      return LockFindings.WITHIN_ERROR;
+    }
+    return change.deterministic() && change.differs()
+        ? "deterministic"
+        : range(Figures.change(change.low()), Figures.change(change.high()));
   }
 
   private static String figure(@Nullable Double figure, DoubleFunction<String> printed) {

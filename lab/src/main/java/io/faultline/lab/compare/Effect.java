@@ -92,9 +92,14 @@ public record Effect(
     return change != 0 && Math.abs(change) >= rule.smallestEffect();
   }
 
-  /** Whether the change is large, and either significant or deterministic. */
+  /** Whether the lock model cannot establish the change, however well the seeds agree. */
+  public boolean isWithinLockError() {
+    return rule.limitedByLock() && change != 0 && Math.abs(change) < Rule.LOCK_ERROR;
+  }
+
+  /** Whether the change is large, beyond the lock error, and significant or deterministic. */
   public boolean counts() {
-    return isLarge() && (isSignificant() || isDeterministic());
+    return isLarge() && !isWithinLockError() && (isSignificant() || isDeterministic());
   }
 
   /** A p-value for ranking: 0 for a deterministic change, and 1 without a change or a test. */

@@ -3,6 +3,7 @@ package io.faultline.lab.compare;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.faultline.actors.machine.FolioMetrics;
+import io.faultline.actors.machine.LockMetrics;
 import io.faultline.actors.machine.MachineMetrics;
 import io.faultline.actors.machine.MachineReport;
 import io.faultline.config.ConfigError;
@@ -50,6 +51,8 @@ public final class Metrics {
   private static final Set<String> NO_RESULTS = Set.of("seed", "wallNanos", "messages");
   private static final List<String> OF_FOLIOS =
       MachineMetrics.names().stream().filter(FolioMetrics::includes).toList();
+  private static final List<String> OF_LOCKS =
+      MachineMetrics.names().stream().filter(LockMetrics::includes).toList();
   private static final ObjectMapper MAPPER = new ObjectMapper();
 
   private Metrics() {}
@@ -72,7 +75,9 @@ public final class Metrics {
     if (!run.isValid() || run.report().isEmpty() || (killed && !acceptsKills)) {
       return new Reading(seed, interleaving, Map.of(), run.problem(), killed);
     }
-    return new Reading(seed, interleaving, of(run.report().get(), wanted), null, killed)
+    MachineReport report = run.report().get();
+    return new Reading(
+            seed, interleaving, of(report, wanted), null, killed, LockLimit.of(report.locks()))
         .only(killed ? wanted.and(Metrics::isValidAfterKill) : wanted);
   }
 
@@ -126,6 +131,9 @@ public final class Metrics {
     for (String name : figures.keySet().stream().filter(Metrics::isValidAfterKill).toList()) {
       figures.put(name, Objects.requireNonNull(figures.remove(name)));
     }
+    // The summary omits the locks that were never taken.
+    figures.keySet().removeIf(LockMetrics::includes);
+    OF_LOCKS.forEach(name -> figures.put(name, MachineMetrics.value(name, report)));
     return figures;
   }
 
@@ -210,9 +218,8 @@ public final class Metrics {
   private static Predicate<String> meant(String pattern) {
     Predicate<String> matches = MetricCatalog.matcher(pattern);
     // Most of these are 0 in any run, so a wildcard selects them only if it names them.
-    return FolioMetrics.includes(pattern)
-        ? matches
-        : matches.and(name -> !FolioMetrics.includes(name));
+    Predicate<String> isSparse = name -> FolioMetrics.includes(name) || LockMetrics.includes(name);
+    return isSparse.test(pattern) ? matches : matches.and(isSparse.negate());
   }
 
   private static void flatten(String path, JsonNode node, Map<String, Double> figures) {

@@ -105,10 +105,11 @@ final class PatchEffect {
   PatchTable.Row row(Effect effect) {
     double change = Effect.relativeChange(before, after);
     boolean counts = effect.counts();
+    String doubt = effect.isWithinLockError() ? LockFindings.WITHIN_ERROR : INCONCLUSIVE;
     String otherwise =
         effect.basis() == Effect.Basis.TOO_FEW_SEEDS
             ? ONE_SEED
-            : effect.isLarge() ? INCONCLUSIVE : UNCHANGED;
+            : effect.isLarge() ? doubt : UNCHANGED;
     Direction direction = Direction.of(metric);
     String result =
         obstacle.map(Obstacle::result).orElse(counts ? direction.word(change) : otherwise);
@@ -132,7 +133,9 @@ final class PatchEffect {
         result.equals(OOM_KILL) || (counts && direction.isLoss(change)),
         obstacle.map(Obstacle::note).orElse(""),
         Double.isFinite(before) ? TwoOutcomes.of(base.sample(metric)) : null,
-        Double.isFinite(after) ? TwoOutcomes.of(patched.sample(metric)) : null);
+        Double.isFinite(after) ? TwoOutcomes.of(patched.sample(metric)) : null,
+        base.limit(),
+        patched.limit());
   }
 
   private static @Nullable Double finite(double figure) {

@@ -37,10 +37,51 @@ final class PatchFindings {
                 + (rows.size() == 1 ? single(first) : counts(rows) + worst(rows)));
       }
     }
+    lines.addAll(locks());
     return lines;
   }
 
+  /** The limiting locks of both sides, wherever there is one or the patch changes a lock. */
+  private List<String> locks() {
+    List<String> lines = new ArrayList<>();
+    List<Row> compared = table.rows().stream().filter(row -> row.note().isEmpty()).toList();
+    boolean several = table.rows().stream().map(row -> named(List.of(row))).distinct().count() > 1;
+    grouped(
+            compared.stream().filter(row -> isLimited(row) || patchesLock(row)).toList(),
+            PatchFindings::limits)
+        .forEach(
+            (limits, rows) ->
+                lines.add(
+                    several
+                        ? "On " + named(rows) + ", " + limits
+                        : limits.substring(0, 1).toUpperCase(Locale.ROOT) + limits.substring(1)));
+    if (compared.stream().anyMatch(this::patchesLock)) {
+      lines.add(LockFindings.UPPER_BOUND);
+    }
+    return lines;
+  }
+
+  private static String limits(Row row) {
+    return isLimited(row)
+        ? "the base is limited by %s; the patched side is limited by %s."
+            .formatted(
+                LockLimit.withShare(row.baseLimit()), LockLimit.withShare(row.patchedLimit()))
+        : "no lock limits either side.";
+  }
+
+  private static boolean isLimited(Row row) {
+    return row.baseLimit() != null || row.patchedLimit() != null;
+  }
+
+  private boolean patchesLock(Row row) {
+    return LockFindings.patchesLock(table.base(), table.variants().get(row.variant()));
+  }
+
   private static String single(Row row) {
+    if (row.result().equals(LockFindings.WITHIN_ERROR)) {
+      return "the difference on %s (%s) is within %s."
+          .formatted(row.workload(), change(row), LockFindings.ERROR);
+    }
     boolean changed = row.note().isEmpty() && !row.result().equals(PatchEffect.UNCHANGED);
     return row.result() + (changed ? " (" + change(row) + ")" : "") + " on " + row.workload() + ".";
   }
@@ -59,14 +100,15 @@ final class PatchFindings {
         + " workloads.";
   }
 
-  /** Names the largest regression, and an inconclusive loss if that is even larger. */
+  /** Names the largest regression, and an unproven loss if that is even larger. */
   private static String worst(List<Row> rows) {
     Optional<Row> regression =
         rows.stream().filter(Row::regression).max(Comparator.comparingDouble(PatchFindings::size));
     double known = regression.map(PatchFindings::size).orElse(0.0);
     Optional<Row> possible =
         rows.stream()
-            .filter(row -> isInconclusive(row) && size(row) > known)
+            .filter(row -> isInconclusive(row) || row.result().equals(LockFindings.WITHIN_ERROR))
+            .filter(row -> size(row) > known)
             .filter(row -> Direction.of(row.metric()).isLoss(relative(row)))
             .max(Comparator.comparingDouble(PatchFindings::size));
     return regression.map(row -> " It loses most on " + loss(row)).orElse("")
@@ -226,6 +268,9 @@ final class PatchFindings {
       lines.add(
           "An untested row had the same difference with every seed. That is one deterministic"
               + " outcome, not statistical evidence. It counts if it is at least 1 %.");
+    }
+    if (table.rows().stream().anyMatch(PatchFindings::isLimited)) {
+      lines.add(LockFindings.RULE);
     }
     if (tested.stream().anyMatch(PatchFindings::isInconclusive)) {
       lines.add(

@@ -47,6 +47,8 @@ public record PatchTable(
    * @param note why there is no change; empty if there is one
    * @param baseOutcomes null unless the metric is a time that falls into two groups
    * @param patchedOutcomes the same for the variant
+   * @param baseLimit the lock that limits the base; null if none does
+   * @param patchedLimit the same for the variant
    */
   public record Row(
       String workload,
@@ -67,7 +69,9 @@ public record PatchTable(
       boolean regression,
       String note,
       @Nullable TwoOutcomes baseOutcomes,
-      @Nullable TwoOutcomes patchedOutcomes) {}
+      @Nullable TwoOutcomes patchedOutcomes,
+      @Nullable LockLimit baseLimit,
+      @Nullable LockLimit patchedLimit) {}
 
   /**
    * Compares each variant with the base on each workload.

@@ -12,13 +12,25 @@ import org.jspecify.annotations.Nullable;
  * @param figures by the name of the metric; empty if the run failed
  * @param failure why the run is no result; null if it is one
  * @param killed whether a process was killed
+ * @param limit the lock that limits the run; null if none does
  */
 public record Reading(
     long seed,
     String interleaving,
     Map<String, Double> figures,
     @Nullable String failure,
-    boolean killed) {
+    boolean killed,
+    @Nullable LockLimit limit) {
+
+  /** A run that no lock limits. */
+  public Reading(
+      long seed,
+      String interleaving,
+      Map<String, Double> figures,
+      @Nullable String failure,
+      boolean killed) {
+    this(seed, interleaving, figures, failure, killed, null);
+  }
 
   /** A row of a sweep. Its format records a kill only in the message or in the metric. */
   public static Reading stored(
@@ -26,11 +38,11 @@ public record Reading(
     boolean killed =
         (failure != null && failure.startsWith("out of memory"))
             || figures.getOrDefault(PressureMetrics.KILLS, 0.0) > 0;
-    return new Reading(seed, interleaving, figures, failure, killed);
+    return new Reading(seed, interleaving, figures, failure, killed, LockLimit.stored(figures));
   }
 
   Reading with(Map<String, Double> others) {
-    return new Reading(seed, interleaving, others, failure, killed);
+    return new Reading(seed, interleaving, others, failure, killed, limit);
   }
 
   Reading only(Predicate<String> kept) {

@@ -106,7 +106,13 @@ public record WorkloadRuns(String name, List<Side> sides) {
 
     /** How a metric differs from that of the base. */
     Effect effect(Side base, String metric) {
-      return Effect.between(base.sample(metric), sample(metric), pairsWith(base), Rule.COMPARE);
+      Rule rule = Rule.COMPARE.withLockLimit(limit() != null || base.limit() != null);
+      return Effect.between(base.sample(metric), sample(metric), pairsWith(base), rule);
+    }
+
+    /** The lock that limits these runs; null if none of them has one. */
+    @Nullable LockLimit limit() {
+      return LockLimit.among(runs);
     }
 
     private SortedMap<Long, List<Reading>> bySeed() {

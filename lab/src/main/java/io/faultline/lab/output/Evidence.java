@@ -2,6 +2,7 @@ package io.faultline.lab.output;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonValue;
+import io.faultline.config.CpuModel;
 import io.faultline.config.Experiment;
 import io.faultline.config.Kernel;
 import io.faultline.config.TaskSpec;
@@ -10,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
@@ -18,9 +20,14 @@ import java.util.stream.Stream;
  *
  * @param manyBusyCpus whether a workload can keep more CPUs busy than any timed recording has
  * @param unrecordedReleases the emulated Linux releases that have no recording
+ * @param cpuModels the values of {@code machine.cpu.model}; empty if they are unknown
  */
 public record Evidence(
-    Source workload, int seeds, boolean manyBusyCpus, List<String> unrecordedReleases) {
+    Source workload,
+    int seeds,
+    boolean manyBusyCpus,
+    List<String> unrecordedReleases,
+    List<String> cpuModels) {
 
   private static final int MOST_NAMED = 2;
   private static final int RECORDED_CPUS = 8;
@@ -42,9 +49,10 @@ public record Evidence(
     }
   }
 
-  /** Copies the list. */
+  /** Copies the lists. The evidence that an earlier version stored has no CPU models. */
   public Evidence {
     unrecordedReleases = List.copyOf(unrecordedReleases);
+    cpuModels = List.copyOf(Objects.requireNonNullElse(cpuModels, List.of()));
   }
 
   /** The evidence of one run. */
@@ -54,7 +62,8 @@ public record Evidence(
         source(experiment),
         1,
         Math.min(experiment.machine().cpus(), concurrentTasks(experiment)) > RECORDED_CPUS,
-        kernel.isRecorded() ? List.of() : List.of(kernel.release()));
+        kernel.isRecorded() ? List.of() : List.of(kernel.release()),
+        List.of(experiment.machine().cpu().model().kind().word()));
   }
 
   /** The evidence of some experiments, each of which ran with this many seeds. */
@@ -62,7 +71,7 @@ public record Evidence(
     return experiments.stream()
         .map(Evidence::of)
         .reduce(Evidence::and)
-        .orElse(new Evidence(Source.UNKNOWN, seeds, false, List.of()))
+        .orElse(new Evidence(Source.UNKNOWN, seeds, false, List.of(), List.of()))
         .withSeeds(seeds);
   }
 
@@ -72,21 +81,25 @@ public record Evidence(
         workload == other.workload ? workload : Source.PARTLY_MEASURED,
         Math.min(seeds, other.seeds),
         manyBusyCpus || other.manyBusyCpus,
-        Stream.concat(unrecordedReleases.stream(), other.unrecordedReleases.stream())
-            .distinct()
-            .toList());
+        union(unrecordedReleases, other.unrecordedReleases),
+        union(cpuModels, other.cpuModels));
+  }
+
+  private static List<String> union(List<String> some, List<String> others) {
+    return Stream.concat(some.stream(), others.stream()).distinct().toList();
   }
 
   /** The same experiments with another number of seeds. */
   public Evidence withSeeds(int count) {
-    return new Evidence(workload, count, manyBusyCpus, unrecordedReleases);
+    return new Evidence(workload, count, manyBusyCpus, unrecordedReleases, cpuModels);
   }
 
   /** The line that every output shows, without a line end. */
   @JsonProperty(access = JsonProperty.Access.READ_ONLY)
   public String line() {
     List<String> gaps = new ArrayList<>();
-    if (manyBusyCpus) {
+    // A physical CPU model states its accuracy instead.
+    if (manyBusyCpus && (cpuModels.isEmpty() || uses(CpuModel.Kind.GUEST))) {
       gaps.add("over " + RECORDED_CPUS + " busy CPUs");
     }
     if (unrecordedReleases.size() > MOST_NAMED) {
@@ -94,12 +107,29 @@ public record Evidence(
     } else if (!unrecordedReleases.isEmpty()) {
       gaps.add("Linux " + String.join(" and ", unrecordedReleases));
     }
-    return "Evidence: %s, %s %s%s."
+    return "Evidence: %s, %s %s%s%s."
         .formatted(
             workload == Source.UNKNOWN ? "unknown workload and machine" : workload + " workload",
             seeds,
             seeds == 1 ? "seed" : "seeds",
-            gaps.isEmpty() ? "" : "; not validated: " + String.join(", ", gaps));
+            gaps.isEmpty() ? "" : "; not validated: " + String.join(", ", gaps),
+            cpuAccuracy());
+  }
+
+  private String cpuAccuracy() {
+    String guest =
+        manyBusyCpus && uses(CpuModel.Kind.GUEST)
+            ? "; CPU model guest ignores caches, so use machine.cpu.model=server"
+            : "";
+    if (!uses(CpuModel.Kind.DESKTOP) && !uses(CpuModel.Kind.SERVER)) {
+      return guest;
+    }
+    return "%s; CPU model %s published tables, contended throughput only good to a factor of two"
+        .formatted(guest, uses(CpuModel.Kind.DESKTOP) ? "assumed from" : "fitted to");
+  }
+
+  private boolean uses(CpuModel.Kind model) {
+    return cpuModels.contains(model.word());
   }
 
   /** The line as a part of a document. */

@@ -10,7 +10,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What happened in a run, in one sentence and four numbers of its summary.
+ * What happened in a run, in one sentence and four numbers of its summary. If a lock limits the
+ * run, a sentence about it comes first.
  *
  * @param pressure the share of the run in which some task was stalled on memory
  * @param kills the number of processes that were killed
@@ -24,7 +25,9 @@ public record Headline(
   /** The headline for the web UI, which can show the micro sign. */
   public static Headline of(Summary summary) {
     return new Headline(
-        sentenceOf(summary).replaceAll("(?<= [0-9.]{1,5}) us\\b", " µs"),
+        (summary.locks().sentence() + " " + sentenceOf(summary))
+            .strip()
+            .replaceAll("(?<= [0-9.]{1,5}) us\\b", " µs"),
         summary.virtualNanos(),
         summary.counter(VmstatItem.PGMAJFAULT),
         summary.pressure().machine().someShare(),

@@ -65,6 +65,7 @@ public final class ReportPage {
     List<Block> blocks = new ArrayList<>();
     blocks.add(
         Section.of(
+            Sentences.of(summary.locks().sentence()),
             Sentences.of(summary.scaleNote()),
             new Section(
                 Timeline.TITLE, "timeline", false, List.of(Timeline.table(summary.timeline()))),

@@ -67,6 +67,7 @@ public final class RunTables {
   /** The whole result. */
   public Document document() {
     return Document.of(
+            Sentences.of(summary.locks().sentence()),
             Sentences.of(summary.scaleNote()),
             Section.of(Timeline.TITLE, Timeline.table(summary.timeline())))
         .and(summary.answer() == null ? Document.of() : new AnswerText(summary.answer()).document())
@@ -90,7 +91,8 @@ public final class RunTables {
 
   /** The answer and the main numbers on one screen. Every killed process is named. */
   public Document screen() {
-    Screen screen = new Screen().always(Sentences.of(summary.scaleNote())).gap();
+    Screen screen = new Screen().always(Sentences.of(summary.locks().sentence()));
+    screen.always(Sentences.of(summary.scaleNote())).gap();
     if (summary.answer() == null) {
       screen.always(Sentences.of(Headline.sentenceOf(summary))).always(victims());
     } else {
@@ -150,6 +152,7 @@ public final class RunTables {
     sections.add(Section.of("kills", pressure.kills()));
     sections.add(Section.of(pressure.groupsTitle(), pressure.groups()));
     sections.add(Section.of("stalls", pressure.stalls(shown)));
+    sections.add(summary.locks().section());
     sections.add(Section.of("swapoffs", swapoffs()));
     sections.add(Section.of("builds", builds()));
     if (summary.reclaim() != null) {

@@ -38,6 +38,7 @@ import org.jspecify.annotations.Nullable;
  * @param experiment its name
  * @param experimentSha256 hash of the experiment with every key resolved
  * @param kernel generation, such as {@code 6.1}
+ * @param cpuModel the value of {@code machine.cpu.model}
  * @param seed what every generator was derived from
  * @param interleaving order of actors within an instant
  * @param eventHash hash over every delivery; null if it was not taken
@@ -62,6 +63,7 @@ import org.jspecify.annotations.Nullable;
  *     {@code folios}
  * @param memory what is free, zram, and who was killed
  * @param pressure how long tasks were stalled on memory
+ * @param locks how long CPUs spun on locks, and the TLB shootdowns
  * @param timeline when it thrashed and who was killed; empty if neither happened
  * @param reclaim the writes to {@code memory.reclaim}; null, and not printed, without a writer
  * @param invariants what was checked at the end
@@ -76,6 +78,7 @@ public record Summary(
     String experiment,
     String experimentSha256,
     String kernel,
+    String cpuModel,
     @Measured(COUNT) long seed,
     String interleaving,
     @Nullable String eventHash,
@@ -99,6 +102,7 @@ public record Summary(
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable UnusedPages unusedPages,
     @Measured.Section(columnGroup = 1) MemorySummary memory,
     @Measured.Section(validAfterKill = true, columnGroup = 3) PressureSummary pressure,
+    @Measured.Section(columnGroup = 4) LockSummary locks,
     List<Timeline.Entry> timeline,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable ReclaimSummary reclaim,
     List<Held> invariants,
@@ -321,6 +325,7 @@ public record Summary(
         experiment.name(),
         experiment.sha256(),
         experiment.kernel().release(),
+        experiment.machine().cpu().model().kind().word(),
         experiment.seed(),
         experiment.interleaving().toString(),
         report.eventHash(),
@@ -344,6 +349,7 @@ public record Summary(
         hasFolios ? report.unused() : null,
         MemorySummary.of(report),
         PressureSummary.of(report),
+        LockSummary.of(report),
         Timeline.of(report),
         ReclaimSummary.of(report),
         report.invariants().stream().map(Summary::held).toList(),

@@ -35,7 +35,8 @@ record Criterion(String metric) {
                   .orElse("")
               + "\nvalid metrics are "
               + String.join(", ", names.subList(0, names.indexOf("pgpgin")))
-              + ", those of large folios such as hugepages.swpout_fallback, and the counters of /proc/vmstat");
+              + ", those of large folios such as hugepages.swpout_fallback, those of locks such as"
+              + " locks.waitShare, and the counters of /proc/vmstat");
     }
     return new Criterion(name);
   }

@@ -53,7 +53,8 @@ class StressCheckTest {
         Map.of(),
         Observation.Pressure.NONE,
         Map.of(),
-        hang);
+        hang,
+        false);
   }
 
   private static Experience killing(String name, Killer killer) {

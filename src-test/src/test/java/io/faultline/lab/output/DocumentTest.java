@@ -2,11 +2,13 @@ package io.faultline.lab.output;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.faultline.config.Experiment;
 import io.faultline.config.ExperimentReader;
 import io.faultline.lab.output.Block.Notes;
 import io.faultline.lab.output.Block.Section;
 import io.faultline.lab.output.Block.Sentences;
+import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -63,6 +65,29 @@ class DocumentTest {
         .isEqualTo("Evidence: assumed workload, 1 seed.");
     assertThat(Evidence.of(List.of(eightCpus, old), 3).line())
         .isEqualTo(
-            "Evidence: assumed workload, 3 seeds; not validated: over 8 busy CPUs, Linux 5.8.");
+            "Evidence: assumed workload, 3 seeds; not validated: over 8 busy CPUs, Linux 5.8;"
+                + " CPU model guest ignores caches, so use machine.cpu.model=server.");
+  }
+
+  @Test
+  void evidenceStatesTheAccuracyOfAPhysicalCpuModel() {
+    ExperimentReader reader =
+        ExperimentReader.of("mixed").set("processes.p2.copies=8").set("machine.cpus=9");
+    assertThat(Evidence.of(reader.set("machine.cpu.model=server").read()).line())
+        .isEqualTo(
+            "Evidence: assumed workload, 1 seed; CPU model fitted to published tables, contended"
+                + " throughput only good to a factor of two.");
+    assertThat(Evidence.of(reader.set("machine.cpu.model=desktop").read()).line())
+        .contains("assumed from published tables");
+  }
+
+  @Test
+  void storedEvidenceWithoutCpuModelsKeepsItsLine() throws IOException {
+    String stored =
+        """
+        {"workload": "assumed", "seeds": 2, "manyBusyCpus": true, "unrecordedReleases": []}
+        """;
+    assertThat(new ObjectMapper().readValue(stored, Evidence.class).line())
+        .isEqualTo("Evidence: assumed workload, 2 seeds; not validated: over 8 busy CPUs.");
   }
 }
