@@ -364,7 +364,7 @@ public final class Machine {
         }
         measuring = true;
         if (spectator != null) {
-          spectator.begins(runtime.now(), new MachineView(state));
+          spectator.begins(runtime.now(), new MachineView(state, runtime.now()));
           state.logTo(spectator::counter);
         }
         if (tracing != null) {

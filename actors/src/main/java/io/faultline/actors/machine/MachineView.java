@@ -29,9 +29,14 @@ public final class MachineView {
   }
 
   private final MachineState state;
+  private final Shootdowns shootdownsBefore;
+  private final long busyBefore;
 
-  MachineView(MachineState state) {
+  /** A view for the measured phase, which begins now. */
+  MachineView(MachineState state, long now) {
     this.state = state;
+    shootdownsBefore = state.tlb.shootdowns();
+    busyBefore = state.cpuTime.busyNanos(now);
   }
 
   /** Names of the rows of the ledger: tasks, swapoffs and builds. */
@@ -83,9 +88,14 @@ public final class MachineView {
     return state.locks.stream().mapToLong(account -> account.waitNanos(lock)).sum();
   }
 
-  /** The TLB shootdowns so far, including those of the setup phase. */
+  /** The TLB shootdowns since the measured phase began. */
   public Shootdowns shootdowns() {
-    return state.tlb.shootdowns();
+    return state.tlb.shootdowns().since(shootdownsBefore);
+  }
+
+  /** The locks and TLB shootdowns of the measured phase so far. This visits every lock. */
+  public LockReport locks(long now) {
+    return LockReport.of(state.locks, shootdowns(), state.cpuTime.busyNanos(now) - busyBefore);
   }
 
   /** The processes that have been killed so far, also in the setup phase. */

@@ -4,22 +4,24 @@ import io.faultline.actors.machine.Tracer.ThreadName;
 import io.faultline.actors.vma.VmaState;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /** Connects a {@link Tracer} to the parts of a machine. */
 final class Tracing {
 
   private final MachineState state;
   private final Tracer tracer;
-  private final MachineView view;
+  private @Nullable MachineView view;
 
   Tracing(MachineState state, Tracer tracer) {
     this.state = state;
     this.tracer = tracer;
-    view = new MachineView(state);
   }
 
   /** The measured phase begins. */
   void begin(long now) {
+    view = new MachineView(state, now);
     tracer.begins(now, threads());
     state.psi.traceTo(tracer);
     state.devices.forEach(device -> device.queue().traceTo(tracer.requests(device.spec().name())));
@@ -41,7 +43,7 @@ final class Tracing {
     for (int area = 0; area < state.areas.size(); area++) {
       swapPages += state.slots.areas().slots(area).inUse();
     }
-    tracer.atRest(now, view, swapPages);
+    tracer.atRest(now, Objects.requireNonNull(view), swapPages);
     if (last) {
       state.psi.endTrace(now);
     }

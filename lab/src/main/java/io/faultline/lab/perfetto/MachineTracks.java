@@ -32,6 +32,7 @@ final class MachineTracks implements Tracer {
   private final Counter memory;
   private final Counter compressed;
   private final Counter swap;
+  private final LockTracks locks;
   private final List<ThreadTracks> threads = new ArrayList<>();
   private final List<DeviceTracks> devices = new ArrayList<>();
   private @Nullable HitFlows flows;
@@ -45,6 +46,7 @@ final class MachineTracks implements Tracer {
     memory = machine.counter("memory in use", Unit.BYTES);
     compressed = machine.counter("memory of zswap and zram", Unit.BYTES);
     swap = machine.counter("swap in use", Unit.BYTES);
+    locks = new LockTracks(machine);
   }
 
   @Override
@@ -106,10 +108,11 @@ final class MachineTracks implements Tracer {
     for (int device = 0; device < devices.size(); device++) {
       devices.get(device).queueDepth.set(now, view.requests(device));
     }
+    locks.atRest(now, view);
     trace.reached(now);
   }
 
-  /** Adds what the report knows: the kills, the pressure, and which run this was. */
+  /** Adds what the report knows: the kills, the pressure, the locks, and which run this was. */
   void end(MachineReport report) {
     Track kills = machine.track("kills");
     for (Victim victim : report.killed()) {
@@ -125,6 +128,7 @@ final class MachineTracks implements Tracer {
     for (int scope = 0; scope < report.pressure().scopes().size(); scope++) {
       pressure(report, scope);
     }
+    locks.end(report.locks(), report.virtualNanos(), trace.from());
     trace.flushCounters(report.virtualNanos());
     machine
         .track("run")

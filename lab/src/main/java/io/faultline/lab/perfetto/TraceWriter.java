@@ -21,7 +21,8 @@ final class TraceWriter {
   enum Unit {
     BYTES,
     COUNT,
-    PERCENT
+    PERCENT,
+    PER_SECOND
   }
 
   private static final int PACKET = 1;
@@ -146,6 +147,7 @@ final class TraceWriter {
             case BYTES -> new Proto().number(UNIT, UNIT_SIZE_BYTES);
             case COUNT -> new Proto().number(UNIT, UNIT_COUNT);
             case PERCENT -> new Proto().text(UNIT_NAME, "%");
+            case PER_SECOND -> new Proto().text(UNIT_NAME, "/s");
           };
       return new Counter(new Track(this, new Proto().text(NAME, name).message(COUNTER, counter)));
     }

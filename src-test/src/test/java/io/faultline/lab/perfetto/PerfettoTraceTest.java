@@ -5,9 +5,11 @@ import static io.faultline.app.Typed.typed;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.faultline.actors.machine.LockReport;
 import io.faultline.actors.machine.Machine;
 import io.faultline.actors.machine.MachineReport;
 import io.faultline.actors.observe.VmstatItem;
+import io.faultline.actors.work.LockStat;
 import io.faultline.app.Typed;
 import io.faultline.config.Experiment;
 import io.faultline.config.ExperimentReader;
@@ -50,6 +52,17 @@ class PerfettoTraceTest {
       devices.d.model = nvme
       swap.a { device = d, size = 1MiB }
       processes.p { vmas.v.pages = 4096, tasks.t { vma = v, pattern = sequential, write = true } }
+      """;
+
+  private static final String CONTENDED =
+      """
+      kernel = "4.9", init = none, push-out = false
+      machine { cpus = 16, memory = 8MiB, cpu.model = server }
+      devices.d.model = ramdisk
+      swap.a { device = d, size = 32MiB }
+      processes.p {
+        copies = 16, vmas.v.pages = 192, tasks.t { vma = v, pattern = sequential, write = true }
+      }
       """;
 
   @TempDir private Path directory;
@@ -147,6 +160,32 @@ class PerfettoTraceTest {
     assertThat(trace.counter("d queue depth").stream().anyMatch(value -> value.value() > 0))
         .isEqualTo(trace.named("read|write").findAny().isPresent());
     assertThat(err.toString()).isEmpty();
+  }
+
+  @Test
+  void theCountersOfLocksAndShootdownsAddUpToTheirTotals() throws IOException {
+    LockReport locks = trace(CONTENDED, "0", Integer.MAX_VALUE).locks();
+    ParsedTrace trace = new ParsedTrace(file());
+
+    assertThat(locks.waitNanos()).isPositive();
+    for (LockStat stat : locks.classes()) {
+      List<Value> spinning = trace.counter("CPUs spinning: " + stat.lock().word());
+      assertThat(spinning.isEmpty()).isEqualTo(stat.waitNanos() == 0);
+      assertThat(Math.round(integral(spinning))).isEqualTo(stat.waitNanos());
+      assertThat(trace.named(stat.lock().word()).mapToLong(all -> all.number("wait_ns", 0)).sum())
+          .isEqualTo(stat.waitNanos());
+    }
+    assertThat(Math.round(integral(trace.counter("TLB shootdowns")) / 1e9))
+        .isPositive()
+        .isEqualTo(locks.shootdowns().count());
+  }
+
+  private static double integral(List<Value> values) {
+    double sum = 0;
+    for (int i = 1; i < values.size(); i++) {
+      sum += values.get(i - 1).value() * (values.get(i).nanos() - values.get(i - 1).nanos());
+    }
+    return sum;
   }
 
   @Test
