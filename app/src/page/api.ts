@@ -30,6 +30,8 @@ export type Frame = {
   faults: number[];
   some: number;
   full: number;
+  spun: number[];
+  shootdowns: number;
   where: { memory: number[]; zswap: number[]; slots: number; swapped: number; areas: AreaMap[] };
 };
 export type Film = {
@@ -39,6 +41,12 @@ export type Film = {
   areas: string[];
   lanes: { name: string; threads: number; endNanos: number }[];
   kills: { nanos: number; process: string; killer: string; why: string }[];
+  contention: {
+    locks: string[];
+    spins: boolean;
+    shootsDown: boolean;
+    limit: { name: string; description: string } | null;
+  };
   frames: Frame[];
 };
 export type Decision = { nanos: number; task: string; window: number; stolen: boolean; why: string };

@@ -90,6 +90,8 @@ test("the timeline has the totals of the command line, and an odd link shows the
   assert.ok((await page.locator(".answer").innerText()).includes(`${some}`), `the answer has no pressure of ${some}`);
   assert.equal(await track("zswap").count(), 0);
   assert.equal(await track("Kills").count(), 0);
+  assert.equal(await track("Spinning on locks").count(), 0);
+  assert.equal(await track("TLB shootdowns").count(), 0);
   assert.ok(((await timeline.boundingBox())?.height ?? 0) < 520);
 });
 
@@ -220,6 +222,24 @@ test("two runs with other tasks and lengths share the tracks, and a kill says wh
   await inspect("timeline-two");
   await tab("Hits");
   assert.deepEqual(Object.keys(await cells("Hits of run A")), ["p1.seq", "p2.rnd"]);
+});
+
+test("a run on a RAM disk that locks limit has tracks of spinning and shootdowns, and names the lock", async () => {
+  writeFileSync(
+    join(folder, "work/contended.conf"),
+    `kernel = "4.9", init = none, push-out = false
+machine { cpus = 32, memory = 16MiB, cpu.model = server }
+devices.d.model = ramdisk
+swap.a { device = d, size = 64MiB }
+processes.p { copies = 32, vmas.v.pages = 256, tasks.t { vma = v, pattern = sequential, write = true } }`,
+  );
+  await open("work/contended.conf");
+  await settled();
+  const note = await track("Spinning on locks").locator(".note").innerText();
+  const lock = /^Limited by (\S+)$/.exec(note)?.[1];
+  assert.match(`${await picture(/^Spinning on locks/).getAttribute("aria-label")}`, new RegExp(` ${lock}: .*mean`));
+  assert.match(`${await values("TLB shootdowns")}`, /^[1-9]/);
+  await inspect("timeline-locks");
 });
 
 test("a run of two million faults is seen while it goes on", async (t) => {

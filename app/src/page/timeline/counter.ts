@@ -6,7 +6,7 @@ import type { Run } from "../run";
 import { term } from "../terms";
 import { type Colours, swatch, union } from "./colours";
 import { frameAt, framesOf } from "./films";
-import { grid, named, type Picked, type Plan, type Row, round, row, xOf } from "./row";
+import { grid, named, type Picked, type Plan, type Row, round, row, tag, xOf } from "./row";
 import { Surface } from "./surface";
 import type { Series, Track } from "./tracks";
 
@@ -20,14 +20,17 @@ const PADDING = 4;
 
 /** The track with the series that are not zero throughout; none if there is no such series. */
 export function counter(track: Track, runs: Run[], colours: Colours, clock: Clock): Plan[] {
+  if (!runs.some(({ film }) => film && (track.matters?.(film) ?? true))) return [];
   const all = runs.map(({ film }) => (film ? track.series(film, colours) : []));
   const used = (series: Series, frames: Frame[] = []) =>
     frames.some((frame, i) => series.value(frame, frames[i - 1] ?? frame) > 0);
   const shown = union(all.map((list, i) => list.filter((each) => used(each, runs[i]?.film?.frames)).map(identity)));
   const lists = all.map((list) => list.filter((each) => shown.includes(identity(each))));
-  const key = [track.name, shown, all.map((list) => list.map(identity))];
+  const key = [track.name, shown, all.map((list) => list.map(identity)), runs.map((run) => noteOf(track, run))];
   return shown.length ? [{ key, make: () => new Counter(track, runs, lists, clock) }] : [];
 }
+
+const noteOf = (track: Track, { film }: Run) => film && track.note?.(film);
 
 /** A process may be called "compressed". */
 const identity = ({ name, colour }: Series) => `${colour} ${name}`;
@@ -65,8 +68,12 @@ class Counter implements Row {
       const cells = runs.map((run) => lines.find((line) => line.run === run)?.cell ?? cell());
       return h("div", {}, swatch(series.colour), named(series.name), ...cells);
     });
+    const notes = runs.flatMap((run) => {
+      const note = noteOf(track, run);
+      return note ? h("div", { class: "note" }, tag(run, runs), term(note.text, note.meaning)) : [];
+    });
     const title = h("h3", {}, term(track.name, track.meaning), this.scale);
-    this.element = row(`counter is-${track.kind}`, [title, ...keys], this.surface.element);
+    this.element = row(`counter is-${track.kind}`, [title, ...notes, ...keys], this.surface.element);
   }
 
   draw(): void {

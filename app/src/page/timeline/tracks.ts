@@ -1,6 +1,7 @@
 /** What the counter tracks show. */
 
 import type { Film, Frame } from "../api";
+import { series } from "../dom";
 import { count, number, percent, sum } from "../figures";
 import type { Colours } from "./colours";
 
@@ -27,9 +28,18 @@ export type Track = {
   stacked?: boolean;
   format(value: number): string;
   series(film: Film, colours: Colours): Series[];
+
+  /** Whether a run needs the track. If one of two runs does, both are drawn. */
+  matters?(film: Film): boolean;
+
+  /** A remark on the whole run, and its explanation. */
+  note?(film: Film): { text: string; meaning: string } | null;
 };
 
 const PAGE_BYTES = 4096;
+
+/** There are more lock classes than colours of series. */
+const lockColour = (lock: number) => ["--several", "--reclaim", "--ink"][lock - 8] ?? series(lock);
 
 function bytes(value: number): string {
   const step = Math.max(1, Math.min(3, Math.floor(Math.log2(value) / 10)));
@@ -126,6 +136,36 @@ export const BELOW_WINDOWS: Track[] = [
           value: (...frames) => Math.max(0, Math.min(1, share(...frames))),
         };
       }),
+  },
+  {
+    name: "Spinning on locks",
+    unit: "CPUs",
+    meaning:
+      "The mean number of CPUs that wait for a spinlock, stacked by lock class. Waits are counted a batch at a time, so a short range can show spikes.",
+    kind: "mean",
+    stacked: true,
+    format: (cpus) => number(Number(cpus.toFixed(2))),
+    series: ({ contention }) =>
+      contention.locks.map((name, i) => ({
+        name,
+        colour: lockColour(i),
+        value: ratio((frame) => frame.spun[i], time),
+      })),
+    matters: ({ contention }) => contention.spins,
+    note: ({ contention: { limit } }) =>
+      limit && {
+        text: `Limited by ${limit.name}`,
+        meaning: `Locks limit this run. CPUs spin longest on ${limit.description}.`,
+      },
+  },
+  {
+    name: "TLB shootdowns",
+    meaning:
+      "How often reclaim interrupts other CPUs to flush their TLBs, after it has unmapped pages that they may use.",
+    kind: "mean",
+    format: (rate) => (rate < 1000 ? number(rate) : rate < 1e6 ? `${number(rate / 1e3)}k` : `${number(rate / 1e6)}M`),
+    series: () => [{ name: "per second", colour: "--series-3", value: ratio((frame) => 1e9 * frame.shootdowns, time) }],
+    matters: ({ contention }) => contention.shootsDown,
   },
   {
     name: "Device queue",

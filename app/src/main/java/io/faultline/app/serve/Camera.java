@@ -7,6 +7,7 @@ import io.faultline.actors.observe.LedgerRows;
 import io.faultline.actors.workload.TaskRecord;
 import io.faultline.config.DeviceSpec;
 import io.faultline.config.Experiment;
+import io.faultline.config.LockClass;
 import io.faultline.config.SwapAreaSpec;
 import io.faultline.lab.chart.Palette;
 import io.faultline.lab.events.WindowStory;
@@ -33,6 +34,7 @@ final class Camera implements Spectator {
       List<String> areas,
       List<Lanes.Lane> lanes,
       List<Kill> kills,
+      Contention contention,
       List<Frame> frames) {}
 
   /** A process that was killed; {@code nanos} is negative in the setup phase. */
@@ -48,6 +50,7 @@ final class Camera implements Spectator {
    * @param faults major faults of each task
    * @param some nanoseconds in which some thread was stalled on memory
    * @param full nanoseconds in which all threads with work were
+   * @param spun nanoseconds for which CPUs spun, by lock class
    */
   record Frame(
       long nanos,
@@ -61,6 +64,8 @@ final class Camera implements Spectator {
       long[] faults,
       long some,
       long full,
+      long[] spun,
+      long shootdowns,
       Census.Count where) {}
 
   static final int MOST_FRAMES = 256;
@@ -220,6 +225,8 @@ final class Camera implements Spectator {
             threads.sums(TaskRecord::majorFaults),
             nanos == 0 ? 0 : seen.someNanos(beganAt + nanos),
             nanos == 0 ? 0 : seen.fullNanos(beganAt + nanos),
+            Arrays.stream(LockClass.values()).mapToLong(seen::lockWaitNanos).toArray(),
+            seen.shootdowns().count(),
             where));
     nextAt = nanos < from ? nanos + (from - nanos) / APPROACH : (nanos / apart + 1) * apart;
     if (last || (isWhole() && System.nanoTime() - shownAt > SHOWN_EVERY_NANOS)) {
@@ -231,6 +238,7 @@ final class Camera implements Spectator {
               experiment.swapAreas().stream().map(SwapAreaSpec::name).toList(),
               threads.all(),
               kills(),
+              Contention.of(seen.locks(beganAt + nanos)),
               List.copyOf(frames)));
       shownAt = System.nanoTime();
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.faultline.actors.cpu.Activity;
+import io.faultline.actors.machine.LockReport;
 import io.faultline.actors.machine.Machine;
 import io.faultline.actors.machine.MachineReport;
 import io.faultline.config.Experiment;
@@ -80,6 +81,28 @@ class CameraTest {
     assertThat(Arrays.stream(busy).sum()).isEqualTo(report.virtualNanos());
     assertThat(busy[Activity.RUNNING.ordinal()]).isPositive();
     assertThat(busy[Activity.IO.ordinal()]).isPositive();
+  }
+
+  @Test
+  void aFilmHasTheLocksAndShootdownsOfTheMeasuredPhaseOnly() {
+    String hocon =
+        """
+        kernel = "4.9", init = parallel, push-out = false
+        machine { cpus = 16, memory = 8MiB, cpu.model = server }
+        devices.d.model = ramdisk
+        swap.a { device = d, size = 32MiB }
+        processes.p { copies = 16, vmas.v.pages = 160, tasks.t { vma = v, pattern = sequential } }
+        """;
+    Experiment experiment = ExperimentReader.text("contended", hocon).read();
+    List<Camera.Film> films = new ArrayList<>();
+    LockReport locks =
+        new Machine(experiment).watchedBy(new Camera(experiment, films::add)).run().locks();
+
+    Camera.Film film = films.get(films.size() - 1);
+    Camera.Frame last = film.frames().get(film.frames().size() - 1);
+    assertThat(Arrays.stream(last.spun()).sum()).isPositive().isEqualTo(locks.waitNanos());
+    assertThat(last.shootdowns()).isPositive().isEqualTo(locks.shootdowns().count());
+    assertThat(film.contention()).isEqualTo(Contention.of(locks));
   }
 
   @Test

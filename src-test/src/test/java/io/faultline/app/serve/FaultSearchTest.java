@@ -99,6 +99,8 @@ class FaultSearchTest {
           WAIT | VMA SleepBehind CPUs | processes.p.tasks.twin { vma = v, pattern = sequential }
           ZSWAP | zswap Loaded Swap cache | kernel = "6.12"; zswap.enabled = true
           ZRAM | Swap cache PageReady VMA | devices.d.model = zram
+          RECLAIM | Memory Direct reclaim Memory | devices.d.model = ramdisk; \
+          machine.cpu.model = server; processes.p.tasks.twin { vma = v, pattern = random }
           MAJOR | VMA ChargeMapped Memory | kernel = "5.6"
           FOLIO | Swap cache ChargeFolio Memory | kernel = "6.12"; devices.d.model = zram; \
           machine.hugepages { 64kB = always, defrag = always }
