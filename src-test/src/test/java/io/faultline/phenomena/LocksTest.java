@@ -1,0 +1,165 @@
+package io.faultline.phenomena;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.withinPercentage;
+
+import io.faultline.actors.cpu.Shootdowns;
+import io.faultline.actors.machine.MachineReport;
+import io.faultline.actors.observe.VmstatItem;
+import io.faultline.actors.work.LockStat;
+import io.faultline.actors.work.SlotRanges;
+import io.faultline.config.ConfigError;
+import io.faultline.config.Experiment;
+import io.faultline.config.ExperimentReader;
+import io.faultline.config.LockClass;
+import io.faultline.config.scaling.Scaling;
+import io.faultline.protocol.SwapEntry;
+import java.util.Arrays;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** Spinlocks, TLB shootdowns and the models of CPUs. */
+class LocksTest {
+
+  private static final String WRITERS =
+      """
+      kernel = "4.9"
+      machine { cpus = 16, memory = 64MiB, cpu { model = server, lock-scale = 256 } }
+      groups.g.memory-max = 4MiB
+      devices.r.model = ramdisk
+      swap.a { device = r, size = 64MiB }
+      processes.w {
+        copies = 16, group = g
+        vmas.v.pages = 256
+        tasks.t { vma = v, pattern = sequential, write = true }
+      }
+      init = none
+      push-out = false
+      """;
+
+  /** One thread pages out the memory of its process, while a second one computes. */
+  private static final String PAGEOUT =
+      """
+      kernel = "6.12"
+      machine { cpus = 2, memory = 64MiB, cpu.model = server }
+      devices.r.model = ramdisk
+      swap.a { device = r, size = 16MiB }
+      processes.p {
+        vmas { v { pages = 256, populate = true }, own { pages = 1, populate = true } }
+        tasks.out { vma = v, accesses = 0, give-back = pageout }
+        tasks.other { vma = own, pattern = sequential, accesses = 1000, think = 10us }
+      }
+      push-out = false
+      """;
+
+  private static Optional<LockClass> limit(MachineReport run) {
+    return run.locks().limit().map(LockStat::lock);
+  }
+
+  @Test
+  void writersSaturateTheLockOfAnAreaUntilLinux411SplitsIt() {
+    MachineReport before = Runs.text(WRITERS);
+    MachineReport after = Runs.text(WRITERS, "kernel=\"4.11\"");
+
+    assertThat(limit(before)).contains(LockClass.SWAP_AREA);
+    assertThat(before.locks().stat(LockClass.SWAP_AREA).busiestHoldNanos())
+        .isBetween(before.virtualNanos() * 7 / 10, before.virtualNanos());
+    assertThat(limit(after)).isNotEqualTo(limit(before));
+    assertThat(after.virtualNanos()).isLessThan(before.virtualNanos() * 2 / 3);
+  }
+
+  @Test
+  void withoutTheAreasLockThatOfTheSwapCacheIsNext() {
+    MachineReport removed = Runs.text(WRITERS, "patches.locks.swap-area=removed");
+
+    assertThat(removed.locks().stat(LockClass.SWAP_AREA).acquisitions()).isZero();
+    assertThat(limit(removed)).contains(LockClass.SWAP_CACHE);
+  }
+
+  @Test
+  void aLockWithOnePartForEachCpuIsTakenButNeverContended() {
+    LockStat split = Runs.text(WRITERS, "patches.locks.swap-area=16").locks().stat(LockClass.SWAP_AREA);
+
+    assertThat(split.acquisitions()).isPositive();
+    assertThat(split.contentions()).isZero();
+  }
+
+  @Test
+  void onOneCpuLocksAreCountedAndChangeNoTime() {
+    MachineReport locked = Runs.text(WRITERS, "machine.cpus=1");
+    String removeAll =
+        Arrays.stream(LockClass.values())
+            .map(lock -> "patches.locks." + lock.word() + " = removed\n")
+            .reduce("", String::concat);
+
+    assertThat(locked.locks().stat(LockClass.SWAP_AREA).acquisitions()).isPositive();
+    assertThat(locked.locks().shootdowns().count()).isZero();
+    assertThat(locked.virtualNanos())
+        .isEqualTo(Runs.text(WRITERS + removeAll, "machine.cpus=1").virtualNanos());
+  }
+
+  @Test
+  void aScaledMachineKeepsItsNumberOfLocks() {
+    Experiment small = new Scaling(0.125).of(ExperimentReader.text("t", WRITERS).read());
+    assertThat(small.machine().cpu().lockScale()).isEqualTo(8 * 256);
+
+    int slots = 1 << 20;
+    SlotRanges full = SlotRanges.of(SlotRanges.ADDRESS_SPACE, 1, new int[] {slots, slots});
+    SlotRanges eighth = SlotRanges.of(SlotRanges.ADDRESS_SPACE, 8, new int[] {slots / 8, slots / 8});
+    assertThat(full.number(SwapEntry.of(1, slots - 1))).isEqualTo(127);
+    assertThat(eighth.number(SwapEntry.of(1, slots / 8 - 1))).isEqualTo(127);
+  }
+
+  @Test
+  void eachDirtyPageInterruptsTheOtherThreadOfItsProcess() {
+    MachineReport run = Runs.text(PAGEOUT);
+    MachineReport free = Runs.text(PAGEOUT, "machine.cpu.shootdown=0ns", "machine.cpu.interrupt=0ns");
+    Shootdowns sent = run.locks().shootdowns();
+
+    assertThat(sent.count()).isEqualTo(256).isEqualTo(run.vmstat().get(VmstatItem.PSWPOUT));
+    assertThat(sent.interrupts()).isEqualTo(256);
+    assertThat(nanos(run, "out") - nanos(free, "out")).isEqualTo(sent.senderNanos()).isPositive();
+    assertThat(nanos(run, "other") - nanos(free, "other")).isEqualTo(sent.targetNanos()).isPositive();
+  }
+
+  @Test
+  void aThreadThatDoesNotRunGetsNoInterrupt() {
+    assertThat(Runs.text(PAGEOUT, "processes.p.tasks.other.start=1s").locks().shootdowns().count())
+        .isZero();
+  }
+
+  @Test
+  void cleanPagesShareAShootdownSinceLinux43() {
+    String reader =
+        PAGEOUT
+            .replace("push-out = false", "")
+            .replace(
+                "{ vma = v, accesses = 0, give-back = pageout }",
+                "{ vma = v, pattern = sequential, give-back = pageout }");
+
+    assertThat(Runs.text(reader, "kernel=\"4.2\"").locks().shootdowns().count()).isEqualTo(256);
+    assertThat(Runs.text(reader, "kernel=\"4.3\"").locks().shootdowns().count()).isBetween(3L, 8L);
+  }
+
+  @Test
+  void aPhysicalCpuSlowsKernelCodeDownButNotTheCopyOfAPage() {
+    String alone = "processes.p.tasks.other.start=1s";
+    long copies = 256 * 700;
+    long guest = nanos(Runs.text(PAGEOUT, alone, "machine.cpu.model=guest"), "out") - copies;
+
+    assertThat(nanos(Runs.text(PAGEOUT, alone, "machine.cpu.slowdown=3"), "out") - copies)
+        .isCloseTo(3 * guest, withinPercentage(1));
+  }
+
+  @Test
+  void aPatchOfALockIsANumberOrRemoved() {
+    assertThatThrownBy(() -> ExperimentReader.text("t", WRITERS).set("patches.locks.lru=0").read())
+        .isInstanceOf(ConfigError.class)
+        .hasMessageContaining("must be removed or a number from 1 to 1024, not 0");
+  }
+
+  private static long nanos(MachineReport run, String task) {
+    return Runs.task(run, task).record().virtualNanos();
+  }
+}
