@@ -7,6 +7,7 @@ import static io.faultline.invariants.Dice.size;
 import io.faultline.config.FolioSpec;
 import io.faultline.config.Kernel;
 import io.faultline.config.KernelRule;
+import io.faultline.config.LockClass;
 import io.faultline.config.ReadaheadSpec;
 import io.faultline.device.DeviceModel;
 import io.faultline.readahead.CappedHeuristic;
@@ -62,7 +63,7 @@ public final class RandomExperiment {
             KernelRule.MULTI_GENERATION_LRU.in(kernel)
                 ? "classic classic mglru mglru mglru exact"
                 : "classic classic classic classic exact");
-    cpus = dice.number("1 1 2 2 3 8");
+    cpus = dice.number("1 1 1 2 2 2 3 8 8 24");
     scarce = dice.percent(folios ? 20 : 30);
   }
 
@@ -108,7 +109,7 @@ public final class RandomExperiment {
     List<String> joinable = new ArrayList<>(groups);
     joinable.addAll(daemons.containers());
     RandomWorkload workload =
-        new RandomWorkload(dice, joinable, drives, !init.equals("none"), folios);
+        new RandomWorkload(dice, joinable, drives, !init.equals("none"), folios, cpus);
     int pages = workload.pages();
     int memory =
         128 + pages * dice.number(groups.isEmpty() ? "0 10 30 50 80 120" : "20 50 100 300") / 100;
@@ -136,6 +137,8 @@ public final class RandomExperiment {
     patches();
     lines.addAll(RandomSwapPolicies.lines(dice));
     evictionPolicy();
+    cpuModel();
+    lockPatches();
     return lines.stream()
         .filter(line -> !line.isEmpty() && !line.endsWith("{  }"))
         .collect(Collectors.joining("\n", "", "\n"));
@@ -250,6 +253,26 @@ public final class RandomExperiment {
         settings.add(dice.maybe(80, cost, choices));
       }
       lines.add(block("machine.cpu.costs", settings.toArray(String[]::new)));
+    }
+  }
+
+  private void cpuModel() {
+    lines.add(
+        block(
+            "machine.cpu",
+            dice.maybe(cpus > 3 ? 90 : 50, "model", "guest desktop server server"),
+            dice.maybe(15, "slowdown", "1 1.3 10"),
+            dice.maybe(15, "line-transfer", "0ns 1ns 2us"),
+            dice.maybe(15, "shootdown", "0us 1ns 50us"),
+            dice.maybe(15, "interrupt", "0us 1ns 30us"),
+            dice.maybe(25, "lock-scale", "1 2.5 128 1048576")));
+  }
+
+  private void lockPatches() {
+    if (dice.percent(cpus > 1 ? 40 : 10)) {
+      for (LockClass lock : LockClass.values()) {
+        lines.add(dice.maybe(35, "patches.locks." + lock.word(), "removed removed 1 2 5 1024"));
+      }
     }
   }
 

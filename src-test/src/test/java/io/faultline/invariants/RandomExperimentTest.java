@@ -39,6 +39,9 @@ class RandomExperimentTest {
   private static final int MESSAGES_PER_PAGE = 200;
   private static final int MESSAGES_PER_PAGE_OF_A_WINDOW = 20;
 
+  /** {@code FlushTlb} and {@code TlbFlushed}. Each other CPU may also get a {@code Shootdown}. */
+  private static final int MESSAGES_PER_FLUSH = 2;
+
   private static final SpareRuntimes SPARES = new SpareRuntimes();
 
   @AfterAll
@@ -158,7 +161,9 @@ class RandomExperimentTest {
         Math.max(
             1L << experiment.machine().pageCluster(),
             experiment.files().stream().mapToLong(FileSpec::readAheadPages).max().orElse(0));
+    int targets = experiment.machine().cpus() - 1;
+    long flush = targets == 0 ? 0 : MESSAGES_PER_FLUSH + targets;
     return (experiment.totalAccesses() + Room.pages(experiment))
-        * (MESSAGES_PER_PAGE + MESSAGES_PER_PAGE_OF_A_WINDOW * window);
+        * (MESSAGES_PER_PAGE + (MESSAGES_PER_PAGE_OF_A_WINDOW + flush) * window);
   }
 }

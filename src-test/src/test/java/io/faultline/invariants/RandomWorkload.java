@@ -19,6 +19,7 @@ final class RandomWorkload {
   private final List<String> groups;
   private final boolean populates;
   private final boolean folios;
+  private final int cpus;
   private final int scale;
   private final List<String> lines = new ArrayList<>();
   private final List<Place> shared = new ArrayList<>();
@@ -31,9 +32,16 @@ final class RandomWorkload {
    * @param drives the devices that may hold files
    * @param populates whether there is a setup phase that can populate memory
    * @param folios whether large folios are enabled, which need larger VMAs
+   * @param cpus many CPUs get many copies of tasks, so that locks are contended
    */
   RandomWorkload(
-      Dice dice, List<String> groups, List<String> drives, boolean populates, boolean folios) {
+      Dice dice,
+      List<String> groups,
+      List<String> drives,
+      boolean populates,
+      boolean folios,
+      int cpus) {
+    this.cpus = cpus;
     this.dice = dice;
     this.groups = groups;
     this.populates = populates;
@@ -174,7 +182,7 @@ final class RandomWorkload {
     for (int i = 0; i < count; i++) {
       boolean background = dice.percent(8);
       ends &= !background;
-      int copies = dice.percent(12) ? dice.between(1, 3) : 0;
+      int copies = dice.percent(cpus > 3 ? 50 : 12) ? dice.between(1, Math.max(3, cpus / 2)) : 0;
       lines.add(
           block(
               path + ".tasks.t" + i,
