@@ -15,6 +15,7 @@ import io.faultline.config.hocon.Quantity;
 import io.faultline.config.hocon.Schema;
 import io.faultline.config.hocon.SkippedSetting;
 import io.faultline.config.host.ConfText;
+import io.faultline.config.host.HostCpu;
 import io.faultline.config.pasted.PastedFacts.Fact;
 import io.faultline.config.scaling.Scaling;
 import java.math.BigInteger;
@@ -34,6 +35,7 @@ import java.util.function.Function;
 public final class PastedMachine {
 
   private static final String MEMORY = "machine.memory";
+  private static final String CPUS = "machine.cpus";
   private static final int COMMENT_COLUMN = 48;
   private static final long USUAL_BYTES = 16L << 30;
   private static final long LEAST_BYTES = 4L << 20;
@@ -119,6 +121,10 @@ public final class PastedMachine {
     if (!hasWorkload) {
       assumeMachine(settings);
     }
+    // Settings alone, such as a sysctl.conf, do not move an experiment to other hardware.
+    if (!hasWorkload || total.isPresent() || facts.latest(SysctlLines.KEYS, CPUS).isPresent()) {
+      assumeCpuModel(settings, overridden.layered());
+    }
     PastedSwap swap = new PastedSwap(facts, settings);
     swap.apply(memory, hasWorkload);
     fit(settings, memory);
@@ -159,13 +165,24 @@ public final class PastedMachine {
 
   private static void assumeMachine(PastedSettings settings) {
     settings.assume("kernel", Kernel.V6_12.release());
-    settings.assume("machine.cpus", 4);
+    settings.assume(CPUS, 4);
     settings.assume(MEMORY, PastedSettings.size(USUAL_BYTES));
     settings.assume("machine.lru", Lru.CLASSIC.word());
     for (String key : List.of("machine.swappiness", "machine.page-cluster")) {
       settings.assume(key, Schema.defaults().getString(key));
     }
     settings.assume("zswap.enabled", false);
+  }
+
+  /** No pasted file shows sockets or NUMA nodes. An invalid number of CPUs is reported later. */
+  private static void assumeCpuModel(PastedSettings settings, Config overrides) {
+    long cpus =
+        PastedSettings.text(overrides, CPUS)
+            .or(() -> settings.text(CPUS))
+            .filter(text -> text.matches("[0-9]{1,9}"))
+            .map(Long::parseLong)
+            .orElse(0L);
+    settings.assume(HostCpu.MODEL, new HostCpu(cpus, 0, 0).model().value());
   }
 
   private static Config scaled(ExperimentReader scenario, long memoryBytes, PastedFacts facts) {

@@ -2,6 +2,7 @@ package io.faultline.lab.advise;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import io.faultline.config.CpuModel;
 import io.faultline.config.DeviceSpec;
 import io.faultline.config.Experiment;
 import io.faultline.config.ExperimentReader;
@@ -39,6 +40,11 @@ enum CpuCostScale {
     for (String key : new TreeSet<>(costs.root().keySet())) {
       settings.add(scaled(COSTS + "." + key, costs.getDuration(key).toNanos()));
     }
+    // The slowdown stays, because it multiplies the costs above.
+    CpuModel model = experiment.machine().cpu().model();
+    settings.add(scaled("machine.cpu.line-transfer", model.lineTransferNanos()));
+    settings.add(scaled("machine.cpu.shootdown", model.shootdownNanos()));
+    settings.add(scaled("machine.cpu.interrupt", model.interruptNanos()));
     experiment
         .zswap()
         .ifPresent(

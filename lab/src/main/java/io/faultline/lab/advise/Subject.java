@@ -7,6 +7,7 @@ import io.faultline.config.Observed;
 import io.faultline.config.ProcessSpec;
 import io.faultline.config.Sizes;
 import io.faultline.config.TraceExperiment;
+import io.faultline.config.host.HostCpu;
 import io.faultline.config.scaling.Scaling;
 import io.faultline.lab.host.SystemFiles;
 import io.faultline.lab.host.ThisMachine;
@@ -75,8 +76,12 @@ public record Subject(
   public Subject on(SystemFiles files, UnaryOperator<ExperimentReader> overrides) {
     ThisMachine machine = new ThisMachine(files);
     ExperimentReader moved = reader;
+    // The machine's CPU model is only assumed, so it replaces nothing but that of a snapshot.
+    boolean keepsModel = observed.isEmpty() && reader.layered().hasPath(HostCpu.MODEL);
     for (String setting : machine.settings(reader.read())) {
-      moved = moved.set(setting);
+      if (!(keepsModel && setting.startsWith(HostCpu.MODEL))) {
+        moved = moved.set(setting);
+      }
     }
     return new Subject(
         overrides.apply(moved), Host.of(files, host.objects()), Optional.empty(), machine.notes());

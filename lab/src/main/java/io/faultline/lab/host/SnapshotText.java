@@ -65,6 +65,7 @@ final class SnapshotText {
                 .formatted(
                     Sizes.inWords(totalKib / 4), Sizes.inWords((totalKib - memoryKib) / 4))));
     text.add(new ThisMachine(files).cpus());
+    text.add(new ThisMachine(files).cpuModel());
     kernel.forEach(text::add);
     text.heading(
         files.swaps().isEmpty()

@@ -3,6 +3,7 @@ package io.faultline.lab.host;
 import io.faultline.config.ConfigError;
 import io.faultline.config.Experiment;
 import io.faultline.config.Sizes;
+import io.faultline.config.host.HostCpu;
 import io.faultline.config.host.HostDescription;
 import io.faultline.config.host.Setting;
 import java.util.ArrayList;
@@ -57,6 +58,7 @@ public record ThisMachine(SystemFiles files) {
     List<Setting> settings = new ArrayList<>();
     settings.add(Setting.measured("machine.memory", Setting.size(kib), "/proc/meminfo"));
     settings.add(cpus());
+    settings.add(cpuModel());
     settings.addAll(kernel(kib, notes));
     settings.addAll(new SwapSettings(files, swapKib, drive -> Sample.Reads.NONE, notes).settings());
     return settings;
@@ -81,10 +83,29 @@ public record ThisMachine(SystemFiles files) {
   }
 
   Setting cpus() {
-    long cpus = files.text("proc/stat").lines().filter(line -> line.matches("cpu[0-9].*")).count();
+    long cpus = onlineCpus();
     return cpus == 0
         ? Setting.assumed("machine.cpus", 1, "/proc/stat cannot be read")
         : Setting.measured("machine.cpus", Math.min(1024, cpus), "/proc/stat");
+  }
+
+  Setting cpuModel() {
+    long sockets =
+        files
+            .text("proc/cpuinfo")
+            .lines()
+            .filter(line -> line.startsWith("physical id"))
+            .distinct()
+            .count();
+    long nodes =
+        files.names("sys/devices/system/node").stream()
+            .filter(name -> name.matches("node[0-9]+"))
+            .count();
+    return new HostCpu(onlineCpus(), sockets, nodes).model();
+  }
+
+  private long onlineCpus() {
+    return files.text("proc/stat").lines().filter(line -> line.matches("cpu[0-9].*")).count();
   }
 
   /** The kernel's settings for an emulated machine with this much memory. Adds to the notes. */

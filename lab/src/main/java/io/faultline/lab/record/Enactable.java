@@ -1,6 +1,7 @@
 package io.faultline.lab.record;
 
 import io.faultline.config.ConfigError;
+import io.faultline.config.CpuModel;
 import io.faultline.config.DeviceSpec;
 import io.faultline.config.Experiment;
 import io.faultline.config.FileSpec;
@@ -175,6 +176,11 @@ final class Enactable {
         !experiment.jitter().equals(JitterSpec.NONE)
             || !experiment.deviceJitter().equals(JitterSpec.NONE),
         "jitter is ignored");
+    add(
+        notes,
+        !machine.cpu().model().equals(CpuModel.of(CpuModel.Kind.GUEST)),
+        "the guest's clock counts instructions and ignores the CPU model, so validate emulates"
+            + " this recording with machine.cpu.model = guest");
     add(
         notes,
         tasks(experiment).stream().anyMatch(PageOrders::startsOver),

@@ -1,5 +1,6 @@
 package io.faultline.lab.record;
 
+import com.typesafe.config.Config;
 import io.faultline.config.ConfigError;
 import io.faultline.config.DeviceSpec;
 import io.faultline.config.Experiment;
@@ -78,9 +79,13 @@ public record TimedRecording(ExperimentReader experiment, List<TimedRun> runs, S
     return Files.exists(directory.resolve(RUNS));
   }
 
-  /** What a run enacted: the baseline with the run's setting, seed and kernel version. */
+  /**
+   * What a run enacted: the baseline with the run's setting, seed and kernel version, on the CPU of
+   * a guest.
+   */
   public ExperimentReader reader(TimedRun run) {
-    return run.counter("drive_bursts") > 0 ? stated(run) : withoutBursts(stated(run));
+    ExperimentReader enacted = onGuestCpu(stated(run));
+    return run.counter("drive_bursts") > 0 ? enacted : withoutBursts(enacted);
   }
 
   /** The traces that a run names. Unlike {@link #reader}, this opens none of them. */
@@ -92,6 +97,16 @@ public record TimedRecording(ExperimentReader experiment, List<TimedRun> runs, S
     return Setting.apply(experiment, run.setting())
         .seed(run.seed())
         .set("kernel=\"" + Kernel.named(run.kernel()).release() + "\"");
+  }
+
+  /** A guest's clock counts instructions, and its kernel has the locks of its own size. */
+  private static ExperimentReader onGuestCpu(ExperimentReader stated) {
+    Config keys = stated.layered();
+    for (String key :
+        List.of("model", "slowdown", "line-transfer", "shootdown", "interrupt", "lock-scale")) {
+      keys = keys.withoutPath("machine.cpu." + key);
+    }
+    return stated.replaced(keys, List.of(), List.of());
   }
 
   /** The drives of earlier recorders did not save up unused requests. */

@@ -48,7 +48,7 @@ record EnoughMemory(
 
   /** Times told by a run of such an experiment. */
   static EnoughMemory toldBy(MachineReport now) {
-    CpuCosts costs = now.experiment().machine().cpu().costs();
+    CpuCosts costs = now.experiment().machine().cpu().effectiveCosts();
     TaskRecord slow = now.tasks().get(0).record();
     long foundOnSwap = slow.faultLatency().getTotalCount() - slow.majorFaults();
     long newPages = slow.minorFaults() - foundOnSwap - now.vmstat().get(VmstatItem.PGREUSE);

@@ -54,6 +54,37 @@ class PastedMachineTest {
     return paste(Optional.empty(), texts).reader();
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "16, seed=1, desktop",
+    "17, seed=1, server",
+    "4, machine.cpus=64, server",
+    "64, machine.cpu.model=guest, guest"
+  })
+  void theCpuModelFollowsFromTheCpusUnlessItIsSet(int cpus, String override, String model)
+      throws IOException {
+    List<Path> files = List.of(write("cpus", "$ nproc~" + cpus + "~" + MEMINFO));
+    PastedMachine pasted = PastedMachine.of(files, Optional.empty(), false, List.of(override));
+
+    assertThat(pasted.text(pasted.reader().set(override)))
+        .containsPattern(
+            "machine.cpu.model = " + model + " +# " + (model.equals("guest") ? "" : "assumed"));
+  }
+
+  @Test
+  void anExperimentGetsACpuModelOnlyFromHardwareAndOnlyIfItStatesNone() throws IOException {
+    ExperimentReader plain = ExperimentReader.preset("mixed");
+    ExperimentReader stating = plain.set("machine.cpu.model=server");
+
+    assertThat(cpuModel(plain, "$ nproc~8")).isEqualTo("desktop");
+    assertThat(cpuModel(stating, "$ nproc~8")).isEqualTo("server");
+    assertThat(cpuModel(plain, "$ sysctl vm.swappiness~vm.swappiness = 7")).isEqualTo("guest");
+  }
+
+  private String cpuModel(ExperimentReader workload, String text) throws IOException {
+    return paste(Optional.of(workload), text).reader().read().machine().cpu().model().kind().word();
+  }
+
   @Test
   void hugePagesAndAnUnknownInheritedSettingAreLeftOutWithANote() throws IOException {
     String size = ThpFiles.DIRECTORY + "hugepages-%dkB/enabled:%s~";

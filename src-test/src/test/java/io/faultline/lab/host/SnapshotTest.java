@@ -31,6 +31,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Snapshots of the constructed machines in src/test/resources/machines. */
@@ -103,6 +104,24 @@ class SnapshotTest {
         .allMatch(line -> line.matches(".*  # (measured|inferred|assumed): .+"));
     assertThat(report.invariantsHold()).isTrue();
     assertThat(report.killed()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "0, 0, desktop, at most 16 CPUs",
+    "1, 0, server, 2 sockets",
+    "0, 1, server, 2 NUMA nodes"
+  })
+  void aSecondSocketOrNodeMakesAServer(int socket, int node, String model, String reason)
+      throws IOException {
+    MachineCopies copies = MachineCopies.of("cloud-vm", directory);
+    Files.writeString(
+        copies.after().resolve("proc/cpuinfo"), "physical id\t: 0\n\nphysical id\t: " + socket);
+    Files.createDirectories(copies.after().resolve("sys/devices/system/node/node0"));
+    Files.createDirectories(copies.after().resolve("sys/devices/system/node/node" + node));
+
+    assertThat(copies.snapshot().text())
+        .containsPattern("machine.cpu.model = " + model + " +# assumed: .*" + reason);
   }
 
   @Test

@@ -228,6 +228,7 @@ class EnactmentTest {
         "zswap {enabled=true, shrinker-protection=a.Mine} | the class a.Mine, which a real kernel",
         "machine.slot-allocator=3.6 | the slot allocator of another kernel",
         "patches.zswap-readahead-bypass=true | pending kernel patches",
+        "patches.locks.lru=removed | pending kernel patches",
         "machine.hugepages {64kB=always, free-block=0.9} | machine.hugepages.free-block below 1",
         "machine.hugepages.64kB=always, swap.a.type=file | large folios together with a swap file",
         "devices.r.model=ramdisk | RAM disks",
@@ -258,6 +259,17 @@ class EnactmentTest {
     Enactable.check(experiment);
     assertThat(Enactable.notes(experiment, ""))
         .containsExactly("the guest uses a partition in place of each swap file");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"model=server", "slowdown=2", "model=desktop, interrupt=1us"})
+  void oneNoteSaysThatTheGuestIgnoresTheCpuModel(String keys) {
+    ExperimentReader reader = Setting.apply(BASE, "machine.cpu {" + keys + "}");
+
+    assertThat(Enactable.notes(reader.read(), reader.stated()))
+        .singleElement()
+        .asString()
+        .contains("ignores the CPU model");
   }
 
   @Test

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.faultline.app.Typed;
+import io.faultline.config.ExperimentReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -61,6 +62,19 @@ class ValidateTimesTest {
         .containsPattern("(?m)^ +1 +p +2.00 s +[0-9.]+ m?s +-[0-9.]+ %$")
         .containsPattern("(?m)^ +1 +kernel +7$")
         .contains("the emulator's first choice is the fastest setting.");
+  }
+
+  @Test
+  void theCpuModelOfARecordedExperimentIsIgnored() throws IOException {
+    Path machine = record("m", new Run("machine.cpu.slowdown=9", 1000));
+    Files.writeString(
+        machine.resolve("experiment.conf"),
+        EXPERIMENT
+            + "machine.cpu { model = server, line-transfer = 1us, shootdown = 1us, interrupt = 1us,"
+            + " lock-scale = 4 }");
+
+    assertThat(TimedSetting.read(List.of(machine)).get(0).reader().read().machine().cpu())
+        .isEqualTo(ExperimentReader.text("plain", EXPERIMENT).read().machine().cpu());
   }
 
   @Test
