@@ -1,0 +1,79 @@
+# Prints one row of counts.csv, and appends to the file "callers". Reads a workload's files area, counters and locks.
+#
+# A function may take locks of several classes, so a lock is classified by its address. The functions below take locks
+# of one class only. Any other lock that is taken at the same instruction as a known lock belongs to the same class.
+
+function anchor(class, names,    list, i) {
+  split(names, list, " ")
+  for (i in list) class_of_function[list[i]] = class
+}
+
+# The distance between two hexadecimal addresses. awk's numbers cannot hold 64 bits.
+function distance(from, to,    i, sum) {
+  for (i = 1; i <= 16; i++) sum = 16 * sum + index(HEX, substr(to, i, 1)) - index(HEX, substr(from, i, 1))
+  return sum
+}
+
+function inside(start, bytes, address) {
+  return distance(start, address) >= 0 && distance(start, address) < bytes
+}
+
+BEGIN {
+  HEX = "0123456789abcdef"
+  AREA_BYTES = 1024
+  LIST_LRU_NODE_BYTES = 64
+  anchor("swap_cluster", "__swap_duplicate __swap_entry_free put_swap_folio")
+  anchor("swap_cluster", "swap_dup_entries_cluster swap_put_entries_cluster swap_cache_del_folio")
+  anchor("swap_cache", "add_to_swap_cache delete_from_swap_cache clear_shadow_from_swap_cache")
+  anchor("lru", "folio_lruvec_lock folio_lruvec_lock_irq folio_lruvec_lock_irqsave lru_note_cost")
+  anchor("swap_cgroup", "swap_cgroup_record swap_cgroup_cmpxchg")
+  anchor("zswap_tree", "xa_store xa_erase")
+  anchor("zswap_lru", "list_lru_add list_lru_del")
+  anchor("zsmalloc", "zs_malloc")
+}
+
+FILENAME ~ /area$/ && $2 == "area:" {
+  area = substr($3, 1, 16)
+  shadow = $5
+}
+
+FILENAME ~ /counters$/ {
+  sign = $1 == "after" ? 1 : -1
+  if (NF == 3) total[$2] += sign * $3
+  if ($2 == "TLB:") for (i = 3; $i ~ /^[0-9]+$/; i++) total["ipis"] += sign * $i
+  if (/ flush_tlb_func /) total["shootdowns"] += sign * $NF
+}
+
+FILENAME ~ /locks$/ && $1 == "Dropped:" { dropped = $2 }
+
+FILENAME ~ /locks$/ && $2 == "caller:" {
+  # Shadow nodes, dentries and inodes have a list_lru too.
+  if ($4 ~ /list_lru/ && (!total["zswpout"] || inside(shadow, LIST_LRU_NODE_BYTES, $(NF - 3)))) next
+  n++
+  site[n] = $4
+  caller[n] = $4
+  sub(/[.+].*/, "", caller[n])
+  lock[n] = $(NF - 3)
+  hits[n] = $NF
+  if (caller[n] in class_of_function) class_of_lock[lock[n]] = class_of_function[caller[n]]
+  else if (inside(area, AREA_BYTES, lock[n])) class_of_lock[lock[n]] = "swap_area"
+}
+
+END {
+  if (area == "" || n == 0 || dropped != 0) exit 1
+  for (i = 1; i <= n; i++) if (lock[i] in class_of_lock) class_of_site[site[i]] = class_of_lock[lock[i]]
+  for (i = 1; i <= n; i++) {
+    if (lock[i] in class_of_lock) class = class_of_lock[lock[i]]
+    else if (site[i] in class_of_site) class = class_of_site[site[i]]
+    else continue
+    total[class] += hits[i]
+    by_caller[class "," caller[i]] += hits[i]
+  }
+  sorted = "LC_ALL=C sort >>'" callers "'"
+  for (key in by_caller) print row "," key "," by_caller[key] | sorted
+  close(sorted)
+  columns = split("pswpout pswpin zswpout zswpin pgfault pgmajfault swap_area swap_cluster swap_cache lru swap_cgroup " \
+    "zswap_tree zswap_lru zsmalloc shootdowns ipis", column, " ")
+  for (i = 1; i <= columns; i++) row = row "," total[column[i]] + 0
+  print row
+}
