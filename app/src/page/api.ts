@@ -88,6 +88,8 @@ export type Change = {
   significant: boolean;
   /** Missing in the files of earlier releases. */
   deterministic?: boolean;
+  /** A lock limits a side, and the change is too small for the lock model to establish. */
+  withinLockError?: boolean;
 };
 export type Metric = {
   name: string;

@@ -10,13 +10,19 @@ const SIGNIFICANT =
 
 export const changeHeads = () => [term("difference"), term("significant?", SIGNIFICANT), term("95 % CI")];
 
+function significance(change: Change): string {
+  if (change.withinLockError) return "within lock error";
+  if (change.significant) return "yes";
+  if (change.low === 0 && change.high === 0) return "equal";
+  return change.deterministic ? "deterministic" : "no";
+}
+
 export function changeCells(change: Change | null | undefined): string[] {
   const share = (value: number | null) => (value === null ? "-" : signed(value));
-  const otherwise = change?.deterministic ? "deterministic" : "no";
   return change
     ? [
         share(change.relative),
-        change.significant ? "yes" : change.low === 0 && change.high === 0 ? "equal" : otherwise,
+        significance(change),
         change.low === null ? "-" : `${share(change.low)} to ${share(change.high)}`,
       ]
     : ["-", "-", "-"];
@@ -41,6 +47,7 @@ function differences(a: Finished, b: Finished): string[][] {
 
 function verdict(change: Change | null | undefined): string {
   if (!change || change.low === null || change.high === null || (change.low === 0 && change.high === 0)) return "";
+  if (change.withinLockError) return "The change in time is within the error of the lock model.";
   if (change.deterministic) return "The change in time is deterministic: all five seeds gave the same difference.";
   const interval = `95\u00a0% CI ${signed(change.low)} to ${signed(change.high)}`;
   return `Over five seeds, the change in time is ${change.significant ? "" : "not "}significant (${interval}).`;

@@ -51,12 +51,14 @@ export function comparison({ experiment, seeds, baseline, metrics, failures }: C
   /** Earlier releases made no test against a baseline of 0, so there the interval of the mean decides. */
   const differs = (metric: Metric, each: Combination) =>
     each.difference
-      ? each.difference.significant || (each.difference.deterministic && each.difference.relative !== 0)
+      ? !each.difference.withinLockError &&
+        (each.difference.significant || (each.difference.deterministic && each.difference.relative !== 0))
       : base(metric)?.high === 0 && (each.low ?? 0) > 0;
 
   function verdict(metric: Metric, each: Combination): [Tone, string] {
     if (isBaseline(each)) return ["baseline", "baseline"];
     if (each.average === null) return ["unsure", "no value"];
+    if (each.difference?.withinLockError) return ["unsure", "within lock error"];
     if (!differs(metric, each)) return ["unsure", rise(metric, each) === 0 ? "equal" : "not significant"];
     const gain = metric.better * rise(metric, each);
     if (gain === 0) return ["plain", rise(metric, each) > 0 ? "higher" : "lower"];
@@ -73,6 +75,8 @@ export function comparison({ experiment, seeds, baseline, metrics, failures }: C
       return differing.sort((a, b) => merit(b) - merit(a)).map((each) => ({ metric, each }));
     });
     const told = found.find(({ each }) => Math.abs(each.difference?.relative ?? 1) >= ALIKE) ?? found[0];
+    if (!told && metrics.some((metric) => metric.combinations.some((each) => each.difference?.withinLockError)))
+      return `The differences from the baseline, ${assigned(baseline)}, are within the error of the lock model.`;
     if (!told) return `No metric differs significantly from the baseline, ${assigned(baseline)}.`;
     const { metric, each } = told;
     const relative = each.difference?.relative;
