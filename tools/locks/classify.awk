@@ -47,8 +47,12 @@ FILENAME ~ /counters$/ {
 FILENAME ~ /locks$/ && $1 == "Dropped:" { dropped = $2 }
 
 FILENAME ~ /locks$/ && $2 == "caller:" {
-  # Shadow nodes, dentries and inodes have a list_lru too.
-  if ($4 ~ /list_lru/ && (!total["zswpout"] || inside(shadow, LIST_LRU_NODE_BYTES, $(NF - 3)))) next
+  if ($4 ~ /list_lru/ && inside(shadow, LIST_LRU_NODE_BYTES, $(NF - 3))) {
+    total["shadow_nodes"] += $NF
+    next
+  }
+  # Dentries and inodes have a list_lru too.
+  if ($4 ~ /list_lru/ && !total["zswpout"]) next
   n++
   site[n] = $4
   caller[n] = $4
@@ -73,7 +77,7 @@ END {
   for (key in by_caller) print row "," key "," by_caller[key] | sorted
   close(sorted)
   columns = split("pswpout pswpin zswpout zswpin pgfault pgmajfault swap_area swap_cluster swap_cache lru swap_cgroup " \
-    "zswap_tree zswap_lru zsmalloc shootdowns ipis", column, " ")
+    "zswap_tree zswap_lru zsmalloc shadow_nodes shootdowns ipis", column, " ")
   for (i = 1; i <= columns; i++) row = row "," total[column[i]] + 0
   print row
 }

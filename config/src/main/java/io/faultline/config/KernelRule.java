@@ -696,6 +696,13 @@ public final class KernelRule<V> {
           .since(6, 18, LockScope.CLUSTER, "that of the cluster")
           .from("mm/swap_state.c 6.1.176, 6.12.117, 7.3.8 [V]; the patches of 3.9, 4.11 and 6.18");
 
+  public static final KernelRule<LockScope> SHADOW_NODES_LOCK =
+      rule("lock of the swap cache's shadow nodes", LockScope.NONE, "none")
+          .since(6, 3, LockScope.MACHINE, "one for the machine")
+          .since(6, 13, LockScope.CGROUP, "one per cgroup")
+          .since(6, 18, LockScope.NONE, "none")
+          .from("workingset_update_node 6.12.122, 7.3 [V]; since 6.3 and 6.13 [M]");
+
   public static final KernelRule<LockScope> SWAP_CGROUP_LOCK =
       rule("lock of the swap cgroup", LockScope.AREA, "one per area")
           .since(6, 14, LockScope.NONE, "none")

@@ -10,6 +10,7 @@ public enum LockClass {
   SWAP_AREA("the swap area's lock (si->lock)"),
   SWAP_CLUSTER("the lock of a swap cluster (ci->lock)"),
   SWAP_CACHE("the swap cache's lock (xa_lock)"),
+  SHADOW_NODES("the lock of the list of shadow nodes"),
   SWAP_CGROUP("the swap cgroup's lock (ctrl->lock)"),
   SWAP_COUNTERS("the shared counters of swap slots (nr_swap_pages)"),
   LRU("the LRU lock (lru_lock)"),

@@ -150,7 +150,7 @@ final class MachineState {
     SwapCacheState unlocked = SwapCacheState.empty(areaPages);
     SwapCacheState empty =
         unlocked.withLocks(
-            new SwapLocks(newLocks(), unlocked.charges(), kernel, lockScale, experiment.zswap().isEmpty(), areaPages, swapDevices.rotationalAreas()));
+            new SwapLocks(newLocks(), unlocked.slots(), unlocked.charges(), kernel, lockScale, experiment.zswap().isEmpty(), areaPages, swapDevices.rotationalAreas()));
     PageContents contents = new PageContents(experiment);
     folios = new FolioSizes(experiment, contents);
     boolean zeroMap = KernelRule.ZERO_MAP.in(kernel) && (contents.anyZero() || folios.any());

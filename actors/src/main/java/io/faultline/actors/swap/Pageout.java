@@ -103,11 +103,8 @@ final class Pageout {
     for (int i = from; i < to; i++) {
       clean &= unchanged[i] && !evict.dirty()[i];
     }
-    if (!clean && !slots.cached(entries[from])) {
-      locks.added(entries[from]);
-    }
-    locks.unmapped(entries[from], evict.ptes()[from]);
     if (clean) {
+      locks.unmapped(entries[from], evict.ptes()[from]);
       locks.deleted(entries[from]);
       for (int i = from; i < to; i++) {
         slots.evict(entries[i], evict.ptes()[i], shadow);
@@ -118,9 +115,13 @@ final class Pageout {
       if (!slots.cached(entries[i])) {
         slots.add(entries[i], evict.frames()[i], evict.group());
         charges.charge(evict.group(), 1);
+        if (i == from) {
+          locks.added(entries[from]);
+        }
       }
       slots.unmap(entries[i], evict.ptes()[i], shadow);
     }
+    locks.unmapped(entries[from], evict.ptes()[from]);
     if (slots.writeback(entries[from])) {
       return Fate.STILL_WRITEBACK;
     }
@@ -237,6 +238,7 @@ final class Pageout {
         fates[index] = refused(entries, from, to);
       } else if (atOnce != null) {
         fates[index] = Fate.WRITTEN;
+        locks.writtenAtOnce(entries[from]);
       }
     }
     if (writes == entries.length) {
@@ -283,6 +285,7 @@ final class Pageout {
       }
       if (zeros) {
         fates[indexOf(slots.frame(toWrite[from]), heads, 0)] = Fate.WRITTEN;
+        locks.writtenAtOnce(toWrite[from]);
       }
       for (int i = from; i < to; i++) {
         slots.setInZeroMap(toWrite[i], zeros);
@@ -389,6 +392,7 @@ final class Pageout {
 
   /** Frees a folio that zswap or zram has taken, unless somebody has come to want it meanwhile. */
   private Fate writtenAtOnce(long first, int pages, Written kept) {
+    locks.writtenAtOnce(first);
     boolean wanted = false;
     for (long entry = first; entry < first + pages; entry++) {
       wanted |= slots.endWriteback(entry) || slots.mapped(entry) || slots.awaited(entry);

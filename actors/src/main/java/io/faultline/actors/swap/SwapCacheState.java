@@ -34,15 +34,16 @@ public record SwapCacheState(
   public static SwapCacheState empty(int[] areaPages) {
     ReadaheadUse use = new ReadaheadUse();
     SwapCharges charges = new SwapCharges();
+    SlotTable slots = new SlotTable(areaPages, use);
     return new SwapCacheState(
-        new SlotTable(areaPages, use),
+        slots,
         new PlugTable(),
         new StoresUnderWay(),
         new Vmstat(),
         use,
         new FolioCounters(),
         charges,
-        SwapLocks.none(charges),
+        SwapLocks.none(slots, charges),
         null);
   }
 

@@ -27,6 +27,7 @@ public final class SwapLocks {
   private final LockAccount account;
   private final SwapCharges charges;
   private final PoolLocks pools;
+  private final ShadowNodes shadowNodes;
   private final SlotRanges areas;
   private final SlotRanges clusters;
   private final SlotRanges trees;
@@ -60,6 +61,7 @@ public final class SwapLocks {
    */
   public SwapLocks(
       LockAccount account,
+      SlotTable slots,
       SwapCharges charges,
       Kernel kernel,
       double lockScale,
@@ -68,6 +70,7 @@ public final class SwapLocks {
       BitSet rotational) {
     this.account = account;
     this.charges = charges;
+    this.shadowNodes = new ShadowNodes(account, slots, kernel);
     this.pools = new PoolLocks(account, kernel);
     LockScope cache = KernelRule.SWAP_CACHE_LOCK.in(kernel);
     LockScope counts = KernelRule.SLOT_COUNT_LOCK.in(kernel);
@@ -97,9 +100,9 @@ public final class SwapLocks {
     lastMapped = new long[account.cpus()];
   }
 
-  static SwapLocks none(SwapCharges charges) {
+  static SwapLocks none(SlotTable slots, SwapCharges charges) {
     return new SwapLocks(
-        LockAccount.withoutLocks(), charges, Kernel.V6_12, 1, false, new int[0], new BitSet());
+        LockAccount.withoutLocks(), slots, charges, Kernel.V6_12, 1, false, new int[0], new BitSet());
   }
 
   public LockAccount account() {
@@ -157,6 +160,7 @@ public final class SwapLocks {
     }
     cgroup(entry);
     cache(entry);
+    shadowNodes.added(entry);
   }
 
   /** {@code swap_duplicate} for each pte of an unmapped page. */
@@ -185,9 +189,15 @@ public final class SwapLocks {
     }
   }
 
+  /** A folio that reclaim has just added to the swap cache is written, and can leave it again. */
+  void writtenAtOnce(long entry) {
+    shadowNodes.passedThrough(entry);
+  }
+
   /** A folio leaves the swap cache. */
   void deleted(long entry) {
     cache(entry);
+    shadowNodes.deleted(entry);
     if (!cacheIsTable) {
       count(entry); // put_swap_folio
     }
@@ -201,6 +211,7 @@ public final class SwapLocks {
       count(entry); // swapcache_prepare
     }
     cache(entry);
+    shadowNodes.added(entry);
     read(entry);
   }
 

@@ -24,6 +24,8 @@ public enum Hold {
   CACHE_UPDATE(LockClass.SWAP_CACHE, Work.PAGEOUT, 20, 5),
   /** The shadow entry of a freed slot is removed from that tree. */
   CACHE_SHADOW(LockClass.SWAP_CACHE, Work.MAP, 40, 4),
+  /** A node of that tree enters or leaves the list of nodes without a page. */
+  SHADOW_LIST(LockClass.SHADOW_NODES, Work.PAGEOUT, 3, 3),
   /** The cgroup of a slot is recorded or cleared. */
   CGROUP_RECORD(LockClass.SWAP_CGROUP, Work.PAGEOUT, 3, 2),
   /** A counter of free or used slots changes. */
