@@ -1,6 +1,7 @@
 package io.faultline.lab.compare;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.faultline.lab.compare.Statistics.Interval;
 import io.faultline.lab.output.Evidence;
 import java.util.ArrayList;
@@ -42,7 +43,15 @@ public record Curve(
     Evidence evidence) {
 
   /** A line. */
-  public record Line(String name, List<Point> points) {}
+  public record Line(String name, List<Point> points) {
+
+    /** The first point that a lock limits; null, and omitted, if there is none. */
+    @JsonProperty
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    public @Nullable Point knee() {
+      return points.stream().filter(point -> point.limit() != null).findFirst().orElse(null);
+    }
+  }
 
   /**
    * A point of a line; a figure is null where there is none.
@@ -50,6 +59,7 @@ public record Curve(
    * @param low lower end of the 95 % interval of the average
    * @param high its upper end
    * @param runsWithKill runs that count although a process was killed; omitted if there are none
+   * @param limit the lock that limits its runs; omitted if there is none
    */
   public record Point(
       double x,
@@ -58,7 +68,8 @@ public record Curve(
       @Nullable Double average,
       @Nullable Double low,
       @Nullable Double high,
-      @JsonInclude(JsonInclude.Include.NON_DEFAULT) int runsWithKill) {}
+      @JsonInclude(JsonInclude.Include.NON_DEFAULT) int runsWithKill,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable LockLimit limit) {}
 
   /**
    * Where two lines cross, by linear interpolation between points.
@@ -92,7 +103,8 @@ public record Curve(
                 finite(sample.average()),
                 interval.map(Interval::low).map(Curve::finite).orElse(null),
                 interval.map(Interval::high).map(Curve::finite).orElse(null),
-                (int) measurement.side(combination).resultsWithKill()));
+                (int) measurement.side(combination).resultsWithKill(),
+                measurement.side(combination).limit()));
         failed +=
             (int)
                 measurement.side(combination).runs().stream()

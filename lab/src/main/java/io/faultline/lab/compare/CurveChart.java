@@ -17,6 +17,7 @@ import org.jfree.chart.axis.ValueAxis;
 import org.jfree.chart.plot.PlotOrientation;
 import org.jfree.chart.plot.XYPlot;
 import org.jfree.chart.renderer.xy.DeviationRenderer;
+import org.jfree.chart.ui.TextAnchor;
 import org.jfree.data.xy.YIntervalSeries;
 import org.jfree.data.xy.YIntervalSeriesCollection;
 
@@ -114,9 +115,36 @@ final class CurveChart {
       renderer.setSeriesFillPaint(
           i, new Color(colour.getRed(), colour.getGreen(), colour.getBlue(), BAND));
       renderer.setSeriesStroke(i, new BasicStroke(2f));
+      knee(curve, i, scale, most).ifPresent(plot::addAnnotation);
     }
     plot.setRenderer(renderer);
     return chart;
+  }
+
+  /** An arrow with the name of the lock, from the side on which the chart has room. Each line has
+   * another length of arrow, because knees are often close together.
+   */
+  private static Optional<XYPointerAnnotation> knee(Curve curve, int index, Scale scale, double most) {
+    Curve.Line line = curve.lines().get(index);
+    Curve.Point knee = line.knee();
+    if (knee == null || knee.average() == null || knee.limit() == null) {
+      return Optional.empty();
+    }
+    boolean fromLeft = 4 * line.points().indexOf(knee) >= line.points().size();
+    double slope = knee.average() > most / 2 ? Math.PI / 4 : -Math.PI / 4;
+    XYPointerAnnotation arrow =
+        new XYPointerAnnotation(
+            "knee: " + knee.limit().lock(),
+            knee.x(),
+            knee.average() / scale.divisor(),
+            fromLeft ? Math.PI - slope : slope);
+    arrow.setTipRadius(5);
+    arrow.setBaseRadius(40 + 25 * (index % COLOURS.size()));
+    Color colour = COLOURS.get(index % COLOURS.size());
+    arrow.setTextAnchor(fromLeft ? TextAnchor.CENTER_RIGHT : TextAnchor.CENTER_LEFT);
+    arrow.setPaint(colour);
+    arrow.setArrowPaint(colour);
+    return Optional.of(arrow);
   }
 
   /** The same on every machine, whatever its language. */

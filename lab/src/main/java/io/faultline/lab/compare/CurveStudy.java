@@ -34,8 +34,9 @@ public final class CurveStudy {
             request.inputs().reader(plan.experiment()),
             request.x() == null ? "x axis" : CurveRequest.X,
             request.lines().isEmpty() ? "line" : CurveRequest.LINE);
+    // A trace has no randomness, and a curve file may say the same of its experiment.
     sampling =
-        program.isPresent() && request.seeds() == null
+        request.seeds() == null && plan.seeds() == 1
             ? new Sampling(1, 1)
             : Sampling.of(plan.seeds(), 1, combinations.size());
     overMemory = program.isPresent() && request.lines().isEmpty() && request.metric() == null;

@@ -28,7 +28,9 @@ final class CurveTables {
   /** The text. */
   String render(Terminal terminal) {
     boolean several = curve.lines().size() > 1;
-    StringBuilder text = new StringBuilder(several ? leaders() : "");
+    StringBuilder text = new StringBuilder();
+    curve.lines().forEach(line -> text.append(knee(line, several)));
+    text.append(several ? leaders() : "");
     curve
         .lines()
         .forEach(
@@ -103,7 +105,7 @@ final class CurveTables {
                 : "");
   }
 
-  /** The first line at a point; empty if another's band overlaps its own. */
+  /** The first line at a point; empty if another ties with it. */
   private String leader(int at, boolean highest) {
     List<Curve.Line> lines =
         curve.lines().stream().filter(line -> line.points().get(at).average() != null).toList();
@@ -116,12 +118,20 @@ final class CurveTables {
                     lines.stream()
                         .filter(
                             line ->
-                                reaches(first, line.points().get(at))
-                                    && reaches(line.points().get(at), first))
+                                ties(first, line.points().get(at)))
                         .map(Curve.Line::name)
                         .toList())
             .orElse(List.of());
     return names.size() == 1 ? names.get(0) : "";
+  }
+
+  /** Whether the bands overlap, or the lock model cannot tell the points apart. */
+  private static boolean ties(Curve.Point first, Curve.Point other) {
+    boolean limited = first.limit() != null || other.limit() != null;
+    return (reaches(first, other) && reaches(other, first))
+        || (limited
+            && Math.abs(average(first) - average(other))
+                < Rule.LOCK_ERROR * Math.abs(average(other)));
   }
 
   private static boolean reaches(Curve.Point one, Curve.Point other) {
@@ -174,6 +184,36 @@ final class CurveTables {
                 several ? "With \"" + line.name() + "\", a" : "A",
                 curve.x(),
                 String.join(", ", ranges));
+  }
+
+  /** Where locks begin to limit a line, and where another lock takes over; empty if none does. */
+  private String knee(Curve.Line line, boolean several) {
+    StringBuilder text = new StringBuilder();
+    LockLimit before = null;
+    for (Curve.Point point : line.points()) {
+      LockLimit limit = point.limit();
+      if (limit == null) {
+        continue;
+      }
+      if (before == null) {
+        text.append(several ? "With \"" + line.name() + "\", the" : "The")
+            .append(" knee is at %s %s. ".formatted(curve.x(), point.label()))
+            .append("The limit there is %s.\n".formatted(LockLimit.withShare(limit)));
+      } else if (!Objects.equals(limit.lock(), before.lock())) {
+        text.append("  At %s, the limit becomes %s.\n".formatted(point.label(), LockLimit.named(limit)));
+      }
+      before = limit;
+    }
+    if (before != null) {
+      return text.toString();
+    }
+    return hasKnee() && line.points().stream().anyMatch(point -> point.average() != null)
+        ? "With \"" + line.name() + "\", no lock limits any point.\n"
+        : "";
+  }
+
+  private boolean hasKnee() {
+    return curve.lines().stream().anyMatch(line -> line.knee() != null);
   }
 
   private String told(Curve.Point point, String axis) {
