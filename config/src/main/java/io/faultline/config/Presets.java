@@ -33,6 +33,7 @@ public final class Presets {
           "swapoff-2025",
           "swapoff-under-load",
           "tebibyte",
+          "writers",
           "righi",
           "khlebnikov-2012",
           "pham-2g",

@@ -28,14 +28,14 @@ import java.util.stream.Collectors;
  * @param axis what it is drawn over
  * @param policies at least 1
  * @param metric what is read from each run
- * @param seeds workloads of each point
+ * @param seeds workloads of each point; 1 suits an experiment without randomness
  */
 public record CurvePlan(
     String title, String experiment, Axis axis, List<Policy> policies, String metric, int seeds) {
 
   private static final String SECTION = "curve";
   private static final List<String> NAMES =
-      List.of("random-share", "random-accesses", "random-tasks");
+      List.of("random-share", "random-accesses", "random-tasks", "swap-scalability");
 
   /** Copies the list; of lines with one name the second is called {@code name 2} and so on. */
   public CurvePlan {

@@ -3,6 +3,8 @@ package io.faultline.lab.compare;
 import static io.faultline.app.Typed.typed;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.faultline.app.Typed;
 import io.faultline.config.ExperimentReader;
 import java.io.IOException;
@@ -124,13 +126,60 @@ class CurveCommandTest {
   }
 
   @Test
+  void aLineThatALockLimitsHasAKneeInEveryFormat() throws IOException {
+    Path out = directory.resolve("out");
+    Path file =
+        Files.writeString(
+            directory.resolve("locks.conf"),
+            """
+            curve {
+              title = "Locks"
+              experiment = writers
+              x { name = CPUs, keys = [machine.cpus], values = "1,8" }
+              lines = [
+                { name = slow, set = ["machine.cpu.line-transfer=5us"] }
+                { name = fast, set = ["machine.cpu.model=guest", "processes.w.tasks.t.think=1ms"] }
+              ]
+              metric = throughput
+              seeds = 1
+            }
+            """);
+
+    Typed typed =
+        typed(
+            "curve",
+            file.toString(),
+            "--set=machine.memory=64MiB",
+            "--set=swap.a.size=64MiB",
+            "--set=groups.t.memory-max=8MiB",
+            "--set=processes.w={copies=8,vmas.old.pages=256,vmas.new.pages=128}",
+            "--out=" + out);
+
+    assertThat(typed.exitCode()).as(typed.err()).isZero();
+    assertThat(typed.out())
+        .containsPattern("With \"slow\", the knee is at CPUs 8. The limit there is .* lock")
+        .contains("With \"fast\", no lock limits any point.", "of 1 seed\n");
+    JsonNode lines = new ObjectMapper().readTree(out.resolve("curve.json").toFile()).get("lines");
+    JsonNode knee = lines.at("/0/knee");
+    assertThat(knee).isEqualTo(lines.at("/0/points/1"));
+    assertThat(knee.get("limit").fieldNames())
+        .toIterable()
+        .containsExactly("lock", "waitShare");
+    assertThat(lines.at("/0/points/0").has("limit")).isFalse();
+    assertThat(lines.get(1).has("knee")).isFalse();
+    assertThat(Files.readString(out.resolve("curve.svg")))
+        .containsOnlyOnce(">knee: ")
+        .contains(">knee: " + knee.at("/limit/lock").asText() + "</text>");
+  }
+
+  @Test
   void everyCurveThatComesWithTheProgramIsReadAndShown() {
     for (String name : CurvePlan.names()) {
       CurvePlan plan = CurvePlan.read(name, CurvePlan.text(name));
-      assertThat(plan.axis().points()).hasSizeGreaterThanOrEqualTo(9);
-      assertThat(plan.policies()).hasSize(5);
+      assertThat(plan.axis().points()).hasSizeGreaterThanOrEqualTo(8);
+      assertThat(plan.policies()).hasSizeGreaterThanOrEqualTo(3);
       assertThat(plan.combinations(ExperimentReader.of(plan.experiment()), "x axis", "line").size())
-          .isEqualTo(5 * plan.axis().points().size());
+          .isEqualTo(plan.policies().size() * plan.axis().points().size());
       assertThat(typed("show", name).out()).isEqualTo(CurvePlan.text(name));
       assertThat(typed("list").out()).contains(CurvePlan.description(name));
     }
