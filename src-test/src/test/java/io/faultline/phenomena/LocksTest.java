@@ -70,6 +70,14 @@ class LocksTest {
   }
 
   @Test
+  void aLockIsNeverHeldForLongerThanTheRunEvenIfItsQueueLastsMilliseconds() {
+    MachineReport run = Runs.text(WRITERS, "machine.cpu.line-transfer=5us");
+
+    assertThat(run.locks().stat(LockClass.SWAP_AREA).busiestHoldNanos())
+        .isBetween(run.virtualNanos() * 7 / 10, run.virtualNanos());
+  }
+
+  @Test
   void withoutTheAreasLockThatOfTheSwapCacheIsNext() {
     MachineReport removed = Runs.text(WRITERS, "patches.locks.swap-area=removed");
 

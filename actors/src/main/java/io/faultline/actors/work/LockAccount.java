@@ -31,6 +31,10 @@ public final class LockAccount {
   private final long[] reached;
 
   private final long[] owed;
+
+  /** For each CPU, when the debts that it has settled will have passed. */
+  private final long[] paidUntil;
+
   private int cpu;
   private long now;
 
@@ -38,6 +42,7 @@ public final class LockAccount {
     this.transferNanos = transferNanos;
     this.reached = new long[cpus];
     this.owed = new long[cpus];
+    this.paidUntil = new long[cpus];
   }
 
   /** Creates the account of an actor. */
@@ -138,7 +143,7 @@ public final class LockAccount {
   }
 
   private long horizon() {
-    return now + owed[cpu] + HORIZON_NANOS;
+    return Math.max(now, paidUntil[cpu]) + owed[cpu] + HORIZON_NANOS;
   }
 
   /** The CPU has waited for something else, such as the targets of a TLB shootdown. */
@@ -151,6 +156,7 @@ public final class LockAccount {
   public long settle() {
     long due = owed[cpu];
     owed[cpu] = 0;
+    paidUntil[cpu] = Math.max(now, paidUntil[cpu]) + due;
     return due;
   }
 

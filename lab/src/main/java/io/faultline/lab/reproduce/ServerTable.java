@@ -147,8 +147,7 @@ record ServerTable(String name, String description, Role role, int divisor, List
                 + " gains of one-thread-2024, chen-2017 and huang-2020 together.",
             List.of(
                 LeastSquaresFit.Parameter.thousandths("machine.cpu.slowdown", 2000, 1000),
-                LeastSquaresFit.Parameter.nanos("machine.cpu.line-transfer", 200, 20),
-                LeastSquaresFit.Parameter.nanos("machine.cpu.shootdown", 3500, 500)),
+                LeastSquaresFit.Parameter.nanos("machine.cpu.line-transfer", 200, 20)),
             scale ->
                 Stream.of(ONE_THREAD, CHEN, HUANG)
                     .flatMap(table -> table.cells(scale).stream())
@@ -158,7 +157,7 @@ record ServerTable(String name, String description, Role role, int divisor, List
   @Override
   public List<String> remarks() {
     String fit =
-        "Three values of the CPU model server were fitted to one-thread-2024, chen-2017 and"
+        "Two values of the CPU model server were fitted to one-thread-2024, chen-2017 and"
             + " huang-2020 together"
             + (role == Role.CALIBRATED ? "" : ", and nothing to this table");
     return Stream.concat(notes.stream(), Stream.of(fit)).toList();
