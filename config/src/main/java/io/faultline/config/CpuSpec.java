@@ -45,10 +45,13 @@ public record CpuSpec(
 
   /** These CPUs with another model. */
   public CpuSpec with(CpuModel other) {
-    return new CpuSpec(scheduler, timeSliceNanos, costs, other, lockScale, emulated, switchesInAging);
+    return new CpuSpec(
+        scheduler, timeSliceNanos, costs, other, lockScale, emulated, switchesInAging);
   }
 
-  /** These CPUs in a machine whose sizes are multiplied by a factor. A smaller one keeps its locks. */
+  /**
+   * These CPUs in a machine whose sizes are multiplied by a factor. A smaller one keeps its locks.
+   */
   public CpuSpec scaled(double factor) {
     double scale = Math.max(1, Math.min(LARGEST_LOCK_SCALE, lockScale / factor));
     return new CpuSpec(scheduler, timeSliceNanos, costs, model, scale, emulated, switchesInAging);

@@ -28,10 +28,7 @@ public record FileSpec(String name, String device, int pages, int readAheadPages
       return List.of();
     }
     List<String> drives =
-        devices.stream()
-            .filter(device -> device.model().queued())
-            .map(DeviceSpec::name)
-            .toList();
+        devices.stream().filter(device -> device.model().queued()).map(DeviceSpec::name).toList();
     Map<String, Long> used = new TreeMap<>();
     areas.forEach(area -> used.merge(area.device(), area.pages(), Long::sum));
     devices.stream()

@@ -707,7 +707,8 @@ public final class KernelRule<V> {
       rule("lock of the swap cgroup", LockScope.AREA, "one per area")
           .since(6, 14, LockScope.NONE, "none")
           .since(7, 2, LockScope.CLUSTER, "that of the cluster")
-          .from("swap_cgroup_record 6.1.176, 6.12.117, 6.15, 7.3.8 [V]; since 6.14 [M] and 7.2 [R]");
+          .from(
+              "swap_cgroup_record 6.1.176, 6.12.117, 6.15, 7.3.8 [V]; since 6.14 [M] and 7.2 [R]");
 
   public static final KernelRule<LockScope> LRU_LOCK =
       rule("LRU lock", LockScope.MACHINE, "one for the machine")

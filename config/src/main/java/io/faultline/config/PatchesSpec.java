@@ -1,10 +1,10 @@
 package io.faultline.config;
 
-import java.util.TreeMap;
-import java.util.SortedMap;
-import java.util.Collections;
 import io.faultline.config.hocon.Node;
 import io.faultline.config.hocon.Section;
+import java.util.Collections;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * Patches that were posted to linux-mm and are in no emulated kernel. Each applies on top of any
@@ -25,7 +25,9 @@ public record PatchesSpec(
   static PatchesSpec read(Section root) {
     Section section = root.section(KEY);
     return new PatchesSpec(
-        section.flag("zswap-readahead-bypass"), section.flag("mglru-swappiness"), locks(section.section("locks")));
+        section.flag("zswap-readahead-bypass"),
+        section.flag("mglru-swappiness"),
+        locks(section.section("locks")));
   }
 
   private static SortedMap<LockClass, Integer> locks(Section section) {
@@ -64,7 +66,8 @@ public record PatchesSpec(
     }
     if (!locks.isEmpty()) {
       Node changed = node.child("locks");
-      locks.forEach((lock, ways) -> changed.put(lock.word(), ways == 0 ? REMOVED : ways.toString()));
+      locks.forEach(
+          (lock, ways) -> changed.put(lock.word(), ways == 0 ? REMOVED : ways.toString()));
     }
   }
 }

@@ -65,7 +65,9 @@ final class TaskReader {
   TaskSpec read(String process, String name, Section stated, Map<String, Integer> vmas, Copy copy) {
     Section task = stated.overTemplate("task");
     long ownSeed =
-        task.has("seed") ? task.seed("seed") + copy.number() : Seeds.derive(seed, process + "/" + name);
+        task.has("seed")
+            ? task.seed("seed") + copy.number()
+            : Seeds.derive(seed, process + "/" + name);
     long repeat = task.whole("repeat", 1, MOST_PASSES);
     List<Phase> phases = new ArrayList<>();
     long accesses = 0;

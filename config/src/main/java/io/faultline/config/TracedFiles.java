@@ -15,9 +15,7 @@ public final class TracedFiles {
    */
   public static List<FileSpec> of(Experiment experiment, ProcessSpec process) {
     Optional<DeviceSpec> drive =
-        experiment.devices().stream()
-            .filter(device -> device.model().queued())
-            .findFirst();
+        experiment.devices().stream().filter(device -> device.model().queued()).findFirst();
     if (drive.isEmpty() || experiment.machine().lru() == Lru.EXACT) {
       return List.of();
     }

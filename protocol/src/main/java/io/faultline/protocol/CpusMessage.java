@@ -31,9 +31,7 @@ public sealed interface CpusMessage {
    *     {@link CondResched} or {@link Yield} by itself
    */
   record Ready(
-      int task,
-      ActorRef<? super Dispatched> replyTo,
-      @Nullable ActorRef<TaskMessage> preemptible)
+      int task, ActorRef<? super Dispatched> replyTo, @Nullable ActorRef<TaskMessage> preemptible)
       implements CpusMessage {
 
     /** A task wants to run in user space. */
@@ -85,7 +83,12 @@ public sealed interface CpusMessage {
    * @param replyTo told how long the reclaim has to wait, unless that is 0
    */
   record FlushTlb(
-      int cpu, int vma, int row, int dirty, int clean, ActorRef<? super MemoryMessage.TlbFlushed> replyTo)
+      int cpu,
+      int vma,
+      int row,
+      int dirty,
+      int clean,
+      ActorRef<? super MemoryMessage.TlbFlushed> replyTo)
       implements CpusMessage {}
 
   /** Asks to be told once, when a thread first has to wait for a CPU. */

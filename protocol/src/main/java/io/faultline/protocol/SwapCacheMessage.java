@@ -259,7 +259,8 @@ public sealed interface SwapCacheMessage
    * @param fragmented the slots that were found while the area had no free cluster
    * @param listOperations how often the lists of clusters were used since the last such message
    */
-  record SlotsSearched(int cpu, long entry, int searches, int slots, int fragmented, int listOperations)
+  record SlotsSearched(
+      int cpu, long entry, int searches, int slots, int fragmented, int listOperations)
       implements SwapCacheMessage {}
 
   /**

@@ -339,7 +339,14 @@ public sealed interface VmaMessage
    * @param tiers tier of each page among generations, else 0; kept as well
    */
   record Unmap(
-      int job, int cpu, int[] frames, int[] pages, int[] heads, long[] entries, int evictionAge, int[] tiers)
+      int job,
+      int cpu,
+      int[] frames,
+      int[] pages,
+      int[] heads,
+      long[] entries,
+      int evictionAge,
+      int[] tiers)
       implements VmaMessage {}
 
   /** Counts what a process has in a range of ptes, for {@code oom_badness}. */

@@ -1,11 +1,10 @@
 package io.faultline.golden;
 
-import io.faultline.config.CpuModel;
-import io.faultline.actors.cpu.Tlb;
 import akka.actor.typed.ActorRef;
 import io.faultline.actors.cpu.CpuTime;
 import io.faultline.actors.cpu.Cpus;
 import io.faultline.actors.cpu.Psi;
+import io.faultline.actors.cpu.Tlb;
 import io.faultline.actors.memory.FreeBlocks;
 import io.faultline.actors.memory.Memory;
 import io.faultline.actors.memory.MemoryState;
@@ -32,6 +31,7 @@ import io.faultline.actors.vma.VmaState;
 import io.faultline.actors.work.WorkAccount;
 import io.faultline.config.Costs;
 import io.faultline.config.CpuCosts;
+import io.faultline.config.CpuModel;
 import io.faultline.config.CpuScheduler;
 import io.faultline.config.DirtyRatios;
 import io.faultline.config.Kernel;
@@ -121,7 +121,11 @@ abstract class SwappedProcess implements AutoCloseable {
                 SLICE_NANOS,
                 new CpuTime(),
                 new Psi(new int[1], new int[1 + KernelThreads.FIXED]),
- new Tlb((anyVma, anyRow) -> new int[0], 1, Kernel.V6_1, CpuModel.of(CpuModel.Kind.GUEST)),
+                new Tlb(
+                    (anyVma, anyRow) -> new int[0],
+                    1,
+                    Kernel.V6_1,
+                    CpuModel.of(CpuModel.Kind.GUEST)),
                 List.of()),
             "cpus");
     swapAreas = scene.spawn(SwapAreas.create(new SwapSlots(areas, 1, true, true)), "swap-areas");
@@ -153,7 +157,8 @@ abstract class SwappedProcess implements AutoCloseable {
                 new ReadaheadScope(
                     HitsHeuristic.BY_SLOTS, readahead, clusterWindows, new HitLedger(rows, 1)),
                 pageCluster,
- false, null),
+                false,
+                null),
             "readahead");
     ActorRef<BlockDeviceMessage> device =
         scene.spawn(BlockDevice.create(disk, scene.clock()), "device");
@@ -196,8 +201,8 @@ abstract class SwappedProcess implements AutoCloseable {
                     false,
                     false,
                     false,
- 15,
- FolioRules.NEVER,
+                    15,
+                    FolioRules.NEVER,
                     swapCache,
                     memory,
                     cpus)),

@@ -105,7 +105,8 @@ final class ZswapStage implements AutoCloseable {
       scene.tell(
           swapCache,
           new Evict(
-              slot, 0,
+              slot,
+              0,
               page,
               page,
               new long[] {SwapEntry.of(0, slot)},

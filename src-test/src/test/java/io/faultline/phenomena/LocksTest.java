@@ -87,7 +87,8 @@ class LocksTest {
 
   @Test
   void aLockWithOnePartForEachCpuIsTakenButNeverContended() {
-    LockStat split = Runs.text(WRITERS, "patches.locks.swap-area=16").locks().stat(LockClass.SWAP_AREA);
+    LockStat split =
+        Runs.text(WRITERS, "patches.locks.swap-area=16").locks().stat(LockClass.SWAP_AREA);
 
     assertThat(split.acquisitions()).isPositive();
     assertThat(split.contentions()).isZero();
@@ -114,7 +115,8 @@ class LocksTest {
 
     int slots = 1 << 20;
     SlotRanges full = SlotRanges.of(SlotRanges.ADDRESS_SPACE, 1, new int[] {slots, slots});
-    SlotRanges eighth = SlotRanges.of(SlotRanges.ADDRESS_SPACE, 8, new int[] {slots / 8, slots / 8});
+    SlotRanges eighth =
+        SlotRanges.of(SlotRanges.ADDRESS_SPACE, 8, new int[] {slots / 8, slots / 8});
     assertThat(full.number(SwapEntry.of(1, slots - 1))).isEqualTo(127);
     assertThat(eighth.number(SwapEntry.of(1, slots / 8 - 1))).isEqualTo(127);
   }
@@ -122,13 +124,16 @@ class LocksTest {
   @Test
   void eachDirtyPageInterruptsTheOtherThreadOfItsProcess() {
     MachineReport run = Runs.text(PAGEOUT);
-    MachineReport free = Runs.text(PAGEOUT, "machine.cpu.shootdown=0ns", "machine.cpu.interrupt=0ns");
+    MachineReport free =
+        Runs.text(PAGEOUT, "machine.cpu.shootdown=0ns", "machine.cpu.interrupt=0ns");
     Shootdowns sent = run.locks().shootdowns();
 
     assertThat(sent.count()).isEqualTo(256).isEqualTo(run.vmstat().get(VmstatItem.PSWPOUT));
     assertThat(sent.interrupts()).isEqualTo(256);
     assertThat(nanos(run, "out") - nanos(free, "out")).isEqualTo(sent.senderNanos()).isPositive();
-    assertThat(nanos(run, "other") - nanos(free, "other")).isEqualTo(sent.targetNanos()).isPositive();
+    assertThat(nanos(run, "other") - nanos(free, "other"))
+        .isEqualTo(sent.targetNanos())
+        .isPositive();
   }
 
   @Test

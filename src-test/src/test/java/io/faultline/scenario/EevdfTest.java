@@ -2,12 +2,12 @@ package io.faultline.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.faultline.config.CpuModel;
-import io.faultline.actors.cpu.Tlb;
 import akka.actor.typed.ActorRef;
 import io.faultline.actors.cpu.CpuTime;
 import io.faultline.actors.cpu.Cpus;
 import io.faultline.actors.cpu.Psi;
+import io.faultline.actors.cpu.Tlb;
+import io.faultline.config.CpuModel;
 import io.faultline.config.CpuScheduler;
 import io.faultline.config.Kernel;
 import io.faultline.protocol.CpusMessage;
@@ -57,7 +57,8 @@ class EevdfTest {
             700 * US,
             new CpuTime(),
             new Psi(new int[1], new int[16 + KernelThreads.FIXED]),
- new Tlb((anyVma, anyRow) -> new int[0], 1, Kernel.V6_1, CpuModel.of(CpuModel.Kind.GUEST)),
+            new Tlb(
+                (anyVma, anyRow) -> new int[0], 1, Kernel.V6_1, CpuModel.of(CpuModel.Kind.GUEST)),
             List.of()),
         "cpus");
   }

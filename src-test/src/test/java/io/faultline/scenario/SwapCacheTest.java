@@ -193,7 +193,8 @@ class SwapCacheTest {
 
   private static Evict evict(int job, int slot, boolean dirty) {
     return new Evict(
-        job, 0,
+        job,
+        0,
         new int[] {100 + slot},
         new int[] {100 + slot},
         new long[] {slot(slot)},
@@ -625,7 +626,8 @@ class SwapCacheTest {
     assertThat(fates()).containsExactly(Fate.BUSY);
 
     scene.tell(swapCache, new Charged(charge.requestId(), upTo(116, 123)));
-    scene.tell(swapCache, new Drop(2, 0, new int[] {117, 123}, new int[] {117, 123}, AGE, new int[2]));
+    scene.tell(
+        swapCache, new Drop(2, 0, new int[] {117, 123}, new int[] {117, 123}, AGE, new int[2]));
     assertThat(fates()).containsExactly(Fate.BUSY, Fate.BUSY);
 
     completeRead(swapCache, 16, 23);

@@ -116,8 +116,8 @@ class VmaTest {
                     false,
                     true,
                     false,
- 15,
- FolioRules.NEVER,
+                    15,
+                    FolioRules.NEVER,
                     swapCache.ref(),
                     memory.ref(),
                     cpus.ref())),
@@ -194,7 +194,8 @@ class VmaTest {
     scene.tell(
         vma,
         new Unmap(
-            9, 0,
+            9,
+            0,
             new int[] {page},
             new int[] {page},
             new int[] {page},
@@ -522,7 +523,8 @@ class VmaTest {
     scene.tell(
         vma,
         new Unmap(
-            9, 0,
+            9,
+            0,
             new int[] {0, 55, 1},
             new int[] {0, 5, 1},
             new int[] {0, 55, 1},

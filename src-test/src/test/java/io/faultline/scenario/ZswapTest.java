@@ -174,7 +174,8 @@ class ZswapTest {
 
   private static Evict evict(int slot, boolean dirty) {
     return new Evict(
-        7, 0,
+        7,
+        0,
         new int[] {100 + slot},
         new int[] {100 + slot},
         new long[] {slot(slot)},

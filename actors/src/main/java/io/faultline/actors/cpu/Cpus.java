@@ -1,8 +1,5 @@
 package io.faultline.actors.cpu;
 
-import io.faultline.protocol.TaskMessage.Shootdown;
-import io.faultline.protocol.MemoryMessage.TlbFlushed;
-import io.faultline.protocol.CpusMessage.FlushTlb;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Behaviors;
@@ -12,6 +9,7 @@ import io.faultline.protocol.CpusMessage;
 import io.faultline.protocol.CpusMessage.CondResched;
 import io.faultline.protocol.CpusMessage.CountHitsAt;
 import io.faultline.protocol.CpusMessage.Decompressed;
+import io.faultline.protocol.CpusMessage.FlushTlb;
 import io.faultline.protocol.CpusMessage.HitsCounted;
 import io.faultline.protocol.CpusMessage.HrTick;
 import io.faultline.protocol.CpusMessage.Interrupted;
@@ -35,8 +33,10 @@ import io.faultline.protocol.Dispatched;
 import io.faultline.protocol.KernelThreads;
 import io.faultline.protocol.MachineActor;
 import io.faultline.protocol.MemoryMessage.CpusContended;
+import io.faultline.protocol.MemoryMessage.TlbFlushed;
 import io.faultline.protocol.Stall;
 import io.faultline.protocol.TaskMessage.Preempted;
+import io.faultline.protocol.TaskMessage.Shootdown;
 import io.faultline.protocol.VirtualClock;
 import io.faultline.protocol.VmaMessage.OnCpu;
 import java.util.BitSet;

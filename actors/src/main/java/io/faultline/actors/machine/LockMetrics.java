@@ -31,7 +31,9 @@ public final class LockMetrics {
         : Math.min(1, (double) stat.busiestHoldNanos() / run.virtualNanos());
   }
 
-  /** The shootdowns for each page that went to a device, to zswap or to the bitmap of zero pages. */
+  /**
+   * The shootdowns for each page that went to a device, to zswap or to the bitmap of zero pages.
+   */
   public static double shootdownsPerPage(MachineReport run) {
     // A page that zswap writes back is in both zswpout and pswpout.
     long pages =

@@ -20,7 +20,9 @@ public final class MachineMetrics {
 
   private MachineMetrics() {}
 
-  /** Their names. The counters of vmstat, {@link FolioMetrics} and {@link LockMetrics} come last. */
+  /**
+   * Their names. The counters of vmstat, {@link FolioMetrics} and {@link LockMetrics} come last.
+   */
   public static List<String> names() {
     return new ArrayList<>(ALL.keySet());
   }

@@ -1,14 +1,11 @@
 package io.faultline.actors.machine;
 
-import io.faultline.actors.zswap.ZswapLocks;
-import io.faultline.actors.swap.SwapLocks;
-import io.faultline.actors.memory.LruLocks;
-import io.faultline.actors.work.LockAccount;
-import io.faultline.actors.cpu.Tlb;
 import io.faultline.actors.cpu.CpuTime;
 import io.faultline.actors.cpu.Psi;
+import io.faultline.actors.cpu.Tlb;
 import io.faultline.actors.daemon.Inaction;
 import io.faultline.actors.daemon.SenpaiRecord;
+import io.faultline.actors.memory.LruLocks;
 import io.faultline.actors.memory.MemoryState;
 import io.faultline.actors.memory.Watermarks;
 import io.faultline.actors.memory.lru.Lrus;
@@ -24,14 +21,17 @@ import io.faultline.actors.readahead.ReadaheadScope;
 import io.faultline.actors.readahead.VirtualPages;
 import io.faultline.actors.swap.FolioCounters;
 import io.faultline.actors.swap.SwapCacheState;
+import io.faultline.actors.swap.SwapLocks;
 import io.faultline.actors.swap.SwapSlots;
 import io.faultline.actors.swapoff.SwapoffRecord;
 import io.faultline.actors.vma.PageTable;
 import io.faultline.actors.vma.UnusedPages;
 import io.faultline.actors.vma.VmaState;
+import io.faultline.actors.work.LockAccount;
 import io.faultline.actors.workload.BuildRecord;
 import io.faultline.actors.workload.OomKiller;
 import io.faultline.actors.workload.TaskRecord;
+import io.faultline.actors.zswap.ZswapLocks;
 import io.faultline.actors.zswap.ZswapPool;
 import io.faultline.config.BuildSpec;
 import io.faultline.config.Experiment;
@@ -150,7 +150,15 @@ final class MachineState {
     SwapCacheState unlocked = SwapCacheState.empty(areaPages);
     SwapCacheState empty =
         unlocked.withLocks(
-            new SwapLocks(newLocks(), unlocked.slots(), unlocked.charges(), kernel, lockScale, experiment.zswap().isEmpty(), areaPages, swapDevices.rotationalAreas()));
+            new SwapLocks(
+                newLocks(),
+                unlocked.slots(),
+                unlocked.charges(),
+                kernel,
+                lockScale,
+                experiment.zswap().isEmpty(),
+                areaPages,
+                swapDevices.rotationalAreas()));
     PageContents contents = new PageContents(experiment);
     folios = new FolioSizes(experiment, contents);
     boolean zeroMap = KernelRule.ZERO_MAP.in(kernel) && (contents.anyZero() || folios.any());

@@ -1,13 +1,13 @@
 package io.faultline.actors.machine;
 
-import io.faultline.actors.cpu.Shootdowns;
-import io.faultline.config.LockClass;
 import io.faultline.actors.cpu.Activity;
+import io.faultline.actors.cpu.Shootdowns;
 import io.faultline.actors.vma.PageTable;
 import io.faultline.actors.vma.VmaState;
 import io.faultline.actors.workload.OomKiller;
 import io.faultline.actors.workload.TaskRecord;
 import io.faultline.actors.zswap.ZswapEntries;
+import io.faultline.config.LockClass;
 import io.faultline.protocol.SwapEntry;
 import java.util.BitSet;
 import java.util.List;

@@ -1,6 +1,5 @@
 package io.faultline.actors.machine;
 
-import io.faultline.actors.readahead.HitCounterLine;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.ActorContext;
@@ -10,6 +9,7 @@ import io.faultline.actors.filemap.PageCache;
 import io.faultline.actors.memory.FreeBlocks;
 import io.faultline.actors.memory.LruTraits;
 import io.faultline.actors.memory.Memory;
+import io.faultline.actors.readahead.HitCounterLine;
 import io.faultline.actors.readahead.ReadaheadScope;
 import io.faultline.actors.readahead.ReadaheadStatistics;
 import io.faultline.actors.swap.SwapAreas;
@@ -219,13 +219,16 @@ record MachineWiring(
     List<ActorRef<ReadaheadMessage>> statistics = new ArrayList<>();
     for (ReadaheadScope scope : state.scopes.all) {
       HitCounterLine line =
-          statistics.size() == state.scopes.global() ? new HitCounterLine(state.hitCounter, runtime) : null;
+          statistics.size() == state.scopes.global()
+              ? new HitCounterLine(state.hitCounter, runtime)
+              : null;
       boolean byAddresses = state.scopes.byAddresses(statistics.size());
       String name = state.scopes.name(statistics.size());
       statistics.add(
           actor(
               context,
-              ReadaheadStatistics.create(scope, experiment.machine().pageCluster(), byAddresses, line),
+              ReadaheadStatistics.create(
+                  scope, experiment.machine().pageCluster(), byAddresses, line),
               name));
     }
     return statistics;
@@ -364,6 +367,7 @@ record MachineWiring(
 
   private WorkAccount workAccount(String actor) {
     return WorkAccount.of(
-        experiment.machine().cpu().effectiveCosts(), experiment.jitter().source(experiment.seed(), actor));
+        experiment.machine().cpu().effectiveCosts(),
+        experiment.jitter().source(experiment.seed(), actor));
   }
 }

@@ -1,6 +1,5 @@
 package io.faultline.actors.machine;
 
-import io.faultline.actors.work.LockAccount;
 import io.faultline.actors.cpu.Shootdowns;
 import io.faultline.actors.daemon.Inaction;
 import io.faultline.actors.observe.EventHash;
@@ -14,6 +13,7 @@ import io.faultline.actors.swap.ZramPool;
 import io.faultline.actors.virtualtime.VirtualRuntime;
 import io.faultline.actors.vma.PageTable;
 import io.faultline.actors.vma.UnusedPages;
+import io.faultline.actors.work.LockAccount;
 import io.faultline.actors.workload.OomKiller;
 import io.faultline.actors.workload.TaskRecord;
 import io.faultline.actors.zswap.ZswapCounters;

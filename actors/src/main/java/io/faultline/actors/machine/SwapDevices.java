@@ -1,6 +1,5 @@
 package io.faultline.actors.machine;
 
-import java.util.BitSet;
 import akka.actor.typed.ActorRef;
 import io.faultline.actors.filemap.FilePages;
 import io.faultline.actors.swap.ActiveAreas;
@@ -32,6 +31,7 @@ import io.faultline.protocol.KernelThreads;
 import io.faultline.protocol.SwapEntry;
 import io.faultline.protocol.VirtualClock;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -140,8 +140,7 @@ final class SwapDevices {
 
   /** Whether a device has writeback throttling. That needs a request queue. */
   boolean throttles(DeviceSpec device) {
-    return KernelRule.WRITEBACK_THROTTLING.in(experiment.kernel())
-        && device.model().queued();
+    return KernelRule.WRITEBACK_THROTTLING.in(experiment.kernel()) && device.model().queued();
   }
 
   /** Has what is written to zram take memory. */

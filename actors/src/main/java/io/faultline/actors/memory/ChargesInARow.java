@@ -38,7 +38,10 @@ final class ChargesInARow {
     long at;
     while (true) {
       frames[count++] = charges.chargeAtOnce(charge)[0];
-      at = asked + work.add(Work.ALLOCATE_UNCACHED).settle(asked) + charges.lockLru(charge, 1, asked);
+      at =
+          asked
+              + work.add(Work.ALLOCATE_UNCACHED).settle(asked)
+              + charges.lockLru(charge, 1, asked);
       if (count == frames.length || !charges.hasRoomForAll(charge)) {
         break;
       }

@@ -32,7 +32,9 @@ public final class LruLocks {
   public LruLocks(LockAccount account, Kernel kernel, double lockScale) {
     this.lockScale = lockScale;
     this.unbooked = new double[account.cpus()];
-    this.passTakesLock = KernelRule.SCAN_SHARES_FOLLOW_COST.in(kernel) && KernelRule.RECLAIM_COST_TAKES_LOCKS.in(kernel);
+    this.passTakesLock =
+        KernelRule.SCAN_SHARES_FOLLOW_COST.in(kernel)
+            && KernelRule.RECLAIM_COST_TAKES_LOCKS.in(kernel);
     this.account = account;
     this.perGroup = KernelRule.LRU_LOCK.in(kernel) == KernelRule.LockScope.CGROUP;
     this.costTakesLocks = KernelRule.RECLAIM_COST_TAKES_LOCKS.in(kernel);
@@ -98,8 +100,8 @@ public final class LruLocks {
   }
 
   /**
-   * {@code move_folios_to_lru} at the end of a batch. A kernel that notes the costs under the lock takes
-   * it even if no folio goes back.
+   * {@code move_folios_to_lru} at the end of a batch. A kernel that notes the costs under the lock
+   * takes it even if no folio goes back.
    *
    * @param notesCost whether {@code lru_note_cost} follows, for the cgroup and each ancestor
    */

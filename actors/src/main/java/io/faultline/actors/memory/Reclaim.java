@@ -1,6 +1,5 @@
 package io.faultline.actors.memory;
 
-import io.faultline.protocol.VirtualClock;
 import akka.actor.typed.ActorRef;
 import io.faultline.actors.memory.Memory.Surroundings;
 import io.faultline.actors.observe.Vmstat;
@@ -11,6 +10,7 @@ import io.faultline.config.KernelRule;
 import io.faultline.protocol.Heads;
 import io.faultline.protocol.MemoryMessage;
 import io.faultline.protocol.MemoryMessage.Walked;
+import io.faultline.protocol.VirtualClock;
 import io.faultline.protocol.VmaMessage.Sync;
 import io.faultline.protocol.ZswapMessage;
 import io.faultline.protocol.ZswapMessage.Shrink;

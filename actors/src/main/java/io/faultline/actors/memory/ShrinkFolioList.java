@@ -180,7 +180,9 @@ final class ShrinkFolioList {
     if (droppable != 0) {
       int[] dropped = batch.framesOfPages(droppable, Frames.NONE);
       int[] heads = frames.heads(dropped);
-      neighbours.swapCache().tell(new Drop(job.number, job.cpu, dropped, heads, evictionAge, tiers(heads)));
+      neighbours
+          .swapCache()
+          .tell(new Drop(job.number, job.cpu, dropped, heads, evictionAge, tiers(heads)));
     }
     boolean lookAround = looksAround && !job.scan.agingActive && !job.isAdvised();
     for (long rest = batch.pending() & ~unmapped; rest != 0; ) {

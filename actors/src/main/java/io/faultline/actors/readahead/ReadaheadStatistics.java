@@ -1,7 +1,6 @@
 package io.faultline.actors.readahead;
 
 import akka.actor.typed.ActorRef;
-import org.jspecify.annotations.Nullable;
 import akka.actor.typed.Behavior;
 import io.faultline.protocol.CpusMessage.HitsCounted;
 import io.faultline.protocol.MachineActor;
@@ -20,6 +19,7 @@ import io.faultline.protocol.SwapCacheMessage.ReadWindow;
 import io.faultline.protocol.SwapEntry;
 import io.faultline.protocol.SwapFault;
 import io.faultline.protocol.VmaMessage.PlaceWindow;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Swap readahead state that the faulting tasks of one scope share: its hits open the windows of
@@ -36,7 +36,8 @@ public final class ReadaheadStatistics extends MachineActor<ReadaheadMessage> {
   private final @Nullable HitCounterLine line;
   private ReadaheadState state;
 
-  private ReadaheadStatistics(ReadaheadScope scope, int pageCluster, boolean byAddresses, @Nullable HitCounterLine line) {
+  private ReadaheadStatistics(
+      ReadaheadScope scope, int pageCluster, boolean byAddresses, @Nullable HitCounterLine line) {
     this.scope = scope;
     this.line = line;
     this.heuristic = scope.heuristic();
@@ -131,7 +132,8 @@ public final class ReadaheadStatistics extends MachineActor<ReadaheadMessage> {
     int counted = pageCluster > 0 ? window : 0;
     boolean stolen = scope.ledger().decided(0, fault.task(), counted, state.hits());
     if (byAddresses) {
-      answer(fault, fault.replyTo(), new PlaceWindow(fault, window, previous, stride, behind, stolen));
+      answer(
+          fault, fault.replyTo(), new PlaceWindow(fault, window, previous, stride, behind, stolen));
     } else {
       answer(fault, miss.replyTo(), new ReadWindow(fault, window, stride, behind, stolen));
     }

@@ -1,12 +1,12 @@
 package io.faultline.actors.swap;
 
 import io.faultline.protocol.SwapCacheMessage.SlotsSearched;
-import java.util.function.Consumer;
 import io.faultline.protocol.SwapEntry;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * All swap areas of a machine and the order in which they are drawn from: highest priority first,
@@ -34,7 +34,12 @@ public final class ActiveAreas {
   private long usedSlots;
   private int rotational;
 
-  private record Area(int index, AreaSlots slots, int priority, boolean refusesLargeFolios, AreaSearches searches) {}
+  private record Area(
+      int index,
+      AreaSlots slots,
+      int priority,
+      boolean refusesLargeFolios,
+      AreaSearches searches) {}
 
   /** Adds an area on a block device, and returns its index. */
   public int add(AreaSlots slots, int priority) {

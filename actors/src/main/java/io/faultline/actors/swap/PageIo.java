@@ -125,7 +125,9 @@ final class PageIo {
     }
     backing.device().tell(new Write(request, pages, contents, writer, self));
     AtOnce atOnce = backing.atOnce();
-    for (int i = 0; zeroMap != null && atOnce != null && atOnce.skipsZeros() && i < pages.length; i++) {
+    for (int i = 0;
+        zeroMap != null && atOnce != null && atOnce.skipsZeros() && i < pages.length;
+        i++) {
       if (isZeroInFolio(entries[i], contents[i])) {
         backing.device().tell(new SetReadTime(pages[i], 0));
       }

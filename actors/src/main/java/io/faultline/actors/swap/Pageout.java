@@ -1,6 +1,5 @@
 package io.faultline.actors.swap;
 
-import io.faultline.protocol.VirtualClock;
 import akka.actor.typed.ActorRef;
 import io.faultline.actors.observe.Vmstat;
 import io.faultline.actors.observe.VmstatItem;
@@ -20,6 +19,7 @@ import io.faultline.protocol.SwapCacheMessage.Drop;
 import io.faultline.protocol.SwapCacheMessage.Evict;
 import io.faultline.protocol.SwapCacheMessage.Stored;
 import io.faultline.protocol.SwapCacheMessage.WhoMaps;
+import io.faultline.protocol.VirtualClock;
 import io.faultline.protocol.ZswapMessage;
 import io.faultline.protocol.ZswapMessage.Invalidate;
 import io.faultline.protocol.ZswapMessage.Store;

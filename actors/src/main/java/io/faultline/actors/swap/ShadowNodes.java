@@ -1,8 +1,8 @@
 package io.faultline.actors.swap;
 
-import io.faultline.actors.work.Work;
 import io.faultline.actors.work.Hold;
 import io.faultline.actors.work.LockAccount;
+import io.faultline.actors.work.Work;
 import io.faultline.config.Kernel;
 import io.faultline.config.KernelRule;
 import io.faultline.config.KernelRule.LockScope;
@@ -41,7 +41,9 @@ final class ShadowNodes {
 
   /** Pages that were laid out or written back by zswap were not added. */
   void deleted(long entry) {
-    if (scope != LockScope.NONE && nodes(entry)[node(entry)] > 0 && --nodes(entry)[node(entry)] == 0) {
+    if (scope != LockScope.NONE
+        && nodes(entry)[node(entry)] > 0
+        && --nodes(entry)[node(entry)] == 0) {
       take(entry);
     }
   }

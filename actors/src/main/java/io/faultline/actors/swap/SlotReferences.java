@@ -1,6 +1,5 @@
 package io.faultline.actors.swap;
 
-import io.faultline.protocol.VirtualClock;
 import akka.actor.typed.ActorRef;
 import io.faultline.actors.swap.SwapCache.AtOnce;
 import io.faultline.actors.swap.SwapCache.Backing;
@@ -10,6 +9,7 @@ import io.faultline.protocol.SwapAreasMessage.Free;
 import io.faultline.protocol.SwapEntry;
 import io.faultline.protocol.SwapFault;
 import io.faultline.protocol.SwapFault.Cause;
+import io.faultline.protocol.VirtualClock;
 import io.faultline.protocol.VmaMessage.Reused;
 import io.faultline.protocol.ZswapMessage;
 import io.faultline.protocol.ZswapMessage.Invalidate;

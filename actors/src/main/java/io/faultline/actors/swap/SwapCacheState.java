@@ -65,6 +65,7 @@ public record SwapCacheState(
 
   /** The same with the locks of a kernel. */
   public SwapCacheState withLocks(SwapLocks ofKernel) {
-    return new SwapCacheState(slots, plugs, stores, vmstat, use, folios, charges, ofKernel, zeroMap);
+    return new SwapCacheState(
+        slots, plugs, stores, vmstat, use, folios, charges, ofKernel, zeroMap);
   }
 }

@@ -1,11 +1,11 @@
 package io.faultline.actors.swap;
 
-import io.faultline.actors.zswap.ZswapLocks;
 import io.faultline.actors.work.Hold;
 import io.faultline.actors.work.LockAccount;
 import io.faultline.actors.work.SlotRanges;
 import io.faultline.actors.work.Work;
 import io.faultline.actors.zswap.PoolLocks;
+import io.faultline.actors.zswap.ZswapLocks;
 import io.faultline.config.Kernel;
 import io.faultline.config.KernelRule;
 import io.faultline.config.KernelRule.LockScope;
@@ -102,7 +102,14 @@ public final class SwapLocks {
 
   static SwapLocks none(SlotTable slots, SwapCharges charges) {
     return new SwapLocks(
-        LockAccount.withoutLocks(), slots, charges, Kernel.V6_12, 1, false, new int[0], new BitSet());
+        LockAccount.withoutLocks(),
+        slots,
+        charges,
+        Kernel.V6_12,
+        1,
+        false,
+        new int[0],
+        new BitSet());
   }
 
   public LockAccount account() {
@@ -290,7 +297,9 @@ public final class SwapLocks {
   }
 
   private long cgroup(long entry) {
-    return cgroupLock == LockScope.AREA ? account.take(Hold.CGROUP_RECORD, SwapEntry.area(entry)) : 0;
+    return cgroupLock == LockScope.AREA
+        ? account.take(Hold.CGROUP_RECORD, SwapEntry.area(entry))
+        : 0;
   }
 
   /** {@code nr_swap_pages}, and the area's {@code inuse_pages}. */

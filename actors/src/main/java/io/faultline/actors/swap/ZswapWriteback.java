@@ -71,7 +71,8 @@ final class ZswapWriteback {
     } else {
       int[] ages = {slots.evictionAge(entry)};
       Charge charge =
-          new Charge(request, new int[] {group}, ages, 0, true, false, false, MemoryMessage.NO_TASK, self);
+          new Charge(
+              request, new int[] {group}, ages, 0, true, false, false, MemoryMessage.NO_TASK, self);
       clock.tellAfter(0, memory, charge);
     }
   }

@@ -4,7 +4,9 @@ import io.faultline.config.LockClass;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** The locks of one class that an actor owns, and their statistics. Each is made when first used. */
+/**
+ * The locks of one class that an actor owns, and their statistics. Each is made when first used.
+ */
 final class LocksOfClass {
 
   private final LockClass lock;

@@ -1,6 +1,5 @@
 package io.faultline.actors.workload;
 
-import io.faultline.protocol.TaskMessage.Shootdown;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Behaviors;
@@ -28,6 +27,7 @@ import io.faultline.protocol.TaskMessage.Populate;
 import io.faultline.protocol.TaskMessage.Preempted;
 import io.faultline.protocol.TaskMessage.Resume;
 import io.faultline.protocol.TaskMessage.Run;
+import io.faultline.protocol.TaskMessage.Shootdown;
 import io.faultline.protocol.TaskMessage.Slept;
 import io.faultline.protocol.TaskMessage.Stop;
 import io.faultline.protocol.TaskMessage.Touched;

@@ -1,10 +1,10 @@
 package io.faultline.actors.zswap;
 
-import io.faultline.actors.work.LockAccount;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Behaviors;
 import io.faultline.actors.observe.VmstatItem;
+import io.faultline.actors.work.LockAccount;
 import io.faultline.actors.zswap.WritebackTable.Writeback;
 import io.faultline.protocol.CpusMessage;
 import io.faultline.protocol.Dispatched;

@@ -543,7 +543,9 @@ final class FaultSteps {
       } else if (model(delivery.receiver()) == DeviceModel.RAMDISK) {
         words =
             new Words(
-                KernelFunction.SUBMIT, pages, "The CPU copies %s from the RAM disk.".formatted(pages));
+                KernelFunction.SUBMIT,
+                pages,
+                "The CPU copies %s from the RAM disk.".formatted(pages));
       } else {
         words =
             new Words(

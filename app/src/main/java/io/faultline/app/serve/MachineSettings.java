@@ -86,10 +86,7 @@ final class MachineSettings {
             .limit(MOST_DRIVES)
             .toList();
     return used.isEmpty()
-        ? experiment.devices().stream()
-            .filter(device -> device.model().queued())
-            .limit(1)
-            .toList()
+        ? experiment.devices().stream().filter(device -> device.model().queued()).limit(1).toList()
         : used;
   }
 

@@ -44,7 +44,8 @@ final class Adviser {
     }
     Map<Knob, String> fastest = descent.best();
     if (isLimitedByLock(List.of(Map.of(), fastest))) {
-      selection = new Selection(trials, descent, selection.error().atLeast(Rule.LOCK_ERROR), stress);
+      selection =
+          new Selection(trials, descent, selection.error().atLeast(Rule.LOCK_ERROR), stress);
     }
     trials.follower.reach(Stage.SELECTION);
     Map<Knob, String> selected =

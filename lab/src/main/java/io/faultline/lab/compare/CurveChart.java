@@ -92,7 +92,8 @@ final class CurveChart {
     plot.setOutlineVisible(false);
     kills.forEach(plot::addAnnotation);
     if (curve.xLogarithmic()) {
-      double[] points = curve.lines().get(0).points().stream().mapToDouble(Curve.Point::x).toArray();
+      double[] points =
+          curve.lines().get(0).points().stream().mapToDouble(Curve.Point::x).toArray();
       ValueAxis themed = plot.getDomainAxis();
       PointsLogAxis axis = new PointsLogAxis(across, points);
       axis.setLabelFont(themed.getLabelFont());
@@ -121,10 +122,12 @@ final class CurveChart {
     return chart;
   }
 
-  /** An arrow with the name of the lock, from the side on which the chart has room. Each line has
+  /**
+   * An arrow with the name of the lock, from the side on which the chart has room. Each line has
    * another length of arrow, because knees are often close together.
    */
-  private static Optional<XYPointerAnnotation> knee(Curve curve, int index, Scale scale, double most) {
+  private static Optional<XYPointerAnnotation> knee(
+      Curve curve, int index, Scale scale, double most) {
     Curve.Line line = curve.lines().get(index);
     Curve.Point knee = line.knee();
     if (knee == null || knee.average() == null || knee.limit() == null) {

@@ -116,9 +116,7 @@ final class CurveTables {
             .map(
                 first ->
                     lines.stream()
-                        .filter(
-                            line ->
-                                ties(first, line.points().get(at)))
+                        .filter(line -> ties(first, line.points().get(at)))
                         .map(Curve.Line::name)
                         .toList())
             .orElse(List.of());
@@ -200,7 +198,8 @@ final class CurveTables {
             .append(" knee is at %s %s. ".formatted(curve.x(), point.label()))
             .append("The limit there is %s.\n".formatted(LockLimit.withShare(limit)));
       } else if (!Objects.equals(limit.lock(), before.lock())) {
-        text.append("  At %s, the limit becomes %s.\n".formatted(point.label(), LockLimit.named(limit)));
+        text.append(
+            "  At %s, the limit becomes %s.\n".formatted(point.label(), LockLimit.named(limit)));
       }
       before = limit;
     }

@@ -57,7 +57,8 @@ public record Scale(int divisor) {
     List<String> settings = new ArrayList<>();
     settings.add("machine.memory=" + size(full.machine().memoryPages()));
     settings.add("machine.wait-for-swap-writes=true");
-    settings.add("machine.cpu.lock-scale=" + full.machine().cpu().scaled(1.0 / divisor).lockScale());
+    settings.add(
+        "machine.cpu.lock-scale=" + full.machine().cpu().scaled(1.0 / divisor).lockScale());
     for (GroupSpec group : full.groups()) {
       settings.add("groups." + group.name() + ".memory-max=" + size(group.memoryMaxPages()));
       if (group.limits().highPages() != Long.MAX_VALUE) {

@@ -69,7 +69,9 @@ final class Song2024 implements Reproduction {
             .with(
                 "kernel=\"" + (side.equals("before") ? "6.12" : "6.14") + "\"",
                 "builds.make.jobs=" + row.get("jobs"),
-                "groups.g.memory-max=" + Integer.parseInt(row.get("cgroup MiB")) / PRESET_DIVISOR + "MiB");
+                "groups.g.memory-max="
+                    + Integer.parseInt(row.get("cgroup MiB")) / PRESET_DIVISOR
+                    + "MiB");
     ToDoubleFunction<MachineReport> reading =
         BuildReadings.of(time.equals("system") ? "sys" : "real").orElseThrow();
     double published = Double.parseDouble(row.get(time + " " + side));

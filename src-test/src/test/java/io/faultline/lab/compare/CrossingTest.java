@@ -14,7 +14,8 @@ class CrossingTest {
     List<Curve.Point> points = new ArrayList<>();
     for (int i = 0; i < figures.length; i++) {
       points.add(
-          new Curve.Point(i, "" + i, 10, figures[i], figures[i] - band, figures[i] + band, 0, null));
+          new Curve.Point(
+              i, "" + i, 10, figures[i], figures[i] - band, figures[i] + band, 0, null));
     }
     return new Curve.Line(name, points);
   }

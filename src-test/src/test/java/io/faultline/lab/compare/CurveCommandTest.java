@@ -75,7 +75,8 @@ class CurveCommandTest {
 
     assertThat(typed.exitCode()).as(typed.err()).isZero();
     assertThat(typed.out()).contains("x axis: accesses (logarithmic)");
-    assertThat(Files.readString(out.resolve("curve.json"))).containsPattern("xLogarithmic\" ?: true");
+    assertThat(Files.readString(out.resolve("curve.json")))
+        .containsPattern("xLogarithmic\" ?: true");
     assertThat(Files.readString(out.resolve("curve.svg")))
         .contains(">3</text>", ">17</text>", ">129</text>");
   }
@@ -162,9 +163,7 @@ class CurveCommandTest {
     JsonNode lines = new ObjectMapper().readTree(out.resolve("curve.json").toFile()).get("lines");
     JsonNode knee = lines.at("/0/knee");
     assertThat(knee).isEqualTo(lines.at("/0/points/1"));
-    assertThat(knee.get("limit").fieldNames())
-        .toIterable()
-        .containsExactly("lock", "waitShare");
+    assertThat(knee.get("limit").fieldNames()).toIterable().containsExactly("lock", "waitShare");
     assertThat(lines.at("/0/points/0").has("limit")).isFalse();
     assertThat(lines.get(1).has("knee")).isFalse();
     assertThat(Files.readString(out.resolve("curve.svg")))

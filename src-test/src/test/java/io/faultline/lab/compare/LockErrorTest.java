@@ -54,7 +54,8 @@ class LockErrorTest {
   void aChangeBelowAQuarterDoesNotCountIfALockLimitsEitherSide(
       boolean before, boolean after, double time, String verdict) {
     ComparisonResult result =
-        result(side("k", "a", 100, before ? AREA : null), side("k", "b", time, after ? AREA : null));
+        result(
+            side("k", "a", 100, before ? AREA : null), side("k", "b", time, after ? AREA : null));
 
     PatchTable.Row row = result.table(false, List.of(), "1").rows().get(0);
 
@@ -68,7 +69,8 @@ class LockErrorTest {
     ComparisonResult result = result(side("k", "a", 100, AREA), side("k", "b", 90, AREA));
 
     assertThat(byWorkload(result))
-        .startsWith("Patched, slowest: the difference on w (-10.0 %) is within the error of the lock model.")
+        .startsWith(
+            "Patched, slowest: the difference on w (-10.0 %) is within the error of the lock model.")
         .contains(LockFindings.RULE)
         .doesNotContain(LockFindings.UPPER_BOUND);
     assertThat(byMetric(result))

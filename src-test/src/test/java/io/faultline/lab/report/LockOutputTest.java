@@ -42,7 +42,8 @@ class LockOutputTest {
 
   @Test
   void theFirstSentenceNamesTheLimitingLock() {
-    String first = "The run was limited by " + CONTENDED.locks().limit().orElseThrow().lock().description();
+    String first =
+        "The run was limited by " + CONTENDED.locks().limit().orElseThrow().lock().description();
     RunTables tables = tables(CONTENDED);
 
     assertThat(tables.document().text())

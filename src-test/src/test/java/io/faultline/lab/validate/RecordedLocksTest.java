@@ -28,7 +28,8 @@ class RecordedLocksTest {
   private static final double TOLERANCE = 0.25;
 
   /** docs/accuracy.md reports these two counts, which the emulation gives a third too low. */
-  private static final List<String> KNOWN_MISSES = List.of("6.12 read-ssd lru", "7.3 read-zram swap_area");
+  private static final List<String> KNOWN_MISSES =
+      List.of("6.12 read-ssd lru", "7.3 read-zram swap_area");
 
   private static final List<VmstatItem> PAGES =
       List.of(VmstatItem.PSWPOUT, VmstatItem.PSWPIN, VmstatItem.ZSWPOUT, VmstatItem.ZSWPIN);
