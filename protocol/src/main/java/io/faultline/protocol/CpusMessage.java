@@ -77,7 +77,7 @@ public sealed interface CpusMessage {
    * Reclaim has unmapped folios of one process, so the CPUs that run it have to flush their TLBs.
    *
    * @param cpu the CPU of the reclaim
-   * @param row which process's copy of the VMA it is
+   * @param row which process's copy of the VMA it is; for a file, the task that has mapped it
    * @param dirty the folios whose ptes were dirty
    * @param clean the other folios
    * @param replyTo told how long the reclaim has to wait, unless that is 0

@@ -156,6 +156,23 @@ class LocksTest {
   }
 
   @Test
+  void evictingTheMappedPagesOfAFileInterruptsItsReader() {
+    String reader =
+        """
+        machine { cpus = 2, memory = 16MiB }
+        devices.d.model = ramdisk
+        devices.e { model = null-blk, latency = 1us }
+        swap.a { device = d, size = 1MiB }
+        files.f { device = e, size = 24MiB }
+        processes.p.tasks.t { file = f, access = map, pattern = sequential, think = 5us }
+        push-out = false
+        """;
+
+    assertThat(Runs.text(reader).locks().shootdowns().count()).isPositive();
+    assertThat(Runs.text(reader.replace("access = map, ", "")).locks().shootdowns().count()).isZero();
+  }
+
+  @Test
   void aPhysicalCpuSlowsKernelCodeDownButNotTheCopyOfAPage() {
     String alone = "processes.p.tasks.other.start=1s";
     long copies = 256 * 700;

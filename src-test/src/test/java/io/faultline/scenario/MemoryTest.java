@@ -247,6 +247,7 @@ class MemoryTest {
             1,
             false,
             !window,
+            false,
             MemoryMessage.NO_TASK,
             asker.ref()));
     scene.advance(100_000);

@@ -1,5 +1,6 @@
 package io.faultline.actors.filemap;
 
+import io.faultline.protocol.CpusMessage.FlushTlb;
 import io.faultline.protocol.MemoryMessage;
 import io.faultline.protocol.MemoryMessage.Aged;
 import io.faultline.protocol.MemoryMessage.Evicted;
@@ -26,7 +27,7 @@ final class FileRmap {
   /** {@code MIN_LRU_BATCH}: the ptes that MGLRU reads around a young one. */
   private static final int LOOK_AROUND = 64;
 
-  private record Mapping(int group, BitSet present, BitSet young) {}
+  private record Mapping(int task, int group, BitSet present, BitSet young) {}
 
   private final FilePages pages;
   private final Flusher flusher;
@@ -48,7 +49,7 @@ final class FileRmap {
   private Mapping of(int task) {
     return mappings.computeIfAbsent(
         shared ? 0 : task,
-        any -> new Mapping(outside.groups().get(task), new BitSet(), new BitSet()));
+        any -> new Mapping(task, outside.groups().get(task), new BitSet(), new BitSet()));
   }
 
   boolean isMapped(int task, int page) {
@@ -146,13 +147,27 @@ final class FileRmap {
         }
       } else {
         fates[i] = Fate.FREED;
-        for (Mapping mapping : mappings.values()) {
-          mapping.present.clear(page);
-          mapping.young.clear(page);
-        }
         pages.evict(page, unmap.evictionAge() | unmap.tiers()[i] << MemoryMessage.TIER_SHIFT);
       }
     }
+    for (Mapping mapping : mappings.values()) {
+      clearPtes(mapping, unmap, fates);
+    }
     outside.memory().tell(new Evicted(unmap.job(), unmap.frames(), fates));
+  }
+
+  private void clearPtes(Mapping mapping, Unmap unmap, Fate[] fates) {
+    int cleared = 0;
+    for (int i = 0; i < fates.length; i++) {
+      int page = unmap.pages()[i];
+      if (fates[i] == Fate.FREED && mapping.present.get(page)) {
+        mapping.present.clear(page);
+        mapping.young.clear(page);
+        cleared++;
+      }
+    }
+    if (cleared > 0) {
+      outside.cpus().tell(new FlushTlb(unmap.cpu(), outside.file(), mapping.task, 0, cleared, outside.memory()));
+    }
   }
 }

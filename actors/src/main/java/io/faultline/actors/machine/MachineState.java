@@ -184,7 +184,7 @@ final class MachineState {
     if (zswap != null) {
       zswap.locks(new ZswapLocks(newLocks(), kernel, lockScale, areaPages));
     }
-    tlb = new Tlb(new AddressSpaces(this), machine.cpus(), kernel, machine.cpu().model());
+    tlb = new Tlb(new PageTableUsers(this), machine.cpus(), kernel, machine.cpu().model());
   }
 
   private LockAccount newLocks() {

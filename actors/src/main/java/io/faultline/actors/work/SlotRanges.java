@@ -50,6 +50,6 @@ public final class SlotRanges {
   /** The number of the lock that covers a slot. */
   public int number(long entry) {
     return firstOfArea[SwapEntry.area(entry)]
-        + (int) (SwapEntry.slot(entry) * perSlot >>> FRACTION_BITS);
+        + (int) ((SwapEntry.slot(entry) * perSlot) >>> FRACTION_BITS);
   }
 }

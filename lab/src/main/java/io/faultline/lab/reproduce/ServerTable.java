@@ -55,6 +55,8 @@ record ServerTable(String name, String description, Role role, int divisor, List
           List.of(
               "Linux 6.18 fills the devices one by one, and 6.19 uses them in turn. The mail also"
                   + " selects them by NUMA node, which is not emulated",
+              "All pages have the same compressed size, like those of usemem. That was changed after"
+                  + " a run with mixed sizes, which gained only 6 %",
               "The published system time includes the exit of the writers. The emulated one does"
                   + " not"));
 
@@ -65,8 +67,8 @@ record ServerTable(String name, String description, Role role, int divisor, List
           Role.PREDICTED,
           32,
           List.of(
-              "Each row is a Linux release. The swap table also does less work than the tree that"
-                  + " it replaces, but the emulated costs are the same in all releases"));
+              "Each row is a Linux release. The emulated gain comes from the lock of the shadow"
+                  + " nodes. That lock was added after a run without it, which gained nothing"));
 
   private static final String SHOOTDOWNS = "shootdowns per page written";
   private static final double KIB_PER_PAGE = 4;

@@ -7,14 +7,18 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /** The tasks that use each page table. A tmpfs object is used by the processes that map it. */
-final class AddressSpaces implements Tlb.AddressSpaces {
+final class PageTableUsers implements Tlb.AddressSpaces {
 
   private static final int[] NO_TASKS = {};
 
   /** By VMA and row. */
   private final int[][][] tasks;
 
-  AddressSpaces(MachineState state) {
+  /** By task, the threads of its process. */
+  private final int[][] threadsWith;
+
+  PageTableUsers(MachineState state) {
+    threadsWith = new int[state.tasks.size()][];
     tasks = new int[state.vmas.size()][][];
     for (int vma = 0; vma < tasks.length; vma++) {
       tasks[vma] = new int[state.vmas.get(vma).table().pages() / rowPages(state, vma)][];
@@ -22,6 +26,9 @@ final class AddressSpaces implements Tlb.AddressSpaces {
     }
     for (int process = 0; process < state.rangesOfProcess.size(); process++) {
       int[] threads = state.tasksOf(process).stream().mapToInt(Integer::intValue).toArray();
+      for (int task : threads) {
+        threadsWith[task] = threads;
+      }
       for (MachineState.Range range : state.rangesOfProcess.get(process)) {
         tasks[range.vma()][range.first() / rowPages(state, range.vma())] = threads;
       }
@@ -54,6 +61,7 @@ final class AddressSpaces implements Tlb.AddressSpaces {
 
   @Override
   public int[] tasks(int vma, int row) {
-    return tasks[vma][row];
+    boolean isFile = vma >= tasks.length;
+    return isFile ? threadsWith[row] : tasks[vma][row];
   }
 }
