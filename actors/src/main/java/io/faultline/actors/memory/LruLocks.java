@@ -61,7 +61,7 @@ public final class LruLocks {
     int on = account.cpu();
     groups[on] = group;
     for (waiting[on] += folios; waiting[on] >= batch; waiting[on] -= batch) {
-      account.take(Hold.LRU_MOVE, number(group), batch, 0);
+      account.takeFor(Hold.LRU_MOVE, number(group), batch, 0);
     }
     if (drains) {
       drain();
@@ -94,7 +94,7 @@ public final class LruLocks {
     if (job.batchTakesLock) {
       unbooked[account.cpu()]--;
       drain();
-      account.take(Hold.LRU_ISOLATE, number(job.group().index()), (int) real, 0);
+      account.takeFor(Hold.LRU_ISOLATE, number(job.group().index()), (int) real, 0);
     }
     account.pass(Work.RECLAIM_SCAN, 50 * folios);
   }
@@ -110,7 +110,7 @@ public final class LruLocks {
       return;
     }
     account.runsOn(job.cpu, now);
-    account.take(Hold.LRU_MOVE, number(job.group().index()), 1 + folios, 0);
+    account.takeFor(Hold.LRU_MOVE, number(job.group().index()), 1 + folios, 0);
     if (notesCost && costTakesLocks && perGroup) {
       for (Group group = job.group(); group != null; group = group.parent()) {
         account.take(Hold.LRU_COST, group.index());
@@ -133,7 +133,7 @@ public final class LruLocks {
   private void drain() {
     int on = account.cpu();
     if (waiting[on] > 0) {
-      account.take(Hold.LRU_MOVE, number(groups[on]), waiting[on], 0);
+      account.takeFor(Hold.LRU_MOVE, number(groups[on]), waiting[on], 0);
       waiting[on] = 0;
     }
   }

@@ -31,7 +31,7 @@ public final class SwapLocks {
   private final SlotRanges areas;
   private final SlotRanges clusters;
   private final SlotRanges trees;
-  private final BitSet withoutClusterLocks = new BitSet();
+  private final boolean[] hasClusterLocks = new boolean[SwapEntry.MAX_AREAS];
   private final boolean cacheIsTable;
   private final LockScope cgroupLock;
   private final SlotRanges zswapIndex;
@@ -80,10 +80,10 @@ public final class SwapLocks {
         cache == LockScope.ADDRESS_SPACE
             ? SlotRanges.of(SlotRanges.ADDRESS_SPACE, lockScale, areaPages)
             : areas;
-    if (counts != LockScope.CLUSTER) {
-      withoutClusterLocks.set(0, areaPages.length);
-    } else if (!KernelRule.ROTATIONAL_AREAS_HAVE_CLUSTER_LISTS.in(kernel)) {
-      withoutClusterLocks.or(rotational);
+    for (int area = 0; area < areaPages.length; area++) {
+      hasClusterLocks[area] =
+          counts == LockScope.CLUSTER
+              && (!rotational.get(area) || KernelRule.ROTATIONAL_AREAS_HAVE_CLUSTER_LISTS.in(kernel));
     }
     cacheIsTable = cache == LockScope.CLUSTER;
     cgroupLock = KernelRule.SWAP_CGROUP_LOCK.in(kernel);
@@ -120,9 +120,9 @@ public final class SwapLocks {
   void runsOn(int cpu, long now) {
     account.runsOn(cpu < 0 ? account.cpu() : cpu, now);
     int on = account.cpu();
-    for (; mapped[on] > 0; mapped[on]--) {
-      count(lastMapped[on]);
-      account.pass(Work.MAP, 50);
+    if (mapped[on] > 0) {
+      count(lastMapped[on], mapped[on]);
+      mapped[on] = 0;
     }
   }
 
@@ -145,11 +145,8 @@ public final class SwapLocks {
         refillsSingly ? Math.max(search.searches(), search.fragmented()) : search.searches();
     for (int i = 0; i < searches; i++) {
       int slots = (search.slots() + i) / searches;
-      long nested = 0;
-      for (int slot = 0; slot < slots && hasClusterLocks(entry); slot++) {
-        nested += account.take(Hold.CLUSTER_COUNT, clusters.number(entry));
-      }
-      account.take(Hold.AREA_SEARCH, area, slots, nested);
+      long nested = hasClusterLocks(entry) ? count(entry, slots) : 0;
+      account.takeFor(Hold.AREA_SEARCH, area, slots, nested);
       account.pass(Work.RECLAIM_SCAN, 50);
     }
   }
@@ -159,11 +156,11 @@ public final class SwapLocks {
     if (areaGuardsListsOnly) {
       slotCounters(entry);
       if (!cacheIsTable) {
-        count(entry);
+        count(entry, 1);
       }
     }
     if (cgroupLock == LockScope.CLUSTER) {
-      count(entry);
+      count(entry, 1);
     }
     cgroup(entry);
     cache(entry);
@@ -172,15 +169,13 @@ public final class SwapLocks {
 
   /** {@code swap_duplicate} for each pte of an unmapped page. */
   void unmapped(long entry, int ptes) {
-    for (int i = 0; i < ptes; i++) {
-      count(entry);
-    }
+    count(entry, ptes);
     account.pass(Work.RECLAIM_PAGE, 50);
   }
 
   /** {@code swap_writepage} checks the slot before it writes. */
   void writes(long entry) {
-    count(entry);
+    count(entry, 1);
     if (writeLocksZswap) {
       account.take(Hold.ZSWAP_MISS, zswapIndex.number(entry));
     }
@@ -206,17 +201,14 @@ public final class SwapLocks {
     cache(entry);
     shadowNodes.deleted(entry);
     if (!cacheIsTable) {
-      count(entry); // put_swap_folio
+      count(entry, 1); // put_swap_folio
     }
     account.pass(Work.RECLAIM_PAGE, 25);
   }
 
   /** {@code __read_swap_cache_async} claims a slot for a read. */
   void claimed(long entry) {
-    count(entry);
-    if (!cacheIsTable) {
-      count(entry); // swapcache_prepare
-    }
+    count(entry, cacheIsTable ? 1 : 2); // swap_swapcount and swapcache_prepare
     cache(entry);
     shadowNodes.added(entry);
     read(entry);
@@ -224,8 +216,7 @@ public final class SwapLocks {
 
   /** A fault reads past the swap cache: {@code swapcache_prepare} and {@code swapcache_clear}. */
   void claimedPastCache(long entry) {
-    count(entry);
-    count(entry);
+    count(entry, 2);
     read(entry);
   }
 
@@ -248,7 +239,7 @@ public final class SwapLocks {
 
   /** A pte with a swap entry is removed without a fault. */
   void zapped(long entry) {
-    count(entry);
+    count(entry, 1);
   }
 
   /** {@code swap_entry_range_free}. Before 6.14 all its locks are nested in that of the area. */
@@ -269,23 +260,23 @@ public final class SwapLocks {
       return;
     }
     int cpu = account.cpu();
-    returningNanos[cpu] += nested + (hasClusterLocks(entry) ? count(entry) : 0);
+    returningNanos[cpu] += nested + (hasClusterLocks(entry) ? count(entry, 1) : 0);
     if (++returning[cpu] == freedTogether) {
-      account.take(Hold.AREA_FREE, areas.number(entry), freedTogether, returningNanos[cpu]);
+      account.takeFor(Hold.AREA_FREE, areas.number(entry), freedTogether, returningNanos[cpu]);
       returning[cpu] = 0;
       returningNanos[cpu] = 0;
     }
   }
 
   private boolean hasClusterLocks(long entry) {
-    return !withoutClusterLocks.get(SwapEntry.area(entry));
+    return hasClusterLocks[SwapEntry.area(entry)];
   }
 
   /** {@code lock_cluster_or_swap_info}. */
-  private long count(long entry) {
+  private long count(long entry, int times) {
     return hasClusterLocks(entry)
-        ? account.take(Hold.CLUSTER_COUNT, clusters.number(entry))
-        : account.take(Hold.AREA_COUNT, areas.number(entry));
+        ? account.takeRepeatedly(Hold.CLUSTER_COUNT, clusters.number(entry), times)
+        : account.takeRepeatedly(Hold.AREA_COUNT, areas.number(entry), times);
   }
 
   private void cache(long entry) {

@@ -13,6 +13,9 @@ import java.util.List;
  * <p>The actor names the CPU for which it works, and then takes that CPU's locks one after the
  * other. Spinning and the transfers of cache lines become a debt of the CPU. The actor {@link
  * #settle settles} it when it next delays a thread on that CPU. All times are in nanoseconds.
+ *
+ * <p>Booking a hold is a large part of the emulator's work for a page. Where cache lines move for
+ * free, a lightly used lock loses next to nothing, so its holds are only counted.
  */
 public final class LockAccount {
 
@@ -86,17 +89,17 @@ public final class LockAccount {
   public void runsOn(int onCpu, long time) {
     cpu = reached.length == 1 ? 0 : onCpu;
     now = time;
-    reached[cpu] = Math.max(reached[cpu], time);
+    reached[cpu] = reached[cpu] <= time ? time : Math.min(reached[cpu], horizon());
   }
 
   /** The CPU works outside of the locks. Its thread pays for that elsewhere. */
   public void pass(long nanos) {
-    reached[cpu] = Math.min(reached[cpu] + nanos, Math.max(reached[cpu], horizon()));
+    reached[cpu] += nanos;
   }
 
   /** The same for a share of one unit of work. */
   public void pass(Work work, int percent) {
-    pass(unitNanos[work.ordinal()] * percent / 100);
+    reached[cpu] += unitNanos[work.ordinal()] * percent / 100;
   }
 
   /**
@@ -106,39 +109,53 @@ public final class LockAccount {
    * @return how long that took, including the wait
    */
   public long take(Hold hold, int number) {
-    return take(hold, number, 1, 0);
+    return take(hold, number, 1, workNanos[hold.ordinal()]);
+  }
+
+  /** The same several times in a row. */
+  public long takeRepeatedly(Hold hold, int number, int times) {
+    return take(hold, number, times, workNanos[hold.ordinal()]);
   }
 
   /**
-   * The same for several units of work at once.
+   * The same once, for several units of work.
    *
    * @param nestedNanos the time of the inner locks, which were taken and paid for already
    */
-  public long take(Hold hold, int number, int units, long nestedNanos) {
+  public long takeFor(Hold hold, int number, int units, long nestedNanos) {
+    return take(hold, number, 1, units * workNanos[hold.ordinal()] + nestedNanos);
+  }
+
+  private long take(Hold hold, int number, int times, long work) {
     LocksOfClass locks = byClass[hold.lock.ordinal()];
-    long work = units * workNanos[hold.ordinal()] + nestedNanos;
-    if (locks.isRemoved()) {
-      pass(work);
-      return work;
+    long allWork = times * work;
+    if (locks.isRemoved) {
+      reached[cpu] += allWork;
+      return allWork;
     }
-    locks.acquisitions++;
-    if (work + transferNanos == 0) {
-      return 0;
-    }
+    locks.acquisitions += times;
     SpinLock lock = locks.get(number, cpu);
-    long asked = reached[cpu];
-    if (reached.length == 1 || asked >= horizon()) {
-      lock.heldNanos += work;
-      locks.holdNanos += work;
-      return work;
+    if (reached.length == 1
+        || (transferNanos == 0 && lock.staysLight(now, allWork))
+        || work + transferNanos == 0
+        || reached[cpu] >= horizon()) {
+      lock.heldNanos += allWork;
+      return allWork;
     }
-    reached[cpu] = lock.book(now, asked, cpu, work, hold.lines * transferNanos);
-    long took = reached[cpu] - asked;
-    long waited = took - lock.lastHold();
-    locks.holdNanos += lock.lastHold();
-    locks.waitNanos += waited;
-    locks.contentions += waited > 0 ? 1 : 0;
-    owed[cpu] += took - work;
+    return book(locks, lock, times, work, hold.lines * transferNanos);
+  }
+
+  private long book(LocksOfClass locks, SpinLock lock, int times, long work, long transfer) {
+    long began = reached[cpu];
+    for (int i = 0; i < times; i++) {
+      long asked = reached[cpu];
+      reached[cpu] = lock.book(now, asked, cpu, work, transfer);
+      long waited = reached[cpu] - asked - lock.lastHold();
+      locks.waitNanos += waited;
+      locks.contentions += waited > 0 ? 1 : 0;
+    }
+    long took = reached[cpu] - began;
+    owed[cpu] += took - times * work;
     return took;
   }
 

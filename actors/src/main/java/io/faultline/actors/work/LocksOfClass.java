@@ -14,39 +14,38 @@ final class LocksOfClass {
   /** By the part that a CPU uses if a patch has split the locks, and then by number. */
   private final @Nullable SpinLock[][] parts;
 
+  final boolean isRemoved;
   long acquisitions;
   long contentions;
   long waitNanos;
-  long holdNanos;
 
   /** Each lock is split into so many. With 0, the class is removed. */
   LocksOfClass(LockClass lock, int ways) {
     this.lock = lock;
     this.parts = new SpinLock[ways][0];
-  }
-
-  boolean isRemoved() {
-    return parts.length == 0;
+    this.isRemoved = ways == 0;
   }
 
   SpinLock get(int number, int cpu) {
     int part = parts.length == 1 ? 0 : cpu % parts.length;
+    @Nullable SpinLock[] locks = parts[part];
+    SpinLock found = number < locks.length ? locks[number] : null;
+    return found != null ? found : add(part, number);
+  }
+
+  private SpinLock add(int part, int number) {
     if (number >= parts[part].length) {
       parts[part] = Arrays.copyOf(parts[part], Math.max(number + 1, 2 * parts[part].length));
     }
-    SpinLock found = parts[part][number];
-    if (found == null) {
-      found = new SpinLock();
-      parts[part][number] = found;
-    }
-    return found;
+    SpinLock added = new SpinLock();
+    parts[part][number] = added;
+    return added;
   }
 
   void reset() {
     acquisitions = 0;
     contentions = 0;
     waitNanos = 0;
-    holdNanos = 0;
     for (@Nullable SpinLock[] part : parts) {
       for (SpinLock each : part) {
         if (each != null) {
@@ -57,10 +56,13 @@ final class LocksOfClass {
   }
 
   LockStat stat() {
+    long holdNanos = 0;
     long busiest = 0;
     for (@Nullable SpinLock[] part : parts) {
       for (SpinLock each : part) {
-        busiest = each == null ? busiest : Math.max(busiest, each.heldNanos);
+        long held = each == null ? 0 : each.heldNanos;
+        holdNanos += held;
+        busiest = Math.max(busiest, held);
       }
     }
     return new LockStat(lock, acquisitions, contentions, waitNanos, holdNanos, busiest);

@@ -11,6 +11,12 @@ import java.util.Arrays;
  */
 final class SpinLock {
 
+  /** The use of a lock is measured in intervals of 2^20 ns, which is about a millisecond. */
+  private static final int INTERVAL_SHIFT = 20;
+
+  /** Queueing at a lock that is held for 5 % of the time costs about 0.25 % of one CPU. */
+  private static final long LIGHT_NANOS = (1L << INTERVAL_SHIFT) / 20;
+
   private static final int NO_CPU = -1;
   private static final int START = 0;
   private static final int END = 1;
@@ -28,9 +34,23 @@ final class SpinLock {
 
   private long contendedAt = -1;
   private long lastHold;
+  private long interval;
+  private long workInInterval;
+  private boolean wasBusy;
 
   /** The time for which it was held since the statistics were reset. */
   long heldNanos;
+
+  /** Notes a hold, and returns whether the lock is lightly used in this interval and the last. */
+  boolean staysLight(long now, long work) {
+    if (now >> INTERVAL_SHIFT != interval) {
+      wasBusy = workInInterval >= LIGHT_NANOS && now >> INTERVAL_SHIFT == interval + 1;
+      interval = now >> INTERVAL_SHIFT;
+      workInInterval = 0;
+    }
+    workInInterval += work;
+    return workInInterval < LIGHT_NANOS && !wasBusy;
+  }
 
   /**
    * Books a hold, and returns the time at which the CPU releases the lock.

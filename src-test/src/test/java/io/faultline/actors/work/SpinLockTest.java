@@ -46,6 +46,14 @@ class SpinLockTest {
   }
 
   @Test
+  void aLockIsLightlyUsedUntilItIsHeldForATwentiethOfAMillisecond() {
+    assertThat(lock.staysLight(0, 50_000)).isTrue();
+    assertThat(lock.staysLight(500_000, 5_000)).isFalse();
+    assertThat(lock.staysLight(1_500_000, 1)).as("the next millisecond").isFalse();
+    assertThat(lock.staysLight(2_500_000, 1)).isTrue();
+  }
+
+  @Test
   void eachHoldGetsTheFirstFreeNanosecondsAfterItsRequest() {
     SplittableRandom random = new SplittableRandom(1);
     BitSet held = new BitSet();
