@@ -687,7 +687,7 @@ public final class KernelRule<V> {
   public static final KernelRule<Boolean> FRAGMENTED_AREA_GIVES_SINGLE_SLOTS =
       rule("slots per hold of the area's lock without a free cluster", true, "1")
           .since(5, 8, false, "up to 64")
-          .from("the patch 20200427030023.264780-1-ying.huang@intel.com, in 5.8");
+          .from("the patch by Huang of 27 April 2020, in 5.8");
 
   public static final KernelRule<LockScope> SWAP_CACHE_LOCK =
       rule("lock of the swap cache", LockScope.MACHINE, "one for the machine")
