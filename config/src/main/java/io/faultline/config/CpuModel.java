@@ -17,6 +17,8 @@ import java.util.Locale;
 public record CpuModel(
     Kind kind, double slowdown, long lineTransferNanos, long shootdownNanos, long interruptNanos) {
 
+  private static final long LONGEST_NANOS = 1_000_000;
+
   /** The named models. reference.conf has the source of each value. */
   public enum Kind {
     GUEST,
@@ -43,9 +45,17 @@ public record CpuModel(
     return new CpuModel(
         usual.kind,
         cpu.has("slowdown") ? cpu.real("slowdown", 1, false, 100) : usual.slowdown,
-        cpu.has("line-transfer") ? cpu.nanos("line-transfer", 0) : usual.lineTransferNanos,
-        cpu.has("shootdown") ? cpu.nanos("shootdown", 0) : usual.shootdownNanos,
-        cpu.has("interrupt") ? cpu.nanos("interrupt", 0) : usual.interruptNanos);
+        nanos(cpu, "line-transfer", usual.lineTransferNanos),
+        nanos(cpu, "shootdown", usual.shootdownNanos),
+        nanos(cpu, "interrupt", usual.interruptNanos));
+  }
+
+  private static long nanos(Section cpu, String key, long usual) {
+    long nanos = cpu.has(key) ? cpu.nanos(key, 0) : usual;
+    if (nanos > LONGEST_NANOS) {
+      throw cpu.error(key, "must be at most 1ms, not " + cpu.shown(key));
+    }
+    return nanos;
   }
 
   void print(Node cpu) {

@@ -687,7 +687,7 @@ public final class KernelRule<V> {
   public static final KernelRule<Boolean> FRAGMENTED_AREA_GIVES_SINGLE_SLOTS =
       rule("slots per hold of the area's lock without a free cluster", true, "1")
           .since(5, 8, false, "up to 64")
-          .from("the patch by Huang of 27 April 2020, in 5.8");
+          .from("the patch by Huang of 27 April 2020 [V]; in 5.8 [M]");
 
   public static final KernelRule<LockScope> SWAP_CACHE_LOCK =
       rule("lock of the swap cache", LockScope.MACHINE, "one for the machine")
@@ -758,6 +758,12 @@ public final class KernelRule<V> {
           .since(6, 1, true, "one per pool")
           .since(6, 11, false, "one per size class")
           .from("mm/zsmalloc.c 6.1.176, 6.12.117, 7.3.8 [V]; before 6.1 and since 6.11 [M]");
+
+  /** From 3.15 on, {@code max_comp_streams} could raise the number of streams above its default. */
+  public static final KernelRule<Boolean> ZRAM_HAS_ONE_STREAM =
+      rule("zram compresses", true, "one page per device at a time")
+          .since(4, 7, false, "on all CPUs at once")
+          .from("buffer_lock and zcomp_strm_find before commit da9556a2367c [M]");
 
   public static final KernelRule<Boolean> RECLAIM_BATCHES_TLB_FLUSHES =
       rule("TLB shootdowns for clean pages", false, "one per page")

@@ -16,6 +16,7 @@ public enum LockClass {
   LRU("the LRU lock (lru_lock)"),
   ZSWAP_TREE("the lock of zswap's index"),
   ZSWAP_LRU("the lock of zswap's LRU list"),
+  ZRAM_STREAM("the lock of zram's only compression stream"),
   ZSMALLOC("zsmalloc's lock"),
   POOL_COUNTERS("the shared counters of a compressed pool"),
   READAHEAD_HITS("the global hit counter (swapin_readahead_hits)");

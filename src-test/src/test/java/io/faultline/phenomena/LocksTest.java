@@ -78,6 +78,12 @@ class LocksTest {
   }
 
   @Test
+  void beforeLinux47AZramDeviceCompressesOnePageAtATime() {
+    assertThat(limit(Runs.text(WRITERS, "kernel=\"4.6\"", "devices.r.model=zram"))).contains(LockClass.ZRAM_STREAM);
+    assertThat(limit(Runs.text(WRITERS, "kernel=\"4.7\"", "devices.r.model=zram"))).contains(LockClass.SWAP_AREA);
+  }
+
+  @Test
   void withoutTheAreasLockThatOfTheSwapCacheIsNext() {
     MachineReport removed = Runs.text(WRITERS, "patches.locks.swap-area=removed");
 
@@ -187,6 +193,13 @@ class LocksTest {
     assertThatThrownBy(() -> ExperimentReader.text("t", WRITERS).set("patches.locks.lru=0").read())
         .isInstanceOf(ConfigError.class)
         .hasMessageContaining("must be removed or a number from 1 to 1024, not 0");
+  }
+
+  @Test
+  void aTransferOfMoreThanAMillisecondIsRefused() {
+    assertThatThrownBy(() -> ExperimentReader.text("t", WRITERS).set("machine.cpu.line-transfer=1h").read())
+        .isInstanceOf(ConfigError.class)
+        .hasMessageContaining("must be at most 1ms, not 1h");
   }
 
   private static long nanos(MachineReport run, String task) {

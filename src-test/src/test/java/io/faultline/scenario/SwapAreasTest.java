@@ -2,6 +2,8 @@ package io.faultline.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.faultline.protocol.SwapCacheMessage.SlotsSearched;
+import java.util.List;
 import akka.actor.testkit.typed.javadsl.BehaviorTestKit;
 import akka.actor.testkit.typed.javadsl.TestInbox;
 import io.faultline.actors.swap.ActiveAreas;
@@ -69,18 +71,18 @@ class SwapAreasTest {
   void whoWatchesIsToldOnceWhenSwapIsMoreThanHalfFullAndOnceWhenItNoLongerIs() {
     swapAreas.run(new WatchFull(swapCache.getRef()));
     allocate(5);
-    assertThat(swapCache.hasMessages()).isFalse();
+    assertThat(toldBesideSearches()).isEmpty();
 
     allocate(1);
-    swapCache.expectMessage(new SwapFull(true));
+    assertThat(toldBesideSearches()).containsExactly(new SwapFull(true));
     allocate(2);
-    assertThat(swapCache.hasMessages()).isFalse();
+    assertThat(toldBesideSearches()).isEmpty();
 
     for (int slot = 1; slot <= 3; slot++) {
       swapAreas.run(new Free(0, SwapEntry.of(0, slot)));
     }
-    swapCache.expectMessage(new SwapFull(false));
-    assertThat(swapCache.hasMessages()).isFalse();
+    assertThat(toldBesideSearches()).containsExactly(new SwapFull(false));
+    assertThat(toldBesideSearches()).isEmpty();
   }
 
   @Test
@@ -125,13 +127,13 @@ class SwapAreasTest {
   void slotsInUseOnAnAreaThatIsBeingSwitchedOffMakeSwapFull() {
     swapAreas.run(new WatchFull(swapCache.getRef()));
     allocate(2);
-    assertThat(swapCache.hasMessages()).isFalse();
+    assertThat(toldBesideSearches()).isEmpty();
 
     swapAreas.run(new Deactivate(0, swapoff.getRef()));
-    swapCache.expectMessage(new SwapFull(true));
+    assertThat(toldBesideSearches()).containsExactly(new SwapFull(true));
 
     swapAreas.run(new SwapoffEnded(0, false, swapoff.getRef()));
-    swapCache.expectMessage(new SwapFull(false));
+    assertThat(toldBesideSearches()).containsExactly(new SwapFull(false));
   }
 
   @Test
@@ -156,5 +158,17 @@ class SwapAreasTest {
     three.run(new Allocate(7, 0, new int[1], memory.getRef()));
     assertThat(areas.slots(0).inUse()).isEqualTo(2 + 64);
     assertThat(areas.slots(1).inUse() + areas.slots(2).inUse()).isZero();
+  }
+
+  @Test
+  void theOwnerOfTheAreasLockIsToldOfEachSearch() {
+    swapAreas.run(new WatchFull(swapCache.getRef()));
+    allocate(3);
+
+    swapCache.expectMessage(new SlotsSearched(0, SwapEntry.of(0, 3), 3, 3, 0, 0));
+  }
+
+  private List<SwapCacheMessage> toldBesideSearches() {
+    return swapCache.getAllReceived().stream().filter(told -> !(told instanceof SlotsSearched)).toList();
   }
 }

@@ -15,19 +15,22 @@ import java.util.Optional;
  * @param classes one for each {@link LockClass}, in that order
  * @param busyNanos the CPU time of all threads, including their spinning
  */
-public record LockReport(List<LockStat> classes, Shootdowns shootdowns, long busyNanos) {
+public record LockReport(List<LockStat> classes, Shootdowns shootdowns, long busyNanos, long elapsedNanos) {
 
-  /** Locks limit a run if CPUs spin for at least this share of their busy time. */
+  /**
+   * Locks limit a run if CPUs spin for at least this share of their busy time. One lock must also be
+   * held for this share of the run, or else the run mostly waits for something else.
+   */
   public static final double LIMITING_SHARE = 0.1;
 
-  static LockReport of(List<LockAccount> accounts, Shootdowns shootdowns, long busyNanos) {
+  static LockReport of(List<LockAccount> accounts, Shootdowns shootdowns, long busyNanos, long elapsedNanos) {
     List<LockStat> sums = new ArrayList<>(accounts.get(0).stats());
     for (LockAccount account : accounts.subList(1, accounts.size())) {
       for (LockStat stat : account.stats()) {
         sums.set(stat.lock().ordinal(), sums.get(stat.lock().ordinal()).plus(stat));
       }
     }
-    return new LockReport(List.copyOf(sums), shootdowns, busyNanos);
+    return new LockReport(List.copyOf(sums), shootdowns, busyNanos, elapsedNanos);
   }
 
   /** The statistics of one class. */
@@ -40,15 +43,18 @@ public record LockReport(List<LockStat> classes, Shootdowns shootdowns, long bus
     return classes.stream().mapToLong(LockStat::waitNanos).sum();
   }
 
-  /** A CPU time as a share of the busy time, from 0 to 1. */
+  /** A CPU time as a share of the busy time, from 0 to 1. The last waits of a run are counted but
+   * never paid for, so in a very short run the waits can exceed the busy time.
+   */
   public double share(long nanos) {
-    return busyNanos == 0 ? 0 : Math.min(1, (double) nanos / busyNanos);
+    long all = Math.max(busyNanos, waitNanos());
+    return all == 0 ? 0 : Math.min(1, (double) nanos / all);
   }
 
   /** The class with the longest wait, if locks limit the run. */
   public Optional<LockStat> limit() {
     return share(waitNanos()) < LIMITING_SHARE
         ? Optional.empty()
-        : classes.stream().max(Comparator.comparingLong(LockStat::waitNanos));
+        : classes.stream().max(Comparator.comparingLong(LockStat::waitNanos)).filter(stat -> stat.busiestHoldNanos() >= LIMITING_SHARE * (double) elapsedNanos);
   }
 }

@@ -30,11 +30,13 @@ public final class MachineView {
 
   private final MachineState state;
   private final Shootdowns shootdownsBefore;
+  private final long since;
   private final long busyBefore;
 
   /** A view for the measured phase, which begins now. */
   MachineView(MachineState state, long now) {
     this.state = state;
+    this.since = now;
     shootdownsBefore = state.tlb.shootdowns();
     busyBefore = state.cpuTime.busyNanos(now);
   }
@@ -95,7 +97,7 @@ public final class MachineView {
 
   /** The locks and TLB shootdowns of the measured phase so far. This visits every lock. */
   public LockReport locks(long now) {
-    return LockReport.of(state.locks, shootdowns(), state.cpuTime.busyNanos(now) - busyBefore);
+    return LockReport.of(state.locks, shootdowns(), state.cpuTime.busyNanos(now) - busyBefore, now - since);
   }
 
   /** The processes that have been killed so far, also in the setup phase. */

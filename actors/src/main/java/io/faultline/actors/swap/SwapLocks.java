@@ -40,6 +40,7 @@ public final class SwapLocks {
   private final boolean areaGuardsListsOnly;
   private final boolean refillsSingly;
   private final boolean keepsShadows;
+  private final boolean zramHasOneStream;
   private final int freedTogether;
 
   /** For each CPU, the slots in its return list, and the time that their inner locks took. */
@@ -92,6 +93,7 @@ public final class SwapLocks {
     freeLocksZswap = zswapIsOff && KernelRule.FREE_LOCKS_EMPTY_ZSWAP_INDEX.in(kernel);
     areaGuardsListsOnly = KernelRule.AREA_LOCK_GUARDS_LISTS_ONLY.in(kernel);
     refillsSingly = KernelRule.FRAGMENTED_AREA_GIVES_SINGLE_SLOTS.in(kernel);
+    zramHasOneStream = KernelRule.ZRAM_HAS_ONE_STREAM.in(kernel);
     keepsShadows = KernelRule.ANON_REFAULTS_ARE_TRACKED.in(kernel);
     freedTogether = KernelRule.FREED_SLOTS_GATHER_PER_CPU.in(kernel) ? SlotCache.SIZE : 1;
     returning = new int[account.cpus()];
@@ -184,8 +186,12 @@ public final class SwapLocks {
 
   /** A device that answers at once has stored a page, which took so long. */
   void stored(long entry, long nanos) {
-    account.pass(nanos);
     int sizeClass = charges.sizeClass(entry);
+    if (sizeClass >= 0 && zramHasOneStream) {
+      account.takeFor(Hold.COMPRESSION, charges.pool(entry), 0, nanos);
+    } else {
+      account.pass(nanos);
+    }
     if (sizeClass >= 0) {
       pools.store(charges.pool(entry), sizeClass);
     }

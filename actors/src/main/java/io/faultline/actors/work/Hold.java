@@ -42,6 +42,8 @@ public enum Hold {
   ZSWAP_MISS(LockClass.ZSWAP_TREE, Work.PAGEOUT, 2, 1),
   /** An entry enters or leaves zswap's LRU list. */
   ZSWAP_LIST(LockClass.ZSWAP_LRU, Work.PAGEOUT, 3, 3),
+  /** zram compresses a page. The caller adds the time of the compressor. */
+  COMPRESSION(LockClass.ZRAM_STREAM, Work.PAGEOUT, 0, 1),
   /** A compressed object is allocated or freed. */
   POOL_OBJECT(LockClass.ZSMALLOC, Work.PAGEOUT, 8, 4),
   /** A compressed object is located, in order to copy it. */

@@ -5,6 +5,7 @@ import static io.faultline.actors.observe.Measured.Quantity.COUNT;
 import static io.faultline.actors.observe.Measured.Quantity.NANOS;
 import static io.faultline.actors.observe.Measured.Quantity.SHARE;
 
+import java.util.ArrayList;
 import io.faultline.actors.machine.LockMetrics;
 import io.faultline.actors.machine.LockReport;
 import io.faultline.actors.machine.MachineReport;
@@ -38,6 +39,9 @@ public record LockSummary(
 
   /** A smaller share of the CPU time is not worth mentioning. */
   private static final double NOTABLE = 0.01;
+
+  /** Any machine that swaps out beside a running task has some shootdowns, so this share is high. */
+  private static final double LIMITING_SHOOTDOWNS = 0.4;
 
   /**
    * A class of locks, as a row of {@code /proc/lock_stat}.
@@ -105,18 +109,20 @@ public record LockSummary(
         .description();
   }
 
-  /** Names the lock that limits the run; empty if none does. */
+  /** Names the lock or the shootdowns that limit the run; empty if neither does. */
   String sentence() {
-    return classes.stream()
-        .filter(lock -> lock.name().equals(limit))
-        .findFirst()
-        .map(this::limitedBy)
-        .orElse("");
+    List<String> causes = new ArrayList<>();
+    if (shootdowns.cpuShare() >= LIMITING_SHOOTDOWNS && shootdowns.cpuShare() > waitShare) {
+      causes.add(
+          "TLB shootdowns, which took " + Figures.wholePercent(shootdowns.cpuShare()) + " of the CPU time");
+    }
+    classes.stream().filter(lock -> lock.name().equals(limit)).map(this::spinning).forEach(causes::add);
+    return causes.isEmpty() ? "" : "The run was limited by " + String.join(", and by ", causes) + ".";
   }
 
-  private String limitedBy(Lock lock) {
+  private String spinning(Lock lock) {
     double others = waitShare - lock.waitShare();
-    return "The run was limited by %s: spinning there took %s of the CPU time%s."
+    return "%s: spinning there took %s of the CPU time%s"
         .formatted(
             described(lock.name()),
             Figures.wholePercent(lock.waitShare()),

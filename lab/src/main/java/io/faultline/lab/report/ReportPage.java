@@ -65,7 +65,7 @@ public final class ReportPage {
     List<Block> blocks = new ArrayList<>();
     blocks.add(
         Section.of(
-            Sentences.of(summary.locks().sentence()),
+            Sentences.of(summary.contention()),
             Sentences.of(summary.scaleNote()),
             new Section(
                 Timeline.TITLE, "timeline", false, List.of(Timeline.table(summary.timeline()))),

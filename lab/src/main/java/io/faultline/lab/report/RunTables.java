@@ -67,7 +67,7 @@ public final class RunTables {
   /** The whole result. */
   public Document document() {
     return Document.of(
-            Sentences.of(summary.locks().sentence()),
+            Sentences.of(summary.contention()),
             Sentences.of(summary.scaleNote()),
             Section.of(Timeline.TITLE, Timeline.table(summary.timeline())))
         .and(summary.answer() == null ? Document.of() : new AnswerText(summary.answer()).document())
@@ -91,7 +91,7 @@ public final class RunTables {
 
   /** The answer and the main numbers on one screen. Every killed process is named. */
   public Document screen() {
-    Screen screen = new Screen().always(Sentences.of(summary.locks().sentence()));
+    Screen screen = new Screen().always(Sentences.of(summary.contention()));
     screen.always(Sentences.of(summary.scaleNote())).gap();
     if (summary.answer() == null) {
       screen.always(Sentences.of(Headline.sentenceOf(summary))).always(victims());

@@ -360,6 +360,11 @@ public record Summary(
         answer);
   }
 
+  /** The sentence that names a limiting lock. It is empty after a kill, which matters more. */
+  String contention() {
+    return memory.killed().isEmpty() ? locks.sentence() : "";
+  }
+
   /** Faults that found a swap entry: major ones and hits in the swap cache. */
   long swapFaults() {
     return tasks.stream().mapToLong(task -> task.faultLatencyNanos().count()).sum();

@@ -47,6 +47,7 @@ class ScalingTest {
                     + """
                     machine { memory = 256MiB, min-free-kbytes = 1056, wait-for-swap-writes = true }
                     machine.stats-flush-period = 31250us
+                    machine.cpu.lock-scale = 64
                     groups.g { memory-max = 128MiB, memory-low = 16MiB }
                     devices.z.mem-limit = 32MiB
                     swap.a.size = 512MiB
