@@ -2,9 +2,9 @@ package io.faultline.invariants;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.faultline.actors.observe.VmstatItem;
 import io.faultline.actors.machine.Machine;
 import io.faultline.actors.machine.MachineReport;
+import io.faultline.actors.observe.VmstatItem;
 import io.faultline.config.ExperimentReader;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -63,7 +63,8 @@ class NearOomTest {
     // Each of its batches is one page, and has a TLB flush of its own.
     long flushes = exact.vmstat().get(VmstatItem.PGSTEAL_ANON);
 
-    assertThat(exact.messages() - flushes).isLessThan(3 * run(name, "machine.lru=classic").messages());
+    assertThat(exact.messages() - flushes)
+        .isLessThan(3 * run(name, "machine.lru=classic").messages());
   }
 
   @Test

@@ -79,8 +79,10 @@ class LocksTest {
 
   @Test
   void beforeLinux47AZramDeviceCompressesOnePageAtATime() {
-    assertThat(limit(Runs.text(WRITERS, "kernel=\"4.6\"", "devices.r.model=zram"))).contains(LockClass.ZRAM_STREAM);
-    assertThat(limit(Runs.text(WRITERS, "kernel=\"4.7\"", "devices.r.model=zram"))).contains(LockClass.SWAP_AREA);
+    assertThat(limit(Runs.text(WRITERS, "kernel=\"4.6\"", "devices.r.model=zram")))
+        .contains(LockClass.ZRAM_STREAM);
+    assertThat(limit(Runs.text(WRITERS, "kernel=\"4.7\"", "devices.r.model=zram")))
+        .contains(LockClass.SWAP_AREA);
   }
 
   @Test
@@ -175,7 +177,8 @@ class LocksTest {
         """;
 
     assertThat(Runs.text(reader).locks().shootdowns().count()).isPositive();
-    assertThat(Runs.text(reader.replace("access = map, ", "")).locks().shootdowns().count()).isZero();
+    assertThat(Runs.text(reader.replace("access = map, ", "")).locks().shootdowns().count())
+        .isZero();
   }
 
   @Test
@@ -197,7 +200,8 @@ class LocksTest {
 
   @Test
   void aTransferOfMoreThanAMillisecondIsRefused() {
-    assertThatThrownBy(() -> ExperimentReader.text("t", WRITERS).set("machine.cpu.line-transfer=1h").read())
+    assertThatThrownBy(
+            () -> ExperimentReader.text("t", WRITERS).set("machine.cpu.line-transfer=1h").read())
         .isInstanceOf(ConfigError.class)
         .hasMessageContaining("must be at most 1ms, not 1h");
   }

@@ -2,8 +2,6 @@ package io.faultline.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.faultline.protocol.SwapCacheMessage.SlotsSearched;
-import java.util.List;
 import akka.actor.testkit.typed.javadsl.BehaviorTestKit;
 import akka.actor.testkit.typed.javadsl.TestInbox;
 import io.faultline.actors.swap.ActiveAreas;
@@ -18,11 +16,13 @@ import io.faultline.protocol.SwapAreasMessage.Free;
 import io.faultline.protocol.SwapAreasMessage.SwapoffEnded;
 import io.faultline.protocol.SwapAreasMessage.WatchFull;
 import io.faultline.protocol.SwapCacheMessage;
+import io.faultline.protocol.SwapCacheMessage.SlotsSearched;
 import io.faultline.protocol.SwapCacheMessage.SwapFull;
 import io.faultline.protocol.SwapEntry;
 import io.faultline.protocol.SwapoffMessage;
 import io.faultline.protocol.SwapoffMessage.InUse;
 import io.faultline.swap.Areas;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** One area of ten slots and a header, too small for the slot caches of the CPUs. */
@@ -169,6 +169,8 @@ class SwapAreasTest {
   }
 
   private List<SwapCacheMessage> toldBesideSearches() {
-    return swapCache.getAllReceived().stream().filter(told -> !(told instanceof SlotsSearched)).toList();
+    return swapCache.getAllReceived().stream()
+        .filter(told -> !(told instanceof SlotsSearched))
+        .toList();
   }
 }

@@ -167,7 +167,11 @@ final class FileRmap {
       }
     }
     if (cleared > 0) {
-      outside.cpus().tell(new FlushTlb(unmap.cpu(), outside.file(), mapping.task, 0, cleared, outside.memory()));
+      outside
+          .cpus()
+          .tell(
+              new FlushTlb(
+                  unmap.cpu(), outside.file(), mapping.task, 0, cleared, outside.memory()));
     }
   }
 }

@@ -15,15 +15,17 @@ import java.util.Optional;
  * @param classes one for each {@link LockClass}, in that order
  * @param busyNanos the CPU time of all threads, including their spinning
  */
-public record LockReport(List<LockStat> classes, Shootdowns shootdowns, long busyNanos, long elapsedNanos) {
+public record LockReport(
+    List<LockStat> classes, Shootdowns shootdowns, long busyNanos, long elapsedNanos) {
 
   /**
-   * Locks limit a run if CPUs spin for at least this share of their busy time. One lock must also be
-   * held for this share of the run, or else the run mostly waits for something else.
+   * Locks limit a run if CPUs spin for at least this share of their busy time. One lock must also
+   * be held for this share of the run, or else the run mostly waits for something else.
    */
   public static final double LIMITING_SHARE = 0.1;
 
-  static LockReport of(List<LockAccount> accounts, Shootdowns shootdowns, long busyNanos, long elapsedNanos) {
+  static LockReport of(
+      List<LockAccount> accounts, Shootdowns shootdowns, long busyNanos, long elapsedNanos) {
     List<LockStat> sums = new ArrayList<>(accounts.get(0).stats());
     for (LockAccount account : accounts.subList(1, accounts.size())) {
       for (LockStat stat : account.stats()) {
@@ -43,7 +45,8 @@ public record LockReport(List<LockStat> classes, Shootdowns shootdowns, long bus
     return classes.stream().mapToLong(LockStat::waitNanos).sum();
   }
 
-  /** A CPU time as a share of the busy time, from 0 to 1. The last waits of a run are counted but
+  /**
+   * A CPU time as a share of the busy time, from 0 to 1. The last waits of a run are counted but
    * never paid for, so in a very short run the waits can exceed the busy time.
    */
   public double share(long nanos) {
@@ -55,6 +58,8 @@ public record LockReport(List<LockStat> classes, Shootdowns shootdowns, long bus
   public Optional<LockStat> limit() {
     return share(waitNanos()) < LIMITING_SHARE
         ? Optional.empty()
-        : classes.stream().max(Comparator.comparingLong(LockStat::waitNanos)).filter(stat -> stat.busiestHoldNanos() >= LIMITING_SHARE * (double) elapsedNanos);
+        : classes.stream()
+            .max(Comparator.comparingLong(LockStat::waitNanos))
+            .filter(stat -> stat.busiestHoldNanos() >= LIMITING_SHARE * (double) elapsedNanos);
   }
 }

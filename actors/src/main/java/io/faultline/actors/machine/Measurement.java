@@ -184,7 +184,11 @@ final class Measurement {
         ReclaimReport.of(state, runtime.now()),
         builds(),
         busyNanos,
-        LockReport.of(state.locks, state.tlb.shootdowns().since(shootdownsBefore), busyNanos, runtime.now() - measuredFrom),
+        LockReport.of(
+            state.locks,
+            state.tlb.shootdowns().since(shootdownsBefore),
+            busyNanos,
+            runtime.now() - measuredFrom),
         state.psi.report(runtime.now()),
         List.copyOf(slotOwners),
         state.experiment.machine().folios().anySizes() == 0 || state.areas.isEmpty()

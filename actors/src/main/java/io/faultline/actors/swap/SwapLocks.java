@@ -84,7 +84,8 @@ public final class SwapLocks {
     for (int area = 0; area < areaPages.length; area++) {
       hasClusterLocks[area] =
           counts == LockScope.CLUSTER
-              && (!rotational.get(area) || KernelRule.ROTATIONAL_AREAS_HAVE_CLUSTER_LISTS.in(kernel));
+              && (!rotational.get(area)
+                  || KernelRule.ROTATIONAL_AREAS_HAVE_CLUSTER_LISTS.in(kernel));
     }
     cacheIsTable = cache == LockScope.CLUSTER;
     cgroupLock = KernelRule.SWAP_CGROUP_LOCK.in(kernel);

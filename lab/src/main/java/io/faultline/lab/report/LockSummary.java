@@ -5,7 +5,6 @@ import static io.faultline.actors.observe.Measured.Quantity.COUNT;
 import static io.faultline.actors.observe.Measured.Quantity.NANOS;
 import static io.faultline.actors.observe.Measured.Quantity.SHARE;
 
-import java.util.ArrayList;
 import io.faultline.actors.machine.LockMetrics;
 import io.faultline.actors.machine.LockReport;
 import io.faultline.actors.machine.MachineReport;
@@ -16,6 +15,7 @@ import io.faultline.lab.output.Block.Section;
 import io.faultline.lab.output.Block.Sentences;
 import io.faultline.lab.output.Figures;
 import io.faultline.lab.output.TextTable;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
@@ -40,7 +40,9 @@ public record LockSummary(
   /** A smaller share of the CPU time is not worth mentioning. */
   private static final double NOTABLE = 0.01;
 
-  /** Any machine that swaps out beside a running task has some shootdowns, so this share is high. */
+  /**
+   * Any machine that swaps out beside a running task has some shootdowns, so this share is high.
+   */
   private static final double LIMITING_SHOOTDOWNS = 0.4;
 
   /**
@@ -114,10 +116,17 @@ public record LockSummary(
     List<String> causes = new ArrayList<>();
     if (shootdowns.cpuShare() >= LIMITING_SHOOTDOWNS && shootdowns.cpuShare() > waitShare) {
       causes.add(
-          "TLB shootdowns, which took " + Figures.wholePercent(shootdowns.cpuShare()) + " of the CPU time");
+          "TLB shootdowns, which took "
+              + Figures.wholePercent(shootdowns.cpuShare())
+              + " of the CPU time");
     }
-    classes.stream().filter(lock -> lock.name().equals(limit)).map(this::spinning).forEach(causes::add);
-    return causes.isEmpty() ? "" : "The run was limited by " + String.join(", and by ", causes) + ".";
+    classes.stream()
+        .filter(lock -> lock.name().equals(limit))
+        .map(this::spinning)
+        .forEach(causes::add);
+    return causes.isEmpty()
+        ? ""
+        : "The run was limited by " + String.join(", and by ", causes) + ".";
   }
 
   private String spinning(Lock lock) {

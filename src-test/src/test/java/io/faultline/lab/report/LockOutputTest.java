@@ -56,10 +56,15 @@ class LockOutputTest {
 
   @Test
   void theThreadsOfOneProcessAreLimitedByShootdowns() {
-    String threads = WRITERS.replace("copies = 16", "").replace("pages = 384", "pages = 4096").replace("write = true", "write = true, copies = 16, split = true");
+    String threads =
+        WRITERS
+            .replace("copies = 16", "")
+            .replace("pages = 384", "pages = 4096")
+            .replace("write = true", "write = true, copies = 16, split = true");
     MachineReport run = new Machine(ExperimentReader.text("threads", threads).read()).run();
 
-    assertThat(tables(run).document().text()).startsWith("The run was limited by TLB shootdowns, which took");
+    assertThat(tables(run).document().text())
+        .startsWith("The run was limited by TLB shootdowns, which took");
   }
 
   @Test
