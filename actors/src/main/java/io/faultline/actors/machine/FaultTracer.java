@@ -392,7 +392,9 @@ public final class FaultTracer implements DeliveryListener {
     } else if (message instanceof MemoryMessage.Mapped mapped) {
       for (OpenFault trace :
           those(each -> each.vma.vma() == mapped.vma() && each.page == mapped.page())) {
-        if (trace.servedAt >= 0) {
+        // Later, another thread may copy the page while this task is still in its run of accesses.
+        Delivery last = trace.deliveries.get(trace.deliveries.size() - 1);
+        if (trace.servedAt >= 0 && last.nanos() == now) {
           trace.add(now, trace.vmaActor(), MEMORY, message);
         }
       }

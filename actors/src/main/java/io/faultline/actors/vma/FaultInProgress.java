@@ -314,7 +314,8 @@ final class FaultInProgress {
    */
   void addFollower(FaultInProgress follower, boolean onSwap) {
     follower.following = true;
-    follower.foundSwapEntry = onSwap;
+    // It may wait a second time, behind a copy of the page.
+    follower.foundSwapEntry |= onSwap;
     followers.add(follower);
   }
 
