@@ -175,8 +175,9 @@ class CurveCommandTest {
   void everyCurveThatComesWithTheProgramIsReadAndShown() {
     for (String name : CurvePlan.names()) {
       CurvePlan plan = CurvePlan.read(name, CurvePlan.text(name));
-      assertThat(plan.axis().points()).hasSizeGreaterThanOrEqualTo(8);
-      assertThat(plan.policies()).hasSizeGreaterThanOrEqualTo(3);
+      boolean scalability = name.equals("swap-scalability");
+      assertThat(plan.axis().points()).hasSizeGreaterThanOrEqualTo(scalability ? 8 : 9);
+      assertThat(plan.policies()).hasSize(scalability ? 3 : 5);
       assertThat(plan.combinations(ExperimentReader.of(plan.experiment()), "x axis", "line").size())
           .isEqualTo(plan.policies().size() * plan.axis().points().size());
       assertThat(typed("show", name).out()).isEqualTo(CurvePlan.text(name));
