@@ -43,12 +43,6 @@ public record CpuSpec(
     return costs.slowedBy(model.slowdown());
   }
 
-  /** These CPUs with another model. */
-  public CpuSpec with(CpuModel other) {
-    return new CpuSpec(
-        scheduler, timeSliceNanos, costs, other, lockScale, emulated, switchesInAging);
-  }
-
   /**
    * These CPUs in a machine whose sizes are multiplied by a factor. A smaller one keeps its locks.
    */

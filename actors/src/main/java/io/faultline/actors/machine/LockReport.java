@@ -24,6 +24,9 @@ public record LockReport(
    */
   public static final double LIMITING_SHARE = 0.1;
 
+  /** Spinning or shootdowns that take a smaller share of the busy time are not shown. */
+  public static final double NOTABLE_SHARE = 0.01;
+
   static LockReport of(
       List<LockAccount> accounts, Shootdowns shootdowns, long busyNanos, long elapsedNanos) {
     List<LockStat> sums = new ArrayList<>(accounts.get(0).stats());

@@ -20,14 +20,12 @@ record Contention(List<String> locks, boolean spins, boolean shootsDown, @Nullab
   /** A lock class by its name and its description. */
   record Limit(String name, String description) {}
 
-  private static final double SHOWN_SHARE = 0.01;
-
   static Contention of(LockReport report) {
     Shootdowns sent = report.shootdowns();
     return new Contention(
         Arrays.stream(LockClass.values()).map(LockClass::word).toList(),
-        report.share(report.waitNanos()) >= SHOWN_SHARE,
-        report.share(sent.senderNanos() + sent.targetNanos()) >= SHOWN_SHARE,
+        report.share(report.waitNanos()) >= LockReport.NOTABLE_SHARE,
+        report.share(sent.senderNanos() + sent.targetNanos()) >= LockReport.NOTABLE_SHARE,
         report
             .limit()
             .map(stat -> new Limit(stat.lock().word(), stat.lock().description()))

@@ -37,9 +37,6 @@ public record LockSummary(
     Shootdowns shootdowns,
     List<Lock> classes) {
 
-  /** A smaller share of the CPU time is not worth mentioning. */
-  private static final double NOTABLE = 0.01;
-
   /**
    * Any machine that swaps out beside a running task has some shootdowns, so this share is high.
    */
@@ -135,12 +132,14 @@ public record LockSummary(
         .formatted(
             described(lock.name()),
             Figures.wholePercent(lock.waitShare()),
-            others < NOTABLE ? "" : ", and on other locks " + Figures.wholePercent(others));
+            others < LockReport.NOTABLE_SHARE
+                ? ""
+                : ", and on other locks " + Figures.wholePercent(others));
   }
 
   /** The table, with the longest wait first. It is empty unless the time is notable. */
   Section section() {
-    if (waitShare < NOTABLE && shootdowns.cpuShare() < NOTABLE) {
+    if (waitShare < LockReport.NOTABLE_SHARE && shootdowns.cpuShare() < LockReport.NOTABLE_SHARE) {
       return Section.of();
     }
     TextTable table =
