@@ -4,8 +4,8 @@ import io.faultline.config.LockClass;
 
 /**
  * The critical sections. The work of each is a share of a cost that the thread pays anyway, so a
- * lock adds no time on one CPU. The shares and the numbers of cache lines are estimates from the
- * source of Linux 6.12. None was fitted.
+ * lock adds no time on one CPU. The shares and the numbers of cache lines are assumptions. Those of
+ * the area and the swap cache were chosen after seeing the tables chen-2017 and huang-2020.
  */
 public enum Hold {
   /** One slot is searched for: the line of areas, the area's fields, its map and its clusters. */
