@@ -2,6 +2,7 @@ package io.faultline.lab.validate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.faultline.config.ExperimentReader;
 import io.faultline.lab.chart.SvgChart;
 import io.faultline.lab.runs.Runner;
 import java.awt.Color;
@@ -55,23 +56,35 @@ class RecordedMixturesTest {
     }
   }
 
-  /** The other ten recordings miss this bound; see docs/findings.md. */
+  /** The other ten recordings miss this bound; see docs/accuracy.md. */
   @Test
   void fiveRecordingsHaveAllMediansWithin15Percent() {
-    assertThat(
-            machines(
-                row ->
-                    row.wasEmulated()
-                        && Stream.concat(
-                                row.medians().values().stream(),
-                                row.processes().stream().map(TimedComparison.ProcessTime::medians))
-                            .allMatch(
-                                both ->
-                                    both != null
-                                        && both.error() != null
-                                        && Math.abs(both.error()) <= 0.15)))
+    assertThat(machines(RecordedMixturesTest::mediansAgree))
         .containsExactly(
             "seq2-rnd2", "seq2-rnd2-ordered", "seq3-rnd1-ordered", "seq6-rnd2-ordered", "writers8");
+  }
+
+  @Test
+  void withVaryingCpuTimesAndOrderOnlyThreeRecordingsMissThatBound() throws InterruptedException {
+    Runner runner = new Runner();
+    List<String> missed = new ArrayList<>();
+    for (TimedSetting setting : TimedSetting.read(TimedSetting.directories(RECORDINGS))) {
+      ExperimentReader varying =
+          setting
+              .reader()
+              .set("jitter.distribution=uniform")
+              .set("jitter.share=0.3")
+              .set("jitter.devices.share=0")
+              .set("interleaving=shuffled");
+      List<TimedOutcome> emulated =
+          runner.run(
+              setting.runs().stream().map(run -> varying.seed(run.seed()).read()).toList(),
+              TimedOutcome::emulated);
+      if (!mediansAgree(TimedComparison.of(setting.machine(), setting.runs(), emulated))) {
+        missed.add(setting.machine());
+      }
+    }
+    assertThat(missed).containsExactly("seq2-rnd6", "seq3-rnd1", "seq4-rnd4");
   }
 
   @Test
@@ -154,6 +167,15 @@ class RecordedMixturesTest {
       bars.setSeriesPaint(i, new Color(colors[i]));
     }
     return chart;
+  }
+
+  private static boolean mediansAgree(TimedComparison row) {
+    return row.wasEmulated()
+        && Stream.concat(
+                row.medians().values().stream(),
+                row.processes().stream().map(TimedComparison.ProcessTime::medians))
+            .allMatch(
+                both -> both != null && both.error() != null && Math.abs(both.error()) <= 0.15);
   }
 
   private static int collapsed(List<TimedOutcome> runs) {
