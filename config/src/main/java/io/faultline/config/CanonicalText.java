@@ -72,6 +72,9 @@ final class CanonicalText {
     }
     root.whole("seed", experiment.seed());
     root.text("interleaving", experiment.interleaving().toString());
+    if (!experiment.schedule().isEmpty()) {
+      root.text(Schedule.KEY, experiment.schedule().toString());
+    }
     Node jitter = root.child("jitter");
     experiment.jitter().print(jitter);
     if (!experiment.deviceJitter().equals(experiment.jitter())) {

@@ -39,6 +39,7 @@ import java.util.TreeSet;
  * @param patches pending patches that are applied to the kernel
  * @param seed what every generator of the machine is derived from
  * @param interleaving the order of actors within an instant
+ * @param schedule where threads are held
  * @param jitter how CPU times vary
  * @param deviceJitter how device times vary
  * @param parameters the parameters of user classes, in the order of classes and names
@@ -67,6 +68,7 @@ public record Experiment(
     PatchesSpec patches,
     long seed,
     Interleaving interleaving,
+    Schedule schedule,
     JitterSpec jitter,
     JitterSpec deviceJitter,
     List<ClassParameter> parameters) {
@@ -99,7 +101,7 @@ public record Experiment(
 
   /** This with the parameters of its user classes. */
   Experiment withParameters(List<ClassParameter> others) {
-    return with(machine, groups, processes, seed, interleaving, others);
+    return with(machine, groups, processes, seed, interleaving, schedule, others);
   }
 
   /** The hierarchy of the cgroups. Each call builds it anew. */
@@ -183,6 +185,11 @@ public record Experiment(
     return with(processes, seed, order);
   }
 
+  /** This with another schedule. */
+  public Experiment scheduled(Schedule holds) {
+    return with(machine, groups, processes, seed, interleaving, holds, parameters);
+  }
+
   /** This with so much memory in the machine and in each of its groups, and low watermarks. */
   Experiment withMemory(long pages) {
     MachineSpec larger =
@@ -229,6 +236,7 @@ public record Experiment(
         processes,
         seed,
         interleaving,
+        Schedule.NONE,
         parameters);
   }
 
@@ -247,7 +255,7 @@ public record Experiment(
   }
 
   private Experiment with(List<ProcessSpec> others, long otherSeed, Interleaving order) {
-    return with(machine, groups, others, otherSeed, order, parameters);
+    return with(machine, groups, others, otherSeed, order, schedule, parameters);
   }
 
   private Experiment with(
@@ -256,6 +264,7 @@ public record Experiment(
       List<ProcessSpec> others,
       long otherSeed,
       Interleaving order,
+      Schedule holds,
       List<ClassParameter> otherParameters) {
     return new Experiment(
         name,
@@ -281,6 +290,7 @@ public record Experiment(
         patches,
         otherSeed,
         order,
+        holds,
         jitter,
         deviceJitter,
         otherParameters);

@@ -89,6 +89,7 @@ final class ExperimentAssembly {
             PatchesSpec.read(root),
             seed,
             Interleaving.read(root),
+            Schedule.read(root, Interleaving.read(root)),
             JitterSpec.read(root.section("jitter")),
             JitterSpec.readForDevices(root.section("jitter")),
             List.of());

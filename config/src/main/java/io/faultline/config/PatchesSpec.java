@@ -12,10 +12,14 @@ import java.util.TreeMap;
  *
  * @param zswapReadaheadBypass whether a fault on a page in zswap reads that page alone
  * @param mglruSwappiness whether MGLRU divides its scan between anonymous and file pages
+ * @param zswapSkipsRecheck whether zswap's writeback does not check that its entry is still there
  * @param locks into how many parts each lock of a class is split; 0 if the class is removed
  */
 public record PatchesSpec(
-    boolean zswapReadaheadBypass, boolean mglruSwappiness, SortedMap<LockClass, Integer> locks) {
+    boolean zswapReadaheadBypass,
+    boolean mglruSwappiness,
+    boolean zswapSkipsRecheck,
+    SortedMap<LockClass, Integer> locks) {
 
   private static final String REMOVED = "removed";
   private static final int MOST_WAYS = 1024;
@@ -27,6 +31,7 @@ public record PatchesSpec(
     return new PatchesSpec(
         section.flag("zswap-readahead-bypass"),
         section.flag("mglru-swappiness"),
+        section.flag("zswap-skip-recheck"),
         locks(section.section("locks")));
   }
 
@@ -53,7 +58,7 @@ public record PatchesSpec(
 
   /** Whether any patch is applied. */
   public boolean any() {
-    return zswapReadaheadBypass || mglruSwappiness || !locks.isEmpty();
+    return zswapReadaheadBypass || mglruSwappiness || zswapSkipsRecheck || !locks.isEmpty();
   }
 
   /** Prints the patches that are applied, so that a new one changes no other experiment's text. */
@@ -63,6 +68,9 @@ public record PatchesSpec(
     }
     if (mglruSwappiness) {
       node.flag("mglru-swappiness", true);
+    }
+    if (zswapSkipsRecheck) {
+      node.flag("zswap-skip-recheck", true);
     }
     if (!locks.isEmpty()) {
       Node changed = node.child("locks");

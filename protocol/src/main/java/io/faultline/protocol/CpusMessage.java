@@ -58,6 +58,12 @@ public sealed interface CpusMessage {
   /** A running task sleeps on a page that another task is reading, and for the same reason. */
   record SleepBehind(int task, int reader) implements CpusMessage {}
 
+  /** A thread is preempted in the kernel, and does not run again until its {@link Release}. */
+  record Hold(int task) implements CpusMessage {}
+
+  /** A thread that was held wants to run again. */
+  record Release(int task, ActorRef<? super Dispatched> replyTo) implements CpusMessage {}
+
   /** A running thread has used up its time slice. It runs again at once if nobody waits. */
   record Yield(int task, ActorRef<? super Dispatched> replyTo) implements CpusMessage {}
 

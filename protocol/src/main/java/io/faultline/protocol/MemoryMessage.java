@@ -289,6 +289,9 @@ public sealed interface MemoryMessage {
    */
   record ReadsAwaited(boolean any) implements MemoryMessage {}
 
+  /** A thread is held at a preemption point, or has a CPU again after that. */
+  record ThreadHeld(int thread, boolean held) implements MemoryMessage {}
+
   /**
    * A fault has met a slot that waits for its charge. Answered with {@link
    * SwapCacheMessage.AtLimit}.

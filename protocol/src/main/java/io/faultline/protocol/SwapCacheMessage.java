@@ -38,6 +38,7 @@ public sealed interface SwapCacheMessage
         SwapCacheMessage.Loaded,
         SwapCacheMessage.InZswap,
         SwapCacheMessage.WriteBack,
+        SwapCacheMessage.WriteBackRechecked,
         SwapCacheMessage.BeginZramRequests,
         SwapCacheMessage.ZramRequestDue,
         SwapCacheMessage.ZramWorked,
@@ -314,6 +315,13 @@ public sealed interface SwapCacheMessage
    */
   record WriteBack(int writeback, long entry, int content, boolean forReclaim)
       implements SwapCacheMessage {}
+
+  /**
+   * A {@link WriteBack} after a pause, in which zswap may have lost the entry.
+   *
+   * @param same false if zswap has found that the slot has another entry by now, or none
+   */
+  record WriteBackRechecked(WriteBack asked, boolean same) implements SwapCacheMessage {}
 
   /**
    * Memory has nothing to reclaim, unless pages are being read. Answered with {@link

@@ -29,7 +29,12 @@ public record SwapFault(
      */
     OBJECT,
     /** {@code swapoff} brings it in: no fault, but the same way in; it gives the slot up. */
-    UNUSE
+    UNUSE,
+    /**
+     * Another thread took the PTE over while this one was held after its miss. The fault still
+     * reads its window, but maps nothing, because {@code pte_same} fails.
+     */
+    OVERTAKEN
   }
 
   /** Whether the page gives up its slot, for which it must not be under writeback. */
@@ -40,6 +45,16 @@ public record SwapFault(
   /** Whether {@code swapoff} wants the page. */
   public boolean unuse() {
     return cause == Cause.UNUSE;
+  }
+
+  /** Whether another thread has taken the PTE over. */
+  public boolean isOvertaken() {
+    return cause == Cause.OVERTAKEN;
+  }
+
+  /** This fault after another thread has taken the PTE over. */
+  public SwapFault overtaken() {
+    return new SwapFault(task, cpu, vma, page, entry, Cause.OVERTAKEN, replyTo);
   }
 
   /** The same for another page of a large folio. */

@@ -13,6 +13,9 @@ public sealed interface VmaMessage
         VmaMessage.Touch,
         VmaMessage.Replay,
         VmaMessage.FaultEntered,
+        VmaMessage.FaultPreempted,
+        VmaMessage.RetryFault,
+        VmaMessage.CheckPte,
         VmaMessage.Found,
         VmaMessage.FoundRun,
         VmaMessage.Missed,
@@ -54,6 +57,20 @@ public sealed interface VmaMessage
    */
   record Populate(int cpu, ActorRef<? super ProcessMessage.VmaPopulated> replyTo)
       implements VmaMessage {}
+
+  /**
+   * A task is held in a fault before it has locked a page, so other faults need not wait for it.
+   */
+  record FaultPreempted(int task) implements VmaMessage {}
+
+  /** A task that was held before its lookup continues, and reads its PTE again. */
+  record RetryFault(int task) implements VmaMessage {}
+
+  /** A task that was held after its miss continues. If its PTE is unchanged, it takes it back. */
+  record CheckPte(SwapFault fault, ActorRef<? super PteChecked> replyTo) implements VmaMessage {}
+
+  /** Answers {@link CheckPte}. */
+  record PteChecked(int task, boolean same) {}
 
   /** The CPU time that populating some pages took has passed. */
   record PopulateOn() implements VmaMessage {}

@@ -85,6 +85,12 @@ public sealed interface ZswapMessage {
   record Shrink(int job, int group, int priority, ActorRef<? super MemoryMessage.Shrunk> replyTo)
       implements ZswapMessage {}
 
+  /**
+   * A thread continues that was held after it had chosen an entry for writeback. The swap cache is
+   * told {@link SwapCacheMessage.WriteBackRechecked}.
+   */
+  record WritebackResumes(SwapCacheMessage.WriteBack asked) implements ZswapMessage {}
+
   /** The CPU time of a writeback has passed, and the shrinker's walk goes on. */
   record ShrinkGoesOn(int writeback) implements ZswapMessage {}
 

@@ -1,27 +1,40 @@
 package io.faultline.testkit;
 
+import static io.faultline.testkit.Names.place;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.faultline.actors.machine.Invariant;
+import io.faultline.actors.machine.Machine;
 import io.faultline.actors.machine.MachineMetrics;
 import io.faultline.actors.machine.MachineReport;
-import io.faultline.actors.observe.VmstatItem;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.assertj.core.api.AbstractDoubleAssert;
 import org.assertj.core.api.AbstractLongAssert;
 import org.assertj.core.api.AbstractStringAssert;
 import org.assertj.core.api.MapAssert;
+import org.jspecify.annotations.Nullable;
 
 /** What a test asserts of one run. Tasks are named as in the tables, such as {@code p1.seq}. */
 public final class RunAssert {
 
-  private final Scenario scenario;
+  /** Null if a test has stepped the run. */
+  private final @Nullable Scenario scenario;
+
   private final MachineReport report;
+  private final Supplier<String> interleaving;
 
   private RunAssert(Scenario scenario) {
     this.scenario = scenario;
     this.report = scenario.run();
+    this.interleaving = scenario::interleaving;
+  }
+
+  RunAssert(Machine stepped, MachineReport report) {
+    this.scenario = null;
+    this.report = report;
+    this.interleaving = stepped::interleaving;
   }
 
   /**
@@ -31,10 +44,20 @@ public final class RunAssert {
     return new RunAssert(scenario);
   }
 
-  /** No page, slot, charge or hit was lost or made up. */
+  /** No page, slot, charge or hit was lost or made up. A failure shows the interleaving. */
   public RunAssert keepsInvariants() {
-    assertThat(report.invariants()).as("invariants").allMatch(Invariant::holds);
+    if (!report.invariantsHold()) {
+      throw new AssertionError(violations(report) + interleaving.get());
+    }
     return this;
+  }
+
+  /** A line for each invariant that does not hold. */
+  static String violations(MachineReport report) {
+    return report.invariants().stream()
+        .filter(invariant -> !invariant.holds())
+        .map(invariant -> invariant.detail() + " (invariant: " + invariant.name() + ")\n")
+        .collect(Collectors.joining());
   }
 
   /** The OOM killer killed nobody. */
@@ -45,6 +68,10 @@ public final class RunAssert {
 
   /** A second run delivers the same messages at the same times. */
   public RunAssert repeats() {
+    if (scenario == null) {
+      throw new IllegalStateException(
+          "a stepped run cannot repeat itself; step a second one and compare the event hashes");
+    }
     return hasTheEventsOf(scenario);
   }
 
@@ -64,9 +91,7 @@ public final class RunAssert {
 
   /** A counter of {@code /proc/vmstat}, such as {@code pswpin}. */
   public AbstractLongAssert<?> counter(String name) {
-    List<VmstatItem> all = List.of(VmstatItem.values());
-    VmstatItem item = all.get(place(name, all.stream().map(VmstatItem::kernelName).toList()));
-    return assertThat(report.vmstat().get(item)).as(name);
+    return assertThat(report.vmstat().get(Names.counter(name))).as(name);
   }
 
   /**
@@ -119,13 +144,5 @@ public final class RunAssert {
     return report
         .tasks()
         .get(place(name, report.ledger().names().subList(0, report.tasks().size())));
-  }
-
-  private static int place(String name, List<String> among) {
-    if (!among.contains(name)) {
-      throw new IllegalArgumentException(
-          "there is no " + name + "; the choices are " + String.join(", ", among));
-    }
-    return among.indexOf(name);
   }
 }

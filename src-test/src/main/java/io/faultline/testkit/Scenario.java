@@ -1,14 +1,19 @@
 package io.faultline.testkit;
 
 import com.typesafe.config.ConfigUtil;
+import io.faultline.actors.hold.Director;
 import io.faultline.actors.machine.Machine;
 import io.faultline.actors.machine.MachineReport;
 import io.faultline.actors.memory.lru.EvictionPolicy;
 import io.faultline.actors.readahead.ReadaheadHeuristic;
 import io.faultline.actors.swap.SlotAllocator;
+import io.faultline.actors.virtualtime.Deadlock;
 import io.faultline.actors.virtualtime.Delivery;
+import io.faultline.actors.virtualtime.MachineFailure;
 import io.faultline.actors.zswap.ShrinkerProtection;
+import io.faultline.config.Experiment;
 import io.faultline.config.ExperimentReader;
+import io.faultline.config.Interleaving;
 import io.faultline.config.OwnClasses;
 import io.faultline.lab.input.Inputs;
 import java.nio.file.Path;
@@ -16,10 +21,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** A whole machine as a test states it; {@link RunAssert#assertThatRun} runs it. Immutable. */
 public final class Scenario {
+
+  private static final int MOST_RUNS = 10_000;
 
   private final ExperimentReader reader;
   private final boolean checkedAlways;
@@ -120,12 +128,74 @@ public final class Scenario {
     return new Scenario(reader, checkedAlways, Delivery.FAST, sources, compiled);
   }
 
-  MachineReport run() {
-    return compiled == null ? emulate() : OwnClasses.using(compiled, this::emulate);
+  /**
+   * This with threads held as a schedule says, such as {@code "p.a/swapin_readahead/3"}. {@link
+   * Outcome#schedule} gives such a text.
+   */
+  public Scenario withSchedule(String schedule) {
+    return set("schedule=" + ConfigUtil.quoteString(schedule));
   }
 
-  private MachineReport emulate() {
-    Machine machine = new Machine(reader.read()).deliveredBy(delivery).withEventHash();
-    return (checkedAlways ? machine.checkingAlways() : machine).run();
+  /**
+   * Runs the setup phase, and returns the machine at the start of the measured phase. Close it
+   * afterwards.
+   */
+  public SteppedMachine start() {
+    return withClasses(() -> new SteppedMachine(machine(reader.read()).withEventHash()));
+  }
+
+  /** Like {@link #explore(int, int)}, with at most 10,000 runs. */
+  public Exploration explore(int holds) {
+    return explore(holds, MOST_RUNS);
+  }
+
+  /**
+   * Runs every schedule with up to so many holds, those with fewer holds first. The search stops at
+   * the first failure. A run with n events has about n schedules with one hold, and n * n / 2 with
+   * two.
+   */
+  public Exploration explore(int holds, int mostRuns) {
+    return withClasses(
+        () -> new Explorer(reader.read(), withFastDelivery()::machine, holds, mostRuns).explore());
+  }
+
+  /** Runs this to its end. If it has a schedule, a failure shows the interleaving. */
+  MachineReport run() {
+    return withClasses(
+        () -> {
+          Experiment experiment = reader.read();
+          Machine machine = machine(experiment).withEventHash();
+          try {
+            return machine.run();
+          } catch (MachineFailure | Deadlock thrown) {
+            if (experiment.schedule().isEmpty()) {
+              throw thrown;
+            }
+            throw new AssertionError(thrown.getMessage() + "\n" + machine.interleaving(), thrown);
+          }
+        });
+  }
+
+  /** The interleaving, from a second run; empty if a second run would differ. */
+  String interleaving() {
+    return withClasses(
+        () -> {
+          Experiment experiment = reader.read();
+          if (experiment.interleaving() instanceof Interleaving.Parallel) {
+            return "";
+          }
+          Machine machine = machine(experiment).directedBy(new Director() {});
+          machine.run();
+          return machine.interleaving();
+        });
+  }
+
+  private <T> T withClasses(Supplier<T> action) {
+    return compiled == null ? action.get() : OwnClasses.using(compiled, action);
+  }
+
+  private Machine machine(Experiment experiment) {
+    Machine machine = new Machine(experiment).deliveredBy(delivery);
+    return checkedAlways ? machine.checkingAlways() : machine;
   }
 }

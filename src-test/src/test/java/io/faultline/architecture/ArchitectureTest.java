@@ -86,6 +86,7 @@ class ArchitectureTest {
                 "swapoff",
                 "workload",
                 "daemon",
+                "hold",
                 "machine"))
         .check(PRODUCTION);
   }

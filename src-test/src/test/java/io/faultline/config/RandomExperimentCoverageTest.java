@@ -26,8 +26,12 @@ import org.junit.jupiter.api.Test;
  */
 class RandomExperimentCoverageTest {
 
-  /** The checksum only makes the reader refuse a changed trace. It has no effect on a run. */
-  private static final Set<String> EXCEPTIONS = Set.of("processes.NAME.sha256");
+  /**
+   * The checksum only makes the reader refuse a changed trace. It has no effect on a run. A
+   * schedule has to fit its run, so {@code RandomHoldsTest} draws it from the steps of these
+   * experiments.
+   */
+  private static final Set<String> EXCEPTIONS = Set.of("processes.NAME.sha256", "schedule");
 
   /** A type that is not listed here is taken for a list of values. */
   private static final Pattern OPEN_TYPE =

@@ -139,6 +139,7 @@ public final class RandomExperiment {
     evictionPolicy();
     cpuModel();
     lockPatches();
+    lines.add(dice.maybe(20, "patches.zswap-skip-recheck", "true false"));
     return lines.stream()
         .filter(line -> !line.isEmpty() && !line.endsWith("{  }"))
         .collect(Collectors.joining("\n", "", "\n"));

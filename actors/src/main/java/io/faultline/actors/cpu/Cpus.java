@@ -78,6 +78,9 @@ public final class Cpus extends MachineActor<CpusMessage> {
   /** The tasks that sleep or wait for a CPU in the middle of direct reclaim. */
   private final BitSet inReclaim = new BitSet();
 
+  /** The threads that a hold has taken off a CPU. */
+  private final BitSet held = new BitSet();
+
   private @Nullable ActorRef<? super CpusContended> watcher;
 
   private Cpus(
@@ -213,6 +216,10 @@ public final class Cpus extends MachineActor<CpusMessage> {
       replay.countHitsAt(count.statistics());
     } else if (message instanceof TakeTurns) {
       turns.begin();
+    } else if (message instanceof CpusMessage.Hold hold) {
+      hold(index(hold.task()));
+    } else if (message instanceof CpusMessage.Release release) {
+      release(release);
     } else {
       throw unhandled(message);
     }
@@ -245,6 +252,27 @@ public final class Cpus extends MachineActor<CpusMessage> {
     }
     psi.sleeps(task, reason, clock.now());
     leave(task, false);
+  }
+
+  /** Like a task that waits in direct reclaim, the thread keeps the time slice that it was told. */
+  private void hold(int task) {
+    if (queue.cpuOf(task) != CpuQueue.NONE) {
+      held.set(task);
+      inReclaim.set(task);
+      psi.waits(task, queue.cpuOf(task), clock.now());
+      leave(task, false);
+    }
+  }
+
+  /** A thread that had no CPU of its own when it was held needs none to continue. */
+  private void release(CpusMessage.Release release) {
+    int task = index(release.task());
+    if (held.get(task)) {
+      held.clear(task);
+      wake(Ready.inKernel(release.task(), release.replyTo()));
+    } else {
+      release.replyTo().tell(new Dispatched(release.task(), queue.lastCpu(task), sliceEnds[task]));
+    }
   }
 
   private void interrupt(int task) {

@@ -9,6 +9,7 @@ import io.faultline.actors.swap.CachedFrames;
 import io.faultline.actors.swap.SlotTable;
 import io.faultline.actors.vma.PageTable;
 import io.faultline.actors.vma.VmaState;
+import io.faultline.actors.vma.WrongContent;
 import io.faultline.actors.zswap.ZswapEntries;
 import io.faultline.actors.zswap.ZswapPool;
 import io.faultline.config.GroupSpec;
@@ -18,6 +19,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
 
 /**
  * Conservation: what can be checked of a machine whenever no message is under way. Every check
@@ -376,11 +379,19 @@ final class Invariants {
   }
 
   private void checkContents() {
-    for (VmaState vma : machine.vmas) {
-      if (vma.table().mismatches() > 0) {
-        violated(
-            vma.table().mismatches() + " pages of " + vma.name() + " came back with other content");
-      }
+    long wrong = machine.vmas.stream().mapToLong(each -> each.table().mismatches()).sum();
+    VmaState vma = machine.firstWithWrongContent();
+    if (vma != null) {
+      WrongContent first = Objects.requireNonNull(vma.table().firstMismatch());
+      violated(
+          vma,
+          first.page(),
+          String.format(
+              Locale.ROOT,
+              " came back from slot %s with other content at %.3f us%s",
+              SwapEntry.toString(first.entry()),
+              first.nanos() / 1e3,
+              wrong == 1 ? "" : ", and this happened " + wrong + " times in all"));
     }
   }
 }

@@ -2,6 +2,10 @@ package io.faultline.actors.machine;
 
 import akka.actor.typed.ActorRef;
 import io.faultline.actors.cpu.Turn;
+import io.faultline.actors.hold.Director;
+import io.faultline.actors.hold.Holds;
+import io.faultline.actors.hold.Step;
+import io.faultline.actors.hold.StepTable;
 import io.faultline.actors.memory.Group;
 import io.faultline.actors.observe.DecisionLog;
 import io.faultline.actors.observe.DeliveryLog;
@@ -12,11 +16,15 @@ import io.faultline.actors.virtualtime.DeliveryListener;
 import io.faultline.actors.virtualtime.SpareRuntimes;
 import io.faultline.actors.virtualtime.VirtualRuntime;
 import io.faultline.actors.vma.PageTable;
+import io.faultline.actors.vma.VmaState;
+import io.faultline.actors.vma.WrongContent;
+import io.faultline.config.ConfigError;
 import io.faultline.config.Experiment;
 import io.faultline.config.Init;
 import io.faultline.config.Interleaving;
 import io.faultline.config.Lru;
 import io.faultline.config.ObjectSpec;
+import io.faultline.config.Schedule;
 import io.faultline.protocol.CpusMessage;
 import io.faultline.protocol.SwapEntry;
 import io.faultline.protocol.WorkloadMessage;
@@ -43,6 +51,8 @@ public final class Machine {
   private @Nullable Spectator spectator;
   private @Nullable Tracing tracing;
   private @Nullable DeliveryListener follower;
+  private @Nullable Director director;
+  private @Nullable Holds holds;
   private boolean measuring;
   private boolean checkAlways;
   private boolean stepByStep;
@@ -57,11 +67,50 @@ public final class Machine {
   /**
    * A machine that has not run.
    *
-   * @throws io.faultline.config.ConfigError if the experiment names a heuristic that does not exist
+   * @throws io.faultline.config.ConfigError if the experiment names a heuristic or a thread that
+   *     does not exist
    */
   public Machine(Experiment experiment) {
     this.experiment = experiment;
     this.state = new MachineState(experiment);
+    if (!experiment.schedule().isEmpty()) {
+      inspection().requireThreadsOf(experiment.schedule());
+      directedBy(new Director() {});
+    }
+  }
+
+  /**
+   * Lets somebody hold threads, and logs the {@link #steps}. The machine runs {@link #stepByStep}.
+   *
+   * @throws ConfigError if the interleaving is parallel
+   */
+  public Machine directedBy(Director somebody) {
+    if (experiment.interleaving() instanceof Interleaving.Parallel) {
+      throw new ConfigError(
+          "threads can be held only with interleaving = fifo or shuffled, not "
+              + experiment.interleaving());
+    }
+    director = somebody;
+    return stepByStep();
+  }
+
+  /** What can be read while a {@link Director} is being called. */
+  public Inspection inspection() {
+    return new Inspection(state);
+  }
+
+  /** The steps so far, also after a failure; empty without a schedule or a director. */
+  public List<Step> steps() {
+    return holds == null ? List.of() : holds.steps();
+  }
+
+  /** The steps as a table. After wrong content, it ends there and concentrates on that slot. */
+  public String interleaving() {
+    VmaState vma = state.firstWithWrongContent();
+    WrongContent wrong = vma == null ? null : vma.table().firstMismatch();
+    return wrong == null
+        ? StepTable.of(steps())
+        : StepTable.ofSlot(steps(), wrong.entry(), wrong.nanos());
   }
 
   /**
@@ -280,12 +329,24 @@ public final class Machine {
     state.clock(runtime::now);
     Measurement measurement = new Measurement(state, mapSlots);
     runtime.onQuiescent(now -> onQuiescent(runtime, measurement, now));
-    MachineWiring wiring = new MachineWiring(experiment, state, runtime, turns);
+    state.vmas.forEach(vma -> vma.table().clock(() -> runtime.now() - measurement.beganAt()));
+    holds = director == null ? null : new Holds(experiment.schedule(), director, runtime);
+    MachineWiring wiring =
+        new MachineWiring(experiment, state, runtime, turns, holds, new Arrivals(state));
     Workload.Plan plan = state.plan(layout != null, primers());
     ActorRef<WorkloadMessage> workload =
         runtime.wire(
             context -> wiring.spawn(context, plan, cpus -> milestones(runtime, measurement, cpus)));
     runtime.run(() -> workload.tell(new WorkloadMessage.Begin()));
+    if (holds != null && spectator == null && !holds.unreached().isEmpty()) {
+      Schedule.Hold hold = holds.unreached().get(0);
+      throw new ConfigError(
+          "the schedule has the hold "
+              + hold
+              + ", but the run ended before "
+              + hold.thread()
+              + " got there; a schedule fits only the experiment and the seed that it was made for");
+    }
     return measurement.report(runtime, eventHash);
   }
 
@@ -327,6 +388,8 @@ public final class Machine {
     boolean seenEnough = measuring && spectator != null && !spectator.atRest(now, finished);
     if (finished || seenEnough) {
       runtime.stop();
+    } else if (holds != null) {
+      holds.atRest(runtime.nextEventAt());
     }
   }
 
@@ -371,6 +434,9 @@ public final class Machine {
           tracing.begin(runtime.now());
         }
         onMeasuring.run();
+        if (holds != null) {
+          holds.begin();
+        }
       }
 
       @Override

@@ -53,6 +53,7 @@ import io.faultline.protocol.KernelThreads;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -183,6 +184,9 @@ final class MachineState {
             .orElse(null);
     if (zswap != null) {
       zswap.locks(new ZswapLocks(newLocks(), kernel, lockScale, areaPages));
+      if (experiment.patches().zswapSkipsRecheck()) {
+        zswap.skipRecheck();
+      }
     }
     tlb = new Tlb(new PageTableUsers(this), machine.cpus(), kernel, machine.cpu().model());
   }
@@ -499,6 +503,16 @@ final class MachineState {
   void clock(LongSupplier now) {
     swapCache.use().clock(now);
     ledgers().forEach(ledger -> ledger.clock(now));
+  }
+
+  /** The VMA in which a page first came back with wrong content; null if none has. */
+  @Nullable VmaState firstWithWrongContent() {
+    return vmas.stream()
+        .filter(vma -> vma.table().firstMismatch() != null)
+        .min(
+            Comparator.comparingLong(
+                vma -> Objects.requireNonNull(vma.table().firstMismatch()).nanos()))
+        .orElse(null);
   }
 
   /** The machine's counters, as they stand. */

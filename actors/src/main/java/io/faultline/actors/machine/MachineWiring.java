@@ -6,6 +6,8 @@ import akka.actor.typed.javadsl.ActorContext;
 import io.faultline.actors.cpu.Cpus;
 import io.faultline.actors.cpu.Turn;
 import io.faultline.actors.filemap.PageCache;
+import io.faultline.actors.hold.Arrival;
+import io.faultline.actors.hold.Holds;
 import io.faultline.actors.memory.FreeBlocks;
 import io.faultline.actors.memory.LruTraits;
 import io.faultline.actors.memory.Memory;
@@ -53,9 +55,18 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Makes the actors of a machine, each with those that it tells. */
+/**
+ * Makes the actors of a machine, each with those that it tells.
+ *
+ * @param holds null if no thread can be held
+ */
 record MachineWiring(
-    Experiment experiment, MachineState state, VirtualRuntime runtime, List<Turn> turns) {
+    Experiment experiment,
+    MachineState state,
+    VirtualRuntime runtime,
+    List<Turn> turns,
+    @Nullable Holds holds,
+    Arrivals arrivals) {
 
   /** All of them; who hears {@link WorkloadMessage.Begin} sets them going. */
   ActorRef<WorkloadMessage> spawn(
@@ -120,9 +131,11 @@ record MachineWiring(
         memory.tell(new MemoryMessage.AddDrive(devices.get(i)));
       }
     }
+    ActorRef<ZswapMessage> zswap = zswap(context, memory, runtime, cpus);
     ActorRef<SwapCacheMessage> swapCache =
-        actor(
+        holdable(
             context,
+            arrivals::atSwap,
             SwapCache.create(
                 state.swapCache,
                 new SwapCache.Surroundings(
@@ -134,14 +147,18 @@ record MachineWiring(
                     runtime,
                     WorkAccount.withoutJitter(machine.cpu().effectiveCosts()),
                     KernelRule.SWAPPED_IN_STORE_KEEPS_SLOT.in(experiment.kernel()),
-                    zswap(context, memory, runtime, cpus))),
+                    zswap)),
             "swap-cache");
+    if (holds != null) {
+      holds.spawn(context, cpus, memory, zswap);
+    }
     List<ActorRef<VmaMessage>> vmas = new ArrayList<>();
     state.vmas.forEach(
         vma ->
             vmas.add(
-                actor(
+                holdable(
                     context,
+                    message -> arrivals.atVma(vma, message),
                     Vma.create(
                         vma,
                         new Vma.Surroundings(
@@ -209,8 +226,9 @@ record MachineWiring(
       ActorRef<CpusMessage> cpus) {
     return state.zswap == null
         ? null
-        : actor(
+        : holdable(
             context,
+            arrivals::atSwap,
             Zswap.create(state.zswap, new Zswap.Surroundings(memory, runtime, cpus)),
             "zswap");
   }
@@ -225,8 +243,9 @@ record MachineWiring(
       boolean byAddresses = state.scopes.byAddresses(statistics.size());
       String name = state.scopes.name(statistics.size());
       statistics.add(
-          actor(
+          holdable(
               context,
+              arrivals::atSwap,
               ReadaheadStatistics.create(
                   scope, experiment.machine().pageCluster(), byAddresses, line),
               name));
@@ -363,6 +382,15 @@ record MachineWiring(
 
   private <T> ActorRef<T> actor(ActorContext<?> context, Behavior<T> behavior, String name) {
     return runtime.shortcut(context.spawn(behavior, name));
+  }
+
+  /** An actor at whose messages threads can be held. */
+  private <T> ActorRef<T> holdable(
+      ActorContext<?> context,
+      Function<Object, @Nullable Arrival> arrival,
+      Behavior<T> behavior,
+      String name) {
+    return actor(context, holds == null ? behavior : holds.around(behavior, arrival), name);
   }
 
   private WorkAccount workAccount(String actor) {

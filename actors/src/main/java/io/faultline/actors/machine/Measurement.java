@@ -87,6 +87,11 @@ final class Measurement {
     zswapBefore = state.zswap == null ? null : state.zswap.reading();
   }
 
+  /** When the phase began; 0 before that. */
+  long beganAt() {
+    return measuredFrom;
+  }
+
   /** Samples where pages lie, if that is due. */
   void sample(long now, VirtualRuntime runtime) {
     if (placements.due(now)) {

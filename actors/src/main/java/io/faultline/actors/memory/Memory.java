@@ -307,6 +307,8 @@ public final class Memory extends MachineActor<MemoryMessage> {
       lru.flushStats(groups.get(flush.group()));
     } else if (message instanceof ReadsAwaited awaited) {
       charges.readsAwaited(awaited.any());
+    } else if (message instanceof MemoryMessage.ThreadHeld thread) {
+      jobs.held(thread.thread(), thread.held());
     } else if (message instanceof MemoryMessage.ThrottleExpired) {
       wakeThrottled();
     } else if (message instanceof MemoryMessage.WhoIsAtLimit asked) {

@@ -6,6 +6,7 @@ import io.faultline.actors.swap.FolioStat;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** What memory owns. */
@@ -43,6 +44,11 @@ public final class MemoryState {
   /** The task whose direct reclaim has a number; -1 if no direct reclaim has it. */
   public int reclaimingTask(int job) {
     return reclaims == null ? -1 : reclaims.taskOf(job);
+  }
+
+  /** The task or kswapd that does a reclaim; {@code MemoryMessage.NO_TASK} for any other thread. */
+  public int reclaimingThread(int job) {
+    return Objects.requireNonNull(reclaims).threadOf(job);
   }
 
   /** All page frames. */

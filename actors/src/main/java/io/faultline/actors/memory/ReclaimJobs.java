@@ -2,11 +2,15 @@ package io.faultline.actors.memory;
 
 import akka.actor.typed.ActorRef;
 import io.faultline.actors.work.WorkAccount;
+import io.faultline.protocol.KernelThreads;
+import io.faultline.protocol.MemoryMessage;
 import io.faultline.protocol.WorkloadMessage.PushedOut;
 import io.faultline.protocol.Writers;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +28,7 @@ final class ReclaimJobs {
 
   private final List<@Nullable ReclaimJob> jobs = new ArrayList<>();
   private final BitSet taken = new BitSet();
+  private final Set<Integer> held = new TreeSet<>();
   private int underWay;
 
   /**
@@ -55,14 +60,35 @@ final class ReclaimJobs {
     return job != null && job.requester instanceof PendingCharge charge ? charge.task : -1;
   }
 
+  /** The task or kswapd that does a reclaim; {@link MemoryMessage#NO_TASK} for any other thread. */
+  int threadOf(int number) {
+    ReclaimJob job = get(number);
+    if (job.requester instanceof Requester.Advice advice) {
+      return advice.asked().rest().range().task();
+    }
+    return job.kswapd() ? KernelThreads.KSWAPD : taskOf(number);
+  }
+
   /** Reclaims that are under way, those that wait for something among them. */
   int underWay() {
     return underWay;
   }
 
-  /** Direct reclaims whose tasks wait for a CPU between two batches. */
+  /** Reclaims whose threads wait for a CPU, between two batches or because they are held. */
   int waitingForCpu() {
-    return (int) jobs.stream().filter(job -> job != null && job.waitsForCpu).count();
+    return (int) jobs.stream().filter(job -> job != null && hasNoCpu(job)).count();
+  }
+
+  private boolean hasNoCpu(ReclaimJob job) {
+    return job.waitsForCpu || held.contains(threadOf(job.number));
+  }
+
+  void held(int thread, boolean isHeld) {
+    if (isHeld) {
+      held.add(thread);
+    } else {
+      held.remove(thread);
+    }
   }
 
   /** A direct reclaim in the subtree of a cgroup that is at its limit. */

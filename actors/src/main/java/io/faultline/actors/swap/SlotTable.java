@@ -148,7 +148,8 @@ public final class SlotTable {
     return flag(entry, LOCKED);
   }
 
-  boolean writeback(long entry) {
+  /** Whether the page is being written. */
+  public boolean writeback(long entry) {
     return flag(entry, WRITEBACK);
   }
 
@@ -157,7 +158,7 @@ public final class SlotTable {
   }
 
   /** Whether the page is being read, or zswap is being asked to store it. */
-  boolean busy(long entry) {
+  public boolean busy(long entry) {
     return flag(entry, LOCKED | STORING);
   }
 

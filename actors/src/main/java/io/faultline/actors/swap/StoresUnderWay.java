@@ -3,6 +3,7 @@ package io.faultline.actors.swap;
 import io.faultline.protocol.MemoryMessage.Fate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Evictions whose pages zswap has been asked to store, each under a number. */
@@ -29,6 +30,11 @@ public final class StoresUnderWay {
     }
     evictions.set(number, eviction);
     return number;
+  }
+
+  /** The reclaim that waits for a store. */
+  public int jobOf(int number) {
+    return Objects.requireNonNull(evictions.get(number)).job();
   }
 
   Eviction take(int number) {

@@ -267,7 +267,7 @@ public final class SwapCache extends MachineActor<SwapCacheMessage> {
     } else if (message instanceof Stored stored) {
       pageout.stored(stored);
     } else if (message instanceof WriteBack asked) {
-      writeback.begin(asked);
+      writeback.begin(asked, true);
     } else if (message instanceof Duplicate duplicate) {
       for (long entry : duplicate.entries()) {
         slots.duplicate(entry);
@@ -312,6 +312,8 @@ public final class SwapCache extends MachineActor<SwapCacheMessage> {
       zram.begin(begin);
     } else if (message instanceof InZswap answer) {
       inZswap(answer);
+    } else if (message instanceof SwapCacheMessage.WriteBackRechecked rechecked) {
+      writeback.begin(rechecked.asked(), rechecked.same());
     } else {
       throw unhandled(message);
     }

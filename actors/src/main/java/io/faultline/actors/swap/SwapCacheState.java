@@ -2,6 +2,7 @@ package io.faultline.actors.swap;
 
 import io.faultline.actors.observe.ReadaheadUse;
 import io.faultline.actors.observe.Vmstat;
+import io.faultline.protocol.SwapFault;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
@@ -56,6 +57,12 @@ public record SwapCacheState(
   public int readerOf(int request) {
     PlugInFlight plug = plugs.get(request);
     return plug.fault() == null ? slots.reader(plug.entries()[0]) : plug.fault().task();
+  }
+
+  /** The fault that a request reads for; null if there is none, or its task sleeps. */
+  public @Nullable SwapFault runningFaultOf(int request) {
+    PlugInFlight plug = plugs.get(request);
+    return plug.asleep() ? null : plug.fault();
   }
 
   /** The same of a kernel that knows pages of zeros. */

@@ -26,6 +26,7 @@ import io.faultline.protocol.SwapEntry;
 import io.faultline.protocol.SwapFault;
 import io.faultline.protocol.VirtualClock;
 import io.faultline.protocol.VmaMessage.NoMemory;
+import io.faultline.protocol.VmaMessage.PageReady;
 import io.faultline.protocol.ZswapMessage;
 import io.faultline.protocol.ZswapMessage.Load;
 import java.util.Arrays;
@@ -437,12 +438,20 @@ final class Swapin {
   /** The end of a miss: the target is being read, or another task has read it. */
   private void waitForTarget(SwapFault fault, long cpuNanos, boolean asleep) {
     long entry = fault.entry();
-    if (!slots.cached(entry)) { // reclaim has evicted it again: read it alone
+    if (fault.isOvertaken()) {
+      PageReady nothing = new PageReady(fault, 0, true, slots.cached(entry), 0, 1);
+      if (asleep) {
+        cpus.tell(new Wake(nothing));
+      } else {
+        clock.tellAfter(cpuNanos, fault.replyTo(), nothing);
+      }
+    } else if (!slots.cached(entry)) { // reclaim has evicted it again: read it alone
       readTaken(fault, getOrTake(entry, fault, 0), cpuNanos, asleep, false);
     } else if (lock.mustWait(fault)) {
       boolean runs =
           (slots.pastCache(entry) || references.isAlone(entry))
               && !asleep
+              && slots.reader(entry) == fault.task() // Another reader may need this CPU.
               && !io.waitsForDrive(entry);
       lock.await(fault, true, runs);
       if (!asleep && !runs) {

@@ -55,10 +55,15 @@ final class ZswapWriteback {
     this.self = self;
   }
 
-  /** {@code zswap_writeback_entry}: the page enters the swap cache, unless it is there. */
-  void begin(WriteBack asked) {
+  /**
+   * {@code zswap_writeback_entry}: the page enters the swap cache, unless it is there.
+   *
+   * @param same whether zswap still has the entry that it chose. Messages keep their order, so the
+   *     slot cannot get another entry between zswap's check and this call.
+   */
+  void begin(WriteBack asked, boolean same) {
     long entry = asked.entry();
-    if (slots.free(entry) || slots.cached(entry)) {
+    if (slots.free(entry) || slots.cached(entry) || !same) {
       tellZswap(new NotWrittenBack(asked.writeback(), slots.cached(entry)));
       return;
     }

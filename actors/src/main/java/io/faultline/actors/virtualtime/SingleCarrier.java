@@ -184,6 +184,9 @@ final class SingleCarrier extends Carriers {
     if (ended) {
       return Rest.ENDED;
     }
+    if (!queue.isEmpty()) { // the listener has released a thread
+      return null;
+    }
     if (outOfTimers()) {
       return Rest.IDLE;
     }

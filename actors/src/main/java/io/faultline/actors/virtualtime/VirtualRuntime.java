@@ -341,6 +341,11 @@ public final class VirtualRuntime implements VirtualClock, AutoCloseable {
     return Shortcut.to(actor);
   }
 
+  /** When the next timer is due; {@link Long#MAX_VALUE} if none could keep the run going. */
+  public long nextEventAt() {
+    return carriers.outOfTimers() ? Long.MAX_VALUE : carriers.timers.nextAt();
+  }
+
   /** How many messages the machine's actors have received. Only at rest. */
   public long deliveries() {
     return foundation.deliveries();

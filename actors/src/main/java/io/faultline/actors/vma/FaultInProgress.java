@@ -27,6 +27,7 @@ final class FaultInProgress {
   private boolean following;
   private boolean foundSwapEntry;
   private boolean holdsPage;
+  private boolean major;
   private @Nullable Awaiting awaiting;
   private @Nullable SwappedIn unmapped;
   private Served beforeCopy = Served.MINOR;
@@ -109,6 +110,7 @@ final class FaultInProgress {
     goesOn = true;
     holdsPage = false;
     foundSwapEntry = false;
+    major = false;
   }
 
   /** The access has been made at some time, when that of the next page faults. */
@@ -216,11 +218,32 @@ final class FaultInProgress {
     walk = null;
     holdsPage = false;
     foundSwapEntry = false;
+    major = false;
   }
 
   /** The fault is the one that others on the same page wait for. */
   void holdPage() {
     holdsPage = true;
+  }
+
+  /** The fault has found a swap entry, and others on the same page no longer wait for it. */
+  void letPageGo() {
+    holdsPage = false;
+    foundSwapEntry = true;
+  }
+
+  /**
+   * Another thread has taken the PTE over.
+   *
+   * @param gotPage whether the fault's miss still gave it a page, which makes it a major fault
+   */
+  void overtaken(boolean gotPage) {
+    major |= gotPage;
+  }
+
+  /** Whether the fault has been counted as major, whatever it finds from now on. */
+  boolean isMajor() {
+    return major;
   }
 
   /** Whether other faults on a page wait for this one. */

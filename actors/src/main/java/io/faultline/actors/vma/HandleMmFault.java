@@ -123,6 +123,31 @@ final class HandleMmFault {
     resolve(fault);
   }
 
+  /** A task is held before it has locked a page. Faults that wait behind it go ahead. */
+  void preempted(int task) {
+    FaultInProgress fault = state.fault(task);
+    table.leaveFault(fault.page());
+    fault.letPageGo();
+    faults.wakeFollowers(fault);
+    zapping.goOn();
+  }
+
+  /** A task that was held before its lookup continues. */
+  void retry(int task) {
+    resolve(state.fault(task));
+  }
+
+  /** {@code pte_same} for a task that was held after its miss. */
+  void checkPte(VmaMessage.CheckPte check) {
+    SwapFault miss = check.fault();
+    int page = miss.page();
+    boolean same = table.swapped(page) && table.entry(page) == miss.entry() && !table.inFault(page);
+    if (same) {
+      faults.hold(state.fault(miss.task()));
+    }
+    check.replyTo().tell(new VmaMessage.PteChecked(miss.task(), same));
+  }
+
   private void countFault(FaultInProgress fault) {
     if (!fault.file()) {
       vmstat.count(VmstatItem.PGFAULT);
@@ -365,8 +390,13 @@ final class HandleMmFault {
       resolve(fault);
       return;
     }
-    if (ready.major() && fault.walk() == null && !fault.file()) {
+    if (ready.major() && fault.walk() == null && !fault.file() && !fault.isMajor()) {
       vmstat.count(VmstatItem.PGMAJFAULT);
+    }
+    if (ready.fault().isOvertaken()) {
+      fault.overtaken(ready.major());
+      resolve(fault);
+      return;
     }
     swappedIn(
         ready.fault(),
@@ -498,7 +528,8 @@ final class HandleMmFault {
     zapping.goOn();
   }
 
-  private void answer(FaultInProgress fault, int pages, Served served, long owed) {
+  private void answer(FaultInProgress fault, int pages, Served how, long owed) {
+    Served served = fault.isMajor() ? Served.MAJOR : how;
     long latency = served == Served.MINOR ? 0 : clock.now() + owed - fault.accessedAt();
     Served told = !fault.file() ? served : served == Served.MINOR ? Served.RESIDENT : Served.FILE;
     state.served(fault, pages, told, clock.now() + owed);

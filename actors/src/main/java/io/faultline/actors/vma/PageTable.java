@@ -2,6 +2,7 @@ package io.faultline.actors.vma;
 
 import io.faultline.protocol.SwapEntry;
 import java.util.Arrays;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,6 +54,8 @@ public final class PageTable {
   private final int rowPages;
   private final boolean object;
   private long mismatches;
+  private @Nullable WrongContent firstMismatch;
+  private LongSupplier clock = () -> 0;
   private boolean anyFolio;
   private @Nullable PmdEntries pmds;
   private UnusedPages departed = UnusedPages.NONE;
@@ -228,6 +231,22 @@ public final class PageTable {
     return mismatches;
   }
 
+  /** The first time that this happened; null if it has not. */
+  public @Nullable WrongContent firstMismatch() {
+    return firstMismatch;
+  }
+
+  /** Sets the clock that gives a mismatch its time. */
+  public void clock(LongSupplier now) {
+    clock = now;
+  }
+
+  private void checkContent(int page, int content) {
+    if (content != tag(page) && mismatches++ == 0) {
+      firstMismatch = new WrongContent(page % rowPages, entry(page), clock.getAsLong());
+    }
+  }
+
   /** Whether a fault on the page is in progress. */
   public boolean inFault(int page) {
     return (flags[page] & IN_FAULT) != 0;
@@ -373,9 +392,7 @@ public final class PageTable {
    * @param content tag of what the frame holds
    */
   public void mapSwappedIn(int page, int frame, boolean slotKept, int content, boolean write) {
-    if (content != tag(page)) {
-      mismatches++;
-    }
+    checkContent(page, content);
     frame(page, frame);
     flags[page] |= PRESENT;
     if (object) {
@@ -399,9 +416,7 @@ public final class PageTable {
    * @param content tag of what the frame holds
    */
   public void mapUnused(int page, int frame, boolean slotKept, int content) {
-    if (content != tag(page)) {
-      mismatches++;
-    }
+    checkContent(page, content);
     frame(page, frame);
     flags[page] |= PRESENT;
     flags[page] |= object ? WRITABLE : 0;

@@ -206,6 +206,12 @@ public final class Vma extends MachineActor<VmaMessage> {
     } else if (message instanceof Populate asked) {
       populate = new MmPopulate(state, asked, outside, self);
       populate.goOn();
+    } else if (message instanceof VmaMessage.FaultPreempted preempted) {
+      faults.preempted(preempted.task());
+    } else if (message instanceof VmaMessage.RetryFault retry) {
+      faults.retry(retry.task());
+    } else if (message instanceof VmaMessage.CheckPte check) {
+      faults.checkPte(check);
     } else {
       throw unhandled(message);
     }

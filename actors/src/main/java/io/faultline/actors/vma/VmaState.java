@@ -197,6 +197,11 @@ public final class VmaState {
     return fault != null && fault.inProgress() ? fault.page() : -1;
   }
 
+  /** Whether a task sleeps behind another task's fault on the same page. */
+  public boolean waitsForOtherFault(int task) {
+    return fault(task).following();
+  }
+
   /** Virtual time of the access that a task's fault is for. */
   public long accessedAt(int task) {
     return fault(task).accessedAt();

@@ -1,24 +1,34 @@
 package io.faultline.actors.zswap;
 
 import akka.actor.typed.ActorRef;
+import io.faultline.protocol.KernelThreads;
 import io.faultline.protocol.SwapCacheMessage;
 import io.faultline.protocol.SwapCacheMessage.WriteBack;
+import io.faultline.protocol.SwapCacheMessage.WriteBackRechecked;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.IntUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** Entries that the swap cache is writing back, each under a number that its answer carries. */
-final class WritebackTable {
+public final class WritebackTable {
 
   /**
    * An entry under writeback. If neither a shrinking nor a storing waits for it, the worker does.
    *
    * @param slot the slot of the entry
+   * @param entry the entry that was chosen
+   * @param content what is written
    * @param walk goes on after the writeback
    */
   record Writeback(
-      long slot, Walk walk, @Nullable Shrinking shrinking, @Nullable Storing storing) {}
+      long slot,
+      int entry,
+      int content,
+      Walk walk,
+      @Nullable Shrinking shrinking,
+      @Nullable Storing storing) {}
 
   private final ZswapEntries entries;
   private final List<@Nullable Writeback> writebacks = new ArrayList<>();
@@ -41,10 +51,51 @@ final class WritebackTable {
       writebacks.add(null);
     }
     long slot = entries.slot(entry);
-    writebacks.set(number, new Writeback(slot, walk, shrinking, storing));
+    writebacks.set(
+        number, new Writeback(slot, entry, entries.content(entry), walk, shrinking, storing));
     boolean forReclaim = shrinking != null || storing != null;
     Objects.requireNonNull(swapCache)
         .tell(new WriteBack(number, slot, entries.content(entry), forReclaim));
+  }
+
+  /**
+   * Continues a writeback whose thread was held. Meanwhile the slot may have been freed and used
+   * again, so {@code zswap_writeback_entry} checks that the tree still has the same entry (commit
+   * 04fc7816089c). An entry that has the same address again passes, and its new data is written.
+   *
+   * @param rechecks false to leave the check out, and write the data that was chosen
+   */
+  void resume(WriteBack asked, boolean rechecks) {
+    Writeback old = get(asked.writeback());
+    boolean same = entries.find(old.slot()) == old.entry();
+    int content = same && rechecks ? entries.content(old.entry()) : old.content();
+    writebacks.set(
+        asked.writeback(),
+        new Writeback(
+            old.slot(), old.entry(), content, old.walk(), old.shrinking(), old.storing()));
+    WriteBack again = new WriteBack(asked.writeback(), old.slot(), content, asked.forReclaim());
+    Objects.requireNonNull(swapCache).tell(new WriteBackRechecked(again, same || !rechecks));
+  }
+
+  /** Whether the tree still has the entry whose data a writeback writes. */
+  boolean isCurrent(Writeback writeback) {
+    return entries.find(writeback.slot()) == writeback.entry()
+        && entries.content(writeback.entry()) == writeback.content();
+  }
+
+  /**
+   * The thread that does a writeback.
+   *
+   * @param ofStore gives the thread of a store by its request
+   * @param ofJob gives the thread of a reclaim by its number
+   */
+  public int threadOf(int number, IntUnaryOperator ofStore, IntUnaryOperator ofJob) {
+    Storing storing = get(number).storing();
+    Shrinking shrinking = get(number).shrinking();
+    if (storing != null) {
+      return ofStore.applyAsInt(storing.asked.requestId());
+    }
+    return shrinking == null ? KernelThreads.ZSWAP_WORKER : ofJob.applyAsInt(shrinking.asked.job());
   }
 
   /** Returns a writeback without ending it. */

@@ -69,7 +69,7 @@ public final class Zswap extends MachineActor<ZswapMessage> {
     this.memory = outside.memory();
     this.clock = outside.clock();
     this.self = self;
-    writebacks = new WritebackTable(pool.entries());
+    writebacks = pool.writebacks();
     worker = new ShrinkWorker(pool, writebacks, outside, self);
     reportedPages = new long[pool.groups()];
     memory.tell(new AddZswap(rules.spec().shrinkerEnabled(), self));
@@ -120,6 +120,8 @@ public final class Zswap extends MachineActor<ZswapMessage> {
       asked.replyTo().tell(new InZswap(asked.fault(), present));
     } else if (message instanceof AddSwapCache added) {
       writebacks.swapCache(added.replyTo());
+    } else if (message instanceof ZswapMessage.WritebackResumes resumed) {
+      writebacks.resume(resumed.asked(), pool.rechecks());
     } else {
       throw unhandled(message);
     }
@@ -299,13 +301,14 @@ public final class Zswap extends MachineActor<ZswapMessage> {
   /** An entry is on its way to the device. */
   private void writtenBack(int number) {
     Writeback writeback = writebacks.get(number);
-    int entry = pool.entries().find(writeback.slot());
-    if (entry == ZswapEntries.NONE) {
+    long cpuNanos = rules.spec().writebackNanos();
+    locks.runsOn(locks.cpu(), clock.now()); // A writeback names no CPU.
+    if (writebacks.isCurrent(writeback)) {
+      cpuNanos += pool.decompressNanos(writeback.entry());
+      pool.writtenBack(writeback.entry());
+    } else if (pool.rechecks()) {
       throw new IllegalStateException("an entry was written back that is gone");
     }
-    long cpuNanos = pool.decompressNanos(entry) + rules.spec().writebackNanos();
-    locks.runsOn(locks.cpu(), clock.now()); // A writeback names no CPU.
-    pool.writtenBack(entry);
     writeback.walk().writtenBack();
     if (writeback.shrinking() != null) { // which takes its writeback when the time has passed
       clock.tellAfter(cpuNanos, self, new ShrinkGoesOn(number));

@@ -93,6 +93,7 @@ public final class ZswapPool {
 
   private final Rules rules;
   private final ZswapEntries entries;
+  private final WritebackTable writebacks;
   private final Zpool zpool;
   private final ZswapLru lru;
   private final ZbudPages zbudPages = new ZbudPages();
@@ -108,6 +109,7 @@ public final class ZswapPool {
   private final Vmstat vmstat = new Vmstat();
   private long sameFilled;
   private boolean shortOfFrames;
+  private boolean rechecks = true;
   private long compressions;
   private ZswapLocks locks = ZswapLocks.none();
 
@@ -126,6 +128,7 @@ public final class ZswapPool {
       Supplier<ShrinkerProtection> protections) {
     this.rules = rules;
     this.entries = entries;
+    this.writebacks = new WritebackTable(entries);
     this.zpool = zpool;
     this.limit = limit;
     listsPages = rules.storesEvict() && rules.spec().zpool() == ZswapSpec.ZpoolKind.ZBUD;
@@ -160,6 +163,20 @@ public final class ZswapPool {
   /** The entries. */
   public ZswapEntries entries() {
     return entries;
+  }
+
+  /** The writebacks that are under way. */
+  public WritebackTable writebacks() {
+    return writebacks;
+  }
+
+  /** Removes the recheck of {@link WritebackTable#resume}, before the machine starts. */
+  public void skipRecheck() {
+    rechecks = false;
+  }
+
+  boolean rechecks() {
+    return rechecks;
   }
 
   ZswapLru lru() {

@@ -169,7 +169,7 @@ public final class RunCommand implements Callable<Integer> {
     printing.print(summary, Terminal.isScreen() && !all ? tables.screen() : tables.document());
     int exitCode =
         finished.result() instanceof RunResult.Failed failed
-            ? violated(err, failed)
+            ? violated(err, failed, run.interleaving())
             : CommandLine.ExitCode.OK;
     files.keep(finished, typed(commandLine), err);
     return exitCode;
@@ -216,14 +216,17 @@ public final class RunCommand implements Callable<Integer> {
     return reader;
   }
 
-  private static int violated(PrintWriter err, RunResult.Failed failed) {
+  private static int violated(PrintWriter err, RunResult.Failed failed, String interleaving) {
+    boolean provoked = failed.experiment().patches().zswapSkipsRecheck();
     for (Invariant invariant : failed.violated()) {
       err.println(
-          "faultline: an invariant check failed, which is a bug in Faultline: "
+          "faultline: an invariant check failed"
+              + (provoked ? ": " : ", which is a bug in Faultline: ")
               + invariant.name()
               + ": "
               + invariant.detail());
     }
+    err.print(interleaving);
     err.flush();
     return CommandLine.ExitCode.SOFTWARE;
   }

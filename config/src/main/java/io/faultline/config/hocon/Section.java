@@ -315,7 +315,8 @@ public final class Section {
     throw error(key, "names the " + what + " " + printable(text) + ", but " + there);
   }
 
-  private static String choices(Collection<String> names) {
+  /** Names as a list for a message, which is shortened if there are many. */
+  public static String choices(Collection<String> names) {
     String first = String.join(", ", names.stream().limit(MOST_CHOICES).toList());
     return names.size() <= MOST_CHOICES
         ? first

@@ -181,6 +181,7 @@ public final class Overload {
         host.patches(),
         host.seed(),
         host.interleaving(),
+        host.schedule(),
         work.jitter(),
         work.deviceJitter(),
         host.parameters());

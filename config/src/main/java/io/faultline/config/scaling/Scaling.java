@@ -108,6 +108,7 @@ public final class Scaling {
         full.patches(),
         full.seed(),
         full.interleaving(),
+        full.schedule(),
         jitter(full.jitter()),
         jitter(full.deviceJitter()),
         full.parameters());

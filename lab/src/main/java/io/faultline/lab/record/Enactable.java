@@ -62,6 +62,7 @@ final class Enactable {
         experiment.groups().stream().anyMatch(group -> group.file().isPresent()),
         "groups.NAME.file (use a file and a task instead)");
     add(reasons, experiment.patches().any(), "pending kernel patches (the block patches)");
+    add(reasons, !experiment.schedule().isEmpty(), "a schedule of holds");
     add(reasons, machine.lru() == Lru.EXACT, "machine.lru = exact");
     for (String name : experiment.userClasses()) {
       reasons.add("the class " + name + ", which a real kernel cannot run");

@@ -89,6 +89,12 @@ public final class SingleRun {
     return this;
   }
 
+  /** The interleaving as a table, once the run has ended; empty unless it has a schedule. */
+  public String interleaving() {
+    Machine machine = running;
+    return machine == null || experiment.schedule().isEmpty() ? "" : machine.interleaving();
+  }
+
   /** The accesses so far. Any thread may ask. */
   public long accessesMade() {
     Machine machine = running;

@@ -1,0 +1,27 @@
+package io.faultline.actors.hold;
+
+/**
+ * Decides during a run which threads are held. The machine's own thread calls it, and the machine
+ * stands still until the call returns. Only during a call may it use {@link Holds#release}.
+ */
+public interface Director {
+
+  /** The measured phase begins. */
+  default void begins(Holds holds) {}
+
+  /** Returns whether a thread is held at the point that it has reached. */
+  default boolean holds(Arrival arrival) {
+    return false;
+  }
+
+  /** Is told of each step when it happens. */
+  default void stepped(Step step) {}
+
+  /**
+   * An instant has nothing left to do.
+   *
+   * @param nextNanos when the next event is due, counted from the start of the measured phase;
+   *     {@link Long#MAX_VALUE} if there is none
+   */
+  default void atRest(long nextNanos) {}
+}

@@ -1,0 +1,73 @@
+package io.faultline.testkit;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** What {@link Scenario#explore} has found. */
+public final class Exploration {
+
+  private final List<Outcome> outcomes;
+  private final int holds;
+  private final int runs;
+  private final boolean complete;
+
+  Exploration(List<Outcome> outcomes, int holds, int runs, boolean complete) {
+    this.outcomes = List.copyOf(outcomes);
+    this.holds = holds;
+    this.runs = runs;
+    this.complete = complete;
+  }
+
+  /** The distinct outcomes in the order of their discovery. The first is that without new holds. */
+  public List<Outcome> outcomes() {
+    return outcomes;
+  }
+
+  /** Whether every schedule was run. The search stops at a failure, and at its limit of runs. */
+  public boolean isComplete() {
+    return complete;
+  }
+
+  /** The number of schedules that were run. */
+  public int runs() {
+    return runs;
+  }
+
+  /** The outcome that has broken an invariant or has ended with an exception, if there is one. */
+  public Optional<Outcome> failure() {
+    return outcomes.stream().filter(outcome -> outcome.failure().isPresent()).findFirst();
+  }
+
+  /** Asserts that the search was complete, and that no schedule has failed. */
+  public Exploration assertNoFailure() {
+    Optional<Outcome> failed = failure();
+    if (failed.isPresent()) {
+      throw new AssertionError(
+          failed.get().failure().orElseThrow()
+              + "Replay it with schedule = \""
+              + failed.get().schedule()
+              + "\".");
+    } else if (!complete) {
+      throw new AssertionError(
+          "no failure in "
+              + runs
+              + " runs, but the search is incomplete; allow more runs or fewer holds, or make the"
+              + " scenario smaller");
+    }
+    return this;
+  }
+
+  /** A summary line, and each outcome with its schedule. */
+  @Override
+  public String toString() {
+    return outcomes.stream()
+        .map(Outcome::toString)
+        .collect(
+            Collectors.joining(
+                "\n",
+                "Outcomes: %d. Runs: %d. Most holds: %d. The search is %s.\n"
+                    .formatted(outcomes.size(), runs, holds, complete ? "complete" : "incomplete"),
+                ""));
+  }
+}

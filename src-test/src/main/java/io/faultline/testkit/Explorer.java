@@ -1,0 +1,109 @@
+package io.faultline.testkit;
+
+import io.faultline.actors.hold.Director;
+import io.faultline.actors.hold.Holds;
+import io.faultline.actors.hold.Step;
+import io.faultline.actors.machine.Machine;
+import io.faultline.actors.machine.MachineReport;
+import io.faultline.actors.virtualtime.Deadlock;
+import io.faultline.actors.virtualtime.MachineFailure;
+import io.faultline.actors.virtualtime.SpareRuntimes;
+import io.faultline.config.Experiment;
+import io.faultline.config.Schedule;
+import java.util.ArrayDeque;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+
+/**
+ * A breadth-first search over schedules. A run is deterministic, so one more hold changes nothing
+ * before that hold. Each step after a run's last hold therefore gives exactly one longer schedule,
+ * and no schedule is run twice.
+ */
+final class Explorer {
+
+  private final Experiment experiment;
+  private final Function<Experiment, Machine> machines;
+  private final int mostHolds;
+  private final int mostRuns;
+  private final Queue<Schedule> waiting = new ArrayDeque<>();
+  private final Map<String, Outcome> outcomes = new LinkedHashMap<>();
+  private int runs;
+  private boolean leftSomeOut;
+
+  /** Prepares a search that adds holds after those of the experiment's own schedule. */
+  Explorer(Experiment experiment, Function<Experiment, Machine> machines, int holds, int mostRuns) {
+    if (holds < 0 || mostRuns < 1) {
+      throw new IllegalArgumentException(
+          "holds must be at least 0 and runs at least 1, not " + holds + " and " + mostRuns);
+    }
+    this.experiment = experiment;
+    this.machines = machines;
+    this.mostHolds = holds;
+    this.mostRuns = mostRuns;
+  }
+
+  Exploration explore() {
+    waiting.add(experiment.schedule());
+    try (SpareRuntimes spares = new SpareRuntimes()) {
+      boolean failed = false;
+      while (!failed && !waiting.isEmpty()) {
+        Outcome outcome = run(waiting.remove(), spares);
+        outcomes.putIfAbsent(outcome.description(), outcome);
+        failed = outcome.failure().isPresent();
+      }
+    }
+    return new Exploration(
+        List.copyOf(outcomes.values()), mostHolds, runs, waiting.isEmpty() && !leftSomeOut);
+  }
+
+  private Outcome run(Schedule schedule, SpareRuntimes spares) {
+    runs++;
+    Machine machine = machines.apply(experiment.scheduled(schedule)).directedBy(new Director() {});
+    Outcome outcome;
+    try {
+      MachineReport report = machine.run(spares);
+      String violations = RunAssert.violations(report);
+      outcome =
+          new Outcome(
+              schedule, report, violations.isEmpty() ? null : violations + machine.interleaving());
+    } catch (MachineFailure | Deadlock thrown) {
+      if (Thread.currentThread().isInterrupted()) {
+        throw thrown;
+      }
+      outcome = new Outcome(schedule, null, thrown.getMessage() + "\n" + machine.interleaving());
+    }
+    if (schedule.holds().size() - experiment.schedule().holds().size() < mostHolds) {
+      extend(schedule, machine.steps());
+    }
+    return outcome;
+  }
+
+  private void extend(Schedule schedule, List<Step> steps) {
+    leftSomeOut |= steps.size() >= Holds.MOST_STEPS;
+    int first = steps.size();
+    while (first > 0 && !steps.get(first - 1).held()) {
+      first--;
+    }
+    // A search that is cut off should have sampled the whole run, not only its beginning.
+    List<Step> later =
+        IntStream.range(0, steps.size() - first)
+            .boxed()
+            .sorted(Comparator.comparing(Integer::reverse, Integer::compareUnsigned))
+            .map(steps.subList(first, steps.size())::get)
+            .toList();
+    for (Step step : later) {
+      if (schedule.holds().contains(step.asHold())) {
+        continue; // A released thread passes its point.
+      } else if (runs + waiting.size() >= mostRuns) {
+        leftSomeOut = true;
+        return;
+      }
+      waiting.add(schedule.and(step.asHold()));
+    }
+  }
+}

@@ -1,0 +1,276 @@
+package io.faultline.testkit;
+
+import akka.actor.typed.ActorRef;
+import io.faultline.actors.hold.Arrival;
+import io.faultline.actors.hold.Holds;
+import io.faultline.actors.hold.Step;
+import io.faultline.actors.machine.Inspection;
+import io.faultline.actors.machine.Machine;
+import io.faultline.actors.observe.DecisionLog;
+import io.faultline.actors.observe.Vmstat;
+import io.faultline.config.ConfigError;
+import io.faultline.config.PreemptionPoint;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.LongPredicate;
+import java.util.function.Predicate;
+
+/**
+ * A whole machine that a test runs step by step. {@link Scenario#start} makes one. Virtual time
+ * passes only in {@code runUntil}, {@code runOthers} and {@code finish}.
+ *
+ * <p>A thread is a task such as {@code p1.seq}, or {@code kswapd} or {@code zswap-shrink}. A point
+ * is the name of a kernel function, such as {@code swapin_readahead}. An unknown name throws an
+ * {@link IllegalArgumentException} that lists the choices. If the machine does not do what a method
+ * expects, the {@link AssertionError} shows the interleaving.
+ */
+public final class SteppedMachine implements AutoCloseable {
+
+  private final Machine machine;
+  private final Inspection inspection;
+  private final DecisionLog decisions = new DecisionLog();
+  private final Lockstep lockstep;
+  private final List<Event> events = new ArrayList<>();
+  private final List<ActorRef<? super Event>> subscribers = new ArrayList<>();
+  private final Vmstat countersAtStart;
+
+  /** The numbers of the threads that the test holds, by name and oldest first. */
+  private final Map<String, Integer> held = new LinkedHashMap<>();
+
+  private boolean closed;
+
+  SteppedMachine(Machine machine) {
+    this.machine = machine.withDecisionLog(decisions);
+    inspection = machine.inspection();
+    lockstep = new Lockstep(machine, this::stepped);
+    lockstep.start();
+    throwIfFailed();
+    countersAtStart = inspection.vmstat();
+  }
+
+  private void stepped(Step step) {
+    Event event = Event.of(step);
+    events.add(event);
+    subscribers.forEach(subscriber -> subscriber.tell(event));
+  }
+
+  /** Runs all threads that are not held, until one of them next reaches a point. */
+  public SteppedMachine runUntil(String thread, String point) {
+    return runUntil(thread, point, 1);
+  }
+
+  /**
+   * Runs until a thread has reached a point so many more times. The thread stands before the point,
+   * and passes it when the machine continues, unless it is held.
+   */
+  public SteppedMachine runUntil(String thread, String point, int times) {
+    Names.place(thread, inspection.threads());
+    PreemptionPoint wanted = Names.point(point);
+    if (times < 1) {
+      throw new IllegalArgumentException("times must be at least 1, not " + times);
+    } else if (held.containsKey(thread)) {
+      throw new IllegalStateException(thread + " is held; release it first");
+    }
+    int[] left = {times};
+    run(
+        arrival -> arrival.point() == wanted && arrival.name().equals(thread) && --left[0] == 0,
+        nothingElseCanRun());
+    if (left[0] > 0) {
+      throw failure(
+          thread
+              + (times == 1
+                  ? " did not reach " + point
+                  : " reached " + point + " only " + (times - left[0]) + " of " + times + " times")
+              + ", because "
+              + whyItStopped(thread));
+    }
+    return this;
+  }
+
+  private String whyItStopped(String thread) {
+    int task = inspection.tasks().indexOf(thread);
+    if (lockstep.hasEnded()) {
+      return "the run has ended";
+    } else if (task >= 0 && inspection.hasEnded(task)) {
+      return "it has ended";
+    }
+    return "it cannot get there within 1 s of virtual time while these are held: "
+        + String.join(", ", held.keySet());
+  }
+
+  /** Holds the thread that {@link #runUntil} has just stopped at a point. It gives up its CPU. */
+  public SteppedMachine hold(String thread) {
+    requireOpen();
+    Names.place(thread, inspection.threads());
+    Arrival arrival = lockstep.pausedAt();
+    if (arrival == null || !arrival.name().equals(thread)) {
+      throw new IllegalStateException(
+          thread + " is not at a point; call runUntil(\"" + thread + "\", point) just before hold");
+    }
+    lockstep.holdPaused(true);
+    held.put(thread, arrival.thread());
+    return this;
+  }
+
+  /**
+   * Runs the threads that are not held, until each has ended or waits for a held one. While a
+   * thread is held, this stops after one second of virtual time.
+   */
+  public SteppedMachine runOthers() {
+    run(arrival -> false, nothingElseCanRun());
+    return this;
+  }
+
+  /** Lets a held thread continue when the machine next runs. */
+  public SteppedMachine release(String thread) {
+    requireOpen();
+    Names.place(thread, inspection.threads());
+    Integer number = held.remove(thread);
+    if (number == null) {
+      throw new IllegalStateException(thread + " is not held");
+    }
+    Arrival arrival = lockstep.pausedAt();
+    if (arrival != null && arrival.thread() == number && lockstep.holdsPaused()) {
+      lockstep.holdPaused(false);
+    } else {
+      lockstep.release(number);
+    }
+    return this;
+  }
+
+  /** Releases all held threads, oldest first, and runs to the end. */
+  public RunAssert finish() {
+    List.copyOf(held.keySet()).forEach(this::release);
+    run(arrival -> false, next -> false);
+    return new RunAssert(machine, Objects.requireNonNull(lockstep.report()));
+  }
+
+  private LongPredicate nothingElseCanRun() {
+    long deadline = now() + Holds.LONGEST_NANOS;
+    return held.isEmpty() ? next -> false : next -> next > deadline;
+  }
+
+  private void run(Predicate<Arrival> atPoint, LongPredicate atRest) {
+    requireOpen();
+    lockstep.runUntil(atPoint, atRest);
+    throwIfFailed();
+  }
+
+  private void throwIfFailed() {
+    Throwable thrown = lockstep.failure();
+    if (thrown instanceof ConfigError refusal) {
+      throw refusal;
+    } else if (thrown != null) {
+      throw new AssertionError(thrown.getMessage() + "\n" + interleaving(), thrown);
+    }
+  }
+
+  private void requireOpen() {
+    if (closed) {
+      throw new IllegalStateException("the machine is closed");
+    }
+  }
+
+  /** Virtual nanoseconds since the measured phase began. */
+  public long now() {
+    return lockstep.now();
+  }
+
+  /**
+   * The unspent hits of the readahead counter that a task uses. With cluster readahead, all tasks
+   * share one counter. With VMA readahead, it is that of the task's first VMA.
+   */
+  public int hits(String task) {
+    return inspection.hits(Names.place(task, inspection.tasks()));
+  }
+
+  /** The last readahead window that a task has chosen, in pages; 0 if it has chosen none. */
+  public int window(String task) {
+    int number = Names.place(task, inspection.tasks());
+    for (int i = decisions.size() - 1; i >= 0; i--) {
+      if (decisions.task(i) == number) {
+        return decisions.window(i);
+      }
+    }
+    return 0;
+  }
+
+  /**
+   * Where a page is.
+   *
+   * @param vma its process and name, such as {@code p1.v}
+   * @param page counted from 0
+   */
+  public PageState page(String vma, int page) {
+    int number = Names.place(vma, inspection.vmas());
+    if (page < 0 || page >= inspection.pages(number)) {
+      throw new IllegalArgumentException(
+          vma + " has the pages 0 to " + (inspection.pages(number) - 1) + ", not " + page);
+    }
+    return PageState.of(inspection.page(number, page));
+  }
+
+  /** A counter of {@code /proc/vmstat}, such as {@code pswpin}, since the measured phase began. */
+  public long counter(String name) {
+    return inspection.vmstat().since(countersAtStart).get(Names.counter(name));
+  }
+
+  /** The events so far, oldest first. */
+  public List<Event> events() {
+    return List.copyOf(events);
+  }
+
+  /** Sends each further event to an actor outside the machine, such as Akka's {@code TestProbe}. */
+  public SteppedMachine sendEventsTo(ActorRef<? super Event> subscriber) {
+    subscribers.add(subscriber);
+    return this;
+  }
+
+  /**
+   * Asserts that threads have passed points in this order. Other events may lie between them.
+   *
+   * @param steps each a thread and a point, such as {@code "p.a/swap_read_folio"}
+   */
+  public SteppedMachine assertOrder(String... steps) {
+    for (String step : steps) {
+      String[] parts = step.split("/", -1);
+      if (parts.length != 2) {
+        throw new IllegalArgumentException("a step must be THREAD/POINT, not " + step);
+      }
+      Names.place(parts[0], inspection.threads());
+      Names.point(parts[1]);
+    }
+    int found = 0;
+    for (Event event : events) {
+      if (found < steps.length
+          && !event.held()
+          && steps[found].equals(event.thread() + "/" + event.point())) {
+        found++;
+      }
+    }
+    if (found < steps.length) {
+      throw failure(
+          steps[found] + " did not happen" + (found == 0 ? "" : " after " + steps[found - 1]));
+    }
+    return this;
+  }
+
+  /** The events so far as a table with a column for each thread. A long one is shortened. */
+  public String interleaving() {
+    return machine.interleaving();
+  }
+
+  private AssertionError failure(String what) {
+    return new AssertionError(what + "\n" + interleaving());
+  }
+
+  /** Stops the machine where it is. Its state and events can still be read. */
+  @Override
+  public void close() {
+    closed = true;
+    lockstep.abort();
+  }
+}

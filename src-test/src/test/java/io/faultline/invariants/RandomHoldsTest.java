@@ -1,0 +1,164 @@
+package io.faultline.invariants;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.faultline.actors.hold.Arrival;
+import io.faultline.actors.hold.Director;
+import io.faultline.actors.hold.Holds;
+import io.faultline.actors.hold.Step;
+import io.faultline.actors.machine.Machine;
+import io.faultline.actors.machine.MachineReport;
+import io.faultline.actors.memory.OutOfMemory;
+import io.faultline.actors.observe.VmstatItem;
+import io.faultline.actors.virtualtime.MachineFailure;
+import io.faultline.actors.virtualtime.SpareRuntimes;
+import io.faultline.config.Experiment;
+import io.faultline.config.Interleaving;
+import io.faultline.config.Schedule;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * Holds threads at random points of random experiments. A hold must never expose an assumption of
+ * the model, or exploration would report that as a race. The properties are those of {@link
+ * RandomExperimentTest}.
+ */
+class RandomHoldsTest {
+
+  private static final int QUICK_SEEDS = 10;
+  private static final int SEEDS = 100;
+  private static final int MOST_MESSAGES = 60_000;
+  private static final SpareRuntimes SPARES = new SpareRuntimes();
+
+  @AfterAll
+  static void closeRuntimes() {
+    SPARES.close();
+  }
+
+  static LongStream firstSeeds() {
+    return seeds().limit(QUICK_SEEDS).filter(RandomHoldsTest::isSmall);
+  }
+
+  static LongStream furtherSeeds() {
+    return seeds().skip(QUICK_SEEDS).filter(RandomHoldsTest::isSmall);
+  }
+
+  private static LongStream seeds() {
+    long first = Long.getLong("faultline.test.first-seed", 0);
+    return LongStream.range(first, first + Long.getLong("faultline.test.seeds", SEEDS));
+  }
+
+  /** Holds are meant for small scenarios, and small ones try more machines in the same time. */
+  private static boolean isSmall(long seed) {
+    try {
+      new Machine(experiment(seed)).deliveringAtMost(MOST_MESSAGES).run(SPARES);
+      return true;
+    } catch (MachineFailure tooLong) {
+      return false;
+    }
+  }
+
+  @Tag("campaign")
+  @ParameterizedTest(name = "seed {0}")
+  @MethodSource("furtherSeeds")
+  void holdsBreakNoInvariantOfFurtherExperiments(long seed) {
+    holdsBreakNoInvariant(seed);
+  }
+
+  @ParameterizedTest(name = "seed {0}")
+  @MethodSource("firstSeeds")
+  void holdsBreakNoInvariant(long seed) {
+    Experiment experiment = experiment(seed);
+    Machine free = new Machine(experiment).directedBy(new Director() {});
+    assertThat(run(free).map(this::results))
+        .as("the results with a director that holds nobody")
+        .isEqualTo(run(new Machine(experiment).stepByStep()).map(this::results));
+
+    run(new Machine(experiment).directedBy(new AtRandom(seed))).ifPresent(CheckedRun::verify);
+
+    if (!free.steps().isEmpty()) {
+      Step step = free.steps().get(new Random(seed).nextInt(free.steps().size()));
+      String text = experiment.scheduled(Schedule.NONE.and(step.asHold())).render();
+      Machine scheduled = new Machine(CheckedRun.read(text));
+      run(scheduled).ifPresent(CheckedRun::verify);
+      assertThat(scheduled.steps())
+          .filteredOn(Step::held)
+          .containsExactly(new Step(step.nanos(), step.arrival(), step.count(), true));
+    }
+  }
+
+  private List<Long> results(MachineReport report) {
+    List<Long> results = new ArrayList<>(List.of(report.virtualNanos()));
+    for (VmstatItem item : VmstatItem.values()) {
+      results.add(report.vmstat().get(item));
+    }
+    return results;
+  }
+
+  private static Experiment experiment(long seed) {
+    Experiment drawn =
+        CheckedRun.read(RandomExperiment.text(seed), "patches.zswap-skip-recheck=false");
+    return drawn.interleaving() instanceof Interleaving.Parallel
+        ? drawn.interleaved(new Interleaving.Fifo())
+        : drawn;
+  }
+
+  /** Empty if memory ran out with no process to kill. */
+  private static Optional<MachineReport> run(Machine machine) {
+    try {
+      return Optional.of(machine.run(SPARES));
+    } catch (MachineFailure e) {
+      if (e.getCause() instanceof OutOfMemory) {
+        return Optional.empty();
+      }
+      throw e;
+    }
+  }
+
+  /** Holds a thread at one arrival in ten, for up to 1 us, 100 us or 10 ms. */
+  private static final class AtRandom implements Director {
+    private record Held(int thread, long until) {}
+
+    private final Random random;
+    private final List<Held> held = new ArrayList<>();
+    private Holds holds;
+
+    AtRandom(long seed) {
+      random = new Random(seed);
+    }
+
+    @Override
+    public void begins(Holds ofMachine) {
+      holds = ofMachine;
+    }
+
+    @Override
+    public boolean holds(Arrival arrival) {
+      boolean hold = random.nextInt(10) == 0;
+      if (hold) {
+        int longest = List.of(1_000, 100_000, 10_000_000).get(random.nextInt(3));
+        held.add(new Held(arrival.thread(), holds.now() + random.nextInt(longest)));
+      }
+      return hold;
+    }
+
+    @Override
+    public void atRest(long nextNanos) {
+      held.stream()
+          .filter(each -> each.until() < nextNanos)
+          .findFirst()
+          .ifPresent(
+              due -> {
+                held.remove(due);
+                holds.release(due.thread());
+              });
+    }
+  }
+}
