@@ -68,6 +68,11 @@ public record ProcessSpec(
     return new ProcessSpec(name, group, vmas, tasks, forkOf, exits, trace, adjustment);
   }
 
+  /** Whether any of its tasks makes accesses at the end of the setup phase. */
+  public boolean warmsUp() {
+    return tasks.stream().anyMatch(task -> task.life().warmUp() > 0);
+  }
+
   /**
    * The mapping of that name.
    *

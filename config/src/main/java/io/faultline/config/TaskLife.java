@@ -15,11 +15,12 @@ import java.util.Optional;
  * @param after that task, such as {@code db.load}
  * @param phases empty for a task that does one thing once
  * @param repeat how often it goes through them, at least 1; each pattern goes on where it stopped
+ * @param warmUp accesses at the end of the setup phase; 0 if there are phases
  */
-public record TaskLife(long startNanos, Optional<String> after, List<Phase> phases, long repeat) {
+public record TaskLife(long startNanos, Optional<String> after, List<Phase> phases, long repeat, long warmUp) {
 
   /** That of a task that does one thing, from the start. */
-  public static final TaskLife PLAIN = new TaskLife(0, Optional.empty(), List.of(), 1);
+  public static final TaskLife PLAIN = new TaskLife(0, Optional.empty(), List.of(), 1, 0);
 
   /** What becomes of the region of a phase at its end. */
   public enum GiveBack {
@@ -81,6 +82,11 @@ public record TaskLife(long startNanos, Optional<String> after, List<Phase> phas
     phases = List.copyOf(phases);
   }
 
+  /** Whether the task does one thing, from the start of the measured phase. */
+  public boolean isPlain() {
+    return startNanos == 0 && after.isEmpty() && phases.isEmpty();
+  }
+
   /** What the generator of a phase starts from. */
   static long seed(long ofTask, int phase) {
     return phase == 0 ? ofTask : Seeds.derive(ofTask, "phase " + phase);
@@ -96,6 +102,6 @@ public record TaskLife(long startNanos, Optional<String> after, List<Phase> phas
               phase.giveBack(),
               phase.chunks()));
     }
-    return new TaskLife(startNanos, after, others, repeat);
+    return new TaskLife(startNanos, after, others, repeat, warmUp);
   }
 }

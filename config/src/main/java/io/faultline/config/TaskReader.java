@@ -98,8 +98,13 @@ final class TaskReader {
     }
     TaskSpec first = phases.get(0).work();
     boolean plain = repeat == 1 && !task.has("phases") && phases.equals(first.phases());
+    long warmUp = task.whole("warm-up", 0, MOST_ACCESSES);
+    if (warmUp > 0 && !plain) {
+      throw task.error(
+          "warm-up", "applies only to a task without phases, repeat, chunks, sleep or give-back");
+    }
     return first.living(
-        new TaskLife(task.nanos("start", 0), after, plain ? List.of() : phases, repeat), accesses);
+        new TaskLife(task.nanos("start", 0), after, plain ? List.of() : phases, repeat, warmUp), accesses);
   }
 
   /** Refuses a task that would wait for ever. */

@@ -153,6 +153,9 @@ public record TaskSpec(
     if (life.startNanos() > 0) {
       node.nanos("start", life.startNanos());
     }
+    if (life.warmUp() > 0) {
+      node.whole("warm-up", life.warmUp());
+    }
     life.after().ifPresent(other -> node.text("after", other));
     if (life.phases().isEmpty()) {
       printWork(node);

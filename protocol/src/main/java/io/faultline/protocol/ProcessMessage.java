@@ -10,6 +10,7 @@ public sealed interface ProcessMessage
         ProcessMessage.Stop,
         ProcessMessage.TaskFinished,
         ProcessMessage.VmaPopulated,
+        ProcessMessage.WarmUp,
         Zapped {
 
   /**
@@ -21,6 +22,13 @@ public sealed interface ProcessMessage
    */
   record Populate(boolean together, ActorRef<? super WorkloadMessage.ProcessFinished> replyTo)
       implements ProcessMessage {}
+
+  /**
+   * Lets all tasks warm up at once.
+   *
+   * @param replyTo told {@link WorkloadMessage.ProcessFinished} afterwards
+   */
+  record WarmUp(ActorRef<? super WorkloadMessage.ProcessFinished> replyTo) implements ProcessMessage {}
 
   /**
    * Lets all tasks make the accesses of their patterns: the measured phase.

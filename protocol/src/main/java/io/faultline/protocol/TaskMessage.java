@@ -5,6 +5,7 @@ import akka.actor.typed.ActorRef;
 /** What can be said to a task, a thread of a process. */
 public sealed interface TaskMessage
     permits TaskMessage.Populate,
+        TaskMessage.WarmUp,
         TaskMessage.Run,
         TaskMessage.RunUnit,
         TaskMessage.Stop,
@@ -26,6 +27,13 @@ public sealed interface TaskMessage
    * @param replyTo told {@link ProcessMessage.TaskFinished} afterwards
    */
   record Populate(ActorRef<? super ProcessMessage.TaskFinished> replyTo) implements TaskMessage {}
+
+  /**
+   * Makes the accesses of the task's warm-up, if it has one. They are not measured.
+   *
+   * @param replyTo told {@link ProcessMessage.TaskFinished} afterwards
+   */
+  record WarmUp(ActorRef<? super ProcessMessage.TaskFinished> replyTo) implements TaskMessage {}
 
   /**
    * Makes the accesses of the task's pattern: the measured phase.

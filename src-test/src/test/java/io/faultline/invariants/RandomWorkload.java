@@ -7,10 +7,14 @@ import static io.faultline.invariants.Dice.size;
 import io.faultline.config.BuildSpec;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /** Draws the objects, files, processes and builds of a {@link RandomExperiment}. */
 final class RandomWorkload {
+
+  private static final Pattern WITHOUT_WARM_UP =
+      Pattern.compile("phases|repeat|chunks|sleep|give-back");
 
   /** A VMA, an object or a file, with the key by which a task names it. */
   private record Place(String key, String name, int pages) {}
@@ -183,7 +187,7 @@ final class RandomWorkload {
       boolean background = dice.percent(8);
       ends &= !background;
       int copies = dice.percent(cpus > 3 ? 50 : 12) ? dice.between(1, Math.max(3, cpus / 2)) : 0;
-      lines.add(
+      String task =
           block(
               path + ".tasks.t" + i,
               dice.percent(20)
@@ -198,7 +202,11 @@ final class RandomWorkload {
               dice.maybe(10, "seed", "0 7 -1"),
               dice.maybe(15, "start", "1us 500us 20ms"),
               dice.maybe(10, "repeat", "2 3"),
-              foreground.isEmpty() || dice.percent(85) ? "" : "after = " + dice.of(foreground)));
+              foreground.isEmpty() || dice.percent(85) ? "" : "after = " + dice.of(foreground));
+      lines.add(task);
+      if (i % 2 == 1 && !WITHOUT_WARM_UP.matcher(task).find()) {
+        lines.add(path + ".tasks.t" + i + ".warm-up = 100");
+      }
       if (!background) {
         foreground.add(process + ".t" + i + (copies > 0 ? "-" + copies : ""));
       }

@@ -59,7 +59,7 @@ final class KernelMemory {
     Map<String, Long> ofTasks =
         process.tasks().stream()
             .filter(
-                task -> task.life().equals(TaskLife.PLAIN) && task.target() == TaskSpec.Target.VMA)
+                task -> task.life().isPlain() && task.target() == TaskSpec.Target.VMA)
             .collect(
                 Collectors.groupingBy(
                     TaskSpec::vma, TreeMap::new, Collectors.summingLong(TaskSpec::pages)));

@@ -376,10 +376,21 @@ final class MachineState {
         liftedGroups(),
         swapoffsAfter(),
         priming,
+        warming(),
         starts(),
         experiment.flushPhase(),
         experiment.machine().statsFlushNanos(),
         experiment.machine().waitsForSwapWrites());
+  }
+
+  /** The processes that warm up, in the order of {@link #starts}. */
+  private BitSet warming() {
+    int first = experiment.objects().stream().anyMatch(ObjectSpec::populate) ? 1 : 0;
+    BitSet warming = new BitSet();
+    for (int i = 0; i < experiment.processes().size(); i++) {
+      warming.set(first + i, experiment.processes().get(i).warmsUp());
+    }
+    return warming;
   }
 
   /** Of the actor that writes objects, if there is one, of the processes, and of the builds. */

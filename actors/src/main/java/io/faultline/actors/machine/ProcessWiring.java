@@ -9,7 +9,6 @@ import io.faultline.actors.workload.Process;
 import io.faultline.actors.workload.Task;
 import io.faultline.config.Experiment;
 import io.faultline.config.ProcessSpec;
-import io.faultline.config.TaskLife;
 import io.faultline.config.TaskSpec;
 import io.faultline.config.TraceSpec;
 import io.faultline.config.VmaSpec;
@@ -162,7 +161,7 @@ record ProcessWiring(
     return process.forkOf().isEmpty()
         && process.trace().isEmpty()
         && task.target() == TaskSpec.Target.VMA
-        && task.life().equals(TaskLife.PLAIN);
+        && task.life().isPlain();
   }
 
   /** VMAs of a process of which every page is stored before it, whoever works on them. */

@@ -42,7 +42,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Leads through the phases of an experiment: memory is populated, everything pushed out, the
- * processes run that prime it, and then all others at once, which is what is measured.
+ * processes run that prime it, tasks warm up, and then all others at once, which is what is measured.
  */
 final class Workload extends MachineActor<WorkloadMessage> {
 
@@ -73,6 +73,7 @@ final class Workload extends MachineActor<WorkloadMessage> {
    * @param liftedGroups indexes of the groups whose limit ends with the measured phase
    * @param swapoffsAfter for each swapoff the index of the one it waits for; -1 if there is none
    * @param priming indexes of the processes that run to their end before it, and not in it
+   * @param warming indexes of the processes that have a task with a warm-up
    * @param startNanos when each process begins
    * @param flushPhase where in their period the memcg statistics are when the measured phase begins
    */
@@ -85,6 +86,7 @@ final class Workload extends MachineActor<WorkloadMessage> {
       int[] liftedGroups,
       int[] swapoffsAfter,
       BitSet priming,
+      BitSet warming,
       long[] startNanos,
       double flushPhase,
       long flushNanos,
@@ -101,6 +103,7 @@ final class Workload extends MachineActor<WorkloadMessage> {
   private final ActorRef<MemoryMessage> memory;
   private final ActorRef<WorkloadMessage> self;
   private boolean priming;
+  private boolean warming;
   private boolean measuring;
   private boolean stopping;
   private int finished;
@@ -215,11 +218,14 @@ final class Workload extends MachineActor<WorkloadMessage> {
 
   private void goOn() {
     if (finished < processes.size()) {
-      if (!measuring && !priming && !plan.together()) {
+      if (!measuring && !priming && !warming && !plan.together()) {
         processes.get(finished).tell(new Populate(false, self));
       }
     } else if (priming) {
       priming = false;
+      warmUp();
+    } else if (warming) {
+      warming = false;
       endSetup();
     } else if (!measuring) {
       populated();
@@ -295,12 +301,24 @@ final class Workload extends MachineActor<WorkloadMessage> {
 
   private void prime() {
     if (plan.priming().isEmpty()) {
-      endSetup();
+      warmUp();
       return;
     }
     LOG.info("priming");
     priming = true;
     run(true);
+  }
+
+  private void warmUp() {
+    if (plan.warming().isEmpty()) {
+      endSetup();
+      return;
+    }
+    LOG.info("warming up");
+    warming = true;
+    memory.tell(new MemoryMessage.FlushStats(plan.flushPhase(), plan.flushNanos()));
+    finished = processes.size() - plan.warming().cardinality();
+    plan.warming().stream().forEach(i -> processes.get(i).tell(new ProcessMessage.WarmUp(self)));
   }
 
   private void endSetup() {

@@ -98,6 +98,10 @@ public final class Process extends MachineActor<ProcessMessage> {
     } else if (message instanceof Populate populate) {
       employer = populate.replyTo();
       populate(populate.together());
+    } else if (message instanceof ProcessMessage.WarmUp warmUp) {
+      employer = warmUp.replyTo();
+      begin(tasks.size());
+      tasks.forEach(task -> task.tell(new TaskMessage.WarmUp(self)));
     } else if (message instanceof Run run) {
       employer = run.replyTo();
       run();

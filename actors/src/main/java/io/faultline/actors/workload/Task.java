@@ -203,6 +203,10 @@ public final class Task extends MachineActor<TaskMessage> {
     } else if (message instanceof Populate populate) {
       employer = populate.replyTo();
       populate();
+    } else if (message instanceof TaskMessage.WarmUp warmUp) {
+      employer = warmUp.replyTo();
+      begin(patterns.get(0), spec.life().warmUp(), spec.write(), spec.thinkNanos());
+      wantCpu();
     } else {
       throw unhandled(message);
     }
@@ -380,7 +384,7 @@ public final class Task extends MachineActor<TaskMessage> {
     if (burstLeft <= 0) {
       burstLeft = phase.work().burst();
       owedNanos += thinkNanos;
-      record.thought(thinkNanos);
+      record.thought(measured ? thinkNanos : 0);
     }
     if (measured) {
       for (int fault = 0; fault < touched.earlierFaults().length; fault++) {

@@ -65,7 +65,7 @@ public final class Overload {
     TaskLife life = task.life();
     long repeat = life.phases().isEmpty() ? life.repeat() : times * life.repeat();
     return task.living(
-        new TaskLife(life.startNanos(), life.after(), life.phases(), repeat),
+        new TaskLife(life.startNanos(), life.after(), life.phases(), repeat, life.warmUp()),
         times * task.accesses());
   }
 

@@ -120,7 +120,8 @@ record WorkloadScaling(Factor factor, Experiment full) {
                 factor.nanos(life.startNanos()),
                 life.after(),
                 life.phases().isEmpty() ? List.of() : phases,
-                repeat),
+                repeat,
+                life.warmUp() == 0 ? 0 : factor.of(life.warmUp())),
             accesses);
   }
 

@@ -42,9 +42,9 @@ record Contrast(Trials trials, List<Experience> before, List<Experience> after) 
     if (trials.goal.kind() != Goal.Kind.FAST && !isTimed()) {
       return !isDefeated(after);
     }
-    Effect effect = judged(trials.costs(before), trials.costs(after));
+    Effect effect = judged(trials.costs(before), trials.costs(after), error.median());
     return (!isTimed() && killed(after).size() < killed(before).size())
-        || (effect.counts() && effect.change() < 0 && !error.covers(effect.change()));
+        || (effect.counts() && effect.change() < 0);
   }
 
   /** The change of the geometric mean of the times that count. */
@@ -109,18 +109,18 @@ record Contrast(Trials trials, List<Experience> before, List<Experience> after) 
   }
 
   private Shift shift(double[] logsBefore, double[] logsAfter) {
-    Effect effect = judged(logsBefore, logsAfter);
+    Effect effect = judged(logsBefore, logsAfter, 0);
     Statistics.Interval interval = effect.interval().orElseThrow();
     return new Shift(effect.change(), interval.low(), interval.high());
   }
 
-  private Effect judged(double[] logsBefore, double[] logsAfter) {
+  private Effect judged(double[] logsBefore, double[] logsAfter, double modelError) {
     boolean limited =
         Stream.concat(before.stream(), after.stream()).anyMatch(Experience::limitedByLock);
     return Effect.between(
         Sample.of(Unit.TIME, logsBefore),
         Sample.of(Unit.TIME, logsAfter),
-        Rule.ofLogarithms(0).withLockLimit(limited));
+        Rule.ofLogarithms(0).withLockLimit(limited).withModelError(modelError));
   }
 
   /** The counters that change by more than a tenth. */

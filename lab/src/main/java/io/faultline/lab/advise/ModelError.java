@@ -1,5 +1,7 @@
 package io.faultline.lab.advise;
 
+import io.faultline.lab.compare.Rule;
+
 /**
  * How far emulated elapsed times are from those of a real kernel, as shares of the real time.
  *
@@ -8,11 +10,7 @@ package io.faultline.lab.advise;
  */
 record ModelError(double median, double ninetiethPercentile) {
 
-  /**
-   * Source: the timed recordings of the generated machines that were held out, so that nothing in
-   * the model was fitted to them. docs/accuracy.md has the method.
-   */
-  static final ModelError MEASURED = new ModelError(0.088, 0.38);
+  static final ModelError MEASURED = new ModelError(Rule.MODEL_ERROR, Rule.MODEL_ERROR_NINETIETH);
 
   /** This error as a threshold that no smaller gain passes. */
   ModelError atLeast(double gain) {

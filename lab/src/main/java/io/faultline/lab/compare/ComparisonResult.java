@@ -45,7 +45,9 @@ public record ComparisonResult(List<WorkloadRuns> workloads, int baseline, List<
    */
   public PatchTable table(boolean counters, List<String> command, String emulatedBy) {
     List<String> usual = counters ? COUNTERS : List.of(PatchTable.TIME);
-    return PatchTable.of(baseFirst(), metrics.isEmpty() ? usual : metrics, command, emulatedBy);
+    List<String> beside =
+        metrics.isEmpty() && !counters ? COUNTERS.subList(1, COUNTERS.size()) : List.of();
+    return PatchTable.of(baseFirst(), metrics.isEmpty() ? usual : metrics, beside, command, emulatedBy);
   }
 
   List<WorkloadRuns> baseFirst() {

@@ -97,9 +97,14 @@ public record Effect(
     return rule.limitedByLock() && change != 0 && Math.abs(change) < Rule.LOCK_ERROR;
   }
 
-  /** Whether the change is large, beyond the lock error, and significant or deterministic. */
+  /** Whether the emulation is too inexact to establish the change. */
+  public boolean isWithinModelError() {
+    return change != 0 && Math.abs(change) <= rule.modelError();
+  }
+
+  /** Whether the change is large, beyond both errors, and significant or deterministic. */
   public boolean counts() {
-    return isLarge() && !isWithinLockError() && (isSignificant() || isDeterministic());
+    return isLarge() && !isWithinLockError() && !isWithinModelError() && (isSignificant() || isDeterministic());
   }
 
   /** A p-value for ranking: 0 for a deterministic change, and 1 without a change or a test. */

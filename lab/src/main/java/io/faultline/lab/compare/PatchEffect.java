@@ -11,6 +11,7 @@ final class PatchEffect {
 
   static final String UNCHANGED = "unchanged";
   static final String INCONCLUSIVE = "inconclusive";
+  static final String WITHIN_MODEL_ERROR = "within model error";
   static final String ONE_SEED = "too few seeds";
   static final String NOT_APPLICABLE = "not applicable";
   static final String FAILED = "failed";
@@ -105,7 +106,7 @@ final class PatchEffect {
   PatchTable.Row row(Effect effect) {
     double change = Effect.relativeChange(before, after);
     boolean counts = effect.counts();
-    String doubt = effect.isWithinLockError() ? LockFindings.WITHIN_ERROR : INCONCLUSIVE;
+    String doubt = effect.isWithinLockError() ? LockFindings.WITHIN_ERROR : effect.isWithinModelError() ? WITHIN_MODEL_ERROR : INCONCLUSIVE;
     String otherwise =
         effect.basis() == Effect.Basis.TOO_FEW_SEEDS
             ? ONE_SEED

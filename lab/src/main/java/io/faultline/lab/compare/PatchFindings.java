@@ -1,6 +1,7 @@
 package io.faultline.lab.compare;
 
 import io.faultline.lab.compare.PatchTable.Row;
+import io.faultline.lab.output.Figures;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -8,7 +9,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -78,12 +78,19 @@ final class PatchFindings {
   }
 
   private static String single(Row row) {
-    if (row.result().equals(LockFindings.WITHIN_ERROR)) {
-      return "the difference on %s (%s) is within %s."
-          .formatted(row.workload(), change(row), LockFindings.ERROR);
+    if (!row.note().isEmpty()
+        || List.of(PatchEffect.UNCHANGED, PatchEffect.ONE_SEED).contains(row.result())) {
+      return row.result() + " on " + row.workload() + ".";
     }
-    boolean changed = row.note().isEmpty() && !row.result().equals(PatchEffect.UNCHANGED);
-    return row.result() + (changed ? " (" + change(row) + ")" : "") + " on " + row.workload() + ".";
+    if (!row.significant() && !row.deterministic()) {
+      return "no significant difference on " + row.workload() + ".";
+    }
+    boolean lock = row.result().equals(LockFindings.WITHIN_ERROR);
+    if (lock || row.result().equals(PatchEffect.WITHIN_MODEL_ERROR)) {
+      return "the difference on %s (%s) is within %s."
+          .formatted(row.workload(), change(row), lock ? LockFindings.ERROR : "the model error");
+    }
+    return "%s (%s) on %s.".formatted(row.result(), change(row), row.workload());
   }
 
   private static String counts(List<Row> rows) {
@@ -100,19 +107,13 @@ final class PatchFindings {
         + " workloads.";
   }
 
-  /** Names the largest regression, and an unproven loss if that is even larger. */
+  /** Names the largest regression. */
   private static String worst(List<Row> rows) {
-    Optional<Row> regression =
-        rows.stream().filter(Row::regression).max(Comparator.comparingDouble(PatchFindings::size));
-    double known = regression.map(PatchFindings::size).orElse(0.0);
-    Optional<Row> possible =
-        rows.stream()
-            .filter(row -> isInconclusive(row) || row.result().equals(LockFindings.WITHIN_ERROR))
-            .filter(row -> size(row) > known)
-            .filter(row -> Direction.of(row.metric()).isLoss(relative(row)))
-            .max(Comparator.comparingDouble(PatchFindings::size));
-    return regression.map(row -> " It loses most on " + loss(row)).orElse("")
-        + possible.map(row -> " It may lose on " + loss(row)).orElse("");
+    return rows.stream()
+        .filter(Row::regression)
+        .max(Comparator.comparingDouble(PatchFindings::size))
+        .map(row -> " It loses most on " + loss(row))
+        .orElse("");
   }
 
   private static String loss(Row row) {
@@ -120,12 +121,8 @@ final class PatchFindings {
   }
 
   /** A kill, or a rise from 0, has no relative size and outranks every change that has one. */
-  private static double relative(Row row) {
-    return Objects.requireNonNullElse(row.change(), Double.MAX_VALUE);
-  }
-
   private static double size(Row row) {
-    return Math.abs(relative(row));
+    return Math.abs(Objects.requireNonNullElse(row.change(), Double.MAX_VALUE));
   }
 
   private static boolean isInconclusive(Row row) {
@@ -259,7 +256,7 @@ final class PatchFindings {
       int most =
           grouped(tested, Row::measure).values().stream().mapToInt(List::size).max().orElse(0);
       lines.add(
-          "A change counts if it is at least 1 % and significant: p < 0.05 in a t-test over seeds"
+          "A change counts only if it is significant: p < 0.05 in a t-test over seeds"
               + (most > 1
                   ? ", Holm-corrected for up to " + most + " comparisons per metric."
                   : "."));
@@ -267,14 +264,26 @@ final class PatchFindings {
     if (table.rows().stream().anyMatch(Row::deterministic)) {
       lines.add(
           "An untested row had the same difference with every seed. That is one deterministic"
-              + " outcome, not statistical evidence. It counts if it is at least 1 %.");
+              + " outcome, not statistical evidence.");
+    }
+    List<Row> compared = table.rows().stream().filter(row -> row.note().isEmpty()).toList();
+    if (compared.stream().anyMatch(row -> row.unit().isTimed())) {
+      lines.add(
+          ("A time must change by more than the model error of %s, which is the median error"
+                  + " against real kernels. One time in ten is wrong by more than %s.")
+              .formatted(
+                  Figures.percent(Rule.MODEL_ERROR),
+                  Figures.wholePercent(Rule.MODEL_ERROR_NINETIETH)));
+    }
+    if (compared.stream().anyMatch(row -> !row.unit().isTimed())) {
+      lines.add("A count or a share must change by at least 1 %.");
     }
     if (table.rows().stream().anyMatch(PatchFindings::isLimited)) {
       lines.add(LockFindings.RULE);
     }
     if (tested.stream().anyMatch(PatchFindings::isInconclusive)) {
       lines.add(
-          "An inconclusive row differs by 1 % or more, but not significantly. More seeds may"
+          "In an inconclusive row, the change is large enough but not significant. More seeds may"
               + " decide it.");
     }
     if (table.seeds() == 1) {

@@ -19,6 +19,8 @@ import org.jspecify.annotations.Nullable;
  * @param command the words of the command that printed it
  * @param emulatedBy the version that made the runs
  * @param rows by workload, then by metric, then by variant
+ * @param counters rows of the usual counters, if {@code rows} has only the default time
+ * @param setups of the workloads whose experiment is known, which it is not for a sweep's rows
  */
 public record PatchTable(
     int seeds,
@@ -28,7 +30,9 @@ public record PatchTable(
     List<String> command,
     String emulatedBy,
     List<Row> rows,
-    Evidence evidence) {
+    Evidence evidence,
+    List<Row> counters,
+    List<WorkloadSetup> setups) {
 
   /** Among the metrics that are asked for, it stands for each workload's {@link ElapsedTime}. */
   public static final String TIME = "time";
@@ -78,20 +82,15 @@ public record PatchTable(
    *
    * @param workloads the first side of each is the base
    * @param metrics names, patterns with {@code *}, or {@link #TIME}
+   * @param counters metrics that explain the rows, and get no verdict in the text
    */
   static PatchTable of(
-      List<WorkloadRuns> workloads, List<String> metrics, List<String> command, String emulatedBy) {
-    List<PatchEffect> effects = new ArrayList<>();
+      List<WorkloadRuns> workloads, List<String> metrics, List<String> counters, List<String> command, String emulatedBy) {
     List<Map<String, String>> settings =
         workloads.get(0).sides().stream().map(WorkloadRuns.Side::settings).toList();
     int seeds = 0;
     int interleavings = 1;
     for (WorkloadRuns workload : workloads) {
-      measures(workload, metrics)
-          .forEach(
-              (metric, measure) ->
-                  IntStream.range(0, settings.size() - 1)
-                      .forEach(i -> effects.add(new PatchEffect(workload, i, measure, metric))));
       seeds = Math.max(seeds, workload.seeds());
       interleavings = Math.max(interleavings, workload.interleavings());
     }
@@ -102,8 +101,22 @@ public record PatchTable(
         settings.subList(1, settings.size()),
         command,
         emulatedBy,
-        corrected(effects),
-        Evidence.of(workloads.stream().flatMap(WorkloadRuns::experiments).toList(), seeds));
+        rows(workloads, metrics),
+        Evidence.of(workloads.stream().flatMap(WorkloadRuns::experiments).toList(), seeds),
+        rows(workloads, counters),
+        workloads.stream().flatMap(workload -> WorkloadSetup.of(workload).stream()).toList());
+  }
+
+  private static List<Row> rows(List<WorkloadRuns> workloads, List<String> metrics) {
+    List<PatchEffect> effects = new ArrayList<>();
+    for (WorkloadRuns workload : workloads) {
+      measures(workload, metrics)
+          .forEach(
+              (metric, measure) ->
+                  IntStream.range(0, workload.sides().size() - 1)
+                      .forEach(i -> effects.add(new PatchEffect(workload, i, measure, metric))));
+    }
+    return corrected(effects);
   }
 
   /** The measure of each metric. A pattern that matches nothing stays, so that it gets a row. */
@@ -143,6 +156,6 @@ public record PatchTable(
   /** The same table with the evidence that a sweep has stored, because its rows have none. */
   public PatchTable with(Evidence stored) {
     return new PatchTable(
-        seeds, interleavings, base, variants, command, emulatedBy, rows, stored.withSeeds(seeds));
+        seeds, interleavings, base, variants, command, emulatedBy, rows, stored.withSeeds(seeds), counters, setups);
   }
 }

@@ -34,8 +34,8 @@ public enum TableFormat {
   public String render(PatchTable table, Terminal terminal) {
     return switch (this) {
       case TABLE -> terminal.render(new PatchText(table).document());
-      case MARKDOWN -> new Markdown().render(new PatchText(table).withOrigin());
-      case MAIL -> new Mail().render(new PatchText(table).withOrigin());
+      case MARKDOWN -> new Markdown().render(new PatchText(table).withOrigin(false));
+      case MAIL -> new Mail().render(new PatchText(table).withOrigin(true));
       case JSON -> Json.text(table);
       case CSV -> PatchCsv.table(table);
     };

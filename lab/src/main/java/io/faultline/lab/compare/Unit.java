@@ -17,6 +17,11 @@ public enum Unit {
   /** 0 to 1. */
   SHARE;
 
+  /** Whether the figure is a time, or work divided by a time. */
+  boolean isTimed() {
+    return this == TIME || this == RATE;
+  }
+
   /** What becomes of a figure before it is averaged. */
   double transformed(double figure) {
     return this == RATE ? 1 / figure : figure;

@@ -1,5 +1,6 @@
 package io.faultline.lab.output;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonValue;
 import io.faultline.config.CpuModel;
@@ -21,13 +22,16 @@ import java.util.stream.Stream;
  * @param manyBusyCpus whether a workload can keep more CPUs busy than any timed recording has
  * @param unrecordedReleases the emulated Linux releases that have no recording
  * @param cpuModels the values of {@code machine.cpu.model}; empty if they are unknown
+ * @param fewGuestCpus whether the CPU model {@code guest} is used, but only beside the workloads
+ *     that have many busy CPUs
  */
 public record Evidence(
     Source workload,
     int seeds,
     boolean manyBusyCpus,
     List<String> unrecordedReleases,
-    List<String> cpuModels) {
+    List<String> cpuModels,
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean fewGuestCpus) {
 
   private static final int MOST_NAMED = 2;
   private static final int RECORDED_CPUS = 8;
@@ -63,7 +67,7 @@ public record Evidence(
         1,
         Math.min(experiment.machine().cpus(), concurrentTasks(experiment)) > RECORDED_CPUS,
         kernel.isRecorded() ? List.of() : List.of(kernel.release()),
-        List.of(experiment.machine().cpu().model().kind().word()));
+        List.of(experiment.machine().cpu().model().kind().word()), false);
   }
 
   /** The evidence of some experiments, each of which ran with this many seeds. */
@@ -71,18 +75,25 @@ public record Evidence(
     return experiments.stream()
         .map(Evidence::of)
         .reduce(Evidence::and)
-        .orElse(new Evidence(Source.UNKNOWN, seeds, false, List.of(), List.of()))
+        .orElse(new Evidence(Source.UNKNOWN, seeds, false, List.of(), List.of(), false))
         .withSeeds(seeds);
   }
 
   /** The evidence of a result that combines two others. It has the weaknesses of both. */
   public Evidence and(Evidence other) {
+    boolean many = manyBusyCpus || other.manyBusyCpus;
+    boolean guest = uses(CpuModel.Kind.GUEST) || other.uses(CpuModel.Kind.GUEST);
     return new Evidence(
         workload == other.workload ? workload : Source.PARTLY_MEASURED,
         Math.min(seeds, other.seeds),
-        manyBusyCpus || other.manyBusyCpus,
+        many,
         union(unrecordedReleases, other.unrecordedReleases),
-        union(cpuModels, other.cpuModels));
+        union(cpuModels, other.cpuModels),
+        many && guest && !hasManyGuestCpus() && !other.hasManyGuestCpus());
+  }
+
+  private boolean hasManyGuestCpus() {
+    return manyBusyCpus && uses(CpuModel.Kind.GUEST) && !fewGuestCpus;
   }
 
   private static List<String> union(List<String> some, List<String> others) {
@@ -91,7 +102,7 @@ public record Evidence(
 
   /** The same experiments with another number of seeds. */
   public Evidence withSeeds(int count) {
-    return new Evidence(workload, count, manyBusyCpus, unrecordedReleases, cpuModels);
+    return new Evidence(workload, count, manyBusyCpus, unrecordedReleases, cpuModels, fewGuestCpus);
   }
 
   /** The line that every output shows, without a line end. */
@@ -99,7 +110,7 @@ public record Evidence(
   public String line() {
     List<String> gaps = new ArrayList<>();
     // A physical CPU model states its accuracy instead.
-    if (manyBusyCpus && (cpuModels.isEmpty() || uses(CpuModel.Kind.GUEST))) {
+    if ((manyBusyCpus && cpuModels.isEmpty()) || hasManyGuestCpus()) {
       gaps.add("over " + RECORDED_CPUS + " busy CPUs");
     }
     if (unrecordedReleases.size() > MOST_NAMED) {
@@ -118,7 +129,7 @@ public record Evidence(
 
   private String cpuAccuracy() {
     String guest =
-        manyBusyCpus && uses(CpuModel.Kind.GUEST)
+        hasManyGuestCpus()
             ? "; CPU model guest ignores caches, so use machine.cpu.model=server"
             : "";
     if (!uses(CpuModel.Kind.DESKTOP) && !uses(CpuModel.Kind.SERVER)) {

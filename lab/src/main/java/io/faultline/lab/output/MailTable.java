@@ -23,7 +23,7 @@ final class MailTable {
 
   MailTable(TextTable table) {
     List<Column> columns =
-        table.withoutBars().stream().filter(column -> !column.isDetail()).toList();
+        table.withoutBars();
     int names = 1;
     while (names < columns.size() - 1 && columns.get(names).kind() == Kind.WORDS) {
       names++;

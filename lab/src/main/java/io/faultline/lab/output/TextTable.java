@@ -17,7 +17,7 @@ public final class TextTable implements Block {
   }
 
   record Column(
-      String header, Kind kind, List<String> cells, Set<Integer> strongRows, boolean isDetail) {}
+      String header, Kind kind, List<String> cells, Set<Integer> strongRows) {}
 
   /** A cell that is emphasized, in a format that has emphasis. */
   public record Strong(String text) {}
@@ -32,12 +32,6 @@ public final class TextTable implements Block {
   /** Adds a column of figures, which are never broken. */
   public TextTable right(String header) {
     return column(header, Kind.FIGURES);
-  }
-
-  /** Adds a column of figures that a format of fixed width leaves out. */
-  public TextTable detail(String header) {
-    columns.add(new Column(header, Kind.FIGURES, new ArrayList<>(), new HashSet<>(), true));
-    return this;
   }
 
   /** Adds a column whose cells are numbers of nanoseconds; all are printed in one unit. */
@@ -100,12 +94,11 @@ public final class TextTable implements Block {
         times.header(),
         Kind.FIGURES,
         nanos.stream().map(printed::apply).toList(),
-        times.strongRows(),
-        false);
+        times.strongRows());
   }
 
   private TextTable column(String header, Kind kind) {
-    columns.add(new Column(header, kind, new ArrayList<>(), new HashSet<>(), false));
+    columns.add(new Column(header, kind, new ArrayList<>(), new HashSet<>()));
     return this;
   }
 }

@@ -54,6 +54,7 @@ final class Enactable {
         experiment.devices().stream().anyMatch(device -> device.figures() instanceof RamDisk),
         "RAM disks");
     add(reasons, !experiment.builds().isEmpty(), "builds");
+    add(reasons, processes.stream().anyMatch(ProcessSpec::warmsUp), "the key warm-up of a task");
     add(reasons, !experiment.objects().isEmpty(), "tmpfs objects");
     add(reasons, !experiment.swapoffs().isEmpty(), "swapoff");
     add(reasons, experiment.hibernation().isPresent(), "hibernation");

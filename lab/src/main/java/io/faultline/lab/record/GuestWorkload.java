@@ -100,7 +100,7 @@ final class GuestWorkload {
       }
     }
     for (TaskSpec task : process.tasks()) {
-      if (task.life().equals(TaskLife.PLAIN)
+      if (task.life().isPlain()
           && task.target() == TaskSpec.Target.VMA
           && !process.vma(task.vma()).populate()) {
         populate(places.getOrDefault(task.vma(), 0), task.firstPage(), task.pages());

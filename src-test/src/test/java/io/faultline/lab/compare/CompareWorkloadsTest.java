@@ -7,6 +7,7 @@ import io.faultline.app.Typed;
 import io.faultline.config.Experiment;
 import io.faultline.config.sweep.SuiteReader;
 import io.faultline.config.sweep.Workload;
+import io.faultline.lab.output.Evidence;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -209,6 +210,22 @@ class CompareWorkloadsTest {
   }
 
   @Test
+  void theMailSaysWhatWasRun() {
+    String mail =
+        type("compare DIR/suite.conf compiler --patched vm.page-cluster=0 --seeds 2 --format mail").out();
+
+    assertThat(mail)
+        .containsPattern("workload +base +patched +change +\\+/- +result")
+        .containsPattern("workload +pgmajfault +pswpin +pswpout")
+        .containsPattern("old\\* +2 +512 KiB +1.00 MiB +nvme +5.6 +classic")
+        .containsPattern("compiler +2 +3.36 MiB +- +nvme +6.1 +classic");
+    assertThat(mail.replaceAll("\\s+", " "))
+        .contains("The mark * means a synthetic access pattern", "the model error of 8.8 %")
+        .contains("A recorded program makes the same accesses with every seed.");
+    assertThat(mail.lines()).allMatch(line -> line.length() <= 72);
+  }
+
+  @Test
   void theStandardSuiteHasOneKernelAndKeepsZswapToOneWorkload() {
     List<Workload> workloads = SuiteReader.read("standard").orElseThrow();
     List<Experiment> experiments =
@@ -222,6 +239,9 @@ class CompareWorkloadsTest {
         .contains("kernel-build", "swapoff", "zram", "zswap", "hard-disk");
     assertThat(experiments).allMatch(one -> one.kernel().release().equals("7.3"));
     assertThat(experiments).filteredOn(one -> one.zswap().isPresent()).hasSize(1);
+    assertThat(Evidence.of(experiments, 10))
+        .matches(Evidence::manyBusyCpus)
+        .matches(evidence -> !evidence.line().contains("guest"), "many CPUs have the model server");
     assertThat(type("list").out()).contains("Suites, for faultline compare:\n standard ");
     assertThat(type("show standard").out()).contains("workloads = [");
     assertThat(type("run standard").err()).contains("is a suite");

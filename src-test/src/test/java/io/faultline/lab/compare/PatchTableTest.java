@@ -51,7 +51,7 @@ class PatchTableTest {
 
   private static PatchTable table(String metric, WorkloadRuns... workloads) {
     return PatchTable.of(
-        List.of(workloads), List.of(metric), List.of("faultline", workloads[0].name()), "1");
+        List.of(workloads), List.of(metric), List.of(), List.of("faultline", workloads[0].name()), "1");
   }
 
   private static String text(PatchTable table, TableFormat format) {
@@ -81,16 +81,16 @@ class PatchTableTest {
         table(
             PatchTable.TIME,
             workload("a", BASE, side(TIME, 80, 91, 100, 111)),
-            workload("b", BASE, side(TIME, 110, 121, 130, 141)),
+            workload("b", BASE, side(TIME, 115, 126, 135, 146)),
             workload("c", BASE, side(TIME, 146, 155, 167, 176)),
-            workload("d", BASE, side(TIME, 130, 90, 150, 110)));
+            workload("d", BASE, side(TIME, 150, 90, 170, 110)));
 
     assertThat(text(table, TableFormat.TABLE))
         .startsWith(
             "Patched: 1 faster, 2 slower, 0 unchanged, 1 inconclusive of 4 workloads."
                 + " It loses most on c (+40.0 %).\n")
         .containsPattern("(?m)^ c +115 ns +161 ns +\\+40.0 % .* REGRESSION$")
-        .contains("An inconclusive row differs by 1 % or more");
+        .contains("In an inconclusive row, the change is large enough but not significant.");
     assertThat(table.rows()).extracting(Row::regression).containsExactly(false, true, true, false);
   }
 
@@ -109,13 +109,38 @@ class PatchTableTest {
     assertThat(table.rows()).noneMatch(Row::regression);
     assertThat(text(table, TableFormat.TABLE))
         .startsWith(
-            "Patched: 0 faster, 0 slower, 1 unchanged, 2 inconclusive of 3 workloads."
-                + " It may lose on loss (+100.0 %).");
+            "Patched: 0 faster, 0 slower, 1 unchanged, 2 inconclusive of 3 workloads.\n");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"90, 500", "90, 130"})
+  void theAnswerGivesNoFigureForADifferenceThatIsNotSignificant(double first, double second) {
+    PatchTable table = table(PatchTable.TIME, workload("a", BASE, side(TIME, first, second, 110, 150)));
+
+    assertThat(text(table, TableFormat.TABLE)).startsWith("Patched: no significant difference on a.\n");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "slowest, 0.95, within model error",
+    "slowest, 1.05, within model error",
+    "throughput, 1.05, within model error",
+    "slowest, 0.85, faster",
+    "pgmajfault, 1.05, worse"
+  })
+  void aTimeMustChangeByMoreThanTheModelError(String metric, double factor, String result) {
+    Side patched = side(metric, 1000 * factor, 1011 * factor, 1019 * factor);
+    PatchTable table = table(metric, workload("a", side(metric, 1000, 1010, 1020), patched));
+
+    assertThat(table.rows().get(0).significant()).isTrue();
+    assertThat(table.rows().get(0).result()).isEqualTo(result);
+    assertThat(text(table, TableFormat.TABLE).contains("is within the model error."))
+        .isEqualTo(result.equals("within model error"));
   }
 
   @Test
   void significanceIsCorrectedForTheNumberOfWorkloads() {
-    WorkloadRuns marginal = workload("a", BASE, side(TIME, 104, 120, 126, 145));
+    WorkloadRuns marginal = workload("a", BASE, side(TIME, 108, 130, 132, 160));
     WorkloadRuns noisy = workload("b", BASE, side(TIME, 130, 90, 150, 110));
 
     Row alone = table(TIME, marginal).rows().get(0);
