@@ -24,7 +24,7 @@ public sealed interface ProcessMessage
       implements ProcessMessage {}
 
   /**
-   * Lets all tasks warm up at once.
+   * Lets all tasks warm up at once. Background tasks are not awaited, and need a {@link Stop}.
    *
    * @param replyTo told {@link WorkloadMessage.ProcessFinished} afterwards
    */

@@ -13,6 +13,8 @@ import io.faultline.config.Experiment;
 import io.faultline.config.ExperimentReader;
 import io.faultline.config.scaling.Scaling;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The accesses of a warm-up change the machine, and are not measured. */
 class WarmUpTest {
@@ -43,6 +45,24 @@ class WarmUpTest {
     assertThat(task.thinkNanos()).isEqualTo(200_000);
     assertThat(task.majorFaults()).isEqualTo(256 - 100);
     assertThat(report.vmstat().get(VmstatItem.PSWPIN)).isEqualTo(256 - 100 + 8);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, 1", "1000000, 2"})
+  void aBackgroundTaskWarmsUpNoLongerThanTheOthers(int warmUp, int pagesRead) {
+    // Each access takes about as long as 60 of the 100 faults with which the other task warms up.
+    long faultNanos = new Machine(WARM.read()).run().tasks().get(0).record().virtualNanos() / 156;
+    ExperimentReader reader =
+        WARM.set("processes.q.vmas.v.pages = 4")
+            .set("processes.p.tasks.t.accesses = 100000")
+            .set(
+                "processes.q.tasks.b = { vma = v, pattern = sequential, background = true, think = %dns, warm-up = %d }"
+                    .formatted(60 * faultNanos, warmUp));
+
+    MachineReport report = new Machine(reader.read()).run();
+
+    assertThat(report.invariants()).allMatch(Invariant::holds);
+    assertThat(report.tasks().get(2).record().majorFaults()).isEqualTo(4 - pagesRead);
   }
 
   @Test

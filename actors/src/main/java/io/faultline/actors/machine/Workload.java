@@ -104,6 +104,7 @@ final class Workload extends MachineActor<WorkloadMessage> {
   private final ActorRef<WorkloadMessage> self;
   private boolean priming;
   private boolean warming;
+  private boolean endingWarmUp;
   private boolean measuring;
   private boolean stopping;
   private int finished;
@@ -218,7 +219,7 @@ final class Workload extends MachineActor<WorkloadMessage> {
 
   private void goOn() {
     if (finished < processes.size()) {
-      if (!measuring && !priming && !warming && !plan.together()) {
+      if (!measuring && !priming && !warming && !endingWarmUp && !plan.together()) {
         processes.get(finished).tell(new Populate(false, self));
       }
     } else if (priming) {
@@ -226,6 +227,10 @@ final class Workload extends MachineActor<WorkloadMessage> {
       warmUp();
     } else if (warming) {
       warming = false;
+      endingWarmUp = true;
+      tellWarming(new Stop(self));
+    } else if (endingWarmUp) {
+      endingWarmUp = false;
       endSetup();
     } else if (!measuring) {
       populated();
@@ -317,8 +322,12 @@ final class Workload extends MachineActor<WorkloadMessage> {
     LOG.info("warming up");
     warming = true;
     memory.tell(new MemoryMessage.FlushStats(plan.flushPhase(), plan.flushNanos()));
+    tellWarming(new ProcessMessage.WarmUp(self));
+  }
+
+  private void tellWarming(ProcessMessage message) {
     finished = processes.size() - plan.warming().cardinality();
-    plan.warming().stream().forEach(i -> processes.get(i).tell(new ProcessMessage.WarmUp(self)));
+    plan.warming().stream().forEach(i -> processes.get(i).tell(message));
   }
 
   private void endSetup() {

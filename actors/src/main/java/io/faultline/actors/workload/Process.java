@@ -100,7 +100,7 @@ public final class Process extends MachineActor<ProcessMessage> {
       populate(populate.together());
     } else if (message instanceof ProcessMessage.WarmUp warmUp) {
       employer = warmUp.replyTo();
-      begin(tasks.size());
+      begin(tasks.size() - background.cardinality());
       tasks.forEach(task -> task.tell(new TaskMessage.WarmUp(self)));
     } else if (message instanceof Run run) {
       employer = run.replyTo();

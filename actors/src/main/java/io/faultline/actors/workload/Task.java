@@ -105,6 +105,7 @@ public final class Task extends MachineActor<TaskMessage> {
   private boolean measured;
   private boolean sleeps;
   private boolean stopped;
+  private boolean awaitsStop;
   private boolean write;
   private long thinkNanos;
   private long accesses;
@@ -195,6 +196,8 @@ public final class Task extends MachineActor<TaskMessage> {
     } else if (message instanceof Await await) {
       waiters.add(await);
       tellWaiters();
+    } else if (message instanceof Stop && !measured) {
+      endWarmUp();
     } else if (message instanceof Stop) {
       stop();
     } else if (message instanceof Kill kill) {
@@ -205,6 +208,7 @@ public final class Task extends MachineActor<TaskMessage> {
       populate();
     } else if (message instanceof TaskMessage.WarmUp warmUp) {
       employer = warmUp.replyTo();
+      awaitsStop = spec.background();
       begin(patterns.get(0), spec.life().warmUp(), spec.write(), spec.thinkNanos());
       wantCpu();
     } else {
@@ -485,13 +489,25 @@ public final class Task extends MachineActor<TaskMessage> {
     wakeUp();
   }
 
+  /** A background task reports its warm-up when that has ended and the task has been told to stop. */
+  private void endWarmUp() {
+    if (awaitsStop) {
+      awaitsStop = false;
+      accesses = done;
+    } else {
+      report();
+    }
+  }
+
   private void finish() {
     if (measured) {
       record.finished(clock.now());
       tellWaiters();
     }
     leaveCpu();
-    if (!measured || stopped || !spec.background()) {
+    if (awaitsStop) {
+      awaitsStop = false;
+    } else if (!measured || stopped || !spec.background()) {
       report();
     }
   }

@@ -52,7 +52,7 @@ final class PatchText {
     Function<Row, String> name = row -> setups.marked(row.workload());
     List<String> legend = new ArrayList<>(setups.legend());
     if (narrow) {
-      legend.add("+/- is half of the 95 % confidence interval of the change.");
+      legend.add("+/- is the margin of the 95 % confidence interval of the change.");
     }
     return Document.of(
         new Sentences(printable(findings.answer())),
@@ -100,7 +100,7 @@ final class PatchText {
       List<Object> cells = new ArrayList<>();
       names.values().forEach(name -> cells.add(Failures.oneLine(name.apply(row))));
       cells.addAll(List.of(mean(row, row.base()), mean(row, row.patched()), PatchFindings.change(row)));
-      cells.addAll(narrow ? List.of(halfInterval(row)) : List.of(interval(row), p(row)));
+      cells.addAll(narrow ? List.of(margin(row)) : List.of(interval(row), p(row)));
       cells.add(row.regression() ? new TextTable.Strong(result(row)) : result(row));
       rows.row(cells.toArray());
     }
@@ -129,12 +129,14 @@ final class PatchText {
     return Document.of(Sentences.of("The means of these counters changed as follows:"), counters);
   }
 
-  private static String halfInterval(Row row) {
+  /** The longer side of the interval, because its lower end stops at -100 %. */
+  private static String margin(Row row) {
     Double low = row.low();
     Double high = row.high();
-    return low == null || high == null
+    Double change = row.change();
+    return low == null || high == null || change == null
         ? "-"
-        : PatchFindings.signed((high - low) / 2).replace("+", "");
+        : PatchFindings.signed(Math.max(high - change, change - low)).replace("+", "");
   }
 
   /** Both means of a row are in one unit. */
