@@ -17,7 +17,8 @@ import java.util.Optional;
  * @param repeat how often it goes through them, at least 1; each pattern goes on where it stopped
  * @param warmUp accesses at the end of the setup phase; 0 if there are phases
  */
-public record TaskLife(long startNanos, Optional<String> after, List<Phase> phases, long repeat, long warmUp) {
+public record TaskLife(
+    long startNanos, Optional<String> after, List<Phase> phases, long repeat, long warmUp) {
 
   /** That of a task that does one thing, from the start. */
   public static final TaskLife PLAIN = new TaskLife(0, Optional.empty(), List.of(), 1, 0);

@@ -104,7 +104,8 @@ final class TaskReader {
           "warm-up", "applies only to a task without phases, repeat, chunks, sleep or give-back");
     }
     return first.living(
-        new TaskLife(task.nanos("start", 0), after, plain ? List.of() : phases, repeat, warmUp), accesses);
+        new TaskLife(task.nanos("start", 0), after, plain ? List.of() : phases, repeat, warmUp),
+        accesses);
   }
 
   /** Refuses a task that would wait for ever. */

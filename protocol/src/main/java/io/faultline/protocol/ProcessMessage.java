@@ -28,7 +28,8 @@ public sealed interface ProcessMessage
    *
    * @param replyTo told {@link WorkloadMessage.ProcessFinished} afterwards
    */
-  record WarmUp(ActorRef<? super WorkloadMessage.ProcessFinished> replyTo) implements ProcessMessage {}
+  record WarmUp(ActorRef<? super WorkloadMessage.ProcessFinished> replyTo)
+      implements ProcessMessage {}
 
   /**
    * Lets all tasks make the accesses of their patterns: the measured phase.

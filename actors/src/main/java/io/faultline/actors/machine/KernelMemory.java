@@ -9,7 +9,6 @@ import io.faultline.config.Init;
 import io.faultline.config.KernelRule;
 import io.faultline.config.Lru;
 import io.faultline.config.ProcessSpec;
-import io.faultline.config.TaskLife;
 import io.faultline.config.TaskSpec;
 import io.faultline.protocol.VmaMessage;
 import java.util.List;
@@ -58,8 +57,7 @@ final class KernelMemory {
   private static long populatedPages(ProcessSpec process) {
     Map<String, Long> ofTasks =
         process.tasks().stream()
-            .filter(
-                task -> task.life().isPlain() && task.target() == TaskSpec.Target.VMA)
+            .filter(task -> task.life().isPlain() && task.target() == TaskSpec.Target.VMA)
             .collect(
                 Collectors.groupingBy(
                     TaskSpec::vma, TreeMap::new, Collectors.summingLong(TaskSpec::pages)));

@@ -42,7 +42,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Leads through the phases of an experiment: memory is populated, everything pushed out, the
- * processes run that prime it, tasks warm up, and then all others at once, which is what is measured.
+ * processes run that prime it, tasks warm up, and then all others at once, which is what is
+ * measured.
  */
 final class Workload extends MachineActor<WorkloadMessage> {
 

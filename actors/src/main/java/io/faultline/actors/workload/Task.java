@@ -489,7 +489,9 @@ public final class Task extends MachineActor<TaskMessage> {
     wakeUp();
   }
 
-  /** A background task reports its warm-up when that has ended and the task has been told to stop. */
+  /**
+   * A background task reports its warm-up when that has ended and the task has been told to stop.
+   */
   private void endWarmUp() {
     if (awaitsStop) {
       awaitsStop = false;

@@ -104,7 +104,10 @@ final class ComparedFindings {
     return text.toString();
   }
 
-  /** Names the metrics that have a significant difference of at least 1 % that is too small to trust. */
+  /**
+   * Names the metrics that have a significant difference of at least 1 % that is too small to
+   * trust.
+   */
   private String withinLockError() {
     List<String> names =
         metrics.stream()
@@ -113,7 +116,7 @@ final class ComparedFindings {
                     metric.combinations().stream()
                         .flatMap(column -> Stream.ofNullable(column.difference()))
                         .filter(Compared.Change::withinLockError)
-.filter(change -> change.significant() || change.deterministic())
+                        .filter(change -> change.significant() || change.deterministic())
                         .flatMap(change -> Stream.ofNullable(change.relative()))
                         .anyMatch(relative -> Math.abs(relative) >= ComparedTables.ALIKE))
             .map(Compared.Metric::name)

@@ -47,7 +47,8 @@ public record ComparisonResult(List<WorkloadRuns> workloads, int baseline, List<
     List<String> usual = counters ? COUNTERS : List.of(PatchTable.TIME);
     List<String> beside =
         metrics.isEmpty() && !counters ? COUNTERS.subList(1, COUNTERS.size()) : List.of();
-    return PatchTable.of(baseFirst(), metrics.isEmpty() ? usual : metrics, beside, command, emulatedBy);
+    return PatchTable.of(
+        baseFirst(), metrics.isEmpty() ? usual : metrics, beside, command, emulatedBy);
   }
 
   List<WorkloadRuns> baseFirst() {

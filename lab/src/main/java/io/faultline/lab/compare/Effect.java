@@ -104,7 +104,10 @@ public record Effect(
 
   /** Whether the change is large, beyond both errors, and significant or deterministic. */
   public boolean counts() {
-    return isLarge() && !isWithinLockError() && !isWithinModelError() && (isSignificant() || isDeterministic());
+    return isLarge()
+        && !isWithinLockError()
+        && !isWithinModelError()
+        && (isSignificant() || isDeterministic());
   }
 
   /** A p-value for ranking: 0 for a deterministic change, and 1 without a change or a test. */

@@ -106,7 +106,10 @@ final class PatchEffect {
   PatchTable.Row row(Effect effect) {
     double change = Effect.relativeChange(before, after);
     boolean counts = effect.counts();
-    String doubt = effect.isWithinLockError() ? LockFindings.WITHIN_ERROR : effect.isWithinModelError() ? WITHIN_MODEL_ERROR : INCONCLUSIVE;
+    String doubt =
+        effect.isWithinLockError()
+            ? LockFindings.WITHIN_ERROR
+            : effect.isWithinModelError() ? WITHIN_MODEL_ERROR : INCONCLUSIVE;
     String otherwise =
         effect.basis() == Effect.Basis.TOO_FEW_SEEDS
             ? ONE_SEED

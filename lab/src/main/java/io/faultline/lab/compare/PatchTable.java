@@ -85,7 +85,11 @@ public record PatchTable(
    * @param counters metrics that explain the rows, and get no verdict in the text
    */
   static PatchTable of(
-      List<WorkloadRuns> workloads, List<String> metrics, List<String> counters, List<String> command, String emulatedBy) {
+      List<WorkloadRuns> workloads,
+      List<String> metrics,
+      List<String> counters,
+      List<String> command,
+      String emulatedBy) {
     List<Map<String, String>> settings =
         workloads.get(0).sides().stream().map(WorkloadRuns.Side::settings).toList();
     int seeds = 0;
@@ -156,6 +160,15 @@ public record PatchTable(
   /** The same table with the evidence that a sweep has stored, because its rows have none. */
   public PatchTable with(Evidence stored) {
     return new PatchTable(
-        seeds, interleavings, base, variants, command, emulatedBy, rows, stored.withSeeds(seeds), counters, setups);
+        seeds,
+        interleavings,
+        base,
+        variants,
+        command,
+        emulatedBy,
+        rows,
+        stored.withSeeds(seeds),
+        counters,
+        setups);
   }
 }

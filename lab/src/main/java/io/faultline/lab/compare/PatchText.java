@@ -55,11 +55,11 @@ final class PatchText {
       legend.add("+/- is the margin of the 95 % confidence interval of the change.");
     }
     return Document.of(
-        new Sentences(printable(findings.answer())),
-        rows(name, narrow),
-        new Notes(printable(legend)),
-        new Notes(printable(findings.obstacles())),
-        new Notes(printable(findings.outcomes())))
+            new Sentences(printable(findings.answer())),
+            rows(name, narrow),
+            new Notes(printable(legend)),
+            new Notes(printable(findings.obstacles())),
+            new Notes(printable(findings.outcomes())))
         .and(counters(name))
         .and(setups.table())
         .and(method(setups.remarks(), findings.origin()))
@@ -99,7 +99,8 @@ final class PatchText {
     for (Row row : table.rows()) {
       List<Object> cells = new ArrayList<>();
       names.values().forEach(name -> cells.add(Failures.oneLine(name.apply(row))));
-      cells.addAll(List.of(mean(row, row.base()), mean(row, row.patched()), PatchFindings.change(row)));
+      cells.addAll(
+          List.of(mean(row, row.base()), mean(row, row.patched()), PatchFindings.change(row)));
       cells.addAll(narrow ? List.of(margin(row)) : List.of(interval(row), p(row)));
       cells.add(row.regression() ? new TextTable.Strong(result(row)) : result(row));
       rows.row(cells.toArray());

@@ -8,7 +8,8 @@ package io.faultline.lab.compare;
  * @param modelError a change of at most this share may not appear on a real kernel; 0 if the
  *     judgment is about the emulation only
  */
-public record Rule(Averaging averaging, double smallestEffect, boolean limitedByLock, double modelError) {
+public record Rule(
+    Averaging averaging, double smallestEffect, boolean limitedByLock, double modelError) {
 
   /**
    * The median error of emulated times, as a share of the real time. Source: the timed recordings

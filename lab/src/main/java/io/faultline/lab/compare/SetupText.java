@@ -78,7 +78,8 @@ record SetupText(List<WorkloadSetup> setups) {
       lines.add(
           "The memcg statistics are flushed every %s. Linux flushes them every 2 s."
               .formatted(
-                  String.join(" or ", distinct(setup -> Figures.duration(setup.statsFlushNanos())))));
+                  String.join(
+                      " or ", distinct(setup -> Figures.duration(setup.statsFlushNanos())))));
     }
     if (setups.stream().anyMatch(setup -> !setup.synthetic())) {
       lines.add(
@@ -88,7 +89,8 @@ record SetupText(List<WorkloadSetup> setups) {
     List<String> classes =
         setups.stream().flatMap(setup -> setup.userClasses().stream()).distinct().toList();
     if (!classes.isEmpty()) {
-      lines.add("The CPU time of the tested code (" + String.join(", ", classes) + ") is not counted.");
+      lines.add(
+          "The CPU time of the tested code (" + String.join(", ", classes) + ") is not counted.");
     }
     return lines;
   }

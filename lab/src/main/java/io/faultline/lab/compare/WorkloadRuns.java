@@ -106,8 +106,10 @@ public record WorkloadRuns(String name, List<Side> sides) {
 
     /** How a metric differs from that of the base. The model error is known for times only. */
     Effect effect(Side base, String metric) {
-      Rule rule = Rule.COMPARE.withLockLimit(limit() != null || base.limit() != null)
-         .withModelError(Metrics.unit(metric).isTimed() ? Rule.MODEL_ERROR : 0);
+      Rule rule =
+          Rule.COMPARE
+              .withLockLimit(limit() != null || base.limit() != null)
+              .withModelError(Metrics.unit(metric).isTimed() ? Rule.MODEL_ERROR : 0);
       return Effect.between(base.sample(metric), sample(metric), pairsWith(base), rule);
     }
 

@@ -53,7 +53,10 @@ public record WorkloadSetup(
                     swap(base),
                     base.processes().stream().anyMatch(ProcessSpec::warmsUp),
                     base.machine().statsFlushNanos(),
-                    runs.experiments().flatMap(each -> each.userClasses().stream()).distinct().toList()));
+                    runs.experiments()
+                        .flatMap(each -> each.userClasses().stream())
+                        .distinct()
+                        .toList()));
   }
 
   /** Whether the memcg statistics are flushed more often than Linux does it. */

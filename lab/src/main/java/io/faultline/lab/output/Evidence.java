@@ -67,7 +67,8 @@ public record Evidence(
         1,
         Math.min(experiment.machine().cpus(), concurrentTasks(experiment)) > RECORDED_CPUS,
         kernel.isRecorded() ? List.of() : List.of(kernel.release()),
-        List.of(experiment.machine().cpu().model().kind().word()), false);
+        List.of(experiment.machine().cpu().model().kind().word()),
+        false);
   }
 
   /** The evidence of some experiments, each of which ran with this many seeds. */

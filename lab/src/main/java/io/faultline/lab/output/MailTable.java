@@ -22,8 +22,7 @@ final class MailTable {
   private final int[] widths;
 
   MailTable(TextTable table) {
-    List<Column> columns =
-        table.withoutBars();
+    List<Column> columns = table.withoutBars();
     int names = 1;
     while (names < columns.size() - 1 && columns.get(names).kind() == Kind.WORDS) {
       names++;

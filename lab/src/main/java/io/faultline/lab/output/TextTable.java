@@ -16,8 +16,7 @@ public final class TextTable implements Block {
     BARS
   }
 
-  record Column(
-      String header, Kind kind, List<String> cells, Set<Integer> strongRows) {}
+  record Column(String header, Kind kind, List<String> cells, Set<Integer> strongRows) {}
 
   /** A cell that is emphasized, in a format that has emphasis. */
   public record Strong(String text) {}

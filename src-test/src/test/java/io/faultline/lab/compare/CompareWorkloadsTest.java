@@ -212,7 +212,8 @@ class CompareWorkloadsTest {
   @Test
   void theMailSaysWhatWasRun() {
     String mail =
-        type("compare DIR/suite.conf compiler --patched vm.page-cluster=0 --seeds 2 --format mail").out();
+        type("compare DIR/suite.conf compiler --patched vm.page-cluster=0 --seeds 2 --format mail")
+            .out();
 
     assertThat(mail)
         .containsPattern("workload +base +patched +change +\\+/- +result")

@@ -51,7 +51,11 @@ class PatchTableTest {
 
   private static PatchTable table(String metric, WorkloadRuns... workloads) {
     return PatchTable.of(
-        List.of(workloads), List.of(metric), List.of(), List.of("faultline", workloads[0].name()), "1");
+        List.of(workloads),
+        List.of(metric),
+        List.of(),
+        List.of("faultline", workloads[0].name()),
+        "1");
   }
 
   private static String text(PatchTable table, TableFormat format) {
@@ -108,16 +112,17 @@ class PatchTableTest {
         .containsExactly("inconclusive", "inconclusive", "unchanged");
     assertThat(table.rows()).noneMatch(Row::regression);
     assertThat(text(table, TableFormat.TABLE))
-        .startsWith(
-            "Patched: 0 faster, 0 slower, 1 unchanged, 2 inconclusive of 3 workloads.\n");
+        .startsWith("Patched: 0 faster, 0 slower, 1 unchanged, 2 inconclusive of 3 workloads.\n");
   }
 
   @ParameterizedTest
   @CsvSource({"90, 500", "90, 130"})
   void theAnswerGivesNoFigureForADifferenceThatIsNotSignificant(double first, double second) {
-    PatchTable table = table(PatchTable.TIME, workload("a", BASE, side(TIME, first, second, 110, 150)));
+    PatchTable table =
+        table(PatchTable.TIME, workload("a", BASE, side(TIME, first, second, 110, 150)));
 
-    assertThat(text(table, TableFormat.TABLE)).startsWith("Patched: no significant difference on a.\n");
+    assertThat(text(table, TableFormat.TABLE))
+        .startsWith("Patched: no significant difference on a.\n");
   }
 
   @ParameterizedTest

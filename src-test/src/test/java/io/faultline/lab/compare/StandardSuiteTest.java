@@ -58,7 +58,9 @@ class StandardSuiteTest {
   @Test
   void randomEvictionLosesWhereThereIsAHotSetAndTheBaseIsUnchanged() {
     Map<String, JsonNode> rows =
-        rows("standard", "--base machine.lru=classic --vary machine.lru=RandomEvict,classic --seeds 2");
+        rows(
+            "standard",
+            "--base machine.lru=classic --vary machine.lru=RandomEvict,classic --seeds 2");
 
     assertThat(List.of(WITH_HOT_SET, PROGRAMS).stream().flatMap(List::stream))
         .allSatisfy(name -> assertThat(number(rows, name + " 0", "change")).as(name).isPositive());
@@ -71,14 +73,16 @@ class StandardSuiteTest {
   @Test
   @EnabledIfSystemProperty(named = "faultline.test.long", matches = "true")
   void theBaseWithOtherSeedsGetsNoVerdict() {
-    assertThat(rows("standard", "--patched seed=1000 --seeds 5 --out target/standard-suite/seeds").values())
+    assertThat(
+            rows("standard", "--patched seed=1000 --seeds 5 --out target/standard-suite/seeds")
+                .values())
         .extracting(row -> row.get("result").asText())
         .doesNotContain("faster", "slower");
   }
 
   /**
-   * Checks each change beyond the model error that is significant even without Holm's correction.
-   * A recorded program cannot be made longer.
+   * Checks each change beyond the model error that is significant even without Holm's correction. A
+   * recorded program cannot be made longer.
    */
   @Test
   @EnabledIfSystemProperty(named = "faultline.test.long", matches = "true")
@@ -96,13 +100,17 @@ class StandardSuiteTest {
     String policies = "--vary machine.lru=classic,Sieve,S3Fifo,RandomEvict --seeds ";
 
     Map<String, JsonNode> once = rows("standard", policies + "5 --out target/standard-suite/once");
-    Map<String, JsonNode> tenfold = rows(longer.toString(), policies + "3 --out target/standard-suite/tenfold");
+    Map<String, JsonNode> tenfold =
+        rows(longer.toString(), policies + "3 --out target/standard-suite/tenfold");
 
     assertThat(tenfold).hasSize(3 * 11);
     SoftAssertions softly = new SoftAssertions();
     for (String row : tenfold.keySet()) {
       double change = number(once, row, "change");
-      softly.assertThat(number(tenfold, row, "base")).as(row).isGreaterThan(5 * number(once, row, "base"));
+      softly
+          .assertThat(number(tenfold, row, "base"))
+          .as(row)
+          .isGreaterThan(5 * number(once, row, "base"));
       if (Math.abs(change) > Rule.MODEL_ERROR && number(once, row, "p") < Rule.LEVEL) {
         softly.assertThat(number(tenfold, row, "change") / change).as(row).isPositive();
       }
