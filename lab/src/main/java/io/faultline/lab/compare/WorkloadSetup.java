@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param memoryPages what the cgroups may use together, or the machine's memory if that is less or
  *     a process has no cgroup
  * @param dataPages what the workload works on; null if it has a recorded program
- * @param swap the models of the swap devices, after {@code zswap} if that is on
+ * @param swap the models of the swap devices, after the word "zswap" if that is on
  * @param userClasses the user's classes on any side
  */
 public record WorkloadSetup(
