@@ -10,6 +10,7 @@ public sealed interface ProcessMessage
         ProcessMessage.Stop,
         ProcessMessage.TaskFinished,
         ProcessMessage.VmaPopulated,
+        ProcessMessage.WarmUp,
         Zapped {
 
   /**
@@ -20,6 +21,14 @@ public sealed interface ProcessMessage
    * @param replyTo told {@link WorkloadMessage.ProcessFinished} afterwards
    */
   record Populate(boolean together, ActorRef<? super WorkloadMessage.ProcessFinished> replyTo)
+      implements ProcessMessage {}
+
+  /**
+   * Lets all tasks warm up at once. Background tasks are not awaited, and need a {@link Stop}.
+   *
+   * @param replyTo told {@link WorkloadMessage.ProcessFinished} afterwards
+   */
+  record WarmUp(ActorRef<? super WorkloadMessage.ProcessFinished> replyTo)
       implements ProcessMessage {}
 
   /**

@@ -105,6 +105,7 @@ public final class Task extends MachineActor<TaskMessage> {
   private boolean measured;
   private boolean sleeps;
   private boolean stopped;
+  private boolean awaitsStop;
   private boolean write;
   private long thinkNanos;
   private long accesses;
@@ -195,6 +196,8 @@ public final class Task extends MachineActor<TaskMessage> {
     } else if (message instanceof Await await) {
       waiters.add(await);
       tellWaiters();
+    } else if (message instanceof Stop && !measured) {
+      endWarmUp();
     } else if (message instanceof Stop) {
       stop();
     } else if (message instanceof Kill kill) {
@@ -203,6 +206,11 @@ public final class Task extends MachineActor<TaskMessage> {
     } else if (message instanceof Populate populate) {
       employer = populate.replyTo();
       populate();
+    } else if (message instanceof TaskMessage.WarmUp warmUp) {
+      employer = warmUp.replyTo();
+      awaitsStop = spec.background();
+      begin(patterns.get(0), spec.life().warmUp(), spec.write(), spec.thinkNanos());
+      wantCpu();
     } else {
       throw unhandled(message);
     }
@@ -380,7 +388,7 @@ public final class Task extends MachineActor<TaskMessage> {
     if (burstLeft <= 0) {
       burstLeft = phase.work().burst();
       owedNanos += thinkNanos;
-      record.thought(thinkNanos);
+      record.thought(measured ? thinkNanos : 0);
     }
     if (measured) {
       for (int fault = 0; fault < touched.earlierFaults().length; fault++) {
@@ -481,13 +489,27 @@ public final class Task extends MachineActor<TaskMessage> {
     wakeUp();
   }
 
+  /**
+   * A background task reports its warm-up when that has ended and the task has been told to stop.
+   */
+  private void endWarmUp() {
+    if (awaitsStop) {
+      awaitsStop = false;
+      accesses = done;
+    } else {
+      report();
+    }
+  }
+
   private void finish() {
     if (measured) {
       record.finished(clock.now());
       tellWaiters();
     }
     leaveCpu();
-    if (!measured || stopped || !spec.background()) {
+    if (awaitsStop) {
+      awaitsStop = false;
+    } else if (!measured || stopped || !spec.background()) {
       report();
     }
   }
