@@ -1,4 +1,5 @@
-import type { Headline, Setting } from "./api";
+import type { Finished, Metric, Setting } from "./api";
+import { differs, doSameWork, haveSameSpan, ofKills, ofTimes, WHOLE_RUN } from "./contrast";
 import { button, type Child, h, Status } from "./dom";
 import { count, elapsed, percent, signed } from "./figures";
 import type { Runner } from "./run";
@@ -7,6 +8,9 @@ import { term } from "./terms";
 
 /** A setting that differs from the experiment's, or from that of run A. */
 export type Difference = { setting: Setting; before: string; undo: () => void };
+
+/** What five seeds of two runs gave, or why they could not be run. */
+export type Tested = { metrics?: Metric[]; failure?: string };
 
 const points = (a: number, b: number) => `${b > a ? "+" : ""}${(100 * (b - a)).toFixed(1)}\u00a0points`;
 function relative(a: number, b: number): string {
@@ -18,6 +22,7 @@ function relative(a: number, b: number): string {
 const NUMBERS = [
   {
     key: "elapsedNanos",
+    metric: WHOLE_RUN,
     label: "Elapsed time",
     format: elapsed,
     change: relative,
@@ -25,6 +30,7 @@ const NUMBERS = [
   },
   {
     key: "majorFaults",
+    metric: "pgmajfault",
     label: "Major faults",
     format: count,
     change: relative,
@@ -32,6 +38,7 @@ const NUMBERS = [
   },
   {
     key: "pressure",
+    metric: "pressure",
     label: "Memory pressure",
     format: percent,
     change: points,
@@ -39,6 +46,7 @@ const NUMBERS = [
   },
   {
     key: "kills",
+    metric: "kills",
     label: "Kills",
     format: count,
     change: (a: number, b: number) => `${b > a ? "+" : ""}${b - a}`,
@@ -46,27 +54,19 @@ const NUMBERS = [
   },
 ] as const;
 
-/** Says what run B changes. A run with a kill ends early, so kills come before times. */
-function contrast(a: Headline, b: Headline, change: string): string {
-  if (a.kills !== b.kills) {
-    const killed = b.kills === 0 ? "nothing is" : b.kills === 1 ? "1 process is" : `${b.kills} processes are`;
-    return `In run B${change}, ${killed} killed, compared with ${a.kills === 0 ? "none" : a.kills} in run A.`;
-  }
-  const ratio = b.elapsedNanos / a.elapsedNanos;
-  if (!Number.isFinite(ratio) || Math.abs(ratio - 1) < 0.0005)
-    return `Run B${change} takes the same time as run A, ${elapsed(b.elapsedNanos)}.`;
-  const by =
-    ratio >= 2
-      ? `${ratio.toFixed(1)} times as long as`
-      : `${percent(Math.abs(ratio - 1))} ${ratio > 1 ? "more" : "less"} time than`;
-  return `Run B${change} takes ${by} run A: ${elapsed(b.elapsedNanos)} instead of ${elapsed(a.elapsedNanos)}.`;
-}
-
 /** Names what sets run B apart, if that is one thing. */
 function cause(a: Runner, b: Runner, differences: Difference[]): string {
   const [only, second] = differences;
   if (a.parameters.source !== b.parameters.source) return ` (${b.parameters.source})`;
   return only && !second ? ` (${only.setting.label}: ${labelOf(only.setting).replace(/ \(.*/, "")})` : "";
+}
+
+function compared(a: Finished, b: Finished, cause: string, { metrics, failure }: Tested): [string, string?] {
+  if (a.experiment === b.experiment)
+    return ["Both runs have the same settings. Change a setting of run B to compare them."];
+  if (a.headline.kills + b.headline.kills > 0) return [ofKills(a, b, cause)];
+  if (failure) return [`Run B${cause} could not be compared with run A.`, failure];
+  return metrics ? ofTimes(a, b, cause, metrics) : [`Comparing run B${cause} with run A over five seeds ...`];
 }
 
 /** One sentence and four numbers, on top of the page. */
@@ -76,9 +76,7 @@ export class Answer {
   private readonly numbers = h("dl", { class: "numbers" });
   private readonly evidence = h("p", { class: "hint" });
   private readonly failure = new Status();
-
-  /** What further seeds say about the difference between two runs. */
-  readonly chance = new Status();
+  private readonly basis = new Status();
 
   readonly element = h(
     "section",
@@ -91,29 +89,32 @@ export class Answer {
   );
   private shown: unknown[] = [];
 
-  show(runs: Runner[], differences: Difference[]): void {
-    const inputs = [differences, ...runs.flatMap((run) => [run.finished, run.failure, run.parameters])];
+  show(runs: Runner[], differences: Difference[], tested: Tested): void {
+    const inputs = [differences, tested, ...runs.flatMap((run) => [run.finished, run.failure, run.parameters])];
     if (inputs.length === this.shown.length && inputs.every((input, i) => input === this.shown[i])) return;
     this.shown = inputs;
     const [a, b] = runs;
     const failed = runs.find((run) => run.failure);
-    const headlines = runs.flatMap((run) => run.finished?.headline ?? []);
-    const [first, second] = headlines.length === runs.length ? headlines : [];
+    const all = runs.flatMap((run) => run.finished ?? []);
+    const [first, second] = all.length === runs.length ? all : [];
+    const idle = differences.flatMap(({ setting }) => (setting.idle ? h("p", { class: "idle" }, setting.idle) : []));
     this.failure.say(failed?.failure ?? "", failed !== undefined);
     this.numbers.hidden = failed !== undefined;
-    this.changes.replaceChildren(...differences.map(chip), ...(b ? [this.chance.element] : []));
+    this.changes.replaceChildren(...differences.map(chip), ...idle, ...(b ? [this.basis.element] : []));
     for (const part of [this.sentence, this.numbers]) part.classList.toggle("stale", !failed && !first);
+    const [sentence, basis] =
+      a && b && first && second
+        ? compared(first, second, cause(a, b, differences), tested)
+        : [first?.headline.sentence];
+    this.basis.say(basis ?? "");
     if (failed)
       this.sentence.textContent = b ? `Run ${failed.name} could not be run.` : "The experiment could not be run.";
-    else if (!first) this.sentence.textContent ||= "Running ...";
-    else if (!a || !b || !second) this.sentence.textContent = first.sentence;
-    else if (a.finished?.experiment === b.finished?.experiment)
-      this.sentence.textContent = "Both runs have the same settings. Change a setting of run B to compare them.";
-    else this.sentence.textContent = contrast(first, second, cause(a, b, differences));
+    else if (sentence) this.sentence.textContent = sentence;
+    else this.sentence.textContent ||= "Running ...";
     const lines = [...new Set(runs.flatMap((run) => run.finished?.summary.evidence?.line ?? []))];
     if (first || failed)
       this.evidence.textContent = lines.length > 1 ? `Run A: ${lines[0]} Run B: ${lines[1]}` : (lines[0] ?? "");
-    if (first || !this.numbers.firstChild) this.numbers.replaceChildren(...tiles(first, second));
+    if (first || !this.numbers.firstChild) this.numbers.replaceChildren(...tiles(first, second, tested.metrics));
   }
 }
 
@@ -122,14 +123,20 @@ function chip({ setting, before, undo }: Difference): HTMLElement {
   return button(text, undo, { class: "chip", title: "Undo this change", "aria-label": `Undo ${text}` });
 }
 
-function tiles(a?: Headline, b?: Headline): HTMLElement[] {
-  return NUMBERS.map(({ key, label, meaning, format, change }) => {
+/** The numbers are those of one seed. A change is shown only if five seeds confirm its direction. */
+function tiles(first?: Finished, second?: Finished, metrics: Metric[] = []): HTMLElement[] {
+  const [a, b] = [first?.headline, second?.headline];
+  return NUMBERS.map(({ key, metric, label, meaning, format, change }) => {
     const now = (b ?? a)?.[key];
     const parts: Child[] = [h("b", {}, now === undefined ? "–" : format(now))];
     if (a && b && format(a[key]) === format(b[key])) parts.push(h("small", {}, "same as A"));
-    else if (a && b) {
-      const judged = key === "elapsedNanos" && a.kills !== b.kills ? "" : b[key] < a[key] ? "better" : "worse";
-      parts.push(h("span", { class: judged }, change(a[key], b[key])), h("small", {}, `A: ${format(a[key])}`));
+    else if (a && b && first && second) {
+      const [one, other] = metrics.find(({ name }) => name === metric)?.combinations ?? [];
+      const comparable = (metric === WHOLE_RUN ? haveSameSpan : doSameWork)(first, second);
+      const agrees = ((other?.average ?? 0) - (one?.average ?? 0)) * (b[key] - a[key]) > 0;
+      if (comparable && agrees && differs(other?.difference))
+        parts.push(h("span", { class: b[key] < a[key] ? "better" : "worse" }, change(a[key], b[key])));
+      parts.push(h("small", {}, `A: ${format(a[key])}`));
     }
     return h("div", {}, h("dt", {}, term(label, meaning)), h("dd", {}, ...parts));
   });

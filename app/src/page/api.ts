@@ -13,6 +13,8 @@ export type Setting = {
   labels: string[];
   stated: string;
   value: string;
+  /** Why the setting has no effect; empty if it may have one. */
+  idle: string;
 };
 export type Headline = { sentence: string; elapsedNanos: number; majorFaults: number; pressure: number; kills: number };
 export type AreaMap = { slotsPerCell: number; cells: string };
@@ -22,6 +24,8 @@ export type Frame = {
   nanos: number;
   calls: number[];
   pages: number[];
+  /** When each task last chose a window. */
+  decided: number[];
   earned: number[];
   spent: number[][];
   held: number[];
@@ -69,7 +73,15 @@ export type Summary = WithEvidence & {
   marking?: string;
   vmstat: Record<string, number>;
   ledger: { crossTalk: number; earnedBySpentBy: Record<string, Record<string, number>> };
-  tasks: { process: string; name: string; pgmajfault: number; virtualNanos: number }[];
+  tasks: {
+    process: string;
+    name: string;
+    pattern: string;
+    background: boolean;
+    accesses: number;
+    pgmajfault: number;
+    virtualNanos: number;
+  }[];
 };
 export type Finished = {
   headline: Headline;
@@ -86,6 +98,7 @@ export type Change = {
   low: number | null;
   high: number | null;
   significant: boolean;
+  p?: number | null;
   /** Missing in the files of earlier releases. */
   deterministic?: boolean;
   /** A lock limits a side, and the change is too small for the lock model to establish. */

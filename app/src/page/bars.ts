@@ -29,6 +29,8 @@ export type BarStyle = {
   band?: [number, number];
   /** Dots instead of bars from zero, as in a forest plot. */
   dots?: boolean;
+  /** The values are relative changes, and the scale is the logarithm of their ratio. */
+  ratios?: boolean;
 };
 
 const known = (value: number | null | undefined): value is number => Number.isFinite(value);
@@ -44,12 +46,32 @@ function ticks(values: number[]): number[] {
   return Array.from({ length: steps(step) + 1 }, (_, i) => (Math.floor(least / step) + i) * step);
 }
 
-export function bars(name: string, rows: Bar[], { format, heads, reference, band, dots }: BarStyle): HTMLElement {
-  const scale = ticks(
+/** Round factors of time or count. The scale ends at one of them or at its inverse. */
+const FACTORS = [1.01, 1.02, 1.05, 1.1, 1.25, 1.5, 2, 3, 5, 10, 100, 1000];
+
+/** At most five changes, evenly spaced as ratios, that span no change and all the values. */
+function ratioTicks(changes: number[]): number[] {
+  const logs = changes.map(Math.log1p).filter(Number.isFinite);
+  const [least, most] = [Math.min(0, ...logs), Math.max(0, ...logs)];
+  if (least === most) return [0];
+  const steps = (step: number) => Math.ceil(most / step) - Math.floor(least / step);
+  const step = FACTORS.map(Math.log).find((each) => steps(each) <= 4) ?? most - least;
+  return Array.from({ length: steps(step) + 1 }, (_, i) => Math.expm1((Math.floor(least / step) + i) * step));
+}
+
+export function bars(
+  name: string,
+  rows: Bar[],
+  { format, heads, reference, band, dots, ratios }: BarStyle,
+): HTMLElement {
+  const scale = (ratios ? ratioTicks : ticks)(
     [reference, ...(band ?? []), ...rows.flatMap((row) => [row.value, row.low, row.high, row.beside])].filter(known),
   );
   const [first = 0, last = 0] = [scale[0], scale.at(-1)];
-  const share = (value: number) => (last === first ? 0.5 : (value - first) / (last - first));
+  // a change of -100 % has no logarithm, and is drawn at the left edge
+  const place = (value: number) => (ratios ? Math.log1p(Math.max(value, first)) : value);
+  const share = (value: number) =>
+    last === first ? 0.5 : (place(value) - place(first)) / (place(last) - place(first));
   const mark = (kind: string, from: number, to = from, ...text: string[]) => {
     const element = h("span", { class: `bars-${kind}` }, ...text);
     element.style.left = `${100 * share(Math.min(from, to))}%`;

@@ -11,7 +11,9 @@ export const sum = (values: number[]) => values.reduce((all, value) => all + val
 
 export function duration(nanos: number, digits = 3): string {
   const step = Math.max(0, Math.min(3, Math.floor(Math.log10(Math.abs(nanos)) / 3)));
-  return nanos === 0 ? "0" : `${Number((nanos / 1000 ** step).toPrecision(digits))} ${["ns", "µs", "ms", "s"][step]}`;
+  // Rounding comes first, because 91850 is an exact tie that rounds up as on the command line, and 91.85 is not.
+  const rounded = Number(nanos.toPrecision(digits));
+  return nanos === 0 ? "0" : `${Number((rounded / 1000 ** step).toPrecision(digits))} ${["ns", "µs", "ms", "s"][step]}`;
 }
 
 export function figure(value: number | null | undefined, unit: Unit): string {

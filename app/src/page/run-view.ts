@@ -22,6 +22,8 @@ export class RunView implements Stage {
   private readonly source = h("div", { class: "source" });
   private readonly panel = new SettingsPanel((setting, value) => this.set(this.edited, setting, value));
   private readonly answer = new Answer();
+  private readonly versus = new Versus(() => this.show());
+  private readonly rest = h("div", { class: "rest" });
   private readonly faults = new FaultPane(this.clock);
   private readonly timeline: Timeline;
   private readonly tabs: Tabs;
@@ -50,7 +52,7 @@ export class RunView implements Stage {
       faults,
       hitsPane(clock),
       swapPane(clock),
-      new Versus(this.answer.chance),
+      this.versus,
       new ResultsPane(entries),
       new ReproducePane(),
     ]);
@@ -60,14 +62,15 @@ export class RunView implements Stage {
       { class: "run-view" },
       h("aside", { class: "side", "aria-label": "Settings" }, h("div", {}, this.source, this.panel.element)),
       lead,
-      h("div", { class: "rest" }, this.timeline.element, this.tabs.element),
+      this.rest,
     );
+    this.rest.append(this.timeline.element, this.tabs.element);
     this.tour = toured ? new Tour(this) : undefined;
     if (this.tour) lead.prepend(this.tour.element);
     if (!this.a.isOpen) {
       const [a, b] = [this.a.link.all(), this.b.link.all()];
       this.edited = b.source ? this.b : this.a;
-      this.run({ ...a, source: a.source || "mixed" }, b.source ? b : {});
+      this.run({ ...a, source: a.source || "shared-counter" }, b.source ? b : {});
     }
   }
 
@@ -131,7 +134,7 @@ export class RunView implements Stage {
     if (wanted === this.sourceShown) return;
     this.sourceShown = wanted;
     const entry = this.entries.find((each) => each.source === source);
-    const menu = picker(b.isOpen ? this.entries.filter(isRunnable) : this.entries, source, (other) => this.pick(other));
+    const menu = picker(this.entries, source, (other) => this.pick(other));
     const edit = (run: Runner, other: Parameters) => () => {
       this.edited = run;
       this.run(a.parameters, other.source ? (b.isOpen ? b.parameters : a.parameters) : {});
@@ -174,13 +177,16 @@ export class RunView implements Stage {
     const { runs } = this;
     this.element.ariaBusy = `${runs.some((run) => run.isRunning)}`;
     this.clock.endsAt(Math.max(0, ...runs.map((run) => run.film?.frames.at(-1)?.nanos ?? 0)));
-    this.answer.show(runs, this.differences);
     this.timeline.element.classList.toggle(
       "stale",
       runs.some((run) => run.stale),
     );
     this.timeline.show(runs);
     this.tabs.show(runs);
+    this.answer.show(runs, this.differences, this.versus.tested);
     this.tour?.show(runs);
+    // The tab that a step of the tour points at must be on the first screen.
+    const upper = this.tour?.pane ? this.tabs.element : this.timeline.element;
+    if (this.rest.firstChild !== upper) this.rest.prepend(upper);
   }
 }

@@ -10,6 +10,7 @@ export const labelOf = (setting: Setting, value = setting.value) =>
 class Row {
   readonly element = h("div", { class: "setting" });
   private readonly shown = h("b");
+  private readonly idle = h("small", { class: "idle" });
   private readonly control: HTMLInputElement | HTMLSelectElement;
 
   constructor(
@@ -25,7 +26,7 @@ class Row {
     this.control.addEventListener("input", () => this.slide());
     this.control.addEventListener("change", () => chosen(this.setting, this.value));
     const label = term(setting.label, setting.meaning);
-    this.element.append(label, ...(setting.control === "slider" ? [this.shown] : []), this.control);
+    this.element.append(label, ...(setting.control === "slider" ? [this.shown] : []), this.control, this.idle);
   }
 
   private get value(): string {
@@ -38,6 +39,7 @@ class Row {
   show(setting: Setting, changed: boolean): void {
     const { control } = this;
     this.setting = setting;
+    this.idle.textContent = setting.idle;
     this.element.classList.toggle("changed", changed);
     control.setAttribute("aria-description", changed ? "changed" : "");
     if (control instanceof HTMLSelectElement) {

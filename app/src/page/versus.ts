@@ -1,5 +1,7 @@
+import type { Tested } from "./answer";
 import { type Change, type Finished, job, Latest, type Metric } from "./api";
-import { h, type Status, table } from "./dom";
+import { WHOLE_RUN } from "./contrast";
+import { h, table } from "./dom";
 import { figure, signed } from "./figures";
 import type { Run } from "./run";
 import type { Pane } from "./tabs";
@@ -7,6 +9,8 @@ import { term } from "./terms";
 
 const SIGNIFICANT =
   "A difference is significant if random variation alone would produce one this large less than 5 % of the time (p < 0.05). If it is not, either there is no difference or more seeds are needed to detect it.";
+
+const MOST_TASKS = 8;
 
 export const changeHeads = () => [term("difference"), term("significant?", SIGNIFICANT), term("95 % CI")];
 
@@ -45,29 +49,28 @@ function differences(a: Finished, b: Finished): string[][] {
   return [...rows].map(([key, values]) => [key, ...values]);
 }
 
-function verdict(change: Change | null | undefined): string {
-  if (!change || change.low === null || change.high === null || (change.low === 0 && change.high === 0)) return "";
-  if (change.withinLockError) return "The change in time is within the error of the lock model.";
-  if (change.deterministic) return "The change in time is deterministic: all five seeds gave the same difference.";
-  const interval = `95\u00a0% CI ${signed(change.low)} to ${signed(change.high)}`;
-  return `Over five seeds, the change in time is ${change.significant ? "" : "not "}significant (${interval}).`;
-}
-
 /** What differs between the two runs, and whether that is more than chance. */
 export class Versus implements Pane {
   readonly name = "A against B";
   readonly element = h("div", { class: "pair versus" });
-  private readonly seeds = new Latest((why) => this.status.say(`Five seeds could not be compared. ${why}`));
+  private readonly seeds = new Latest((why) => this.tell({ failure: why }));
   private shown: (Finished | undefined)[] = [];
 
-  /** The status stands beside the answer. */
-  constructor(private readonly status: Status) {}
+  /** The result for the runs that were shown last. */
+  tested: Tested = {};
+
+  constructor(private readonly changed: () => void) {}
+
+  private tell(tested: Tested): void {
+    this.tested = tested;
+    this.changed();
+  }
 
   show([a, b]: Run[]): boolean {
     if (this.shown[0] !== a?.finished || this.shown[1] !== b?.finished) {
       this.shown = [a?.finished, b?.finished];
       this.seeds.stop();
-      this.status.say("");
+      this.tested = {};
       this.element.replaceChildren();
       const settings = a?.finished && b?.finished ? differences(a.finished, b.finished) : [];
       if (a && b && settings.length > 0) this.compare(a, b, settings);
@@ -79,17 +82,18 @@ export class Versus implements Pane {
     this.element.append(table("Settings that differ", ["setting", "A", "B"], settings));
     // A run with a kill does less work, so its figures cannot be compared.
     if ([a, b].some((run) => run.finished?.headline.kills)) return;
-    this.status.say("Running five seeds of each ...");
     this.seeds.begin(async (signal) => {
       const other = Object.entries(b.parameters).map(([key, value]) => [`b.${key}`, value]);
       const metrics = await job<Metric[]>("chance", { ...a.parameters, ...Object.fromEntries(other) }, signal);
-      const rows = metrics.map(({ name, unit, combinations }) => [
-        term(name),
+      const ofTasks = metrics.filter(({ name }) => name.startsWith("tasks."));
+      const listed = metrics.filter((metric) => ofTasks.length <= MOST_TASKS || !metric.name.startsWith("tasks."));
+      const rows = listed.map(({ name, unit, combinations }) => [
+        name === WHOLE_RUN ? "elapsed time" : term(name.replace(/^tasks\.(.*)\.virtualNanos$/, "$1: time")),
         ...combinations.map((run) => figure(run.average, unit)),
         ...changeCells(combinations[1]?.difference),
       ]);
       this.element.prepend(table("Means of five seeds", ["mean of five seeds", "A", "B", ...changeHeads()], rows));
-      this.status.say(verdict(metrics[0]?.combinations[1]?.difference));
+      this.tell({ metrics });
     });
   }
 }

@@ -63,17 +63,17 @@ function copyable(title: string, hint: string, what: string, text: string): HTML
 function steps({ commands }: Verdict): HTMLElement[] {
   if (!commands) return [];
   if (commands.tryNow.length === 0) return [card("Steps", h("p", {}, commands.audience))];
-  const step = (name: string, hint: string, lines: string[]) =>
-    copyable(name, hint, `the ${name} step`, lines.join("\n"));
+  const step = (title: string, hint: string, lines: string[]) =>
+    copyable(title, hint, `the ${title.replace(/.*: /, "")} step`, lines.join("\n"));
   return [
     card(
       "Steps",
       // the rest is about an option of the command line
       h("p", { class: "hint" }, commands.audience.replace(/\. .*/, ".")),
       ...list(commands.warnings.map((warning) => `Warning: ${warning}`)),
-      step("Apply", "Lasts until the next reboot.", commands.tryNow),
-      step("Persist", "Takes effect by the next reboot.", commands.persist),
-      step("Undo", "Reverts both. If you have rebooted since Persist, reboot again.", commands.undo),
+      step("Step 1: Apply", "Lasts until the next reboot.", commands.tryNow),
+      step("Step 2: Persist", "Takes effect by the next reboot.", commands.persist),
+      step("Undo", "Reverts both. If you have rebooted since step 2, reboot again.", commands.undo),
     ),
   ];
 }
@@ -102,14 +102,18 @@ export function reply(question: Question, answered: Answered): HTMLElement[] {
   const { advice, findings, caveats, notes, command, text } = answered;
   const verdict = advice.goal ? advice : undefined;
   const saved = question.files.length > 0 ? "Save the pasted files under their names first." : "";
+  const [direct, ...details] = advice.scenario?.sentences ?? [];
+  const headline = (text: string) => h("h2", { tabindex: "-1" }, text);
   return [
     h(
       "section",
       { class: "card answer", "aria-label": "Answer" },
+      ...(advice.scenario ? [h("p", { class: "asked" }, advice.scenario.question)] : []),
+      ...(direct ? [h("div", { class: "direct" }, headline(direct), h("p", {}, details.join(" ")))] : []),
       h(
         "div",
         { class: "heading" },
-        h("h2", { tabindex: "-1" }, answered.sentence),
+        direct ? h("h3", {}, answered.sentence) : headline(answered.sentence),
         ...comparison(question.source, answered),
       ),
       ...(verdict ? [numbers(verdict)] : []),

@@ -57,7 +57,11 @@ export type Candidate = {
 };
 
 export type Answered = {
-  advice: { selfCheck: SelfCheck | null; evidence: { line: string } } & (Verdict | { goal?: undefined });
+  advice: {
+    selfCheck: SelfCheck | null;
+    evidence: { line: string };
+    scenario?: { question: string; sentences: string[] };
+  } & (Verdict | { goal?: undefined });
   text: string;
   sentence: string;
   findings: string[];

@@ -74,6 +74,9 @@ export class FaultPane implements Pane {
   private task = "";
   private kind = "any";
 
+  /** Whether the task was chosen for other settings, so that the run may lack it. */
+  private hadTask = false;
+
   /** What is still to be fetched; "telling" if the visitor has chosen nothing. */
   private wanted?: Wanted | "telling" = "telling";
 
@@ -152,13 +155,22 @@ export class FaultPane implements Pane {
     return this.batch?.faults[this.index];
   }
 
+  /** After a change of the settings, a visitor who has chosen a fault stays at the cursor of the timeline. */
   private forget(): void {
+    const { fault } = this;
+    const cursor = this.chosen ? this.clock.cursor : undefined;
     this.loading.stop();
     this.link.replace({});
-    this.runName = undefined;
-    this.task = "";
-    this.wanted = "telling";
-    this.chosen = false;
+    if (cursor === undefined) {
+      this.runName = undefined;
+      this.task = "";
+      this.wanted = "telling";
+      this.chosen = false;
+    } else {
+      this.hadTask = true;
+      const inFault = fault && cursor >= fault.nanos && cursor <= fault.nanos + fault.latencyNanos;
+      this.wanted = { kinds: [...new Set([this.kind, "decision", "any"])], at: inFault ? fault.nanos : cursor };
+    }
     this.batch = undefined;
     this.body.inert = true;
     this.showControls();
@@ -176,12 +188,15 @@ export class FaultPane implements Pane {
   }
 
   private fetch(): void {
-    const { run, task } = this;
+    const { run } = this;
     if (!this.wanted || this.element.closest("[hidden]")) return;
     if (!this.settled || !run) {
       this.status.say("Waiting for the run to finish…");
       return;
     }
+    if (this.hadTask && !run.film?.tasks.includes(this.task)) this.task = "";
+    this.hadTask = false;
+    const { task } = this;
     const wanted: Wanted = this.wanted === "telling" ? { kinds: telling(run) } : this.wanted;
     this.wanted = undefined;
     this.runName = run.name;

@@ -62,20 +62,28 @@ export function curve({
       `Up to ${x} = ${place(each.x)}, ${spoken(metric)} is lower with “${named(each.lowerBefore)}”; above that, with “${named(each.lowerAfter)}”.`,
   );
 
+  /** A curve stores no tests, so a difference is claimed only if the confidence intervals are apart. */
   function sentence(): string {
-    const lowest = points.flatMap(({ label }, i) => {
-      const known = lines.filter((line) => line.values[i] !== null);
-      const [line] = known.sort((a, b) => (a.values[i] ?? 0) - (b.values[i] ?? 0));
-      const tied = known[1]?.values[i] === line?.values[i];
-      return line ? { label, name: tied ? "" : line.name, value: figure(line.values[i], unit) } : [];
-    });
-    const [first, last] = [lowest[0], lowest.at(-1)];
-    if (!first || !last) return "No run produced a result.";
-    if (lines.length === 1)
-      return `From ${x} = ${first.label} to ${last.label}, ${spoken(metric)} goes from ${first.value} to ${last.value}.`;
-    return first.name && lowest.every((each) => each.name === first.name)
-      ? `At every point, ${spoken(metric)} is lowest with “${first.name}”.`
-      : `The lines do not cross significantly, and no line is the lowest at every point.`;
+    const isBelow = (one: Line, i: number, other: Line, j: number) =>
+      (one.high?.[i] ?? Infinity) < (other.low?.[j] ?? -Infinity);
+    const known = points.flatMap((_, i) => (lines.some((line) => line.values[i] !== null) ? i : []));
+    const [[first], last, [only]] = [known, known.at(-1), lines];
+    if (first === undefined || last === undefined || !only) return "No run produced a result.";
+    if (lines.length === 1) {
+      const span = `From ${x} = ${points[first]?.label} to ${points[last]?.label}`;
+      const [from, to] = [first, last].map((i) => figure(only.values[i], unit));
+      return isBelow(only, first, only, last) || isBelow(only, last, only, first)
+        ? `${span}, ${spoken(metric)} goes from ${from} to ${to}.`
+        : `${span}, ${spoken(metric)} shows no clear change between the two ends.`;
+    }
+    const lowest = lines.find((line) =>
+      known.every((i) =>
+        lines.every((other) => other === line || other.values[i] === null || isBelow(line, i, other, i)),
+      ),
+    );
+    return lowest
+      ? `At every point, ${spoken(metric)} is lowest with “${lowest.name}”.`
+      : "The lines do not cross significantly, and no line is clearly the lowest at every point.";
   }
 
   const axis = { name: xUnit ? `${x} (${xUnit})` : x, logarithmic: saved.xLogarithmic, points };

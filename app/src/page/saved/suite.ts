@@ -3,7 +3,7 @@
 import type { Unit } from "../api";
 import { bars, type Tone } from "../bars";
 import { h } from "../dom";
-import { figure } from "../figures";
+import { figure, number } from "../figures";
 import { term } from "../terms";
 import {
   answer,
@@ -17,7 +17,6 @@ import {
   panel,
   pValue,
   range,
-  tick,
   wide,
 } from "./parts";
 
@@ -91,9 +90,17 @@ export function suite({ seeds, base, variants, rows }: Suite): HTMLElement[] {
       measure === "time" ? "Change of the elapsed time" : h("span", {}, "Change of ", term(measure)),
       legend(["interval", "95 % confidence interval"], ["better", "improvement"], ["worse", "regression"]),
       bars(measure, marks, {
-        format: (share) => `${share > 0 ? "+" : ""}${tick("SHARE")(share)}`,
-        heads: ["workload", "change with its 95 % confidence interval", "base", "patched", "change", "result"],
+        format: (share) => `${number(1 + share)}×`,
+        heads: [
+          "workload",
+          "ratio to the base with its 95 % confidence interval, on a logarithmic scale",
+          "base",
+          "patched",
+          "change",
+          "result",
+        ],
         dots: true,
+        ratios: true,
       }),
       notes(own.filter((row) => row.note).map((row) => `${label(row)}: ${row.note}`)),
       behind(

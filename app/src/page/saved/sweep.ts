@@ -18,6 +18,9 @@ export type Sweep = { axes: string[]; metrics: string[]; units: Unit[]; rows: Ro
 /** One line for each category of another axis stays readable up to here. */
 const MOST_LINES = 6;
 
+/** With so many seeds each, two ranges that do not overlap differ significantly in a rank-sum test. */
+const FEWEST_SEEDS = 4;
+
 const FIRST_METRICS = ["slowest", "throughput", "pgmajfault"];
 
 export function sweep({ axes: names, metrics, units, rows }: Sweep, link: Link): HTMLElement[] {
@@ -30,12 +33,15 @@ export function sweep({ axes: names, metrics, units, rows }: Sweep, link: Link):
   const combinations = new Map<string, Row[]>();
   for (const row of rows) combinations.get(key(row))?.push(row) ?? combinations.set(key(row), [row]);
 
-  /** Over the seeds of a combination. Of rates the mean is harmonic, as everywhere. */
-  function spread(at: Row, metric: number) {
-    const figures = (combinations.get(key(at)) ?? [])
+  const figuresOf = (at: Row, metric: number) =>
+    (combinations.get(key(at)) ?? [])
       .map((row) => row[axes.length + metric])
       .filter((each) => typeof each === "number")
       .sort((a, b) => a - b);
+
+  /** Over the seeds of a combination. Of rates the mean is harmonic, as everywhere. */
+  function spread(at: Row, metric: number) {
+    const figures = figuresOf(at, metric);
     const turned = (each: number) => (units[metric] === "RATE" ? 1 / each : each);
     const value = figures.length ? turned(sum(figures.map(turned)) / figures.length) : null;
     return { value, low: figures[0] ?? null, high: figures.at(-1) ?? null };
@@ -71,8 +77,20 @@ export function sweep({ axes: names, metrics, units, rows }: Sweep, link: Link):
     const [best, other, name, unit] = [all[0], all.at(-1), spoken(chosenMetric()), units[metric] ?? "COUNT"];
     if (!best || !other) return `No run has a value of ${chosenMetric()}.`;
     if (best.value === other.value) return `In every combination, ${name} is ${figure(best.value, unit)}.`;
-    const tied = all.filter((each) => each.value === best.value).length - 1;
-    const also = tied ? ` and ${counted(tied, "other combination")}` : "";
+    const leading = spread(best.at, metric);
+    const overlaps = ({ at }: { at: Row }) => {
+      const { low, high } = spread(at, metric);
+      return Math.max(low ?? 0, leading.low ?? 0) <= Math.min(high ?? 0, leading.high ?? 0);
+    };
+    if (overlaps(other))
+      return `No combination stands out in ${name}, because the seeds of the best and the worst overlap.`;
+    const seeds = Math.min(...[best, other].map(({ at }) => figuresOf(at, metric).length));
+    if (seeds < FEWEST_SEEDS) {
+      const [low, high] = [best.value, other.value].sort((a, b) => a - b).map((value) => figure(value, unit));
+      return `Over the combinations, ${name} ranges from ${low} to ${high}. With ${counted(seeds, "seed")}, that may be chance.`;
+    }
+    const tied = all.filter(overlaps).length - 1;
+    const also = tied ? ` and ${counted(tied, "similar combination")}` : "";
     const ends = unit === "RATE" ? ["highest", "lowest"] : ["lowest", "highest"];
     return `With ${named(best.at)}${also}, ${name} is ${ends[0]} at ${figure(best.value, unit)}; the ${ends[1]} is ${figure(other.value, unit)}.`;
   }

@@ -73,6 +73,7 @@ test("an answer has the numbers and the steps of the command line", async () => 
   assert.equal(await copy("the Persist step"), printed.commands.persist.join("\n"));
   assert.equal(await copy("the Undo step"), printed.commands.undo.join("\n"));
   assert.equal(await copy("the command"), command);
+  assert.deepEqual(await region("Steps").locator("h4").allInnerTexts(), ["Step 1: Apply", "Step 2: Persist", "Undo"]);
   await inspect("advise-answer");
 
   const both = await page.getByRole("link", { name: "Compare both runs" }).getAttribute("href");
@@ -81,4 +82,16 @@ test("an answer has the numbers and the steps of the command line", async () => 
     "b.source": "work/asked.conf",
     "b.compression": printed.set[0].advised,
   });
+});
+
+test("the answer for a scenario begins with its question and the answer to it", async () => {
+  await link({ view: "advise" });
+  await page.getByRole("button", { name: "Why is my pod killed" }).click();
+  await region("Answer").waitFor({ timeout: 240_000 });
+  const [question, answer] = (await region("Answer").innerText()).split(/\n+/);
+  assert.equal(question, "Why is my pod killed although the node has free swap?");
+  assert.match(`${answer}`, /^The kubelet currently gives web no swap, because /);
+  assert.match(await region("Answer").locator("h3").innerText(), /^Recommendation: /);
+  assert.equal(await region("Answer").getByText("The kubelet currently gives").count(), 1);
+  await inspect("advise-scenario");
 });

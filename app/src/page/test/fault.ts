@@ -105,6 +105,18 @@ test("faults are chosen by run, task and kind, and follow each other beyond one 
   assert.ok(!(await messages()).includes("ChooseWindow"));
 });
 
+test("the followed fault stays at the cursor when a second run is added and changed", async () => {
+  await link({ "a.source": experiment("readers"), "f.kind": "decision", "f.number": "300" });
+  await title.waitFor();
+  const when = () => pane.locator(".title .hint").innerText();
+  const before = await when();
+  await press("Compare with a second run");
+  await page.getByRole("combobox", { name: "Hit counter" }).selectOption("vma");
+  await finished();
+  await page.waitForURL(/b\.counter=vma.*f\.number|f\.number.*b\.counter=vma/);
+  assert.equal(await when(), before);
+});
+
 test("a run without swap faults has no such tab", async () => {
   await link({ "a.source": experiment("roomy", "groups.g.memory-max = 32MiB\npush-out = false") });
   await finished();

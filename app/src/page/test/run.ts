@@ -98,7 +98,7 @@ test("the answer is on top, and its numbers are those of the copied command, exp
 });
 
 test("a second run is compared in the answer, with whether the difference is chance", async () => {
-  await open("mixed");
+  await open("shared-counter");
   await finished();
   await change(press("Compare with a second run"));
   assert.match(await answer.locator("h2").innerText(), /^Both runs have the same settings/);
@@ -106,7 +106,7 @@ test("a second run is compared in the answer, with whether the difference is cha
   await answer.getByText(/^Over five seeds/).waitFor();
   assert.match(
     await answer.locator("h2").innerText(),
-    /^Run B \(Hit counter: Per VMA\) takes .* than run A: .* instead of /,
+    /^Run B \(Hit counter: Per VMA\) takes [\d.]+\s% less time than run A\.$/,
   );
   assert.match(await answer.locator("dd").nth(1).innerText(), /%\s+A: [\d,]+$/);
   await assertOnFirstScreen(...firstScreen(), page.locator(".setting.changed"));
@@ -124,6 +124,48 @@ test("a second run is compared in the answer, with whether the difference is cha
   await change(press("Close B"));
   assert.equal(await page.locator(":focus").innerText(), "Compare with a second run");
   assert.doesNotMatch(page.url(), /b\.source/);
+});
+
+test("a headline claims no difference that is chance, and compares only a task with itself", async () => {
+  const headline = async (state: Record<string, string>) => {
+    await link(state);
+    await answer.locator("h2", { hasText: /^(?!Running|Comparing)./ }).waitFor();
+    return answer.locator("h2").innerText();
+  };
+  const source = "work/noisy.conf";
+  writeFileSync(
+    join(folder, source),
+    `include classpath("io/faultline/config/presets/shared-counter.conf")
+    processes.p2.copies = 0
+    jitter { distribution = lognormal, share = 2, drift = 1, period = 10ms }`,
+  );
+  assert.equal(
+    await headline({ "a.source": source, "b.source": source, "b.page-cluster": "4" }),
+    "Run B (page-cluster: 4) does not significantly change the time of the run.",
+  );
+  assert.match(await answer.locator("dd").first().innerText(), /^[\d.]+ ms\s+A: [\d.]+ ms$/);
+
+  assert.equal(
+    await headline({ "a.source": "shared-counter", "b.source": "mixed" }),
+    "The runs have no task in common, so their times cannot be compared.",
+  );
+  assert.equal(await answer.locator(".better, .worse").count(), 0);
+  assert.equal(await menu.locator("option[value='work/curve']").count(), 1, "run B's menu has the saved results");
+});
+
+test("a switch without an effect says why, and zram gets a neutral name", async () => {
+  await link({ "a.source": "mixed", "a.vma-ra": "off" });
+  await answer.getByText("vma_ra_enabled has no effect, because swap is on a rotational drive.").waitFor();
+  await link({ "a.source": "shared-counter", "a.vma-ra": "on" });
+  await finished();
+  assert.equal(await choice("Hit counter").inputValue(), "vma");
+  assert.equal(await page.getByText("has no effect").count(), 0);
+  await change(choice("Compression").selectOption("zram with lz4"));
+  assert.match(await copied("command"), /devices\.added-zram=/);
+});
+
+test("a time is rounded as on the command line", () => {
+  assert.deepEqual([91_850, 1_005_000, 400].map(elapsed), ["91.9 µs", "1.01 ms", "400 ns"]);
 });
 
 test("a slider that is moved quickly ends in the run of its last value", async () => {

@@ -31,7 +31,9 @@ test("only amounts of one kind make a numeric axis, in their order and to scale"
 test("a sweep has lines along numbers and bars for categories, and a link brings its selection back", async () => {
   const rows = [4, 0, 1].flatMap((cluster) =>
     ["6.8", "6.12"].flatMap((kernel, k) =>
-      [1, 2].map((seed) => `0,${cluster},${kernel},${seed},0,${1000 - 100 * cluster - 10 * k + 2 * seed}`),
+      [1, 2, 3, 4].map(
+        (seed) => `0,${cluster},${kernel},${seed},0,${1000 - 100 * cluster - 10 * k + 4 - 2 * (seed % 2)}`,
+      ),
     ),
   );
   await open(save("sweep", "results.csv", ["run.point,cluster,kernel,run.seed,pswpout,pswpin", ...rows].join("\n")));
@@ -44,6 +46,30 @@ test("a sweep has lines along numbers and bars for categories, and a link brings
   assert.deepEqual((await cells("Results")).pswpin, ["903", "902", "904"]);
   assert.deepEqual((await cells("pswpin by kernel"))["6.12"], ["", "893", "892", "894"]);
   await inspect("sweep");
+});
+
+test("the headline of a sweep or a curve claims no difference that the seeds do not show", async () => {
+  const sweep = (name: string, ...rows: string[]) =>
+    open(save(name, "results.csv", ["run.point,cluster,run.seed,pswpin", ...rows].join("\n")));
+  await sweep("noisy-sweep", "0,0,1,100", "0,0,2,140", "1,3,1,90", "1,3,2,120");
+  assert.match(await answer(), /^No combination stands out in pswpin/);
+  await sweep("short-sweep", "0,0,1,100", "1,3,1,90");
+  assert.match(await answer(), /ranges from 90 to 100\. With 1 seed, that may be chance\.$/);
+
+  const line = (name: string, average: number) => ({
+    name,
+    points: [0, 1].map((x) => ({ x, label: `${x}`, average, low: average - 5, high: average + 5 })),
+  });
+  const curve = { ...JSON.parse(read("work/curve/curve.json")), crossovers: [] };
+  for (const [other, claim] of [
+    [104, /no line is clearly the lowest/],
+    [120, /is lowest with “a”/],
+  ] as const) {
+    await open(
+      save("two-lines", "curve.json", JSON.stringify({ ...curve, lines: [line("a", 100), line("b", other)] })),
+    );
+    assert.match(await answer(), claim);
+  }
 });
 
 test("a sweep, a curve, a comparison and a reproduction of version 0.1 open", async () => {
@@ -82,7 +108,9 @@ test("a suite is a forest plot, and the name of a workload stays text", async ()
     ["zero", "interval"].map((mark) => page.locator(`.is-better .bars-${mark}`).boundingBox()),
   );
   assert.ok(zero && interval);
-  assert.equal(((zero.x - interval.x) / interval.width).toFixed(1), (27.8 / (27.8 - 13.7)).toFixed(1));
+  const [low, high] = [Math.log(1 - 0.278), Math.log(1 - 0.137)];
+  assert.equal(((zero.x - interval.x) / interval.width).toFixed(1), (low / (low - high)).toFixed(1));
+  assert.deepEqual(await table("pgmajfault").locator(".bars-tick").allTextContents(), ["1×", "2×", "4×", "8×"]);
   await inspect("suite");
   assert.equal(await page.locator("img").count(), 0);
 });

@@ -249,3 +249,33 @@ test("a run of two million faults is seen while it goes on", async (t) => {
   t.diagnostic(`${await framesASecond()} frames a second while it runs`);
   await visit("about:blank");
 });
+
+test("a decision is drawn when it was made, although the next sample is at the end of the run", async () => {
+  writeFileSync(
+    join(folder, "work/one-fault.conf"),
+    `kernel = "6.12"
+    devices.d.model = nvme
+    swap.a { device = d, size = 16MiB }
+    processes.p { vmas.v { pages = 1, populate = true }, tasks.a { vma = v, pattern = sequential } }`,
+  );
+  await open("work/one-fault.conf");
+  await settled();
+  await page.mouse.click(...(await point(/^Readahead window/, 0.1)));
+  await range();
+  assert.match((await values("Readahead window")).join(), /^\d+$/);
+});
+
+test("memory and pressure come before readahead if the run is short of memory", async () => {
+  for (const [source, order] of [
+    ["desktop-and-leak", ["Memory", "Pressure", "Readahead"]],
+    ["shared-counter", ["Readahead", "Memory", "Pressure"]],
+  ] as const) {
+    await open(source);
+    await settled();
+    const names = await timeline.locator("h3").allInnerTexts();
+    assert.deepEqual(
+      names.flatMap((name) => /^(Memory|Pressure|Readahead)/.exec(name)?.[1] ?? []),
+      order,
+    );
+  }
+});

@@ -1,78 +1,153 @@
 /** The guided tour: its steps, and that what it says is true of the runs. */
 
 import assert from "node:assert/strict";
+import { mkdirSync, rmSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
 import { test } from "node:test";
 import type { Finished, Parameters } from "../api";
 import { count } from "../figures";
-import { type Details, facts, reading, STEPS } from "../tour/steps";
-import { address, finished, inspect, link, page, press } from "./harness";
+import { CONCLUSION, type Details, facts, reading, STEPS } from "../tour/steps";
+import { address, finished, folder, inspect, link, page, press } from "./harness";
 
-const known = new Map<string, Finished>();
+const SEEDS = 30;
+const tour = page.getByRole("region", { name: "Guided tour" });
 
-async function run(parameters: Parameters): Promise<Finished> {
-  const query = `${new URLSearchParams(parameters)}`;
-  if (!known.has(query)) {
-    const events = await (await fetch(`${address}api/run?${query}`)).text();
-    known.set(query, JSON.parse(/^event: done\ndata: (.*)$/m.exec(events)?.[1] ?? "null"));
-  }
-  return known.get(query) as Finished;
+async function run(parameters: Parameters = {}): Promise<Finished> {
+  const events = await (await fetch(`${address}api/run?${new URLSearchParams(parameters)}`)).text();
+  return JSON.parse(/^event: done\ndata: (.*)$/m.exec(events)?.[1] ?? events);
 }
 
-const factsOf = async (parameters: Parameters = {}) => facts((await run(parameters)).summary as unknown as Details);
+/** What the claims are about, for one of the tour's runs with another seed. */
+async function measure(parameters: Parameters, seed: number) {
+  const source = `work/seeds/${seed}.conf`;
+  const preset = `io/faultline/config/presets/${parameters.source}.conf`;
+  writeFileSync(join(folder, source), `include required(classpath("${preset}"))\nseed = ${seed}`);
+  const { summary } = await run({ ...parameters, source });
+  const [readerTime = 0, neighborTime = 0] = summary.tasks.map((task) => task.virtualNanos);
+  return {
+    ...facts(summary as unknown as Details),
+    readerTime,
+    neighborTime,
+    fromReader: summary.ledger.earnedBySpentBy["p1.seq"]?.["p2.rnd"],
+    crossTalk: summary.ledger.crossTalk,
+    adjacency: (summary as unknown as { placement: { adjacency: number } }).placement.adjacency,
+    hash: summary.eventHash,
+  };
+}
 
-test("each claim of the tour holds in its runs", async () => {
-  const alone = await factsOf(STEPS[0]?.a);
-  assert.ok(alone.readerFull > 0.99 && alone.readerFaults < alone.pagesRead / 7);
-
-  const shared = await factsOf(STEPS[1]?.b);
-  assert.ok(shared.neighborWide > 0.2 && shared.readerFull > 0.9);
-
-  const { summary } = await run(STEPS[2]?.a ?? {});
-  assert.deepEqual(await factsOf(STEPS[2]?.a), shared);
-  assert.equal(shared.taken, summary.ledger.earnedBySpentBy["p1.seq"]?.["p2.rnd"]);
-  assert.ok(shared.taken > 0 && shared.neighborWasted > shared.neighborAhead / 2);
-
-  const perVma = await factsOf(STEPS[3]?.b);
-  assert.ok(perVma.taken === 0 && perVma.neighborWide < 0.01 && perVma.readerFull > 0.99);
-  assert.ok(perVma.wasted < shared.wasted / 100);
-  assert.ok(perVma.majorFaults > shared.majorFaults && perVma.readerFaults <= shared.readerFaults);
-
-  const mixedUp = await factsOf(STEPS[4]?.b);
-  assert.ok(mixedUp.readerFaults > 2 * perVma.readerFaults && mixedUp.wasted > 100 * perVma.wasted);
-  const byAddress = await factsOf({ ...STEPS[4]?.b, placement: "addresses" });
-  assert.ok(byAddress.readerFaults < 1.01 * perVma.readerFaults);
-  const elapsed = async (parameters = {}) => (await run(parameters)).headline.elapsedNanos;
-  assert.ok((await elapsed({ ...STEPS[4]?.b, placement: "addresses" })) > 1.1 * (await elapsed(STEPS[4]?.a)));
+test(`each claim of the tour holds for each of ${SEEDS} seeds`, async () => {
+  mkdirSync(join(folder, "work/seeds"));
+  const hashes = new Set();
+  for (let seed = 1; seed <= SEEDS; seed++) {
+    const known = new Map<Parameters, Awaited<ReturnType<typeof measure>>>();
+    for (const own of new Set(STEPS.flatMap(({ a, b }) => (b ? [a, b] : [a]))))
+      known.set(own, await measure(own, seed));
+    const runsOf = (step: number) => {
+      const { a = {}, b = a } = STEPS[step - 1] ?? {};
+      const [one, other] = [known.get(a), known.get(b)];
+      assert.ok(one && other);
+      const holds = (claim: string, fact: boolean) =>
+        assert.ok(fact, `step ${step}, seed ${seed}: ${claim}\n${JSON.stringify([one, other])}`);
+      return { a: one, b: other, holds };
+    };
+    {
+      const { a, holds } = runsOf(1);
+      holds("the window stays at 8 pages", a.readerFull > 0.98);
+      holds("few pages need a major fault", a.readerFaults < a.pagesRead / 7);
+    }
+    {
+      const { a, b, holds } = runsOf(2);
+      holds("the neighbor's window keeps rising", b.neighborWide > 0.5);
+      holds("the reader's window keeps falling", b.readerFull < 0.7);
+      holds("the reader takes more major faults", b.readerFaults > 1.3 * a.readerFaults);
+      holds("the reader is slower", b.readerTime > 1.1 * a.readerTime);
+      hashes.add(b.hash);
+    }
+    {
+      const { a, holds } = runsOf(3);
+      holds("the neighbor spends the reader's hits", a.taken > 500 && a.taken === a.fromReader);
+      holds("it seldom uses what it reads ahead", a.neighborWasted > 0.8 * a.neighborAhead);
+    }
+    {
+      const { a, b, holds } = runsOf(4);
+      holds("neither task spends the other's hits", b.crossTalk === 0);
+      holds("the windows are 1 and 8 pages", b.neighborWide < 0.02 && b.readerFull > 0.98);
+      holds("unused readahead falls", b.wasted < a.wasted / 20);
+      holds("the reader takes fewer major faults", b.readerFaults < 0.75 * a.readerFaults);
+      holds("both finish sooner", b.readerTime < 0.95 * a.readerTime && b.neighborTime < 0.95 * a.neighborTime);
+    }
+    {
+      const { a, b, holds } = runsOf(5);
+      holds("the pages are mixed on swap", a.adjacency > 0.99 && b.adjacency < 0.9);
+      holds("the reader takes more major faults", b.readerFaults > 2 * a.readerFaults);
+      holds("more pages are read in vain", b.wasted > 3 * a.wasted);
+      holds("the reader is slower", b.readerTime > 1.3 * a.readerTime);
+    }
+    {
+      const { a, b, holds } = runsOf(6);
+      holds("the reader's window is back at 8 pages", a.readerFull < 0.5 && b.readerFull > 0.98);
+      holds("the reader takes fewer major faults", b.readerFaults < a.readerFaults / 2);
+      holds("unused readahead falls", b.wasted < a.wasted / 3);
+      holds("the reader is faster", b.readerTime < 0.7 * a.readerTime);
+    }
+  }
+  assert.equal(hashes.size, SEEDS, "each seed gives another run");
+  rmSync(join(folder, "work/seeds"), { recursive: true });
 });
 
-test("the tour opens at the step of a link, and can be followed, changed and left", async () => {
-  const tour = page.getByRole("region", { name: "Guided tour" });
+test("each comparison of the tour has a significant headline, and what a step points at is on the first screen", async () => {
+  const headlines = [
+    /^The run took /,
+    /^In run B \(Random tasks: 1\), p1\.seq takes [\d.]+\s% more time than in run A\.$/,
+    /p2\.rnd spent readahead hits that p1\.seq earned/,
+    /^Run B \(Hit counter: Per VMA\) takes [\d.]+\s% less time than run A\.$/,
+    /^In run B \(Swap layout: Interleaved\), p1\.seq takes [\d.]+\s% more time than in run A/,
+    /^In run B \(Placement: Addresses\), p1\.seq takes [\d.]+\s% less time than in run A/,
+  ];
+  await link({ view: "tour" });
+  for (const [i, { pane, title }] of STEPS.entries()) {
+    await tour.getByRole("heading", { name: title }).waitFor();
+    await page.locator(".answer h2:not(.stale)", { hasText: headlines[i] }).waitFor();
+    await finished();
+    const pointedAt = pane
+      ? page.getByRole("tabpanel", { name: pane })
+      : page.getByRole("img", { name: /^Readahead window/ });
+    const box = await pointedAt.boundingBox();
+    assert.ok(box && box.y + Math.min(box.height, 150) <= 800, `step ${i + 1} points at ${box?.y}`);
+    if (pane) await inspect(`tour-${i + 1}`);
+    await press(i < STEPS.length - 1 ? "Next" : "Finish");
+  }
+  await tour.getByText(CONCLUSION.story).waitFor();
+  assert.equal(await page.locator(":focus").innerText(), "Change this machine yourself");
+  await inspect("tour-end");
+});
+
+test("the tour opens at the step of a link, keeps its text when a setting changes, and can be left", async () => {
   await link({ view: "tour", "tour.step": "4" });
   await finished();
   const step = STEPS[3];
-  const story = step?.tell(reading(await run(step.a)), reading(await run(step.b ?? {})));
+  const [a, b] = [await run(step?.a), await run(step?.b)];
+  const story = step?.tell(reading(a), reading(b));
   assert.equal(await tour.locator(".story").textContent(), story);
-  assert.ok(story?.includes(count((await factsOf(step?.a)).wasted)));
-  assert.equal(await page.getByRole("tab", { selected: true }).textContent(), "Hits");
-  const track = await page.locator(".rest canvas").first().boundingBox();
-  assert.ok(track && track.y + track.height <= 800, "the first track is on the first screen");
-  await inspect("tour");
+  assert.ok(story?.includes(count(facts(a.summary as unknown as Details).wasted)));
 
-  await press("Next");
-  assert.match(page.url(), /tour\.step=5/);
-  assert.match(page.url(), /b\.layout=parallel/);
-  await page.getByRole("combobox", { name: "Placement" }).selectOption("addresses");
-  await tour.getByText("You have changed the settings of this step.").waitFor();
+  await page.getByRole("combobox", { name: "Swap layout" }).selectOption("parallel");
+  for (const again of [false, true]) {
+    if (again) await page.reload();
+    await tour.getByText("You have changed the settings.").waitFor();
+    await finished();
+    assert.equal(await tour.locator(".story").textContent(), story);
+  }
   await press("Restore this step");
-  await tour.getByText("Dickins answered").waitFor();
+  assert.doesNotMatch(page.url(), /layout/);
 
-  await press("Step 2 of 5: A random neighbor");
+  await press("Step 2 of 6: A random neighbor");
   await press("Back");
   await tour.getByRole("heading", { name: "A sequential reader alone" }).waitFor();
   assert.equal(await page.evaluate(() => document.activeElement?.textContent), "Next");
   await press("Leave");
   await tour.waitFor({ state: "detached" });
   await finished();
-  assert.match(page.url(), /a\.source=mixed&a\.random=0/);
+  assert.match(page.url(), /a\.source=shared-counter&a\.random=0/);
   assert.doesNotMatch(page.url(), /tour/);
 });

@@ -35,11 +35,12 @@ const noteOf = (track: Track, { film }: Run) => film && track.note?.(film);
 /** A process may be called "compressed". */
 const identity = ({ name, colour }: Series) => `${colour} ${name}`;
 
-function stepsOf({ kind }: Track, { value }: Series, frames: Frame[]): Step[] {
+function stepsOf({ kind }: Track, { value, since }: Series, frames: Frame[]): Step[] {
   const points = frames
     .map((frame, i) => {
       const before = frames[kind === "total" ? 0 : i - 1] ?? frame;
-      return { from: kind === "mean" ? before.nanos : frame.nanos, to: frame.nanos, value: value(frame, before) };
+      const from = kind === "mean" ? before.nanos : Math.min(frame.nanos, since?.(frame) ?? Infinity);
+      return { from, to: frame.nanos, value: value(frame, before) };
     })
     .filter((point) => Number.isFinite(point.value));
   return points.map((point, i) => ({ ...point, to: points[i + 1]?.from ?? point.to, bottom: 0 }));

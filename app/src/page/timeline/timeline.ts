@@ -11,7 +11,7 @@ import { kills, phases } from "./marks";
 import { Player } from "./player";
 import { moment, type Picked, type Plan, type Row } from "./row";
 import { ruler } from "./ruler";
-import { BELOW_WINDOWS, WINDOWS } from "./tracks";
+import { HITS, isShortOfMemory, MEMORY, type Track, WAITS, WINDOWS } from "./tracks";
 
 const HELP =
   "Click to place the cursor, and double-click or press Enter to follow the fault there. To zoom, drag, pinch, use Ctrl and the wheel, or press W and S. To pan, drag with Shift or a finger, or press A and D. The arrow keys move the cursor.";
@@ -116,13 +116,16 @@ export class Timeline {
     const colours = coloursOf(runs);
     const windows = counter(WINDOWS, runs, colours, clock);
     this.player.next.hidden = windows.length === 0;
+    const counters = (...tracks: Track[]) => tracks.flatMap((track) => counter(track, runs, colours, clock));
+    const readahead = [...windows, ...phases(runs, colours, clock), ...counters(HITS)];
+    const memory = counters(...MEMORY);
+    const short = runs.some(({ film }) => film && isShortOfMemory(film));
     this.arrange([
       ruler(runs, clock),
       ...kills(runs, clock),
       ...lanes(runs, colours, clock),
-      ...windows,
-      ...phases(runs, colours, clock),
-      ...BELOW_WINDOWS.flatMap((track) => counter(track, runs, colours, clock)),
+      ...(short ? [...memory, ...readahead] : [...readahead, ...memory]),
+      ...counters(...WAITS),
     ]);
     this.drawn = "";
     this.refiner.refine(runs);

@@ -13,6 +13,9 @@ export type Series = {
 
   /** `before` is the frame before, or for a total the first frame of the range. */
   value(frame: Frame, before: Frame): number;
+
+  /** When the value arose, if that can be long before its frame. */
+  since?(frame: Frame): number | undefined;
 };
 
 export type Track = {
@@ -57,6 +60,15 @@ const crossTalk = ({ spent }: Frame) => sum(spent.map((hits, earner) => sum(hits
 const eachTask = (film: Film, colours: Colours, value: (task: number) => Series["value"]) =>
   film.tasks.map((name, i) => ({ name, task: name, colour: colours.task(name), value: value(i) }));
 
+/** The share of a run from which its headline names memory pressure. */
+const NOTABLE_PRESSURE = 0.1;
+
+/** Whether memory and pressure say more about a run than readahead does. */
+export function isShortOfMemory({ kills, frames }: Film): boolean {
+  const last = frames.at(-1);
+  return kills.length > 0 || (last !== undefined && last.some > NOTABLE_PRESSURE * last.nanos);
+}
+
 export const WINDOWS: Track = {
   name: "Readahead window",
   unit: "pages",
@@ -69,21 +81,22 @@ export const WINDOWS: Track = {
         (frame) => frame.pages[task],
         (frame) => frame.calls[task],
       ),
-    ),
+    ).map((series, task) => ({ ...series, since: (frame) => frame.decided[task] })),
 };
 
-export const BELOW_WINDOWS: Track[] = [
-  {
-    name: "Hits earned",
-    meaning:
-      "A task earns a hit when it uses a page that was read ahead. The next major fault spends the hits to size its window. The lines count from the start of the range.",
-    kind: "total",
-    format: count,
-    series: (film, colours) => [
-      ...eachTask(film, colours, (task) => growth((frame) => frame.earned[task])),
-      { name: "spent by others", colour: "--cross-talk", filled: true, value: growth(crossTalk) },
-    ],
-  },
+export const HITS: Track = {
+  name: "Hits earned",
+  meaning:
+    "A task earns a hit when it uses a page that was read ahead. The next major fault spends the hits to size its window. The lines count from the start of the range.",
+  kind: "total",
+  format: count,
+  series: (film, colours) => [
+    ...eachTask(film, colours, (task) => growth((frame) => frame.earned[task])),
+    { name: "spent by others", colour: "--cross-talk", filled: true, value: growth(crossTalk) },
+  ],
+};
+
+export const MEMORY: Track[] = [
   {
     name: "Memory",
     meaning:
@@ -137,6 +150,9 @@ export const BELOW_WINDOWS: Track[] = [
         };
       }),
   },
+];
+
+export const WAITS: Track[] = [
   {
     name: "Spinning on locks",
     unit: "CPUs",

@@ -1,4 +1,4 @@
-/** The argument of 2012 in five steps. test/tour.ts checks each claim against the runs. */
+/** The argument of 2012 in six steps. test/tour.ts checks each claim with 30 seeds. */
 import type { Finished, Parameters } from "../api";
 import { count, percent, sum } from "../figures";
 
@@ -11,7 +11,7 @@ export type Details = {
   tasks: { name: string; pgmajfault: number; windows: Record<string, number> }[];
 };
 
-/** The numbers of a run of the preset mixed. A task that it lacks has zeros. */
+/** The numbers of a run of the preset shared-counter. A task that it lacks has zeros. */
 export function facts({ vmstat, ledger, tasks }: Details) {
   const [reader, neighbor] = ["seq", "rnd"].map((name) => tasks.find((task) => task.name === name));
   const row = ledger.rows.find(({ name }) => name.endsWith(".rnd"));
@@ -20,7 +20,6 @@ export function facts({ vmstat, ledger, tasks }: Details) {
     Math.max(1, sum(Object.values(windows)));
   return {
     pagesRead: vmstat.pswpin ?? 0,
-    majorFaults: vmstat.pgmajfault ?? 0,
     wasted: ledger.wastedReadahead,
     readerFaults: reader?.pgmajfault ?? 0,
     readerFull: share(reader?.windows, (pages) => pages === 8),
@@ -51,9 +50,10 @@ export type Step = {
   look: string;
 };
 
-const SHARED = { source: "mixed" };
+const SHARED = { source: "shared-counter" };
 const ALONE = { ...SHARED, random: "0" };
 const PER_VMA = { ...SHARED, counter: "vma", placement: "slots" };
+const INTERLEAVED = { ...PER_VMA, layout: "parallel" };
 
 export const STEPS: Step[] = [
   {
@@ -63,49 +63,66 @@ export const STEPS: Step[] = [
       "On a major fault, Linux reads a window of pages from swap. Each of them that is then used earns a hit, and " +
       `hits make the next window larger. A sequential reader gets the full 8 pages in ${a("readerFull")} of its ` +
       `windows, so it reads ${a("pagesRead")} pages with only ${a("readerFaults")} major faults.`,
-    look: "In the timeline, the readahead window rises to 8 pages and stays there.",
+    look: "In the timeline, the readahead window stays at 8 pages.",
   },
   {
     title: "A random neighbor",
     a: ALONE,
     b: SHARED,
-    tell: (_, b) =>
+    tell: (a, b) =>
       "In 2012, Shaohua Li asked what happens when a random task runs beside the reader. Its next page cannot be " +
-      `predicted, so it should read one page at a time. Yet ${b("neighborWide")} of its windows are larger.`,
-    look: "The readahead window of p2.rnd keeps rising above 1 page, while that of p1.seq stays near 8.",
+      `predicted, so it should read one page at a time. Yet ${b("neighborWide")} of its windows are larger. The ` +
+      `reader's windows shrink, and it takes ${b("readerFaults")} major faults instead of ${a("readerFaults")}.`,
+    look: "In run B, the readahead window of p2.rnd keeps rising above 1 page, and that of p1.seq keeps falling below 8.",
   },
   {
     title: "The shared counter",
     a: SHARED,
     pane: "Hits",
     tell: (a) =>
-      "Hugh Dickins's heuristic has one hit counter for the whole machine, and whoever faults next spends it. The " +
-      `random task spends ${a("taken")} hits that the reader earned. It reads ${a("neighborAhead")} pages ahead, ` +
-      `and ${a("neighborWasted")} of them are never used.`,
-    look: "The Hits tab, below the timeline, shows the hits that flow from p1.seq to p2.rnd.",
+      "Linux's cluster readahead, which Hugh Dickins wrote, has one hit counter for the whole machine. Whoever " +
+      `faults next spends it. The random task spends ${a("taken")} hits that the reader earned. It reads ` +
+      `${a("neighborAhead")} pages ahead, and ${a("neighborWasted")} of them are never used.`,
+    look: "The Hits tab below shows the hits that flow from p1.seq to p2.rnd.",
   },
   {
     title: "A counter per VMA",
     a: SHARED,
     b: PER_VMA,
-    pane: "Hits",
     tell: (a, b) =>
-      "Li kept a counter for each memory area instead, so that neither task can spend the other's hits. Unused " +
-      `readahead falls from ${a("wasted")} pages to ${b("wasted")}. Major faults rise from ${a("majorFaults")} to ` +
-      `${b("majorFaults")}, because the random task no longer gets some of its pages by luck.`,
-    look: "In run B, the window of p2.rnd stays at 1 page, and that of p1.seq stays at 8.",
+      "Li kept a counter for each memory area (VMA) instead, so that neither task can spend the other's hits. Unused " +
+      `readahead falls from ${a("wasted")} pages to ${b("wasted")}. The reader's major faults fall from ` +
+      `${a("readerFaults")} to ${b("readerFaults")}, and both tasks finish sooner.`,
+    look: "In run B, the window of p2.rnd is almost always 1 page, and that of p1.seq stays at 8.",
   },
   {
     title: "Dickins's objection: placement",
     a: PER_VMA,
-    b: { ...PER_VMA, layout: "parallel" },
+    b: INTERLEAVED,
     pane: "Swap map",
     tell: (a, b) =>
       "Dickins answered that tasks which swap out at the same time mix their pages on swap, so a window of swap " +
       "slots holds the neighbor's pages too. Even with its own counter, the reader then takes " +
       `${b("readerFaults")} major faults instead of ${a("readerFaults")}, and ${b("wasted")} pages are read in vain.`,
-    look:
-      "The Swap map tab shows the mix. Set Placement to Addresses, as VMA readahead does since " +
-      "Linux 4.14. The reader's extra faults disappear, but the run stays slower.",
+    look: "The Swap map tab below shows that the slots of p1 and p2 are mixed in run B.",
+  },
+  {
+    title: "Reading ahead by address",
+    a: INTERLEAVED,
+    b: { ...INTERLEAVED, placement: "addresses" },
+    tell: (a, b) =>
+      "Since Linux 4.14, VMA readahead has a counter per VMA and reads the neighboring addresses, wherever their " +
+      `slots are. On the same mixed layout, the reader's major faults fall from ${a("readerFaults")} to ` +
+      `${b("readerFaults")}, and unused readahead falls from ${a("wasted")} pages to ${b("wasted")}.`,
+    look: "In run B, the window of p1.seq is back at 8 pages.",
   },
 ];
+
+/** What the tour says after its last step. */
+export const CONCLUSION = {
+  title: "What you have seen",
+  story:
+    "A shared hit counter lets a random task spend a reader's hits. A counter per VMA prevents that, and reading by " +
+    "address also copes with a mixed layout. Linux does both unless swap is on a rotational drive or vma_ra_enabled " +
+    "is off, as it is on this machine.",
+};

@@ -1,15 +1,18 @@
 /** The banner of the guided tour, which sets the runs of each step. */
-import type { Parameters } from "../api";
+import { type Finished, job, Latest, type Parameters } from "../api";
 import { button, h } from "../dom";
 import { Link } from "../link";
 import type { Run } from "../run";
-import { reading, STEPS, type Step } from "./steps";
+import { CONCLUSION, reading, STEPS, type Step } from "./steps";
 
 /** What the tour directs. */
 export interface Stage {
   /** Shows one run or two, and a tab by its name. */
   open(a: Parameters, b?: Parameters, pane?: string): void;
 }
+
+const CHANGED =
+  "You have changed the settings. The text is about this step's own runs, and the results below are about yours.";
 
 const same = (one: Parameters = {}, other: Parameters = {}) =>
   Object.keys({ ...one, ...other }).every((key) => one[key] === other[key]);
@@ -31,9 +34,23 @@ export class Tour {
   private readonly title = h("h2");
   private readonly story = h("p", { class: "story" });
   private readonly look = h("p", { class: "look" });
-  private readonly text = h("div", { class: "text", "aria-live": "polite" }, this.story, this.look);
-  private readonly back = button("Back", () => this.go(this.at - 1));
-  private readonly next = button("Next", () => (this.isLast ? leave() : this.go(this.at + 1)), { class: "primary" });
+  private readonly changed = h("p", { class: "hint" });
+  private readonly onward = h(
+    "p",
+    { class: "row onward" },
+    h("a", { class: "button primary", href: "#a.source=shared-counter" }, "Change this machine yourself"),
+    h("a", { class: "button", href: "#view=advise" }, "Ask a tuning question"),
+  );
+  private readonly text = h(
+    "div",
+    { class: "text", "aria-live": "polite" },
+    this.story,
+    this.look,
+    this.changed,
+    this.onward,
+  );
+  private readonly back = button("Back", () => this.go(this.ended ? this.at : this.at - 1));
+  private readonly next = button("Next", () => (this.isLast ? this.end() : this.go(this.at + 1)), { class: "primary" });
   private readonly restore = button("Restore this step", () => this.go(this.at), { class: "restore", hidden: "" });
   private readonly marks = STEPS.map(({ title }, i) =>
     button(`${i + 1}`, () => this.go(i), { title, "aria-label": `Step ${i + 1} of ${STEPS.length}: ${title}` }),
@@ -42,6 +59,14 @@ export class Tour {
     0,
     STEPS.findIndex((_, i) => `${i + 1}` === this.link.all().step),
   );
+
+  private ended = false;
+  private runs: Run[] = [];
+
+  /** The results of the steps' own settings, so that a step keeps its text when the visitor changes them. */
+  private readonly results = new Map<Parameters, Finished>();
+  private readonly fetching = new Latest((why) => write(this.changed, why));
+  private fetched?: Step;
 
   constructor(private readonly stage: Stage) {
     this.element = h(
@@ -57,6 +82,11 @@ export class Tour {
     if (!new Link("a.").all().source) this.go(this.at);
   }
 
+  /** The tab that the current step points at. */
+  get pane(): string | undefined {
+    return this.step.pane;
+  }
+
   private get step(): Step {
     return STEPS[this.at] as Step;
   }
@@ -68,29 +98,59 @@ export class Tour {
   private go(to: number): void {
     const focused = document.activeElement;
     this.at = to;
+    this.ended = false;
+    this.fetching.stop();
+    this.fetched = undefined;
     this.link.set("step", `${to + 1}`);
     this.stage.open(this.step.a, this.step.b, this.step.pane);
     if (focused === this.restore || (focused === this.back && to === 0)) this.next.focus();
   }
 
-  show([a, b]: Run[]): void {
-    const { step } = this;
-    const intact = same(a?.parameters, step.a) && same(b?.parameters, step.b);
-    write(this.title, step.title);
+  private end(): void {
+    this.ended = true;
+    this.show(this.runs);
+    this.onward.querySelector("a")?.focus();
+  }
+
+  /** Runs the settings of the step that the visitor has left before their results arrived. */
+  private complete(step: Step): void {
+    if (this.fetched === step) return;
+    this.fetched = step;
+    this.fetching.begin(async (signal) => {
+      for (const own of [step.a, step.b])
+        if (own && !this.results.has(own)) {
+          this.results.set(own, await job<Finished>("run", own, signal));
+          this.show(this.runs);
+        }
+    });
+  }
+
+  show(runs: Run[]): void {
+    const { step, ended, results } = this;
+    const [a, b] = runs;
+    this.runs = runs;
+    for (const own of [step.a, step.b]) {
+      const finished = runs.find((run) => same(run.parameters, own))?.finished;
+      if (own && finished) results.set(own, finished);
+    }
+    const intact = ended || (same(a?.parameters, step.a) && same(b?.parameters, step.b));
+    if (!intact) this.complete(step);
+    write(this.title, ended ? CONCLUSION.title : step.title);
     write(
       this.story,
-      intact
-        ? step.tell(reading(a?.finished), reading(b?.finished))
-        : "You have changed the settings of this step. The results below are those of your settings.",
+      ended ? CONCLUSION.story : step.tell(reading(results.get(step.a)), reading(step.b && results.get(step.b))),
     );
-    write(this.look, intact ? step.look : "");
+    write(this.look, ended ? "" : step.look);
+    write(this.changed, intact ? "" : CHANGED);
     this.text.ariaBusy = `${this.story.textContent?.includes("…")}`;
+    this.onward.hidden = !ended;
+    this.next.hidden = ended;
     write(this.next, this.isLast ? "Finish" : "Next");
     this.restore.hidden = intact;
     this.back.toggleAttribute("disabled", this.at === 0);
     for (const [i, mark] of this.marks.entries()) {
-      mark.ariaCurrent = i === this.at ? "step" : null;
-      mark.classList.toggle("done", i < this.at);
+      mark.ariaCurrent = i === this.at && !ended ? "step" : null;
+      mark.classList.toggle("done", ended || i < this.at);
     }
   }
 }

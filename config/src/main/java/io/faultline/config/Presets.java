@@ -9,6 +9,7 @@ public final class Presets {
 
   private static final List<String> NAMES =
       List.of(
+          "shared-counter",
           "mixed",
           "mixed-vma",
           "mixed-threads",

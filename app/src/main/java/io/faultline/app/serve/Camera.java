@@ -44,6 +44,7 @@ final class Camera implements Spectator {
    * A moment, in nanoseconds of the measured phase.
    *
    * @param pages of the windows of each task
+   * @param decided when each task last chose a window
    * @param spent hits, by earner and spender
    * @param held requests of each device, times the nanoseconds for which it held them
    * @param busy nanoseconds, by lane and activity
@@ -56,6 +57,7 @@ final class Camera implements Spectator {
       long nanos,
       long[] calls,
       long[] pages,
+      long[] decided,
       long[] earned,
       long[][] spent,
       long[] held,
@@ -94,6 +96,7 @@ final class Camera implements Spectator {
   private final Cast devices;
   private final long[] calls = new long[Palette.SERIES];
   private final long[] pages = new long[Palette.SERIES];
+  private final long[] decided = new long[Palette.SERIES];
   private final long[] earned = new long[Palette.SERIES];
   private final long[][] spent = new long[Palette.SERIES][Palette.SERIES];
   private final long[] held;
@@ -162,6 +165,9 @@ final class Camera implements Spectator {
         int task = tasks.part(spender);
         calls[task] += window > 0 ? 1 : 0;
         pages[task] += window;
+        if (window > 0) {
+          decided[task] = nanos - beganAt;
+        }
         for (int earner = 0; earner < rows.boot(); earner++) {
           spent[tasks.part(earner)][task] += taken[earner];
         }
@@ -217,6 +223,7 @@ final class Camera implements Spectator {
             nanos,
             ofTasks(calls),
             ofTasks(pages),
+            ofTasks(decided),
             ofTasks(earned),
             flow,
             held.clone(),

@@ -21,7 +21,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.function.Consumer;
 
 /** What the page has machines run for. */
@@ -61,7 +63,12 @@ final class Jobs {
           "pswpin",
           "pswpout",
           "hit-ratio",
-          "ledger.crossTalk");
+          "ledger.crossTalk",
+          "pressure",
+          "virtualNanos");
+
+  private static final Predicate<String> TASK_TIME =
+      Metrics.meantBy(List.of("tasks.*.virtualNanos"));
 
   private Jobs() {}
 
@@ -126,14 +133,21 @@ final class Jobs {
     return progress -> Decisions.after(afterNanos, choice.experiment());
   }
 
-  /** Whether two differ by more than chance, as {@code compare} finds it. */
+  /** Whether two differ by more than chance, as {@code compare} finds it. The last metrics are the times of the tasks that both have. */
   static Job chance(Choice one, Choice other) {
     return progress -> {
       List<Combination> both =
           List.of(
               new Combination(Map.of("run", "A"), one.experiment()),
               new Combination(Map.of("run", "B"), other.experiment()));
-      Compared compared = Compared.of(measure(both), 0, COMPARED);
+      WorkloadRuns runs = measure(both);
+      Set<String> ofOther = runs.side(1).runs().get(0).figures().keySet();
+      List<String> metrics = new ArrayList<>(COMPARED);
+      runs.side(0).runs().get(0).figures().keySet().stream()
+          .filter(TASK_TIME.and(ofOther::contains))
+          .sorted()
+          .forEach(metrics::add);
+      Compared compared = Compared.of(runs, 0, metrics);
       if (!compared.failures().isEmpty()) {
         throw new IllegalStateException(compared.failures().get(0).message());
       }
@@ -147,7 +161,7 @@ final class Jobs {
           combinations,
           new Sampling(SEEDS, 1),
           Runner.within(1, experiment -> {}),
-          run -> Metrics.reading(run, COMPARED::contains));
+          run -> Metrics.reading(run, TASK_TIME.or(COMPARED::contains)));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IllegalStateException("the comparison was interrupted", e);

@@ -10,7 +10,21 @@ import java.util.List;
 /** The choices of swap readahead that a real kernel does not offer separately. */
 final class ReadaheadSettings {
 
+  /** The key of {@code vma_ra_enabled}. */
+  static final String VMA_SWITCH = "vma-ra";
+
   private ReadaheadSettings() {}
+
+  /** Why {@code vma_ra_enabled} does not change an experiment's readahead. */
+  static String whyVmaSwitchIsIdle(Experiment experiment) {
+    boolean rotates =
+        experiment.swapAreas().stream()
+            .anyMatch(area -> experiment.device(area.device()).rotational());
+    return "vma_ra_enabled has no effect, because "
+        + (rotates
+            ? "swap is on a rotational drive."
+            : "the hit counter and the placement are chosen explicitly.");
+  }
 
   static Setting counter(Experiment experiment) {
     ReadaheadSpec own = experiment.readahead();

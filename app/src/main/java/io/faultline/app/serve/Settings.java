@@ -26,6 +26,7 @@ final class Settings {
    *
    * @param labels one for each value
    * @param stated the value without the visitor's change of this setting
+   * @param idle why the setting has no effect; empty if it may have one
    */
   record Shown(
       String key,
@@ -36,7 +37,8 @@ final class Settings {
       List<String> values,
       List<String> labels,
       String stated,
-      String value) {}
+      String value,
+      String idle) {}
 
   private record Applied(Setting setting, Draft before, String value) {}
 
@@ -157,7 +159,20 @@ final class Settings {
         values,
         values.stream().map(setting.words()).toList(),
         setting.stated(),
-        each.value);
+        each.value,
+        idle(each));
+  }
+
+  private String idle(Applied each) {
+    if (!each.setting.key().equals(ReadaheadSettings.VMA_SWITCH)) {
+      return "";
+    }
+    Experiment now = draft.experiment();
+    return draft
+        .with(each.setting.assignments().apply(each.value.equals("on") ? "off" : "on"), limits)
+        .filter(switched -> switched.experiment().readahead().equals(now.readahead()))
+        .map(switched -> ReadaheadSettings.whyVmaSwitchIsIdle(now))
+        .orElse("");
   }
 
   private boolean isValid(Applied each, String value) {

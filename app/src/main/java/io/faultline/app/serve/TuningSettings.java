@@ -84,7 +84,7 @@ record TuningSettings(Tuning tuning, Experiment experiment) {
               "6");
       case VMA_READAHEAD ->
           toggle(
-              "vma-ra",
+              ReadaheadSettings.VMA_SWITCH,
               Group.READAHEAD.caption(
                   name,
                   "Whether the kernel may choose VMA readahead. It does so only if no swap area is"

@@ -1,5 +1,6 @@
 package io.faultline.lab.advise;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.faultline.lab.output.Block.Section;
 import io.faultline.lab.output.Block.Sentences;
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param verdict null if the self-check fails, or if no load that was tried needs a change
  * @param adviceLoad the multiple of the current load that the verdict is about
+ * @param scenario null unless a bundled scenario is asked with its own goal
  */
 public record Advice(
     @JsonUnwrapped @Nullable Verdict verdict,
@@ -24,10 +26,37 @@ public record Advice(
     @Nullable SelfCheck selfCheck,
     @Nullable Headroom headroom,
     double adviceLoad,
-    Evidence evidence) {
+    Evidence evidence,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable DirectAnswer scenario) {
 
   /** Notes and warnings are free text. One about a kill or a hang is never left out. */
   private static final Pattern HARM = Pattern.compile("\\b(kill|hang|out of memory)");
+
+  /** Advice that answers no scenario's question. */
+  public Advice(
+      @Nullable Verdict verdict,
+      @Nullable Verification verification,
+      List<String> premises,
+      @Nullable SelfCheck selfCheck,
+      @Nullable Headroom headroom,
+      double adviceLoad,
+      Evidence evidence) {
+    this(verdict, verification, premises, selfCheck, headroom, adviceLoad, evidence, null);
+  }
+
+  Advice answering(DirectAnswer answer) {
+    return new Advice(
+        verdict, verification, premises, selfCheck, headroom, adviceLoad, evidence, answer);
+  }
+
+  /** The words for a verdict, without what the answer to the scenario's question says. */
+  VerdictText words(Verdict found) {
+    return new VerdictText(found, opening());
+  }
+
+  private List<String> opening() {
+    return scenario == null ? List.of() : scenario.lines();
+  }
 
   public Advice with(@Nullable Verdict found, @Nullable Verification verified) {
     return new Advice(
@@ -37,7 +66,8 @@ public record Advice(
         selfCheck,
         headroom,
         adviceLoad,
-        found == null ? evidence : evidence.withSeeds(found.seeds()));
+        found == null ? evidence : evidence.withSeeds(found.seeds()),
+        scenario);
   }
 
   public @Nullable Commands commands() {
@@ -63,7 +93,7 @@ public record Advice(
 
   private Document explanation() {
     Commands commands = commands();
-    return Document.of(new Sentences(premises))
+    return Document.of(new Sentences(opening()), new Sentences(premises))
         .and(selfCheck == null ? Document.of() : selfCheck.document())
         .and(headroom == null ? Section.of() : headroom.block())
         .and(
@@ -71,7 +101,7 @@ public record Advice(
                 headroom == null || verdict == null
                     ? ""
                     : "The rest of this answer is for " + headroom.at(adviceLoad) + "."))
-        .and(verdict == null ? Document.of() : new VerdictText(verdict).document())
+        .and(verdict == null ? Document.of() : words(verdict).document())
         .and(verification == null ? Document.of() : verification.document())
         .and(evidence.block(), Sentences.of(commands == null ? "" : commands.introduction()));
   }
@@ -94,12 +124,13 @@ public record Advice(
    * @param saved whether the commands are written to files
    */
   public Document screen(boolean saved) {
-    Screen screen = new Screen().always(Sentences.of(headline()));
+    Screen screen = new Screen().always(new Sentences(opening())).gap();
+    screen.always(Sentences.of(headline()));
     if (verdict != null) {
-      VerdictText words = new VerdictText(verdict);
+      VerdictText words = words(verdict);
       screen.always(new Sentences(words.consequences())).ifRoom(new Sentences(words.times()));
       screen.always(new Sentences(words.overall())).always(new Sentences(words.slower()));
-      addNotes(screen, verdict.notes());
+      addNotes(screen, words.notes());
       screen.always(new Sentences(verdict.stress().sentences(!verdict.set().isEmpty())));
     }
     if (selfCheck != null && !selfCheck.agrees()) {

@@ -2,6 +2,7 @@ package io.faultline.lab.advise;
 
 import io.faultline.config.ConfigError;
 import io.faultline.config.Experiment;
+import io.faultline.config.Presets;
 import io.faultline.config.ExperimentReader;
 import io.faultline.config.Footprint;
 import io.faultline.config.Lru;
@@ -50,7 +51,7 @@ public final class Consultation {
   final Experiment stated;
   public final Goal goal;
   private final boolean keepsKernel;
-  private final boolean isScenario;
+  private final String scenario;
   private final double bound;
   private final GoalChoice aim;
   private final ScaleChoice scale;
@@ -72,7 +73,7 @@ public final class Consultation {
     }
     this.bound = aim.bound();
     this.goal = aim.goal(scenario, stated);
-    this.isScenario = !scenario.isEmpty();
+    this.scenario = scenario;
     this.keepsKernel = subject.equals(asked);
     this.aim = aim;
     this.scale = scale;
@@ -108,9 +109,8 @@ public final class Consultation {
             || new SystemFiles(Path.of("/")).exists(FolioKnob.RECORDED.file());
     // What large folios gain depends on which pages are neighbors. The workload of a snapshot or a
     // bundled scenario stands in for real programs, and does not have their addresses.
-    boolean folios = mayHaveFolios && subject.observed().isEmpty() && !isScenario;
-    return advice.with(
-        search(subject.loaded(advice.adviceLoad()), runner, follower, seeds, folios), null);
+    boolean folios = mayHaveFolios && subject.observed().isEmpty() && scenario.isEmpty();
+    return search(advice, runner, follower, seeds, folios);
   }
 
   /**
@@ -216,9 +216,10 @@ public final class Consultation {
     return runner.run(List.of(smaller.of(full)), Rates.Run::of).get(0);
   }
 
-  private Verdict search(
-      Subject loaded, Runner runner, Follower follower, @Nullable Integer seeds, boolean folios)
+  private Advice search(
+      Advice examined, Runner runner, Follower follower, @Nullable Integer seeds, boolean folios)
       throws InterruptedException {
+    Subject loaded = subject.loaded(examined.adviceLoad());
     ExperimentReader reader = loaded.reader();
     Host host = loaded.host();
     Units units = aim.units(reader.read());
@@ -238,9 +239,14 @@ public final class Consultation {
                 trials.progress() < total
                     ? " (the total is an estimate)"
                     : " (past the estimate: " + trials.progress() + " runs so far)")) {
-      return goal.kind() == Goal.Kind.FAST && folios
+      Verdict verdict = goal.kind() == Goal.Kind.FAST && folios
           ? fastest(trials, FolioKnob.of(trials.stated, scales), checked)
           : verdict(trials, units, bound, checked);
+      Advice advice = examined.with(verdict, null);
+      // With another goal, the user has asked another question.
+      return !scenario.isEmpty() && aim.isOwnGoal(goal, scenario)
+          ? advice.answering(DirectAnswer.to(Presets.description(scenario), verdict, trials))
+          : advice;
     }
   }
 

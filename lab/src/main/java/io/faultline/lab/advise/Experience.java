@@ -34,6 +34,7 @@ import java.util.stream.Collectors;
  * @param usage the pages of each cgroup at the end
  * @param waits of each process with tasks, by the same names and in the same unit as {@code nanos}
  * @param limitedByLock whether a lock limits the run
+ * @param swappedOutPages those that went to a swap area or to zswap
  */
 record Experience(
     Map<String, Double> nanos,
@@ -47,7 +48,8 @@ record Experience(
     Pressure pressure,
     Map<String, Long> usage,
     Hang hang,
-    boolean limitedByLock) {
+    boolean limitedByLock,
+    long swappedOutPages) {
 
   /**
    * The time that the most delayed task of a process lost. It includes every wait, whether or not
@@ -91,7 +93,8 @@ record Experience(
           Pressure.NONE,
           Map.of(),
           Hang.NONE,
-          false);
+          false,
+          0);
     }
     Observation observed = Observation.of(report);
     return new Experience(
@@ -109,7 +112,8 @@ record Experience(
         report.memory().groups().stream()
             .collect(Collectors.toMap(GroupReport::name, GroupReport::currentPages)),
         Hang.of(report),
-        report.locks().limit().isPresent());
+        report.locks().limit().isPresent(),
+        report.vmstat().get(VmstatItem.PSWPOUT) + report.vmstat().get(VmstatItem.ZSWPOUT));
   }
 
   /** What this run stands for on a machine that is so many times as large. */
@@ -126,7 +130,8 @@ record Experience(
         pressure,
         changed(usage, (name, pages) -> pages * factor),
         hang,
-        limitedByLock);
+        limitedByLock,
+        swappedOutPages * factor);
   }
 
   /** A million accesses take as long at any size. */

@@ -86,6 +86,16 @@ public record GoalChoice(
     return percent / 100;
   }
 
+  /** Whether a goal is the one that a bundled scenario has by itself. */
+  boolean isOwnGoal(Goal goal, String scenario) {
+    return usual(scenario).equals(new Asked(goal.kind(), goal.process()))
+        && bound() == USUAL_PRESSURE / 100;
+  }
+
+  private static Asked usual(String scenario) {
+    return SCENARIOS.getOrDefault(scenario, new Asked(Goal.Kind.FAST, ""));
+  }
+
   /**
    * The goal for an experiment.
    *
@@ -93,7 +103,7 @@ public record GoalChoice(
    * @throws ConfigError if the options do not fit the experiment or each other
    */
   Goal goal(String scenario, Experiment experiment) {
-    Asked usual = SCENARIOS.getOrDefault(scenario, new Asked(Goal.Kind.FAST, ""));
+    Asked usual = usual(scenario);
     Goal.Kind chosen = Objects.requireNonNullElse(kind, usual.kind);
     if (maxPressure != null && chosen != Goal.Kind.SMALL) {
       throw new ConfigError("--max-pressure needs --goal small");

@@ -32,7 +32,7 @@ enum MachineKnob implements Knob {
   MIN_FREE(Kind.MIN_FREE, LinuxSetting.MIN_FREE_KBYTES);
 
   static final String NONE = "none";
-  private static final String ADDED = "advised-zram";
+  private static final String ADDED = "added-zram";
 
   private final Kind kind;
   private final LinuxSetting file;

@@ -59,7 +59,7 @@ public record Reply(
       return new Reply(
           advice, advice.text(), advice.headline(), findings, List.of(), List.of(), caveats);
     }
-    VerdictText words = new VerdictText(verdict);
+    VerdictText words = advice.words(verdict);
     findings.addAll(words.consequences());
     findings.addAll(words.drawbacks());
     caveats.addAll(words.basis());

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The advice in sentences, without the commands. */
-record VerdictText(Verdict verdict) {
+record VerdictText(Verdict verdict, List<String> alreadySaid) {
 
   private static final int MOST_NAMED = 6;
   private static final String TIME = "time";
@@ -35,6 +35,10 @@ record VerdictText(Verdict verdict) {
           "file pages read again", "file refaults",
           "ms of CPU time in the kernel", "kernel CPU time (ms)",
           "MiB that compressed pages take", "memory used by compressed pages (MiB)");
+
+  VerdictText(Verdict verdict) {
+    this(verdict, List.of());
+  }
 
   Document document() {
     WaitText waits = new WaitText(verdict);
@@ -138,10 +142,14 @@ record VerdictText(Verdict verdict) {
     return said;
   }
 
+  List<String> notes() {
+    return verdict.notes().stream().filter(note -> !alreadySaid.contains(note)).toList();
+  }
+
   /** Who gets slower, the notes, and the stress test. */
   List<String> drawbacks() {
     List<String> said = slower();
-    said.addAll(verdict.notes());
+    said.addAll(notes());
     said.addAll(verdict.stress().sentences(!verdict.set().isEmpty()));
     return said;
   }
@@ -211,7 +219,7 @@ record VerdictText(Verdict verdict) {
     return shift.low() < 0 && shift.high() > 0;
   }
 
-  private String difference(Alternative other) {
+  String difference(Alternative other) {
     Shift shift = other.overall();
     if (shift == null) {
       return other.killed().isEmpty() ? " With it, every process completes." : victims(other);
@@ -382,7 +390,7 @@ record VerdictText(Verdict verdict) {
     return shift.high() - shift.low() < 1e-9;
   }
 
-  private static String shift(Shift shift, String measure, String against) {
+  static String shift(Shift shift, String measure, String against) {
     if (isConstant(shift)) {
       return time(shift.change(), measure) + against + " (no CI, because all seeds agree)";
     }

@@ -25,14 +25,22 @@ class ReplyTest {
         swappiness(value), List.of(), shift, List.of(), List.of(killed), List.of());
   }
 
-  private static Verdict verdict(
+  static Verdict verdict(
+      @Nullable Alternative runnerUp,
+      @Nullable Alternative otherKind,
+      @Nullable Alternative rejected) {
+    return verdict(swappiness("180"), runnerUp, otherKind, rejected);
+  }
+
+  static Verdict verdict(
+      List<Change> set,
       @Nullable Alternative runnerUp,
       @Nullable Alternative otherKind,
       @Nullable Alternative rejected) {
     Outcome outcome = new Outcome(0, 0, null, null, null, null, List.of());
     return new Verdict(
         "e",
-        swappiness("180"),
+        set,
         List.of(),
         List.of(),
         List.of(),

@@ -54,7 +54,8 @@ class StressCheckTest {
         Observation.Pressure.NONE,
         Map.of(),
         hang,
-        false);
+        false,
+        0);
   }
 
   private static Experience killing(String name, Killer killer) {

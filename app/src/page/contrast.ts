@@ -1,0 +1,109 @@
+/** What may be said about two runs. A difference is claimed only for the same work, and only if five seeds confirm it. */
+
+import type { Change, Finished, Metric, Summary } from "./api";
+import { elapsed, percent, signed } from "./figures";
+
+type Task = Summary["tasks"][number];
+
+/** The time of the whole run or of one task, as means of five seeds. */
+type Timed = { task?: string; before: number; after: number; change: Change };
+
+export const WHOLE_RUN = "virtualNanos";
+const LEVEL = 0.05;
+
+/** A smaller share is printed as 0.0 %. */
+const VISIBLE = 0.0005;
+
+const nameOf = (task: Task) => `${task.process}.${task.name}`;
+
+/** A background task runs for as long as the others do, so its accesses are a result. */
+const workOf = (task: Task) => `${nameOf(task)} ${task.pattern} ${task.background || task.accesses}`;
+
+export function doSameWork(a: Finished, b: Finished): boolean {
+  const work = ({ summary, settings }: Finished) =>
+    JSON.stringify([
+      summary.tasks.map(workOf),
+      Object.entries(settings).filter(([key]) => /^(builds|swapoff)/.test(key)),
+    ]);
+  return a.headline.kills + b.headline.kills === 0 && work(a) === work(b);
+}
+
+/** Whether the elapsed times measure the same thing: the work is equal, and one task or its copy takes longest. */
+export function haveSameSpan(a: Finished, b: Finished): boolean {
+  const [one, other] = [a, b].map(({ summary }) => {
+    const [longest] = summary.tasks.filter((task) => !task.background).sort((x, y) => y.virtualNanos - x.virtualNanos);
+    return longest && nameOf(longest).replace(/-\d+\b/g, "");
+  });
+  return doSameWork(a, b) && one === other;
+}
+
+/** Whether a change is established. Among several tests, each must pass Bonferroni's stricter level. */
+export function differs(change: Change | null | undefined, tests = 1): boolean {
+  if (!change || change.withinLockError) return false;
+  if (change.deterministic) return change.relative !== 0;
+  return change.significant && (change.p ?? 0) * tests < LEVEL;
+}
+
+function times(a: Finished, b: Finished, metrics: Metric[]): Timed[] {
+  const inB = new Set(b.summary.tasks.map(workOf));
+  const common = a.summary.tasks.filter((task) => !task.background && inB.has(workOf(task))).map(nameOf);
+  const byName = new Map(metrics.map((metric) => [metric.name, metric.combinations]));
+  return (haveSameSpan(a, b) ? [undefined] : common).flatMap((task) => {
+    const [one, other] = byName.get(task ? `tasks.${task}.virtualNanos` : WHOLE_RUN) ?? [];
+    return one?.average && other?.average && other.difference
+      ? { task, before: one.average, after: other.average, change: other.difference }
+      : [];
+  });
+}
+
+const ratio = ({ before, after }: Timed) => after / before;
+
+/** Such as "12.0 % more time", and the word that introduces what it is compared with. */
+function amount(timed: Timed): [string, string] {
+  const by = ratio(timed);
+  return by >= 2
+    ? [`${by.toFixed(1)} times as long`, "as"]
+    : [`${percent(Math.abs(by - 1))} ${by > 1 ? "more" : "less"} time`, "than"];
+}
+
+function measured({ task, before, after, change: { low, high, deterministic } }: Timed): string {
+  const interval = low === null || high === null ? "" : ` (95\u00a0% CI ${signed(low)} to ${signed(high)})`;
+  const spread = deterministic ? " (all seeds agree)" : interval;
+  return `${task ?? "run B"} takes ${elapsed(after)} instead of ${elapsed(before)}${spread}`;
+}
+
+/** A killed process leaves its work undone, so such runs are not tested. */
+export function ofKills({ headline: a }: Finished, { headline: b }: Finished, cause: string): string {
+  const killed = b.kills === 0 ? "nothing is" : b.kills === 1 ? "1 process is" : `${b.kills} processes are`;
+  return a.kills === b.kills
+    ? `With this seed, ${killed} killed in both runs, so their times cannot be compared.`
+    : `With this seed, ${killed} killed in run B${cause}, compared with ${a.kills === 0 ? "none" : a.kills} in run A.`;
+}
+
+/** The headline, and the figures behind it. `cause` names what sets run B apart. */
+export function ofTimes(a: Finished, b: Finished, cause: string, metrics: Metric[]): [string, string] {
+  const all = times(a, b, metrics);
+  const size = (timed: Timed) => Math.abs(Math.log(ratio(timed)));
+  const [largest] = all.sort((x, y) => size(y) - size(x));
+  if (!largest) return ["The runs have no task in common, so their times cannot be compared.", ""];
+  const basis = (...told: Timed[]) => `Over five seeds, ${told.map(measured).join(", and ")}.`;
+  const found = all.filter((timed) => differs(timed.change, all.length) && size(timed) >= VISIBLE);
+  const [first] = found;
+  if (!first) {
+    const subject = largest.task ? "a task that both runs have" : "the run";
+    return [
+      all.some(({ change }) => change.withinLockError)
+        ? `The difference between run B${cause} and run A is within the error of the lock model.`
+        : `Run B${cause} does not significantly change the time of ${all.length === 1 ? (largest.task ?? subject) : subject}.`,
+      basis(largest),
+    ];
+  }
+  const [by, than] = amount(first);
+  if (!first.task) return [`Run B${cause} takes ${by} ${than} run A.`, basis(first)];
+  const opposed = found.find((timed) => ratio(timed) > 1 !== ratio(first) > 1);
+  const but = opposed ? `, but ${opposed.task} takes ${amount(opposed)[0]}` : "";
+  return [
+    `In run B${cause}, ${first.task} takes ${by} ${than} in run A${but}.`,
+    basis(first, ...(opposed ? [opposed] : [])),
+  ];
+}
