@@ -64,9 +64,9 @@ export class Clock {
     this.tell();
   }
 
-  select(from: number, to: number): void {
+  select(from: number, to: number, at = Infinity): void {
     if (to - from < 1) return;
-    this.wanted = { from: Math.round(from), to: Math.round(to), at: Infinity };
+    this.wanted = { from: Math.round(from), to: Math.round(to), at };
     this.remember();
     this.tell();
   }

@@ -74,9 +74,9 @@ export class RunView implements Stage {
     }
   }
 
-  open(a: Parameters, b: Parameters = {}, pane?: string): void {
+  open(a: Parameters, b: Parameters = {}, pane?: string, cursor?: number): void {
     this.edited = b.source ? this.b : this.a;
-    this.clock.select(0, Infinity);
+    this.clock.select(0, Infinity, cursor);
     this.run(a, b);
     if (pane) this.tabs.open(pane);
   }

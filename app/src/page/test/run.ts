@@ -112,7 +112,7 @@ test("a second run is compared in the answer, with whether the difference is cha
   await assertOnFirstScreen(...firstScreen(), page.locator(".setting.changed"));
   await tab("A against B");
   const means = await cells("Means of five seeds");
-  assert.deepEqual([means["hit-ratio"]?.[3], means.pswpout?.[3]], ["yes", "equal"]);
+  assert.deepEqual([means["hit-ratio"]?.[3], means["p1.seq: time"]?.[3]], ["yes", "yes"]);
   assert.deepEqual((await cells("Settings that differ"))["readahead.scope"], ["global", "vma"]);
   await inspect("two");
 

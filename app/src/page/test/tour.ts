@@ -82,6 +82,7 @@ test(`each claim of the tour holds for each of ${SEEDS} seeds`, async () => {
       holds("the reader takes more major faults", b.readerFaults > 2 * a.readerFaults);
       holds("more pages are read in vain", b.wasted > 3 * a.wasted);
       holds("the reader is slower", b.readerTime > 1.3 * a.readerTime);
+      holds("the neighbor is faster", b.neighborTime < a.neighborTime);
     }
     {
       const { a, b, holds } = runsOf(6);
@@ -89,6 +90,7 @@ test(`each claim of the tour holds for each of ${SEEDS} seeds`, async () => {
       holds("the reader takes fewer major faults", b.readerFaults < a.readerFaults / 2);
       holds("unused readahead falls", b.wasted < a.wasted / 3);
       holds("the reader is faster", b.readerTime < 0.7 * a.readerTime);
+      holds("the neighbor is slower", b.neighborTime > a.neighborTime);
     }
   }
   assert.equal(hashes.size, SEEDS, "each seed gives another run");
@@ -114,6 +116,7 @@ test("each comparison of the tour has a significant headline, and what a step po
       : page.getByRole("img", { name: /^Readahead window/ });
     const box = await pointedAt.boundingBox();
     assert.ok(box && box.y + Math.min(box.height, 150) <= 800, `step ${i + 1} points at ${box?.y}`);
+    if (pane === "Swap map") assert.match(await pointedAt.innerText(), /^At 0\b/);
     if (pane) await inspect(`tour-${i + 1}`);
     await press(i < STEPS.length - 1 ? "Next" : "Finish");
   }

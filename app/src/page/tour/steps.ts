@@ -46,6 +46,7 @@ export type Step = {
   a: Parameters;
   b?: Parameters;
   pane?: string;
+  cursor?: number;
   tell(a: Reading, b: Reading): string;
   look: string;
 };
@@ -80,7 +81,7 @@ export const STEPS: Step[] = [
     a: SHARED,
     pane: "Hits",
     tell: (a) =>
-      "Linux's cluster readahead, which Hugh Dickins wrote, has one hit counter for the whole machine. Whoever " +
+      "Linux's cluster readahead uses Hugh Dickins's heuristic, which has one hit counter for the whole machine. Whoever " +
       `faults next spends it. The random task spends ${a("taken")} hits that the reader earned. It reads ` +
       `${a("neighborAhead")} pages ahead, and ${a("neighborWasted")} of them are never used.`,
     look: "The Hits tab below shows the hits that flow from p1.seq to p2.rnd.",
@@ -100,11 +101,12 @@ export const STEPS: Step[] = [
     a: PER_VMA,
     b: INTERLEAVED,
     pane: "Swap map",
+    cursor: 0,
     tell: (a, b) =>
       "Dickins answered that tasks which swap out at the same time mix their pages on swap, so a window of swap " +
       "slots holds the neighbor's pages too. Even with its own counter, the reader then takes " +
       `${b("readerFaults")} major faults instead of ${a("readerFaults")}, and ${b("wasted")} pages are read in vain.`,
-    look: "The Swap map tab below shows that the slots of p1 and p2 are mixed in run B.",
+    look: "The Swap map tab below shows the start of the runs. In run B, many cells hold the pages of both processes.",
   },
   {
     title: "Reading ahead by address",

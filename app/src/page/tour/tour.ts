@@ -7,8 +7,8 @@ import { CONCLUSION, reading, STEPS, type Step } from "./steps";
 
 /** What the tour directs. */
 export interface Stage {
-  /** Shows one run or two, and a tab by its name. */
-  open(a: Parameters, b?: Parameters, pane?: string): void;
+  /** Shows one run or two, a tab by its name, and the moment of the cursor. */
+  open(a: Parameters, b?: Parameters, pane?: string, cursor?: number): void;
 }
 
 const CHANGED =
@@ -102,7 +102,7 @@ export class Tour {
     this.fetching.stop();
     this.fetched = undefined;
     this.link.set("step", `${to + 1}`);
-    this.stage.open(this.step.a, this.step.b, this.step.pane);
+    this.stage.open(this.step.a, this.step.b, this.step.pane, this.step.cursor);
     if (focused === this.restore || (focused === this.back && to === 0)) this.next.focus();
   }
 

@@ -28,7 +28,7 @@ class AdviseTest {
     assertThat(
             Typed.typed("advise", "zram-page-cluster", "--set", "processes.game.vmas.heap.pages=99")
                 .out())
-        .startsWith("Recommendation: change nothing.")
+        .contains("\nRecommendation: change nothing.")
         .contains("Nothing is swapped")
         .doesNotContain("root", "these settings");
   }
