@@ -32,7 +32,9 @@ public final class Help {
         .commandListHeading("")
         .footerHeading("%nExamples:%n")
         .footer(
-            "  faultline run shared-counter", "  faultline advise zram-or-zswap", "  faultline help run");
+            "  faultline run shared-counter",
+            "  faultline advise zram-or-zswap",
+            "  faultline help run");
     program
         .getHelpSectionMap()
         .put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, help -> list(program, groups));

@@ -23,8 +23,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /** What the page has machines run for. */
 final class Jobs {
@@ -133,7 +133,10 @@ final class Jobs {
     return progress -> Decisions.after(afterNanos, choice.experiment());
   }
 
-  /** Whether two differ by more than chance, as {@code compare} finds it. The last metrics are the times of the tasks that both have. */
+  /**
+   * Whether two differ by more than chance, as {@code compare} finds it. The last metrics are the
+   * times of the tasks that both have.
+   */
   static Job chance(Choice one, Choice other) {
     return progress -> {
       List<Combination> both =

@@ -2,11 +2,11 @@ package io.faultline.lab.advise;
 
 import io.faultline.config.ConfigError;
 import io.faultline.config.Experiment;
-import io.faultline.config.Presets;
 import io.faultline.config.ExperimentReader;
 import io.faultline.config.Footprint;
 import io.faultline.config.Lru;
 import io.faultline.config.Observed;
+import io.faultline.config.Presets;
 import io.faultline.config.scaling.Scaling;
 import io.faultline.lab.advise.Follower.Stage;
 import io.faultline.lab.compare.ScaleChoice;
@@ -239,9 +239,10 @@ public final class Consultation {
                 trials.progress() < total
                     ? " (the total is an estimate)"
                     : " (past the estimate: " + trials.progress() + " runs so far)")) {
-      Verdict verdict = goal.kind() == Goal.Kind.FAST && folios
-          ? fastest(trials, FolioKnob.of(trials.stated, scales), checked)
-          : verdict(trials, units, bound, checked);
+      Verdict verdict =
+          goal.kind() == Goal.Kind.FAST && folios
+              ? fastest(trials, FolioKnob.of(trials.stated, scales), checked)
+              : verdict(trials, units, bound, checked);
       Advice advice = examined.with(verdict, null);
       // With another goal, the user has asked another question.
       return !scenario.isEmpty() && aim.isOwnGoal(goal, scenario)
