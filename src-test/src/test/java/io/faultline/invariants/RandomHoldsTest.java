@@ -1,5 +1,6 @@
 package io.faultline.invariants;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.actors.hold.Arrival;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -128,7 +130,7 @@ class RandomHoldsTest {
 
     private final Random random;
     private final List<Held> held = new ArrayList<>();
-    private Holds holds;
+    private @Nullable Holds holds;
 
     AtRandom(long seed) {
       random = new Random(seed);
@@ -144,7 +146,7 @@ class RandomHoldsTest {
       boolean hold = random.nextInt(10) == 0;
       if (hold) {
         int longest = List.of(1_000, 100_000, 10_000_000).get(random.nextInt(3));
-        held.add(new Held(arrival.thread(), holds.now() + random.nextInt(longest)));
+        held.add(new Held(arrival.thread(), requireNonNull(holds).now() + random.nextInt(longest)));
       }
       return hold;
     }
@@ -157,7 +159,7 @@ class RandomHoldsTest {
           .ifPresent(
               due -> {
                 held.remove(due);
-                holds.release(due.thread());
+                requireNonNull(holds).release(due.thread());
               });
     }
   }

@@ -54,7 +54,7 @@ public final class Holds {
   private final List<HeldThread> held = new ArrayList<>();
 
   /** The messages with which threads continue, until they are delivered. */
-  private final Map<Object, Step> continuing = new IdentityHashMap<>();
+  private final IdentityHashMap<Object, Step> continuing = new IdentityHashMap<>();
 
   private @Nullable Neighbours neighbours;
   private long beganAt = -1;
