@@ -16,7 +16,8 @@ public record Schedule(List<Hold> holds) {
   static final String KEY = "schedule";
 
   private static final int MOST_HOLDS = 1000;
-  private static final String FORM = "holds such as p.a/swapin_readahead/3, separated by spaces";
+  private static final String FORM =
+      "none, or holds such as p.a/swapin_readahead/3, counted from 1 and separated by spaces";
   private static final Pattern HOLD = Pattern.compile("([^/]+)/([^/]+)(?:/([1-9][0-9]{0,8}))?");
 
   /**
@@ -39,7 +40,7 @@ public record Schedule(List<Hold> holds) {
 
   static Schedule read(Section root, Interleaving interleaving) {
     String text = root.has(KEY) ? root.text(KEY, FORM).strip() : "";
-    if (text.isEmpty()) {
+    if (text.isEmpty() || text.equalsIgnoreCase("none")) {
       return NONE;
     }
     if (interleaving instanceof Interleaving.Parallel) {

@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -133,7 +134,7 @@ public final class Scenario {
    * Outcome#schedule} gives such a text.
    */
   public Scenario withSchedule(String schedule) {
-    return set("schedule=" + ConfigUtil.quoteString(schedule));
+    return set("schedule=" + ConfigUtil.quoteString(Objects.requireNonNull(schedule, "schedule")));
   }
 
   /**

@@ -225,7 +225,7 @@ public final class SteppedMachine implements AutoCloseable {
 
   /** Sends each further event to an actor outside the machine, such as Akka's {@code TestProbe}. */
   public SteppedMachine sendEventsTo(ActorRef<? super Event> subscriber) {
-    subscribers.add(subscriber);
+    subscribers.add(Objects.requireNonNull(subscriber, "subscriber"));
     return this;
   }
 

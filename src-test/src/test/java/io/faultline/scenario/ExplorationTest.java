@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.faultline.app.Main;
+import io.faultline.app.Typed;
 import io.faultline.config.ConfigError;
 import io.faultline.testkit.Exploration;
 import io.faultline.testkit.Outcome;
@@ -127,8 +128,8 @@ class ExplorationTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "p.a | schedule must be holds such as p.a/swapin_readahead/3",
-        "p.a/do_swap_page/0 | schedule must be holds such as",
+        "p.a | schedule must be none, or holds such as p.a/swapin_readahead/3",
+        "p.a/do_swap_page/0 | counted from 1",
         "p.a/do_swap_pag | did you mean do_swap_page?",
         "p.c/do_swap_page | names the thread p.c, but the choices are p.a, p.b, kswapd",
         "p.a/do_swap_page/2 | has the hold p.a/do_swap_page/2, but the run ended before p.a got"
@@ -137,6 +138,25 @@ class ExplorationTest {
     assertThatThrownBy(() -> assertThatRun(ONE_PAGE.withSchedule(schedule)))
         .isInstanceOf(ConfigError.class)
         .hasMessageContaining(message);
+  }
+
+  @Test
+  void noneRemovesASchedule() {
+    assertThatRun(ONE_PAGE.withSchedule("p.a/do_swap_page").withSchedule("none"))
+        .hasTheEventsOf(ONE_PAGE);
+  }
+
+  @Test
+  void aComparisonWhoseRunsFailDoesNotClaimThatNothingDiffers() {
+    Typed compared =
+        Typed.typed(
+            "compare",
+            "../docs/samples/own-heuristic/writeback.conf",
+            "--set=schedule=" + CORRUPTS,
+            "--vary=patches.zswap-skip-recheck=false,true",
+            "--seeds=2");
+
+    assertThat(compared.out()).startsWith("Runs have failed").doesNotContain("is enough");
   }
 
   @Test

@@ -49,6 +49,7 @@ final class SystemFactory {
             coordinated-shutdown.run-by-actor-system-terminate = off
             coordinated-shutdown.run-by-jvm-shutdown-hook = off
             jvm-shutdown-hooks = off
+            daemonic = on # A stepped machine that is not closed must not keep the JVM alive.
             jvm-exit-on-fatal-error = off
             java-flight-recorder.enabled = false
           }

@@ -58,6 +58,11 @@ final class ComparedFindings {
             .boxed()
             .toList();
     String baseline = named(compared.baseline(), Map.of());
+    if (differing.isEmpty() && !compared.failures().isEmpty()) {
+      return "Runs have failed, and the others show no significant difference from "
+          + baseline
+          + ".\n";
+    }
     if (differing.isEmpty() && !withinLockError().isEmpty()) {
       return "No metric differs from " + baseline + " by more than " + LockFindings.ERROR + ".\n";
     }

@@ -122,6 +122,7 @@ public final class ComparedTables {
     }
     text.append(marker(others)).append(lockError(compared));
     if (!columns.isEmpty()
+        && compared.failures().isEmpty()
         && columns.stream()
             .allMatch(column -> Objects.requireNonNullElse(column.spreadOfSeeds(), 0.0) == 0)) {
       text.append(

@@ -16,7 +16,7 @@ public record Rule(
    * of the generated machines that were held out, so that nothing in the model was fitted to them.
    * docs/accuracy.md has the method.
    */
-  public static final double MODEL_ERROR = 0.088;
+  public static final double MODEL_ERROR = 0.087;
 
   /** Nine in ten of the same times have a smaller error. */
   public static final double MODEL_ERROR_NINETIETH = 0.38;
