@@ -3,7 +3,9 @@ package io.faultline.sweep;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.app.Program;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -34,6 +36,92 @@ class ClusterCampaignTest {
       assertThat(sweep.exitCode()).as(sweep.said()).isZero();
       assertThat(nodes.begun()).isBetween(small.points(), small.points() + 1);
       small.assertUndisturbedResults(out);
+    }
+  }
+
+  private static int times(Program program, String text) {
+    return (int) program.said().lines().filter(line -> line.contains(text)).count();
+  }
+
+  @Test
+  void aClusterThatLosesAllItsWorkersTwiceWaitsAndChangesNoByte() throws Exception {
+    SmallSweep small = SmallSweep.BRIEF;
+    Path file = small.file(directory);
+    Path out = directory.resolve("out");
+    String waiting = "faultline: waiting for a worker, with ";
+    try (Nodes nodes = Nodes.onFreePorts(directory, 3)) {
+      String journal = directory.resolve("journal").toString();
+      Program coordinator = nodes.node(0, "--roles", "coordinator", "--dir", journal);
+      List<Program> workers = List.of(nodes.begin(1), nodes.begin(2));
+      for (Program worker : workers) {
+        worker.until(() -> times(worker, "joined the cluster") == 1);
+      }
+      Program sweep = nodes.submit(file, out);
+      for (int loss = 1; loss <= 2; loss++) {
+        int before = SmallSweep.done(out);
+        sweep.until(() -> SmallSweep.done(out) > before + 10);
+        int waits = times(sweep, waiting);
+        for (Program worker : workers) {
+          worker.kill();
+        }
+        sweep.until(() -> times(sweep, waiting) > waits);
+        workers = List.of(nodes.begin(loss));
+      }
+
+      assertThat(sweep.exitCode()).as(sweep.said()).isZero();
+      assertThat(coordinator.said()).doesNotContain("rejoining");
+      small.assertUndisturbedResults(out);
+    }
+  }
+
+  @Test
+  void aNodeWithoutTheUsersClassIsNamedAndTheOtherFinishes() throws Exception {
+    String source =
+        Files.writeString(
+                directory.resolve("Two.java"),
+                """
+                import io.faultline.actors.readahead.*;
+                public class Two implements ReadaheadHeuristic {
+                  public int window(ReadaheadState state, long at, int order) { return Math.min(2, 1 << order); }
+                }
+                """)
+            .toString();
+    Path file = new SmallSweep(256, 6).file(directory);
+    Files.writeString(
+        file,
+        Files.readString(file)
+            .replace("readahead = [cluster, vma]", "readahead.algorithm = [Two]"));
+    Path out = directory.resolve("out");
+    try (Nodes nodes = Nodes.onFreePorts(directory, 2)) {
+      Program lacking = nodes.node(0, "--dir", directory.resolve("journal").toString());
+      Program sweep = nodes.submit(file, out, "-cp", source);
+      sweep.until(() -> sweep.said().contains("waiting for a worker"));
+      nodes.begin(1, "-cp", source);
+
+      assertThat(sweep.exitCode()).as(sweep.said()).isZero();
+      assertThat(sweep.said())
+          .containsPattern("node 127.0.0.1:\\d+ gets no work: class Two is not on the class path")
+          .contains("12 runs, 0 failed");
+      assertThat(lacking.begun()).isZero();
+    }
+  }
+
+  @Test
+  void aSubmitterThatLosesTheOnlyCoordinatorPrintsTheCommandThatResumes() throws Exception {
+    Path file = SmallSweep.BRIEF.file(directory);
+    Path out = directory.resolve("out");
+    try (Nodes nodes = Nodes.onFreePorts(directory, 1)) {
+      String journal = directory.resolve("journal").toString();
+      Program coordinator = nodes.node(0, "--roles", "coordinator", "--dir", journal);
+      Program sweep = nodes.submit(file, out, "--fresh");
+      sweep.until(() -> sweep.said().contains("waiting for a worker"));
+
+      coordinator.kill();
+
+      assertThat(sweep.exitCode()).as(sweep.said()).isEqualTo(1);
+      assertThat(sweep.said())
+          .contains("waiting for the coordinator", "resume with: faultline sweep " + file)
+          .doesNotContain("--fresh");
     }
   }
 

@@ -70,7 +70,8 @@ class SweepCoordinatorTest {
   /** What a worker says that has nothing to do. */
   private void report(String name, int number, SweepPlan plan, PointResult... results) {
     SweepMessage.Report report =
-        new SweepMessage.Report(name, number, plan.id(), List.of(results), worker(name).getRef());
+        new SweepMessage.Report(
+            name, number, plan.id(), List.of(results), "", worker(name).getRef());
     coordinator.tell(new SweepMessage.Reports(List.of(report), written.getRef()));
     written.receiveMessage();
   }
@@ -128,6 +129,31 @@ class SweepCoordinatorTest {
         .usingRecursiveComparison()
         .isEqualTo(List.of(row(0), row(1)));
     assertThat(rows(plan, 0).last()).isTrue();
+  }
+
+  @Test
+  void anUnfitWorkerIsNamedAndCostsNoAttemptAndGetsWorkOfTheNextSweep() {
+    SweepPlan plan = plan("s", 1);
+    submit(plan, false, false);
+    String unfit = "host:2551/1@5";
+    assertThat(given(plan, unfit)).isZero();
+
+    SweepMessage.Report declined =
+        new SweepMessage.Report(unfit, 2, plan.id(), List.of(), "no class", worker(unfit).getRef());
+    for (int repeated = 0; repeated <= PointRunner.MOST_ATTEMPTS; repeated++) {
+      coordinator.tell(new SweepMessage.Reports(List.of(declined), written.getRef()));
+      written.receiveMessage();
+    }
+
+    assertThat(status().unfit()).containsExactly(new SweepStatus.Unfit("host:2551", "no class"));
+    assertThat(status().workers()).isZero();
+    report("w", 1, plan);
+    assertThat(work("w")).isEqualTo(new WorkerMessage.Work(1, plan.withoutText(), 1, List.of(0)));
+    report("w", 2, plan, result(0, "w"));
+    SweepPlan next = plan("next", 2);
+    submit(next, false, false);
+    assertThat(work(unfit).plan()).isEqualTo(next);
+    assertThat(status().unfit()).isEmpty();
   }
 
   @Test
@@ -222,6 +248,7 @@ class SweepCoordinatorTest {
                             2,
                             plan.id(),
                             List.of(entry.getValue()),
+                            "",
                             worker(entry.getKey()).getRef()))
                 .toList(),
             written.getRef()));
@@ -245,7 +272,7 @@ class SweepCoordinatorTest {
     submit(plan, false, false);
     PointRow failed = PointRow.failed(0, "6.1", "hash", "no memory");
     report("w", 1, plan);
-    for (int attempt = 1; attempt <= Dispatch.MOST_ATTEMPTS; attempt++) {
+    for (int attempt = 1; attempt <= PointRunner.MOST_ATTEMPTS; attempt++) {
       assertThat(work("w"))
           .isEqualTo(new WorkerMessage.Work(attempt, plan.withoutText(), attempt, List.of(0)));
       assertThat(status().done()).isZero();
@@ -272,7 +299,7 @@ class SweepCoordinatorTest {
   void aPointThatEndsItsNodesProcessIsGivenUp() {
     SweepPlan plan = plan("s", 1);
     submit(plan, false, false);
-    for (int i = 1; i <= Dispatch.MOST_ATTEMPTS; i++) {
+    for (int i = 1; i <= PointRunner.MOST_ATTEMPTS; i++) {
       assertThat(given(plan, "w" + i)).isZero();
       assertThat(status().running()).isEqualTo(1);
       coordinator.tell(new SweepMessage.WorkerLost("w" + i));
@@ -286,7 +313,7 @@ class SweepCoordinatorTest {
   void aLostWorkerThatIsStillHeardCostsAPointOneAttempt() {
     SweepPlan plan = plan("s", 1);
     submit(plan, false, false);
-    for (int i = 1; i <= 2 * Dispatch.MOST_ATTEMPTS; i++) {
+    for (int i = 1; i <= 2 * PointRunner.MOST_ATTEMPTS; i++) {
       assertThat(given(plan, "cut off")).isZero();
       coordinator.tell(new SweepMessage.WorkerLost("cut off"));
     }

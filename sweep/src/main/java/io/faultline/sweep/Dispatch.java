@@ -21,9 +21,6 @@ import java.util.concurrent.TimeUnit;
  */
 final class Dispatch {
 
-  /** How often a point is begun at most; what fails more often fails wherever it is run. */
-  static final int MOST_ATTEMPTS = 3;
-
   /** How long a worker has to be busy with what it is given, at most, if that is several points. */
   private static final double LONGEST_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 

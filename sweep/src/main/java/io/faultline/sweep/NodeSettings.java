@@ -40,8 +40,11 @@ public record NodeSettings(
   /** Of those that the cluster consists of, and not only submit. */
   static final String MEMBER = "member";
 
+  /** Of the members that are in their own list of nodes to join, or have no such list. */
+  static final String LISTED = "listed";
+
   /** Goes up when messages between nodes change. */
-  private static final int MESSAGES = 4;
+  private static final int MESSAGES = 5;
 
   /** Copies the list. */
   public NodeSettings {
@@ -56,7 +59,12 @@ public record NodeSettings(
     settings.put("akka.remote.artery.bind.hostname", bind.host());
     settings.put("akka.remote.artery.bind.port", bind.port());
     settings.put("akka.cluster.roles", roles());
-    settings.put("akka.cluster.role." + MEMBER + ".min-nr-of-members", majority());
+    // A journal in a directory has only one coordinator, which needs no other node to be sure of
+    // it.
+    if (journal.map(SweepJournal::isShared).orElse(true)) {
+      String counted = journal.isPresent() && isListed() ? LISTED : MEMBER;
+      settings.put("akka.cluster.role." + counted + ".min-nr-of-members", majority());
+    }
     settings.put(SameProgram.VERSION, version);
     settings.put(SameProgram.SCHEMA, schema);
     settings.put(SameProgram.MESSAGES, MESSAGES);
@@ -88,7 +96,14 @@ public record NodeSettings(
     }
     if (!roles.isEmpty()) {
       roles.add(MEMBER);
+      if (isListed()) {
+        roles.add(LISTED);
+      }
     }
     return roles;
+  }
+
+  private boolean isListed() {
+    return join.isEmpty() || join.contains(listen);
   }
 }

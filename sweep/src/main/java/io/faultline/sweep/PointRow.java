@@ -27,7 +27,7 @@ public record PointRow(
   }
 
   /** This with other names for its figures. */
-  PointRow named(String[] names) {
+  public PointRow named(String[] names) {
     return new PointRow(point, kernel, experiment, eventHash, error, names, figures);
   }
 

@@ -1,8 +1,13 @@
 package io.faultline.sweep;
 
+import java.util.Optional;
+
 /** Runs the points of sweeps; called by several threads at once. */
 @FunctionalInterface
 public interface PointRunner {
+
+  /** How often a point is begun at most; what fails more often fails wherever it is run. */
+  int MOST_ATTEMPTS = 3;
 
   /**
    * Runs a point, which takes as long as it takes.
@@ -10,6 +15,11 @@ public interface PointRunner {
    * @param point its number
    */
   Outcome run(SweepPlan plan, int point);
+
+  /** Why this process must not run the points of a sweep; empty if it may. */
+  default Optional<String> unfitFor(SweepPlan plan) {
+    return Optional.empty();
+  }
 
   /**
    * What came of it.

@@ -218,6 +218,9 @@ final class SweepCoordinator extends EventSourcedBehavior<SweepMessage, SweepEve
   private void giveOut(SweepState state, int queue) {
     Optional<SweepPlan> plan = state.current().map(Sweep::plan);
     for (Report report : plan.isPresent() ? List.copyOf(idle.values()) : List.<Report>of()) {
+      if (report.declines(plan.get())) {
+        continue;
+      }
       String worker = report.worker();
       Optional<Given> given =
           dispatch
@@ -281,7 +284,7 @@ final class SweepCoordinator extends EventSourcedBehavior<SweepMessage, SweepEve
         LOG.warn("dropped a duplicate result for run {} from {}", point, worker);
         entries.drop(point, result.run());
       } else if (!result.mayRetry()
-          || (wasGiven && dispatch.attempts(point) + 1 == Dispatch.MOST_ATTEMPTS)) {
+          || (wasGiven && dispatch.attempts(point) + 1 == PointRunner.MOST_ATTEMPTS)) {
         entries.add(result.row(), result.run());
         dispatch.took(result.run().wallNanos());
       } else if (wasGiven) {
@@ -307,7 +310,7 @@ final class SweepCoordinator extends EventSourcedBehavior<SweepMessage, SweepEve
     Entries entries = new Entries(state);
     for (int point : dispatch.takeBack(worker)) {
       int attempt = dispatch.attempts(point) + 1;
-      if (!wasBegun || attempt < Dispatch.MOST_ATTEMPTS) {
+      if (!wasBegun || attempt < PointRunner.MOST_ATTEMPTS) {
         dispatch.repeat(point, wasBegun);
       } else if (!state.isDone(point)) {
         LOG.warn("giving up on run {}: it was started {} times and never finished", point, attempt);
@@ -359,8 +362,11 @@ final class SweepCoordinator extends EventSourcedBehavior<SweepMessage, SweepEve
   private SweepStatus status(SweepState state) {
     Optional<Sweep> current = state.current();
     if (current.isEmpty()) {
-      return new SweepStatus(SweepStatus.Phase.IDLE, "", "", 0, 0, 0, 0, 0, workers.size());
+      return new SweepStatus(
+          SweepStatus.Phase.IDLE, "", "", 0, 0, 0, 0, 0, workers.size(), List.of());
     }
+    List<Report> unfit =
+        idle.values().stream().filter(report -> report.declines(current.get().plan())).toList();
     return new SweepStatus(
         current.get().complete() ? SweepStatus.Phase.COMPLETE : SweepStatus.Phase.RUNNING,
         current.get().plan().id(),
@@ -370,6 +376,12 @@ final class SweepCoordinator extends EventSourcedBehavior<SweepMessage, SweepEve
         state.failedCount(),
         state.droppedCount(),
         dispatch.running(),
-        workers.size());
+        workers.size() - unfit.size(),
+        unfit.stream()
+            .map(
+                report ->
+                    new SweepStatus.Unfit(SweepWorker.nodeOf(report.worker()), report.unfit()))
+            .distinct()
+            .toList());
   }
 }

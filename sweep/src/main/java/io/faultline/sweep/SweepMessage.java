@@ -38,6 +38,7 @@ public sealed interface SweepMessage {
    * @param sweep that the results are of, and whose plan it knows; empty if it knows none
    * @param results of the points that it was given, in the order in which they were run; those that
    *     are missing it has not run
+   * @param unfit why the worker cannot run that sweep; empty if it can
    * @param replyTo told {@link WorkerMessage.Work} once the results are in the journal
    */
   record Report(
@@ -45,6 +46,7 @@ public sealed interface SweepMessage {
       int number,
       String sweep,
       List<PointResult> results,
+      String unfit,
       ActorRef<WorkerMessage> replyTo)
       implements SweepMessage, RemoteMessage {
 
@@ -55,7 +57,11 @@ public sealed interface SweepMessage {
 
     /** This without its results. */
     Report written() {
-      return new Report(worker, number, sweep, List.of(), replyTo);
+      return new Report(worker, number, sweep, List.of(), unfit, replyTo);
+    }
+
+    boolean declines(SweepPlan plan) {
+      return !unfit.isEmpty() && sweep.equals(plan.id());
     }
   }
 

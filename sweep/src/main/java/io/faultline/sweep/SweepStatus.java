@@ -1,5 +1,8 @@
 package io.faultline.sweep;
 
+import java.util.List;
+import java.util.Objects;
+
 /**
  * How far a sweep is.
  *
@@ -11,7 +14,8 @@ package io.faultline.sweep;
  * @param failed how many are recorded with an error
  * @param dropped how many results came late and were dropped
  * @param running how many are being run
- * @param workers how many there are
+ * @param workers how many there are that can run the sweep
+ * @param unfit the nodes that cannot
  */
 public record SweepStatus(
     Phase phase,
@@ -22,8 +26,24 @@ public record SweepStatus(
     int failed,
     int dropped,
     int running,
-    int workers)
+    int workers,
+    List<Unfit> unfit)
     implements RemoteMessage {
+
+  /** The status files of earlier versions have no unfit nodes. */
+  public SweepStatus {
+    unfit = List.copyOf(Objects.requireNonNullElse(unfit, List.of()));
+  }
+
+  /** A node that gets no work of this sweep, and why. */
+  public record Unfit(String node, String reason) implements RemoteMessage {}
+
+  /** The status of a sweep that no worker is running just now. */
+  public static SweepStatus atRest(SweepPlan plan, int done, int failed) {
+    Phase phase = done == plan.points() ? Phase.COMPLETE : Phase.RUNNING;
+    return new SweepStatus(
+        phase, plan.id(), plan.name(), plan.points(), done, failed, 0, 0, 0, List.of());
+  }
 
   /** What a coordinator does. */
   public enum Phase {
@@ -39,6 +59,6 @@ public record SweepStatus(
 
   /** Before anything is known. */
   public static SweepStatus recovering() {
-    return new SweepStatus(Phase.RECOVERING, "", "", 0, 0, 0, 0, 0, 0);
+    return new SweepStatus(Phase.RECOVERING, "", "", 0, 0, 0, 0, 0, 0, List.of());
   }
 }

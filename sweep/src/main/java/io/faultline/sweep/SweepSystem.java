@@ -216,9 +216,14 @@ public final class SweepSystem implements AutoCloseable {
         .thenApply(RowsPage::named);
   }
 
+  /** Akka's own timeout never fires if the system ends first, so there is a second one. */
   private <T> CompletionStage<T> ask(
       Function<ActorRef<T>, SweepMessage> question, Duration patience) {
-    return AskPattern.ask(coordinator, question::apply, patience, system.scheduler());
+    CompletionStage<T> answer =
+        AskPattern.ask(coordinator, question::apply, patience, system.scheduler());
+    return answer
+        .toCompletableFuture()
+        .orTimeout(patience.plus(SHORT).toMillis(), TimeUnit.MILLISECONDS);
   }
 
   /** Done when the system has ended, for whatever reason. */

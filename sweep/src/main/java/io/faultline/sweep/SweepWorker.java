@@ -10,10 +10,12 @@ import io.faultline.sweep.SweepMessage.Report;
 import io.faultline.sweep.SweepMessage.StillRunning;
 import io.faultline.sweep.WorkerMessage.AskAgain;
 import io.faultline.sweep.WorkerMessage.Ran;
+import io.faultline.sweep.WorkerMessage.Unfit;
 import io.faultline.sweep.WorkerMessage.Work;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -57,7 +59,7 @@ public final class SweepWorker extends AbstractBehavior<WorkerMessage> {
     this.coordinator = coordinator;
     this.name = name;
     this.frame = Frame.of(context.getSystem());
-    this.report = new Report(name, 1, "", List.of(), context.getSelf());
+    this.report = new Report(name, 1, "", List.of(), "", context.getSelf());
     coordinator.tell(report);
   }
 
@@ -84,6 +86,7 @@ public final class SweepWorker extends AbstractBehavior<WorkerMessage> {
     return newReceiveBuilder()
         .onMessage(Work.class, this::onWork)
         .onMessage(Ran.class, this::onRan)
+        .onMessage(Unfit.class, this::onUnfit)
         .onMessage(AskAgain.class, tick -> onAskAgain())
         .build();
   }
@@ -97,7 +100,7 @@ public final class SweepWorker extends AbstractBehavior<WorkerMessage> {
     }
     SweepPlan known = plan;
     String sweep = known == null ? "" : known.id();
-    report = new Report(name, report.number(), sweep, List.of(), getContext().getSelf());
+    report = new Report(name, report.number(), sweep, List.of(), "", getContext().getSelf());
     if (known == null || !sweep.equals(work.plan().id()) || work.points().isEmpty()) {
       return this;
     }
@@ -105,9 +108,34 @@ public final class SweepWorker extends AbstractBehavior<WorkerMessage> {
     running = batch;
     getContext()
         .pipeToSelf(
-            CompletableFuture.supplyAsync(() -> run(known, work.attempt(), batch), cores),
-            (results, failure) -> new Ran(results == null ? List.of() : results));
+            CompletableFuture.supplyAsync(() -> runIfFit(known, work.attempt(), batch), cores),
+            (ended, failure) -> ended == null ? new Unfit(String.valueOf(failure)) : ended);
     return this;
+  }
+
+  private WorkerMessage runIfFit(SweepPlan known, int attempt, Batch batch) {
+    Optional<String> reason = runner.unfitFor(known);
+    return reason.isPresent() ? new Unfit(reason.get()) : new Ran(run(known, attempt, batch));
+  }
+
+  private Behavior<WorkerMessage> onUnfit(Unfit unfit) {
+    LOG.warn("this node cannot run the sweep: {}", unfit.reason());
+    running = null;
+    report =
+        new Report(
+            name,
+            report.number() + 1,
+            report.sweep(),
+            List.of(),
+            unfit.reason(),
+            getContext().getSelf());
+    coordinator.tell(report);
+    return this;
+  }
+
+  /** The address of the node in a worker's name. */
+  static String nodeOf(String worker) {
+    return worker.replaceFirst("/[^/]*$", "");
   }
 
   /** Runs points on a core, until there is none left or what came of them fills a message. */
@@ -119,29 +147,12 @@ public final class SweepWorker extends AbstractBehavior<WorkerMessage> {
       if (point.isEmpty()) {
         break;
       }
-      PointResult result = run(known, attempt, point.getAsInt());
+      LOG.info("started run {}", point.getAsInt());
+      PointResult result = PointResult.of(runner, known, point.getAsInt(), name, attempt);
       results.add(result);
       bytes += mostBytes(result);
     }
     return results;
-  }
-
-  private PointResult run(SweepPlan known, int attempt, int point) {
-    LOG.info("started run {}", point);
-    long startedAt = System.nanoTime();
-    PointRunner.Outcome outcome;
-    try {
-      outcome = runner.run(known, point);
-    } catch (RuntimeException | Error e) {
-      outcome =
-          new PointRunner.Outcome(
-              PointRow.failed(point, "", "", "it could not be run: " + e), true);
-    }
-    long wallNanos = System.nanoTime() - startedAt;
-    return new PointResult(
-        outcome.row(),
-        new PointRun(name, attempt, System.currentTimeMillis(), wallNanos),
-        outcome.mayRetry());
   }
 
   private Behavior<WorkerMessage> onRan(Ran ran) {
@@ -153,7 +164,7 @@ public final class SweepWorker extends AbstractBehavior<WorkerMessage> {
 
   private Report reportOf(List<PointResult> results) {
     Report all =
-        new Report(name, report.number() + 1, report.sweep(), results, getContext().getSelf());
+        new Report(name, report.number() + 1, report.sweep(), results, "", getContext().getSelf());
     if (frame.fits(all, results.stream().mapToLong(SweepWorker::mostBytes).sum())) {
       return all;
     }

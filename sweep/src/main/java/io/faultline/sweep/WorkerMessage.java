@@ -31,6 +31,9 @@ public sealed interface WorkerMessage {
     }
   }
 
+  /** The points were not begun, because this node lacks something that the sweep needs. */
+  record Unfit(String reason) implements WorkerMessage {}
+
   /** Time to ask again what was not answered. */
   record AskAgain() implements WorkerMessage {}
 }

@@ -36,8 +36,8 @@ import picocli.CommandLine.Spec;
     description = {
       "Start a cluster node that runs sweeps.",
       "The node runs until it is stopped. Without --join, it forms a cluster by"
-          + " itself. With --join, the cluster starts once more than half of the listed"
-          + " nodes are up.",
+          + " itself. With --journal, the cluster starts once more than half of the nodes in"
+          + " --join are up. Workers may come and go at any time.",
       "Submit work to any node with 'faultline sweep --join'."
     },
     sortOptions = false,
@@ -131,7 +131,7 @@ public final class NodeCommand implements Callable<Integer> {
     boolean first = true;
     try (Interruption interruption = new Interruption()) {
       while (true) {
-        try (SweepSystem system = NodeOptions.start(settings, emulation)) {
+        try (SweepSystem system = NodeOptions.start(settings, new NodeRunner(emulation))) {
           if (first) {
             tell(err, "node " + system.address() + " started as " + String.join(" and ", chosen));
           }

@@ -18,7 +18,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
@@ -28,8 +27,7 @@ final class PointEmulation implements PointRunner {
   private final AtomicInteger running = new AtomicInteger();
   private volatile @Nullable Understood last;
 
-  private record Understood(
-      String id, SweepSpec spec, List<String> metrics, SweepClasses classes) {}
+  private record Understood(String id, SweepSpec spec, List<String> metrics) {}
 
   /** How many points are being run. */
   int running() {
@@ -48,10 +46,6 @@ final class PointEmulation implements PointRunner {
 
   private Outcome emulated(SweepPlan plan, int number) {
     Understood sweep = understood(plan);
-    Optional<String> difference = sweep.classes().difference();
-    if (difference.isPresent()) { // another node may have the right class
-      return new Outcome(PointRow.failed(number, "", "", "on a node, " + difference.get()), true);
-    }
     SweepPoint point = sweep.spec().point(number);
     Experiment experiment;
     try {
@@ -120,7 +114,7 @@ final class PointEmulation implements PointRunner {
       if (spec.variesExperiment()) {
         metrics.addAll(ElapsedTime.NEEDS);
       }
-      known = new Understood(plan.id(), spec, metrics, SweepClasses.storedIn(plan.text()));
+      known = new Understood(plan.id(), spec, metrics);
       last = known;
     }
     return known;

@@ -98,12 +98,16 @@ record SweepClasses(SortedMap<String, String> fingerprints) {
     return fingerprints.isEmpty() ? "" : "\n" + fingerprints;
   }
 
+  static String absent(String name) {
+    return "class " + name + " is not on the class path";
+  }
+
   /** How this process's classes differ from these; empty if they are the same. */
   Optional<String> difference() {
     for (Map.Entry<String, String> each : fingerprints.entrySet()) {
       Optional<String> own = OwnClasses.fingerprint(each.getKey());
       if (own.isEmpty()) {
-        return Optional.of("class " + each.getKey() + " is not on the class path");
+        return Optional.of(absent(each.getKey()));
       }
       if (!own.get().equals(each.getValue())) {
         return Optional.of(

@@ -1,17 +1,19 @@
 package io.faultline.app.sweeps;
 
-import io.faultline.app.console.Progress;
+import io.faultline.app.console.Invocation;
 import io.faultline.config.ConfigError;
-import io.faultline.config.sweep.SweepSpec;
 import io.faultline.lab.compare.LongTable;
 import io.faultline.lab.output.ResultDirectory;
 import io.faultline.lab.output.ResultFiles;
+import io.faultline.lab.output.ShellWords;
+import io.faultline.lab.output.UnwritableOutput;
 import io.faultline.sweep.SubmitReply;
 import io.faultline.sweep.SweepPlan;
 import io.faultline.sweep.SweepStatus;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -39,12 +41,13 @@ import picocli.CommandLine.Spec;
     footerHeading = "%nExamples:%n",
     footer = {
       "  faultline sweep page-cluster-sweep --out results",
+      "  faultline sweep my-sweep.conf --part 3/10 --out results",
       "  faultline sweep my-sweep.conf --join 127.0.0.1:2551 --out results"
     },
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
       "0:Success.",
-      "1:A run failed, or the results could not be written.",
+      "1:A run failed, the cluster was lost, or the results could not be written.",
       "2:The input is invalid.",
       "130:The command was interrupted."
     })
@@ -81,6 +84,14 @@ public final class SweepCommand implements Callable<Integer> {
       description = "Number of runs to execute in parallel. Default: one per core.")
   private @Nullable Integer cores;
 
+  @Option(
+      names = "--part",
+      paramLabel = "I/N",
+      description =
+          "Run only part I of N, as a task of a job array does. I counts from 1. All parts may"
+              + " share DIR, and 'faultline report DIR' merges them.")
+  private @Nullable String part;
+
   @Mixin private final NodeOptions node = new NodeOptions();
 
   @Option(
@@ -91,7 +102,7 @@ public final class SweepCommand implements Callable<Integer> {
 
   @Spec private @Nullable CommandSpec spec;
 
-  private volatile SweepStatus status = SweepStatus.recovering();
+  private SweepStatus status = SweepStatus.recovering();
 
   @Override
   public Integer call() throws Exception {
@@ -102,6 +113,13 @@ public final class SweepCommand implements Callable<Integer> {
       throw new ConfigError("--cores must be at least 1, not " + workers);
     }
     Path path = ResultDirectory.path(out);
+    if (part != null) {
+      return runPart(new PartRun(Part.parse(part), path, workers, fresh, commandLine));
+    }
+    if (SweepParts.in(path).isPresent()) {
+      throw new ConfigError(
+          path + " has the parts of a sweep\nadd --part I/N, or choose another directory");
+    }
     SweepRequest request = SweepRequest.read(sweep, !fresh && SweepDirectory.wasUsed(path));
     ResultDirectory.at(out, ResultFiles.SWEEP); // says what is wrong with it
     SweepPlan plan;
@@ -133,15 +151,11 @@ public final class SweepCommand implements Callable<Integer> {
       begin(accepted, plan, directory, err);
       choice.notices().forEach(notice -> tell(err, notice));
       try (StatusFile file = new StatusFile(directory.file(SweepDirectory.STATUS));
-          Progress progress =
-              Progress.of(
-                  err,
-                  "runs",
-                  plan.points(),
-                  () -> Math.max(before, status.done()),
-                  this::failures)) {
+          SweepProgress progress =
+              new SweepProgress(err, submitted(plan, before), connection.isRemote())) {
         do {
-          connection.status(plan).ifPresent(latest -> status = latest);
+          connection.status(plan).ifPresentOrElse(progress::update, progress::silent);
+          status = progress.status();
           file.write(status);
         } while (status.phase() != SweepStatus.Phase.COMPLETE
             && !interruption.await(EVERY_MILLIS, TimeUnit.MILLISECONDS));
@@ -150,11 +164,44 @@ public final class SweepCommand implements Callable<Integer> {
         tell(err, stopped(plan, connection.isRemote()));
         return Interruption.EXIT_CODE;
       }
-      failed = SweepResults.write(connection.system(), plan, directory);
-      SweepEvidence.store(SweepSpec.parse(plan.text()), directory.file(SweepDirectory.STATUS));
-      SweepResults.writeLongTable(plan, directory, note -> tell(err, note));
+      failed =
+          SweepResults.write(
+              SweepResults.of(connection.system(), plan), plan, directory, note -> tell(err, note));
+    } catch (SweepConnection.Lost e) {
+      List<String> again =
+          Invocation.words(commandLine).stream().filter(word -> !word.equals("--fresh")).toList();
+      throw new UnwritableOutput(
+          e.getMessage() + "\nwhen a coordinator is up, resume with: " + ShellWords.line(again), e);
     }
     return told(commandLine, plan, path, failed);
+  }
+
+  private int runPart(PartRun run) throws InterruptedException {
+    if (!node.joined().isEmpty()) {
+      throw new ConfigError("--part needs no cluster; leave out either --part or --join");
+    }
+    SweepRequest.Choice choice = SweepRequest.read(sweep, false).started();
+    ResultDirectory.at(out, ResultFiles.SWEEP); // says what is wrong with it
+    if (SweepDirectory.wasUsed(run.directory()) && SweepParts.in(run.directory()).isEmpty()) {
+      throw new ConfigError(
+          run.directory() + " has a sweep that was not run in parts\nchoose another directory");
+    }
+    return run.run(choice);
+  }
+
+  /** The status until the coordinator has told its own. */
+  private static SweepStatus submitted(SweepPlan plan, int done) {
+    return new SweepStatus(
+        SweepStatus.Phase.RECOVERING,
+        plan.id(),
+        plan.name(),
+        plan.points(),
+        done,
+        0,
+        0,
+        0,
+        0,
+        List.of());
   }
 
   private static SweepDirectory take(Path path) {
@@ -186,11 +233,6 @@ public final class SweepCommand implements Callable<Integer> {
         + (remote
             ? " runs done; the cluster continues, so repeat the command to collect the results"
             : " runs done; repeat the command to resume");
-  }
-
-  private String failures() {
-    int failed = status.failed();
-    return failed == 0 ? "" : ", " + failed + " failed";
   }
 
   private int told(CommandLine commandLine, SweepPlan plan, Path directory, int failed) {

@@ -25,10 +25,27 @@ final class SweepConnection implements AutoCloseable {
   private static final long EVERY_MILLIS = 100;
   private static final long JOIN_SECONDS = 60;
 
+  /** Longer than another coordinator takes to take over. */
+  private static final long SILENCE_SECONDS = 180;
+
   private final Callable<SweepSystem> again;
   private final boolean remote;
   private final String place;
   private SweepSystem system;
+  private long answeredAt = System.nanoTime();
+
+  /** The cluster has gone, or has lost the sweep. */
+  static final class Lost extends Exception {
+    private static final long serialVersionUID = 1;
+
+    Lost(String message, Throwable cause) {
+      super(message, cause);
+    }
+
+    Lost(String message) {
+      super(message);
+    }
+  }
 
   private SweepConnection(
       SweepSystem system, Callable<SweepSystem> again, boolean remote, String place) {
@@ -96,7 +113,7 @@ final class SweepConnection implements AutoCloseable {
                     + Version.number()
                 : "no cluster answers at "
                     + nodes
-                    + "; a cluster starts once more than half of its nodes are up");
+                    + "; a cluster with a shared journal starts once more than half of its nodes are up");
       }
     }
     return system;
@@ -163,36 +180,48 @@ final class SweepConnection implements AutoCloseable {
    * How far the sweep is; empty if nobody answers just now.
    *
    * @throws UnwritableOutput if nobody will
-   * @throws ConfigError if the cluster is gone
+   * @throws Lost if the cluster is gone
    */
   Optional<SweepStatus> status(SweepPlan plan) throws Exception {
     SweepStatus latest;
     try {
       latest = system.status().toCompletableFuture().join();
     } catch (CompletionException e) {
-      if (system.ended().toCompletableFuture().isDone()) {
-        system = again.call(); // the others took this process for lost
-      }
+      reconnect();
       return Optional.empty(); // the coordinator is moving
+    }
+    answeredAt = System.nanoTime();
+    if (remote && latest.phase() == SweepStatus.Phase.IDLE && hasLost(plan)) {
+      throw new Lost("the coordinator was started with a journal that does not have this sweep");
     }
     if (latest.sweep().isEmpty() || latest.sweep().equals(plan.id())) {
       return Optional.of(latest).filter(known -> !known.sweep().isEmpty());
     }
     if (hasRows(plan)) { // another one came as soon as this was complete
-      return Optional.of(
-          new SweepStatus(
-              SweepStatus.Phase.COMPLETE,
-              plan.id(),
-              plan.name(),
-              plan.points(),
-              plan.points(),
-              0,
-              0,
-              0,
-              latest.workers()));
+      return Optional.of(SweepStatus.atRest(plan, plan.points(), 0));
     }
     throw new UnwritableOutput(
         "this sweep was discarded when another process submitted " + latest.name());
+  }
+
+  /** Joins again if the cluster has removed this process. */
+  private void reconnect() throws Exception {
+    if (system.ended().toCompletableFuture().isDone()) {
+      try {
+        system = again.call();
+        answeredAt = System.nanoTime();
+      } catch (ConfigError e) {
+        throw new Lost("lost the coordinator: " + e.getMessage(), e);
+      }
+    } else if (remote
+        && System.nanoTime() - answeredAt > TimeUnit.SECONDS.toNanos(SILENCE_SECONDS)) {
+      throw new Lost("no coordinator has answered for " + SILENCE_SECONDS + " s");
+    }
+  }
+
+  /** The status may be older than the submission, so this asks the journal. */
+  private boolean hasLost(SweepPlan plan) {
+    return stored(plan.name()).isEmpty();
   }
 
   private boolean hasRows(SweepPlan plan) {
@@ -201,7 +230,7 @@ final class SweepConnection implements AutoCloseable {
 
   @Override
   public void close() {
-    if (remote) {
+    if (remote && !system.ended().toCompletableFuture().isDone()) {
       system.leave();
     } else {
       system.close();

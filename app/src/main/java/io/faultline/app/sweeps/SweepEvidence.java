@@ -47,6 +47,15 @@ public final class SweepEvidence {
     }
   }
 
+  /** Whether the file has the evidence, which is the last thing that a sweep writes. */
+  static boolean isIn(Path status) {
+    try {
+      return MAPPER.readTree(status.toFile()).has(KEY);
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
   static void store(SweepSpec spec, Path status) {
     try {
       if (MAPPER.readTree(status.toFile()) instanceof ObjectNode content) {

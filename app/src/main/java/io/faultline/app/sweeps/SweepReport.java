@@ -1,6 +1,7 @@
 package io.faultline.app.sweeps;
 
 import io.faultline.actors.machine.LockMetrics;
+import io.faultline.config.ConfigError;
 import io.faultline.config.sweep.SweepSpec;
 import io.faultline.lab.compare.Compared;
 import io.faultline.lab.compare.ComparedTables;
@@ -26,6 +27,7 @@ import java.util.TreeMap;
 final class SweepReport {
 
   private static final String KERNEL = "run.kernel";
+  private static final String VERSION = "run.version";
   private static final String POINT = "run.point";
   static final String SEED = "run.seed";
   static final String INTERLEAVING = "run.interleaving";
@@ -39,10 +41,15 @@ final class SweepReport {
 
   private final List<String> axes = new ArrayList<>();
   private final List<String> metrics = new ArrayList<>();
-  private final Map<List<String>, List<CsvFile.Row>> combinations = new LinkedHashMap<>();
+  private final Map<List<String>, List<StoredRun>> combinations = new LinkedHashMap<>();
   private final Set<String> seeds = new LinkedHashSet<>();
   private final Set<String> interleavings = new LinkedHashSet<>();
   private final Map<String, Integer> errors = new TreeMap<>();
+
+  /** The first cell of each metric that is not a number. It matters only if that metric is read. */
+  private final Map<String, ConfigError> unreadable = new TreeMap<>();
+
+  private String version = "of an unknown version";
   private int points;
   private int runsWithKill;
 
@@ -54,7 +61,10 @@ final class SweepReport {
     }
     combinations
         .computeIfAbsent(axes.stream().map(row::text).toList(), values -> new ArrayList<>())
-        .add(row);
+        .add(stored(row));
+    if (!row.text(VERSION).isEmpty()) {
+      version = row.text(VERSION);
+    }
     seeds.add(row.text(SEED));
     interleavings.add(row.text(INTERLEAVING));
     if (!row.text(ERROR).isEmpty()) {
@@ -63,6 +73,28 @@ final class SweepReport {
         && !row.text(PressureMetrics.KILLS).matches("0?")) {
       runsWithKill++;
     }
+  }
+
+  private StoredRun stored(CsvFile.Row row) {
+    double[] figures = new double[metrics.size()];
+    for (int i = 0; i < figures.length; i++) {
+      String metric = metrics.get(i);
+      try {
+        figures[i] = row.text(metric).isEmpty() ? Double.NaN : figure(row, metric);
+      } catch (ConfigError e) {
+        unreadable.putIfAbsent(metric, e);
+      }
+    }
+    String error = row.text(ERROR).intern();
+    // A row has no kernel if its settings did not make an experiment.
+    boolean refused =
+        !error.isEmpty() && row.cells().isMapped(KERNEL) && row.text(KERNEL).isEmpty();
+    return new StoredRun(seed(row), row.text(INTERLEAVING).intern(), error, refused, figures);
+  }
+
+  /** The version that ran the sweep. */
+  String version() {
+    return version;
   }
 
   static List<String> axesOf(CsvFile.Row row) {
@@ -89,8 +121,8 @@ final class SweepReport {
   }
 
   /** The rows by the value of each axis. */
-  Map<Map<String, String>, List<CsvFile.Row>> combinations() {
-    Map<Map<String, String>, List<CsvFile.Row>> byValues = new LinkedHashMap<>();
+  Map<Map<String, String>, List<StoredRun>> combinations() {
+    Map<Map<String, String>, List<StoredRun>> byValues = new LinkedHashMap<>();
     combinations.forEach(
         (swept, rows) -> {
           Map<String, String> byAxis = new LinkedHashMap<>();
@@ -109,9 +141,10 @@ final class SweepReport {
     if (metrics.contains(LockMetrics.WAIT_SHARE)) {
       read.add(LockMetrics.WAIT_SHARE);
     }
-    combinations().forEach((settings, rows) -> sides.add(side(settings, rows, read)));
+    Map<String, Integer> columns = columns(read);
+    combinations().forEach((settings, rows) -> sides.add(side(settings, rows, columns)));
     if (sides.isEmpty()) {
-      sides.add(side(Map.of(), List.of(), chosen));
+      sides.add(side(Map.of(), List.of(), columns));
     }
     Compared compared = Compared.of(new WorkloadRuns("", sides), 0, chosen);
     StringBuilder text = new StringBuilder();
@@ -155,17 +188,28 @@ final class SweepReport {
     return new Document(blocks).and(stored.withSeeds(compared.seeds()).block());
   }
 
-  /** A row has no kernel if its settings did not make an experiment. */
+  /** The position of each of these metrics among a run's figures. */
+  Map<String, Integer> columns(List<String> read) {
+    Map<String, Integer> columns = new LinkedHashMap<>();
+    for (String metric : read) {
+      ConfigError wrong = unreadable.get(metric);
+      if (wrong != null) {
+        throw wrong;
+      }
+      columns.put(metric, metrics.indexOf(metric));
+    }
+    return columns;
+  }
+
   static WorkloadRuns.Side side(
-      Map<String, String> settings, List<CsvFile.Row> rows, List<String> metrics) {
-    for (CsvFile.Row row : rows) {
-      String error = row.text(ERROR);
-      if (!error.isEmpty() && row.cells().isMapped(KERNEL) && row.text(KERNEL).isEmpty()) {
-        return new WorkloadRuns.Side(settings, null, List.of(), error);
+      Map<String, String> settings, List<StoredRun> runs, Map<String, Integer> columns) {
+    for (StoredRun run : runs) {
+      if (run.refused()) {
+        return new WorkloadRuns.Side(settings, null, List.of(), run.error());
       }
     }
     return new WorkloadRuns.Side(
-        settings, null, rows.stream().map(row -> reading(row, metrics)).toList(), null);
+        settings, null, runs.stream().map(run -> run.reading(columns)).toList(), null);
   }
 
   static Reading reading(CsvFile.Row row, List<String> metrics) {

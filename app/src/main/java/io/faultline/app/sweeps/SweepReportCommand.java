@@ -1,6 +1,7 @@
 package io.faultline.app.sweeps;
 
 import io.faultline.app.console.Invocation;
+import io.faultline.app.console.Progress;
 import io.faultline.config.ConfigError;
 import io.faultline.lab.compare.Metrics;
 import io.faultline.lab.compare.PatchTable;
@@ -30,6 +31,7 @@ import picocli.CommandLine.Spec;
     name = "report",
     description = {
       "Summarize the results of a finished sweep.",
+      "If the sweep was run with --part, it first merges the parts into the usual result files.",
       "Prints one table per metric. Each row is a combination of the swept values"
           + " with its mean over seeds. The interleavings of a seed share one workload, so"
           + " they are averaged first.",
@@ -65,6 +67,9 @@ public final class SweepReportCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     Path path = ResultDirectory.path(directory);
+    CommandLine commandLine = Objects.requireNonNull(spec).commandLine();
+    SweepParts.in(path)
+        .ifPresent(parts -> parts.merge(Progress.listener(commandLine.getErr())::tell));
     Path csv = path.resolve(SweepDirectory.CSV);
     if (!Files.isRegularFile(csv)) {
       throw new ConfigError(
@@ -75,7 +80,6 @@ public final class SweepReportCommand implements Callable<Integer> {
     }
     SweepReport report = new SweepReport();
     new CsvFile(csv).forEach(SweepReport.COLUMNS, report::add);
-    CommandLine commandLine = Objects.requireNonNull(spec).commandLine();
     PrintWriter out = commandLine.getOut();
     out.print(text(report, String.valueOf(path.getFileName()), commandLine));
     out.flush();

@@ -94,9 +94,11 @@ final class SweepRequest {
       throw Objects.requireNonNull(invalid);
     }
     SweepClasses classes = SweepClasses.namedIn(current.definition());
-    String text = classes.addedTo(current.text());
+    SweepTraces traces = SweepTraces.namedIn(current);
+    String text = traces.addedTo(classes.addedTo(current.text()));
     return new Choice(
-        new SweepPlan(id(current, classes), name(), Version.number(), current.points(), text),
+        new SweepPlan(
+            id(current, classes, traces), name(), Version.number(), current.points(), text),
         SweepClasses.missing(current).stream()
             .map(
                 name ->
@@ -109,7 +111,7 @@ final class SweepRequest {
   /**
    * A stored sweep as it was started; empty if the user's own files now define another one.
    *
-   * @throws ConfigError if one of its user classes is missing or has changed
+   * @throws ConfigError if one of its user classes or traces is missing or has changed
    */
   Optional<Choice> resumed(SweepPlan plan) {
     SweepSpec stored = SweepSpec.parse(plan.text());
@@ -128,6 +130,12 @@ final class SweepRequest {
       throw new ConfigError(
           difference.get() + "\npass the original class to resume, or use --fresh to start again");
     }
+    SweepTraces traces = SweepTraces.storedIn(plan.text());
+    difference = traces.checksums().isEmpty() ? Optional.empty() : traces.difference(stored);
+    if (difference.isPresent()) {
+      throw new ConfigError(
+          difference.get() + "\nrestore the trace to resume, or use --fresh to start again");
+    }
     for (String name : SweepClasses.namedIn(stored.definition()).fingerprints().keySet()) {
       if (!classes.fingerprints().containsKey(name)) {
         notices.add(
@@ -137,7 +145,7 @@ final class SweepRequest {
       }
     }
     String version = Version.number();
-    if (!plan.id().equals(id(stored, classes))) {
+    if (!plan.id().equals(id(stored, classes, traces))) {
       version = plan.version();
       notices.add(Version.resultsMayDiffer("sweep", version, "use --fresh"));
     }
@@ -146,11 +154,20 @@ final class SweepRequest {
             new SweepPlan(plan.id(), plan.name(), version, plan.points(), plan.text()), notices));
   }
 
-  private static String id(SweepSpec sweep, SweepClasses classes) {
-    String text = "results " + Version.RESULTS + "\n" + sweep.definition() + classes.identity();
+  private static String id(SweepSpec sweep, SweepClasses classes, SweepTraces traces) {
+    String text =
+        "results "
+            + Version.RESULTS
+            + "\n"
+            + sweep.definition()
+            + classes.identity()
+            + traces.identity();
+    return HexFormat.of().formatHex(sha256().digest(text.getBytes(StandardCharsets.UTF_8)));
+  }
+
+  static MessageDigest sha256() {
     try {
-      byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-      return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes));
+      return MessageDigest.getInstance("SHA-256");
     } catch (NoSuchAlgorithmException impossible) {
       throw new AssertionError("every Java platform has SHA-256", impossible);
     }

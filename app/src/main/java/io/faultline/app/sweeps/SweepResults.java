@@ -22,7 +22,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
 
-/** Fetches the rows of a complete sweep and writes them to its directory. */
+/** Writes the rows of a complete sweep to its directory. */
 final class SweepResults {
 
   private static final ObjectMapper MAPPER = new ObjectMapper();
@@ -50,36 +50,79 @@ final class SweepResults {
     }
   }
 
+  /** Takes the runs of a sweep, one at a time. */
+  interface Sink {
+    void add(RowsPage.Entry entry) throws IOException, SQLException;
+  }
+
+  /** The runs of a complete sweep, in any order. */
+  interface Runs {
+    void forEach(Sink sink) throws IOException, SQLException;
+  }
+
+  /** The runs in a coordinator's journal. */
+  static Runs of(SweepSystem system, SweepPlan plan) {
+    return sink -> {
+      long next = 0;
+      RowsPage page;
+      do {
+        page = system.rows(plan.id(), next).toCompletableFuture().join();
+        if (!page.error().isEmpty()) {
+          throw new UnwritableOutput("cannot read the results: " + page.error());
+        }
+        for (RowsPage.Entry entry : page.entries()) {
+          sink.add(entry);
+        }
+        next = page.next();
+      } while (!page.last());
+    };
+  }
+
   /**
-   * Writes {@code results.csv}, {@code results.parquet} and {@code runs.jsonl}.
+   * Writes all result files, and then adds the evidence to the status file.
    *
    * @return how many points have an error and no figures
    * @throws UnwritableOutput if they cannot be written
    */
-  static int write(SweepSystem system, SweepPlan plan, SweepDirectory directory) {
+  static int write(Runs runs, SweepPlan plan, SweepDirectory directory, Consumer<String> tell) {
+    int failed = writeRows(runs, plan, directory);
+    writeLongTable(plan, directory, tell);
+    SweepEvidence.store(SweepSpec.parse(plan.text()), directory.file(SweepDirectory.STATUS));
+    return failed;
+  }
+
+  /** Adds each run to the table, and writes its line of {@code runs.jsonl}. */
+  private static final class Collector implements Sink {
+    private final ResultTable table;
+    private final Writer lines;
+    private boolean begun;
+    private int failed;
+
+    Collector(ResultTable table, Writer lines) {
+      this.table = table;
+      this.lines = lines;
+    }
+
+    @Override
+    public void add(RowsPage.Entry entry) throws IOException, SQLException {
+      RunLine line = RunLine.of(entry);
+      lines.write(begun ? MAPPER.writeValueAsString(line) + "\n" : Json.firstLine(line));
+      begun = true;
+      if (!entry.dropped()) {
+        table.add(entry.row());
+        failed += entry.row().failed() ? 1 : 0;
+      }
+    }
+  }
+
+  private static int writeRows(Runs runs, SweepPlan plan, SweepDirectory directory) {
     List<String> names = List.of(SweepDirectory.CSV, SweepDirectory.PARQUET, SweepDirectory.RUNS);
-    int failed = 0;
+    int failed;
     try (ResultTable table = ResultTable.in(directory.path(), plan)) {
-      try (Writer runs = Files.newBufferedWriter(directory.incomplete(SweepDirectory.RUNS))) {
-        long next = 0;
-        boolean begun = false;
-        RowsPage page;
-        do {
-          page = system.rows(plan.id(), next).toCompletableFuture().join();
-          if (!page.error().isEmpty()) {
-            throw new UnwritableOutput("cannot read the results: " + page.error());
-          }
-          for (RowsPage.Entry entry : page.entries()) {
-            RunLine line = RunLine.of(entry);
-            runs.write(begun ? MAPPER.writeValueAsString(line) + "\n" : Json.firstLine(line));
-            begun = true;
-            if (!entry.dropped()) {
-              table.add(entry.row());
-              failed += entry.row().failed() ? 1 : 0;
-            }
-          }
-          next = page.next();
-        } while (!page.last());
+      try (Writer lines = Files.newBufferedWriter(directory.incomplete(SweepDirectory.RUNS))) {
+        Collector collector = new Collector(table, lines);
+        runs.forEach(collector);
+        failed = collector.failed;
       }
       if (table.size() != plan.points()) {
         throw new UnwritableOutput(
@@ -96,7 +139,8 @@ final class SweepResults {
   }
 
   /** Converts {@code results.csv} row by row, so that the long table has the same order. */
-  static void writeLongTable(SweepPlan plan, SweepDirectory directory, Consumer<String> tell) {
+  private static void writeLongTable(
+      SweepPlan plan, SweepDirectory directory, Consumer<String> tell) {
     String experiment = SweepSpec.parse(plan.text()).asItIs().name();
     CsvFile results = new CsvFile(directory.file(SweepDirectory.CSV));
     LongTable.write(

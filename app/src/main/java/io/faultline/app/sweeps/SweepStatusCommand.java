@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.faultline.app.console.Printing;
 import io.faultline.config.ConfigError;
+import io.faultline.lab.output.Failures;
 import io.faultline.lab.output.ResultDirectory;
 import io.faultline.lab.output.Terminal;
 import io.faultline.lab.output.TextTable;
@@ -36,6 +37,8 @@ import picocli.CommandLine.Parameters;
     })
 public final class SweepStatusCommand implements Callable<Integer> {
 
+  private static final String RUNNING = "running";
+
   @Parameters(paramLabel = "DIR", arity = "0..1", description = "Output directory of a sweep.")
   private @Nullable String directory;
 
@@ -56,10 +59,19 @@ public final class SweepStatusCommand implements Callable<Integer> {
       status = asked();
     } else {
       Path path = ResultDirectory.path(typed);
+      Optional<SweepParts> parts = SweepParts.in(path);
+      if (parts.isPresent()) {
+        status = parts.get().status();
+        printing.print(
+            status, table(status, "unfinished ('faultline report' names the parts that are left)"));
+        return CommandLine.ExitCode.OK;
+      }
       status = StatusFile.read(path);
       inUse = SweepDirectory.isTaken(path);
     }
-    printing.print(inUse ? status : atRest(status), table(status, inUse));
+    printing.print(
+        inUse ? status : atRest(status),
+        table(status, inUse ? RUNNING : "stopped (repeat the sweep command to resume)"));
     return CommandLine.ExitCode.OK;
   }
 
@@ -83,7 +95,8 @@ public final class SweepStatusCommand implements Callable<Integer> {
     }
   }
 
-  private static String table(SweepStatus status, boolean inUse) {
+  /** The state is shown unless the sweep is complete. */
+  private static String table(SweepStatus status, String state) {
     if (status.phase() == SweepStatus.Phase.IDLE) {
       return "No sweep has been submitted.\n";
     }
@@ -92,15 +105,16 @@ public final class SweepStatusCommand implements Callable<Integer> {
     }
     boolean complete = status.phase() == SweepStatus.Phase.COMPLETE;
     TextTable table = new TextTable().left("sweep").left(status.name());
-    table.row(
-        "state",
-        complete ? "complete" : inUse ? "running" : "stopped (repeat the sweep command to resume)");
+    table.row("state", complete ? "complete" : state);
     table.row("done", status.done() + " of " + status.points());
     table.row("failed", status.failed());
     table.row("duplicates dropped", status.dropped());
-    if (inUse) {
+    if (state.equals(RUNNING)) {
       table.row("running", status.running());
       table.row("workers", status.workers());
+      for (SweepStatus.Unfit unfit : status.unfit()) {
+        table.row("unfit node", Failures.oneLine(unfit.node() + ": " + unfit.reason()));
+      }
     }
     return table.render(Terminal.here());
   }

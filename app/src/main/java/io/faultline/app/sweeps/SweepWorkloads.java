@@ -4,7 +4,6 @@ import io.faultline.config.sweep.SweepSpec;
 import io.faultline.lab.compare.ComparisonResult;
 import io.faultline.lab.compare.PatchTable;
 import io.faultline.lab.compare.WorkloadRuns;
-import io.faultline.lab.output.CsvFile;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -15,13 +14,11 @@ import java.util.Set;
 /** The rows of a sweep as base and patched: the first combination of the settings is the base. */
 final class SweepWorkloads {
 
-  private static final String VERSION = "run.version";
-
-  private final List<String> metrics;
+  private final Map<String, Integer> columns;
   private final Set<Map<String, String>> settings = new LinkedHashSet<>();
-  private final Map<String, Map<Map<String, String>, List<CsvFile.Row>>> workloads =
+  private final Map<String, Map<Map<String, String>, List<StoredRun>>> workloads =
       new LinkedHashMap<>();
-  private String version = "of an unknown version";
+  private final String version;
 
   /**
    * Sorts the rows by workload and settings.
@@ -29,7 +26,8 @@ final class SweepWorkloads {
    * @param name of the workload if the experiment is not an axis
    */
   SweepWorkloads(SweepReport report, String name) {
-    this.metrics = report.metrics();
+    this.columns = report.columns(report.metrics());
+    this.version = report.version();
     report
         .combinations()
         .forEach(
@@ -39,9 +37,6 @@ final class SweepWorkloads {
               side.remove(SweepSpec.EXPERIMENT);
               settings.add(side);
               workloads.computeIfAbsent(workload, first -> new LinkedHashMap<>()).put(side, rows);
-              if (!rows.get(0).text(VERSION).isEmpty()) {
-                version = rows.get(0).text(VERSION);
-              }
             });
   }
 
@@ -62,7 +57,7 @@ final class SweepWorkloads {
                         .map(
                             side ->
                                 SweepReport.side(
-                                    side, sides.getOrDefault(side, List.of()), metrics))
+                                    side, sides.getOrDefault(side, List.of()), columns))
                         .toList())));
     return new ComparisonResult(runs, 0, chosen).table(false, command, version);
   }

@@ -12,15 +12,18 @@ import io.faultline.config.Interleaving;
 import io.faultline.config.hocon.BundledFiles;
 import io.faultline.config.hocon.Schema;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -252,6 +255,23 @@ public final class SweepSpec {
                     return Stream.empty(); // its rows will have the error
                   }
                 });
+  }
+
+  /** The trace files that its runs replay, each once, in an order that the definition decides. */
+  public List<Path> traces() {
+    Set<Path> files = new LinkedHashSet<>();
+    List<ExperimentReader> readers =
+        variesExperiment() ? members.all().stream().map(Member::reader).toList() : List.of(base);
+    readers.forEach(reader -> files.addAll(reader.traces()));
+    for (SweepAxis axis : axes) {
+      for (String value : axis.values()) {
+        String setting = axis.key() + "=" + value;
+        if (setting.startsWith("processes") && setting.contains("trace")) {
+          files.addAll(ExperimentReader.text(name, "").set(setting).traces());
+        }
+      }
+    }
+    return List.copyOf(files);
   }
 
   /** The seed of a point's own experiment; empty unless the experiment is an axis. */

@@ -69,7 +69,8 @@ class SweepClassesTest {
 
     useSources(8, "class Other { int changed; }");
     assertThat(request.resumed(plan).orElseThrow().notices()).isEmpty();
-    PointEmulation node = new PointEmulation();
+    PointRunner node = new NodeRunner(new PointEmulation());
+    assertThat(node.unfitFor(plan)).isEmpty();
     assertThat(node.run(plan, 0).row().eventHash())
         .isNotEmpty()
         .isNotEqualTo(node.run(plan, 1).row().eventHash());
@@ -80,9 +81,26 @@ class SweepClassesTest {
         .isInstanceOf(ConfigError.class)
         .hasMessageContainingAll(differs, "--fresh");
     assertThat(request.started().plan().id()).isNotEqualTo(plan.id());
-    PointRunner.Outcome outcome = node.run(plan, 0);
-    assertThat(outcome.row().error()).endsWith(differs);
-    assertThat(outcome.mayRetry()).isTrue();
+    assertThat(new NodeRunner(new PointEmulation()).unfitFor(plan)).contains(differs);
+  }
+
+  @Test
+  void aMissingOrChangedTraceStopsAResumeAndANode() throws Exception {
+    String accesses = "address\n0x1000\n0x2000\n0x3000\n0x4000\n";
+    Path trace = file("mine.csv", accesses);
+    String sweep = file("s.conf", "experiment = [\"mine.csv\"], seeds = 2").toString();
+    SweepRequest request = SweepRequest.read(sweep, true);
+    SweepPlan plan = request.started().plan();
+    assertThat(new NodeRunner(new PointEmulation()).unfitFor(plan)).isEmpty();
+
+    Files.writeString(trace, accesses + "0x1000\n");
+    String differs = "trace " + trace + " differs from the one that the sweep was started with";
+    assertThat(new NodeRunner(new PointEmulation()).unfitFor(plan)).contains(differs);
+    assertThatThrownBy(() -> request.resumed(plan)).hasMessageContainingAll(differs, "--fresh");
+
+    Files.delete(trace);
+    assertThat(new NodeRunner(new PointEmulation()).unfitFor(plan))
+        .contains("trace " + trace + " is missing or cannot be read");
   }
 
   @Test
@@ -90,6 +108,8 @@ class SweepClassesTest {
     String sweep = sweep("released.Counting", "");
     SweepRequest.Choice unchecked = SweepRequest.read(sweep, true).started();
     assertThat(unchecked.plan().text()).isEqualTo(SweepReader.read(sweep).text());
+    assertThat(new NodeRunner(new PointEmulation()).unfitFor(unchecked.plan()))
+        .contains("class released.Counting is not on the class path");
     assertThat(unchecked.notices()).singleElement().asString().contains("not on the class path");
 
     OwnClasses.use("test", JARS + "92b1ed8.jar");

@@ -1,0 +1,161 @@
+package io.faultline.app.sweeps;
+
+import io.faultline.app.console.Progress;
+import io.faultline.config.ConfigError;
+import io.faultline.lab.output.ResultDirectory;
+import io.faultline.lab.output.ShellWords;
+import io.faultline.sweep.PointResult;
+import io.faultline.sweep.PointRunner;
+import io.faultline.sweep.SweepPlan;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+import picocli.CommandLine;
+
+/** Runs or resumes one part of a sweep. It reads and writes no file of any other part. */
+record PartRun(Part part, Path directory, int workers, boolean fresh, CommandLine commandLine) {
+
+  private static final long EVERY_MILLIS = 50;
+
+  private static final Executor THREADS =
+      work -> {
+        Thread thread = new Thread(work, "part");
+        thread.setDaemon(true); // An interrupted part does not wait for its runs.
+        thread.start();
+      };
+
+  /** Returns the exit code. */
+  int run(SweepRequest.Choice choice) throws InterruptedException {
+    Path path = SweepParts.file(directory, part);
+    try (Interruption interruption = new Interruption()) {
+      Files.createDirectories(SweepParts.folder(directory));
+      try (PartFile file = PartFile.toWrite(path, part)) {
+        SweepPlan plan = open(file, PartFile.Header.of(part, choice.plan()), path);
+        choice.notices().forEach(this::tell);
+        boolean ended = runRest(plan, file, interruption);
+        file.sync();
+        return ended ? told(plan, file, path) : stopped(plan, file);
+      }
+    } catch (IOException e) {
+      throw ResultDirectory.unwritable(path, e);
+    }
+  }
+
+  private SweepPlan open(PartFile file, PartFile.Header own, Path path) throws IOException {
+    Optional<PartFile.Header> stored = file.header();
+    if (stored.isEmpty()) {
+      file.begin(own);
+      return own.plan();
+    }
+    SweepPlan plan = stored.get().plan();
+    file.skipRuns();
+    if (fresh) {
+      tell("discarded " + file.done() + " runs of " + plan.name());
+      file.begin(own);
+      return own.plan();
+    }
+    Optional<String> difference = stored.get().difference(own);
+    if (difference.isPresent()) {
+      throw new ConfigError(
+          "%s and this command are of %s\nchoose another directory, or use --fresh to discard the part"
+              .formatted(path, difference.get()));
+    }
+    file.dropRest();
+    if (file.done() > 0) {
+      tell(file.done() + " of " + part.size(plan.points()) + " runs are already done");
+    }
+    return plan;
+  }
+
+  /** Returns false if it is interrupted. */
+  private boolean runRest(SweepPlan plan, PartFile file, Interruption interruption)
+      throws InterruptedException, IOException {
+    int[] left = part.points(plan.points()).filter(point -> !file.isDone(point)).toArray();
+    AtomicInteger next = new AtomicInteger();
+    PointRunner runner = new PointEmulation();
+    CompletableFuture<Void> all =
+        CompletableFuture.allOf(
+            IntStream.rangeClosed(1, Math.min(workers, left.length))
+                .mapToObj(core -> "part " + part + ", core " + core)
+                .map(
+                    worker ->
+                        CompletableFuture.runAsync(
+                            () -> {
+                              for (int i = next.getAndIncrement();
+                                  i < left.length;
+                                  i = next.getAndIncrement()) {
+                                add(file, attempted(runner, plan, left[i], worker));
+                              }
+                            },
+                            THREADS))
+                .toArray(CompletableFuture<?>[]::new));
+    try (Progress unused =
+        Progress.of(commandLine.getErr(), "runs", part.size(plan.points()), file::done)) {
+      while (!all.isDone()) {
+        if (interruption.await(EVERY_MILLIS, TimeUnit.MILLISECONDS)) {
+          return false;
+        }
+      }
+      all.join();
+      return true;
+    } catch (CompletionException e) {
+      if (e.getCause() instanceof UncheckedIOException unwritable) {
+        throw new IOException(String.valueOf(unwritable.getMessage()), unwritable);
+      }
+      throw e;
+    }
+  }
+
+  private static PointResult attempted(
+      PointRunner runner, SweepPlan plan, int point, String worker) {
+    PointResult result = PointResult.of(runner, plan, point, worker, 1);
+    for (int attempt = 2; result.mayRetry() && attempt <= PointRunner.MOST_ATTEMPTS; attempt++) {
+      result = PointResult.of(runner, plan, point, worker, attempt);
+    }
+    return result;
+  }
+
+  private static void add(PartFile file, PointResult result) {
+    try {
+      file.add(result);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e.getMessage(), e);
+    }
+  }
+
+  private int stopped(SweepPlan plan, PartFile file) {
+    tell(
+        "stopped with %d of %d runs done; repeat the command to resume"
+            .formatted(file.done(), part.size(plan.points())));
+    return Interruption.EXIT_CODE;
+  }
+
+  private int told(SweepPlan plan, PartFile file, Path path) {
+    PrintWriter out = commandLine.getOut();
+    out.println(
+        "sweep %s, part %s: %d %s, %d failed"
+            .formatted(
+                plan.name(), part, file.done(), file.done() == 1 ? "run" : "runs", file.failed()));
+    out.println("Wrote " + path + ".");
+    out.println(
+        "When all parts are done, merge them with: "
+            + ShellWords.line(List.of("faultline", "report", directory.toString())));
+    out.flush();
+    return file.failed() == 0 ? CommandLine.ExitCode.OK : CommandLine.ExitCode.SOFTWARE;
+  }
+
+  private void tell(String what) {
+    commandLine.getErr().println("faultline: " + what);
+    commandLine.getErr().flush();
+  }
+}

@@ -1,0 +1,61 @@
+package io.faultline.app.sweeps;
+
+import io.faultline.lab.compare.Reading;
+import java.util.AbstractMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A row of {@code results.csv}, in a form of which a million fit into memory.
+ *
+ * @param error empty if the run succeeded
+ * @param refused whether the run's settings made no experiment
+ * @param figures by column; NaN for an empty cell
+ */
+record StoredRun(long seed, String interleaving, String error, boolean refused, double[] figures) {
+
+  /**
+   * The run with some of its metrics. The figures are not copied.
+   *
+   * @param columns the position of each of these metrics in {@link #figures}
+   */
+  Reading reading(Map<String, Integer> columns) {
+    return Reading.stored(
+        seed, interleaving, new Figures(columns, figures), error.isEmpty() ? null : error);
+  }
+
+  private static final class Figures extends AbstractMap<String, Double> {
+    private final Map<String, Integer> columns;
+    private final double[] figures;
+
+    Figures(Map<String, Integer> columns, double[] figures) {
+      this.columns = columns;
+      this.figures = figures;
+    }
+
+    @Override
+    public @Nullable Double get(Object metric) {
+      Integer column = columns.get(metric);
+      return column == null || Double.isNaN(figures[column]) ? null : figures[column];
+    }
+
+    @Override
+    public boolean containsKey(Object metric) {
+      return get(metric) != null;
+    }
+
+    @Override
+    public Set<Entry<String, Double>> entrySet() {
+      Set<Entry<String, Double>> entries = new LinkedHashSet<>();
+      columns.forEach(
+          (metric, column) -> {
+            if (!Double.isNaN(figures[column])) {
+              entries.add(Map.entry(metric, figures[column]));
+            }
+          });
+      return entries;
+    }
+  }
+}

@@ -1,0 +1,209 @@
+package io.faultline.app.sweeps;
+
+import io.faultline.config.ConfigError;
+import io.faultline.lab.output.Failures;
+import io.faultline.lab.output.ResultDirectory;
+import io.faultline.lab.output.ResultFiles;
+import io.faultline.sweep.RowsPage;
+import io.faultline.sweep.SweepPlan;
+import io.faultline.sweep.SweepStatus;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The parts of a sweep in one directory, and their merging. */
+final class SweepParts {
+
+  private final Path directory;
+  private final List<Part> parts;
+
+  /**
+   * What the files of the parts contain.
+   *
+   * @param plan that of the first part; null if no part has begun
+   * @param missing the parts that have not begun, by their numbers
+   * @param unfinished those that have begun and not ended
+   */
+  private record Survey(
+      @Nullable SweepPlan plan, int done, int failed, BitSet missing, BitSet unfinished) {}
+
+  private SweepParts(Path directory, List<Part> parts) {
+    this.directory = directory;
+    this.parts = parts;
+  }
+
+  static Path folder(Path directory) {
+    return directory.resolve("parts");
+  }
+
+  static Path file(Path directory, Part part) {
+    return folder(directory).resolve(part.fileName());
+  }
+
+  /** Empty if the directory has no parts. */
+  static Optional<SweepParts> in(Path directory) {
+    if (!Files.isDirectory(folder(directory))) {
+      return Optional.empty();
+    }
+    try (Stream<Path> files = Files.list(folder(directory))) {
+      List<Part> parts =
+          files
+              .flatMap(file -> Part.ofFile(String.valueOf(file.getFileName())).stream())
+              .sorted(Comparator.comparingInt(Part::count).thenComparingInt(Part::number))
+              .toList();
+      return parts.isEmpty() ? Optional.empty() : Optional.of(new SweepParts(directory, parts));
+    } catch (IOException e) {
+      throw Failures.unreadable(folder(directory), e);
+    }
+  }
+
+  /** How far the parts are together. */
+  SweepStatus status() {
+    Survey survey = survey();
+    if (survey.plan() == null) {
+      throw new ConfigError(directory + ": no part has begun yet");
+    }
+    return SweepStatus.atRest(survey.plan(), survey.done(), survey.failed());
+  }
+
+  /**
+   * Writes the result files of the whole sweep, unless they are newer than every part.
+   *
+   * @throws ConfigError if a part is missing or unfinished, or does not belong with the others
+   */
+  void merge(Consumer<String> tell) {
+    if (isMerged()) {
+      return;
+    }
+    Survey survey = survey();
+    SweepPlan plan = survey.plan();
+    if (plan == null || survey.done() < plan.points()) {
+      throw new ConfigError(incomplete(survey));
+    }
+    ResultDirectory.at(directory.toString(), ResultFiles.SWEEP); // refuses the user's own files
+    try (SweepDirectory merged =
+        SweepDirectory.take(directory)
+            .orElseThrow(() -> new ConfigError("another process is merging " + directory))) {
+      merged.discardResults();
+      try (StatusFile status = new StatusFile(merged.file(SweepDirectory.STATUS))) {
+        status.write(SweepStatus.atRest(plan, survey.done(), survey.failed()));
+      }
+      SweepResults.write(this::forEachRun, plan, merged, tell);
+    } catch (IOException e) {
+      throw ResultDirectory.unwritable(directory, e);
+    }
+    tell.accept(
+        "merged %d %s into %s"
+            .formatted(
+                parts.size(),
+                parts.size() == 1 ? "part" : "parts",
+                directory.resolve(SweepDirectory.CSV)));
+  }
+
+  /** The evidence is stored last, so a merge that was killed is repeated. */
+  private boolean isMerged() {
+    Path status = directory.resolve(SweepDirectory.STATUS);
+    try {
+      if (!Files.exists(directory.resolve(SweepDirectory.CSV)) || !SweepEvidence.isIn(status)) {
+        return false;
+      }
+      FileTime merged = Files.getLastModifiedTime(status);
+      for (Part part : parts) {
+        if (Files.getLastModifiedTime(file(directory, part)).compareTo(merged) >= 0) {
+          return false;
+        }
+      }
+      return true;
+    } catch (IOException e) {
+      throw Failures.unreadable(directory, e);
+    }
+  }
+
+  private Survey survey() {
+    Part first = parts.get(0);
+    Part last = parts.get(parts.size() - 1);
+    if (first.count() != last.count()) {
+      throw mixed(first, last, "different divisions of a sweep");
+    }
+    BitSet missing = new BitSet();
+    missing.set(1, first.count() + 1);
+    BitSet unfinished = new BitSet();
+    PartFile.Header reference = null;
+    int done = 0;
+    int failed = 0;
+    for (Part part : parts) {
+      try (PartFile file = PartFile.toRead(file(directory, part), part)) {
+        PartFile.Header header = file.header().orElse(null);
+        if (header == null) {
+          continue;
+        }
+        reference = reference == null ? header : reference;
+        Optional<String> difference = reference.difference(header);
+        if (difference.isPresent()) {
+          throw mixed(new Part(reference.part(), reference.parts()), part, difference.get());
+        }
+        file.skipRuns();
+        missing.clear(part.number());
+        unfinished.set(part.number(), file.done() < part.size(header.plan().points()));
+        done += file.done();
+        failed += file.failed();
+      } catch (IOException e) {
+        throw Failures.unreadable(file(directory, part), e);
+      }
+    }
+    return new Survey(
+        reference == null ? null : reference.plan(), done, failed, missing, unfinished);
+  }
+
+  private ConfigError mixed(Part one, Part other, String what) {
+    return new ConfigError(
+        "%s: %s and %s are of %s\nremove the files that do not belong, or repeat their parts with --fresh"
+            .formatted(folder(directory), one.fileName(), other.fileName(), what));
+  }
+
+  private String incomplete(Survey survey) {
+    List<String> said = new ArrayList<>();
+    if (!survey.missing().isEmpty()) {
+      said.add("missing: " + ranges(survey.missing()));
+    }
+    if (!survey.unfinished().isEmpty()) {
+      said.add("unfinished: " + ranges(survey.unfinished()));
+    }
+    int count = parts.get(0).count();
+    return "%s: not all %d parts are done (%s)\nwait for them, or run each with --part I/%d"
+        .formatted(directory, count, String.join("; ", said), count);
+  }
+
+  /** Numbers as {@code sbatch --array} takes them, such as {@code 2,5-7}. */
+  private static String ranges(BitSet numbers) {
+    List<String> ranges = new ArrayList<>();
+    for (int from = numbers.nextSetBit(0); from >= 0; ) {
+      int to = numbers.nextClearBit(from) - 1;
+      ranges.add(from == to ? String.valueOf(from) : from + "-" + to);
+      from = numbers.nextSetBit(to + 1);
+    }
+    return String.join(",", ranges);
+  }
+
+  private void forEachRun(SweepResults.Sink sink) throws IOException, SQLException {
+    for (Part part : parts) {
+      try (PartFile file = PartFile.toRead(file(directory, part), part)) {
+        if (file.header().isPresent()) {
+          for (PartFile.Line line = file.next(); line != null; line = file.next()) {
+            sink.add(new RowsPage.Entry(line.row(), -1, line.run(), false));
+          }
+        }
+      }
+    }
+  }
+}

@@ -1,0 +1,89 @@
+package io.faultline.app.sweeps;
+
+import io.faultline.app.console.Progress;
+import io.faultline.lab.output.Failures;
+import io.faultline.sweep.SweepStatus;
+import java.io.PrintWriter;
+import java.util.HashSet;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Tells the submitter how far a sweep is. While nothing can run, it says why instead. */
+final class SweepProgress implements AutoCloseable {
+
+  private final PrintWriter err;
+  private final boolean remote;
+  private final Set<SweepStatus.Unfit> named = new HashSet<>();
+  private volatile SweepStatus status;
+  private @Nullable Progress progress;
+  private String awaited = "";
+
+  SweepProgress(PrintWriter err, SweepStatus first, boolean remote) {
+    this.err = err;
+    this.remote = remote;
+    this.status = first;
+    this.progress = start();
+  }
+
+  SweepStatus status() {
+    return status;
+  }
+
+  void update(SweepStatus latest) {
+    status = latest;
+    for (SweepStatus.Unfit unfit : latest.unfit()) {
+      if (named.add(unfit)) {
+        tell(Failures.oneLine("node " + unfit.node() + " gets no work: " + unfit.reason()));
+      }
+    }
+    if (remote && latest.workers() == 0 && latest.phase() == SweepStatus.Phase.RUNNING) {
+      waitFor("a worker");
+    } else if (!awaited.isEmpty() && latest.phase() == SweepStatus.Phase.RUNNING) {
+      awaited = "";
+      tell("continuing");
+    }
+    if (progress == null && awaited.isEmpty()) {
+      progress = start();
+    }
+  }
+
+  /** No coordinator has answered, or it is still reading its journal. */
+  void silent() {
+    if (remote) {
+      waitFor("the coordinator");
+    }
+  }
+
+  private void waitFor(String whom) {
+    if (!awaited.equals(whom)) {
+      awaited = whom;
+      tell(
+          "waiting for %s, with %d of %d runs done"
+              .formatted(whom, status.done(), status.points()));
+    }
+  }
+
+  private Progress start() {
+    return Progress.of(err, "runs", status.points(), () -> status.done(), this::failures);
+  }
+
+  private String failures() {
+    int failed = status.failed();
+    return failed == 0 ? "" : ", " + failed + " failed";
+  }
+
+  /** The estimate of the time left begins again after each message. */
+  private void tell(String what) {
+    close();
+    err.println("faultline: " + what);
+    err.flush();
+  }
+
+  @Override
+  public void close() {
+    if (progress != null) {
+      progress.close();
+      progress = null;
+    }
+  }
+}

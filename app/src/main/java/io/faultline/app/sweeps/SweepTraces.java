@@ -1,0 +1,85 @@
+package io.faultline.app.sweeps;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigRenderOptions;
+import com.typesafe.config.ConfigValueFactory;
+import io.faultline.config.sweep.SweepSpec;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.DigestInputStream;
+import java.security.MessageDigest;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The trace files of a sweep. Its plan stores their checksums, so that neither a resumed sweep nor
+ * another node replays another trace under the same name.
+ *
+ * @param checksums in the order of {@link SweepSpec#traces}; "" for a file that cannot be read
+ */
+record SweepTraces(List<String> checksums) {
+
+  private static final String KEY = "trace-checksums";
+
+  /** The files as this process finds them. */
+  static SweepTraces namedIn(SweepSpec sweep) {
+    return new SweepTraces(sweep.traces().stream().map(SweepTraces::checksum).toList());
+  }
+
+  /** Those of a plan's text. Plans of earlier versions have none. */
+  static SweepTraces storedIn(String plan) {
+    Config parsed = ConfigFactory.parseString(plan);
+    return new SweepTraces(parsed.hasPath(KEY) ? parsed.getStringList(KEY) : List.of());
+  }
+
+  /** A plan's text with these checksums. It is unchanged if there are none. */
+  String addedTo(String plan) {
+    return checksums.isEmpty()
+        ? plan
+        : ConfigFactory.parseString(plan)
+            .root()
+            .withValue(KEY, ConfigValueFactory.fromIterable(checksums))
+            .render(ConfigRenderOptions.concise());
+  }
+
+  /** What these traces add to the text from which a sweep's ID is computed. */
+  String identity() {
+    return checksums.isEmpty() ? "" : "\n" + checksums;
+  }
+
+  /** How this process's files differ from these; empty if they are the same. */
+  Optional<String> difference(SweepSpec sweep) {
+    List<Path> files = sweep.traces();
+    for (int i = 0; i < files.size(); i++) {
+      String own = checksum(files.get(i));
+      // Without a stored checksum, as in a plan of an earlier version, the file only has to exist.
+      String wanted = i < checksums.size() ? checksums.get(i) : null;
+      if (own.isEmpty() && !own.equals(wanted)) {
+        return Optional.of("trace " + files.get(i) + " is missing or cannot be read");
+      }
+      if (wanted != null && !own.equals(wanted)) {
+        return Optional.of(
+            "trace " + files.get(i) + " differs from the one that the sweep was started with");
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static String checksum(Path file) {
+    if (!Files.isRegularFile(file)) {
+      return "";
+    }
+    MessageDigest digest = SweepRequest.sha256();
+    try (InputStream in = new DigestInputStream(Files.newInputStream(file), digest)) {
+      in.transferTo(OutputStream.nullOutputStream());
+      return HexFormat.of().formatHex(digest.digest());
+    } catch (IOException e) {
+      return "";
+    }
+  }
+}

@@ -1,0 +1,42 @@
+# Runs a sweep in 10 parts. Set the image, and a claim with the access mode ReadWriteMany that has my-sweep.conf.
+apiVersion: batch/v1
+kind: Job
+metadata:
+  name: faultline-sweep
+spec:
+  completionMode: Indexed
+  completions: 10 # the same as PARTS below
+  parallelism: 10
+  backoffLimit: 20
+  podFailurePolicy:
+    rules:
+      # An evicted or preempted pod is replaced, and the new one resumes its part.
+      - action: Ignore
+        onPodConditions:
+          - type: DisruptionTarget
+  template:
+    spec:
+      restartPolicy: Never
+      securityContext:
+        runAsUser: 1000
+        fsGroup: 1000
+      containers:
+        - name: part
+          image: faultline
+          workingDir: /data
+          # Kubernetes counts from 0, and --part from 1.
+          command: [sh, -c, 'exec faultline sweep my-sweep.conf --out batch --part "$((JOB_COMPLETION_INDEX + 1))/$PARTS"']
+          env:
+            - name: PARTS
+              value: "10"
+          resources:
+            limits:
+              cpu: "2"
+              memory: 2Gi
+          volumeMounts:
+            - name: data
+              mountPath: /data
+      volumes:
+        - name: data
+          persistentVolumeClaim:
+            claimName: faultline

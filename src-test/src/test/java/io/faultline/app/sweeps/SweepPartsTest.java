@@ -1,0 +1,198 @@
+package io.faultline.app.sweeps;
+
+import static io.faultline.app.Typed.typed;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.faultline.app.Typed;
+import io.faultline.config.ConfigError;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import java.util.zip.GZIPInputStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A sweep that a job array runs in parts. */
+class SweepPartsTest {
+
+  private static final String TINY =
+      """
+      {
+        machine.memory = 16MiB, groups.t.memory-max = 128KiB
+        devices.d.model = nvme, swap.a { device = d, size = 1MiB }
+        processes.p { group = t, vmas.v.pages = 64, tasks.t { vma = v, pattern = random } }
+      }""";
+
+  @TempDir private Path directory;
+  private Path out;
+  private Path sweep;
+
+  @BeforeEach
+  void write() throws IOException {
+    out = directory.resolve("out");
+    sweep = sweep("experiment " + TINY + "\naxes.vm.page-cluster = [0, 3]\nseeds = 4");
+  }
+
+  private Path sweep(String text) throws IOException {
+    return Files.writeString(directory.resolve("s.conf"), text);
+  }
+
+  private Typed part(String part, String... further) {
+    Stream<String> words =
+        Stream.of("sweep", sweep.toString(), "--out", out.toString(), "--part", part);
+    return typed(Stream.concat(words, Arrays.stream(further)).toArray(String[]::new));
+  }
+
+  private void parts(String... parts) {
+    for (String part : parts) {
+      Typed run = part(part);
+      assertThat(run.exitCode()).as(run.err()).isZero();
+    }
+  }
+
+  private Typed report() {
+    return typed("report", out.toString());
+  }
+
+  private Path file(String name) {
+    return out.resolve("parts").resolve(name + ".jsonl");
+  }
+
+  private void assertSameAsALocalSweep() {
+    Path whole = directory.resolve("whole").resolve("out");
+    typed("sweep", sweep.toString(), "--out", whole.toString());
+    Typed report = report();
+    assertThat(report.exitCode()).as(report.err()).isZero();
+    assertThat(report.out()).isEqualTo(typed("report", whole.toString()).out());
+    for (String name : List.of("results.csv", "results.parquet", "long.csv")) {
+      assertThat(out.resolve(name)).hasSameBinaryContentAs(whole.resolve(name));
+    }
+  }
+
+  @Test
+  void everyPointIsInOnePart() {
+    for (int count = 1; count <= 9; count++) {
+      int parts = count;
+      List<Part> all = IntStream.rangeClosed(1, count).mapToObj(i -> new Part(i, parts)).toList();
+      assertThat(all.stream().flatMapToInt(part -> part.points(7)).sorted())
+          .containsExactly(0, 1, 2, 3, 4, 5, 6);
+      assertThat(all).allMatch(part -> part.size(7) == part.points(7).count());
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"0/3", "4/3", "3", "/3", "-1/3", "1/0", "1/100001", "1/99999999999"})
+  void aWrongPartIsRefused(String typed) {
+    assertThatThrownBy(() -> Part.parse(typed))
+        .isInstanceOf(ConfigError.class)
+        .hasMessageContaining("expected I/N");
+  }
+
+  @Test
+  void aPartThatWasCutOffResumesAndTheMergedFilesAreThoseOfALocalSweep() throws IOException {
+    parts("3/3", "1/3", "2/3");
+    byte[] whole = Files.readAllBytes(file("1-of-3"));
+    Files.write(file("1-of-3"), Arrays.copyOf(whole, whole.length - 10));
+    Files.write(file("2-of-3"), Arrays.copyOf(Files.readAllBytes(file("2-of-3")), 100));
+    assertThat(report().err()).contains("not all 3 parts are done (missing: 2; unfinished: 1)");
+    assertThat(typed("sweep-status", out.toString()).out()).contains("4 of 8");
+
+    assertThat(part("1/3").err()).contains("2 of 3 runs are already done");
+    parts("2/3");
+
+    assertSameAsALocalSweep();
+    assertThat(report().err()).as("a second report").doesNotContain("merged");
+  }
+
+  @Test
+  void aSuiteWithFailedRunsIsMergedTheSameWay() throws IOException {
+    sweep(
+        "experiment = [{ name = a, experiment %s }, { name = b, experiment %1$s }]\n"
+                .formatted(TINY)
+            + "axes.vm.page-cluster = [3, 0, 99]\nseeds = 2");
+
+    assertThat(List.of(part("1/2"), part("2/2")))
+        .allMatch(run -> run.exitCode() == 1 && run.out().contains("6 runs, 2 failed"));
+
+    assertSameAsALocalSweep();
+  }
+
+  @Test
+  void missingPartsAreNamedAsAJobArrayTakesThem() {
+    parts("1/7", "3/7", "7/7");
+
+    assertThat(report().exitCode()).isEqualTo(2);
+    assertThat(report().err()).contains("(missing: 2,4-6)");
+    assertThat(out.resolve("results.csv")).doesNotExist();
+  }
+
+  @Test
+  void partsOfDifferentSweepsVersionsOrDivisionsAreRefused() throws IOException {
+    parts("1/2", "2/2");
+    String second = Files.readString(file("2-of-2"));
+    Files.writeString(file("2-of-2"), second.replaceFirst("\"version\":\"", "$0old-"));
+    assertThat(report().err()).contains("1-of-2.jsonl and 2-of-2.jsonl are of different versions");
+
+    sweep(Files.readString(sweep).replace("[0, 3]", "[0, 2]"));
+    assertThat(part("1/2").err()).contains("are of different sweeps", "--fresh");
+    assertThat(part("2/2", "--fresh").err()).contains("discarded 4 runs of s");
+    assertThat(report().err()).contains("1-of-2.jsonl and 2-of-2.jsonl are of different sweeps");
+
+    parts("1/3");
+    assertThat(report().err()).contains("different divisions");
+  }
+
+  @Test
+  void partsThatAreRunAgainAreMergedAgain() throws IOException {
+    parts("1/1");
+    report();
+    sweep(Files.readString(sweep).replace("seeds = 4", "seeds = 2"));
+    part("1/1", "--fresh");
+
+    assertThat(report().out()).startsWith("4 runs");
+  }
+
+  @Test
+  void aPartWithWindowsLineEndsAndBlankLinesIsRead() throws IOException {
+    parts("1/1");
+    Files.writeString(
+        file("1-of-1"), "\uFEFF" + Files.readString(file("1-of-1")).replace("\n", "\r\n\r\n"));
+
+    assertThat(report().out()).startsWith("8 runs");
+  }
+
+  @Test
+  void aPartIsWrittenByOneProcessAndReplacesNoOtherFile() throws IOException {
+    parts("1/2");
+    try (PartFile unused = PartFile.toWrite(file("1-of-2"), new Part(1, 2))) {
+      assertThat(part("1/2").err()).contains("another process is running part 1/2");
+    }
+    Files.writeString(file("2-of-2"), "my notes");
+
+    assertThat(part("2/2", "--fresh").err()).contains("is not part 2/2 of a sweep");
+    assertThat(file("2-of-2")).hasContent("my notes");
+    assertThat(typed("sweep", sweep.toString(), "--out", out.toString()).err())
+        .contains("has the parts of a sweep");
+  }
+
+  @Test
+  void aStoredPartOfFormatOneIsMerged() throws IOException {
+    Files.createDirectories(out.resolve("parts"));
+    try (InputStream stored =
+        new GZIPInputStream(
+            Files.newInputStream(Path.of("src/test/resources/io/faultline/sweep/part.jsonl.gz")))) {
+      Files.copy(stored, file("1-of-1"));
+    }
+
+    assertThat(report().out()).startsWith("4 runs: 2 combinations, 2 seeds");
+  }
+}
