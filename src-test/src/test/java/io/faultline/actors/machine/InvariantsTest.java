@@ -190,6 +190,7 @@ class InvariantsTest {
   void aPageThatComesBackWithOtherContent() {
     table.mapSwappedIn(0, 0, true, table.tag(0) + 2, false);
     assertThat(violated()).contains(CONTENTS);
-    assertThat(detail(CONTENTS)).isEqualTo("1 pages of p.v came back with other content");
+    assertThat(detail(CONTENTS))
+        .isEqualTo("page 0 of p.v came back from slot 0:1 with other content at 0.000 us");
   }
 }
