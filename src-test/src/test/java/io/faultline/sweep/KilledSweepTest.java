@@ -6,6 +6,7 @@ import io.faultline.app.Program;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
+import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
@@ -66,6 +67,15 @@ class KilledSweepTest {
     small.assertUndisturbedResults(out);
   }
 
+  private static void damageSnapshots(Path journal) throws SQLException {
+    try (Connection database =
+            DriverManager.getConnection("jdbc:h2:file:" + journal.resolve("journal"), "sa", "");
+        Statement statement = database.createStatement()) {
+      assertThat(statement.executeUpdate("UPDATE \"snapshot\" SET \"snapshot_payload\" = X'00'"))
+          .isPositive();
+    }
+  }
+
   @Test
   void aSnapshotThatIsDamagedIsReplacedByTheEventsAlsoUnderFiveThousandQuestions()
       throws Exception {
@@ -78,12 +88,7 @@ class KilledSweepTest {
       first.until(() -> SmallSweep.done(out) > 250); // a replay of over 200 events is reported
       first.kill();
     }
-    try (Connection database =
-            DriverManager.getConnection("jdbc:h2:file:" + journal.resolve("journal"), "sa", "");
-        Statement statement = database.createStatement()) {
-      assertThat(statement.executeUpdate("UPDATE \"snapshot\" SET \"snapshot_payload\" = X'00'"))
-          .isPositive();
-    }
+    damageSnapshots(journal);
 
     List<CompletionStage<SweepStatus>> answers = new ArrayList<>();
     try (SweepSystem system =
@@ -104,6 +109,7 @@ class KilledSweepTest {
           .isEqualTo(SweepStatus.Phase.RECOVERING);
     }
 
+    damageSnapshots(journal); // A replay that has completed meanwhile leaves a new snapshot.
     try (Program last = sweep(file, out)) {
       assertThat(last.exitCode()).as(last.said()).isZero();
       assertThat(last.said()).contains("the last snapshot could not be read; replayed all ");
