@@ -134,8 +134,8 @@ final class Jobs {
   }
 
   /**
-   * Whether two differ by more than chance, as {@code compare} finds it. The last metrics are the
-   * times of the tasks that both have.
+   * Whether two differ significantly, as {@code compare} finds it. The last metrics are the times
+   * of the tasks that both have.
    */
   static Job chance(Choice one, Choice other) {
     return progress -> {

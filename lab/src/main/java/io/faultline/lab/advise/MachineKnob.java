@@ -32,7 +32,7 @@ enum MachineKnob implements Knob {
   MIN_FREE(Kind.MIN_FREE, LinuxSetting.MIN_FREE_KBYTES);
 
   static final String NONE = "none";
-  private static final String ADDED = "added-zram";
+  private static final String ADVISED_ZRAM = "advised-zram";
 
   private final Kind kind;
   private final LinuxSetting file;
@@ -135,6 +135,11 @@ enum MachineKnob implements Knob {
 
   @Override
   public List<String> settings(String value, Experiment before) {
+    return settings(value, before, ADVISED_ZRAM);
+  }
+
+  /** The same, with the name that a new zram device gets. */
+  List<String> settings(String value, Experiment before, String zramName) {
     List<String> settings = new ArrayList<>();
     List<SwapAreaSpec> zram = onZram(before);
     String compressor = value.substring(value.lastIndexOf(' ') + 1);
@@ -158,7 +163,7 @@ enum MachineKnob implements Knob {
                   ? before.machine().memoryPages()
                   : zram.stream().mapToLong(SwapAreaSpec::pages).sum();
           long limit = zramLimitPages(before);
-          String added = unusedName(before);
+          String added = unusedName(zramName, before);
           settings.add(
               "devices.%s={ model = zram, compressor = %s%s }"
                   .formatted(
@@ -184,11 +189,11 @@ enum MachineKnob implements Knob {
   }
 
   /** A saved experiment may have the device that an earlier change added. */
-  private static String unusedName(Experiment experiment) {
+  private static String unusedName(String wanted, Experiment experiment) {
     List<String> used = experiment.devices().stream().map(DeviceSpec::name).toList();
-    String name = ADDED;
+    String name = wanted;
     for (int number = 2; used.contains(name); number++) {
-      name = ADDED + number;
+      name = wanted + number;
     }
     return name;
   }

@@ -148,7 +148,9 @@ public final class Tuning {
 
   /** The arguments of {@code --set} that give an experiment a value. */
   public List<String> settings(String value, Experiment before) {
-    return knob.settings(value, before);
+    return knob instanceof MachineKnob machine
+        ? machine.settings(value, before, "added-zram")
+        : knob.settings(value, before);
   }
 
   /** The pages that a percentage of memory stands for. The experiment's own value is exact. */
