@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -115,7 +116,12 @@ public final class Program implements AutoCloseable {
 
   /** Waits until it has ended. */
   public int exitCode() throws InterruptedException {
-    if (!process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
+    return exitCode(Duration.ofSeconds(PATIENCE_SECONDS));
+  }
+
+  /** Waits until it has ended. After the given time, it counts as hung. */
+  public int exitCode(Duration patience) throws InterruptedException {
+    if (!process.waitFor(patience.toSeconds(), TimeUnit.SECONDS)) {
       throw new AssertionError("it does not end; it has said\n" + said());
     }
     return process.exitValue();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.app.Program;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -27,7 +28,8 @@ class TebibyteCampaignTest {
                 "-XX:+UseTransparentHugePages"),
             "run",
             "tebibyte")) {
-      assertThat(run.exitCode()).as(run.said()).isZero();
+      // The run takes over three minutes on an idle core of 2 GHz.
+      assertThat(run.exitCode(Duration.ofMinutes(15))).as(run.said()).isZero();
     }
   }
 }

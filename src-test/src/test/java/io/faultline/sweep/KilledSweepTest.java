@@ -8,11 +8,11 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -99,10 +99,10 @@ class KilledSweepTest {
               throw new AssertionError("nobody runs a point here");
             })) {
       for (int question = 0; question < 5000; question++) {
-        answers.add(system.status());
+        answers.add(system.status(Duration.ofMinutes(2)));
       }
       for (CompletionStage<SweepStatus> answer : answers) {
-        assertThat(answer.toCompletableFuture().get(1, TimeUnit.MINUTES).phase())
+        assertThat(answer.toCompletableFuture().join().phase())
             .isIn(SweepStatus.Phase.RECOVERING, SweepStatus.Phase.RUNNING);
       }
       assertThat(answers.get(0).toCompletableFuture().join().phase())

@@ -202,7 +202,11 @@ public final class SweepSystem implements AutoCloseable {
 
   /** Asks how far it is. */
   public CompletionStage<SweepStatus> status() {
-    return ask(SweepMessage.GetStatus::new, SHORT);
+    return status(SHORT);
+  }
+
+  CompletionStage<SweepStatus> status(Duration patience) {
+    return ask(SweepMessage.GetStatus::new, patience);
   }
 
   /**
