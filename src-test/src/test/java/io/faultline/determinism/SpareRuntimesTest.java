@@ -21,6 +21,9 @@ class SpareRuntimesTest {
 
           assertThat(Figures.of(new Machine(experiment).run(spares)))
               .isEqualTo(Figures.of(new Machine(experiment).run()));
+          assertThat(new Machine(experiment).withEventHash().run(spares).eventHash())
+              .isNotNull()
+              .isEqualTo(new Machine(experiment).withEventHash().run().eventHash());
         }
       }
     }

@@ -9,9 +9,9 @@ final class Foundation {
 
   private final Carriers carriers;
   private final Delivery delivery;
-  private final @Nullable DeliveryListener listener;
   private final ServiceThreads threads;
   private final List<MachineQueue> queues = new CopyOnWriteArrayList<>();
+  private @Nullable DeliveryListener listener;
 
   Foundation(
       Carriers carriers,
@@ -30,6 +30,11 @@ final class Foundation {
 
   ServiceThreads threads() {
     return threads;
+  }
+
+  /** Sets the listener of the queues that are created from now on. */
+  void listener(@Nullable DeliveryListener deliveries) {
+    listener = deliveries;
   }
 
   MachineQueue newQueue(String receiver) {

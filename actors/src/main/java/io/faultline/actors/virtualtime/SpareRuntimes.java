@@ -20,7 +20,7 @@ public final class SpareRuntimes implements AutoCloseable {
   /** Has a machine run, on a new runtime if none fits. One on which it fails is not kept. */
   public <R> R lend(VirtualRuntime.Builder settings, Function<VirtualRuntime, R> machine) {
     VirtualRuntime used = take(settings);
-    VirtualRuntime runtime = used == null ? settings.start() : used.seededBy(settings);
+    VirtualRuntime runtime = used == null ? settings.start() : used.reusedWith(settings);
     boolean kept = false;
     try {
       R result = machine.apply(runtime);

@@ -156,10 +156,10 @@ public final class VirtualRuntime implements VirtualClock, AutoCloseable {
 
     /** Whether a runtime of these settings can serve another machine afterwards. */
     boolean reusable() {
-      return listener == null && !(interleaving instanceof Interleaving.Parallel);
+      return !(interleaving instanceof Interleaving.Parallel);
     }
 
-    /** Whether other settings differ in no more than their seed. */
+    /** Whether other settings differ in no more than their seed and their listener. */
     boolean isLike(Builder other) {
       return name.equals(other.name)
           && interleaving.getClass() == other.interleaving.getClass()
@@ -368,13 +368,15 @@ public final class VirtualRuntime implements VirtualClock, AutoCloseable {
     AtomicBoolean empty = new AtomicBoolean();
     inGuardian(context -> empty.set(Guardian.machineActors(context).isEmpty()));
     foundation.forgetQueues();
+    foundation.listener(null);
     carriers.reopen();
     whoWaits = () -> NOBODY_KNOWS;
     return empty.get();
   }
 
-  VirtualRuntime seededBy(Builder settings) {
+  VirtualRuntime reusedWith(Builder settings) {
     seed = settings.seed;
+    foundation.listener(settings.listener);
     return this;
   }
 

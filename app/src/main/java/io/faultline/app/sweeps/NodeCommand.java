@@ -127,9 +127,9 @@ public final class NodeCommand implements Callable<Integer> {
     NodeSettings settings =
         node.settings(
             workers, chosen.contains(COORDINATOR) ? Optional.of(journal()) : Optional.empty());
-    PointEmulation emulation = new PointEmulation();
     boolean first = true;
-    try (Interruption interruption = new Interruption()) {
+    try (Interruption interruption = new Interruption();
+        PointEmulation emulation = new PointEmulation()) {
       while (true) {
         try (SweepSystem system = NodeOptions.start(settings, new NodeRunner(emulation))) {
           if (first) {

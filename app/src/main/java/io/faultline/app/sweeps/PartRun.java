@@ -37,12 +37,13 @@ record PartRun(Part part, Path directory, int workers, boolean fresh, CommandLin
   /** Returns the exit code. */
   int run(SweepRequest.Choice choice) throws InterruptedException {
     Path path = SweepParts.file(directory, part);
-    try (Interruption interruption = new Interruption()) {
+    try (Interruption interruption = new Interruption();
+        PointEmulation emulation = new PointEmulation()) {
       Files.createDirectories(SweepParts.folder(directory));
       try (PartFile file = PartFile.toWrite(path, part)) {
         SweepPlan plan = open(file, PartFile.Header.of(part, choice.plan()), path);
         choice.notices().forEach(this::tell);
-        boolean ended = runRest(plan, file, interruption);
+        boolean ended = runRest(emulation, plan, file, interruption);
         file.sync();
         return ended ? told(plan, file, path) : stopped(plan, file);
       }
@@ -78,11 +79,11 @@ record PartRun(Part part, Path directory, int workers, boolean fresh, CommandLin
   }
 
   /** Returns false if it is interrupted. */
-  private boolean runRest(SweepPlan plan, PartFile file, Interruption interruption)
+  private boolean runRest(
+      PointRunner runner, SweepPlan plan, PartFile file, Interruption interruption)
       throws InterruptedException, IOException {
     int[] left = part.points(plan.points()).filter(point -> !file.isDone(point)).toArray();
     AtomicInteger next = new AtomicInteger();
-    PointRunner runner = new PointEmulation();
     CompletableFuture<Void> all =
         CompletableFuture.allOf(
             IntStream.rangeClosed(1, Math.min(workers, left.length))

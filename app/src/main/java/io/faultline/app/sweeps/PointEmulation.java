@@ -1,6 +1,7 @@
 package io.faultline.app.sweeps;
 
 import io.faultline.actors.machine.Machine;
+import io.faultline.actors.virtualtime.SpareRuntimes;
 import io.faultline.config.ConfigError;
 import io.faultline.config.Experiment;
 import io.faultline.config.sweep.SweepPoint;
@@ -22,8 +23,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /** Runs a point of a sweep on a machine and reads its figures. */
-final class PointEmulation implements PointRunner {
+final class PointEmulation implements PointRunner, AutoCloseable {
 
+  private final SpareRuntimes runtimes = new SpareRuntimes();
   private final AtomicInteger running = new AtomicInteger();
   private volatile @Nullable Understood last;
 
@@ -68,9 +70,9 @@ final class PointEmulation implements PointRunner {
     }
   }
 
-  private static PointRow row(
+  private PointRow row(
       int number, String kernel, String sha256, List<String> metrics, Experiment experiment) {
-    var report = new Machine(experiment).withEventHash().run();
+    var report = new Machine(experiment).withEventHash().run(runtimes);
     Reading reading =
         Metrics.reading(
             RunResult.of(report), Metrics.meantBy(metrics), PressureMetrics.areAmong(metrics));
@@ -118,5 +120,10 @@ final class PointEmulation implements PointRunner {
       last = known;
     }
     return known;
+  }
+
+  @Override
+  public void close() {
+    runtimes.close();
   }
 }

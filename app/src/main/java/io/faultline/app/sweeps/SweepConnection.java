@@ -28,6 +28,7 @@ final class SweepConnection implements AutoCloseable {
   /** Longer than another coordinator takes to take over. */
   private static final long SILENCE_SECONDS = 180;
 
+  private final PointEmulation emulation;
   private final Callable<SweepSystem> again;
   private final boolean remote;
   private final String place;
@@ -48,7 +49,12 @@ final class SweepConnection implements AutoCloseable {
   }
 
   private SweepConnection(
-      SweepSystem system, Callable<SweepSystem> again, boolean remote, String place) {
+      PointEmulation emulation,
+      SweepSystem system,
+      Callable<SweepSystem> again,
+      boolean remote,
+      String place) {
+    this.emulation = emulation;
     this.system = system;
     this.again = again;
     this.remote = remote;
@@ -73,8 +79,10 @@ final class SweepConnection implements AutoCloseable {
               + Failures.oneLine(e.getMessage()),
           e);
     }
+    PointEmulation emulation = new PointEmulation();
     return new SweepConnection(
-        SweepSystem.local(journal, workers, new PointEmulation()),
+        emulation,
+        SweepSystem.local(journal, workers, emulation),
         () -> {
           throw new UnwritableOutput("the sweep's actor system stopped unexpectedly");
         },
@@ -89,13 +97,19 @@ final class SweepConnection implements AutoCloseable {
    */
   static SweepConnection joined(NodeSettings settings, Interruption interruption)
       throws InterruptedException {
+    PointEmulation emulation = new PointEmulation();
     return new SweepConnection(
-        join(settings, interruption), () -> join(settings, interruption), true, "the cluster");
+        emulation,
+        join(settings, emulation, interruption),
+        () -> join(settings, emulation, interruption),
+        true,
+        "the cluster");
   }
 
-  private static SweepSystem join(NodeSettings settings, Interruption interruption)
+  private static SweepSystem join(
+      NodeSettings settings, PointEmulation emulation, Interruption interruption)
       throws InterruptedException {
-    SweepSystem system = NodeOptions.start(settings, new PointEmulation());
+    SweepSystem system = NodeOptions.start(settings, emulation);
     String nodes = String.join(", ", settings.join().stream().map(Object::toString).toList());
     long givenUpAt = System.nanoTime() + TimeUnit.SECONDS.toNanos(JOIN_SECONDS);
     while (!system.hasJoined()) {
@@ -235,5 +249,6 @@ final class SweepConnection implements AutoCloseable {
     } else {
       system.close();
     }
+    emulation.close();
   }
 }

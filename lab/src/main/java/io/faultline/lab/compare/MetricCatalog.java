@@ -23,8 +23,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /** The unit, direction and column of every metric, as its {@link Measured} declares them. */
 final class MetricCatalog {
@@ -126,9 +124,24 @@ final class MetricCatalog {
       return pattern::equals; // each run of a sweep tests hundreds of names
     }
     String[] parts = pattern.split("\\*", -1);
-    Pattern whole =
-        Pattern.compile(Arrays.stream(parts).map(Pattern::quote).collect(Collectors.joining(".*")));
-    return name -> name.startsWith(parts[0]) && whole.matcher(name).matches();
+    return name -> hasInOrder(name, parts);
+  }
+
+  /** Whether a name starts with the first part, ends with the last, and has the rest between. */
+  private static boolean hasInOrder(String name, String[] parts) {
+    String last = parts[parts.length - 1];
+    if (!name.startsWith(parts[0]) || !name.endsWith(last)) {
+      return false;
+    }
+    int from = parts[0].length();
+    for (int i = 1; i < parts.length - 1; i++) {
+      int at = name.indexOf(parts[i], from);
+      if (at < 0) {
+        return false;
+      }
+      from = at + parts[i].length();
+    }
+    return from <= name.length() - last.length();
   }
 
   private void addType(Place place, Type type, List<Measured> declared) {
