@@ -127,6 +127,7 @@ public final class Metrics {
     figures.keySet().removeIf(name -> name.startsWith("timeline.") || name.startsWith("evidence."));
     figures.put(PressureMetrics.PRESSURE, summary.pressure().machine().someShare());
     PressureMetrics.addKills(report, figures);
+    figures.keySet().removeIf(wanted.negate());
     // a wildcard selects in this order, and new columns come last
     for (String name : figures.keySet().stream().filter(Metrics::isValidAfterKill).toList()) {
       figures.put(name, Objects.requireNonNull(figures.remove(name)));
@@ -184,7 +185,15 @@ public final class Metrics {
   /** Whether one of the patterns means a name. */
   public static Predicate<String> meantBy(List<String> patterns) {
     List<Predicate<String>> each = patterns.stream().map(Metrics::meant).toList();
-    return name -> each.stream().anyMatch(pattern -> pattern.test(name));
+    return name -> {
+      for (Predicate<String> pattern :
+          each) { // a stream is too slow for the thousands of names of each run
+        if (pattern.test(name)) {
+          return true;
+        }
+      }
+      return false;
+    };
   }
 
   /**
