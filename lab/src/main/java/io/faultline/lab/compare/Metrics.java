@@ -185,9 +185,9 @@ public final class Metrics {
   /** Whether one of the patterns means a name. */
   public static Predicate<String> meantBy(List<String> patterns) {
     List<Predicate<String>> each = patterns.stream().map(Metrics::meant).toList();
+    // A stream is too slow for the thousands of names that each run has.
     return name -> {
-      for (Predicate<String> pattern :
-          each) { // a stream is too slow for the thousands of names of each run
+      for (Predicate<String> pattern : each) {
         if (pattern.test(name)) {
           return true;
         }
