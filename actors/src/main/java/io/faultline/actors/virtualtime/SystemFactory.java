@@ -35,6 +35,10 @@ final class SystemFactory {
             actor.default-blocking-io-dispatcher.executor = "%1$s.ServiceExecutor"
             loggers-dispatcher = "akka.actor.internal-dispatcher"
 
+            # These are in real time too. A run must not fail because its host is overloaded.
+            logger-startup-timeout = 1d
+            actor.creation-timeout = 1d
+
             # Nothing leaves the machine: no serializers, which a cluster has many of, and no receptionist.
             library-extensions = []
             actor.typed.library-extensions = []
