@@ -72,7 +72,7 @@ public final class NodeCommand implements Callable<Integer> {
 
   @Option(
       names = "--roles",
-      paramLabel = "ROLE,...",
+      paramLabel = "ROLE",
       split = ",",
       description = {
         "A worker executes runs. A coordinator assigns runs and records the results in"

@@ -36,6 +36,7 @@ final class PartFile implements AutoCloseable {
       new ObjectMapper()
           .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
           .enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
+          .enable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
           .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
   private static final String BEGINNING = "{\"part\":";
   private static final long SYNC_NANOS = TimeUnit.SECONDS.toNanos(3);
@@ -62,20 +63,34 @@ final class PartFile implements AutoCloseable {
       if (results != other.results) {
         return Optional.of("different builds of Faultline " + plan.version());
       }
-      return isSameSweep(other.plan) ? Optional.empty() : Optional.of("different sweeps");
+      return plan.id().equals(other.plan.id())
+          ? Optional.empty()
+          : difference(other.plan).map(what -> "different sweeps (" + what + ")");
     }
 
-    /** The ID also depends on how the path of the sweep file was typed. */
-    private boolean isSameSweep(SweepPlan other) {
-      return plan.id().equals(other.id())
-          || (SweepSpec.parse(plan.text()).sameAs(SweepSpec.parse(other.text()))
-              && SweepClasses.storedIn(plan.text()).equals(SweepClasses.storedIn(other.text()))
-              && SweepTraces.storedIn(plan.text()).equals(SweepTraces.storedIn(other.text())));
+    /** The IDs may differ only in how the path of the sweep file was typed. */
+    private Optional<String> difference(SweepPlan other) {
+      if (!plan.name().equals(other.name())) {
+        return Optional.of(plan.name() + " and " + other.name());
+      }
+      if (!SweepSpec.parse(plan.text()).sameAs(SweepSpec.parse(other.text()))) {
+        return Optional.of("their settings or paths differ");
+      }
+      if (!SweepClasses.storedIn(plan.text()).equals(SweepClasses.storedIn(other.text()))) {
+        return Optional.of("a class differs");
+      }
+      return SweepTraces.storedIn(plan.text()).equals(SweepTraces.storedIn(other.text()))
+          ? Optional.empty()
+          : Optional.of("a trace differs");
     }
   }
 
-  /** A run. Its row has no names for its figures if they are those of the last row that has any. */
-  record Line(PointRow row, PointRun run) {}
+  /**
+   * A run. Its row has no names for its figures if they are those of the last row that has any.
+   *
+   * @param metricsHash of those names, so that a row does not get others if lines are rearranged
+   */
+  record Line(PointRow row, PointRun run, int metricsHash) {}
 
   private final Path path;
   private final Part part;
@@ -85,6 +100,7 @@ final class PartFile implements AutoCloseable {
   private String[] metrics = {};
   private int points;
   private int failed;
+  private String firstFailure = "";
   private long read;
   private long valid;
   private long syncedAt = System.nanoTime();
@@ -165,13 +181,14 @@ final class PartFile implements AutoCloseable {
       if (row.metrics().length == 0 && row.figures().length > 0) {
         row = row.named(metrics);
       }
-      if (row.metrics().length != row.figures().length) {
+      if (row.metrics().length != row.figures().length
+          || Arrays.hashCode(row.metrics()) != line.metricsHash()) {
         return null;
       }
       valid = read;
       if (!done.get(row.point() / part.count())) {
         count(row);
-        return new Line(row, line.run());
+        return new Line(row, line.run(), line.metricsHash());
       }
       metrics = row.metrics().length == 0 ? metrics : row.metrics();
     }
@@ -188,7 +205,9 @@ final class PartFile implements AutoCloseable {
 
   private void count(PointRow row) {
     done.set(row.point() / part.count());
-    failed += row.failed() ? 1 : 0;
+    if (row.failed() && failed++ == 0) {
+      firstFailure = "run " + row.point() + " failed: " + row.error();
+    }
     metrics = row.metrics().length == 0 ? metrics : row.metrics();
   }
 
@@ -205,7 +224,7 @@ final class PartFile implements AutoCloseable {
       line.write(buffer.array(), from, to - from);
       buffer.position(ends ? to + 1 : to);
       read += buffer.position() - from;
-      if (ends && line.size() > "\r".length()) {
+      if (ends && !line.toString(StandardCharsets.ISO_8859_1).isBlank()) {
         return line.toByteArray();
       }
     }
@@ -245,7 +264,9 @@ final class PartFile implements AutoCloseable {
   synchronized void add(PointResult result) throws IOException {
     PointRow row = result.row();
     boolean known = Arrays.equals(row.metrics(), metrics);
-    write(new Line(known ? row.named(new String[0]) : row, result.run()));
+    write(
+        new Line(
+            known ? row.named(new String[0]) : row, result.run(), Arrays.hashCode(row.metrics())));
     count(row);
     if (System.nanoTime() - syncedAt > SYNC_NANOS) {
       sync();
@@ -279,6 +300,11 @@ final class PartFile implements AutoCloseable {
 
   synchronized int failed() {
     return failed;
+  }
+
+  /** Which run failed first, and why. It is valid if one has failed. */
+  synchronized String firstFailure() {
+    return firstFailure;
   }
 
   @Override

@@ -2,6 +2,7 @@ package io.faultline.app.sweeps;
 
 import io.faultline.app.console.Progress;
 import io.faultline.config.ConfigError;
+import io.faultline.lab.output.Failures;
 import io.faultline.lab.output.ResultDirectory;
 import io.faultline.lab.output.ShellWords;
 import io.faultline.sweep.PointResult;
@@ -142,6 +143,9 @@ record PartRun(Part part, Path directory, int workers, boolean fresh, CommandLin
   }
 
   private int told(SweepPlan plan, PartFile file, Path path) {
+    if (file.failed() > 0) {
+      tell(Failures.oneLine(file.firstFailure()));
+    }
     PrintWriter out = commandLine.getOut();
     out.println(
         "sweep %s, part %s: %d %s, %d failed"

@@ -182,10 +182,12 @@ public final class SweepCommand implements Callable<Integer> {
     }
     SweepRequest.Choice choice = SweepRequest.read(sweep, false).started();
     ResultDirectory.at(out, ResultFiles.SWEEP); // says what is wrong with it
-    if (SweepDirectory.wasUsed(run.directory()) && SweepParts.in(run.directory()).isEmpty()) {
+    Optional<SweepParts> others = SweepParts.in(run.directory());
+    if (others.isEmpty() && SweepDirectory.wasUsed(run.directory())) {
       throw new ConfigError(
-          run.directory() + " has a sweep that was not run in parts\nchoose another directory");
+          run.directory() + " already has a whole sweep\nchoose another directory");
     }
+    others.ifPresent(parts -> parts.checkDivision(run.part()));
     return run.run(choice);
   }
 

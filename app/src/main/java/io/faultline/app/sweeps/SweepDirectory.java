@@ -62,7 +62,11 @@ public final class SweepDirectory implements AutoCloseable {
 
   /** Whether a sweep has been started with this directory, locally or on a cluster. */
   static boolean wasUsed(Path directory) {
-    return Files.exists(directory.resolve(JOURNAL)) || Files.exists(directory.resolve(STATUS));
+    return hasJournal(directory) || Files.exists(directory.resolve(STATUS));
+  }
+
+  static boolean hasJournal(Path directory) {
+    return Files.exists(directory.resolve(JOURNAL));
   }
 
   /** Whether a process has the directory just now. */

@@ -1,6 +1,7 @@
 package io.faultline.app.sweeps;
 
 import io.faultline.config.ConfigError;
+import io.faultline.config.sweep.SweepSpec;
 import io.faultline.lab.output.Failures;
 import io.faultline.lab.output.ResultDirectory;
 import io.faultline.lab.output.ResultFiles;
@@ -82,15 +83,15 @@ final class SweepParts {
    * @throws ConfigError if a part is missing or unfinished, or does not belong with the others
    */
   void merge(Consumer<String> tell) {
-    if (isMerged()) {
-      return;
-    }
     Survey survey = survey();
     SweepPlan plan = survey.plan();
+    if (plan != null && isMerged(plan)) {
+      return;
+    }
     if (plan == null || survey.done() < plan.points()) {
       throw new ConfigError(incomplete(survey));
     }
-    ResultDirectory.at(directory.toString(), ResultFiles.SWEEP); // refuses the user's own files
+    checkBeforeDiscarding(plan);
     try (SweepDirectory merged =
         SweepDirectory.take(directory)
             .orElseThrow(() -> new ConfigError("another process is merging " + directory))) {
@@ -110,11 +111,47 @@ final class SweepParts {
                 directory.resolve(SweepDirectory.CSV)));
   }
 
+  private void checkBeforeDiscarding(SweepPlan plan) {
+    if (SweepDirectory.hasJournal(directory)) {
+      throw new ConfigError(
+          directory
+              + " also has a sweep that was not run in parts\nmove its folder parts into another directory");
+    }
+    try {
+      ResultDirectory.at(directory.toString(), ResultFiles.SWEEP); // refuses the user's own files
+    } catch (ConfigError e) {
+      throw new ConfigError(String.valueOf(e.getMessage()).replaceFirst("^--out ", ""), e);
+    }
+    try {
+      SweepSpec.parse(plan.text()).asItIs();
+    } catch (ConfigError e) {
+      throw new ConfigError(
+          Failures.oneLine(e.getMessage())
+              + "\nmerging reads the experiment, so run it where the parts were run",
+          e);
+    }
+  }
+
+  /**
+   * Refuses a part that could never be merged with those that are here.
+   *
+   * @throws ConfigError if these divide a sweep in another way
+   */
+  void checkDivision(Part part) {
+    if (parts.stream().noneMatch(other -> other.count() == part.count())) {
+      throw new ConfigError(
+          "%s has a sweep in %d parts, not %d\nkeep that number, or choose another directory"
+              .formatted(directory, parts.get(0).count(), part.count()));
+    }
+  }
+
   /** The evidence is stored last, so a merge that was killed is repeated. */
-  private boolean isMerged() {
+  private boolean isMerged(SweepPlan plan) {
     Path status = directory.resolve(SweepDirectory.STATUS);
     try {
-      if (!Files.exists(directory.resolve(SweepDirectory.CSV)) || !SweepEvidence.isIn(status)) {
+      if (!Files.exists(directory.resolve(SweepDirectory.CSV))
+          || !SweepEvidence.isIn(status)
+          || StatusFile.done(directory, plan.id()) != plan.points()) {
         return false;
       }
       FileTime merged = Files.getLastModifiedTime(status);
@@ -167,7 +204,7 @@ final class SweepParts {
 
   private ConfigError mixed(Part one, Part other, String what) {
     return new ConfigError(
-        "%s: %s and %s are of %s\nremove the files that do not belong, or repeat their parts with --fresh"
+        "%s: %s and %s are of %s\nremove the files that do not belong, and run the missing parts"
             .formatted(folder(directory), one.fileName(), other.fileName(), what));
   }
 
@@ -180,8 +217,10 @@ final class SweepParts {
       said.add("unfinished: " + ranges(survey.unfinished()));
     }
     int count = parts.get(0).count();
-    return "%s: not all %d parts are done (%s)\nwait for them, or run each with --part I/%d"
-        .formatted(directory, count, String.join("; ", said), count);
+    BitSet left = (BitSet) survey.missing().clone();
+    left.or(survey.unfinished());
+    return "%s: not all %d parts are done (%s)\nwait for them, or run each with --part I/%d (on Slurm, --array=%s)"
+        .formatted(directory, count, String.join("; ", said), count, ranges(left));
   }
 
   /** Numbers as {@code sbatch --array} takes them, such as {@code 2,5-7}. */

@@ -105,7 +105,8 @@ public final class SweepStatusCommand implements Callable<Integer> {
     }
     boolean complete = status.phase() == SweepStatus.Phase.COMPLETE;
     TextTable table = new TextTable().left("sweep").left(status.name());
-    table.row("state", complete ? "complete" : state);
+    boolean waits = state.equals(RUNNING) && status.workers() == 0;
+    table.row("state", complete ? "complete" : waits ? "waiting for a worker" : state);
     table.row("done", status.done() + " of " + status.points());
     table.row("failed", status.failed());
     table.row("duplicates dropped", status.dropped());

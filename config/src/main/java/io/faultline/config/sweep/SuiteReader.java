@@ -27,7 +27,7 @@ import java.util.Optional;
 /** Reads the workloads that a suite or a sweep lists. */
 public final class SuiteReader {
 
-  private static final String WORKLOADS = "workloads";
+  static final String WORKLOADS = "workloads";
   private static final String NAME = "name";
   private static final String EXPERIMENT = SweepSpec.EXPERIMENT;
 

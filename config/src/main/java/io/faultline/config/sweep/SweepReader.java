@@ -95,10 +95,7 @@ public final class SweepReader {
     Path file = HoconFile.pathOf(presetOrFile);
     if (!presetOrFile.contains("/") && !presetOrFile.contains(".") && !file.toFile().exists()) {
       if (Suites.isBundled(presetOrFile)) {
-        throw new ConfigError(
-            presetOrFile
-                + " is a suite, not a sweep; write a sweep file with axes.experiment = "
-                + presetOrFile);
+        throw isASuite(presetOrFile);
       }
       throw new ConfigError(
           "there is no preset or file named "
@@ -111,8 +108,16 @@ public final class SweepReader {
     }
     Path parent = file.getParent();
     Config config = ExperimentReader.parseFile(file, bundled);
+    if (config.root().containsKey(SuiteReader.WORKLOADS) && !config.root().containsKey(AXES)) {
+      throw isASuite(presetOrFile);
+    }
     return new SweepReader(presetOrFile, parent == null ? Path.of("") : parent, config, bundled)
         .spec(ExperimentReader.nameOf(file));
+  }
+
+  private static ConfigError isASuite(String name) {
+    return new ConfigError(
+        name + " is a suite, not a sweep; write a sweep file with axes.experiment = " + name);
   }
 
   private SweepSpec spec(String name) {

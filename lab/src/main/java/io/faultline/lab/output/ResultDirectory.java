@@ -4,6 +4,7 @@ import io.faultline.config.ConfigError;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -292,7 +293,9 @@ public final class ResultDirectory {
                 ? "no such directory"
                 : e instanceof FileSystemException system && system.getReason() != null
                     ? system.getReason()
-                    : String.valueOf(e.getMessage());
+                    : e instanceof FileAlreadyExistsException file
+                        ? file.getFile() + " is in the way"
+                        : String.valueOf(e.getMessage());
     return new UnwritableOutput("cannot write to " + target + ": " + why, e);
   }
 }

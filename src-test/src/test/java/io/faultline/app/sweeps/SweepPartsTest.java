@@ -10,6 +10,9 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -103,7 +106,8 @@ class SweepPartsTest {
     byte[] whole = Files.readAllBytes(file("1-of-3"));
     Files.write(file("1-of-3"), Arrays.copyOf(whole, whole.length - 10));
     Files.write(file("2-of-3"), Arrays.copyOf(Files.readAllBytes(file("2-of-3")), 100));
-    assertThat(report().err()).contains("not all 3 parts are done (missing: 2; unfinished: 1)");
+    assertThat(report().err())
+        .contains("not all 3 parts are done (missing: 2; unfinished: 1)", "--array=1-2");
     assertThat(typed("sweep-status", out.toString()).out()).contains("4 of 8");
 
     assertThat(part("1/3").err()).contains("2 of 3 runs are already done");
@@ -121,9 +125,17 @@ class SweepPartsTest {
             + "axes.vm.page-cluster = [3, 0, 99]\nseeds = 2");
 
     assertThat(List.of(part("1/2"), part("2/2")))
-        .allMatch(run -> run.exitCode() == 1 && run.out().contains("6 runs, 2 failed"));
+        .allMatch(run -> run.exitCode() == 1 && run.out().contains("6 runs, 2 failed"))
+        .allMatch(run -> run.err().matches("(?s).*run \\d+ failed: .*page-cluster.*"));
 
     assertSameAsALocalSweep();
+  }
+
+  @Test
+  void aSuiteFileIsToldHowToBecomeASweep() throws IOException {
+    sweep("workloads = [sort]");
+
+    assertThat(part("1/2").err()).contains("is a suite, not a sweep", "axes.experiment = ");
   }
 
   @Test
@@ -147,8 +159,59 @@ class SweepPartsTest {
     assertThat(part("2/2", "--fresh").err()).contains("discarded 4 runs of s");
     assertThat(report().err()).contains("1-of-2.jsonl and 2-of-2.jsonl are of different sweeps");
 
-    parts("1/3");
+    assertThat(part("1/3").err()).contains("has a sweep in 2 parts, not 3");
+    Files.createFile(file("1-of-3"));
     assertThat(report().err()).contains("different divisions");
+  }
+
+  @Test
+  void aMergeThatLacksTheTraceKeepsTheResults() throws IOException {
+    Path trace = Files.writeString(directory.resolve("pages.txt"), "1\n2\n3\n");
+    Files.writeString(
+        directory.resolve("e.conf"),
+        """
+        machine.memory = 16MiB, devices.d.model = nvme, swap.a { device = d, size = 1MiB }
+        processes.p { trace = pages.txt, format = page-list }
+        """);
+    sweep("experiment = e.conf, seeds = 2");
+    parts("1/1");
+    report();
+    Files.writeString(trace, "4\n");
+    assertThat(part("1/1").err()).contains("a trace differs");
+    Files.delete(trace);
+    Files.writeString(file("1-of-1"), "\n", StandardOpenOption.APPEND);
+
+    assertThat(report().err()).contains("pages.txt", "run it where the parts were run");
+    assertThat(out.resolve("results.csv")).isNotEmptyFile();
+  }
+
+  @Test
+  void olderPartsOfAnotherSweepAreMergedButNeverOverAWholeSweep() throws IOException {
+    parts("1/1");
+    Path older = Files.move(file("1-of-1"), directory.resolve("older"));
+    sweep(Files.readString(sweep).replace("seeds = 4", "seeds = 2"));
+    parts("1/1");
+    assertThat(report().out()).startsWith("4 runs");
+
+    Files.move(older, file("1-of-1"), StandardCopyOption.REPLACE_EXISTING);
+    Path journal = Files.createDirectory(out.resolve("journal"));
+    assertThat(report().err()).contains("also has a sweep that was not run in parts");
+    Files.delete(journal);
+    assertThat(report().out()).startsWith("8 runs");
+  }
+
+  @Test
+  void aRowNeverGetsTheMetricNamesOfAnotherWorkload() throws IOException {
+    sweep(
+        "experiment = [{ name = a, experiment %s }, { name = b, experiment %s }]\nseeds = 2"
+            .formatted(TINY, TINY.replace("processes.p", "processes.q")));
+    part("1/1", "--cores", "1");
+    List<String> lines = new ArrayList<>(Files.readAllLines(file("1-of-1")));
+    assertThat(lines.remove(3)).contains("tasks.q.t.pgmajfault");
+    Files.write(file("1-of-1"), lines);
+
+    assertThat(part("1/1").err()).contains("2 of 4 runs are already done");
+    assertSameAsALocalSweep();
   }
 
   @Test
@@ -165,7 +228,7 @@ class SweepPartsTest {
   void aPartWithWindowsLineEndsAndBlankLinesIsRead() throws IOException {
     parts("1/1");
     Files.writeString(
-        file("1-of-1"), "\uFEFF" + Files.readString(file("1-of-1")).replace("\n", "\r\n\r\n"));
+        file("1-of-1"), "\uFEFF" + Files.readString(file("1-of-1")).replace("\n", "\r\n  \r\n"));
 
     assertThat(report().out()).startsWith("8 runs");
   }
