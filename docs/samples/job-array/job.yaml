@@ -1,4 +1,5 @@
-# Runs a sweep in 10 parts. Set the image, and a claim with the access mode ReadWriteMany that has my-sweep.conf.
+# Runs a sweep in 10 parts, on Kubernetes 1.29 or newer. Set the image, and a claim with the access mode ReadWriteMany that has
+# my-sweep.conf. User 1000 must be able to write to the volume, because many shared file systems ignore fsGroup.
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -7,13 +8,18 @@ spec:
   completionMode: Indexed
   completions: 10 # the same as PARTS below
   parallelism: 10
-  backoffLimit: 20
+  backoffLimitPerIndex: 3 # a part that fails does not stop the others
   podFailurePolicy:
     rules:
       # An evicted or preempted pod is replaced, and the new one resumes its part.
       - action: Ignore
         onPodConditions:
           - type: DisruptionTarget
+      # A failed run (1) or invalid input (2) would only fail again.
+      - action: FailIndex
+        onExitCodes:
+          operator: In
+          values: [1, 2]
   template:
     spec:
       restartPolicy: Never
@@ -22,7 +28,7 @@ spec:
         fsGroup: 1000
       containers:
         - name: part
-          image: faultline
+          image: registry.example.com/faultline:VERSION # a fixed tag, because all parts need the same version
           workingDir: /data
           # Kubernetes counts from 0, and --part from 1.
           command: [sh, -c, 'exec faultline sweep my-sweep.conf --out batch --part "$((JOB_COMPLETION_INDEX + 1))/$PARTS"']
