@@ -55,6 +55,9 @@ public final class SweepCommand implements Callable<Integer> {
 
   private static final long EVERY_MILLIS = 200;
 
+  /** A question to another process costs both of them milliseconds of CPU time. */
+  private static final long REMOTE_EVERY_MILLIS = 1000;
+
   @Parameters(
       paramLabel = "PRESET|FILE",
       description = "A bundled sweep (see 'faultline list') or a sweep file.")
@@ -150,6 +153,7 @@ public final class SweepCommand implements Callable<Integer> {
       }
       begin(accepted, plan, directory, err);
       choice.notices().forEach(notice -> tell(err, notice));
+      long pause = connection.isRemote() ? REMOTE_EVERY_MILLIS : EVERY_MILLIS;
       try (StatusFile file = new StatusFile(directory.file(SweepDirectory.STATUS));
           SweepProgress progress =
               new SweepProgress(err, submitted(plan, before), connection.isRemote())) {
@@ -158,7 +162,7 @@ public final class SweepCommand implements Callable<Integer> {
           status = progress.status();
           file.write(status);
         } while (status.phase() != SweepStatus.Phase.COMPLETE
-            && !interruption.await(EVERY_MILLIS, TimeUnit.MILLISECONDS));
+            && !interruption.await(pause, TimeUnit.MILLISECONDS));
       }
       if (status.phase() != SweepStatus.Phase.COMPLETE) {
         tell(err, stopped(plan, connection.isRemote()));
