@@ -13,6 +13,7 @@ import io.faultline.lab.advise.Outline;
 import io.faultline.lab.advise.Reply;
 import io.faultline.lab.advise.SearchProgress;
 import io.faultline.lab.advise.Subject;
+import io.faultline.lab.advise.Tuning;
 import io.faultline.lab.compare.ScaleChoice;
 import io.faultline.lab.output.ShellWords;
 import java.nio.file.Path;
@@ -160,7 +161,7 @@ final class Inquiry implements Jobs.Job {
       return null;
     }
     return Draft.of(reader)
-        .with(reply.settings(), limits)
+        .with(Tuning.byHand(reply.settings(), reader.read()), limits)
         .flatMap(draft -> Settings.between(reader, draft.reader(), limits))
         .orElse(null);
   }

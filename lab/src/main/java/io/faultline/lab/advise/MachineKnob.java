@@ -188,6 +188,13 @@ enum MachineKnob implements Knob {
     return settings;
   }
 
+  /** Recommended settings in which the new zram device, if there is one, has another name. */
+  static List<String> renamingZram(List<String> settings, String zramName, Experiment before) {
+    String advised = "\\b" + unusedName(ADVISED_ZRAM, before) + "\\b";
+    String other = unusedName(zramName, before);
+    return settings.stream().map(setting -> setting.replaceAll(advised, other)).toList();
+  }
+
   /** A saved experiment may have the device that an earlier change added. */
   private static String unusedName(String wanted, Experiment experiment) {
     List<String> used = experiment.devices().stream().map(DeviceSpec::name).toList();
