@@ -62,6 +62,7 @@ class ArchitectureTest {
                     "scaling",
                     "sweep",
                     "host",
+                    "diagnosis",
                     "pasted")
                 .sharing("io.faultline.config.ConfigError"))
         .check(PRODUCTION);

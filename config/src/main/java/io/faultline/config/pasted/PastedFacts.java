@@ -2,6 +2,7 @@ package io.faultline.config.pasted;
 
 import io.faultline.config.PastedNames;
 import io.faultline.config.Sizes;
+import io.faultline.config.diagnosis.Signs;
 import io.faultline.config.hocon.Quantity;
 import io.faultline.config.hocon.SkippedSetting;
 import java.util.ArrayList;
@@ -63,6 +64,9 @@ final class PastedFacts {
   private final Set<String> notes = new LinkedHashSet<>();
   private final List<SkippedSetting> skipped = new ArrayList<>();
   private int added;
+
+  /** The figures and kills that the files show. */
+  final Signs signs = new Signs();
 
   /** The cgroups of units, where a file tells them. Empty for a unit of another systemd. */
   final Map<String, String> cgroups = new TreeMap<>();

@@ -1,0 +1,38 @@
+package io.faultline.config.diagnosis;
+
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What is wrong with a machine.
+ *
+ * @param machine its figures at the time of the trouble, as far as they are known
+ * @param cgroup the figures of the cgroup in which the trouble is; empty if it is the machine's
+ * @param kill the kill that is explained
+ * @param culprit the process that holds the memory, which need not be the victim
+ * @param sentences the cause first, and then the figures that show it
+ * @param remedy what helps against this cause, in sentences and without any emulation
+ * @param command whose output would decide; empty if the evidence does
+ */
+public record Diagnosis(
+    State state,
+    Reading machine,
+    Optional<Reading> cgroup,
+    Optional<KillReport> kill,
+    Optional<Occupant> culprit,
+    List<String> sentences,
+    List<String> remedy,
+    Optional<String> command) {
+
+  public static Diagnosis of(Signs signs) {
+    return new Diagnosis(
+        State.UNDECIDED,
+        Reading.of(Reading.MACHINE),
+        Optional.empty(),
+        signs.kills().stream().findFirst(),
+        Optional.empty(),
+        List.of(),
+        List.of(),
+        Optional.empty());
+  }
+}
