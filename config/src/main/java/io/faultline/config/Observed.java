@@ -1,13 +1,18 @@
 package io.faultline.config;
 
+import io.faultline.config.diagnosis.Gauge;
+import io.faultline.config.diagnosis.Occupant;
+import io.faultline.config.diagnosis.Reading;
 import io.faultline.config.hocon.Section;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * What a real machine did while a snapshot was taken. It does not affect the emulation, so it is
@@ -23,6 +28,8 @@ import java.util.TreeMap;
  * @param memTotalPages MemTotal, which includes memory that the workload cannot use
  * @param kernelLacks the features that the kernel was built without
  * @param notes what the snapshot has guessed or left out, in complete sentences
+ * @param readings the gauges of the machine and its cgroups; empty in snapshots of earlier releases
+ * @param occupants the largest processes
  */
 public record Observed(
     double seconds,
@@ -37,7 +44,9 @@ public record Observed(
     SortedMap<String, String> cgroups,
     OptionalLong memTotalPages,
     List<String> kernelLacks,
-    List<String> notes) {
+    List<String> notes,
+    List<Reading> readings,
+    List<Occupant> occupants) {
 
   private static final String KEY = "observed";
 
@@ -46,6 +55,8 @@ public record Observed(
     cgroups = Collections.unmodifiableSortedMap(new TreeMap<>(cgroups));
     kernelLacks = List.copyOf(kernelLacks);
     notes = List.copyOf(notes);
+    readings = List.copyOf(readings);
+    occupants = List.copyOf(occupants);
   }
 
   static Optional<Observed> read(Section root) {
@@ -69,7 +80,36 @@ public record Observed(
                 ? OptionalLong.of(section.pages("mem-total", 1, Long.MAX_VALUE / 4096))
                 : OptionalLong.empty(),
             lines(section, "kernel-lacks"),
-            lines(section, "notes")));
+            lines(section, "notes"),
+            rows(section, "readings").map(Observed::reading).toList(),
+            rows(section, "occupants").map(Observed::occupant).toList()));
+  }
+
+  /** The key of a gauge in a reading. */
+  public static String keyOf(Gauge gauge) {
+    return gauge.name().toLowerCase(Locale.ROOT).replace('_', '-');
+  }
+
+  private static Stream<Section> rows(Section section, String key) {
+    return section.has(key) ? section.list(key).stream() : Stream.empty();
+  }
+
+  private static Reading reading(Section row) {
+    Reading reading = Reading.of(String.join(" ", lines(row, "cgroup")));
+    for (Gauge gauge : Gauge.values()) {
+      if (row.has(keyOf(gauge))) {
+        reading = reading.with(gauge, row.real(keyOf(gauge), 0, false, 1e19));
+      }
+    }
+    return reading;
+  }
+
+  private static Occupant occupant(Section row) {
+    return new Occupant(
+        String.join(" ", lines(row, "name")),
+        counter(row, "pid"),
+        counter(row, "resident"),
+        counter(row, "swap"));
   }
 
   /** The file may come from elsewhere, and this text is printed. */

@@ -161,6 +161,8 @@ public final class RandomExperiment {
               "seconds = 2.5, pgmajfault = 90, pswpin = 400, pswpout = 300, zswpin = 5",
               "zswpout = 7, workingset-refault-file = 20, pressure-some = 1.5, pressure-full = 1",
               "mem-total = 8GiB, kernel-lacks = zswap, notes = \"The drive is a guess.\"",
+              "readings = [{ total = 8589934592 }]",
+              "occupants = [{ name = a, pid = 7, resident = 4096, swap = 0 }]",
               "cgroups { g0 = \"/system.slice/a.service\" }"));
     }
   }

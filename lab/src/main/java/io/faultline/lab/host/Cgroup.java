@@ -99,7 +99,7 @@ record Cgroup(SystemFiles files, String path) {
   }
 
   /** Empty for {@code max}, and for the 19 digits that mean the same in version 1. */
-  private Optional<Long> kib(String name) {
+  Optional<Long> kib(String name) {
     return files.number(file(name)).map(bytes -> bytes / 1024);
   }
 

@@ -7,6 +7,8 @@ import java.util.regex.Pattern;
 /** Named numbers, as in vmstat, meminfo, status and memory.stat. A missing one reads as 0. */
 record Counters(Map<String, Long> values) {
 
+  static final Counters NONE = new Counters(Map.of());
+
   private static final Pattern ROW = Pattern.compile("(?m)^([\\w()]+):?[ \\t]+([0-9]{1,18})\\b");
 
   static Counters parse(String text) {

@@ -1,6 +1,7 @@
 package io.faultline.lab.host;
 
 import io.faultline.config.ConfigError;
+import io.faultline.config.diagnosis.Occupant;
 import io.faultline.config.host.Setting;
 import java.util.Collection;
 import java.util.Comparator;
@@ -61,6 +62,18 @@ record Focus(List<Long> pids, List<String> cgroupPaths, long ownPid) {
   List<ProcessSample> measurable(Sample sample) {
     boolean unnamed = pids.isEmpty() && cgroupPaths.isEmpty();
     return (unnamed ? namedAndLargest(sample) : named(sample).distinct()).toList();
+  }
+
+  List<Occupant> occupants(Sample sample) {
+    return largest(others(sample))
+        .map(
+            each ->
+                new Occupant(
+                    Setting.printable(each.name()),
+                    each.pid(),
+                    1024 * each.footprint().resident(),
+                    1024 * each.footprint().swapped()))
+        .toList();
   }
 
   private static Stream<ProcessSample> largest(Collection<ProcessSample> processes) {

@@ -60,6 +60,11 @@ record Observation(Sample before, Sample after, Map<Long, WorkingSet> workingSet
     return after.vmstat().since(before.vmstat()).get("pgscan_kswapd") > 0;
   }
 
+  /** How the counters of the machine or a cgroup have grown. */
+  Counters growth(String scope) {
+    return after.scope(scope).since(before.scope(scope));
+  }
+
   Counters stallMicros() {
     return after.stalls().since(before.stalls());
   }

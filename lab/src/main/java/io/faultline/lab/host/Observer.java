@@ -2,6 +2,7 @@ package io.faultline.lab.host;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,6 +22,11 @@ record Observer(SystemFiles files, Pause pause) {
 
   /** The shares of the observation after which working sets are read. */
   private static final List<Double> SHARES = List.of(0.125, 0.25, 0.5, 1.0);
+
+  static Observer ofRunningMachine() {
+    return new Observer(
+        new SystemFiles(Path.of("/")), time -> Thread.sleep(Math.round(1000 * time)));
+  }
 
   /** Only reads. */
   Observation observe(double seconds) throws InterruptedException {

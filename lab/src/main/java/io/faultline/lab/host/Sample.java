@@ -1,26 +1,28 @@
 package io.faultline.lab.host;
 
+import io.faultline.config.diagnosis.Reading;
+import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The counters of a machine at one moment.
  *
  * @param uptime in seconds; empty if it cannot be read
- * @param containerStat the memory.stat of the container that we are in; otherwise empty
- * @param stalls {@code some} and {@code full} memory pressure in microseconds, of the container or
- *     else of the machine
+ * @param scopes the counters of the machine, and of each cgroup that has processes, by its path.
+ *     They include {@code some} and {@code full}, the memory pressure in microseconds.
+ * @param ticks the CPU time, as {@code all} and {@code iowait}
  * @param reads by block device
  */
 record Sample(
     SystemFiles files,
     Optional<Double> uptime,
-    Counters vmstat,
-    Counters containerStat,
-    Counters stalls,
+    Map<String, Counters> scopes,
+    Counters ticks,
     Map<String, Reads> reads,
     SortedMap<Long, ProcessSample> processes) {
 
@@ -30,16 +32,15 @@ record Sample(
     static final Reads NONE = new Reads(0, 0);
   }
 
+  static final String PRESSURE = "proc/pressure/memory";
+
   private static final Pattern BLOCK_STAT =
       Pattern.compile("^([0-9]{1,18}) +[0-9]+ +[0-9]+ +([0-9]{1,18})");
 
   static Sample read(SystemFiles files) {
-    Cgroup root = Cgroup.root(files);
-    boolean contained = root.isContainer();
     Optional<Double> uptime = uptime(files);
-    Counters vmstat = files.counters("proc/vmstat");
-    Counters containerStat = Counters.parse(contained ? files.text(root.file("memory.stat")) : "");
-    String pressure = files.text(contained ? root.file("memory.pressure") : "proc/pressure/memory");
+    Map<String, Counters> scopes = new TreeMap<>();
+    scopes.put(Reading.MACHINE, counters(files, "proc/vmstat", PRESSURE));
     Map<String, Reads> reads = new TreeMap<>();
     for (String drive : files.names("sys/block")) {
       BLOCK_STAT
@@ -53,14 +54,49 @@ record Sample(
         .filter(name -> name.matches("[0-9]{1,9}"))
         .flatMap(pid -> ProcessSample.read(files, Long.parseLong(pid)).stream())
         .forEach(process -> processes.put(process.pid(), process));
-    return new Sample(
-        files,
-        uptime,
-        vmstat,
-        containerStat,
-        Counters.parse(pressure.replaceAll("avg.*total=", "")),
-        reads,
-        processes);
+    Stream.concat(
+            Stream.of(Cgroup.root(files)),
+            processes.values().stream().flatMap(process -> process.cgroup().lineage().stream()))
+        .distinct()
+        .filter(cgroup -> !cgroup.isRoot() || cgroup.isContainer())
+        .forEach(
+            cgroup ->
+                scopes.put(
+                    cgroup.path(),
+                    counters(files, cgroup.file("memory.stat"), cgroup.file("memory.pressure"))));
+    return new Sample(files, uptime, scopes, ticks(files), reads, processes);
+  }
+
+  private static Counters counters(SystemFiles files, String stat, String pressure) {
+    return Counters.parse(
+        files.text(stat) + "\n" + files.text(pressure).replaceAll("avg.*total=", ""));
+  }
+
+  /** The columns after the eighth are the time of guests, which the first two include. */
+  private static Counters ticks(SystemFiles files) {
+    return files
+        .find("proc/stat", "^cpu +([0-9]{1,17}(?: [0-9]{1,17}){7})")
+        .map(row -> Arrays.stream(row.split(" ", -1)).mapToLong(Long::parseLong).toArray())
+        .map(row -> new Counters(Map.of("all", Arrays.stream(row).sum(), "iowait", row[4])))
+        .orElse(Counters.NONE);
+  }
+
+  Counters scope(String path) {
+    return scopes.getOrDefault(path, Counters.NONE);
+  }
+
+  Counters vmstat() {
+    return scope(Reading.MACHINE);
+  }
+
+  /** The counters of the container that we are in; otherwise empty. */
+  Counters containerStat() {
+    return scope("/");
+  }
+
+  /** The pressure of the container, or else of the machine. */
+  Counters stalls() {
+    return scopes.getOrDefault("/", vmstat());
   }
 
   static Optional<Double> uptime(SystemFiles files) {

@@ -34,7 +34,7 @@ public record Snapshot(String text, List<String> processes, List<String> notes, 
       double seconds, List<Long> pids, List<String> cgroups, boolean measure)
       throws InterruptedException {
     return of(
-        new Observer(new SystemFiles(Path.of("/")), time -> Thread.sleep(Math.round(1000 * time))),
+        Observer.ofRunningMachine(),
         seconds,
         new Focus(pids, cgroups, ProcessHandle.current().pid()),
         measure);

@@ -7,7 +7,10 @@ import static io.faultline.config.host.Setting.rounded;
 
 import com.typesafe.config.ConfigUtil;
 import io.faultline.config.ContentSpec;
+import io.faultline.config.Observed;
 import io.faultline.config.Sizes;
+import io.faultline.config.diagnosis.Occupant;
+import io.faultline.config.diagnosis.Reading;
 import io.faultline.config.host.ConfText;
 import io.faultline.config.host.Setting;
 import java.util.List;
@@ -25,6 +28,7 @@ final class SnapshotText {
   private final SwapSettings swap;
   private final CgroupTree tree;
   private final Paging paging;
+  private final List<Occupant> occupants;
   private final List<AccessModel> models;
 
   /** Adds to the notes. */
@@ -36,6 +40,7 @@ final class SnapshotText {
     swap = new SwapSettings(files, Long.MAX_VALUE, observation::reads, notes);
     Census census = new Census(observation, focus, notes);
     tree = census.tree();
+    occupants = focus.occupants(observation.after());
     paging = Paging.of(observation, census.members(), swap.drives());
     models = census.members().stream().map(member -> new AccessModel(member, paging)).toList();
   }
@@ -208,7 +213,44 @@ final class SnapshotText {
     lines(
         text, "kernel-lacks", KernelFeatures.lacking(files), "/sys and the kernel's configuration");
     lines(text, "notes", notes, "the notes above, for advise");
+    list(
+        text,
+        "readings",
+        new HostReadings(observation).all().stream().map(SnapshotText::row).toList(),
+        "/proc and /sys");
+    list(text, "occupants", occupants.stream().map(SnapshotText::row).toList(), "/proc/PID/status");
     text.close("}");
+  }
+
+  private static String row(Reading reading) {
+    StringBuilder row = new StringBuilder("cgroup = " + ConfigUtil.quoteString(reading.cgroup()));
+    reading
+        .values()
+        .forEach(
+            (gauge, value) ->
+                row.append(
+                    ", %s = %s"
+                        .formatted(
+                            Observed.keyOf(gauge),
+                            value < 100 ? rounded(value) : Long.toString(Math.round(value)))));
+    return row.toString();
+  }
+
+  private static String row(Occupant process) {
+    return "name = %s, pid = %s, resident = %s, swap = %s"
+        .formatted(
+            ConfigUtil.quoteString(process.name()),
+            process.pid(),
+            process.residentBytes(),
+            process.swapBytes());
+  }
+
+  private static void list(ConfText text, String key, List<String> rows, String source) {
+    if (!rows.isEmpty()) {
+      text.open(key + " = [");
+      rows.forEach(row -> text.line("{ " + row + " }  # " + measured(key, row, source).comment()));
+      text.close("]");
+    }
   }
 
   private static void lines(ConfText text, String key, Set<String> lines, String source) {
