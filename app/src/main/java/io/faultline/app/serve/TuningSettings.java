@@ -129,6 +129,7 @@ record TuningSettings(Tuning tuning, Experiment experiment) {
       case MEMORY_LOW ->
           ofCgroup("The cgroup keeps this much memory as long as anything else can be reclaimed.");
       case MEMORY_HIGH -> ofCgroup("Above this limit, the cgroup's tasks reclaim and sleep.");
+      case MEMORY_MAX -> ofCgroup("The most memory that the cgroup may use.");
       case SWAP_MAX -> ofCgroup("The most swap that the cgroup may use.");
       case POD_REQUEST ->
           ofCgroup("The container's request. With LimitedSwap, it decides the share of swap.");

@@ -1,6 +1,7 @@
 package io.faultline.lab.advise;
 
 import io.faultline.config.Experiment;
+import io.faultline.config.Sizes;
 import io.faultline.lab.advise.CgroupKnob.File;
 import java.util.Optional;
 
@@ -36,6 +37,12 @@ record CgroupChange(String path, File file, long pages, Experiment advised, Host
           file.word + " of " + path,
           Share.MAX,
           "the container has to be created again. Add --memory-swap=-1 to " + engine + " run.");
+    } else if (file == File.MAX) {
+      steps.refuse(
+          file.word + " of " + path,
+          Sizes.inWords(pages),
+          "a new container would get the old limit again. Add --memory=%s to %s run, or change the Compose file."
+              .formatted(bytes(), engine));
     } else if (file == File.LOW && !container.isDocker() && !container.isRootless()) {
       container.update(steps, "--memory-reservation", "MemoryReservation", bytes());
     } else {

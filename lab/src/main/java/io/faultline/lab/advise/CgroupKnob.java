@@ -15,6 +15,7 @@ record CgroupKnob(File file, String group, List<String> candidates, Units units)
   enum File {
     LOW("memory.low", "memory-low", "MemoryLow"),
     HIGH("memory.high", "memory-high", "MemoryHigh"),
+    MAX("memory.max", "memory-max", "MemoryMax"),
     SWAP_MAX("memory.swap.max", "swap-max", "MemorySwapMax");
 
     final String word;
@@ -31,6 +32,7 @@ record CgroupKnob(File file, String group, List<String> candidates, Units units)
       return switch (this) {
         case LOW -> group.protection().lowPages();
         case HIGH -> group.limits().highPages();
+        case MAX -> group.memoryMaxPages();
         case SWAP_MAX -> group.limits().swapMaxPages();
       };
     }
@@ -41,6 +43,7 @@ record CgroupKnob(File file, String group, List<String> candidates, Units units)
     return switch (file) {
       case LOW -> Tuning.Kind.MEMORY_LOW;
       case HIGH -> Tuning.Kind.MEMORY_HIGH;
+      case MAX -> Tuning.Kind.MEMORY_MAX;
       case SWAP_MAX -> Tuning.Kind.SWAP_MAX;
     };
   }

@@ -9,7 +9,14 @@ import java.util.TreeMap;
 
 /** A setting that an administrator can change: its values, and their keys in an experiment. */
 sealed interface Knob
-    permits CgroupKnob, FolioKnob, KubeletKnob, MachineKnob, OomdKnob, PodKnob, SwapSize {
+    permits CapacityKnob,
+        CgroupKnob,
+        FolioKnob,
+        KubeletKnob,
+        MachineKnob,
+        OomdKnob,
+        PodKnob,
+        SwapSize {
 
   /** The order in which knobs are applied and listed. */
   Comparator<Knob> ORDER = Comparator.comparingInt(Knob::rank).thenComparing(Knob::word);

@@ -31,6 +31,7 @@ public final class Tuning {
     MIN_FREE,
     MEMORY_LOW,
     MEMORY_HIGH,
+    MEMORY_MAX,
     SWAP_MAX,
     POD_REQUEST,
     POD_LIMIT,
@@ -89,7 +90,7 @@ public final class Tuning {
       return knobs;
     }
     List<Knob> knobs = new ArrayList<>();
-    for (File file : File.values()) {
+    for (File file : List.of(File.LOW, File.HIGH, File.SWAP_MAX)) {
       knobs.add(limit(file, group, units));
     }
     for (String ancestor : CgroupKnob.ancestors(group, experiment)) {

@@ -34,7 +34,11 @@ class TuningTest {
   void everyKindOfKnobIsOffered() {
     List<Class<?>> kinds = new ArrayList<>();
     EXPERIMENTS.forEach(each -> offered(each).forEach(knob -> kinds.add(knob.getClass())));
-    assertThat(kinds).contains(Knob.class.getPermittedSubclasses());
+    assertThat(kinds)
+        .contains(
+            Stream.of(Knob.class.getPermittedSubclasses())
+                .filter(type -> type != CapacityKnob.class) // It only gives another knob its sizes.
+                .toArray(Class<?>[]::new));
   }
 
   @Test
