@@ -24,15 +24,14 @@ public record Diagnosis(
     List<String> remedy,
     Optional<String> command) {
 
+  /**
+   * Explains the last kill whose cause is known, and otherwise the worst moment of the readings.
+   */
   public static Diagnosis of(Signs signs) {
-    return new Diagnosis(
-        State.UNDECIDED,
-        Reading.of(Reading.MACHINE),
-        Optional.empty(),
-        signs.kills().stream().findFirst(),
-        Optional.empty(),
-        List.of(),
-        List.of(),
-        Optional.empty());
+    WorstMoment moment = new WorstMoment(signs.series());
+    Finding ofReadings =
+        CgroupRules.of(moment, new MachineRules(moment.machine(), signs.occupants()).finding());
+    return (signs.kills().isEmpty() ? ofReadings : Kills.explain(signs.kills(), moment, ofReadings))
+        .diagnosis();
   }
 }

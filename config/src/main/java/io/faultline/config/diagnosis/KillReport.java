@@ -12,7 +12,54 @@ import java.util.List;
  * @param occupants the processes that the report lists
  */
 public record KillReport(
-    By by, String victim, long pid, List<Reading> readings, List<Occupant> occupants) {
+    By by,
+    String victim,
+    long pid,
+    List<Reading> readings,
+    List<Occupant> occupants,
+    Details details) {
+
+  /** A kill of which no details are known. */
+  public KillReport(
+      By by, String victim, long pid, List<Reading> readings, List<Occupant> occupants) {
+    this(by, victim, pid, readings, occupants, Details.of(Time.UNKNOWN, ""));
+  }
+
+  /**
+   * The time of a line in a log.
+   *
+   * @param text as the log prints it; empty if it does not
+   * @param seconds since boot or since 1970, which serves to sort kills
+   */
+  public record Time(String text, double seconds) {
+    public static final Time UNKNOWN = new Time("", 0);
+  }
+
+  /**
+   * What only a log tells. A text that is not known is empty.
+   *
+   * @param invoker the process whose allocation failed
+   * @param order of that allocation; -1 for a kill through SysRq
+   * @param scoreAdjustment the oom_score_adj of the victim
+   * @param restricted whether a cpuset or a memory policy allowed only some NUMA nodes
+   * @param reason a sentence about the rule that a daemon applied
+   */
+  public record Details(
+      Time time,
+      String invoker,
+      int order,
+      int scoreAdjustment,
+      boolean restricted,
+      String reason) {
+    public static Details of(Time time, String reason) {
+      return new Details(time, "", 0, 0, false, reason);
+    }
+  }
+
+  /** One sentence that says who killed whom, and when. */
+  public String inWords() {
+    return Wording.kill(this);
+  }
 
   /** Who killed, and for which reason. */
   public enum By {

@@ -18,5 +18,12 @@ public enum State {
   /** Slab, page tables, drivers, the pool of hugetlbfs or locked pages: nothing swap can take. */
   HELD_BY_KERNEL,
   DAEMON_KILL,
-  UNDECIDED
+  /** The kernel killed although memory was left: SysRq, fragmentation, or one full node or zone. */
+  OTHER_KILL,
+  UNDECIDED;
+
+  /** Whether it names something that is wrong. */
+  public boolean isTrouble() {
+    return this != HEALTHY && this != UNDECIDED;
+  }
 }

@@ -1,0 +1,98 @@
+package io.faultline.config.diagnosis;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** Chooses the kill to explain, and counts the others. */
+final class Kills {
+  private static final int MOST_NAMES = 4;
+
+  private Kills() {}
+
+  static Finding explain(List<KillReport> reports, WorstMoment moment, Finding ofReadings) {
+    List<KillReport> kills = distinct(reports);
+    List<Finding> findings =
+        kills.stream().map(kill -> new KillRules(kill, moment).finding()).toList();
+    int last = kills.size() - 1;
+    int chosen =
+        IntStream.rangeClosed(0, last)
+            .filter(i -> findings.get(i).state.isTrouble())
+            .max()
+            .orElse(last);
+    Finding finding = findings.get(chosen);
+    if (!finding.state.isTrouble() && ofReadings.state.isTrouble()) {
+      return ofReadings.explains(kills.get(chosen)).say(kills.get(chosen).inWords(), count(kills));
+    }
+    finding.say(count(kills));
+    findings.stream()
+        .filter(other -> other.state.isTrouble() && other.state != finding.state)
+        .reduce((earlier, later) -> later)
+        .ifPresent(other -> finding.say("Another kill had a different cause. " + other.cause()));
+    return ofReadings.state.isTrouble() && ofReadings.state != finding.state
+        ? finding.say("The other figures add a finding. " + ofReadings.cause())
+        : finding;
+  }
+
+  /** Each kill once, in its most complete report, the oldest first. */
+  private static List<KillReport> distinct(List<KillReport> reports) {
+    int best = reports.stream().mapToInt(Kills::precision).max().orElse(0);
+    Map<String, List<KillReport>> byKill =
+        reports.stream()
+            .filter(kill -> precision(kill) == best)
+            .collect(
+                Collectors.groupingBy(Kills::identity, LinkedHashMap::new, Collectors.toList()));
+    // the journal stamps a line when it gets to read it, so the kernel's own time is preferred
+    Comparator<KillReport> completeness =
+        Comparator.comparingInt(Kills::figures).thenComparingDouble(kill -> -seconds(kill));
+    return byKill.values().stream()
+        .sorted(
+            Comparator.comparingDouble(
+                same -> same.stream().mapToDouble(Kills::seconds).max().orElse(0)))
+        .map(same -> Collections.max(same, completeness))
+        .toList();
+  }
+
+  /** systemd and the kubelet repeat a kill with fewer facts than the killer gives. */
+  private static int precision(KillReport kill) {
+    if (kill.by() == KillReport.By.KERNEL && kill.pid() == 0) {
+      return kill.victim().isEmpty() ? 0 : 1;
+    }
+    return figures(kill) == 0 && kill.pid() == 0 && kill.details().reason().isEmpty() ? 2 : 3;
+  }
+
+  private static String identity(KillReport kill) {
+    if (kill.pid() != 0) {
+      return kill.pid() + " " + kill.victim();
+    }
+    // minutes and seconds are the same in every format and in nearly every time zone
+    return kill.victim() + " " + (long) seconds(kill) % 3600 + kill.details().reason();
+  }
+
+  private static double seconds(KillReport kill) {
+    return kill.details().time().seconds();
+  }
+
+  private static int figures(KillReport kill) {
+    return kill.readings().stream().mapToInt(reading -> reading.values().size()).sum()
+        + kill.occupants().size();
+  }
+
+  private static String count(List<KillReport> kills) {
+    List<String> victims =
+        kills.stream().map(KillReport::victim).filter(name -> !name.isEmpty()).toList();
+    List<String> names =
+        new ArrayList<>(victims.stream().distinct().limit(MOST_NAMES + 1).toList());
+    if (names.size() > MOST_NAMES) {
+      names.set(MOST_NAMES, "others");
+    }
+    return victims.size() < 2
+        ? ""
+        : "The evidence has " + victims.size() + " kills, of " + Wording.list(names) + ".";
+  }
+}
