@@ -24,7 +24,7 @@ import picocli.CommandLine.Spec;
       "",
       "The error of a table cell is (emulated - published) / published. A cell is marked"
           + " calibrated if a parameter was fitted to it with 'faultline calibrate'. All other"
-          + " cells are marked predicted. At full scale, some tables take many minutes."
+          + " cells are marked predicted. At full scale, a table can take 15 minutes or more."
     },
     sortOptions = false,
     footerHeading = "%nExamples:%n",

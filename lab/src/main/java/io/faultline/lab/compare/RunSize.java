@@ -56,7 +56,7 @@ public final class RunSize {
                   remedy(divisor, need)));
     } else if (divisor == 1 && full.totalAccesses() >= MANY_ACCESSES && quickDivisor() > 1) {
       tell.accept(
-          "this run makes %s million accesses, which can take minutes. For a quicker run, use --scale %s."
+          "this run makes %s million accesses. For a quicker run, use --scale %s."
               .formatted(full.totalAccesses() / 1_000_000, quickDivisor()));
     }
     run.notes().forEach(tell);
