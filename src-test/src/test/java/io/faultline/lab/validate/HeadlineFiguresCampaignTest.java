@@ -72,7 +72,7 @@ class HeadlineFiguresCampaignTest {
   @Test
   @EnabledIfSystemProperty(named = LONG, matches = "true")
   void countersOfLinux61() throws IOException {
-    hindsight("Linux 6.1", counters(accuracy("### Linux 6.1"), RUNS, "--rows", "^6.1/"));
+    hindsight("Linux 6.1", counters(notes("### Linux 6.1"), RUNS, "--rows", "^6.1/"));
   }
 
   @Test

@@ -56,10 +56,10 @@ class ReadmeTest {
   }
 
   @Test
-  void theNumbersOnTheAccuracyPageAreThoseOfTheRunAndOfTheRecordings() throws IOException {
+  void theNumbersInTheValidationNotesAreThoseOfTheRunAndOfTheRecordings() throws IOException {
     MarkdownTable table =
         new MarkdownTable(
-            Path.of("../docs/accuracy.md"),
+            RUNS.resolveSibling("validation.md"),
             "### The preset mixed",
             Boolean.getBoolean("faultline.test.update"));
 

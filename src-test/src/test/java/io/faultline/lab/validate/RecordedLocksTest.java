@@ -27,7 +27,7 @@ class RecordedLocksTest {
   private static final Path RECORDINGS = Path.of("src/test/resources/recordings/locks");
   private static final double TOLERANCE = 0.25;
 
-  /** docs/accuracy.md reports these two counts, which the emulation gives a third too low. */
+  /** The validation notes report these two counts, which the emulation gives a third too low. */
   private static final List<String> KNOWN_MISSES =
       List.of("6.12 read-ssd lru", "7.3 read-zram swap_area");
 
