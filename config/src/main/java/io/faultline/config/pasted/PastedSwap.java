@@ -24,7 +24,9 @@ final class PastedSwap {
   private static final double ZRAM_SHARE = 0.4;
 
   /** The name of an area that is known only from the total. */
-  private static final String UNKNOWN = "drive";
+  static final String UNKNOWN = "drive";
+
+  private static final String PRIORITY = "-?[0-9]{1,9}";
 
   private final PastedFacts facts;
   private final PastedSettings settings;
@@ -188,7 +190,7 @@ final class PastedSwap {
     Fact named = facts.latest(subject(name), SwapTables.SIZE).orElse(size);
     facts
         .get(subject(name), SwapTables.PRIORITY)
-        .ifPresent(fact -> settings.put(area + ".priority", fact));
+        .ifPresent(fact -> settings.put(area + ".priority", priority(fact.value()), fact));
     facts.get(subject(name), SwapTables.TYPE).ifPresent(fact -> settings.put(area + ".type", fact));
     if (name.equals(UNKNOWN)) {
       settings.invent(area + ".device", own.orElse(name));
@@ -217,6 +219,32 @@ final class PastedSwap {
     } else if (own.isEmpty()) {
       settings.assume(device + ".model", DriveKind.of(name).model());
     }
+  }
+
+  /**
+   * The kernel gives out negative priorities in the order of activation, but an experiment has only
+   * -1. If there are several, all priorities are raised as far as is needed to keep their order.
+   */
+  private String priority(String printed) {
+    if (!printed.matches(PRIORITY)) {
+      return printed;
+    }
+    int own = Integer.parseInt(printed);
+    int[] lower =
+        sizes.keySet().stream()
+            .flatMap(name -> facts.latest(subject(name), SwapTables.PRIORITY).stream())
+            .map(Fact::value)
+            .filter(value -> value.matches(PRIORITY))
+            .mapToInt(Integer::parseInt)
+            .filter(other -> other < own)
+            .distinct()
+            .sorted()
+            .toArray();
+    int least = -1;
+    for (int other : lower) {
+      least = Math.max(least, other) + 1;
+    }
+    return Integer.toString(Math.max(least, own));
   }
 
   /** The bytes of all swap areas of the experiment. */

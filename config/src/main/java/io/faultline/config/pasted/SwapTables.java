@@ -2,13 +2,18 @@ package io.faultline.config.pasted;
 
 import io.faultline.config.ContentSpec;
 import io.faultline.config.ZswapSpec;
+import io.faultline.config.diagnosis.Gauge;
 import io.faultline.config.hocon.Quantity;
 import io.faultline.config.pasted.PastedFacts.Rank;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BinaryOperator;
+import java.util.regex.Pattern;
 
 /** Reads /proc/swaps and the tables of {@code swapon --show} and zramctl(8). */
 final class SwapTables {
@@ -36,36 +41,66 @@ final class SwapTables {
   /** A zram device that holds less says little about how pages compress. */
   private static final long TELLING_BYTES = 16 << 20;
 
-  private SwapTables() {}
+  private static final Pattern AREA_HEADER =
+      Pattern.compile("(?i)(NAME|Filename)\\s.*\\bSIZE\\b.*\\bPRIO.*|NAME\\s+TYPE\\s+SIZE.*");
+
+  /** In a container, lxcfs shows all swap as one area "none" of the type "virtual". */
+  private static final Pattern AREA_ROW =
+      Pattern.compile("(/\\S+\\s+(partition|file)|none\\s+virtual)\\s.*");
+
+  private static final Pattern ZRAM_ROW = Pattern.compile("/dev/zram[0-9]+\\s+\\S+\\s+[0-9].*");
+
+  private final PastedFacts facts;
+  private final DeviceSums areas = new DeviceSums();
+  private final DeviceSums zrams = new DeviceSums();
+
+  /** By subject and key. Of repeated tables, only the last values become facts. */
+  private final Map<List<String>, PastedFacts.Fact> latest = new LinkedHashMap<>();
+
+  private List<String> header = List.of();
+
+  private SwapTables(PastedFacts facts) {
+    this.facts = facts;
+  }
 
   /** Takes these tables out of the lines of one output. */
   static void read(List<PastedLine> lines, PastedFacts facts) {
-    List<PastedLine> others = new ArrayList<>();
-    List<String> header = List.of();
-    for (PastedLine line : lines) {
-      String text = line.text();
-      List<String> words = List.of(text.toUpperCase(Locale.ROOT).split("\\s+", -1));
-      if (words.get(0).equals("NAME") && words.contains("DISKSIZE")) {
-        header = words;
-      } else if (text.matches(
-          "(?i)(NAME|Filename)\\s.*\\bSIZE\\b.*\\bPRIO.*|NAME\\s+TYPE\\s+SIZE.*")) {
-        header = words.get(0).equals("NAME") ? words : List.of();
-        facts.add(MemoryReport.MEMORY, LISTED, true, line, Rank.RUNNING);
-      } else if (text.startsWith("/dev/zram") && header.contains("DISKSIZE")) {
-        zram(line, header, facts);
-      } else if (text.startsWith("/") && header.contains("SIZE")) {
-        area(line, header, 1, facts);
-      } else if (text.matches("/\\S+\\s+(partition|file)\\s.*")) {
-        area(line, OF_SWAPON, line.command().contains("--bytes") ? 1 : 1024, facts);
-      } else if (text.matches("/dev/zram[0-9]+\\s+\\S+\\s+[0-9].*")) {
-        zram(line, OF_ZRAMCTL, facts);
-      } else {
-        header = List.of();
-        others.add(line);
-      }
+    SwapTables tables = new SwapTables(facts);
+    Tables.take(lines, tables::accept);
+    tables.latest.forEach(
+        (key, fact) -> facts.add(key.get(0), key.get(1), fact.value(), fact.line(), fact.rank()));
+    tables.areas.addTo(facts);
+    tables.zrams.addTo(facts);
+  }
+
+  private void state(String subject, String key, Object value, PastedLine line, Rank rank) {
+    latest.merge(
+        List.of(subject, key),
+        new PastedFacts.Fact(value.toString(), line, rank),
+        BinaryOperator.maxBy(PastedFacts.PRECEDENCE));
+  }
+
+  private boolean accept(PastedLine line) {
+    String text = line.text();
+    List<String> words = Tables.words(text.toUpperCase(Locale.ROOT));
+    if (words.contains("DISKSIZE") && words.get(0).equals("NAME")) {
+      header = words;
+    } else if (AREA_HEADER.matcher(text).matches()) {
+      header = words.get(0).equals("NAME") ? words : List.of();
+      state(MemoryReport.MEMORY, LISTED, true, line, Rank.RUNNING);
+    } else if (text.startsWith("/dev/zram") && header.contains("DISKSIZE")) {
+      zram(line, header);
+    } else if ((text.startsWith("/") || text.startsWith("none ")) && header.contains("SIZE")) {
+      area(line, header, 1);
+    } else if (AREA_ROW.matcher(text).matches()) {
+      area(line, OF_SWAPON, line.command().contains("--bytes") ? 1 : Tables.KIB);
+    } else if (ZRAM_ROW.matcher(text).matches()) {
+      zram(line, OF_ZRAMCTL);
+    } else {
+      header = List.of();
+      return false;
     }
-    lines.clear();
-    lines.addAll(others);
+    return true;
   }
 
   private static Map<String, String> cells(List<String> columns, List<String> words) {
@@ -77,14 +112,17 @@ final class SwapTables {
   }
 
   private static String name(PastedLine line) {
-    return PastedFacts.name(line.words().get(0).replaceFirst("^/dev/(mapper/)?", ""));
+    String path = line.words().get(0);
+    return path.equals("none")
+        ? PastedSwap.UNKNOWN
+        : PastedFacts.name(path.replaceFirst("^/dev/(mapper/|block/)?", ""));
   }
 
   private static Rank rank(String size) {
     return PastedLine.isRounded(size) ? Rank.ROUNDED : Rank.RUNNING;
   }
 
-  private static void area(PastedLine line, List<String> columns, long unit, PastedFacts facts) {
+  private void area(PastedLine line, List<String> columns, long unit) {
     if (line.words().size() <= columns.indexOf("PRIO")) {
       throw line.cutOff();
     }
@@ -92,25 +130,33 @@ final class SwapTables {
     String subject = AREA + " " + name(line);
     String size = cells.getOrDefault("SIZE", "");
     long bytes = line.bytes(size, unit);
-    long header = PastedLine.isRounded(size) ? 0 : Quantity.PAGE_BYTES;
-    facts.add(MemoryReport.MEMORY, LISTED, true, line, Rank.INFERRED);
-    facts.add(subject, SIZE, bytes + header, line, rank(size));
+    boolean virtual = line.text().startsWith("none");
+    long firstPage = virtual || PastedLine.isRounded(size) ? 0 : Quantity.PAGE_BYTES;
+    state(MemoryReport.MEMORY, LISTED, true, line, Rank.INFERRED);
+    areas.row(subject);
+    areas.add(Gauge.SWAP_TOTAL, bytes);
+    if (virtual && bytes == 0) {
+      return;
+    }
+    state(subject, SIZE, bytes + firstPage, line, rank(size));
     if (cells.containsKey("USED")) {
-      facts.add(subject, USED, line.bytes(cells.getOrDefault("USED", ""), unit), line, rank(size));
+      long used = line.bytes(cells.getOrDefault("USED", ""), unit);
+      state(subject, USED, used, line, rank(size));
+      areas.add(Gauge.SWAP_USED, used);
     }
     // swapon --show=NAME,SIZE,PRIO prints no type, but block devices are in /dev.
     if (cells.containsKey("TYPE")
         ? "file".equalsIgnoreCase(cells.get("TYPE"))
         : !line.text().startsWith("/dev/")) {
-      facts.add(subject, TYPE, "file", line, Rank.RUNNING);
+      state(subject, TYPE, "file", line, Rank.RUNNING);
     }
     String priority = cells.get("PRIO");
     if (priority != null) {
-      facts.add(subject, PRIORITY, priority.replaceFirst("^-[0-9]+$", "-1"), line, Rank.RUNNING);
+      state(subject, PRIORITY, priority, line, Rank.RUNNING);
     }
   }
 
-  private static void zram(PastedLine line, List<String> header, PastedFacts facts) {
+  private void zram(PastedLine line, List<String> header) {
     List<String> words = line.words();
     if (words.get(words.size() - 1).matches("\\[[A-Z]*")) {
       throw line.cutOff();
@@ -121,6 +167,11 @@ final class SwapTables {
       columns.remove("STREAMS"); // empty where the kernel has no max_comp_streams
     }
     Map<String, String> cells = cells(columns, words);
+    zrams.row(name(line));
+    Optional.ofNullable(cells.get(TOTAL))
+        .ifPresent(cell -> zrams.add(Gauge.ZRAM, line.bytes(cell, 1)));
+    Optional.ofNullable(cells.get("DATA"))
+        .ifPresent(cell -> zrams.add(Gauge.ZRAM_STORED, line.bytes(cell, 1)));
     if (mounted && !words.get(words.size() - 1).equalsIgnoreCase("[SWAP]")) {
       facts.skip(line, words.get(0) + ", which holds a file system");
       return;
@@ -132,10 +183,10 @@ final class SwapTables {
       facts.skip(line, words.get(0) + ", which is not marked [SWAP]");
       return;
     }
-    facts.add(subject, SIZE, bytes, line, rank(size));
+    state(subject, SIZE, bytes, line, rank(size));
     String algorithm = cells.get("ALGORITHM");
     if (algorithm != null) {
-      facts.add(subject, COMPRESSOR, algorithm, line, Rank.RUNNING);
+      state(subject, COMPRESSOR, algorithm, line, Rank.RUNNING);
     }
     Map<String, String> keys = new TreeMap<>();
     keys.put("DATA", USED);
@@ -145,12 +196,12 @@ final class SwapTables {
         (column, key) -> {
           if (cells.containsKey(column)) {
             long value = line.bytes(cells.getOrDefault(column, ""), 1);
-            facts.add(subject, key, value, line, rank(size));
+            state(subject, key, value, line, rank(size));
           }
         });
     String streams = cells.getOrDefault("STREAMS", "");
     if (streams.matches("[1-9][0-9]{0,2}")) { // one per CPU
-      facts.add(SysctlLines.KEYS, "machine.cpus", streams, line, Rank.INFERRED);
+      state(SysctlLines.KEYS, "machine.cpus", streams, line, Rank.INFERRED);
     }
     long data = line.bytes(cells.getOrDefault("DATA", "0"), 1);
     long compressed = line.bytes(cells.getOrDefault("COMPR", "0"), 1);
@@ -162,7 +213,7 @@ final class SwapTables {
               * pages.meanBytes(PastedSwap.compressor(algorithm, line, facts))
               / pages.meanBytes(ZswapSpec.Compressor.ZSTD);
       double ratio = Math.max(1, Math.min(ContentSpec.LARGEST_RATIO, withZstd));
-      facts.add(
+      state(
           SysctlLines.KEYS,
           "machine.compression-ratio",
           Math.round(100 * ratio) / 100.0,

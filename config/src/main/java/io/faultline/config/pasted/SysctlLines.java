@@ -31,6 +31,9 @@ final class SysctlLines {
       Pattern.compile("(?:Linux \\S+ )?([2-9]\\.[0-9]{1,2}\\.[0-9]+[\\w.+~-]*)(?: .*)?");
   private static final String RELEASE = "kernel.osrelease";
 
+  /** These files are left to {@link Tables}. */
+  private static final Pattern STATISTICS = Pattern.compile("/sys/fs/cgroup/|/sys/\\S*/mm_stat");
+
   private SysctlLines() {}
 
   /** Takes the settings out of the lines of one output. */
@@ -51,7 +54,10 @@ final class SysctlLines {
     Matcher file = FILE.matcher(text);
     Matcher cat = CAT.matcher(line.command());
     Matcher uname = UNAME.matcher(text);
-    if (line.isComment()) {
+    if (line.isComment()
+        || STATISTICS
+            .matcher(file.matches() ? text : cat.matches() ? cat.group(1) : "")
+            .lookingAt()) {
       return false;
     } else if (SysctlFilter.isSetting(text) && setting.matches()) {
       String value = setting.group(3) == null ? "" : setting.group(3);

@@ -1,0 +1,61 @@
+package io.faultline.config.pasted;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.StringTokenizer;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+
+/** Passes an output to the readers of tables and of the kernel's statistics. */
+final class Tables {
+  static final long KIB = 1024;
+
+  private Tables() {}
+
+  static List<String> words(String text) {
+    List<String> words = new ArrayList<>();
+    for (StringTokenizer each = new StringTokenizer(text); each.hasMoreTokens(); ) {
+      words.add(each.nextToken());
+    }
+    return words;
+  }
+
+  /** Takes the tables out of the lines of one output, which has no blank lines or comments. */
+  static void read(List<PastedLine> lines, PastedFacts facts) {
+    PressureFiles.read(lines, facts);
+    MeminfoFile.read(lines, facts);
+    FreeTable.read(lines, facts);
+    SwapTables.read(lines, facts);
+  }
+
+  /** Offers each line to a reader, in order, and removes those that it accepts. */
+  static void take(List<PastedLine> lines, Predicate<PastedLine> reader) {
+    List<PastedLine> others = new ArrayList<>();
+    for (PastedLine line : lines) {
+      if (!reader.test(line)) {
+        others.add(line);
+      }
+    }
+    lines.clear();
+    lines.addAll(others);
+  }
+
+  /** The options of a program; empty unless the command above the line runs it exactly once. */
+  static Optional<String> options(String program, PastedLine line) {
+    List<String> all =
+        Pattern.compile("(?<![^ /;&'\"])" + program + "(?![^ ;&|'\"])([^;&|'\"]*)")
+            .matcher(line.command())
+            .results()
+            .map(run -> run.group(1))
+            .toList();
+    return all.size() == 1 ? Optional.of(all.get(0)) : Optional.empty();
+  }
+
+  static void noteGuess(
+      PastedLine line, String program, String unit, String options, PastedFacts facts) {
+    facts.note(
+        "%s: assumed that %s printed %s; if not, put its command above it, as in \"$ %2$s %s\""
+            .formatted(line.place(), program, unit, options));
+  }
+}
