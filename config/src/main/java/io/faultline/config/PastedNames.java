@@ -7,10 +7,14 @@ import java.util.Map;
  *
  * @param cgroups the path below /sys/fs/cgroup, by the name of the emulated cgroup
  * @param containers those of Kubernetes whose resources can be changed, by the same name
+ * @param services the Compose services and Docker containers, by the same name
  * @param fullSize false if the workload is a scaled-down scenario, whose sizes are not real ones
  */
 public record PastedNames(
-    Map<String, String> cgroups, Map<String, PodContainer> containers, boolean fullSize) {
+    Map<String, String> cgroups,
+    Map<String, PodContainer> containers,
+    Map<String, String> services,
+    boolean fullSize) {
 
   /**
    * A container in a manifest.
@@ -24,5 +28,6 @@ public record PastedNames(
   public PastedNames {
     cgroups = Map.copyOf(cgroups);
     containers = Map.copyOf(containers);
+    services = Map.copyOf(services);
   }
 }

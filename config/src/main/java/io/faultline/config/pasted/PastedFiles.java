@@ -67,7 +67,7 @@ public final class PastedFiles {
     }
     int unread = 0;
     for (List<PastedLine> output : head.outputs()) {
-      if (PodYaml.start(output) < output.size()) {
+      if (ContainerText.start(output) < output.size()) {
         return true;
       }
       unread += read(output, new PastedFacts()).size();
@@ -115,11 +115,11 @@ public final class PastedFiles {
       for (List<PastedLine> output : text.outputs()) {
         for (int next = 0; next < output.size(); ) {
           List<PastedLine> rest = output.subList(next, output.size());
-          int start = PodYaml.start(rest);
-          int end = PodYaml.end(rest, start);
+          int start = ContainerText.start(rest);
+          int end = ContainerText.end(rest, start);
           unread.addAll(read(rest.subList(0, start), facts));
           if (start < end) {
-            PodYaml.read(rest.subList(start, end), facts);
+            ContainerText.read(rest.subList(start, end), facts);
           }
           next += end;
         }
@@ -136,6 +136,7 @@ public final class PastedFiles {
                     unread.size() == 1 ? "" : " and " + (unread.size() - 1) + " more"));
       }
     }
+    PastedUnits.finish(facts);
     return facts;
   }
 

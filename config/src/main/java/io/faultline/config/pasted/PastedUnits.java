@@ -3,18 +3,18 @@ package io.faultline.config.pasted;
 import io.faultline.config.DaemonValues;
 import io.faultline.config.KubeletSpec;
 import io.faultline.config.PastedNames;
-import io.faultline.config.hocon.Quantity;
 import io.faultline.config.pasted.PastedFacts.Fact;
-import java.math.BigInteger;
+import io.faultline.config.pasted.PastedFacts.Rank;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Makes cgroups of pasted systemd units and pods, and puts processes into them. */
+/** Makes cgroups of pasted systemd units, containers and pods, and puts processes into them. */
 final class PastedUnits {
 
   /**
@@ -63,6 +63,8 @@ final class PastedUnits {
   private final long memoryBytes;
   private final long swapBytes;
   private final List<Leaf> leaves = new ArrayList<>();
+
+  /** The emulated cgroup of each unit and Docker container, by its subject. */
   private final Map<String, String> groups = new TreeMap<>();
 
   PastedUnits(PastedFacts facts, PastedSettings settings, long memoryBytes, long swapBytes) {
@@ -72,21 +74,33 @@ final class PastedUnits {
     this.swapBytes = swapBytes;
   }
 
+  /** Completes the facts and the signs of all cgroups, after the last file has been read. */
+  static void finish(PastedFacts facts) {
+    SystemdUnit.finish(facts);
+    facts.pods.finish(facts);
+    List<String> containers = new ArrayList<>(facts.names(DockerContainer.KIND));
+    if (containers.size() == 2 && containers.remove(DockerContainer.KIND)) {
+      facts.merge(
+          new DockerContainer(DockerContainer.KIND, facts).subject(),
+          new DockerContainer(containers.get(0), facts).subject());
+    }
+    DockerContainer.all(facts).forEach(DockerContainer::addSigns);
+  }
+
   /** Adds the cgroups, and returns those that can hold processes. */
   List<Leaf> apply() {
-    List<String> units = new ArrayList<>(facts.names(SystemdFile.UNIT));
-    if (units.size() == 2 && units.remove(SystemdFile.UNNAMED)) { // a drop-in of the other
-      facts.merge(subject(SystemdFile.UNNAMED), subject(units.get(0)));
+    List<SystemdUnit> units = SystemdUnit.all(facts);
+    for (SystemdUnit unit : units) {
+      addGroup(unit.subject(), unit.name().replaceFirst("\\.[a-z]+$", ""), unit.name());
     }
-    for (String unit : units) {
-      String stem = PastedFacts.name(unit.replaceFirst("\\.[a-z]+$", ""));
-      groups.put(unit, groups.containsValue(stem) ? PastedFacts.name(unit) : stem);
-    }
-    units.forEach(this::addUnit);
-    List<String> parents =
-        units.stream().flatMap(unit -> get(unit, "Slice").stream()).map(Fact::value).toList();
-    units.stream().filter(unit -> !parents.contains(unit)).forEach(this::addLeaf);
-    facts.names(PodYaml.POD).forEach(this::addPod);
+    units.forEach(unit -> addUnit(unit, unit.parent(units)));
+    List<SystemdUnit> parents =
+        units.stream().flatMap(unit -> unit.parent(units).stream()).toList();
+    units.stream()
+        .filter(unit -> !parents.contains(unit))
+        .forEach(unit -> addLeaf(unit.subject(), usage(unit), unit.get("OOMScoreAdjust")));
+    DockerContainer.all(facts).forEach(this::addContainer);
+    facts.names(PastedPods.POD).forEach(this::addPod);
     if (settings.config().hasPath(KubeletSpec.KEY)
         && !settings.config().hasPath(KubeletSpec.KEY + ".pods")) {
       settings.remove(KubeletSpec.KEY);
@@ -95,11 +109,29 @@ final class PastedUnits {
     return leaves;
   }
 
+  /** The emulated cgroup for the cgroup of a reading. It is known after {@link #apply}. */
+  Optional<String> groupOf(String readingCgroup) {
+    Stream<String> units =
+        SystemdUnit.all(facts).stream()
+            .filter(
+                unit ->
+                    ("/" + readingCgroup).endsWith("/" + unit.name())
+                        || (!readingCgroup.isEmpty() && readingCgroup.equals(unit.cgroup())))
+            .map(SystemdUnit::subject);
+    Stream<String> containers =
+        DockerContainer.all(facts).stream()
+            .filter(each -> each.isCalled(readingCgroup))
+            .map(DockerContainer::subject);
+    return facts
+        .pods
+        .groupOf(readingCgroup)
+        .or(() -> Stream.concat(units, containers).findFirst().map(groups::get));
+  }
+
   /** Leaves out what does not stand for exactly one known object, such as a template. */
   PastedNames names(boolean fullSize) {
     Map<String, String> paths = new TreeMap<>();
-    groups.forEach(
-        (unit, group) -> paths.put(group, facts.cgroups.getOrDefault(unit, cgroup(unit))));
+    SystemdUnit.all(facts).forEach(unit -> paths.put(group(unit.subject()), unit.cgroup()));
     paths.values().removeIf(String::isEmpty);
     Map<String, PastedNames.PodContainer> containers = new TreeMap<>();
     facts.containers.forEach(
@@ -108,78 +140,72 @@ final class PastedUnits {
             containers.put(group, all.iterator().next());
           }
         });
-    return new PastedNames(paths, containers, fullSize);
+    Map<String, String> services = new TreeMap<>();
+    DockerContainer.all(facts).forEach(each -> services.put(group(each.subject()), each.name()));
+    return new PastedNames(paths, containers, services, fullSize);
   }
 
-  /** Empty if the name does not tell it. */
-  private String cgroup(String unit) {
-    if (!unit.matches(".*[^@-](?<!\\.socket|\\.mount|\\.swap)\\.[a-z]+")
-        || (unit.endsWith(".scope") && get(unit, "Slice").isEmpty())) {
-      return "";
+  private void addGroup(String subject, String name, String longerName) {
+    String group = PastedFacts.name(name);
+    for (int i = 1;
+        groups.containsValue(group) || facts.names(PastedPods.POD).contains(group);
+        i++) {
+      group = PastedFacts.name(longerName) + (i == 1 ? "" : "-" + i);
     }
-    return unit.endsWith(".slice") ? slicePath(unit) : slicePath(slice(unit)) + "/" + unit;
+    groups.put(subject, group);
+    settings.create("groups." + group);
   }
 
-  /** The defaults are those of systemd.resource-control(5) and of user@.service. */
-  private String slice(String unit) {
-    String[] parts = unit.replaceFirst("\\.[a-z]+$", "").split("@", 2);
-    String usual =
-        parts.length == 1
-            ? "system"
-            : parts[0].equals("user")
-                ? "user-" + parts[1]
-                : "system-" + parts[0].replace("-", "\\x2d");
-    return get(unit, "Slice")
-        .map(fact -> fact.value().replace("%i", parts[parts.length - 1]))
-        .orElse(usual + ".slice");
+  private String group(String subject) {
+    return Objects.requireNonNull(groups.get(subject));
   }
 
-  /** Each hyphen in the name of a slice separates two levels. */
-  private static String slicePath(String slice) {
-    StringBuilder path = new StringBuilder();
-    for (int end = slice.indexOf('-'); end > 0; end = slice.indexOf('-', end + 1)) {
-      path.append('/').append(slice, 0, end).append(".slice");
+  private void addUnit(SystemdUnit unit, Optional<SystemdUnit> parent) {
+    String path = "groups." + group(unit.subject()) + ".";
+    for (String key : SIZES.keySet()) {
+      unit.get(key).ifPresent(fact -> putSize(unit.subject(), key, fact));
     }
-    return slice.equals("-.slice") ? "" : path + "/" + slice;
-  }
-
-  private static String subject(String unit) {
-    return SystemdFile.UNIT + " " + unit;
-  }
-
-  private String path(String unit) {
-    return "groups." + groups.get(unit);
-  }
-
-  /** An empty value resets a key. */
-  private Optional<Fact> get(String unit, String key) {
-    return facts.get(subject(unit), key).filter(fact -> !fact.value().matches("|\\[no.*]"));
-  }
-
-  private void addUnit(String unit) {
-    String path = path(unit) + ".";
-    settings.create(path(unit));
-    SIZES.forEach(
-        (key, own) ->
-            get(unit, key).ifPresent(fact -> settings.put(path + own, size(key, fact), fact)));
     for (String key : OF_OOMD) {
-      get(unit, key).ifPresent(fact -> settings.put(path + key, ofOomd(key, fact.value()), fact));
+      unit.get(key).ifPresent(fact -> settings.put(path + key, ofOomd(key, fact.value()), fact));
     }
-    get(unit, "MemoryZSwapWriteback")
+    unit.get("MemoryZSwapWriteback")
         .ifPresent(fact -> settings.put(path + "zswap-writeback", fact));
-    get(unit, "OOMPolicy")
-        .ifPresent(
-            fact -> settings.put(path + "memory-oom-group", fact.value().equals("kill"), fact));
-    get(unit, "Slice")
-        .ifPresent(
-            fact -> {
-              String parent = groups.get(fact.value());
-              if (parent == null) {
-                facts.skip(fact.line(), "Slice");
-              } else {
-                settings.put(path + "parent", parent, fact);
-              }
-            });
+    addOomPolicy(unit, path + "memory-oom-group");
+    Optional<Fact> slice = unit.get("Slice");
+    if (parent.isPresent()) {
+      Fact inferred = new Fact("", source(unit.subject()).line(), Rank.INFERRED);
+      settings.put(path + "parent", group(parent.get().subject()), slice.orElse(inferred));
+    } else {
+      slice.ifPresent(fact -> facts.skip(fact.line(), "Slice"));
+    }
+  }
+
+  /** The policies stop and kill both end all processes. The time that stop takes is left out. */
+  private void addOomPolicy(SystemdUnit unit, String key) {
+    Optional<Fact> policy = unit.get("OOMPolicy");
+    if (policy.isPresent()) {
+      settings.put(key, policy.get().value().matches("stop|kill"), policy.get());
+    } else if (unit.stopsAfterKillByDefault() && settings.text(key).isEmpty()) {
+      settings.invent(key, true);
+    }
+  }
+
+  private void addContainer(DockerContainer container) {
+    String subject = container.subject();
+    addGroup(subject, container.name(), subject);
+    Map.of(
+            "MemoryMax",
+            container.size(DockerContainer.LIMIT),
+            "MemoryLow",
+            container.size(DockerContainer.RESERVATION),
+            "MemorySwapMax",
+            container.swapLimit())
+        .forEach((key, value) -> value.ifPresent(fact -> putSize(subject, key, fact)));
+    addLeaf(subject, Optional.empty(), container.get(DockerContainer.OOM_SCORE_ADJ));
+  }
+
+  private void putSize(String subject, String key, Fact fact) {
+    settings.put("groups." + group(subject) + "." + SIZES.get(key), size(key, fact), fact);
   }
 
   /** {@code systemctl show} prints the limit as a share of 2^32. */
@@ -191,34 +217,13 @@ final class PastedUnits {
   }
 
   private String size(String key, Fact fact) {
-    long bytes = bytes(key, fact);
+    long bytes = SystemdUnit.bytes(key, fact, memoryBytes);
     if (key.matches("MemoryMin|MemoryLow")) {
       return PastedSettings.size(Math.min(bytes, memoryBytes));
     }
     return bytes >= (key.equals("MemorySwapMax") ? 1L << 42 : memoryBytes)
         ? "max"
         : PastedSettings.size(bytes);
-  }
-
-  /** A percentage is of the physical memory, also for swap. Several sizes are added. */
-  private long bytes(String key, Fact fact) {
-    String value = fact.value();
-    if (value.equals("infinity") || value.equals("18446744073709551615")) {
-      return Long.MAX_VALUE;
-    } else if (value.matches("(100|[0-9]{1,2}([.,][0-9]{1,2})?) ?%")) {
-      return (long)
-          (memoryBytes * Double.parseDouble(value.replace(',', '.').replace("%", "")) / 100);
-    } else if (!value.matches("([0-9]{1,19}([.,][0-9]{1,9})? ?[KMGTPB] ?){0,6}+[0-9]{0,19}")) {
-      throw fact.line()
-          .error(
-              "%s must be a size such as 512M or 1.5G, a percentage or infinity, not %s"
-                  .formatted(key, PastedLine.shortened(value)));
-    }
-    long sum = 0;
-    for (String part : value.replace(" ", "").split("(?<=[A-Z])", -1)) {
-      sum += part.isEmpty() ? 0 : fact.line().bytes(part, 1);
-    }
-    return sum;
   }
 
   private long limit(String group, String... keys) {
@@ -237,37 +242,45 @@ final class PastedUnits {
     return least;
   }
 
-  private Optional<Long> usage(String unit, String key) {
-    return get(unit, key).map(fact -> bytes(key, fact)).filter(bytes -> bytes < Long.MAX_VALUE);
+  private Optional<Long> usage(SystemdUnit unit, String key) {
+    return unit.get(key)
+        .map(fact -> SystemdUnit.bytes(key, fact, memoryBytes))
+        .filter(bytes -> bytes < Long.MAX_VALUE);
   }
 
-  private void addLeaf(String unit) {
-    String group = groups.getOrDefault(unit, unit);
+  private Optional<Long> usage(SystemdUnit unit) {
+    return usage(unit, "MemoryCurrent")
+        .map(current -> current + usage(unit, "MemorySwapCurrent").orElse(0L));
+  }
+
+  private Fact source(String subject) {
+    return facts.about(subject).values().iterator().next().get(0);
+  }
+
+  private void addLeaf(String subject, Optional<Long> usage, Optional<Fact> oomScoreAdj) {
+    String group = group(subject);
     long limit = limit(group, "memory-max", "memory-high");
     long beyond = Math.min(limit / 10, Math.min(limit(group, "swap-max"), swapBytes) / 2);
     long bytes =
-        usage(unit, "MemoryCurrent")
-            .map(current -> current + usage(unit, "MemorySwapCurrent").orElse(0L))
-            .orElse(
-                limit == Long.MAX_VALUE
-                    ? memoryBytes / 10
-                    : beyond > 0 ? limit + beyond : limit / 10 * 9);
-    Fact source = facts.about(subject(unit)).values().iterator().next().get(0);
-    leaves.add(new Leaf(group, bytes, source, get(unit, "OOMScoreAdjust")));
+        usage.orElse(
+            limit == Long.MAX_VALUE
+                ? memoryBytes / 10
+                : beyond > 0 ? limit + beyond : limit / 10 * 9);
+    leaves.add(new Leaf(group, bytes, source(subject), oomScoreAdj));
   }
 
   private void addPod(String pod) {
-    String subject = PodYaml.POD + " " + pod;
+    String subject = PastedPods.POD + " " + pod;
     String path = KubeletSpec.KEY + ".pods." + pod + ".";
     settings.remove(KubeletSpec.KEY + ".pods." + pod);
     settings.assume(KubeletSpec.KEY + ".memorySwap.swapBehavior", "NoSwap");
     List<String> keys = List.copyOf(facts.about(subject).keySet());
     keys.stream()
-        .filter(key -> !key.endsWith(PodYaml.EXISTS))
+        .filter(key -> !key.endsWith(PastedPods.EXISTS))
         .forEach(key -> settings.put(path + key, facts.get(subject, key).orElseThrow()));
     for (String key : keys) {
-      if (key.endsWith(PodYaml.EXISTS)) {
-        String container = key.substring(0, key.length() - PodYaml.EXISTS.length());
+      if (key.endsWith(PastedPods.EXISTS)) {
+        String container = key.substring(0, key.length() - PastedPods.EXISTS.length());
         String block = path + container;
         settings.create(block.substring(0, block.length() - 1));
         long bytes =
@@ -283,10 +296,7 @@ final class PastedUnits {
   }
 
   private Optional<Long> quantity(String key) {
-    return settings
-        .text(key)
-        .map(text -> Quantity.bytes(text.replaceFirst("([kMGT])$", "$1B")))
-        .map(BigInteger::longValue);
+    return settings.text(key).flatMap(PastedPod::bytes);
   }
 
   /**

@@ -3,8 +3,10 @@ package io.faultline.config.pasted;
 import io.faultline.config.OomdSpec;
 import io.faultline.config.pasted.PastedFacts.Rank;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -31,7 +33,8 @@ final class SystemdFile {
           "((?:[\\w@.:-]|\\\\(?=x\\p{XDigit}{2})){1,255}\\.(?:service|slice|scope))(\\.d/)?");
   private static final Pattern SYSTEMCTL =
       Pattern.compile(
-          "systemctl .*?(?:cat|show) +(?:(?:-p|-P|--property) +\\S+ +|-\\S+ +)*['\"]?([\\w@.:\\\\-]+)");
+          "systemctl .*?(?:cat|show|status) +(?:(?:-p|-P|--property) +\\S+ +|-\\S+ +)*['\"]?([\\w@.:\\\\-]+)");
+  private static final Pattern SHOW = Pattern.compile("systemctl .*?show( [^|;&>#]*)");
 
   /** Signs that a unit belongs to a user, a container or another host. */
   private static final Pattern FOREIGN =
@@ -50,11 +53,89 @@ final class SystemdFile {
     if (lines.isEmpty()) {
       return;
     }
-    boolean bare = lines.stream().anyMatch(line -> PastedUnits.KEYS.contains(key(line)));
+    SystemctlStatus.read(lines, unit(origin(lines)).orElse(UNNAMED), facts);
+    List<List<PastedLine>> parts = parts(lines);
+    lines.clear();
+    for (int i = 0; i < parts.size(); i++) {
+      List<PastedLine> part = parts.get(i);
+      List<String> typed = shownUnits(part.get(0));
+      boolean byPosition =
+          typed.size() > 1 && typed.size() == parts.size() && count(part, "Id") == 0;
+      lines.addAll(readPart(part, byPosition ? typed.get(i) : origin(part), facts));
+    }
+  }
+
+  /** {@code systemctl show} prints a blank line between units, unless a copy has changed that. */
+  private static List<List<PastedLine>> parts(List<PastedLine> lines) {
+    if (lines.isEmpty()) {
+      return List.of();
+    }
+    long units = Math.max(count(lines, "Id"), shownUnits(lines.get(0)).size());
+    if (units < 2) {
+      return List.of(List.copyOf(lines));
+    }
+    List<List<PastedLine>> paragraphs = split(lines, true);
+    return paragraphs.size() == units ? paragraphs : split(lines, false);
+  }
+
+  /** Starts a part at each key that is repeated, and optionally after each blank line. */
+  private static List<List<PastedLine>> split(List<PastedLine> lines, boolean atBlankLines) {
+    List<List<PastedLine>> parts = new ArrayList<>();
+    Set<String> seen = new HashSet<>();
+    boolean ended = true;
+    for (PastedLine line : lines) {
+      String key = key(line);
+      if (line.text().isEmpty()) {
+        ended |= atBlankLines;
+        continue;
+      } else if (ended
+          || (seen.contains(key)
+              && (PastedUnits.KEYS.contains(key) || key.matches("Id|Result|ControlGroup")))) {
+        parts.add(new ArrayList<>());
+        seen.clear();
+        ended = false;
+      }
+      seen.add(key);
+      parts.get(parts.size() - 1).add(line);
+    }
+    return parts;
+  }
+
+  private static long count(List<PastedLine> lines, String key) {
+    return lines.stream().filter(line -> line.text().startsWith(key + "=")).count();
+  }
+
+  /** The units that were typed after {@code systemctl show}. */
+  private static List<String> shownUnits(PastedLine line) {
+    Matcher show = SHOW.matcher(line.command());
+    return show.find()
+        ? Stream.of(
+                show.group(1)
+                    .replaceAll(" (-[pPMH]|--property) +\\S+| -\\S+", "")
+                    .strip()
+                    .split(" +", -1))
+            .map(word -> unit(word).orElse(word + ".service"))
+            .toList()
+        : List.of();
+  }
+
+  static boolean isForeign(String originAndCommand) {
+    return FOREIGN.matcher(originAndCommand).find();
+  }
+
+  private static boolean isKill(PastedLine line) {
+    return line.text().equals(SystemdUnit.RESULT + "=" + SystemdUnit.OOM_KILL);
+  }
+
+  /** Returns the lines that are not in this syntax. */
+  private static List<PastedLine> readPart(
+      List<PastedLine> lines, String firstOrigin, PastedFacts facts) {
+    boolean bare =
+        lines.stream().anyMatch(line -> PastedUnits.KEYS.contains(key(line)) || isKill(line));
     boolean shown =
         lines.get(0).command().matches(".*systemctl .*show.*")
             || lines.stream().anyMatch(line -> key(line).equals("MemoryCurrent"));
-    String origin = origin(lines);
+    String origin = firstOrigin;
     String section = bare ? "Service" : "";
     boolean continued = false;
     List<PastedLine> others = new ArrayList<>();
@@ -79,7 +160,7 @@ final class SystemdFile {
         boolean dropIn = origin.contains(".d/") || unit(origin).isEmpty();
         Rank rank = shown ? Rank.RUNNING : dropIn ? Rank.DROP_IN : Rank.CONFIGURED;
         assign(section, unit(origin).orElse(UNNAMED), assignment, line, rank, facts);
-        if (FOREIGN.matcher(origin + " " + line.command()).find()) {
+        if (isForeign(origin + " " + line.command())) {
           unit(origin).ifPresent(unit -> facts.cgroups.put(unit, ""));
         } else if (key(line).equals("ControlGroup") && assignment.group(2).startsWith("/")) {
           unit(origin).ifPresent(unit -> facts.cgroups.putIfAbsent(unit, assignment.group(2)));
@@ -91,8 +172,7 @@ final class SystemdFile {
       }
       continued = line.text().endsWith("\\");
     }
-    lines.clear();
-    lines.addAll(others);
+    return others;
   }
 
   private static void assign(
@@ -113,6 +193,8 @@ final class SystemdFile {
         && PastedUnits.KEYS.contains(key)
         && !unit.equals("-.slice")) {
       facts.add(UNIT + " " + unit, key, value, line, rank);
+    } else if (isKill(line) || key.equals(SystemdUnit.DELEGATE)) {
+      new SystemdUnit(unit, facts).setState(key, value, line, rank);
     } else {
       facts.skip(line, key);
     }
@@ -121,7 +203,11 @@ final class SystemdFile {
   /** The key of a line, in its usual letter case if it is one that is read. */
   private static String key(PastedLine line) {
     Matcher assignment = ASSIGNMENT.matcher(line.text());
-    String typed = assignment.matches() ? assignment.group(1) : "";
+    // systemctl show has another name for this duration, and prints it with a unit.
+    String typed =
+        assignment.matches()
+            ? assignment.group(1).replace("PressureDurationUSec", "PressureDurationSec")
+            : "";
     return Stream.of(PastedUnits.KEYS, ZramGenerator.KEYS, OF_OOMD)
         .flatMap(List::stream)
         .filter(typed::equalsIgnoreCase)
@@ -134,7 +220,11 @@ final class SystemdFile {
     PastedLine first = lines.get(0);
     Matcher systemctl = SYSTEMCTL.matcher(first.command());
     return Stream.concat(
-            lines.stream().filter(line -> key(line).equals("Id")).map(PastedLine::text),
+            lines.stream()
+                .filter(
+                    line ->
+                        line.text().startsWith("Id=") || line.text().startsWith("ControlGroup="))
+                .map(PastedLine::text),
             Stream.of(
                 first.command(),
                 systemctl.find() ? systemctl.group(1) + ".service" : "",
@@ -144,7 +234,7 @@ final class SystemdFile {
         .orElse("");
   }
 
-  private static Optional<String> unit(String text) {
+  static Optional<String> unit(String text) {
     return UNIT_NAME.matcher(text).results().map(match -> match.group(1)).reduce((a, b) -> b);
   }
 }
