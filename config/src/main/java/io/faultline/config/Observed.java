@@ -48,6 +48,9 @@ public record Observed(
     List<Reading> readings,
     List<Occupant> occupants) {
 
+  /** Fewer refaults per second are a few windows of readahead. Chosen, not measured. */
+  public static final double NOTABLE_REFAULTS = 256;
+
   private static final String KEY = "observed";
 
   /** Copies the collections. */

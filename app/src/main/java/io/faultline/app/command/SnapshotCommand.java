@@ -72,7 +72,9 @@ public final class SnapshotCommand implements Callable<Integer> {
               + MOST_SECONDS
               + ". Default: "
               + Snapshot.USUAL_SECONDS
-              + ".")
+              + ", and up to "
+              + Snapshot.LONGEST_SECONDS
+              + " if that does not show how the machine pages.")
   private @Nullable Integer seconds;
 
   @Option(
@@ -104,12 +106,10 @@ public final class SnapshotCommand implements Callable<Integer> {
               + " the kernel's page aging: under memory pressure, it may swap out pages that are in"
               + " use.");
     }
-    if (roots.isEmpty() && wait > 0) {
-      tell("observing this machine for " + wait + " s");
-    }
+
     Snapshot snapshot =
         roots.isEmpty()
-            ? Snapshot.ofRunningMachine(wait, pids, cgroups, measure)
+            ? Snapshot.ofRunningMachine(seconds, pids, cgroups, measure, this::tell)
             : Snapshot.ofCopies(roots, pids, cgroups);
     snapshot.notes().forEach(this::tell);
     write(file, snapshot.text());

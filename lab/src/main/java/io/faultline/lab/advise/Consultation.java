@@ -2,11 +2,11 @@ package io.faultline.lab.advise;
 
 import io.faultline.config.ConfigError;
 import io.faultline.config.Experiment;
-import io.faultline.config.ExperimentReader;
 import io.faultline.config.Footprint;
 import io.faultline.config.Lru;
 import io.faultline.config.Observed;
 import io.faultline.config.Presets;
+import io.faultline.config.diagnosis.Gauge;
 import io.faultline.config.scaling.Scaling;
 import io.faultline.lab.advise.Follower.Stage;
 import io.faultline.lab.compare.ScaleChoice;
@@ -98,19 +98,53 @@ public final class Consultation {
 
   private Advice examineAndSearch(Runner runner, Follower follower, @Nullable Integer seeds)
       throws InterruptedException {
-    Advice advice = examined(runner, follower);
+    if (subject.observed().isEmpty()) {
+      Advice plain = new Advice(null, null, subject.premises(), null, null, 1, Evidence.of(stated));
+      return search(plain, Strain.NONE, runner, follower, seeds);
+    }
+    follower.reach(Stage.SELF_CHECK);
+    Rates.Run now = emulated(subject, runner);
+    Advice advice = examined(subject.observed().get(), now, runner, follower);
     SelfCheck check = advice.selfCheck();
-    Headroom headroom = advice.headroom();
-    if ((check != null && !check.agrees()) || (headroom != null && headroom.trouble() == null)) {
-      return advice;
+    return (check != null && !check.agrees()) || advice.headroom() != null
+        ? advice
+        : search(advice, now.strain(), runner, follower, seeds);
+  }
+
+  /** The knobs of the goal {@code fast}. */
+  private List<Knob> knobs(Units units, Scales scales, Strain strain) {
+    List<Knob> machine = List.of(MachineKnob.values());
+    if (subject.observed().isPresent()) {
+      return Stream.concat(
+              CapacityKnobs.of(units, strain.fullGroups(), availablePages(subject.observed().get()))
+                  .stream(),
+              machine.stream())
+          .toList();
     }
     boolean mayHaveFolios =
         subject.host().source() != Host.Source.SYSTEM
             || new SystemFiles(Path.of("/")).exists(FolioKnob.RECORDED.file());
     // What large folios gain depends on which pages are neighbors. The workload of a snapshot or a
     // bundled scenario stands in for real programs, and does not have their addresses.
-    boolean folios = mayHaveFolios && subject.observed().isEmpty() && scenario.isEmpty();
-    return search(advice, runner, follower, seeds, folios);
+    return mayHaveFolios && scenario.isEmpty()
+        ? Stream.concat(machine.stream(), FolioKnob.of(stated, scales).stream()).toList()
+        : machine;
+  }
+
+  /** Snapshots of earlier releases lack MemAvailable. */
+  private long availablePages(Observed observed) {
+    return observed.readings().stream()
+        .flatMapToDouble(reading -> reading.get(Gauge.AVAILABLE).stream())
+        .mapToLong(bytes -> Math.round(bytes / 4096))
+        .findFirst()
+        .orElse(Math.max(0, stated.machine().memoryPages() - Headroom.pages(stated)));
+  }
+
+  private Scales scales(Experiment experiment, Consumer<String> tell) {
+    Scales usual = scale.scales(List.of(experiment), tell);
+    return scale.divisor() == null && subject.observed().isPresent()
+        ? Scales.coarse(experiment)
+        : usual;
   }
 
   /**
@@ -132,7 +166,7 @@ public final class Consultation {
     List<TimedRun> runs =
         new Recorder(kernel, Recorder.TIMEOUT, tell)
             .record(
-                subject.loaded(advice.adviceLoad()).reader(),
+                subject.reader(),
                 List.of("", String.join(", ", candidate.get().settings())),
                 LongStream.range(0, Math.min(verdict.seeds(), RECORDED_SEEDS))
                     .mapToObj(seed -> first + seed)
@@ -144,7 +178,7 @@ public final class Consultation {
             verdict,
             runs.stream().filter(run -> run.setting().isEmpty()).toList(),
             runs.stream().filter(run -> !run.setting().isEmpty()).toList(),
-            goal.counts()));
+            goal.relieving(verdict.goal().counted()).counts()));
   }
 
   /** Whether advice is for neither a larger load nor another kernel version. */
@@ -154,17 +188,12 @@ public final class Consultation {
 
   /** The current settings at the largest size that is emulated. */
   public Experiment largestRun() {
-    return new Scaling(1.0 / scale.scales(List.of(stated), note -> {}).confirmation()).of(stated);
+    return new Scaling(1.0 / scales(stated, note -> {}).confirmation()).of(stated);
   }
 
   /** Checks a snapshot, and lets the load grow if the machine has no trouble with it. */
-  private Advice examined(Runner runner, Follower follower) throws InterruptedException {
-    if (subject.observed().isEmpty()) {
-      return new Advice(null, null, subject.premises(), null, null, 1, Evidence.of(stated));
-    }
-    Observed observed = subject.observed().get();
-    follower.reach(Stage.SELF_CHECK);
-    Rates.Run now = emulated(subject, runner);
+  private Advice examined(Observed observed, Rates.Run now, Runner runner, Follower follower)
+      throws InterruptedException {
     SelfCheck check = observed.seconds() > 0 ? SelfCheck.of(observed, now) : null;
     List<String> premises =
         check != null
@@ -174,7 +203,9 @@ public final class Consultation {
                 .premises();
     boolean calm =
         check != null
-            ? check.agrees() && !(check.underPressure() && now.rates().isUnderPressure())
+            ? check.agrees()
+                && !(check.underPressure()
+                    && (now.rates().isUnderPressure() || check.pageWait() >= Rates.NOISE_PRESSURE))
             : !now.rates().isUnderPressure() && now.kills().isEmpty();
     Experiment current = subject.reader().read();
     if (!calm || goal.kind() == Goal.Kind.SMALL || new Footprint(current).tracedPages() > 0) {
@@ -199,32 +230,31 @@ public final class Consultation {
                 return run;
               });
     }
-    return new Advice(
-        null,
-        null,
-        premises,
-        check,
-        headroom,
-        Objects.requireNonNullElse(headroom.trouble(), 1.0),
-        Evidence.of(stated));
+    Verdict unchanged =
+        Verdict.unchanged(
+            stated,
+            goal,
+            Objects.requireNonNullElse(now.rates().some(), 0.0),
+            now.strain().fullPressure(),
+            done.intValue());
+    return new Advice(unchanged, null, premises, check, headroom, 1, Evidence.of(stated));
   }
 
   /** One run with the current settings, at the size of a search. */
   private Rates.Run emulated(Subject loaded, Runner runner) throws InterruptedException {
     Experiment full = loaded.reader().read();
-    Scaling smaller = new Scaling(1.0 / scale.scales(List.of(full), note -> {}).search());
+    Scaling smaller = new Scaling(1.0 / scales(full, note -> {}).search());
     return runner.run(List.of(smaller.of(full)), Rates.Run::of).get(0);
   }
 
   private Advice search(
-      Advice examined, Runner runner, Follower follower, @Nullable Integer seeds, boolean folios)
+      Advice examined, Strain strain, Runner runner, Follower follower, @Nullable Integer seeds)
       throws InterruptedException {
-    Subject loaded = subject.loaded(examined.adviceLoad());
-    ExperimentReader reader = loaded.reader();
-    Host host = loaded.host();
-    Units units = aim.units(reader.read());
-    Scales scales = scale.scales(List.of(units.experiment()), follower::tell);
-    Trials trials = new Trials(reader, runner, goal, host, scales);
+    Units units = aim.units(stated);
+    Scales scales = scales(stated, follower::tell);
+    Trials trials =
+        new Trials(
+            subject.reader(), runner, goal.relieving(strain.suffering()), subject.host(), scales);
     trials.follower = follower;
     follower.reach(Stage.SEARCH);
     int checked = seeds != null ? seeds : scales.isFull() ? USUAL_SEEDS : SCALED_SEEDS;
@@ -240,8 +270,9 @@ public final class Consultation {
                     ? " (the total is an estimate)"
                     : " (past the estimate: " + trials.progress() + " runs so far)")) {
       Verdict verdict =
-          goal.kind() == Goal.Kind.FAST && folios
-              ? fastest(trials, FolioKnob.of(trials.stated, scales), checked)
+          goal.kind() == Goal.Kind.FAST
+              ? new Adviser(trials, knobs(units, scales, strain), ModelError.MEASURED, checked)
+                  .verdict()
               : verdict(trials, units, bound, checked);
       Advice advice = examined.with(verdict, null);
       // With another goal, the user has asked another question.
@@ -251,20 +282,12 @@ public final class Consultation {
     }
   }
 
-  /** The search of the goal {@code fast}, with further knobs after those of the machine. */
-  private static Verdict fastest(Trials trials, List<Knob> further, int seeds)
-      throws InterruptedException {
-    List<Knob> knobs =
-        Stream.concat(Stream.<Knob>of(MachineKnob.values()), further.stream()).toList();
-    return new Adviser(trials, knobs, ModelError.MEASURED, seeds).verdict();
-  }
-
   /** Runs the search that the goal of the trials needs. */
   static Verdict verdict(Trials trials, Units units, double bound, int seeds)
       throws InterruptedException {
     ModelError error = ModelError.MEASURED;
     return switch (trials.goal.kind()) {
-      case FAST -> fastest(trials, List.of(), seeds);
+      case FAST -> new Adviser(trials, List.of(MachineKnob.values()), error, seeds).verdict();
       case RESPONSIVE ->
           new Adviser(trials, ResponsiveKnobs.of(trials.goal, units), error, seeds).verdict();
       case SMALL -> new Squeeze(trials, units, bound, seeds).verdict(error);

@@ -3,6 +3,7 @@ package io.faultline.lab.advise;
 import io.faultline.config.Experiment;
 import io.faultline.config.ProcessSpec;
 import io.faultline.config.TaskSpec;
+import io.faultline.lab.runs.Observation;
 import io.faultline.protocol.OomMessage.Killer;
 import java.util.List;
 import java.util.Locale;
@@ -17,8 +18,13 @@ import org.jspecify.annotations.Nullable;
  *
  * @param process as the user named it; empty for all
  * @param counts whether the time of a process counts, by its name in {@link Experience}
+ * @param suffering the processes that count because they wait for memory; empty if the user chose
  */
-public record Goal(Kind kind, String process, Predicate<String> counts) {
+public record Goal(Kind kind, String process, Predicate<String> counts, List<String> suffering) {
+
+  Goal(Kind kind, String process, Predicate<String> counts) {
+    this(kind, process, counts, List.of());
+  }
 
   /** The values of {@code --goal}. */
   public enum Kind {
@@ -51,6 +57,13 @@ public record Goal(Kind kind, String process, Predicate<String> counts) {
 
   static Goal fastest(Predicate<String> counts) {
     return new Goal(Kind.FAST, "", counts);
+  }
+
+  /** Narrows the default goal to the processes that wait for memory. Any other goal stays. */
+  Goal relieving(List<String> names) {
+    return kind != Kind.FAST || !process.isEmpty() || names.isEmpty()
+        ? this
+        : new Goal(kind, "", name -> names.contains(Observation.processOf(name)), names);
   }
 
   /** Whether a run is useless for this goal because of a kill. */
@@ -93,7 +106,19 @@ public record Goal(Kind kind, String process, Predicate<String> counts) {
       return kind == Kind.RESPONSIVE ? KILL : KILL * run.killed().size();
     }
     return measure(run)
+        + ofBystanders(run)
         + OTHER_KILL * run.killed().stream().filter(name -> !doomed.contains(name)).count();
+  }
+
+  /** The other processes add their gains and losses, but do not divide those of the sufferers. */
+  private double ofBystanders(Experience run) {
+    return suffering.isEmpty()
+        ? 0
+        : run.nanos().entrySet().stream()
+                .filter(each -> !counts.test(each.getKey()))
+                .mapToDouble(each -> measure(each, run))
+                .sum()
+            / suffering.size();
   }
 
   /** Whether the machine runs out of memory after the process has finished. */
@@ -122,7 +147,7 @@ public record Goal(Kind kind, String process, Predicate<String> counts) {
 
   Verdict.Aim aim(Experiment experiment, double minimumGain, @Nullable Double maxPressure) {
     return process.isEmpty()
-        ? new Verdict.Aim(kind.toString(), null, null, minimumGain, maxPressure)
+        ? new Verdict.Aim(kind.toString(), null, null, minimumGain, maxPressure, suffering)
         : new Verdict.Aim(
             kind.toString(), process, group(experiment).orElse(null), minimumGain, maxPressure);
   }

@@ -108,7 +108,7 @@ public record GoalChoice(
     if (maxPressure != null && chosen != Goal.Kind.SMALL) {
       throw new ConfigError("--max-pressure needs --goal small");
     }
-    if (!paths.isEmpty() && chosen == Goal.Kind.FAST) {
+    if (!paths.isEmpty() && chosen == Goal.Kind.FAST && !scenario.isEmpty()) {
       throw new ConfigError("--cgroup needs --goal responsive or --goal small");
     }
     List<String> names = processes(chosen, experiment);

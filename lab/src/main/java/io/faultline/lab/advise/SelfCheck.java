@@ -18,9 +18,15 @@ import java.util.Locale;
  * @param underPressure whether the real machine was swapping, or waiting for memory
  * @param agrees whether every rate agrees, and the emulation kills no process
  * @param killed the processes that the emulation kills
+ * @param pageWait the share of the time in which the most delayed emulated process waits for pages
  */
 record SelfCheck(
-    double seconds, boolean underPressure, boolean agrees, List<Rate> rates, List<String> killed) {
+    double seconds,
+    boolean underPressure,
+    boolean agrees,
+    List<Rate> rates,
+    List<String> killed,
+    double pageWait) {
 
   /** Rates agree if neither is more than so many times the other. Chosen, not measured. */
   static final int TOLERANCE = 3;
@@ -33,6 +39,7 @@ record SelfCheck(
           + " --measure-working-set', or correct the processes in the snapshot's file. See"
           + " docs/reference/advice.md.";
 
+  private static final String REFAULTS = "file refaults per second";
   private static final String PRESSURE = "memory pressure (some)";
 
   /**
@@ -44,9 +51,28 @@ record SelfCheck(
   record Rate(String name, double observed, double emulated, double factor, boolean independent) {
 
     static Rate of(String name, double observed, double emulated, boolean independent) {
-      double noise = name.equals(PRESSURE) ? Rates.NOISE_PRESSURE : Rates.NOISE;
+      double noise = noise(name);
       double factor = Math.max(noise, emulated) / Math.max(noise, observed);
       return new Rate(name, observed, emulated, factor, independent);
+    }
+
+    private static double noise(String name) {
+      return switch (name) {
+        case PRESSURE -> Rates.NOISE_PRESSURE;
+        case REFAULTS -> Rates.NOISE_REFAULTS;
+        default -> Rates.NOISE;
+      };
+    }
+
+    /** PSI counts only some waits for pages, and on a real machine also the CPU time of reclaim. */
+    private boolean isExplainedBy(double pageWait) {
+      return name.equals(PRESSURE) && factor < 1.0 / TOLERANCE && TOLERANCE * pageWait >= observed;
+    }
+
+    private String factorText() {
+      return Math.min(observed, emulated) < noise(name)
+          ? (agrees() ? "-" : "differs")
+          : String.format(Locale.ROOT, "%.2f", factor);
     }
 
     private boolean agrees() {
@@ -65,17 +91,24 @@ record SelfCheck(
     rates.add(Rate.of("major faults per second", real.majorFaults(), model.majorFaults(), false));
     rates.add(Rate.of("pages swapped in per second", real.swapIns(), model.swapIns(), false));
     rates.add(Rate.of("pages swapped out per second", real.swapOuts(), model.swapOuts(), true));
+    if (real.refaults() > Math.max(Rates.NOISE_REFAULTS, real.swapIns())) {
+      rates.add(Rate.of(REFAULTS, real.refaults(), model.refaults(), false));
+    }
     if (real.some() != null && model.some() != null) {
       rates.add(Rate.of(PRESSURE, real.some(), model.some(), true));
     }
     List<String> killed = run.kills().stream().map(Verdict.Kill::process).toList();
+    double pageWait = run.strain().worstWait();
     boolean quiet = !real.isUnderPressure() && !model.isUnderPressure();
     return new SelfCheck(
         observed.seconds(),
         real.isUnderPressure(),
-        killed.isEmpty() && (quiet || rates.stream().allMatch(Rate::agrees)),
+        killed.isEmpty()
+            && (quiet
+                || rates.stream().allMatch(rate -> rate.agrees() || rate.isExplainedBy(pageWait))),
         rates,
-        killed);
+        killed,
+        pageWait);
   }
 
   /** Whether the emulation agrees, in one sentence. */
@@ -96,17 +129,13 @@ record SelfCheck(
     TextTable table =
         new TextTable().left("rate").right("observed").right("emulated").right("factor");
     for (Rate rate : rates) {
-      table.row(
-          rate.name,
-          rate.text(rate.observed),
-          rate.text(rate.emulated),
-          String.format(Locale.ROOT, "%.2f", rate.factor));
+      table.row(rate.name, rate.text(rate.observed), rate.text(rate.emulated), rate.factorText());
     }
     List<String> method =
         List.of(
-            "They agree if every rate is within a factor of %s, and the emulation kills no process."
+            "They agree if every rate is within a factor of %s or too low to compare, and the emulation kills no process."
                 .formatted(TOLERANCE),
-            "The workload was inferred from the major faults and the swap-ins, so they are no"
+            "The workload was inferred from the major faults, swap-ins and refaults, so they are no"
                 + " independent check. Swap-outs and pressure only decided whether its processes write and"
                 + " sleep.");
     return Document.of(
@@ -114,8 +143,15 @@ record SelfCheck(
             Sentences.of(sentence()),
             table,
             new Sentences(method),
+            Sentences.of(
+                rates.stream().anyMatch(rate -> rate.isExplainedBy(pageWait)) ? waits() : ""),
             Sentences.of(killed.isEmpty() ? "" : kills())),
         new Sentences(agrees ? List.of() : List.of(REFUSAL, RETRY)));
+  }
+
+  private String waits() {
+    return "The lower pressure is accepted, because pressure counts only some waits for pages. With all of them, an emulated process waits %s of the time."
+        .formatted(Figures.percent(pageWait));
   }
 
   private String kills() {

@@ -1,5 +1,7 @@
 package io.faultline.lab.advise;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.faultline.config.Experiment;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -52,19 +54,65 @@ public record Verdict(
     StressReport stress) {
 
   /**
+   * Changes nothing, without any search. It keeps the keys of the JSON output for a healthy
+   * machine.
+   */
+  static Verdict unchanged(Experiment stated, Goal goal, double some, double full, int runs) {
+    Outcome now = new Outcome(some, full, null, null, null, null, List.of());
+    return new Verdict(
+        stated.name(),
+        List.of(),
+        List.of(),
+        List.of(),
+        List.of(),
+        List.of(),
+        List.of(),
+        List.of(),
+        List.of(),
+        List.of(),
+        runs,
+        1,
+        Assumptions.of(stated),
+        ModelError.MEASURED,
+        null,
+        null,
+        List.of(),
+        null,
+        null,
+        null,
+        null,
+        goal.aim(stated, goal.threshold(ModelError.MEASURED).median(), null),
+        new Outcomes(now, now),
+        List.of(),
+        null,
+        StressReport.NONE);
+  }
+
+  /**
    * The goal. Unless it is {@code fast}, each overall change is one of the process's wait time.
    *
    * @param process null if all count
    * @param cgroup that of the process; null if it has none
    * @param minimumGain the share of the time that a recommended change must save
    * @param maxPressure the bound of the goal {@code small}, as a share
+   * @param counted the processes of a snapshot that count because they wait for memory
    */
   record Aim(
       String name,
       @Nullable String process,
       @Nullable String cgroup,
       double minimumGain,
-      @Nullable Double maxPressure) {
+      @Nullable Double maxPressure,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> counted) {
+
+    Aim(
+        String name,
+        @Nullable String process,
+        @Nullable String cgroup,
+        double minimumGain,
+        @Nullable Double maxPressure) {
+      this(name, process, cgroup, minimumGain, maxPressure, List.of());
+    }
 
     boolean is(Goal.Kind kind) {
       return name.equals(kind.toString());

@@ -127,6 +127,18 @@ record VerdictText(Verdict verdict, List<String> alreadySaid) {
   /** The time of the whole workload; empty if that is not the goal, or if it has one process. */
   List<String> overall() {
     Shift overall = verdict.overall();
+    List<String> counted = verdict.goal().counted();
+    if (!counted.isEmpty()) {
+      String names = String.join(", ", counted);
+      return List.of(
+          overall == null
+              ? "The search was for the processes that wait for memory: " + names + "."
+              : "The processes that wait for memory ("
+                  + names
+                  + ") take "
+                  + shift(overall, TIME, "")
+                  + ".");
+    }
     return overall != null && verdict.effects().size() > 1 && isForSpeed()
         ? List.of("Overall, the workload takes " + shift(overall, TIME, "") + ".")
         : List.of();
@@ -357,7 +369,7 @@ record VerdictText(Verdict verdict, List<String> alreadySaid) {
     if (name.equals(MachineKnob.LRU.word())) {
       return value.equals("mglru") ? "MGLRU" : "the " + value + " LRU";
     }
-    if (isOfMemory(name, value)) {
+    if (isOfMemory(name, value) || value.endsWith("iB")) {
       return name + " at " + value.replace("%", " % of memory");
     }
     return name.equals(MachineKnob.SIZE.word())

@@ -31,6 +31,11 @@ public record Scales(int search, int confirmation) {
   /** A machine or cgroup that is short of memory keeps 16 MiB, which is 128 reclaim batches. */
   private static final long LIMIT_PAGES = 1 << 12;
 
+  /** An inferred workload keeps 24 MiB, and 4 MiB of a limit. */
+  private static final long COARSE_WORKLOAD_PAGES = 6 << 10;
+
+  private static final long COARSE_LIMIT_PAGES = 1 << 10;
+
   /** A trace keeps 64 chunks of 2 MiB, unless that leaves too many accesses. */
   private static final long TRACE_PAGES = 1 << 15;
 
@@ -56,6 +61,22 @@ public record Scales(int search, int confirmation) {
   /** The scales that suit all of some experiments. */
   public static Scales automatic(List<Experiment> experiments) {
     return experiments.stream().anyMatch(Scales::dependsOnAverages) ? FULL : bySize(experiments);
+  }
+
+  /** Smaller scales for a workload that was inferred, and so has no detail that they could lose. */
+  public static Scales coarse(Experiment experiment) {
+    Footprint footprint = new Footprint(experiment);
+    if (dependsOnAverages(experiment) || footprint.tracedPages() > 0) {
+      return automatic(List.of(experiment));
+    }
+    long divisor =
+        Math.min(
+            footprint.pages() / COARSE_WORKLOAD_PAGES,
+            footprint.tightestLimitPages() / COARSE_LIMIT_PAGES);
+    return of(
+        (int)
+            Long.highestOneBit(
+                Math.max(1, Math.min(divisor, mostForFolios(experiment, footprint)))));
   }
 
   static Scales bySize(List<Experiment> experiments) {

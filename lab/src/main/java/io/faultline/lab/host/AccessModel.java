@@ -3,6 +3,7 @@ package io.faultline.lab.host;
 import static io.faultline.config.host.Setting.assumed;
 import static io.faultline.config.host.Setting.inferred;
 import static io.faultline.config.host.Setting.rounded;
+import static io.faultline.lab.host.Paging.LEAST_SWAPPED_KIB;
 
 import io.faultline.config.host.ConfText;
 import io.faultline.config.host.Setting;
@@ -30,12 +31,18 @@ final class AccessModel {
   /** A process that uses less of one CPU, and neither faults nor grows, is idle. */
   static final double LEAST_CPU_SHARE = 0.02;
 
-  private static final long LEAST_SWAPPED_KIB = 1024;
   private static final long LEAST_GROWTH_KIB = 4096;
   private static final int MOST_TASKS = 16;
+  private static final int MOST_ROUNDS = 4096;
+
+  /**
+   * A fault in a file reads many pages, so there are few, and scaling must leave some in each
+   * round.
+   */
+  private static final int MOST_FILE_ROUNDS = 128;
 
   /** Bounds the accesses that one fault can stand for. */
-  private static final double LEAST_MISS_SHARE = 0.01;
+  static final double LEAST_MISS_SHARE = 0.01;
 
   /** Assumed. So much system time per fault is left to the emulated kernel. */
   private static final double FAULT_SECONDS = 25e-6;
@@ -45,9 +52,14 @@ final class AccessModel {
 
   /** A part of a task's loop, with its accesses for all tasks and the whole run. */
   private record Step(
-      Setting place, List<Setting> pattern, double accesses, Basis basis, String why) {}
+      Setting place, List<Setting> pattern, double accesses, Basis basis, String why) {
+    boolean isInFile() {
+      return place.key().equals("file");
+    }
+  }
 
   final Member member;
+  final Optional<Rereads> rereads;
   private final Paging paging;
   private final Footprint memory;
   private final Activity activity;
@@ -64,23 +76,17 @@ final class AccessModel {
   private double coolAccesses;
   private double missShare = 1;
 
-  AccessModel(Member member, Paging paging) {
+  AccessModel(Member member, Paging paging, Optional<Rereads> rereads) {
+    this.rereads = rereads;
     this.member = member;
     this.paging = paging;
     memory = member.footprint();
     activity = member.activity();
-    double swapFaults =
-        memory.swapped() < LEAST_SWAPPED_KIB ? 0 : paging.swapShare() * activity.majorFaults();
+    double swapFaults = paging.swapFaults(member);
     double needed =
         swapFaults + Math.min((double) activity.minorFaults(), swapFaults * paging.hitsPerFault());
     swapIns = paging.isSignificant(needed) ? needed : 0;
-    double others = activity.majorFaults() - swapFaults;
-    fileFaults =
-        paging.refaults()
-                && paging.isSignificant(others)
-                && memory.fileMapped() - memory.fileResident() >= LEAST_SWAPPED_KIB
-            ? others
-            : 0;
+    fileFaults = rereads.map(Rereads::faults).orElse(0.0);
     long grown = Math.min(activity.grownKib(), memory.total());
     newKib = grown >= Math.max(LEAST_GROWTH_KIB, memory.total() / 100) ? grown : 0;
     // The run starts where the observation started, before the growth.
@@ -141,12 +147,16 @@ final class AccessModel {
     return share < 0.25 ? 0 : share > 0.85 ? 1 : share;
   }
 
+  double swapIns() {
+    return swapIns;
+  }
+
   boolean swaps() {
     return swapIns > 0;
   }
 
   boolean rereadsFiles() {
-    return fileFaults > 0;
+    return rereads.isPresent();
   }
 
   boolean grows() {
@@ -214,7 +224,9 @@ final class AccessModel {
   }
 
   private double busySeconds() {
-    return activity.cpu() + activity.majorFaults() * paging.waitPerFault();
+    double inFaults = activity.majorFaults() * paging.waitPerFault();
+    return activity.cpu()
+        + Math.max(inFaults, rereads.map(Rereads::pages).orElse(0.0) * paging.waitPerPage());
   }
 
   /** As many as were running or waiting for a page at the same time. */
@@ -238,16 +250,22 @@ final class AccessModel {
     double asleep = tasks() * paging.seconds() - busySeconds() - activity.runnable();
     for (int task = 1; task <= tasks(); task++) {
       List<Step> steps = steps(task, file, stretch, hotPasses, cpu);
-      double accesses = steps.stream().mapToDouble(Step::accesses).sum();
+      double accesses = steps.stream().filter(this::thinks).mapToDouble(Step::accesses).sum();
       double fewest = steps.stream().mapToDouble(Step::accesses).min().orElseThrow();
-      long rounds = Math.round(Math.max(1, Math.min(4096, fewest / tasks() / 16)));
+      long rounds =
+          Math.round(
+              Math.max(
+                  1,
+                  Math.min(
+                      rereadsFiles() ? MOST_FILE_ROUNDS : MOST_ROUNDS, fewest / tasks() / 16)));
       text.open("tasks.t" + task + " {");
       text.add(assumed("repeat", rounds, "the work is spread evenly over the run"));
       text.open("phases = [");
       for (int index = 0; index < steps.size(); index++) {
         Step step = steps.get(index);
         long each = Math.max(1, Math.round(step.accesses / tasks() / rounds));
-        long burst = Math.min(16, each);
+        long burst =
+            Math.min(step.isInFile() && !rereads.orElseThrow().sequential() ? 1 : 16, each);
         text.open("{");
         text.add(step.place);
         if (step.place.value().equals("new") && tasks() > 1) {
@@ -260,7 +278,7 @@ final class AccessModel {
         text.add(
             inferred(
                 "think",
-                duration(cpu / accesses * burst),
+                duration(thinks(step) ? cpu / accesses * burst : 0),
                 rounded(activity.cpu()) + " s of CPU time, less that of the faults"));
         if (index == steps.size() - 1 && asleep > LEAST_SLEEP_SHARE * paging.seconds()) {
           text.add(
@@ -274,6 +292,13 @@ final class AccessModel {
       text.close("]");
       text.close("}");
     }
+  }
+
+  /**
+   * Scaling can cut the other steps of a reader to less than a burst, which loses their think time.
+   */
+  private boolean thinks(Step step) {
+    return step.isInFile() || !rereadsFiles();
   }
 
   private List<Step> steps(int task, String file, double stretch, double hotPasses, double cpu) {
@@ -303,14 +328,15 @@ final class AccessModel {
               "enough to keep these pages in use"));
     }
     if (rereadsFiles()) {
-      double missing = 1 - (double) memory.fileResident() / memory.fileMapped();
+      Rereads files = rereads.orElseThrow();
       steps.add(
           new Step(
-              inferred("file", file, "it took major faults while file pages were read again"),
-              List.of(inferred("access", "map", "read() takes no faults"), random),
-              stretch * fileFaults / Math.max(LEAST_MISS_SHARE, missing),
+              inferred("file", file, "it read evicted file pages again"),
+              files.pattern(),
+              stretch * files.accesses(),
               Basis.INFERRED,
-              "fitted to the file faults and the resident share of the files"));
+              "fitted to %s refaults per second and the cached share of the files"
+                  .formatted(rounded(files.pages() / paging.seconds()))));
     }
     if (grows()) {
       steps.add(
@@ -328,7 +354,11 @@ final class AccessModel {
 
   private List<Setting> swapPattern() {
     String hits = rounded(paging.hitsPerFault()) + " readahead hits per major fault";
-    Setting write = inferred("write", paging.writes(), "the ratio of swap-outs to swap-ins");
+    Setting write =
+        paging
+            .writes()
+            .map(writes -> inferred("write", writes, "the ratio of swap-outs to swap-ins"))
+            .orElse(assumed("write", true, "too few pages were reclaimed to tell"));
     if (!paging.readsAhead()) {
       return List.of(
           assumed("pattern", "random", "without readahead, nothing shows the order"), write);

@@ -7,6 +7,8 @@ package io.faultline.lab.host;
  * @param system seconds of CPU time
  * @param runnable seconds that the main thread waited for a CPU
  * @param grownKib by how much the anonymous memory grew, on swap or not
+ * @param readKib what it read from drives, including swap
+ * @param requestedKib what {@code read()} and similar calls returned
  * @param threads the number of threads at the end
  */
 record Activity(
@@ -16,9 +18,11 @@ record Activity(
     long minorFaults,
     long majorFaults,
     long grownKib,
+    long readKib,
+    long requestedKib,
     long threads) {
 
-  static final Activity NONE = new Activity(0, 0, 0, 0, 0, 0, 0);
+  static final Activity NONE = new Activity(0, 0, 0, 0, 0, 0, 0, 0, 0);
 
   double cpu() {
     return user + system;
@@ -32,6 +36,8 @@ record Activity(
         Math.max(0, minorFaults - earlier.minorFaults),
         Math.max(0, majorFaults - earlier.majorFaults),
         grownKib - earlier.grownKib,
+        Math.max(0, readKib - earlier.readKib),
+        Math.max(0, requestedKib - earlier.requestedKib),
         threads);
   }
 
@@ -43,6 +49,8 @@ record Activity(
         minorFaults + other.minorFaults,
         majorFaults + other.majorFaults,
         grownKib + other.grownKib,
+        readKib + other.readKib,
+        requestedKib + other.requestedKib,
         threads + other.threads);
   }
 }

@@ -1,5 +1,6 @@
 package io.faultline.lab.host;
 
+import io.faultline.config.Observed;
 import io.faultline.config.host.Setting;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -13,7 +14,7 @@ import java.util.stream.Stream;
 /** Chooses the processes that are emulated one by one, and accounts for the rest of the memory. */
 final class Census {
 
-  /** So many are chosen for their major faults, and so many for their CPU time. */
+  /** So many are chosen for their major faults, for their reads, and for their CPU time. */
   private static final int BUSIEST = 4;
 
   /** A smaller rest of a cgroup is left out. */
@@ -35,6 +36,7 @@ final class Census {
         Stream.of(
                 focus.namedAndLargest(after),
                 busiest(Activity::majorFaults, Paging.LEAST_FAULTS_PER_SECOND),
+                busiest(Activity::readKib, 4 * Observed.NOTABLE_REFAULTS),
                 busiest(Activity::cpu, AccessModel.LEAST_CPU_SHARE))
             .flatMap(each -> each)
             .distinct()
@@ -75,6 +77,7 @@ final class Census {
     String directory = "/proc/" + process.pid() + "/";
     return new Member(
         process.name(),
+        process.pid(),
         process.label(),
         process.cgroup(),
         process
@@ -111,6 +114,7 @@ final class Census {
     boolean machine = cgroup.isRoot() && !cgroup.isContainer();
     return new Member(
         "other",
+        0,
         "The other processes and the tmpfs files of " + (machine ? "the machine" : cgroup.path()),
         cgroup,
         Member.UNKILLABLE,

@@ -3,6 +3,9 @@ package io.faultline.lab.host;
 import static io.faultline.config.host.Setting.inferred;
 import static io.faultline.config.host.Setting.measured;
 
+import io.faultline.config.diagnosis.Gauge;
+import io.faultline.config.diagnosis.MemoryFields;
+import io.faultline.config.diagnosis.Reading;
 import io.faultline.config.host.Setting;
 import java.util.ArrayList;
 import java.util.List;
@@ -118,6 +121,15 @@ record Cgroup(SystemFiles files, String path) {
             / 1024,
         kib("memory.swap.current").orElse(0L)
             + (stat.get("total_swap") - stat.get("swapcached")) / 1024);
+  }
+
+  /** The page cache of this cgroup and its descendants, or of the machine at the root. */
+  long cacheKib() {
+    Reading reading =
+        isRoot() && !isContainer()
+            ? MemoryFields.ofMeminfo(files.counters("proc/meminfo").values())
+            : MemoryFields.ofMemoryStat(path, files.counters(file("memory.stat")).values());
+    return Math.round(reading.get(Gauge.CACHE).orElse(0) / 1024);
   }
 
   /** The limits and protections that are set, as keys of an emulated cgroup. */

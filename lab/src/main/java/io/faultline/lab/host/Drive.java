@@ -35,6 +35,14 @@ record Drive(SystemFiles files, String name, boolean certain) {
   /** Fewer reads say little about a drive's latency. */
   private static final int TELLING_READS = 100;
 
+  /** A drive that takes longer for a read is not emulated as NVMe. Chosen, not measured. */
+  private static final long NVME_MICROS = 200;
+
+  /** The same for one that calls itself NVMe, where a queue can explain a longer time. */
+  private static final long BUSY_NVME_MICROS = 2000;
+
+  private static final long USUAL_READ_AHEAD_KIB = 128;
+
   /** Loop and device-mapper devices can be stacked, and a damaged copy can contain a cycle. */
   private static final int MOST_LAYERS = 16;
 
@@ -51,6 +59,17 @@ record Drive(SystemFiles files, String name, boolean certain) {
             .filter(name -> name.matches("nvme[0-9n]+|mmcblk[0-9]+|x?[svh]d[a-z]+"))
             .toList();
     return new Drive(files, physical.size() == 1 ? physical.get(0) : "", false);
+  }
+
+  /** The drive of the files that are read again: the busiest if they are most of what was read. */
+  static Drive ofFiles(Observation observation) {
+    SystemFiles files = observation.after().files();
+    String busiest = observation.busiestDrive();
+    return holding(
+        files,
+        observation.reads(busiest).kib() / 4 > 2 * observation.events().get("pswpin")
+            ? "/dev/" + busiest
+            : "/");
   }
 
   private static Optional<String> locate(SystemFiles files, String path, int layers) {
@@ -148,14 +167,18 @@ record Drive(SystemFiles files, String name, boolean certain) {
     }
     List<Setting> settings = new ArrayList<>();
     Setting model = model(key + ".model");
+    long micros =
+        reads.count() < TELLING_READS ? 0 : Math.round(1000.0 * reads.millis() / reads.count());
+    if (model.value().startsWith("nvme")
+        && micros > BUSY_NVME_MICROS
+        && reads.kibEach() <= USUAL_READ_AHEAD_KIB) {
+      model = assumed(model.key(), model.value(), name + " is much slower than a local NVMe drive");
+    }
     if (model.basis() != Setting.Basis.ASSUMED) {
       settings.add(model);
-    } else if (reads.count() >= TELLING_READS && reads.millis() > 0) {
-      String latency = Math.max(1, Math.round(1000.0 * reads.millis() / reads.count())) + "us";
-      settings.add(assumed(key + ".model", "nvme", "a guess; " + model.source()));
-      settings.add(inferred(key + ".read", latency, "the mean in /" + file("stat")));
-      settings.add(assumed(key + ".write", latency, "the same as a read"));
-      notes.add(guess(use, model, "a drive with the observed read latency of " + latency));
+    } else if (micros > 0) {
+      settings.addAll(withLatency(key, micros, "a guess; " + model.source()));
+      notes.add(guess(use, model, "a drive with the observed read latency of " + micros + "us"));
     } else {
       settings.add(assumed(model.key(), model.value(), "a guess; " + model.source()));
       notes.add(guess(use, model, model.value()));
@@ -175,6 +198,25 @@ record Drive(SystemFiles files, String name, boolean certain) {
         .ifPresent(settings::add);
     settings.addAll(queueLimits(key));
     return settings;
+  }
+
+  private List<Setting> withLatency(String key, long micros, String why) {
+    String latency = micros + "us";
+    String source = "the mean of the reads in /" + file("stat");
+    return micros <= NVME_MICROS
+        ? List.of(
+            assumed(key + ".model", "nvme", why),
+            inferred(key + ".read", latency, source),
+            assumed(key + ".write", latency, "the same as a read"))
+        : List.of(
+            assumed(key + ".model", "virtio-blk", why),
+            inferred(key + ".base", latency, source),
+            assumed(key + ".parallel", 20, "the latency already includes the time in the queue"));
+  }
+
+  double readAheadPages() {
+    return Math.max(
+        1, files.number(file("queue/read_ahead_kb")).orElse(USUAL_READ_AHEAD_KIB) / 4.0);
   }
 
   private List<Setting> queueLimits(String key) {
@@ -265,10 +307,21 @@ record Drive(SystemFiles files, String name, boolean certain) {
     }
     return List.of(
         measured(key + ".model", "zram", name),
-        HostDescription.compressor(key + ".compressor", compressor(), "/" + file("comp_algorithm")),
-        measured(
-            key + ".mem-limit",
-            Setting.size(files.mmStat(name, SystemFiles.MEM_LIMIT) / 1024),
-            "/" + file("mm_stat")));
+        ifRead(
+            "comp_algorithm",
+            HostDescription.compressor(
+                key + ".compressor", compressor(), "/" + file("comp_algorithm"))),
+        ifRead(
+            "mm_stat",
+            measured(
+                key + ".mem-limit",
+                Setting.size(files.mmStat(name, SystemFiles.MEM_LIMIT) / 1024),
+                "/" + file("mm_stat"))));
+  }
+
+  private Setting ifRead(String attribute, Setting setting) {
+    return files.text(file(attribute)).isEmpty()
+        ? assumed(setting.key(), setting.value(), "/" + file(attribute) + " cannot be read")
+        : setting;
   }
 }

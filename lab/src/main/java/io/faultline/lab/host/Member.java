@@ -6,11 +6,13 @@ import java.util.Optional;
 /**
  * What becomes one emulated process: a real process, or the rest of a cgroup's memory.
  *
+ * @param pid 0 for the rest of a cgroup
  * @param label says which, for comments
  * @param source where its size was read
  */
 record Member(
     String name,
+    long pid,
     String label,
     Cgroup cgroup,
     Setting oomScoreAdj,

@@ -1,5 +1,6 @@
 package io.faultline.lab.host;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -19,6 +20,7 @@ record Observation(Sample before, Sample after, Map<Long, WorkingSet> workingSet
           "zswpout",
           "swpin_zero",
           "swap_ra",
+          "pgsteal_anon",
           "swap_ra_hit",
           "workingset_refault_anon",
           "workingset_refault_file");
@@ -69,10 +71,20 @@ record Observation(Sample before, Sample after, Map<Long, WorkingSet> workingSet
     return after.stalls().since(before.stalls());
   }
 
+  /** The block device that read the most, apart from zram; empty if there is none. */
+  String busiestDrive() {
+    return after.reads().keySet().stream()
+        .filter(name -> !name.startsWith("zram"))
+        .max(Comparator.comparingLong(name -> reads(name).kib()))
+        .orElse("");
+  }
+
   Sample.Reads reads(String drive) {
     Sample.Reads last = after.reads().getOrDefault(drive, Sample.Reads.NONE);
     Sample.Reads first = before.reads().getOrDefault(drive, last);
     return new Sample.Reads(
-        Math.max(0, last.count() - first.count()), Math.max(0, last.millis() - first.millis()));
+        Math.max(0, last.count() - first.count()),
+        Math.max(0, last.kib() - first.kib()),
+        Math.max(0, last.millis() - first.millis()));
   }
 }

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /** Samples a running machine. This is the only class that may write to /proc. */
 record Observer(SystemFiles files, Pause pause) {
@@ -36,6 +37,22 @@ record Observer(SystemFiles files, Pause pause) {
     }
     pause.seconds(seconds);
     return new Observation(before, Sample.read(files), Map.of());
+  }
+
+  /** Goes on observing while the paging so far leaves a doubt, and tells the user why. */
+  Observation untilDecided(Observation first, Consumer<String> tell) throws InterruptedException {
+    Paging.doubt(first)
+        .ifPresent(
+            doubt ->
+                tell.accept(doubt + "; observing for up to " + Snapshot.LONGEST_SECONDS + " s"));
+    Observation all = first;
+    for (int passed = Snapshot.USUAL_SECONDS;
+        passed < Snapshot.LONGEST_SECONDS && Paging.doubt(all).isPresent();
+        passed += Snapshot.USUAL_SECONDS) {
+      pause.seconds(Snapshot.USUAL_SECONDS);
+      all = new Observation(first.before(), Sample.read(files), first.workingSets());
+    }
+    return all;
   }
 
   /** Also clears the accessed bits of some processes once, and watches them being set again. */

@@ -5,7 +5,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What anyone may read about a process: stat, status, schedstat, cgroup and oom_score_adj.
+ * The small files of a process. Only its owner and root may read io, and anyone may read the rest.
  *
  * @param name the kernel's {@code comm}, which can be any text
  * @param started when it started, in seconds since boot
@@ -32,16 +32,21 @@ record ProcessSample(
     String directory = "proc/" + pid + "/";
     Matcher stat = STAT.matcher(files.text(directory + "stat"));
     Counters status = files.counters(directory + "status");
-    if (!stat.matches() || !status.has("VmRSS")) {
+    if (!status.has("VmRSS")) {
       return Optional.empty();
     }
-    String[] fields = stat.group(2).split(" ", -1);
+    // A partial copy, such as a sosreport, can lack stat. The process is then idle.
+    boolean timed = stat.matches();
+    String[] fields = timed ? stat.group(2).split(" ", -1) : new String[0];
+    Counters io = files.counters(directory + "io");
     long resident = status.has("RssAnon") ? status.get("RssAnon", "RssShmem") : status.get("VmRSS");
     Footprint footprint = Footprint.of(resident - status.get("VmLck"), status.get("VmSwap"));
     return Optional.of(
         new ProcessSample(
             pid,
-            stat.group(1),
+            timed
+                ? stat.group(1)
+                : files.find(directory + "status", "^Name:\\s*(.+)").orElse("unnamed"),
             field(fields, 22) / TICKS_PER_SECOND,
             Cgroup.of(files, Long.toString(pid)),
             files.number(directory + "oom_score_adj"),
@@ -57,12 +62,14 @@ record ProcessSample(
                 field(fields, 12),
                 // Shared pages come and go without an allocation.
                 footprint.total() - status.get("RssShmem"),
+                io.get("read_bytes") / 1024,
+                io.get("rchar") / 1024,
                 field(fields, 20))));
   }
 
   /** A field of stat by its number in proc_pid_stat(5). */
   private static long field(String[] fields, int number) {
-    return Long.parseLong(fields[number - 4]);
+    return fields.length == 0 ? 0 : Long.parseLong(fields[number - 4]);
   }
 
   String label() {

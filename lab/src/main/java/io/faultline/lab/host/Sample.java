@@ -27,15 +27,19 @@ record Sample(
     SortedMap<Long, ProcessSample> processes) {
 
   /** The completed reads of a block device, and the time that they took. */
-  record Reads(long count, long millis) {
+  record Reads(long count, long kib, long millis) {
 
-    static final Reads NONE = new Reads(0, 0);
+    static final Reads NONE = new Reads(0, 0, 0);
+
+    double kibEach() {
+      return (double) kib / Math.max(1, count);
+    }
   }
 
   static final String PRESSURE = "proc/pressure/memory";
 
   private static final Pattern BLOCK_STAT =
-      Pattern.compile("^([0-9]{1,18}) +[0-9]+ +[0-9]+ +([0-9]{1,18})");
+      Pattern.compile("^([0-9]{1,18}) +[0-9]+ +([0-9]{1,18}) +([0-9]{1,18})");
 
   static Sample read(SystemFiles files) {
     Optional<Double> uptime = uptime(files);
@@ -46,7 +50,12 @@ record Sample(
       BLOCK_STAT
           .matcher(files.text("sys/block/" + drive + "/stat"))
           .results()
-          .map(row -> new Reads(Long.parseLong(row.group(1)), Long.parseLong(row.group(2))))
+          .map(
+              row ->
+                  new Reads(
+                      Long.parseLong(row.group(1)),
+                      Long.parseLong(row.group(2)) / 2,
+                      Long.parseLong(row.group(3))))
           .forEach(served -> reads.put(drive, served));
     }
     SortedMap<Long, ProcessSample> processes = new TreeMap<>();

@@ -6,7 +6,10 @@ import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A machine and its workload as an experiment.
@@ -21,33 +24,57 @@ public record Snapshot(String text, List<String> processes, List<String> notes, 
   /** How long a machine is observed unless the user says otherwise. */
   public static final int USUAL_SECONDS = 5;
 
+  /** How long it is observed at most, if the usual time does not decide. */
+  public static final int LONGEST_SECONDS = 20;
+
   /**
    * Observes the running machine, and only reads.
    *
    * @throws ConfigError if it is not Linux
    */
-  public static Snapshot ofRunningMachine(double seconds) throws InterruptedException {
-    return ofRunningMachine(seconds, List.of(), List.of(), false);
+  public static Snapshot ofRunningMachine(Consumer<String> tell) throws InterruptedException {
+    return ofRunningMachine(null, List.of(), List.of(), false, tell);
   }
 
+  public static Snapshot ofRunningMachine(int seconds) throws InterruptedException {
+    return ofRunningMachine(seconds, List.of(), List.of(), false, note -> {});
+  }
+
+  /** The same for exactly so many seconds, unless that is null. */
   public static Snapshot ofRunningMachine(
-      double seconds, List<Long> pids, List<String> cgroups, boolean measure)
+      @Nullable Integer seconds,
+      List<Long> pids,
+      List<String> cgroups,
+      boolean measure,
+      Consumer<String> tell)
       throws InterruptedException {
     return of(
         Observer.ofRunningMachine(),
         seconds,
         new Focus(pids, cgroups, ProcessHandle.current().pid()),
-        measure);
+        measure,
+        tell);
   }
 
-  static Snapshot of(Observer observer, double seconds, Focus focus, boolean measure)
+  static Snapshot of(
+      Observer observer,
+      @Nullable Integer asked,
+      Focus focus,
+      boolean measure,
+      Consumer<String> tell)
       throws InterruptedException {
     check(observer.files());
     focus.cgroups(observer.files()); // refuses a wrong path before the wait
+    int seconds = Objects.requireNonNullElse(asked, USUAL_SECONDS);
+    if (seconds > 0) {
+      tell.accept("observing this machine for " + seconds + " s");
+    }
     Set<String> notes = new LinkedHashSet<>();
     Observation observation =
         measure ? observer.measure(seconds, focus, notes) : observer.observe(seconds);
-    return new SnapshotText(observation, focus, notes).snapshot();
+    return new SnapshotText(
+            asked == null ? observer.untilDecided(observation, tell) : observation, focus, notes)
+        .snapshot();
   }
 
   /**

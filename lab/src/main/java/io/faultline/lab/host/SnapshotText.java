@@ -42,15 +42,28 @@ final class SnapshotText {
     tree = census.tree();
     occupants = focus.occupants(observation.after());
     paging = Paging.of(observation, census.members(), swap.drives());
-    models = census.members().stream().map(member -> new AccessModel(member, paging)).toList();
+    models =
+        census.members().stream()
+            .map(
+                member ->
+                    new AccessModel(
+                        member, paging, Rereads.of(member, census.members(), paging, observation)))
+            .toList();
   }
 
   Snapshot snapshot() {
     long totalKib = new ThisMachine(files).totalKib();
     long memoryKib = Math.max(totalKib / 100, totalKib - fixedKib());
     List<Setting> kernel = new ThisMachine(files).kernel(memoryKib, notes);
+    Drive fileDrive = Drive.ofFiles(observation);
     String fileDevice =
-        models.stream().anyMatch(AccessModel::rereadsFiles) ? swap.deviceOf("/") : "";
+        models.stream().anyMatch(AccessModel::rereadsFiles)
+            ? swap.deviceOf(fileDrive, "the files")
+            : "";
+    if (models.stream().anyMatch(AccessModel::swaps)
+        && swap.drives().stream().allMatch(Drive::isZram)) {
+      swap.deviceOf("/"); // Advice can put a swap file there.
+    }
     noteLimits();
 
     ConfText text = new ConfText(COMMENT_COLUMN);
@@ -86,7 +99,7 @@ final class SnapshotText {
     }
     WorkloadText workload = new WorkloadText(text, tree, models, swap.sameFilled());
     workload.cgroups(memoryKib);
-    workload.processes(observation.seconds(), fileDevice, Drive.holding(files, "/"));
+    workload.processes(observation.seconds(), fileDevice, fileDrive);
     observed(text);
     return new Snapshot(
         text.toString(),
@@ -137,8 +150,8 @@ final class SnapshotText {
             .mapToLong(cgroup -> WorkloadText.backgroundFileKib(tree, models, cgroup))
             .sum()
         + models.stream()
-            .filter(AccessModel::rereadsFiles)
-            .mapToLong(model -> model.member.footprint().fileResident())
+            .flatMap(model -> model.rereads.stream())
+            .mapToLong(Rereads::cachedKib)
             .sum();
   }
 
@@ -160,6 +173,9 @@ final class SnapshotText {
     if (!observation.after().vmstat().has("pgmajfault")) {
       notes.add("Cannot read /proc/vmstat, so it is unknown whether the machine was swapping.");
     }
+    Paging.doubt(observation)
+        .ifPresent(doubt -> notes.add("The workload is uncertain, because " + doubt + "."));
+    noteRefaults();
     long faults = observation.events().get("pgmajfault");
     double unexplained = faults - models.stream().mapToDouble(AccessModel::explainedFaults).sum();
     if (paging.isSignificant(unexplained) && unexplained > faults / 2.0) {
@@ -170,11 +186,35 @@ final class SnapshotText {
     }
   }
 
+  private void noteRefaults() {
+    double unexplained = paging.refaults();
+    for (AccessModel model : models) {
+      unexplained -= model.rereads.map(Rereads::pages).orElse(0.0);
+      model
+          .rereads
+          .map(Rereads::size)
+          .filter(size -> size.basis() == Setting.Basis.ASSUMED)
+          .ifPresent(
+              size ->
+                  notes.add(
+                      "%s: the size of the files that are read again is unknown. It is assumed to be %s."
+                          .formatted(model.member.label(), Sizes.inWords(size.kib() / 4))));
+    }
+    if (unexplained
+        > Math.max(paging.refaults() / 2, Observed.NOTABLE_REFAULTS * paging.seconds())) {
+      notes.add(
+          "Most page cache refaults are not emulated, because their process was not found. Only its owner and root can read its io and smaps in /proc.");
+    }
+  }
+
   private void observed(ConfText text) {
     text.heading("What the real machine did meanwhile. This does not affect the emulation.");
     text.open("observed {");
     double seconds = observation.seconds();
-    text.add(measured("seconds", Math.round(100 * seconds) / 100.0, "/proc/uptime"));
+    text.add(
+        seconds == 0
+            ? inferred("seconds", seconds, "there is only one sample")
+            : measured("seconds", Math.round(100 * seconds) / 100.0, "/proc/uptime"));
     Counters events = observation.events();
     for (String name :
         List.of(

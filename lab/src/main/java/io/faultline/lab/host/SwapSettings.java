@@ -79,7 +79,10 @@ final class SwapSettings {
 
   /** The name of the emulated device that holds a path. Adds the device if it is new. */
   String deviceOf(String path) {
-    Drive drive = Drive.holding(files, path);
+    return deviceOf(Drive.holding(files, path), path);
+  }
+
+  String deviceOf(Drive drive, String use) {
     for (Map.Entry<String, Drive> known : drives.entrySet()) {
       if (known.getValue().equals(drive)) {
         return known.getKey();
@@ -87,7 +90,7 @@ final class SwapSettings {
     }
     String name = "host" + drives.size();
     drives.put(name, drive);
-    settings.addAll(drive.settings("devices." + name, path, reads.apply(drive.name()), notes));
+    settings.addAll(drive.settings("devices." + name, use, reads.apply(drive.name()), notes));
     return name;
   }
 

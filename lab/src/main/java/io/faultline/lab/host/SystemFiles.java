@@ -12,8 +12,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -88,6 +92,23 @@ public record SystemFiles(Path root) implements HostFiles {
   public List<String> names(String directory) {
     String[] names = named(directory).list();
     return names == null ? List.of() : Arrays.stream(names).sorted().toList();
+  }
+
+  /** The total size of the regular files that a directory holds or links to, each counted once. */
+  long kibOfFilesIn(String directory) {
+    Map<Object, Long> sizes = new HashMap<>();
+    for (String name : names(directory)) {
+      try {
+        BasicFileAttributes file =
+            Files.readAttributes(root.resolve(directory).resolve(name), BasicFileAttributes.class);
+        sizes.put(
+            Objects.requireNonNullElse(file.fileKey(), name),
+            file.isRegularFile() ? file.size() / 1024 : 0);
+      } catch (IOException | InvalidPathException closed) {
+        sizes.put(name, 0L);
+      }
+    }
+    return sizes.values().stream().mapToLong(Long::longValue).sum();
   }
 
   /** Unlike a path, it accepts any name that a damaged file gives. */

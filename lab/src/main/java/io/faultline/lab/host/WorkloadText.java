@@ -26,6 +26,9 @@ final class WorkloadText {
    */
   private static final double LEAST_COOL_PASSES = 3;
 
+  /** A file starts uncached, so it must be read this often until most reads are refaults. */
+  private static final double LEAST_FILE_PASSES = 12;
+
   /** A smaller set of file pages is left out. */
   private static final long LEAST_FILE_KIB = 1024;
 
@@ -92,10 +95,7 @@ final class WorkloadText {
    */
   void processes(double seconds, String fileDevice, Drive fileDrive) {
     double passes = models.stream().mapToDouble(AccessModel::coolPasses).max().orElse(0);
-    double stretch =
-        passes == 0 || models.stream().anyMatch(AccessModel::grows)
-            ? 1
-            : Math.max(1, Math.min(LEAST_COOL_PASSES / passes, LONGEST_SECONDS / seconds));
+    double stretch = stretch(seconds, passes);
     text.heading(
         "The setup phase fills the processes in the order of their names, and swaps out the oldest"
             + " pages first. The numbers in the names therefore put the same memory on swap as on"
@@ -106,10 +106,37 @@ final class WorkloadText {
     text.add(inferred("push-out", false, "only what does not fit is on swap"));
     tree.cgroups().forEach(this::idleOnSwap);
     // Hot pages must be accessed clearly more often than those that are being swapped.
-    double hotPasses = Math.max(2, 8 * stretch * passes);
+    double filePasses =
+        models.stream()
+            .flatMap(model -> model.rereads.stream())
+            .mapToDouble(Rereads::passes)
+            .max()
+            .orElse(0);
+    double hotPasses =
+        Math.max(
+            2,
+            Math.max(8 * stretch * passes, 4 * Math.min(LEAST_FILE_PASSES, stretch * filePasses)));
     models.stream()
         .sorted(Comparator.comparingInt(model -> model.swaps() ? 0 : model.isActive() ? 2 : 1))
         .forEach(model -> process(model, fileDevice, fileDrive, stretch, hotPasses));
+  }
+
+  /**
+   * How many times as long as the observation the run is. The kind of paging that dominates
+   * decides.
+   */
+  private double stretch(double seconds, double coolPasses) {
+    double swapIns = models.stream().mapToDouble(AccessModel::swapIns).sum();
+    double progress =
+        models.stream()
+            .flatMap(model -> model.rereads.stream())
+            .max(Comparator.comparingDouble(Rereads::pages))
+            .filter(files -> files.pages() > swapIns)
+            .map(files -> files.passes() / LEAST_FILE_PASSES)
+            .orElse(coolPasses / LEAST_COOL_PASSES);
+    return progress == 0 || models.stream().anyMatch(AccessModel::grows)
+        ? 1
+        : Math.max(1, Math.min(1 / progress, LONGEST_SECONDS / seconds));
   }
 
   private void idleOnSwap(Cgroup cgroup) {
@@ -138,15 +165,18 @@ final class WorkloadText {
     }
     model.writeTasks(text, name, stretch, hotPasses);
     text.close("}");
-    if (model.rereadsFiles()) {
-      text.add(assumed("files." + name + ".device", fileDevice, "the drive of /"));
-      fileDrive.readAhead("files." + name + ".read-ahead").ifPresent(text::add);
-      text.add(
-          inferred(
-              "files." + name + ".size",
-              Setting.size(member.footprint().fileMapped()),
-              "the file mappings in use"));
+    model.rereads.ifPresent(files -> file("files." + name, files, fileDevice, fileDrive));
+  }
+
+  private void file(String key, Rereads files, String device, Drive drive) {
+    text.add(assumed(key + ".device", device, "the drive that read the most, or that of /"));
+    if (files.lacksReadahead()) {
+      text.add(inferred(key + ".read-ahead", Setting.size(0), "a fault read about one page"));
+    } else {
+      drive.readAhead(key + ".read-ahead").ifPresent(text::add);
     }
+    Rereads.Size size = files.size();
+    text.add(new Setting(key + ".size", Setting.size(size.kib()), size.basis(), size.source()));
   }
 
   static String describe(AccessModel model) {

@@ -108,7 +108,7 @@ class ReplyTest {
 
   @Test
   void aFailedSelfCheckGivesNoCandidates() {
-    SelfCheck check = new SelfCheck(10, true, false, List.of(), List.of("db"));
+    SelfCheck check = new SelfCheck(10, true, false, List.of(), List.of("db"), 0);
     Reply reply =
         Reply.of(new Advice(null, null, List.of(), check, null, 1, Evidence.of(List.of(), 2)));
     assertThat(reply.sentence()).startsWith("No recommendation");

@@ -45,20 +45,21 @@ class SnapshotAdviceTest {
 
   private static SelfCheck check(Rates model, Verdict.Kill... kills) {
     return SelfCheck.of(
-        snapshot(BUSY).observed().orElseThrow(), new Rates.Run(model, true, List.of(kills)));
+        snapshot(BUSY).observed().orElseThrow(),
+        new Rates.Run(model, true, List.of(kills), Strain.NONE));
   }
 
   @Test
   void ratesAgreeWithinAFactorOfThreeAndAboveTheNoise() {
-    assertThat(check(new Rates(2900, 700, 140, 0.9)).agrees()).isTrue();
-    assertThat(check(new Rates(3100, 2000, 10, 0.9)).agrees()).isFalse();
-    assertThat(check(new Rates(1000, 600, 10, 0.9)).agrees()).isFalse();
-    assertThat(check(new Rates(1000, 2000, 160, 0.9)).agrees()).isFalse();
+    assertThat(check(new Rates(2900, 700, 140, 0, 0.9)).agrees()).isTrue();
+    assertThat(check(new Rates(3100, 2000, 10, 0, 0.9)).agrees()).isFalse();
+    assertThat(check(new Rates(1000, 600, 10, 0, 0.9)).agrees()).isFalse();
+    assertThat(check(new Rates(1000, 2000, 160, 0, 0.9)).agrees()).isFalse();
   }
 
   @Test
   void aKillThatTheMachineDidNotHaveIsADisagreement() {
-    SelfCheck check = check(new Rates(1000, 2000, 10, 0.1), new Verdict.Kill("db", "x", 0, 1));
+    SelfCheck check = check(new Rates(1000, 2000, 10, 0, 0.1), new Verdict.Kill("db", "x", 0, 1));
     assertThat(check.agrees()).isFalse();
     assertThat(check.document().text()).contains("The emulation kills db.", "no independent check");
   }
@@ -83,9 +84,10 @@ class SnapshotAdviceTest {
             snapshot("").read(),
             load ->
                 new Rates.Run(
-                    new Rates(0, 0, 0, load >= 3 ? 0.2 : 0.01),
+                    new Rates(0, 0, 0, 0, load >= 3 ? 0.2 : 0.01),
                     load >= 2.3,
-                    load >= 5 ? List.of(kill) : List.of()));
+                    load >= 5 ? List.of(kill) : List.of(),
+                    Strain.NONE));
     assertThat(headroom.swapsAt()).isBetween(2.3, 2.3 * 1.05);
     assertThat(headroom.thrashesAt()).isBetween(3.0, 3 * 1.05).isEqualTo(headroom.trouble());
     assertThat(headroom.killsAt()).isBetween(5.0, 5 * 1.05);

@@ -347,7 +347,7 @@ class SnapshotTest {
             });
     Focus focus = new Focus(List.of(3100L), List.of(), 0);
 
-    Snapshot snapshot = Snapshot.of(observer, 8, focus, true);
+    Snapshot snapshot = Snapshot.of(observer, 8, focus, true, note -> {});
 
     assertThat(named).hasContent("1");
     assertThat(other).isEmptyFile();
@@ -356,7 +356,8 @@ class SnapshotTest {
     assertThat(process(read(snapshot), "firefox").vma("cool").pages()).isEqualTo(1900 * MIB);
 
     write(named, "");
-    assertThat(Snapshot.of(observer, 8, focus, false).text()).doesNotContain("Measured working");
+    assertThat(Snapshot.of(observer, 8, focus, false, note -> {}).text())
+        .doesNotContain("Measured working");
     assertThat(named).isEmptyFile();
   }
 
