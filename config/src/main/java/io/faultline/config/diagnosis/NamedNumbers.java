@@ -45,6 +45,14 @@ public final class NamedNumbers {
     sum(terms).ifPresent(sum -> gauges.putIfAbsent(gauge, sum * unit));
   }
 
+  /** Derives a gauge from the growth of counters, unless they were reset or are cut off. */
+  public void deriveGrowth(NamedNumbers before, Gauge gauge, double unit, String... terms) {
+    double growth = sum(terms).orElse(Double.NaN) - before.sum(terms).orElse(Double.NaN);
+    if (growth >= 0) {
+      gauges.putIfAbsent(gauge, growth * unit);
+    }
+  }
+
   public Reading reading() {
     return reading(Reading.MACHINE);
   }

@@ -15,6 +15,13 @@ public record SkippedSetting(Path file, int line, String name) {
   /** {@code sysctl -a} prints a thousand. */
   private static final int MOST_NAMED = 12;
 
+  private static final String SKIPPED = ": skipped what is not emulated: ";
+
+  /** The sentence for a sysctl on the command line. */
+  public static String noteOfOverride(String name) {
+    return "--set" + SKIPPED + name;
+  }
+
   /** One sentence per file. In a long list, the settings about memory are named first. */
   public static List<String> notes(List<SkippedSetting> all) {
     return all.stream()
@@ -27,7 +34,7 @@ public record SkippedSetting(Path file, int line, String name) {
 
   private static String note(List<SkippedSetting> ofFile) {
     return ofFile.get(0).file()
-        + ": skipped what is not emulated: "
+        + SKIPPED
         + ofFile.stream()
             .sorted(Comparator.comparing(each -> !each.name().matches("vm\\..*|.*Memory.*")))
             .limit(MOST_NAMED)

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -36,7 +37,41 @@ public final class SysctlNames {
           "recomp-algorithm",
           "max-pages");
 
+  /** The other files that /proc/sys/vm has, or had in earlier kernels. */
+  private static final List<String> OTHER_SYSCTLS =
+      List.of(
+          """
+      admin_reserve_kbytes block_dump compact_memory compact_unevictable_allowed
+      compaction_proactiveness defrag_mode dirty_expire_centisecs dirty_writeback_centisecs
+      dirtytime_expire_seconds drop_caches enable_soft_offline extfrag_threshold
+      extra_free_kbytes highmem_is_dirtyable hugetlb_optimize_vmemmap hugetlb_shm_group
+      laptop_mode legacy_va_layout lowmem_reserve_ratio max_map_count mem_profiling
+      memfd_noexec memory_failure_early_kill memory_failure_recovery min_slab_ratio
+      min_unmapped_ratio mmap_min_addr mmap_rnd_bits mmap_rnd_compat_bits nr_hugepages
+      nr_hugepages_mempolicy nr_overcommit_hugepages numa_stat numa_zonelist_order
+      oom_dump_tasks oom_kill_allocating_task overcommit_kbytes overcommit_memory
+      overcommit_ratio page_lock_unfairness panic_on_oom percpu_pagelist_fraction
+      percpu_pagelist_high_fraction stat_interval stat_refresh unprivileged_userfaultfd
+      user_reserve_kbytes vfs_cache_pressure vfs_cache_pressure_denom
+      watermark_boost_factor zone_reclaim_mode"""
+              .split("\\s+", -1));
+
   private SysctlNames() {}
+
+  /** The name in an assignment, if it is that of a real sysctl that is not emulated. */
+  public static Optional<String> notEmulated(String assignment) {
+    Matcher setting = SysctlFilter.SETTING.matcher(assignment.strip());
+    if (!setting.matches() || setting.group(3) == null || !setting.group(3).matches("[^=]+")) {
+      return Optional.empty();
+    }
+    String name = setting.group(2).replace('/', '.');
+    // Whoever sets kernel.version means the key kernel.
+    boolean real =
+        name.startsWith("vm.")
+            ? OTHER_SYSCTLS.contains(name.substring(3).replace('-', '_'))
+            : !name.matches("kernel\\.(version|(os)?release)");
+    return real && key(name).equals(name) ? Optional.of(name) : Optional.empty();
+  }
 
   /** The sysctls on the {@code Linux:} lines of reference.conf, in their order. */
   private static List<String> documentedSysctls() {

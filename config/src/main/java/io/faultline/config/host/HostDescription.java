@@ -82,6 +82,14 @@ public final class HostDescription {
         : assumed(key, word, name + " has no model");
   }
 
+  /** The note for a machine whose pages are larger than the emulated ones. */
+  public static String pageSizeNote(long kib) {
+    return ("This machine has pages of %d KiB, and Faultline emulates pages of 4 KiB. Sizes"
+            + " are converted, but each real fault and readahead window moves %d"
+            + " times as much data as an emulated one.")
+        .formatted(kib, kib / 4);
+  }
+
   /** Distributions backport features, so what the kernel shows outranks its version number. */
   private void version() {
     Optional<String> release = find(RELEASE, "^([1-9]\\.[0-9]{1,2})");
@@ -149,7 +157,9 @@ public final class HostDescription {
     } else if (files.isExcerpt()) {
       files.read(path).ifPresent(text -> add(measured(setting.key(), quoted(text), path), path));
     } else if (setting == LRU_GEN || setting == ZSWAP_ENABLED) { // The kernel was built without it.
-      add(measured(setting.key(), setting.syntax().parse("n").orElseThrow(), path), path);
+      add(
+          assumed(setting.key(), setting.syntax().parse("n").orElseThrow(), path + " is missing"),
+          path);
     } else if (setting == PAGE_CLUSTER || setting == SWAPPINESS) {
       notes.add("Cannot read " + path + ". The default is emulated.");
     }

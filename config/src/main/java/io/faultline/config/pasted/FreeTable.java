@@ -112,7 +112,7 @@ final class FreeTable {
   }
 
   /** The column "used" is not read, because its meaning differs between versions. */
-  private static Reading reading(NamedNumbers figures) {
+  static Reading reading(NamedNumbers figures) {
     figures.derive(Gauge.TOTAL, "total");
     figures.derive(Gauge.FREE, "free");
     figures.derive(Gauge.AVAILABLE, "available");

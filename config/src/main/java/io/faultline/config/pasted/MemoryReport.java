@@ -46,10 +46,6 @@ final class MemoryReport {
   private final Map<String, PastedFacts.Fact> first = new TreeMap<>();
   private final Map<String, PastedFacts.Fact> last = new TreeMap<>();
 
-  static void read(List<PastedLine> lines, PastedFacts facts) {
-    Tables.read(lines, facts);
-  }
-
   void add(Reading reading, PastedLine line, Rank rank) {
     add(reading, line, line, rank);
   }

@@ -68,6 +68,8 @@ final class PastedFacts {
   /** The figures and kills that the files show. */
   final Signs signs = new Signs();
 
+  final CgroupFiles cgroupFiles = new CgroupFiles();
+
   final PastedPods pods = new PastedPods();
 
   /** The cgroups of units, where a file tells them. Empty for a unit of another systemd. */

@@ -137,6 +137,7 @@ public final class PastedFiles {
       }
     }
     PastedUnits.finish(facts);
+    facts.cgroupFiles.addTo(facts);
     return facts;
   }
 
@@ -145,8 +146,7 @@ public final class PastedFiles {
     List<PastedLine> lines = new ArrayList<>(output);
     SysctlLines.read(lines, facts);
     SystemdFile.read(lines, facts);
-    MemoryReport.read(lines, facts);
-    SwapTables.read(lines, facts);
+    Tables.read(lines, facts);
     return lines;
   }
 }

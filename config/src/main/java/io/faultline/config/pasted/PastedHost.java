@@ -65,5 +65,18 @@ record PastedHost(PastedFacts facts) implements HostFiles {
           setting.key(), new Fact(PastedLine.unquoted(setting.value()), source.line(), rank));
     }
     host.notes().forEach(facts::note);
+    read(RELEASE)
+        .map(PastedHost::pageKib)
+        .filter(kib -> kib != 4)
+        .map(HostDescription::pageSizeNote)
+        .ifPresent(facts::note);
+  }
+
+  /** Distributions name a larger page size in the release. 2712 is the Raspberry Pi 5. */
+  private static long pageKib(String release) {
+    if (release.matches(".*[-+._](16kb?|rpi-2712)\\b.*")) {
+      return 16;
+    }
+    return release.matches(".*[-+._]64kb?\\b.*") ? 64 : 4;
   }
 }

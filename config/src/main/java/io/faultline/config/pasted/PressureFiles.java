@@ -4,10 +4,8 @@ import io.faultline.config.diagnosis.Gauge;
 import io.faultline.config.diagnosis.Reading;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
@@ -26,15 +24,15 @@ final class PressureFiles {
 
   static void read(List<PastedLine> lines, PastedFacts facts) {
     Map<String, List<Reading>> series = new LinkedHashMap<>();
-    Set<PastedLine> taken = new LinkedHashSet<>();
     List<PastedLine> unnamed = new ArrayList<>();
-    for (ShownLine shown : ShownLine.find(lines, KIND)) {
-      taken.add(shown.line());
+    List<ShownLine> rows = ShownLine.find(lines, KIND);
+    boolean requested = followsMeminfo(rows, lines);
+    for (ShownLine shown : rows) {
       String name = shown.fileName();
       if (OTHER.matcher(name).find()) {
         continue;
       }
-      if (MEMORY.matcher(name).matches()) {
+      if (requested || MEMORY.matcher(name).matches()) {
         String cgroup = name.equals("memory.pressure") ? shown.cgroup() : Reading.MACHINE;
         add(shown, cgroup, series.computeIfAbsent(cgroup, absent -> new ArrayList<>()));
       } else {
@@ -47,7 +45,15 @@ final class PressureFiles {
               + ": skipped a pressure that may be of the CPU or of I/O; paste the output of \"grep -H . /proc/pressure/memory\"");
     }
     series.values().forEach(facts.signs::addSeries);
-    lines.removeAll(taken);
+    ShownLine.remove(rows, lines);
+  }
+
+  /** Recognizes the output of {@code cat /proc/meminfo /proc/pressure/memory} without a prompt. */
+  private static boolean followsMeminfo(List<ShownLine> rows, List<PastedLine> lines) {
+    int index = rows.size() == 2 ? lines.indexOf(rows.get(0).line()) : 0;
+    return index > 0
+        && lines.get(index).command().isEmpty()
+        && lines.get(index - 1).text().endsWith(" kB");
   }
 
   private static void add(ShownLine shown, String cgroup, List<Reading> series) {

@@ -4,8 +4,10 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -88,6 +90,14 @@ record ShownLine(String path, String text, PastedLine line) {
     return named;
   }
 
+  static void remove(List<ShownLine> shown, List<PastedLine> lines) {
+    Set<Integer> numbers =
+        shown.stream()
+            .map(each -> each.line.number())
+            .collect(Collectors.toCollection(TreeSet::new));
+    lines.removeIf(line -> numbers.contains(line.number()));
+  }
+
   private boolean starts(Kind kind) {
     return text.startsWith(kind.start);
   }
@@ -135,6 +145,9 @@ record ShownLine(String path, String text, PastedLine line) {
 
   /** The cgroup whose file this is; "." for an unknown working directory. */
   String cgroup() {
+    if (!fileName().startsWith("memory.")) {
+      return ".";
+    }
     String directory =
         path.substring(0, path.lastIndexOf('/') + 1)
             .replaceAll("/(?:\\.?/)++", "/")

@@ -38,26 +38,33 @@ final class SysctlLines {
 
   /** Takes the settings out of the lines of one output. */
   static void read(List<PastedLine> lines, PastedFacts facts) {
+    String command = lines.isEmpty() ? "" : lines.get(0).command();
     boolean printed =
-        lines.stream()
-            .anyMatch(
-                line ->
-                    line.text().startsWith(RELEASE)
-                        || line.command().matches("(.*[ /])?sysctl( .*)?"));
-    lines.removeIf(line -> read(line, printed ? Rank.RUNNING : Rank.CONFIGURED, facts));
+        command.matches("(.*[ /])?sysctl( .*)?")
+            || lines.stream().anyMatch(line -> line.text().startsWith(RELEASE));
+    Rank rank = printed ? Rank.RUNNING : Rank.CONFIGURED;
+    Matcher cat = CAT.matcher(command);
+    String path = cat.matches() ? cat.group(1) : "";
+    // If other commands come before the cat, only the last line is from its file.
+    int first =
+        command.matches(".*[;&].*")
+            ? lines.stream()
+                .filter(line -> !line.isComment())
+                .mapToInt(PastedLine::number)
+                .max()
+                .orElse(0)
+            : 0;
+    lines.removeIf(line -> read(line, line.number() < first ? "" : path, rank, facts));
   }
 
-  private static boolean read(PastedLine line, Rank rank, PastedFacts facts) {
+  /** Reads a line that cat printed from a path, or any other line if the path is empty. */
+  private static boolean read(PastedLine line, String path, Rank rank, PastedFacts facts) {
     String text =
         VM_NAME.matcher(line.text()).replaceFirst(name -> name.group().toLowerCase(Locale.ROOT));
     Matcher setting = SysctlFilter.SETTING.matcher(text);
     Matcher file = FILE.matcher(text);
-    Matcher cat = CAT.matcher(line.command());
     Matcher uname = UNAME.matcher(text);
-    if (line.isComment()
-        || STATISTICS
-            .matcher(file.matches() ? text : cat.matches() ? cat.group(1) : "")
-            .lookingAt()) {
+    if (line.isComment() || STATISTICS.matcher(file.matches() ? text : path).lookingAt()) {
       return false;
     } else if (SysctlFilter.isSetting(text) && setting.matches()) {
       String value = setting.group(3) == null ? "" : setting.group(3);
@@ -69,8 +76,8 @@ final class SysctlLines {
           facts);
     } else if (file.matches()) {
       file(file.group(1), file.group(2).strip(), line, facts);
-    } else if (cat.matches() && !text.startsWith("cat:")) {
-      file(cat.group(1), text, line, facts);
+    } else if (!path.isEmpty() && !text.startsWith("cat:")) {
+      file(path, text, line, facts);
     } else if (uname.matches() && (text.startsWith("Linux ") || line.command().contains("uname"))) {
       sysctl(RELEASE, uname.group(1), line, Rank.RUNNING, facts);
     } else if (line.command().startsWith("nproc") && text.matches("[0-9]+")) {

@@ -23,10 +23,17 @@ final class Tables {
 
   /** Takes the tables out of the lines of one output, which has no blank lines or comments. */
   static void read(List<PastedLine> lines, PastedFacts facts) {
+    VmstatTable.read(lines, facts);
+    SarTables.read(lines, facts);
     PressureFiles.read(lines, facts);
     MeminfoFile.read(lines, facts);
+    VmstatFile.read(lines, facts);
+    facts.cgroupFiles.read(lines);
+    ZramStatFile.read(lines, facts);
     FreeTable.read(lines, facts);
     SwapTables.read(lines, facts);
+    ProcessTable.read(lines, facts);
+    TopHeader.read(lines, facts);
   }
 
   /** Offers each line to a reader, in order, and removes those that it accepts. */
@@ -50,6 +57,20 @@ final class Tables {
             .map(run -> run.group(1))
             .toList();
     return all.size() == 1 ? Optional.of(all.get(0)) : Optional.empty();
+  }
+
+  /** Whether a word is a whole number that a long can hold. */
+  static boolean isCount(String word) {
+    for (int i = 0; i < word.length(); i++) {
+      if (word.charAt(i) < '0' || word.charAt(i) > '9') {
+        return false;
+      }
+    }
+    return !word.isEmpty() && word.length() < 19;
+  }
+
+  static void notePages(PastedLine line, PastedFacts facts) {
+    facts.note(line.file() + ": assumed that its counters are in pages of 4 KiB");
   }
 
   static void noteGuess(

@@ -17,6 +17,7 @@ final class ZramGenerator {
           "host-memory-limit",
           "compression-algorithm",
           "swap-priority",
+          "writeback-device",
           "mount-point",
           "fs-type",
           "memory-limit",
@@ -71,7 +72,7 @@ final class ZramGenerator {
         obsolete.isPresent()
             ? Math.min(
                 Math.floor(ram * fraction.map(this::value).orElse(0.5)),
-                most.map(this::value).orElse(4096.0))
+                most.map(this::value).orElse(Double.POSITIVE_INFINITY))
             : stated.map(this::value).orElse(SizeExpression.of(DEFAULT_SIZE, (double) ram));
     PastedLine line = stated.map(Fact::line).orElse(section);
     if (size == 0) {
@@ -94,6 +95,9 @@ final class ZramGenerator {
             fact -> facts.add(area, SwapTables.PRIORITY, fact.value(), fact.line(), fact.rank()),
             () -> facts.add(area, SwapTables.PRIORITY, 100, section, Rank.INFERRED));
     get("compression-algorithm").ifPresent(fact -> compressor(area, fact));
+    get("writeback-device")
+        .filter(fact -> !fact.value().isEmpty())
+        .ifPresent(fact -> noteKey(fact, "writeback", "backing-dev"));
   }
 
   /** The first algorithm compresses. Parameters and algorithms for recompression may follow. */
@@ -102,9 +106,18 @@ final class ZramGenerator {
     if (!first.isEmpty()) {
       facts.add(area, SwapTables.COMPRESSOR, first, fact.line(), fact.rank());
     }
-    if (!first.equals(fact.value())) {
-      facts.skip(fact.line(), fact.value().substring(first.length()).strip());
+    String rest = fact.value().substring(first.length()).strip();
+    if (!rest.replaceAll("\\([^()]*\\)", "").isBlank()) {
+      noteKey(fact, "recompression", "recomp-algorithm");
+    } else if (!rest.isEmpty()) {
+      facts.skip(fact.line(), rest);
     }
+  }
+
+  private void noteKey(Fact fact, String feature, String key) {
+    facts.note(
+        "%s: %s is left out, because the file does not say when it runs; to emulate it, set devices.%s.%s and devices.%3$s.requests"
+            .formatted(fact.line().place(), feature, device, key));
   }
 
   /** An expression, unless it needs a variable that only a program on that machine can set. */

@@ -5,6 +5,8 @@ import io.faultline.config.ExperimentReader;
 import io.faultline.config.Kernel;
 import io.faultline.config.Presets;
 import io.faultline.config.TraceExperiment;
+import io.faultline.config.hocon.SkippedSetting;
+import io.faultline.config.hocon.SysctlNames;
 import io.faultline.config.pasted.PastedFiles;
 import io.faultline.config.pasted.PastedMachine;
 import io.faultline.config.sweep.SuiteReader;
@@ -44,6 +46,7 @@ public final class Inputs {
   private final String experiment;
   private final List<String> more;
   private final List<String> settings;
+  private final List<String> skippedSysctls;
   private final ForTraces traces;
   private final Consumer<String> notes;
 
@@ -61,7 +64,10 @@ public final class Inputs {
       List<String> names, List<String> settings, ForTraces traces, Consumer<String> notes) {
     this.experiment = names.get(0);
     this.more = List.copyOf(names.subList(1, names.size()));
-    this.settings = List.copyOf(settings);
+    this.settings =
+        settings.stream().filter(each -> SysctlNames.notEmulated(each).isEmpty()).toList();
+    this.skippedSysctls =
+        settings.stream().flatMap(each -> SysctlNames.notEmulated(each).stream()).toList();
     this.traces = traces;
     this.notes = notes;
   }
@@ -201,6 +207,7 @@ public final class Inputs {
     for (String setting : settings) {
       reader = reader.set(setting);
     }
+    skippedSysctls.stream().map(SkippedSetting::noteOfOverride).forEach(notes);
     reader.notes().forEach(notes);
     return reader;
   }
@@ -294,7 +301,7 @@ public final class Inputs {
     if (!more.isEmpty()) {
       throw new ConfigError(typed() + " is not an experiment, so it cannot be combined with files");
     }
-    if (!settings.isEmpty()) {
+    if (!settings.isEmpty() || !skippedSysctls.isEmpty()) {
       throw new ConfigError(experiment + " is not an experiment, so --set does not apply");
     }
     Optional<String> flag = traceFlag();
@@ -344,7 +351,7 @@ public final class Inputs {
    * it is anything else.
    */
   public Optional<String> asWritten() {
-    if (!settings.isEmpty()) {
+    if (!settings.isEmpty() || !skippedSysctls.isEmpty()) {
       return Optional.empty();
     }
     Optional<String> ofTrace = trace(experiment).map(TraceExperiment::text);
