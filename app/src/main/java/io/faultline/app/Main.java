@@ -18,6 +18,7 @@ import io.faultline.app.command.SearchCommand;
 import io.faultline.app.command.SnapshotCommand;
 import io.faultline.app.command.TraceCommand;
 import io.faultline.app.command.ValidateCommand;
+import io.faultline.app.command.WhyCommand;
 import io.faultline.app.console.ClassPathOption;
 import io.faultline.app.console.ExperimentChoice;
 import io.faultline.app.console.FailureReport;
@@ -69,6 +70,7 @@ public final class Main implements Callable<Integer> {
               "Common commands",
               List.of(
                   RunCommand.class,
+                  WhyCommand.class,
                   AdviseCommand.class,
                   CompareCommand.class,
                   CurveCommand.class,

@@ -1,4 +1,5 @@
 package io.faultline.architecture;
+//IMPORTS
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
@@ -62,7 +63,7 @@ class ArchitectureTest {
                     "scaling",
                     "sweep",
                     "host",
-                    "diagnosis",
+                    "diagnosis", "log",
                     "pasted")
                 .sharing("io.faultline.config.ConfigError"))
         .check(PRODUCTION);

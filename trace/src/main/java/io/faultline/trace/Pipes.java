@@ -14,7 +14,7 @@ import java.util.Map;
 /** Looks at the beginning of a file or a pipe, without taking it from whoever reads it next. */
 public final class Pipes {
 
-  static final Path STANDARD_INPUT = Path.of("-");
+  public static final Path STANDARD_INPUT = Path.of("-");
 
   /** The pipes that were looked at and not opened yet. */
   private static final Map<Path, BufferedInputStream> WAITING = new HashMap<>();
@@ -51,7 +51,7 @@ public final class Pipes {
   }
 
   /** The whole content of a file or a pipe. */
-  static synchronized InputStream open(Path file) throws IOException {
+  public static synchronized InputStream open(Path file) throws IOException {
     InputStream waiting = WAITING.remove(file);
     if (waiting != null) {
       return waiting;

@@ -5,6 +5,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.PushbackInputStream;
+import java.io.Reader;
+import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,16 +34,24 @@ public final class TextFile {
   public static BufferedReader open(Path file) throws IOException {
     InputStream raw = Files.newInputStream(file);
     try {
-      PushbackInputStream plain =
-          new PushbackInputStream(Unpacked.of(raw).content(), ByteOrderMark.LONGEST);
-      byte[] head = plain.readNBytes(ByteOrderMark.LONGEST);
-      ByteOrderMark mark = ByteOrderMark.of(head);
-      plain.unread(head, mark.length(), head.length - mark.length());
-      return new BufferedReader(
-          new ColourCodes.Refused(new InputStreamReader(plain, mark.charset().newDecoder())));
+      return new BufferedReader(new ColourCodes.Refused(decoded(raw, CodingErrorAction.REPORT)));
     } catch (IOException | RuntimeException e) {
       raw.close();
       throw e;
     }
+  }
+
+  /** Unpacks and decodes a stream. A byte that is not text becomes a replacement character. */
+  public static Reader lenient(InputStream raw) throws IOException {
+    return decoded(raw, CodingErrorAction.REPLACE);
+  }
+
+  private static Reader decoded(InputStream raw, CodingErrorAction onError) throws IOException {
+    PushbackInputStream plain =
+        new PushbackInputStream(Unpacked.of(raw).content(), ByteOrderMark.LONGEST);
+    byte[] head = plain.readNBytes(ByteOrderMark.LONGEST);
+    ByteOrderMark mark = ByteOrderMark.of(head);
+    plain.unread(head, mark.length(), head.length - mark.length());
+    return new InputStreamReader(plain, mark.charset().newDecoder().onMalformedInput(onError));
   }
 }

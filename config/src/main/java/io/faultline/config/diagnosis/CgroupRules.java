@@ -139,8 +139,9 @@ record CgroupRules(Figures machine, Figures cgroup) {
 
   private boolean isAtSwapLimit() {
     boolean littleToSwap =
-        cgroup.get(ANONYMOUS) + cgroup.orZero(SHMEM) + cgroup.orZero(SWAP_USED)
-            < Figures.SHORT * cgroup.capacity();
+        cgroup.has(CACHE)
+            && cgroup.get(ANONYMOUS) + cgroup.orZero(SHMEM) + cgroup.orZero(SWAP_USED)
+                < Figures.SHORT * cgroup.capacity();
     return !machine.hasNoSwap()
         && !littleToSwap
         && cgroup.orZero(SWAP_USED) >= Figures.USED_UP * cgroup.get(SWAP_LIMIT);

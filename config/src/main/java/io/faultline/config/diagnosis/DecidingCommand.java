@@ -2,7 +2,9 @@ package io.faultline.config.diagnosis;
 
 /** Commands that only read, and whose output can be given to a diagnosis. */
 final class DecidingCommand {
-  static final String OF_ACTIVITY = "cat /proc/meminfo /proc/pressure/memory; vmstat 1 10";
+  static final String OF_ACTIVITY =
+      "(cat /proc/meminfo; vmstat 1 10; grep -sH . /proc/pressure/memory)";
+  static final String OF_OOMD = "sudo journalctl -u systemd-oomd";
   static final String OF_FAULTS = "sar -BWr 1 10";
   static final String OF_ZRAM = "zramctl";
   static final String OF_KILL = "sudo journalctl _TRANSPORT=kernel --since -7d";

@@ -1,6 +1,7 @@
 package io.faultline.config.diagnosis;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -33,5 +34,10 @@ public record Diagnosis(
         CgroupRules.of(moment, new MachineRules(moment.machine(), signs.occupants()).finding());
     return (signs.kills().isEmpty() ? ofReadings : Kills.explain(signs.kills(), moment, ofReadings))
         .diagnosis();
+  }
+
+  /** Its JSON form. */
+  public Map<String, Object> json() {
+    return DiagnosisKeys.of(this);
   }
 }

@@ -25,6 +25,10 @@ final class Finding {
     sentences.add(cause);
   }
 
+  boolean isCertain() {
+    return command == null;
+  }
+
   String cause() {
     return sentences.iterator().next();
   }

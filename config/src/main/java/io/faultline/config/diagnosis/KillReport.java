@@ -33,6 +33,11 @@ public record KillReport(
    */
   public record Time(String text, double seconds) {
     public static final Time UNKNOWN = new Time("", 0);
+
+    /** No machine has been up for 30 years. */
+    public boolean isSinceBoot() {
+      return seconds < 1e9;
+    }
   }
 
   /**
@@ -56,6 +61,10 @@ public record KillReport(
     }
   }
 
+  public KillReport withoutOccupants() {
+    return new KillReport(by, victim, pid, readings, List.of(), details);
+  }
+
   /** One sentence that says who killed whom, and when. */
   public String inWords() {
     return Wording.kill(this);
@@ -71,6 +80,8 @@ public record KillReport(
     KERNEL,
     OOMD_FOR_SWAP,
     OOMD_FOR_PRESSURE,
+    /** systemd-oomd, for either reason. */
+    OOMD,
     EARLYOOM,
     KUBELET
   }

@@ -79,6 +79,7 @@ final class KillRules {
                   : withProcesses(
                       incomplete(
                           "The evidence does not show whether the machine or a cgroup ran out of memory."));
+          case OOMD -> ofDaemon().ask(DecidingCommand.OF_OOMD);
           case OOMD_FOR_SWAP, OOMD_FOR_PRESSURE, EARLYOOM, KUBELET -> ofDaemon();
         };
     return finding.explains(kill);

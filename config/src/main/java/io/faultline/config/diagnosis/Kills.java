@@ -20,18 +20,29 @@ final class Kills {
     List<Finding> findings =
         kills.stream().map(kill -> new KillRules(kill, moment).finding()).toList();
     int last = kills.size() - 1;
+    // the kernel limits the rate of its reports, so the last kill of a burst may have no figures
     int chosen =
         IntStream.rangeClosed(0, last)
-            .filter(i -> findings.get(i).state.isTrouble())
-            .max()
+            .boxed()
+            .max(
+                Comparator.comparing((Integer i) -> findings.get(i).state.isTrouble())
+                    .thenComparing(
+                        i ->
+                            figures(kills.get(i)) > 1 || !kills.get(i).details().reason().isEmpty())
+                    .thenComparing(i -> i))
             .orElse(last);
     Finding finding = findings.get(chosen);
     if (!finding.state.isTrouble() && ofReadings.state.isTrouble()) {
       return ofReadings.explains(kills.get(chosen)).say(kills.get(chosen).inWords(), count(kills));
     }
-    finding.say(count(kills));
+    finding.say(
+        count(kills),
+        chosen == last
+            ? ""
+            : "A later report has too few figures to explain. " + kills.get(last).inWords());
     findings.stream()
-        .filter(other -> other.state.isTrouble() && other.state != finding.state)
+        .filter(
+            other -> other.state.isTrouble() && other.state != finding.state && other.isCertain())
         .reduce((earlier, later) -> later)
         .ifPresent(other -> finding.say("Another kill had a different cause. " + other.cause()));
     return ofReadings.state.isTrouble() && ofReadings.state != finding.state

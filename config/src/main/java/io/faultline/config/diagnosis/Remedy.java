@@ -50,6 +50,8 @@ final class Remedy {
           "Add swap or memory, or limit the unit that grows. SwapUsedLimit in oomd.conf sets the threshold.";
       case OOMD_FOR_PRESSURE ->
           "Give the monitored cgroup more memory or faster swap. If the stalls are acceptable, raise ManagedOOMMemoryPressureLimit.";
+      case OOMD ->
+          "The log of systemd-oomd tells whether swap use or memory pressure passed its limit.";
       case EARLYOOM ->
           "Add swap or memory, or run less at once. The options -m and -s of earlyoom set the thresholds.";
       case KUBELET ->

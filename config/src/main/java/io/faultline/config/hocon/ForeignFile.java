@@ -21,7 +21,13 @@ public final class ForeignFile {
 
   private static final int QUOTED = 40;
   private static final String PASTED =
-      " Pass it to run, show or advise as an argument of its own, as a plain file.";
+      " Pass it to why, run, show or advise as an argument of its own, as a plain file.";
+
+  /** What can describe a real machine. */
+  public static final String PASTABLE =
+      "a log (dmesg, the journal or syslog), /proc/meminfo, PSI or cgroup files, the output of"
+          + " free, vmstat, sar, top, zramctl, swapon or kubectl describe, sysctls,"
+          + " zram-generator.conf, a systemd unit, a pod's YAML or a Compose file";
 
   /** The top-level keys of experiments, sweeps and curves. */
   public static final String SECTIONS =
@@ -51,14 +57,18 @@ public final class ForeignFile {
           new Signature("/proc/swaps", "^Filename\\s+Type\\s+Size", PASTED),
           new Signature("the output of swapon", "^NAME +TYPE +SIZE", PASTED),
           new Signature("the output of free", "^ *total +used +free", PASTED),
-          new Signature("the output of vmstat", "^procs -+memory", ""),
-          new Signature("/proc/vmstat", "^(nr_free_pages|pswpin) [0-9]+$", ""),
-          new Signature("a pressure file (PSI)", "^some avg10=", ""),
+          new Signature("the output of vmstat", "^procs -+memory", PASTED),
+          new Signature("/proc/vmstat", "^(nr_free_pages|pswpin) [0-9]+$", PASTED),
+          new Signature("a pressure file (PSI)", "^some avg10=", PASTED),
+          new Signature(
+              "a log",
+              "^\\[ *\\d+\\.\\d{6}] |\\A[^=\"\\n]{0,20}\\d\\d:\\d\\d:\\d\\d[^,\\n]{0,80}[\\]:] |invoked oom-killer",
+              PASTED),
           new Signature("a zram-generator configuration (INI)", "\\A\\[zram[0-9]+]$", PASTED),
           new Signature("an INI file", "\\A\\[[\\w .:-]+]\\n[\\w.-]+ *(=|$)", ""),
           new Signature("an event log", "\\A\\{\"ns\":", " Use 'faultline explain' to read it."),
           new Signature("JSON Lines", "\\A\\{\".*}\\n\\{\"", ""),
-          new Signature("a JSON array", "\\A\\[", ""),
+          new Signature("a JSON array", "\\A\\[\\s*+([\\[\\]{\"]|[-\\w.]++\\s*+(,|]$)|\\z)", ""),
           new Signature("HTML or XML", "\\A<[!?a-zA-Z]", ""));
 
   private ForeignFile() {}
@@ -181,6 +191,8 @@ public final class ForeignFile {
             + "\nFaultline reads experiments, sweeps and curves in HOCON ('faultline show"
             + " mixed' prints an example), and traces in these formats: "
             + String.join(", ", Traces.formats())
+            + ". For a real machine, give why or advise "
+            + PASTABLE
             + ".");
   }
 }

@@ -6,6 +6,7 @@ import io.faultline.config.TraceExperiment;
 import io.faultline.config.hocon.ForeignFile;
 import io.faultline.config.hocon.HoconFile;
 import io.faultline.trace.Pipes;
+import java.io.ByteArrayInputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Recognizes the files that people paste by their content, and passes each part to its reader. */
 public final class PastedFiles {
@@ -50,21 +52,29 @@ public final class PastedFiles {
   static void requirePasted(Path name, byte[] text) {
     PastedText head =
         PastedText.of(name, Arrays.copyOf(text, Math.min(text.length, HEAD + 1)), HEAD);
-    if (!content(head.lines()).isEmpty() && !isPasted(head, () -> false)) {
-      throw new ConfigError(
-          name
-              + " is not recognized; paste /proc/meminfo, the output of free, zramctl or swapon,"
-              + " sysctls, zram-generator.conf, a systemd unit or a pod's YAML");
+    if (!head.isBlank() && !isPasted(head, () -> false)) {
+      throw notRecognized(name);
     }
   }
 
-  private static boolean isPasted(PastedText head, BooleanSupplier isTrace) {
+  static ConfigError notRecognized(Path name) {
+    return new ConfigError(name + " is not recognized; paste " + ForeignFile.PASTABLE);
+  }
+
+  static boolean isExperiment(PastedText head) {
+    return content(head.lines()).stream()
+        .anyMatch(line -> OF_EXPERIMENT.matcher(line.text()).matches());
+  }
+
+  static boolean isPasted(PastedText head, BooleanSupplier isTrace) {
     List<PastedLine> content = content(head.lines());
-    if (content.stream().anyMatch(line -> line.text().matches("\"?apiVersion\"?:.*"))) {
+    if (!head.log().kills().isEmpty()
+        || content.stream().anyMatch(line -> line.text().matches("\"?apiVersion\"?:.*"))) {
       return true;
-    } else if (content.stream().anyMatch(line -> OF_EXPERIMENT.matcher(line.text()).matches())) {
+    } else if (isExperiment(head)) {
       return false;
     }
+    int lines = content.size() + head.log().lines();
     int unread = 0;
     for (List<PastedLine> output : head.outputs()) {
       if (ContainerText.start(output) < output.size()) {
@@ -73,7 +83,7 @@ public final class PastedFiles {
       unread += read(output, new PastedFacts()).size();
     }
     // a trace may start with a few lines about its machine
-    return unread < content.size() && (2 * unread < content.size() || !isTrace.getAsBoolean());
+    return unread < lines && (2 * unread < lines || !isTrace.getAsBoolean());
   }
 
   /** Whether it names a file with only comments and prompts, like an untouched sysctl.conf. */
@@ -82,7 +92,7 @@ public final class PastedFiles {
       return false;
     }
     PastedText head = PastedText.read(Path.of(typed), HEAD);
-    return head.whole() && content(head.lines()).isEmpty();
+    return head.whole() && head.isBlank();
   }
 
   private static boolean isFile(String typed) {
@@ -98,52 +108,66 @@ public final class PastedFiles {
   }
 
   /**
-   * What the files say.
+   * What the files say. Logs may have any length.
    *
-   * @param contents gives the bytes of a file, and may stop after {@link #MOST_BYTES} and one more
    * @throws ConfigError if one cannot be read, or has a line that cannot be used
    */
-  static PastedFacts read(List<Path> files, Function<Path, byte[]> contents) {
+  static PastedFacts read(List<Path> files) {
+    return facts(files.stream().map(PastedText::whole));
+  }
+
+  /** The same for texts that are in no file. Their paths only name them. */
+  static PastedFacts read(List<Path> names, Function<Path, byte[]> contents) {
+    return facts(
+        names.stream()
+            .map(name -> PastedText.whole(name, new ByteArrayInputStream(contents.apply(name)))));
+  }
+
+  private static PastedFacts facts(Stream<PastedText> texts) {
     PastedFacts facts = new PastedFacts();
-    for (Path file : files) {
-      byte[] bytes = contents.apply(file);
-      if (bytes.length > MOST_BYTES) {
-        throw new ConfigError(file + ": exceeds the limit of 1 MiB for a pasted file");
-      }
-      PastedText text = PastedText.of(file, bytes, MOST_BYTES);
-      List<PastedLine> unread = new ArrayList<>();
-      for (List<PastedLine> output : text.outputs()) {
-        for (int next = 0; next < output.size(); ) {
-          List<PastedLine> rest = output.subList(next, output.size());
-          int start = ContainerText.start(rest);
-          int end = ContainerText.end(rest, start);
-          unread.addAll(read(rest.subList(0, start), facts));
-          if (start < end) {
-            ContainerText.read(rest.subList(start, end), facts);
-          }
-          next += end;
-        }
-      }
-      if (content(text.lines()).isEmpty()) {
-        facts.note(file + " has no settings");
-      } else if (!unread.isEmpty()) {
-        PastedLine first = unread.get(0);
-        facts.note(
-            "%s: skipped a line that is not recognized (\"%s\")%s"
-                .formatted(
-                    first.place(),
-                    PastedLine.shortened(first.text().replaceAll("\\s+", " ")),
-                    unread.size() == 1 ? "" : " and " + (unread.size() - 1) + " more"));
-      }
-    }
+    texts.forEachOrdered(text -> read(text, facts));
     PastedUnits.finish(facts);
     facts.cgroupFiles.addTo(facts);
     return facts;
   }
 
+  static void read(PastedText text, PastedFacts facts) {
+    Path file = text.log().file();
+    text.log().addTo(facts);
+    List<PastedLine> unread = new ArrayList<>();
+    for (List<PastedLine> output : text.outputs()) {
+      for (int next = 0; next < output.size(); ) {
+        List<PastedLine> rest = output.subList(next, output.size());
+        int start = ContainerText.start(rest);
+        int end = ContainerText.end(rest, start);
+        unread.addAll(read(rest.subList(0, start), facts));
+        if (start < end) {
+          ContainerText.read(rest.subList(start, end), facts);
+        }
+        next += end;
+      }
+    }
+    if (!text.whole()) {
+      facts.note(
+          file
+              + " is damaged or has over 1 MiB of other text, so only its readable log lines were used");
+    } else if (text.isBlank()) {
+      facts.note(file + " has no settings");
+    } else if (!unread.isEmpty() && text.log().lines() == 0) {
+      PastedLine first = unread.get(0);
+      facts.note(
+          "%s: skipped a line that is not recognized (\"%s\")%s"
+              .formatted(
+                  first.place(),
+                  PastedLine.shortened(first.text().replaceAll("\\s+", " ")),
+                  unread.size() == 1 ? "" : " and " + (unread.size() - 1) + " more"));
+    }
+  }
+
   /** Reads one output, and returns the lines that no reader knows. */
   private static List<PastedLine> read(List<PastedLine> output, PastedFacts facts) {
     List<PastedLine> lines = new ArrayList<>(output);
+    OomctlDump.read(lines, facts);
     SysctlLines.read(lines, facts);
     SystemdFile.read(lines, facts);
     Tables.read(lines, facts);

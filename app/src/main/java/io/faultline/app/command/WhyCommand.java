@@ -1,0 +1,138 @@
+package io.faultline.app.command;
+
+import io.faultline.app.console.Printing;
+import io.faultline.config.ConfigError;
+import io.faultline.config.ExperimentReader;
+import io.faultline.config.diagnosis.Diagnosis;
+import io.faultline.config.diagnosis.KillReport;
+import io.faultline.config.diagnosis.LiveDiagnosis;
+import io.faultline.config.diagnosis.Signs;
+import io.faultline.config.diagnosis.State;
+import io.faultline.config.diagnosis.Wording;
+import io.faultline.config.hocon.ForeignFile;
+import io.faultline.config.pasted.PastedSigns;
+import io.faultline.lab.host.HostLog;
+import io.faultline.lab.host.HostSigns;
+import io.faultline.lab.output.Block;
+import io.faultline.lab.output.Document;
+import io.faultline.trace.Pipes;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** Says what is wrong with the memory of a real machine. */
+@Command(
+    name = "why",
+    description = {
+      "Find out why a real machine is slow or killed a process.",
+      "Names the cause, and quotes the figures that show it. If the evidence does not decide, it prints the command whose output would. It only reads, and emulates nothing."
+    },
+    sortOptions = false,
+    footerHeading = "%nExamples:%n",
+    footer = {
+      "  faultline why",
+      "  sudo dmesg | faultline why",
+      "  faultline why syslog.2.gz meminfo.txt vmstat.txt"
+    })
+public final class WhyCommand implements Callable<Integer> {
+  /** S_IFMT and S_IFCHR of stat(2). */
+  private static final int FILE_TYPE = 0xf000;
+
+  private static final int CHARACTER_DEVICE = 0x2000;
+
+  @Parameters(
+      paramLabel = "FILE",
+      description =
+          "A snapshot, or "
+              + ForeignFile.PASTABLE
+              + ". - is standard input. Default: standard input if it has any text, and otherwise this machine.")
+  private List<Path> files = new ArrayList<>();
+
+  @Mixin private final Printing printing = new Printing();
+
+  @Spec private @Nullable CommandSpec spec;
+
+  @Override
+  public Integer call() throws InterruptedException {
+    List<Path> given = files.isEmpty() && hasInput() ? List.of(Pipes.STANDARD_INPUT) : files;
+    Diagnosis diagnosis = given.isEmpty() ? ofThisMachine() : of(given);
+    printing.print(diagnosis.json(), document(diagnosis));
+    return CommandLine.ExitCode.OK;
+  }
+
+  /** A terminal and /dev/null are character devices, and are not read. */
+  private static boolean hasInput() {
+    try {
+      return Files.getAttribute(Path.of("/dev/stdin"), "unix:mode") instanceof Integer mode
+          && (mode & FILE_TYPE) != CHARACTER_DEVICE
+          && Pipes.head(Pipes.STANDARD_INPUT, 1).length > 0;
+    } catch (IOException | UnsupportedOperationException closedOrNotUnix) {
+      return false;
+    }
+  }
+
+  private Diagnosis of(List<Path> given) {
+    PastedSigns pasted = PastedSigns.of(given, WhyCommand::ofSnapshot);
+    pasted.notes().forEach(this::tell);
+    return Diagnosis.of(pasted.signs());
+  }
+
+  private static Signs ofSnapshot(Path file) {
+    Signs signs = HostSigns.of(ExperimentReader.file(file));
+    if (signs.series().isEmpty()) {
+      throw new ConfigError(
+          file
+              + " is an experiment without observations of a real machine; use 'faultline run' for it");
+    }
+    return signs;
+  }
+
+  private Diagnosis ofThisMachine() throws InterruptedException {
+    tell("observing this machine");
+    Signs present = HostSigns.ofRunningMachine();
+    Optional<List<KillReport>> kills = HostLog.kills();
+    if (kills.isEmpty()) {
+      tell("the kernel's log is not readable; to explain a kill, run: sudo dmesg | faultline why");
+    }
+    return LiveDiagnosis.of(present, kills.orElse(List.of()), HostLog::age);
+  }
+
+  private static Document document(Diagnosis diagnosis) {
+    List<String> lines = new ArrayList<>(diagnosis.sentences());
+    if (!diagnosis.remedy().isEmpty()) {
+      lines.addAll(List.of("", String.join(" ", diagnosis.remedy())));
+    }
+    if (diagnosis.command().isEmpty()) {
+      return Document.of(new Block.Sentences(lines));
+    }
+    lines.addAll(
+        List.of(
+            "",
+            (diagnosis.state() == State.UNDECIDED ? "To decide" : "To be sure")
+                + ", run this"
+                + (diagnosis.kill().isPresent() ? "" : " while the machine is slow")
+                + ", and give its output to 'faultline why':"));
+    return Document.of(
+        new Block.Sentences(lines),
+        new Block.Listing("  " + diagnosis.command().get() + "\n", true));
+  }
+
+  private void tell(String note) {
+    PrintWriter err = Objects.requireNonNull(spec).commandLine().getErr();
+    err.println("faultline: " + Wording.printable(note.replace('\n', ' ')));
+    err.flush();
+  }
+}

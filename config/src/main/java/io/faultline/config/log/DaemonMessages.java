@@ -1,0 +1,216 @@
+package io.faultline.config.log;
+
+import static io.faultline.config.diagnosis.Gauge.AVAILABLE;
+import static io.faultline.config.diagnosis.Gauge.PRESSURE_FULL;
+import static io.faultline.config.diagnosis.Gauge.SWAP_TOTAL;
+import static io.faultline.config.diagnosis.Gauge.SWAP_USED;
+import static io.faultline.config.diagnosis.Gauge.TOTAL;
+import static io.faultline.config.diagnosis.Gauge.USED;
+
+import io.faultline.config.diagnosis.KillReport;
+import io.faultline.config.diagnosis.KillReport.By;
+import io.faultline.config.diagnosis.Occupant;
+import io.faultline.config.diagnosis.Reading;
+import io.faultline.config.diagnosis.Wording;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+
+/**
+ * Reads the kills in the messages of systemd (src/oom/oomd-manager.c and src/core/cgroup.c), of
+ * earlyoom (kill.c and meminfo.c) and of the kubelet (eviction_manager.go).
+ */
+final class DaemonMessages {
+  private static final String OOMD = "(?:Killed|Marked) (/\\S*+)(?: for killing)? due to ";
+  private static final String PERCENT = "(\\d{1,3}(?:\\.\\d{1,2})?)%";
+  private static final String OF_TOTAL = " used \\(#\\) / total \\(#\\)";
+  private static final String UNIT = "(?<!\\S)(?!user@)(\\S{1,255}\\.(?:service|scope)): ";
+  private static final int MIB = 1 << 20;
+
+  private static final List<LineRule<DaemonMessages>> RULES =
+      List.of(
+          new LineRule<>(
+              OOMD
+                  + "(?:memory"
+                  + OF_TOTAL
+                  + " and )?swap"
+                  + OF_TOTAL
+                  + " being more than "
+                  + PERCENT,
+              DaemonMessages::forSwap),
+          new LineRule<>(
+              OOMD
+                  + "memory pressure for (/\\S*+) being "
+                  + PERCENT
+                  + " > "
+                  + PERCENT
+                  + " for > ([\\w. ]{1,30}) with",
+              DaemonMessages::forPressure),
+          new LineRule<>(
+              OOMD + "(?:memory|swap)", (log, line) -> log.add(By.OOMD, line.group(1), "")),
+          // systemd 247 does not name its victim
+          new LineRule<>(
+              "Memory pressure for (/\\S*+) is greater than (\\d{1,3})\\S* for more than # seconds",
+              (log, line) ->
+                  log.add(
+                      By.OOMD_FOR_PRESSURE,
+                      "a cgroup in " + line.group(1),
+                      "The memory pressure was above the limit of %s %% for %s s."
+                          .formatted(line.group(2), line.group(3)),
+                      Reading.of(line.group(1)))),
+          new LineRule<>(
+              "Swap" + OF_TOTAL + " is more than " + PERCENT,
+              (log, line) ->
+                  log.add(
+                      By.OOMD_FOR_SWAP,
+                      "a cgroup",
+                      share(line, 1) + " of swap" + aboveLimit(line.group(3)),
+                      swap(line, 1))),
+          new LineRule<>(
+              UNIT + "systemd-oomd killed \\w+ process",
+              (log, line) -> log.ofUnit(By.OOMD, line.group(1))),
+          new LineRule<>(
+              UNIT
+                  + "(?:A process of this unit has been killed by the OOM|The kernel OOM killer killed)",
+              (log, line) -> log.ofUnit(By.KERNEL, line.group(1))),
+          new LineRule<>(UNIT + "Failed with result 'oom-kill'", DaemonMessages::failed),
+          new LineRule<>(
+              "mem avail: +# of +# MiB .{0,20}swap free: +# of +# MiB",
+              DaemonMessages::earlyoomFigures),
+          new LineRule<>(
+              "[Ll]ow memory! [Aa]t or below SIG\\w+ limits.{1,3}mem:? +([\\d.]{1,6}) ?%, swap:? +([\\d.]{1,6}) ?%",
+              (log, line) ->
+                  log.earlyoomLimits =
+                      "Its limits are %s %% of available memory and %s %% of free swap."
+                          .formatted(line.group(1), line.group(2))),
+          new LineRule<>(
+              "ending SIG(?:TERM|KILL) to process # (?:uid \\d+ )?\"(.{0,64}?)\": .{0,80}?VmRSS (\\d{1,9}) MiB",
+              DaemonMessages::earlyoom),
+          new LineRule<>(
+              "viction manager: (?:attempting|must evict pod\\(s\\)) to reclaim\\W++(?:resourceName\\W++)?(\\w+)",
+              (log, line) -> log.evictsForMemory = line.group(1).equals("memory")),
+          new LineRule<>(
+              "viction manager: pod (?:is evicted successfully\" pod=\"([^\"]++)\"|([^\\s(]++)\\S*+ (?:is )?evicted successfully)",
+              DaemonMessages::evicted));
+
+  private final Consumer<KillReport> kills;
+  private LogLine current = new LogLine("", "", "");
+  private Reading earlyoomFigures = Reading.of(Reading.MACHINE);
+  private String earlyoomLimits = "";
+  private boolean evictsForMemory;
+  private boolean unitsReportKills;
+
+  DaemonMessages(Consumer<KillReport> kills) {
+    this.kills = kills;
+  }
+
+  /** Returns whether it is one of these messages. */
+  boolean read(LogLine line) {
+    current = line;
+    return LineRule.apply(RULES, this, line.message());
+  }
+
+  private void add(By by, String victim, String reason, Reading... readings) {
+    kills.accept(
+        new KillReport(
+            by,
+            victim,
+            0,
+            List.of(readings),
+            List.of(),
+            KillReport.Details.of(current.time(), reason)));
+  }
+
+  private void forSwap(Matcher line) {
+    Reading machine = swap(line, 4);
+    String used = share(line, 4) + " of swap";
+    if (line.group(2) != null) {
+      machine =
+          machine.with(USED, LineRule.bytes(line, 2, 1)).with(TOTAL, LineRule.bytes(line, 3, 1));
+      used = share(line, 2) + " of memory and " + used;
+    }
+    add(By.OOMD_FOR_SWAP, line.group(1), used + aboveLimit(line.group(6)), machine);
+  }
+
+  private static Reading swap(Matcher line, int group) {
+    return Reading.of(Reading.MACHINE)
+        .with(SWAP_USED, LineRule.bytes(line, group, 1))
+        .with(SWAP_TOTAL, LineRule.bytes(line, group + 1, 1));
+  }
+
+  private static String share(Matcher line, int group) {
+    return Wording.percent(
+        LineRule.bytes(line, group, 1) / Math.max(1, LineRule.bytes(line, group + 1, 1)));
+  }
+
+  private static String aboveLimit(String limit) {
+    return " were used, which exceeds its SwapUsedLimit of " + percent(limit) + ".";
+  }
+
+  private static String percent(String printed) {
+    return Wording.percent(Double.parseDouble(printed) / 100);
+  }
+
+  private void forPressure(Matcher line) {
+    add(
+        By.OOMD_FOR_PRESSURE,
+        line.group(1),
+        "The memory pressure of %s was %s, and had been above the limit of %s for %s."
+            .formatted(
+                line.group(2), percent(line.group(3)), percent(line.group(4)), line.group(5)),
+        Reading.of(line.group(2)).with(PRESSURE_FULL, Double.parseDouble(line.group(3)) / 100));
+  }
+
+  private void ofUnit(By by, String unit) {
+    unitsReportKills = true;
+    add(by, unit, "", Reading.of(unit));
+  }
+
+  /** The result only repeats the message about the kill, unless the log lacks such messages. */
+  private void failed(Matcher line) {
+    if (!unitsReportKills) {
+      add(By.KERNEL, line.group(1), "", Reading.of(line.group(1)));
+    }
+  }
+
+  private void earlyoomFigures(Matcher line) {
+    double swap = LineRule.bytes(line, 4, MIB);
+    earlyoomFigures =
+        new Reading(
+            Reading.MACHINE,
+            Map.of(
+                AVAILABLE,
+                LineRule.bytes(line, 1, MIB),
+                TOTAL,
+                LineRule.bytes(line, 2, MIB),
+                SWAP_TOTAL,
+                swap,
+                SWAP_USED,
+                Math.max(0, swap - LineRule.bytes(line, 3, MIB))));
+  }
+
+  private void earlyoom(Matcher line) {
+    Occupant victim =
+        new Occupant(line.group(2), LineRule.number(line, 1), MIB * LineRule.number(line, 3), 0);
+    kills.accept(
+        new KillReport(
+            By.EARLYOOM,
+            victim.name(),
+            victim.pid(),
+            List.of(earlyoomFigures),
+            List.of(victim),
+            KillReport.Details.of(current.time(), earlyoomLimits)));
+  }
+
+  private void evicted(Matcher line) {
+    if (evictsForMemory) {
+      add(
+          By.KUBELET,
+          Objects.requireNonNullElse(line.group(1), line.group(2)),
+          "The node's available memory was below an eviction threshold.");
+    }
+    evictsForMemory = false;
+  }
+}
