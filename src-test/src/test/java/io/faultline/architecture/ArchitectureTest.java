@@ -1,5 +1,4 @@
 package io.faultline.architecture;
-//IMPORTS
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
@@ -63,7 +62,8 @@ class ArchitectureTest {
                     "scaling",
                     "sweep",
                     "host",
-                    "diagnosis", "log",
+                    "diagnosis",
+                    "log",
                     "pasted")
                 .sharing("io.faultline.config.ConfigError"))
         .check(PRODUCTION);

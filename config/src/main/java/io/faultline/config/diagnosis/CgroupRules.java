@@ -26,7 +26,11 @@ record CgroupRules(Figures machine, Figures cgroup) {
             .map(cgroup -> new CgroupRules(moment.machine(), cgroup))
             .toList();
     Optional<Finding> limited =
-        all.stream().filter(CgroupRules::suffers).findFirst().map(CgroupRules::slowed);
+        all.stream()
+            .filter(CgroupRules::suffers)
+            .findFirst()
+            .map(CgroupRules::slowed)
+            .or(() -> onlySuspect(all, ofMachine));
     if (ofMachine.state.isTrouble() && moment.machine().availableShare() < Figures.NEARLY_FULL) {
       return ofMachine.say(limited.map(Finding::cause).orElse(""));
     } else if (limited.isPresent() || ofMachine.state.isTrouble()) {
@@ -44,6 +48,26 @@ record CgroupRules(Figures machine, Figures cgroup) {
                     .findFirst()
                     .map(CgroupRules::healthy))
         .orElse(ofMachine);
+  }
+
+  /** A unit file gives a limit, but not how much of it is used. */
+  private static Optional<Finding> onlySuspect(List<CgroupRules> all, Finding ofMachine) {
+    List<CgroupRules> suspects = all.stream().filter(one -> one.isSuspect(ofMachine)).toList();
+    return suspects.size() == 1 ? Optional.of(suspects.get(0).suspected()) : Optional.empty();
+  }
+
+  private boolean isSuspect(Finding ofMachine) {
+    boolean maySwap = cgroup.get(SWAP_LIMIT) != 0 && !cgroup.isCalm();
+    return !cgroup.has(USED)
+        && machine.hasMuchFree()
+        && cgroup.capacity() < machine.capacity() - machine.get(Gauge.FREE)
+        && (cgroup.isStalled() || (maySwap && ofMachine.state == State.SWAPPING));
+  }
+
+  private Finding suspected() {
+    return described(atLimit("is probably slowed at its memory limit", cgroup.capacity()))
+        .say(Wording.memory(machine), Wording.rates(machine))
+        .ask(DecidingCommand.ofCgroup(name()));
   }
 
   private String name() {
@@ -153,7 +177,9 @@ record CgroupRules(Figures machine, Figures cgroup) {
     return finding
         .in(cgroup)
         .say(
-            contents.isEmpty() || !finding.state.isTrouble() ? Wording.usage(cgroup) : "",
+            (contents.isEmpty() && cgroup.has(USED)) || !finding.state.isTrouble()
+                ? Wording.usage(cgroup)
+                : "",
             contents,
             Wording.rates(cgroup),
             Wording.pressure(cgroup),

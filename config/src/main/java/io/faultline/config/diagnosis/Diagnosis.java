@@ -32,7 +32,7 @@ public record Diagnosis(
     WorstMoment moment = new WorstMoment(signs.series());
     Finding ofReadings =
         CgroupRules.of(moment, new MachineRules(moment.machine(), signs.occupants()).finding());
-    return (signs.kills().isEmpty() ? ofReadings : Kills.explain(signs.kills(), moment, ofReadings))
+    return (signs.kills().isEmpty() ? ofReadings : Kills.explain(signs, moment, ofReadings))
         .diagnosis();
   }
 

@@ -13,10 +13,13 @@ import java.util.stream.IntStream;
 final class Kills {
   private static final int MOST_NAMES = 4;
 
+  /** Two sizes of the same swap differ by at most this share. */
+  private static final double ROUNDING = 0.2;
+
   private Kills() {}
 
-  static Finding explain(List<KillReport> reports, WorstMoment moment, Finding ofReadings) {
-    List<KillReport> kills = distinct(reports);
+  static Finding explain(Signs signs, WorstMoment moment, Finding ofReadings) {
+    List<KillReport> kills = distinct(signs.kills());
     List<Finding> findings =
         kills.stream().map(kill -> new KillRules(kill, moment).finding()).toList();
     int last = kills.size() - 1;
@@ -32,7 +35,12 @@ final class Kills {
                     .thenComparing(i -> i))
             .orElse(last);
     Finding finding = findings.get(chosen);
-    if (!finding.state.isTrouble() && ofReadings.state.isTrouble()) {
+    if (ofReadings.state.isTrouble()
+        && (signs.isOld(kills.get(chosen)) || hadOtherSwap(kills.get(chosen), moment.machine()))) {
+      return ofReadings.say(
+          "The log also has a kill from another time. " + kills.get(chosen).inWords(),
+          count(kills));
+    } else if (!finding.state.isTrouble() && ofReadings.state.isTrouble()) {
       return ofReadings.explains(kills.get(chosen)).say(kills.get(chosen).inWords(), count(kills));
     }
     finding.say(
@@ -48,6 +56,13 @@ final class Kills {
     return ofReadings.state.isTrouble() && ofReadings.state != finding.state
         ? finding.say("The other figures add a finding. " + ofReadings.cause())
         : finding;
+  }
+
+  private static boolean hadOtherSwap(KillReport kill, Figures machine) {
+    double swap = machine.get(Gauge.SWAP_TOTAL);
+    return kill.readings().stream()
+        .anyMatch(
+            then -> Math.abs(new Figures(then).get(Gauge.SWAP_TOTAL) - swap) > ROUNDING * swap);
   }
 
   /** Each kill once, in its most complete report, the oldest first. */

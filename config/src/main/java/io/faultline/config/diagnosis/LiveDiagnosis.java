@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 
 /** Diagnoses a running machine, where an old kill must not hide the present state. */
 public final class LiveDiagnosis {
-  private static final Duration RECENT = Duration.ofHours(1);
+  static final Duration RECENT = Duration.ofHours(1);
 
   private LiveDiagnosis() {}
 

@@ -180,7 +180,9 @@ record MachineRules(Figures machine, List<Occupant> occupants) {
             State.HEALTHY,
             machine,
             isShort()
-                ? "These figures show no memory problem, but the headroom is small."
+                ? "These figures "
+                    + (observed ? "show no" : "do not prove a")
+                    + " memory problem, but the headroom is small."
                 : "These figures show no memory problem.");
     if (machine.get(SWAP_USED) > 0 && !machine.swapsIn()) {
       finding.say(

@@ -36,7 +36,9 @@ public final class Wording {
   private Wording() {}
 
   static String size(double bytes) {
-    return bytes == 0 ? "0 B" : Sizes.inWords(Math.round(bytes / Quantity.PAGE_BYTES));
+    return bytes == 0
+        ? "0 B"
+        : Sizes.inWords(Math.round(bytes / Quantity.PAGE_BYTES)).replaceFirst("\\.0+ ", " ");
   }
 
   /** A share from 0 to 1, such as {@code 27.5 %}. */

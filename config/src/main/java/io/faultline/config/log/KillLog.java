@@ -6,7 +6,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
 /** Takes a text line by line, and keeps only its kills. Its memory does not grow with the text. */
 public final class KillLog {
@@ -21,7 +20,9 @@ public final class KillLog {
   private static final int GAP_SECONDS = 600;
   private static final int LONGEST_LINE = 1 << 14;
 
-  /** A line that shares so many characters with the last time stamp has one too. */
+  private static final int SHORT_LOG_LINES = 10_000;
+
+  /** In a longer log, a line that shares so many characters with the last stamp is not parsed. */
   private static final int PREFIX = 6;
 
   /** Every message of a daemon, and every line at which a report is picked up, has one of these. */
@@ -63,7 +64,7 @@ public final class KillLog {
 
   private int lines;
   private boolean isLog;
-  private @Nullable String lastStamped;
+  private String lastStamped = "";
 
   /** Takes the next line, and returns whether it belongs to a log. */
   public boolean read(int number, String text) {
@@ -77,14 +78,15 @@ public final class KillLog {
     boolean hasKeyword = hasKeyword(text);
     boolean matters = reportLine > 0 || hasKeyword;
     if (!matters
-        && lastStamped != null
+        && number > SHORT_LOG_LINES
         && text.regionMatches(0, lastStamped, 0, PREFIX)
         && text.contains(": ") == lastStamped.contains(": ")) {
+      lastStamped = text;
       return true;
     }
     LogLine line = LogLine.of(text);
     boolean stamped = !line.stamp().isEmpty();
-    lastStamped = stamped ? text : null;
+    lastStamped = stamped ? text : lastStamped;
     boolean taken =
         (matters && line.mayBeOfKernel() && readKernel(line)) || (hasKeyword && daemons.read(line));
     boolean ofLog =
@@ -161,6 +163,11 @@ public final class KillLog {
   public List<Entry> finish() {
     endReport();
     return List.copyOf(entries);
+  }
+
+  /** The time of the last line that has one. */
+  public KillReport.Time end() {
+    return LogLine.of(lastStamped).time();
   }
 
   public List<String> notes() {

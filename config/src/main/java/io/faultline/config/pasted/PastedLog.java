@@ -15,10 +15,11 @@ import java.util.function.Predicate;
  *
  * @param lines how many lines belong to it
  */
-record PastedLog(Path file, int lines, List<KillLog.Entry> kills, List<String> notes) {
+record PastedLog(
+    Path file, int lines, List<KillLog.Entry> kills, KillReport.Time end, List<String> notes) {
   /** Adds all kills, and what the last of them tell about the machine. */
   void addTo(PastedFacts facts) {
-    kills.forEach(entry -> facts.signs.add(entry.kill()));
+    kills.forEach(entry -> facts.signs.add(entry.kill(), end));
     notes.forEach(note -> facts.note(file + ": " + note));
     last(entry -> !entry.release().isEmpty())
         .ifPresent(

@@ -174,7 +174,8 @@ record PastedText(List<List<PastedLine>> outputs, PastedLog log, boolean whole) 
     }
     return new PastedText(
         outputs,
-        new PastedLog(file, lines.logLines(), lines.log.finish(), lines.log.notes()),
+        new PastedLog(
+            file, lines.logLines(), lines.log.finish(), lines.log.end(), lines.log.notes()),
         whole);
   }
 
