@@ -101,7 +101,10 @@ final class SarTables {
     } else if (cells.size() != columns.size()
         || numbers < Math.max(2, cells.size() - 1)
         || label.matches("Mem:|Swap:")) {
-      return text.contains("LINUX RESTART");
+      // The header of an unknown report ends the known one.
+      boolean restart = text.contains("LINUX RESTART");
+      columns = numbers == 0 && !label.isEmpty() && !restart ? List.of() : columns;
+      return restart;
     }
     if (!Collections.disjoint(columns, TELLING)
         || (columns.contains("%iowait") && cells.contains("all"))) {

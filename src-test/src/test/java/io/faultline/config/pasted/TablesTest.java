@@ -173,6 +173,14 @@ cache 0~rss 4096~hierarchical_memory_limit 9223372036854771712~total_rss 8192 | 
   }
 
   @Test
+  void theRowsOfAnUnknownReportAreNotTakenForThoseAboveIt() throws IOException {
+    String reports =
+        "10:00:00 pswpin/s pswpout/s~10:00:01 0.00 0.00~10:00:00 CPU MHz~10:00:01 3 2400.00";
+
+    assertThat(read(reports).signs.series()).map(List::size).containsExactly(1);
+  }
+
+  @Test
   void aRepeatedHeaderDoesNotInterruptTheRates() throws IOException {
     assertThat(read(("VMSTAT~" + "ROW~".repeat(21)).repeat(2)).signs.series().get(0))
         .filteredOn(row -> row.get(Gauge.SWAP_IN).isPresent())
