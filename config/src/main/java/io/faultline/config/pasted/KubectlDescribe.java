@@ -43,6 +43,8 @@ final class KubectlDescribe implements ContainerText.Format {
   /** The kubelet takes at most 80 lines of a log as the message of a container. */
   private static final int MESSAGE_LINES = 100;
 
+  private static final Set<String> ENDS_MESSAGE = Set.of("State", "Last State", "Message");
+
   @Override
   public boolean recognizes(PastedLine line) {
     return RECOGNIZED.matcher(line.text()).matches();
@@ -84,7 +86,7 @@ final class KubectlDescribe implements ContainerText.Format {
   private static int next(List<PastedLine> lines, int index) {
     if (key(lines.get(index)).equals("Message")) {
       int last = Math.min(lines.size(), index + MESSAGE_LINES);
-      for (int i = index + 1; i < last && !key(lines.get(i)).endsWith("State"); i++) {
+      for (int i = index + 1; i < last && !ENDS_MESSAGE.contains(key(lines.get(i))); i++) {
         if (key(lines.get(i)).equals("Exit Code")) {
           return i;
         }

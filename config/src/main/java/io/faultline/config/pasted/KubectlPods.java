@@ -5,7 +5,7 @@ import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads the table of {@code kubectl get pods}, with or without its column of namespaces. */
+/** Reads the table of {@code kubectl get pods}, and the evictions in {@code kubectl get events}. */
 final class KubectlPods implements ContainerText.Format {
 
   private static final Pattern HEADER =
@@ -14,9 +14,13 @@ final class KubectlPods implements ContainerText.Format {
       Pattern.compile(
           "(?:([a-z0-9-]++)\\s++)?(?:pod/)?([a-z0-9.-]++)\\s++\\d++/\\d++\\s++([A-Z]\\S++)\\s++\\d++(?:\\s.*)?");
 
+  private static final Pattern EVENT = Pattern.compile("\\bWarning\\s++Evicted\\s++pod/(\\S++)");
+
   @Override
   public boolean recognizes(PastedLine line) {
-    return HEADER.matcher(line.text()).matches() || ROW.matcher(line.text()).matches();
+    return HEADER.matcher(line.text()).matches()
+        || ROW.matcher(line.text()).matches()
+        || EVENT.matcher(line.text()).find();
   }
 
   @Override
@@ -34,7 +38,13 @@ final class KubectlPods implements ContainerText.Format {
     for (PastedLine line : block) {
       Matcher row = ROW.matcher(line.text());
       String status = row.matches() ? row.group(3) : "";
-      if (status.endsWith(PastedPod.OOM_KILLED)) {
+      Matcher event = EVENT.matcher(line.text());
+      if (event.find()) {
+        PastedPod pod = new PastedPod(line);
+        pod.name = event.group(1);
+        pod.message(line.text());
+        facts.pods.add(pod);
+      } else if (status.endsWith(PastedPod.OOM_KILLED)) {
         PastedPod pod = new PastedPod(line);
         pod.namespace = Objects.requireNonNullElse(row.group(1), "");
         pod.name = row.group(2);

@@ -46,7 +46,8 @@ final class PastedPod {
     void resource(String block, String resource, Fact fact, PastedFacts facts) {
       String key = block + "." + resource;
       switch (resource) {
-        case "cpu" -> resources.put(key, fact);
+        case "cpu" ->
+            resources.put(key, new Fact(withoutExponent(fact.value()), fact.line(), fact.rank()));
         case "memory" ->
             resources.put(key, new Fact(wholeBytes(fact.value()), fact.line(), fact.rank()));
         default -> facts.skip(fact.line(), key);
@@ -158,6 +159,12 @@ final class PastedPod {
   static Optional<Long> bytes(String quantity) {
     return Optional.ofNullable(Quantity.bytes(quantity.replaceFirst("([kMGT])$", "$1B")))
         .map(BigInteger::longValue);
+  }
+
+  private static String withoutExponent(String quantity) {
+    return quantity.matches("[0-9]{1,9}(\\.[0-9]{1,9})?[eE][+-]?0?[0-9]")
+        ? new BigDecimal(quantity).toPlainString()
+        : quantity;
   }
 
   /** Kubernetes rounds 1.1Gi up to whole bytes, and prints it in thousandths of a byte. */

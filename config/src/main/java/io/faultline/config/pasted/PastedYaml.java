@@ -15,11 +15,11 @@ final class PastedYaml implements ContainerText.Format {
 
   private static final Pattern RECOGNIZED =
       Pattern.compile(
-          "(- +)?(\"?apiVersion\"? ?:.*|(containers|resources|limits|requests):( +[#&{\\[*].*)?|services:"
+          "(- +)?(\"?apiVersion\"? ?:.*|(containers|resources|limits|requests|services):(\\s+[#&{\\[*].*)?"
               + "|(mem_limit|memswap_limit|mem_reservation|containerStatuses|lastState):.*"
               + "|reason: +\"?(OOMKilled|Evicted)\"?)");
   private static final Pattern ONE_LINE =
-      Pattern.compile("\\{.*\"(apiVersion|containerStatuses)\" ?:.*");
+      Pattern.compile("\\{.*\"(apiVersion|containerStatuses|terminated)\" ?:.*");
   private static final Pattern OUTERMOST =
       Pattern.compile("|[#\"'{}\\]].*|(-|---|\\.\\.\\.|[\\w./<-]+ *:)(\\s.*)?");
 
@@ -27,6 +27,9 @@ final class PastedYaml implements ContainerText.Format {
   private static final Pattern FIRST = Pattern.compile("\\{|(- +)?[a-z][\\w.-]*:(\\s.*)?");
 
   private static final Pattern PARENT = Pattern.compile("\\{|- .*|\\S+:( +[#&].*)?");
+
+  private static final Pattern OF_DESCRIBE =
+      Pattern.compile("(Name|Status|Reason|(Last )?State|Containers|Limits):.*");
 
   /** How deep the values of a chart are searched. */
   private static final int MOST_LEVELS = 8;
@@ -50,7 +53,7 @@ final class PastedYaml implements ContainerText.Format {
       }
       boolean parent = deeper < 0 && PARENT.matcher(line.text()).matches();
       boolean sibling = deeper == 0 && (!isItem(line) || isItem(lines.get(start)));
-      if ((parent || sibling) && FIRST.matcher(line.text()).matches()) {
+      if (parent || (sibling && FIRST.matcher(line.text()).matches())) {
         start = i;
       }
     }
@@ -72,16 +75,23 @@ final class PastedYaml implements ContainerText.Format {
         start,
         line ->
             indentation(line) > indentation(first)
-                || (OUTERMOST.matcher(line.text()).matches() && !line.text().startsWith("Name:")));
+                || (OUTERMOST.matcher(line.text()).matches() && !startsAnother(line, first)));
+  }
+
+  /** kubectl describe looks like YAML, and a status may follow an indented part of its pod. */
+  private static boolean startsAnother(PastedLine line, PastedLine first) {
+    return OF_DESCRIBE.matcher(line.text()).matches()
+        || (line.text().equals("status:") && indentation(line) < indentation(first));
   }
 
   @Override
   public void read(List<PastedLine> block, PastedFacts facts) {
     for (YamlValue document : YamlValue.documents(block)) {
-      document.at("items").or(document).oneOrMany().stream()
-          .filter(object -> object.hasAny("kind") || document.hasAny("items"))
-          .forEach(object -> readObject(object, facts));
-      if (!document.hasAny("kind", "items")) {
+      if (document.hasAny("items")) {
+        document.at("items").items().forEach(object -> readObject(object, facts));
+      } else if (document.hasAny("kind") && !document.at("resources").isMapping()) {
+        readObject(document, facts);
+      } else {
         readParts(document, facts);
       }
     }
@@ -101,6 +111,9 @@ final class PastedYaml implements ContainerText.Format {
   private static void readParts(YamlValue document, PastedFacts facts) {
     Map<List<String>, YamlValue> parts = new LinkedHashMap<>();
     search(document, List.of(), parts, new HashSet<>());
+    if (parts.size() > 1 && document.at("resources").entries().isEmpty()) {
+      parts.remove(List.<String>of());
+    }
     if (parts.isEmpty() && document.isMapping()) {
       facts.skip(document.line(), "YAML without resources");
     }
@@ -119,7 +132,12 @@ final class PastedYaml implements ContainerText.Format {
   private static void search(
       YamlValue value, List<String> path, Map<List<String>, YamlValue> parts, Set<YamlValue> seen) {
     boolean service = ComposeYaml.isService(value);
-    boolean pod = PodYaml.isPod(value);
+    // A chart has an empty block of resources for each of its optional components.
+    boolean unused =
+        !path.isEmpty()
+            && value.hasAny("resources")
+            && !value.at("resources").hasAny("limits", "requests");
+    boolean pod = !unused && PodYaml.isPod(value);
     if (service || pod) {
       parts.put(path, value);
     }

@@ -44,10 +44,10 @@ final class PodYaml {
 
   private static List<YamlValue> containers(YamlValue object) {
     YamlValue spec = spec(object);
-    return spec.hasAny("containers") || object.hasAny("kind")
+    return spec.hasAny("containers") || object.hasAny("apiVersion")
         ? spec.at("containers").items()
         : spec.oneOrMany().stream()
-            .filter(each -> each.at("resources").or(each).hasAny("limits", "requests"))
+            .filter(each -> each.hasAny("resources", "limits", "requests"))
             .toList();
   }
 

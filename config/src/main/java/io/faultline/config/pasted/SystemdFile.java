@@ -55,10 +55,11 @@ final class SystemdFile {
     }
     SystemctlStatus.read(lines, unit(origin(lines)).orElse(UNNAMED), facts);
     List<List<PastedLine>> parts = parts(lines);
+    List<String> typed = lines.isEmpty() ? List.of() : shownUnits(lines.get(0));
     lines.clear();
     for (int i = 0; i < parts.size(); i++) {
       List<PastedLine> part = parts.get(i);
-      List<String> typed = shownUnits(part.get(0));
+
       boolean byPosition =
           typed.size() > 1 && typed.size() == parts.size() && count(part, "Id") == 0;
       lines.addAll(readPart(part, byPosition ? typed.get(i) : origin(part), facts));

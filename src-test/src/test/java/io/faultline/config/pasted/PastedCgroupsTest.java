@@ -84,6 +84,12 @@ class PastedCgroupsTest {
           containers:~- name: a~  resources: {limits: {memory: 1Gi}}~- name: b | kubelet.pods.pod.containers.a.limits.memory=1Gi processes.pod-b.group=pod-b
           - name: a~  resources:~    limits: {memory: 1Gi} | kubelet.pods.pod.limits.memory=1Gi
           {~ "kind": "Pod",~ "apiVersion": "v1",~ "spec": {"containers": [{"name": "a"}]}~} | processes.pod.group=pod
+          resources: {} | processes.pod.group=pod
+          resources: {}~a:~  resources: {}~b:~  resources: {limits: {cpu: 5E-01}} | kubelet.pods.pod.limits.cpu=0.5 !kubelet.pods.a
+          kind: Deployment~resources:~  limits: {memory: 1Gi} | kubelet.pods.pod.limits.memory=1Gi
+          Web:~  limits: {memory: 1Gi}~Db:~  limits: {memory: 2Gi} | kubelet.pods.Db.limits.memory=2Gi
+          services: {a: {mem_limit: 1g}} | groups.a.memory-max=1GiB
+          @pod-comment.yaml | kubelet.pods.web.containers.app.limits.memory=1Gi kubelet.pods.web.containers.log.limits.memory=128Mi
           @pod-one-line.json | kubelet.pods.web.containers.log.limits.memory=128Mi
           @two-instances.txt | groups.pg-15-main.memory-max=1GiB groups.pg-16-main.memory-max=2GiB
           MemoryMax=1G~Id=a.service~MemoryMax=2G~Id=b.service | groups.a.memory-max=1GiB groups.b.memory-max=2GiB
@@ -139,6 +145,10 @@ class PastedCgroupsTest {
           @docker-inspect.json | KERNEL shop LIMIT=256 SWAP_LIMIT=128
           @compose-mem-limit.yaml AND "OOMKilled": true, | KERNEL web LIMIT=1024 SWAP_LIMIT=0
           Result=oom-kill~MemoryMax=50%~Id=a.service AND MemTotal: 2097152 kB | KERNEL a.service LIMIT=1024
+          limits:~  memory: 1Gi~State: Terminated~  Reason: OOMKilled | KERNEL pod/container LIMIT=1024
+          ~  limits: {memory: 1Gi}~status:~  containerStatuses:~  - state: {terminated: {reason: OOMKilled}} | KERNEL pod/container LIMIT=1024
+          {"terminated":{"exitCode":137,"reason":"OOMKilled"}} | KERNEL pod/container
+          5m Warning Evicted pod/a The node was low on resource: memory. | KUBELET a
           Result=signal~MemoryMax=1G | ''
           × a.service - A~  Active: failed (Result: oom-kill) since today AND [Service]~MemoryMax=64M | KERNEL a.service LIMIT=64
           """)
