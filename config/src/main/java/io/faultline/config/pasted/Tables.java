@@ -11,6 +11,10 @@ import java.util.regex.Pattern;
 final class Tables {
   static final long KIB = 1024;
 
+  private static final Pattern SERIES_ROW =
+      Pattern.compile(" *+[0-9][0-9 .,:APM-]{60,200}+|(-*+procs| *+r ++b ).{60,200}+");
+  private static final int SERIES_DISCOUNT = 16;
+
   private Tables() {}
 
   static List<String> words(String text) {
@@ -57,6 +61,12 @@ final class Tables {
             .map(run -> run.group(1))
             .toList();
     return all.size() == 1 ? Optional.of(all.get(0)) : Optional.empty();
+  }
+
+  /** How much a line counts toward the limit on a file. A day of {@code vmstat 1} must fit. */
+  static int weight(String line) {
+    return 1
+        + (SERIES_ROW.matcher(line).matches() ? line.length() / SERIES_DISCOUNT : line.length());
   }
 
   /** Whether a word is a whole number that a long can hold. */

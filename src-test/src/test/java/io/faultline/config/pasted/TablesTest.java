@@ -173,6 +173,12 @@ cache 0~rss 4096~hierarchical_memory_limit 9223372036854771712~total_rss 8192 | 
   }
 
   @Test
+  void aDayOfVmstatWeighsLessThanTheLimitOnAFile() {
+    assertThat(86_400 * Tables.weight(ROW) + 2 * 86_400 / 21 * Tables.weight(VMSTAT))
+        .isLessThan(PastedFiles.MOST_BYTES);
+  }
+
+  @Test
   void theRowsOfAnUnknownReportAreNotTakenForThoseAboveIt() throws IOException {
     String reports =
         "10:00:00 pswpin/s pswpout/s~10:00:01 0.00 0.00~10:00:00 CPU MHz~10:00:01 3 2400.00";
