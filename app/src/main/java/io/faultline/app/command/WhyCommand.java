@@ -126,8 +126,7 @@ public final class WhyCommand implements Callable<Integer> {
                 + (diagnosis.kill().isPresent() ? "" : " while the machine is slow")
                 + ", and give its output to 'faultline why':"));
     return Document.of(
-        new Block.Sentences(lines),
-        new Block.Listing("  " + diagnosis.command().get() + "\n", true));
+        new Block.Sentences(lines), new Block.Listing(diagnosis.command().get() + "\n", true));
   }
 
   private void tell(String note) {

@@ -61,6 +61,16 @@ public record KillReport(
     }
   }
 
+  /** Whether it is only a count, as in memory.events, which may be of any age. */
+  boolean isOnlyCounted() {
+    return victim.isEmpty()
+        && occupants.isEmpty()
+        && details.equals(Details.of(Time.UNKNOWN, ""))
+        && readings.stream()
+            .allMatch(
+                reading -> !reading.cgroup().isEmpty() && reading.get(Gauge.ANONYMOUS).isEmpty());
+  }
+
   public KillReport withoutOccupants() {
     return new KillReport(by, victim, pid, readings, List.of(), details);
   }

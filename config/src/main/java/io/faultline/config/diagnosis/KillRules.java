@@ -45,8 +45,7 @@ final class KillRules {
                         moment.cgroup(one.reading().cgroup()),
                         // a limit that the kernel's report lacks was not set at that time
                         gauge ->
-                            WorstMoment.SETTINGS.contains(gauge)
-                                && !(gauge == SWAP_LIMIT && one.has(SWAP_USED))));
+                            outlastsKill(gauge) && !(gauge == SWAP_LIMIT && one.has(SWAP_USED))));
   }
 
   /** Other readings may be from long before or after the kill, so not all of their sizes apply. */
@@ -63,6 +62,10 @@ final class KillRules {
                 || WorstMoment.SETTINGS.contains(gauge)
                 || WorstMoment.ACTIVITY.contains(gauge)
                 || (zramFits && (gauge == ZRAM || gauge == ZRAM_STORED)));
+  }
+
+  private static boolean outlastsKill(Gauge gauge) {
+    return WorstMoment.SETTINGS.contains(gauge) || gauge == SHMEM;
   }
 
   Finding finding() {
@@ -195,6 +198,16 @@ final class KillRules {
     return new Finding(State.UNDECIDED, machine, reason).ask(DecidingCommand.OF_KILL);
   }
 
+  private boolean hasLargeProgram() {
+    return Program.largest(kill.occupants())
+        .map(Program::sum)
+        .filter(
+            sum ->
+                (double) (sum.residentBytes() + sum.swapBytes())
+                    >= MOST * cgroup.orElse(machine).capacity())
+        .isPresent();
+  }
+
   /** Tells the victim from the invoker and from the cause. */
   private Finding withProcesses(Finding finding) {
     finding.say(kill.inWords());
@@ -210,10 +223,12 @@ final class KillRules {
                 State.HELD_BY_DIRTY_PAGES)
             .contains(finding.state);
     boolean bystander = !largest.equals(kill.victim());
-    if (held || bystander || finding.state == State.UNDECIDED) {
+    // a process may own the locked pages, or the pages in zram
+    boolean blamed = held ? hasLargeProgram() : finding.state != State.UNDECIDED;
+    if (!blamed || bystander) {
       finding.say(Wording.victim(kill));
     }
-    if (!held && finding.state != State.UNDECIDED) {
+    if (blamed) {
       finding.blame(kill.occupants());
     }
     String invoker = kill.details().invoker();

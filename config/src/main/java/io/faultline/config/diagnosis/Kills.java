@@ -40,7 +40,8 @@ final class Kills {
       return ofReadings.say(
           "The log also has a kill from another time. " + kills.get(chosen).inWords(),
           count(kills));
-    } else if (!finding.state.isTrouble() && ofReadings.state.isTrouble()) {
+    } else if ((!finding.state.isTrouble() || kills.get(chosen).isOnlyCounted())
+        && ofReadings.state.isTrouble()) {
       return ofReadings.explains(kills.get(chosen)).say(kills.get(chosen).inWords(), count(kills));
     }
     finding.say(
@@ -86,7 +87,9 @@ final class Kills {
 
   /** systemd and the kubelet repeat a kill with fewer facts than the killer gives. */
   private static int precision(KillReport kill) {
-    if (kill.by() == KillReport.By.KERNEL && kill.pid() == 0) {
+    if (kill.isOnlyCounted()) {
+      return kill.by() == KillReport.By.KERNEL ? 0 : 1;
+    } else if (kill.by() == KillReport.By.KERNEL && kill.pid() == 0) {
       return kill.victim().isEmpty() ? 0 : 1;
     }
     return figures(kill) == 0 && kill.pid() == 0 && kill.details().reason().isEmpty() ? 2 : 3;

@@ -137,12 +137,13 @@ record MachineRules(Figures machine, List<Occupant> occupants) {
               "Tasks waited for memory although much is free. Either the shortage has just ended, or a cgroup is at its limit.",
               DecidingCommand.OF_CGROUPS)
           : undecided(
-              "Tasks wait for memory, but these figures do not show why.",
-              machine.has(SWAP_IN) && machine.has(TOTAL)
-                  ? DecidingCommand.OF_FAULTS
-                  : DecidingCommand.OF_ACTIVITY);
+              "Tasks wait for memory, but these figures do not show why.", forMissingFigures());
     } else if (hasPressure) {
-      return Optional.empty();
+      return isShort() && (faultsUnderReclaim() || machine.swapsIn())
+          ? undecided(
+              "Many pages are read back. The pressure is low, but it may be from another moment.",
+              DecidingCommand.OF_ACTIVITY)
+          : Optional.empty();
     } else if (faultsUnderReclaim() || machine.refaults() || (!roomy && replacesCache(machine))) {
       return undecided(
           "Much is read from the drives. These figures do not tell thrashing from a harmless large read.",
@@ -169,6 +170,13 @@ record MachineRules(Figures machine, List<Occupant> occupants) {
         : Optional.empty();
   }
 
+  private String forMissingFigures() {
+    if (!machine.has(SWAP_IN) || !machine.has(TOTAL)) {
+      return DecidingCommand.OF_ACTIVITY;
+    }
+    return machine.has(MAJOR_FAULTS) ? DecidingCommand.OF_CGROUPS : DecidingCommand.OF_FAULTS;
+  }
+
   private Optional<Finding> undecided(String reason, String command) {
     return Optional.of(new Finding(State.UNDECIDED, machine, reason).ask(command));
   }
@@ -184,6 +192,9 @@ record MachineRules(Figures machine, List<Occupant> occupants) {
                     + (observed ? "show no" : "do not prove a")
                     + " memory problem, but the headroom is small."
                 : "These figures show no memory problem.");
+    if (!machine.has(TOTAL)) {
+      finding.say("They do not show how much memory is available.");
+    }
     if (machine.get(SWAP_USED) > 0 && !machine.swapsIn()) {
       finding.say(
           "Nothing shows that tasks wait for the pages in swap. Idle pages in swap are harmless.");

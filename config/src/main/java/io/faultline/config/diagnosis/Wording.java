@@ -180,7 +180,9 @@ public final class Wording {
   static String kill(KillReport kill) {
     String time = kill.details().time().text();
     String when = time.isEmpty() ? "" : " at " + time;
-    if (kill.victim().isEmpty()) {
+    if (kill.isOnlyCounted()) {
+      return "The evidence shows an OOM kill, but not its time or its victim.";
+    } else if (kill.victim().isEmpty()) {
       return "The report" + when + " does not name a victim.";
     }
     String killer =

@@ -126,9 +126,14 @@ public final class PastedFiles {
   private static PastedFacts facts(Stream<PastedText> texts) {
     PastedFacts facts = new PastedFacts();
     texts.forEachOrdered(text -> read(text, facts));
+    finish(facts);
+    return facts;
+  }
+
+  /** Adds what can be known only after the last file. */
+  static void finish(PastedFacts facts) {
     PastedUnits.finish(facts);
     facts.cgroupFiles.addTo(facts);
-    return facts;
   }
 
   static void read(PastedText text, PastedFacts facts) {

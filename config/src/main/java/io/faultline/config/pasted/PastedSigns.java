@@ -43,9 +43,9 @@ public record PastedSigns(Signs signs, List<String> notes) {
                   + ForeignFile.PASTABLE);
     }
     try {
-      PastedUnits.finish(facts);
+      PastedFiles.finish(facts);
     } catch (ConfigError e) {
-      facts.note("skipped the limits of units and pods: " + e.getMessage());
+      facts.note("skipped the limits of cgroups: " + e.getMessage());
     }
     return new PastedSigns(facts.signs, facts.notes());
   }
