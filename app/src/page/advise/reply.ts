@@ -4,7 +4,7 @@ import { button, type Child, h, Status, table } from "../dom";
 import { count, duration, number, percent, signed } from "../figures";
 import { card, list, sentence } from "./parts";
 import { interval, ranking } from "./ranking";
-import type { Answered, Question, SelfCheck, Verdict } from "./types";
+import type { Answered, Diagnosis, Question, SelfCheck, Verdict } from "./types";
 
 const tile = (label: string, ...parts: Child[]) => h("div", {}, h("dt", {}, label), h("dd", {}, ...parts));
 
@@ -90,6 +90,16 @@ function selfCheck({ agrees, rates }: SelfCheck): HTMLElement {
   );
 }
 
+function diagnosis({ sentences: [cause = "", ...figures], command }: Diagnosis): HTMLElement {
+  const hint = "Run this on the machine, and paste its output too.";
+  return card(
+    "Diagnosis",
+    h("p", {}, h("b", {}, cause)),
+    ...list(figures),
+    ...(command ? [copyable("More evidence", hint, "the command for more evidence", command)] : []),
+  );
+}
+
 function comparison(source: string, { advised }: Answered): HTMLElement[] {
   if (!advised) return [];
   const state = new URLSearchParams({ "a.source": source, "b.source": source });
@@ -101,10 +111,13 @@ function comparison(source: string, { advised }: Answered): HTMLElement[] {
 export function reply(question: Question, answered: Answered): HTMLElement[] {
   const { advice, findings, caveats, notes, command, text } = answered;
   const verdict = advice.goal ? advice : undefined;
+  // A healthy machine and an unknown workload get no times.
+  const timed = advice.headroom || advice.ranges ? undefined : verdict;
   const saved = question.files.length > 0 ? "Save the pasted files under their names first." : "";
   const [direct, ...details] = advice.scenario?.sentences ?? [];
   const headline = (text: string) => h("h2", { tabindex: "-1" }, text);
   return [
+    ...(advice.diagnosis ? [diagnosis(advice.diagnosis)] : []),
     h(
       "section",
       { class: "card answer", "aria-label": "Answer" },
@@ -116,11 +129,11 @@ export function reply(question: Question, answered: Answered): HTMLElement[] {
         direct ? h("h3", {}, answered.sentence) : headline(answered.sentence),
         ...comparison(question.source, answered),
       ),
-      ...(verdict ? [numbers(verdict)] : []),
+      ...(timed ? [numbers(timed)] : []),
       ...list(findings),
       h("p", { class: "hint" }, advice.evidence.line),
     ),
-    ...(verdict ? ranking(answered, verdict) : []),
+    ...(timed ? ranking(answered, timed) : []),
     ...(advice.selfCheck ? [selfCheck(advice.selfCheck)] : []),
     ...(caveats.length + notes.length > 0 ? [card("Caveats", ...list([...caveats, ...notes.map(sentence)]))] : []),
     ...(verdict ? steps(verdict) : []),

@@ -46,6 +46,8 @@ export type SelfCheck = {
   rates: { name: string; observed: number; emulated: number; factor: number }[];
 };
 
+export type Diagnosis = { sentences: string[]; command?: string };
+
 export type Candidate = {
   settings: string;
   role: string;
@@ -60,6 +62,9 @@ export type Answered = {
   advice: {
     selfCheck: SelfCheck | null;
     evidence: { line: string };
+    headroom: unknown;
+    ranges?: unknown;
+    diagnosis?: Diagnosis;
     scenario?: { question: string; sentences: string[] };
   } & (Verdict | { goal?: undefined });
   text: string;

@@ -6,6 +6,7 @@ import io.faultline.lab.advise.Consultation;
 import io.faultline.lab.advise.Follower;
 import io.faultline.lab.advise.GoalChoice;
 import io.faultline.lab.advise.Subject;
+import io.faultline.lab.advise.Triage;
 import io.faultline.lab.compare.ComparisonRequest;
 import io.faultline.lab.compare.Patch;
 import io.faultline.lab.compare.RunSize;
@@ -118,7 +119,12 @@ public final class Study {
     Consultation.checkSeeds(seeds);
     Inputs inputs = unvaried();
     return new Recommendation(
-        new Consultation(Subject.of(inputs), inputs.scenario(), goal, ScaleChoice.AUTOMATIC)
+        new Triage(
+                Subject.of(inputs),
+                inputs.pastedMachine(),
+                inputs.scenario(),
+                goal,
+                ScaleChoice.AUTOMATIC)
             .advice(runner(), Follower.NOBODY, seeds));
   }
 

@@ -9,6 +9,7 @@ import io.faultline.lab.advise.Advice;
 import io.faultline.lab.advise.Consultation;
 import io.faultline.lab.advise.Follower;
 import io.faultline.lab.advise.Subject;
+import io.faultline.lab.advise.Triage;
 import io.faultline.lab.host.Snapshot;
 import io.faultline.lab.output.Failures;
 import io.faultline.lab.output.Json;
@@ -49,8 +50,8 @@ import picocli.CommandLine.Spec;
           + " responsive, or find out how little memory it needs.",
       "Without arguments, it takes a snapshot of this machine and writes it to this-machine.conf"
           + " in the current directory. For a snapshot, it first compares the emulation with what"
-          + " the machine did. If the machine is not under pressure, it says what happens when the"
-          + " load grows. An answer can take a few minutes.",
+          + " the machine did. A healthy machine gets its headroom, and no commands. An answer takes up to about a minute.",
+      "For logs and pasted output, it starts from the diagnosis of 'faultline why'. It emulates three workloads that show the symptom, and recommends what helps all of them, which can be more swap or a higher limit.",
       "'faultline list' shows the bundled scenarios. If zstd compresses your pages 4 to 1, add"
           + " --set machine.compression-ratio=4. The ratios of the other compressors follow from it."
     },
@@ -87,7 +88,7 @@ public final class AdviseCommand implements Callable<Integer> {
               + Consultation.USUAL_SEEDS
               + ", or "
               + Consultation.SCALED_SEEDS
-              + " if the experiment is scaled down.")
+              + " if the experiment is scaled down, or 2 for each assumed workload.")
   private @Nullable Integer seeds;
 
   @Mixin private final ScaleOption scale = new ScaleOption();
@@ -96,7 +97,7 @@ public final class AdviseCommand implements Callable<Integer> {
       names = "--verify",
       description =
           "Also run the current and the recommended settings on a real kernel in QEMU, and say"
-              + " whether it agrees. Takes minutes, and has the requirements and size limits of"
+              + " whether it agrees. Takes about two minutes more, and has the requirements and size limits of"
               + " 'faultline record'.")
   private boolean verify;
 
@@ -147,11 +148,16 @@ public final class AdviseCommand implements Callable<Integer> {
       }
       directory = ResultDirectory.at(out, ResultFiles.ADVISE);
     }
-    Consultation consultation =
-        new Consultation(subject(), choice.inputs().scenario(), aim.choice(), scale.choice());
-    Advice advice = consultation.advice(new Runner(), new StandardError(), seeds);
+    Triage triage =
+        new Triage(
+            subject(),
+            choice.inputs().pastedMachine(),
+            choice.inputs().scenario(),
+            aim.choice(),
+            scale.choice());
+    Advice advice = triage.advice(new Runner(), new StandardError(), seeds);
     try {
-      advice = verify ? consultation.verified(advice, kernel, this::tell) : advice;
+      advice = verify ? triage.consultation().verified(advice, kernel, this::tell) : advice;
     } finally {
       print(advice); // the search need not be repeated if the recording fails
     }
@@ -178,8 +184,7 @@ public final class AdviseCommand implements Callable<Integer> {
 
   private Subject snapshot() throws InterruptedException {
     choice.inputs().refuseTraceFlags();
-    tell("observing this machine for " + Snapshot.USUAL_SECONDS + " s");
-    Snapshot snapshot = Snapshot.ofRunningMachine(Snapshot.USUAL_SECONDS);
+    Snapshot snapshot = Snapshot.ofRunningMachine(this::tell);
     Path file = written(snapshot.text());
     tell("wrote the snapshot to " + file);
     return Subject.of(choice.inputs().overridden(snapshot.reader(file.toString())))

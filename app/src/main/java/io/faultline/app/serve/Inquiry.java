@@ -8,11 +8,11 @@ import io.faultline.config.Presets;
 import io.faultline.config.TraceExperiment;
 import io.faultline.config.hocon.Place;
 import io.faultline.config.pasted.PastedMachine;
-import io.faultline.lab.advise.Consultation;
 import io.faultline.lab.advise.Outline;
 import io.faultline.lab.advise.Reply;
 import io.faultline.lab.advise.SearchProgress;
 import io.faultline.lab.advise.Subject;
+import io.faultline.lab.advise.Triage;
 import io.faultline.lab.advise.Tuning;
 import io.faultline.lab.compare.ScaleChoice;
 import io.faultline.lab.output.ShellWords;
@@ -59,7 +59,7 @@ final class Inquiry implements Jobs.Job {
   private final Map<Path, String> texts;
   private final String source;
   private final ExperimentReader reader;
-  private final Consultation consultation;
+  private final Triage triage;
   private final Limits limits;
 
   /**
@@ -79,18 +79,22 @@ final class Inquiry implements Jobs.Job {
     boolean scenario = Presets.QUESTIONS.contains(source);
     Optional<ExperimentReader> workload =
         source.isEmpty() ? Optional.empty() : Optional.of(Choice.reader(source, folders));
-    reader =
+    Optional<PastedMachine> pasted =
         texts.isEmpty()
-            ? workload.orElseThrow()
-            : PastedMachine.ofTexts(texts, workload, scenario).reader();
+            ? Optional.empty()
+            : Optional.of(PastedMachine.ofTexts(texts, workload, scenario));
+    reader = pasted.map(PastedMachine::reader).orElseGet(workload::orElseThrow);
     boolean trace = source.contains("/") && TraceExperiment.isTrace(source);
-    consultation =
-        new Consultation(
+    triage =
+        new Triage(
             Subject.of(reader).statingLimitIf(trace),
+            pasted,
             scenario ? source : "",
             posted.aim(),
             ScaleChoice.AUTOMATIC);
-    check(consultation.largestRun());
+    if (!triage.assumesWorkload()) {
+      check(triage.consultation().largestRun());
+    }
   }
 
   private void check(Experiment run) {
@@ -124,7 +128,7 @@ final class Inquiry implements Jobs.Job {
         Comparator.comparing(Recognized::file)
             .thenComparingInt(Recognized::line)
             .thenComparing(Recognized::key));
-    return new Preview(Outline.of(consultation), recognized, reader.notes());
+    return new Preview(Outline.of(triage.consultation()), recognized, reader.notes());
   }
 
   /** Half of the concurrent runs stay free for the other views. */
@@ -137,7 +141,7 @@ final class Inquiry implements Jobs.Job {
   public Answered run(Consumer<Object> progress) {
     try {
       SearchProgress search = new SearchProgress(machines(), this::admit, progress::accept);
-      Reply reply = Reply.of(consultation.advice(search.runner(), search, null));
+      Reply reply = Reply.of(triage.advice(search.runner(), search, null));
       return new Answered(reply, command(), reader.notes(), advised(reply));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -157,7 +161,7 @@ final class Inquiry implements Jobs.Job {
   private @Nullable Map<String, String> advised(Reply reply) {
     if (!texts.isEmpty()
         || reply.settings().isEmpty()
-        || !consultation.concernsExperimentAsStated(reply.advice())) {
+        || !triage.consultation().concernsExperimentAsStated(reply.advice())) {
       return null;
     }
     return Draft.of(reader)

@@ -36,6 +36,11 @@ public record Diagnosis(
         .diagnosis();
   }
 
+  /** Whether the machine as a whole is known to have had little memory available. */
+  public boolean isShortOfMemory() {
+    return new Figures(machine).availableShare() < Figures.SHORT;
+  }
+
   /** Its JSON form. */
   public Map<String, Object> json() {
     return DiagnosisKeys.of(this);

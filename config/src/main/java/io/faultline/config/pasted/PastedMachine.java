@@ -11,6 +11,7 @@ import io.faultline.config.KernelRule;
 import io.faultline.config.Lru;
 import io.faultline.config.PastedNames;
 import io.faultline.config.ReadaheadChoice;
+import io.faultline.config.diagnosis.Diagnosis;
 import io.faultline.config.hocon.Quantity;
 import io.faultline.config.hocon.Schema;
 import io.faultline.config.hocon.SkippedSetting;
@@ -39,14 +40,28 @@ public final class PastedMachine {
   private static final int COMMENT_COLUMN = 48;
   private static final long USUAL_BYTES = 16L << 30;
   private static final long LEAST_BYTES = 4L << 20;
-  private static final long MOST_BYTES = 4L << 40;
+  static final long MOST_BYTES = 4L << 40;
+
+  /** An assumed machine has room for so many times the limit of the cgroup that is in trouble. */
+  private static final int LIMITS_PER_MACHINE = 8;
 
   private final ExperimentReader reader;
   private final List<SkippedSetting> skipped;
+  private final Diagnosis diagnosis;
+  private final Optional<AssumedWorkloads> workloads;
+  private final List<String> overrides;
 
-  private PastedMachine(ExperimentReader reader, List<SkippedSetting> skipped) {
+  private PastedMachine(
+      ExperimentReader reader,
+      List<SkippedSetting> skipped,
+      Diagnosis diagnosis,
+      Optional<AssumedWorkloads> workloads,
+      List<String> overrides) {
     this.reader = reader;
     this.skipped = skipped;
+    this.diagnosis = diagnosis;
+    this.workloads = workloads;
+    this.overrides = List.copyOf(overrides);
   }
 
   /**
@@ -92,16 +107,14 @@ public final class PastedMachine {
       List<String> overrides) {
     List<Path> sorted = files.stream().distinct().sorted().toList();
     PastedFacts facts = PastedFiles.read(sorted, contents);
+    Diagnosis diagnosis = Diagnosis.of(facts.signs);
     Optional<Fact> total =
         facts.size(MemoryReport.MEMORY, MemoryReport.TOTAL).map(PastedMachine::checked);
     Config base = experiment.map(ExperimentReader::layered).orElse(ConfigFactory.empty());
     if (experiment.isPresent() && scenario && total.isPresent()) {
       base = scaled(experiment.get(), total.get().number(), facts);
     }
-    ExperimentReader overridden = ExperimentReader.text("overrides", "");
-    for (String setting : overrides) {
-      overridden = overridden.set(setting);
-    }
+    ExperimentReader overridden = overridden(ExperimentReader.text("overrides", ""), overrides);
     PastedSettings settings = new PastedSettings(base, overridden.layered());
     boolean hasWorkload = base.hasPath("processes") || base.hasPath("builds");
     total.ifPresent(fact -> settings.put(MEMORY, PastedSettings.size(fact.number()), fact));
@@ -111,7 +124,7 @@ public final class PastedMachine {
     long pasted =
         settings
             .bytes(MEMORY)
-            .orElse(hasWorkload ? Schema.defaults().getBytes(MEMORY) : USUAL_BYTES);
+            .orElse(hasWorkload ? Schema.defaults().getBytes(MEMORY) : usualBytes(diagnosis));
     long memory =
         PastedSettings.text(overridden.layered(), MEMORY)
             .map(Quantity::bytes)
@@ -119,26 +132,49 @@ public final class PastedMachine {
             .orElse(pasted);
     new PastedHost(facts).applyTo(settings, memory);
     if (!hasWorkload) {
-      assumeMachine(settings);
+      assumeMachine(settings, pasted);
     }
     // Settings alone, such as a sysctl.conf, do not move an experiment to other hardware.
     if (!hasWorkload || total.isPresent() || facts.latest(SysctlLines.KEYS, CPUS).isPresent()) {
-      assumeCpuModel(settings, overridden.layered());
+      assumeCpuModel(settings);
     }
     PastedSwap swap = new PastedSwap(facts, settings);
     swap.apply(memory, hasWorkload);
     fit(settings, memory);
     PastedUnits units = new PastedUnits(facts, settings, memory, swap.bytes());
     List<PastedUnits.Leaf> leaves = units.apply();
+    Optional<LimitedCgroup> limited =
+        Symptom.limited(diagnosis)
+            .filter(reading -> !hasWorkload)
+            .map(reading -> LimitedCgroup.add(reading, units, leaves, settings, memory));
+    PastedNames ofUnits = units.names(!scenario || total.isPresent());
+    PastedNames names = limited.map(cgroup -> cgroup.among(ofUnits)).orElse(ofUnits);
+    ExperimentReader from = experiment.orElseGet(() -> ExperimentReader.text("pasted", ""));
+    Optional<AssumedWorkloads> workloads = Optional.empty();
     if (hasWorkload) {
       units.placeProcesses();
       facts.note(
           "the workload, and all that the pasted files leave open, is from "
               + experiment.orElseThrow().name());
     } else {
-      facts.note(
-          new PlainWorkload(facts, settings, swap, total.isPresent() ? pasted : memory)
-              .add(leaves));
+
+      boolean zswap = settings.stated("zswap.enabled").orElse("").matches("true|yes|on");
+      AssumedWorkloads assumed =
+          new AssumedWorkloads(
+              diagnosis,
+              Symptom.toEmulate(
+                  diagnosis, total.isPresent() || overridden.layered().hasPath(MEMORY)),
+              Occupancy.ofMachine(
+                  diagnosis.machine(), total.isPresent() ? pasted : memory, swap, zswap),
+              leaves,
+              limited,
+              settings,
+              variant ->
+                  overridden(
+                      from.replaced(variant.config(), sorted, List.of()).pastedFrom(names),
+                      overrides));
+      assumed.addUsual(settings, facts::note);
+      workloads = Optional.of(assumed).filter(each -> !overridden.layered().hasPath("processes"));
     }
     List<String> notes = new ArrayList<>(SkippedSetting.notes(facts.skipped()));
     notes.addAll(facts.notes());
@@ -146,10 +182,40 @@ public final class PastedMachine {
       notes.add(
           "assumed " + String.join(", ", settings.assumptions()) + "; use --set to change that");
     }
-    ExperimentReader from = experiment.orElseGet(() -> ExperimentReader.text("pasted", ""));
-    PastedNames names = units.names(!scenario || total.isPresent());
+
     return new PastedMachine(
-        from.replaced(settings.config(), sorted, notes).pastedFrom(names), facts.skipped());
+        from.replaced(settings.config(), sorted, notes).pastedFrom(names),
+        facts.skipped(),
+        diagnosis,
+        workloads,
+        overrides);
+  }
+
+  private static long usualBytes(Diagnosis diagnosis) {
+    double limit = Symptom.limited(diagnosis).map(Symptom::limit).orElse(0.0);
+    return Math.min(MOST_BYTES, Math.max(USUAL_BYTES, (long) (LIMITS_PER_MACHINE * limit)));
+  }
+
+  private static ExperimentReader overridden(ExperimentReader stated, List<String> overrides) {
+    ExperimentReader reader = stated;
+    for (String setting : overrides) {
+      reader = reader.set(setting);
+    }
+    return reader;
+  }
+
+  /** An experiment with the settings that the caller lays over this machine. */
+  public ExperimentReader overridden(ExperimentReader stated) {
+    return overridden(stated, overrides);
+  }
+
+  public Diagnosis diagnosis() {
+    return diagnosis;
+  }
+
+  /** Empty if an experiment supplies the workload, or if the caller's settings change it. */
+  public Optional<AssumedWorkloads> workloads() {
+    return workloads;
   }
 
   private static Fact checked(Fact total) {
@@ -163,10 +229,10 @@ public final class PastedMachine {
     return total;
   }
 
-  private static void assumeMachine(PastedSettings settings) {
+  private static void assumeMachine(PastedSettings settings, long memoryBytes) {
     settings.assume("kernel", Kernel.V6_12.release());
     settings.assume(CPUS, 4);
-    settings.assume(MEMORY, PastedSettings.size(USUAL_BYTES));
+    settings.assume(MEMORY, PastedSettings.size(memoryBytes));
     settings.assume("machine.lru", Lru.CLASSIC.word());
     for (String key : List.of("machine.swappiness", "machine.page-cluster")) {
       settings.assume(key, Schema.defaults().getString(key));
@@ -175,10 +241,10 @@ public final class PastedMachine {
   }
 
   /** No pasted file shows sockets or NUMA nodes. An invalid number of CPUs is reported later. */
-  private static void assumeCpuModel(PastedSettings settings, Config overrides) {
+  private static void assumeCpuModel(PastedSettings settings) {
     long cpus =
-        PastedSettings.text(overrides, CPUS)
-            .or(() -> settings.text(CPUS))
+        settings
+            .stated(CPUS)
             .filter(text -> text.matches("[0-9]{1,9}"))
             .map(Long::parseLong)
             .orElse(0L);

@@ -39,6 +39,10 @@ final class PastedSettings {
     this.overrides = overrides;
   }
 
+  PastedSettings copy() {
+    return new PastedSettings(config, overrides);
+  }
+
   Config config() {
     return config;
   }
@@ -66,6 +70,11 @@ final class PastedSettings {
   private void put(String key, Object value, ConfigOrigin origin) {
     config =
         config.withValue(key, ConfigValueFactory.fromAnyRef(value.toString()).withOrigin(origin));
+  }
+
+  /** Sets a key to a figure of the diagnosis, which may combine several files. */
+  void putDiagnosed(String key, Object value) {
+    put(key, value, ConfigOriginFactory.newSimple("the diagnosis"));
   }
 
   /** Sets a key that no file gives, without listing it among the assumptions. */
@@ -105,6 +114,11 @@ final class PastedSettings {
   /** A value that has not been checked yet; empty unless it is a single word or number. */
   Optional<String> text(String key) {
     return text(config, key);
+  }
+
+  /** The same, with the overrides laid over it. */
+  Optional<String> stated(String key) {
+    return text(overrides, key).or(() -> text(key));
   }
 
   static Optional<String> text(Config config, String key) {

@@ -21,7 +21,7 @@ import java.util.TreeSet;
 final class PastedSwap {
 
   /** What zram is taken to make of a page if zramctl does not say. */
-  private static final double ZRAM_SHARE = 0.4;
+  static final double ZRAM_SHARE = 0.4;
 
   /** The name of an area that is known only from the total. */
   static final String UNKNOWN = "drive";

@@ -1,89 +1,149 @@
 package io.faultline.config.pasted;
 
-import static io.faultline.config.pasted.MemoryReport.MEMORY;
-import static io.faultline.config.pasted.PastedFacts.inWords;
-
+import com.typesafe.config.ConfigUtil;
 import io.faultline.config.Sizes;
 import io.faultline.config.hocon.Quantity;
-import io.faultline.config.pasted.PastedFacts.Fact;
+import io.faultline.config.host.DriveKind;
 import io.faultline.config.pasted.PastedUnits.Leaf;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * The workload that is assumed for pasted files. They show how much memory is used, but not how, so
- * its accesses are those of the scenario zram-or-zswap.
- */
-record PlainWorkload(PastedFacts facts, PastedSettings settings, PastedSwap swap, long memory) {
+/** Writes the processes of one assumed workload into an experiment. */
+final class PlainWorkload {
+  static final String FIXED = "kernel-and-cache";
+  private static final String DRIVE = "drive";
+  static final String RATIO = "machine.compression-ratio";
+  static final long LEAST_BYTES = 64 << 10;
 
-  private static final String PROGRAMS = "programs";
-  private static final String FIXED = "kernel-and-cache";
-  private static final long LEAST_BYTES = 64 << 10;
+  /**
+   * A file is read so many times before it is measured, so that idle pages can make room for it.
+   */
+  private static final int WARM_UP_PASSES = 4;
 
-  /** Adds the processes, and returns a sentence that describes them. */
-  String add(List<Leaf> leaves) {
-    Optional<Long> used = fact(MemoryReport.USED);
-    Optional<Long> anonymous = fact(MemoryReport.RESIDENT);
-    boolean known = used.isPresent() || anonymous.isPresent();
-    long swapped = swap.usedBytes().orElse(known ? 0 : Math.min(memory / 10, swap.bytes() / 2));
-    long zram = swap.zramBytes(swapped);
-    long resident =
-        anonymous.orElse(Math.max(0, used.orElse(swapped > 0 ? memory : memory / 4 * 3) - zram));
-    // a machine that has swapped preferred its page cache to those pages
-    long occupied = swapped > 0 ? memory - fact(MemoryReport.FREE).orElse(0L) : used.orElse(0L);
-    long fixed = known ? Math.max(0, Math.min(occupied - resident - zram, memory / 5 * 4)) : 0;
-    // the setup phase must not end in an OOM kill
-    long room = Math.max(LEAST_BYTES, memory / 10 * 9 - fixed - zram + swap.bytes() / 5 * 4);
-    long all = known || leaves.isEmpty() ? Math.min(resident + swapped, room) : room;
-    double asked = leaves.stream().mapToDouble(Leaf::bytes).sum();
-    List<String> parts = new ArrayList<>();
-    for (Leaf leaf : leaves) {
-      long bytes = (long) (leaf.bytes() * Math.min(1, all / Math.max(1, asked)));
-      parts.add(process(leaf.name(), bytes));
-      PastedUnits.join("processes." + leaf.name(), leaf, settings);
+  private final PastedSettings settings;
+  private final Guess guess;
+  private final List<String> parts = new ArrayList<>();
+
+  PlainWorkload(PastedSettings settings, Guess guess) {
+    this.settings = settings;
+    this.guess = guess;
+    settings.invent("push-out", false);
+    // The pace of these processes is invented, so a kill must not depend on it.
+    settings.invent("machine.wait-for-swap-writes", true);
+  }
+
+  /** What has been added, without a full stop. */
+  String description() {
+    return String.join(", ", parts) + ". " + guess.accesses();
+  }
+
+  /** Sets how well the pages of all processes compress, and says so without a full stop. */
+  String guessContents() {
+    settings.invent(RATIO, guess.compressionRatio());
+    for (String process : settings.paths("processes")) {
+      if (settings.config().hasPath(process + ".vmas.heap")) {
+        settings.invent(process + ".vmas.heap.incompressible", guess.incompressible());
+      }
     }
-    long rest = all - (long) asked;
-    if (leaves.isEmpty() || (known && rest >= LEAST_BYTES)) {
-      parts.add(
-          process(
-              settings.paths("processes").contains("processes." + PROGRAMS)
-                  ? "other-" + PROGRAMS
-                  : PROGRAMS,
-              rest));
+    return "zstd compresses %s %% of the pages, by %s to 1"
+        .formatted(Math.round(100 * (1 - guess.incompressible())), guess.compressionRatio());
+  }
+
+  boolean has(String process) {
+    return settings.config().hasPath("processes." + process);
+  }
+
+  private static long pages(double bytes) {
+    return Math.max(LEAST_BYTES, (long) bytes) / Quantity.PAGE_BYTES;
+  }
+
+  void add(Leaf leaf, double bytes) {
+    add(leaf.name(), new Demand(bytes, 0, 0), Symptom.NONE);
+    PastedUnits.join("processes." + leaf.name(), leaf, settings);
+  }
+
+  void add(String name, Demand demand, Symptom symptom) {
+    String process = "processes." + name;
+    settings.invent(process + ".vmas.heap.pages", pages(demand.active()));
+    String use = task(process, "use", "hot-cold", 3);
+    settings.invent(use + "vma", "heap");
+    settings.invent(use + "hot-share", guess.hotShare());
+    settings.invent(use + "hot-accesses", guess.hotAccesses());
+    settings.invent(use + "write", guess.write());
+    String words = name + " uses ";
+    if (symptom == Symptom.KILL || symptom == Symptom.THROTTLING) {
+      String grow = task(process, "grow", "sequential", 1);
+      settings.invent(grow + "vma", "heap");
+      settings.invent(grow + "write", true);
+      settings.invent(grow + "start", "1ms");
+      settings.invent(use + "after", "grow");
+      words = name + " grows to ";
     }
-    if (fixed >= LEAST_BYTES) {
+    words += Sizes.inWords(pages(demand.active()));
+    if (demand.idle() >= LEAST_BYTES) {
+      populate(process + ".vmas.idle", demand.idle());
+      words += " and leaves " + Sizes.inWords(pages(demand.idle())) + " idle";
+    }
+    parts.add(words);
+    if (demand.file() > 0) {
+      addFile(name, pages(demand.file()));
+    }
+  }
+
+  private void addFile(String reader, long pages) {
+    settings.invent("files.data.device", drive());
+    settings.invent("files.data.size", PastedSettings.size(pages * Quantity.PAGE_BYTES));
+    String read = task("processes." + reader, "read", "random", 3);
+    settings.invent(read + "file", "data");
+    settings.invent(read + "access", "map");
+    settings.invent(read + "warm-up", WARM_UP_PASSES * pages);
+    parts.add(reader + " reads " + Sizes.inWords(pages) + " of files at random");
+  }
+
+  /** The name of a device that can hold files, including a swap file. */
+  String drive() {
+    for (String path : settings.paths("devices")) {
+      if (!settings.text(path + ".model").equals(Optional.of("zram"))) {
+        return ConfigUtil.splitPath(path).get(1);
+      }
+    }
+    settings.assume("devices." + DRIVE + ".model", DriveKind.OTHER.model());
+    return DRIVE;
+  }
+
+  void addTmpfs(double bytes, Optional<String> group) {
+    if (bytes >= LEAST_BYTES) {
+      String object = "objects." + group.orElse("tmpfs");
+      settings.invent(object + ".pages", pages(bytes));
+      group.ifPresent(name -> settings.invent(object + ".group", name));
+      parts.add("tmpfs and shared memory (Shmem) hold " + Sizes.inWords(pages(bytes)));
+    }
+  }
+
+  void addPinned(double bytes) {
+    if (bytes >= LEAST_BYTES) {
       String process = "processes." + FIXED;
       settings.invent("groups." + FIXED + ".swap-max", 0);
       settings.invent(process + ".group", FIXED);
       settings.invent(process + ".oom-score-adj", -1000);
-      settings.invent(process + ".vmas.fixed.pages", fixed / Quantity.PAGE_BYTES);
-      settings.invent(process + ".vmas.fixed.populate", true);
-      parts.add(FIXED + " holds " + inWords(fixed) + " that cannot be swapped");
+      populate(process + ".vmas.fixed", bytes);
+      parts.add(FIXED + " holds " + Sizes.inWords(pages(bytes)) + " that cannot be swapped");
     }
-    settings.invent("push-out", false);
-    return "the workload is assumed, not measured: "
-        + String.join(", ", parts)
-        + ". 80 % of the accesses go to 30 % of the pages. To use another workload, also name an"
-        + " experiment, a scenario or a trace";
   }
 
-  private Optional<Long> fact(String key) {
-    return facts.latest(MEMORY, key).map(Fact::number);
+  private void populate(String vma, double bytes) {
+    settings.invent(vma + ".pages", pages(bytes));
+    settings.invent(vma + ".populate", true);
   }
 
-  private String process(String name, long bytes) {
-    long pages = Math.max(LEAST_BYTES, bytes) / Quantity.PAGE_BYTES;
-    String task = "processes." + name + ".tasks.use.";
-    settings.invent("processes." + name + ".vmas.heap.pages", pages);
-    settings.invent(task + "vma", "heap");
-    settings.invent(task + "pattern", "hot-cold");
-    settings.invent(task + "hot-share", 0.3);
-    settings.invent(task + "hot-accesses", 0.8);
-    settings.invent(task + "write", true);
-    settings.invent(task + "passes", 3);
+  /** Returns the prefix of the task's keys. */
+  private String task(String process, String name, String pattern, int passes) {
+    String task = process + ".tasks." + name + ".";
+    settings.invent(task + "pattern", pattern);
+    settings.invent(task + "passes", passes);
     settings.invent(task + "think", "80us");
     settings.invent(task + "burst", 16);
-    return name + " uses " + Sizes.inWords(pages);
+    return task;
   }
 }

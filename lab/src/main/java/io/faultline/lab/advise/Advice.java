@@ -2,6 +2,8 @@ package io.faultline.lab.advise;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import io.faultline.config.diagnosis.Diagnosis;
+import io.faultline.lab.output.Block;
 import io.faultline.lab.output.Block.Section;
 import io.faultline.lab.output.Block.Sentences;
 import io.faultline.lab.output.Document;
@@ -9,15 +11,18 @@ import io.faultline.lab.output.Evidence;
 import io.faultline.lab.output.Screen;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The JSON output.
  *
- * @param verdict null if the self-check fails, or if no load that was tried needs a change
- * @param adviceLoad the multiple of the current load that the verdict is about
+ * @param verdict null if the self-check fails
+ * @param adviceLoad always 1, because advice is for the current load
  * @param scenario null unless a bundled scenario is asked with its own goal
+ * @param diagnosis null unless the advice is for a real machine
+ * @param ranges the answer if the workload is not known; null otherwise
  */
 public record Advice(
     @JsonUnwrapped @Nullable Verdict verdict,
@@ -27,7 +32,11 @@ public record Advice(
     @Nullable Headroom headroom,
     double adviceLoad,
     Evidence evidence,
-    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable DirectAnswer scenario) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable DirectAnswer scenario,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable DiagnosisText diagnosis,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable RangeAnswer ranges) {
+
+  static final String CALM = "Nothing needs to change now.";
 
   /** Notes and warnings are free text. One about a kill or a hang is never left out. */
   private static final Pattern HARM = Pattern.compile("\\b(kill|hang|out of memory)");
@@ -41,12 +50,62 @@ public record Advice(
       @Nullable Headroom headroom,
       double adviceLoad,
       Evidence evidence) {
-    this(verdict, verification, premises, selfCheck, headroom, adviceLoad, evidence, null);
+    this(
+        verdict,
+        verification,
+        premises,
+        selfCheck,
+        headroom,
+        adviceLoad,
+        evidence,
+        null,
+        null,
+        null);
   }
 
   Advice answering(DirectAnswer answer) {
     return new Advice(
-        verdict, verification, premises, selfCheck, headroom, adviceLoad, evidence, answer);
+        verdict,
+        verification,
+        premises,
+        selfCheck,
+        headroom,
+        adviceLoad,
+        evidence,
+        answer,
+        diagnosis,
+        ranges);
+  }
+
+  /** The same advice after a diagnosis. */
+  Advice after(Diagnosis found, @Nullable RangeAnswer answer) {
+    return new Advice(
+        verdict,
+        verification,
+        premises,
+        selfCheck,
+        headroom,
+        adviceLoad,
+        evidence,
+        scenario,
+        new DiagnosisText(found),
+        answer);
+  }
+
+  /** The verdict if its times are worth showing, because a search has used a known workload. */
+  @Nullable Verdict timed() {
+    return headroom == null && ranges == null ? verdict : null;
+  }
+
+  private Block ofDiagnosis(Function<DiagnosisText, Block> part) {
+    return diagnosis == null ? Section.of() : part.apply(diagnosis);
+  }
+
+  /** What else helps, if the emulation has found no setting that does. */
+  List<String> otherRemedies() {
+    return diagnosis == null || ranges != null || (verdict != null && !verdict.set().isEmpty())
+        ? List.of()
+        : diagnosis.diagnosis().remedy();
   }
 
   /** The words for a verdict, without what the answer to the scenario's question says. */
@@ -67,7 +126,9 @@ public record Advice(
         headroom,
         adviceLoad,
         found == null ? evidence : evidence.withSeeds(found.seeds()),
-        scenario);
+        scenario,
+        diagnosis,
+        ranges);
   }
 
   public @Nullable Commands commands() {
@@ -93,29 +154,28 @@ public record Advice(
 
   private Document explanation() {
     Commands commands = commands();
-    return Document.of(new Sentences(opening()), new Sentences(premises))
+    Verdict timed = timed();
+    return Document.of(
+            ofDiagnosis(DiagnosisText::cause), new Sentences(opening()), new Sentences(premises))
         .and(selfCheck == null ? Document.of() : selfCheck.document())
         .and(headroom == null ? Section.of() : headroom.block())
-        .and(
-            Sentences.of(
-                headroom == null || verdict == null
-                    ? ""
-                    : "The rest of this answer is for " + headroom.at(adviceLoad) + "."))
-        .and(verdict == null ? Document.of() : words(verdict).document())
+        .and(timed == null ? Document.of() : words(timed).document())
+        .and(ranges == null ? Document.of() : ranges.document())
+        .and(new Sentences(otherRemedies()), ofDiagnosis(DiagnosisText::request))
         .and(verification == null ? Document.of() : verification.document())
         .and(evidence.block(), Sentences.of(commands == null ? "" : commands.introduction()));
   }
 
   /** The answer in a sentence or two. */
   String headline() {
-    String calm = "Nothing needs to change now.";
-    if (verdict == null) {
-      return headroom == null ? SelfCheck.REFUSAL : calm;
+    if (ranges != null) {
+      return ranges.headline();
+    } else if (headroom != null) {
+      return CALM;
     }
-    return (headroom == null
-            ? "Recommendation: "
-            : calm + " Recommendation for " + headroom.at(adviceLoad) + ": ")
-        + new VerdictText(verdict).recommendation();
+    return verdict == null
+        ? SelfCheck.REFUSAL
+        : "Recommendation: " + new VerdictText(verdict).recommendation();
   }
 
   /**
@@ -124,14 +184,24 @@ public record Advice(
    * @param saved whether the commands are written to files
    */
   public Document screen(boolean saved) {
-    Screen screen = new Screen().always(new Sentences(opening())).gap();
+    Screen screen = new Screen();
+    if (diagnosis != null) {
+      List<String> sentences = diagnosis.diagnosis().sentences();
+      screen.always(Sentences.of(sentences.get(0)));
+      addNotes(screen, sentences.subList(1, sentences.size()));
+    }
+    screen.gap().always(new Sentences(opening())).gap();
     screen.always(Sentences.of(headline()));
-    if (verdict != null) {
-      VerdictText words = words(verdict);
+    if (ranges != null) {
+      screen.always(new Sentences(ranges.findings()));
+    }
+    Verdict timed = timed();
+    if (timed != null) {
+      VerdictText words = words(timed);
       screen.always(new Sentences(words.consequences())).ifRoom(new Sentences(words.times()));
       screen.always(new Sentences(words.overall())).always(new Sentences(words.slower()));
       addNotes(screen, words.notes());
-      screen.always(new Sentences(verdict.stress().sentences(!verdict.set().isEmpty())));
+      screen.always(new Sentences(timed.stress().sentences(!timed.set().isEmpty())));
     }
     if (selfCheck != null && !selfCheck.agrees()) {
       screen.always(Sentences.of(selfCheck.sentence())).always(new Sentences(selfCheck.remedy()));
@@ -139,6 +209,7 @@ public record Advice(
     if (headroom != null) {
       addNotes(screen.gap(), headroom.thresholds());
     }
+    screen.always(new Sentences(otherRemedies())).gap().always(ofDiagnosis(DiagnosisText::request));
     if (verification != null) {
       screen.gap().always(verification.heading()).always(verification.findings());
     }
@@ -158,8 +229,8 @@ public record Advice(
     if (selfCheck != null && selfCheck.agrees()) {
       screen.ifRoom(Sentences.of(selfCheck.sentence()));
     }
-    if (verdict != null) {
-      screen.ifRoom(Sentences.of(new VerdictText(verdict).machine()));
+    if (timed != null) {
+      screen.ifRoom(Sentences.of(new VerdictText(timed).machine()));
     }
     return screen.gap().always(evidence.block()).always(Sentences.of(rest)).document();
   }

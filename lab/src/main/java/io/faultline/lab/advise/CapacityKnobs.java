@@ -2,6 +2,8 @@ package io.faultline.lab.advise;
 
 import io.faultline.config.Experiment;
 import io.faultline.config.SwapAreaSpec;
+import io.faultline.config.hocon.Quantity;
+import io.faultline.config.pasted.Guess;
 import io.faultline.lab.advise.CgroupKnob.File;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,7 +14,7 @@ import java.util.List;
 final class CapacityKnobs {
   private static final List<Double> LIMIT_FACTORS = List.of(1.5, 2.0, 3.0, 4.0);
 
-  /** The swap that is added, as shares of the memory and the swap that the machine has. */
+  /** The swap that is added, as shares of the part of memory and swap that may grow. */
   private static final List<Double> ADDED_SWAP = List.of(0.5, 1.0, 2.0);
 
   /** No limit is raised above this share of the machine's memory. */
@@ -36,12 +38,13 @@ final class CapacityKnobs {
     long room =
         stated.machine().memoryPages()
             + stated.swapAreas().stream().mapToLong(SwapAreaSpec::pages).sum();
+    double growing = Guess.growing((double) room * Quantity.PAGE_BYTES) / Quantity.PAGE_BYTES;
     return new CapacityKnob(
         size,
         size.values(stated, stated).isEmpty()
             ? List.of()
             : ADDED_SWAP.stream()
-                .map(share -> wholeMib(SwapSize.pages(stated) + share * room))
+                .map(share -> wholeMib(SwapSize.pages(stated) + share * growing))
                 .toList());
   }
 

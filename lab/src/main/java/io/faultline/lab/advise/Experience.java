@@ -69,6 +69,7 @@ record Experience(
 
   static final String MAJOR_FAULTS = "major faults";
 
+  static final String REFAULTS = "file pages read again";
   private static final String OOM_KILLER = Killer.MACHINE.subject();
 
   private static final double MIB = 1 << 20;
@@ -181,7 +182,7 @@ record Experience(
     causes.put("pages read ahead in vain", (double) report.ledger().wastedReadahead());
     causes.put(
         "pages read on the hits of another task", (double) report.ledger().stolenWindowPages());
-    causes.put("file pages read again", (double) counted.get(VmstatItem.WORKINGSET_REFAULT_FILE));
+    causes.put(REFAULTS, (double) counted.get(VmstatItem.WORKINGSET_REFAULT_FILE));
     causes.put("direct reclaims", (double) counted.get(VmstatItem.ALLOCSTALL_NORMAL));
     for (MachineReport.DeviceReport device : report.devices()) {
       if (!(device.spec().figures() instanceof Zram)) {

@@ -14,6 +14,7 @@ public interface Follower extends StudyListener {
   enum Stage {
     SELF_CHECK("Comparing the emulation with the snapshot"),
     HEADROOM("Emulating larger loads"),
+    FIT("Fitting workloads to the evidence"),
     SEARCH("Trying settings"),
     SELECTION("Testing each part of the best setting"),
     CONFIRMATION("Checking the result on new seeds"),

@@ -44,10 +44,15 @@ public record Reply(
       String objections) {}
 
   public static Reply of(Advice advice) {
-    Verdict verdict = advice.verdict();
+    Verdict verdict = advice.timed();
     Headroom headroom = advice.headroom();
     List<String> caveats = new ArrayList<>(advice.premises());
-    List<String> findings = new ArrayList<>();
+    List<String> findings = new ArrayList<>(advice.otherRemedies());
+    RangeAnswer ranges = advice.ranges();
+    if (ranges != null) {
+      findings.addAll(ranges.findings());
+      caveats.addAll(ranges.basis());
+    }
     if (headroom != null) {
       findings.addAll(headroom.thresholds());
     }

@@ -85,14 +85,16 @@ record Units(Experiment experiment, Map<String, String> given) {
     return path(group, host).filter(path -> !isOfPod(path)).flatMap(EngineContainer::at);
   }
 
-  private static boolean isOfPod(String path) {
+  static boolean isOfPod(String path) {
     return path.matches(".*[/-]" + KubeletSpec.KUBEPODS + "(\\.slice)?(/.*)?");
   }
 
   /** Why {@link #unit} is empty, and what the reader can do. */
   String whyNoUnit(String group, Host host) {
     String path = path(group, host).orElse("");
-    if (path.isEmpty()) {
+    if (path.isEmpty() && host.objects().services().containsKey(group)) {
+      return "Docker manages that cgroup. Change the container's limit in the Compose file or in docker run.";
+    } else if (path.isEmpty()) {
       return host.objects().insideContainer()
           ? "the snapshot shows only the inside of a container. Take one on its host."
           : "its cgroup on the real machine is not known. Name it with --cgroup "
@@ -100,7 +102,7 @@ record Units(Experiment experiment, Map<String, String> given) {
               + "=PATH.";
     }
     if (isOfPod(path)) {
-      return "Kubernetes manages that cgroup, and would overwrite the value.";
+      return "Kubernetes manages that cgroup, and would overwrite the value. Change the manifest of the pod.";
     }
     return Failures.oneLine(path)
         + (EngineContainer.at(path).isPresent()

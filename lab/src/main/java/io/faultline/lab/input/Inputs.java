@@ -53,6 +53,9 @@ public final class Inputs {
   /** The arguments that are pasted files; null until they have been examined. */
   private @Nullable List<String> pasted;
 
+  /** A long log is read only once. */
+  private @Nullable PastedMachine withoutWorkload;
+
   /**
    * Reads nothing yet.
    *
@@ -180,11 +183,14 @@ public final class Inputs {
 
   /** The machine of the pasted files, with the workload of an argument that is not one of them. */
   private PastedMachine machine(String workload) {
-    boolean assumed = pasted().contains(workload);
-    if (assumed) {
-      refuseTraceFlags(workload);
+    if (!pasted().contains(workload)) {
+      return machine(Optional.of(stated(workload)), workload);
     }
-    return machine(assumed ? Optional.empty() : Optional.of(stated(workload)), workload);
+    refuseTraceFlags(workload);
+    if (withoutWorkload == null) {
+      withoutWorkload = machine(Optional.empty(), workload);
+    }
+    return withoutWorkload;
   }
 
   private PastedMachine machine(Optional<ExperimentReader> workload, String name) {
@@ -194,11 +200,12 @@ public final class Inputs {
 
   /** The experiment of the pasted files with the source of each value; empty if there are none. */
   public Optional<String> withSources() {
-    if (!hasPastedFiles()) {
-      return Optional.empty();
-    }
-    PastedMachine machine = machine(typed());
-    return Optional.of(machine.text(overridden(machine.reader())));
+    return pastedMachine().map(machine -> machine.text(overridden(machine.reader())));
+  }
+
+  /** Empty if no argument is a pasted file. */
+  public Optional<PastedMachine> pastedMachine() {
+    return hasPastedFiles() ? Optional.of(machine(typed())) : Optional.empty();
   }
 
   /** An experiment with all that was overridden. */

@@ -33,6 +33,10 @@ public record Evidence(
     List<String> cpuModels,
     @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean fewGuestCpus) {
 
+  /** The evidence of an answer that follows from a diagnosis alone. */
+  public static final Evidence OF_DIAGNOSIS =
+      new Evidence(Source.NONE, 0, false, List.of(), List.of(), false);
+
   private static final int MOST_NAMED = 2;
   private static final int RECORDED_CPUS = 8;
 
@@ -43,6 +47,8 @@ public record Evidence(
     MEASURED,
     PARTLY_MEASURED,
     ASSUMED,
+    /** Nothing was emulated. */
+    NONE,
     /** Only the rows of a sweep are left, without its experiments. */
     UNKNOWN;
 
@@ -109,6 +115,9 @@ public record Evidence(
   /** The line that every output shows, without a line end. */
   @JsonProperty(access = JsonProperty.Access.READ_ONLY)
   public String line() {
+    if (workload == Source.NONE) {
+      return "Evidence: the machine's own figures and logs. Nothing was emulated.";
+    }
     List<String> gaps = new ArrayList<>();
     // A physical CPU model states its accuracy instead.
     if ((manyBusyCpus && cpuModels.isEmpty()) || hasManyGuestCpus()) {
