@@ -1,4 +1,5 @@
 package io.faultline.lab.advise;
+//IMPORTS
 
 import io.faultline.config.ConfigError;
 import io.faultline.config.Experiment;
@@ -47,7 +48,12 @@ public final class Consultation {
   /** The same for the loads that the search for the headroom tries. */
   private static final int USUAL_LOADS = 16;
 
-  public final Subject subject;
+  /** With costlier runs, a search of all knobs takes about a minute on two cores. */
+private static final long COSTLY_MESSAGES = 130_000;
+
+private static final String FEWER_KNOBS = "This workload is slow to emulate, so the LRU and the vm tunables are not tried. With --scale N, they are.";
+
+public final Subject subject;
   final Experiment stated;
   public final Goal goal;
   private final boolean keepsKernel;
@@ -112,8 +118,8 @@ public final class Consultation {
   }
 
   /** The knobs of the goal {@code fast}. */
-  private List<Knob> knobs(Units units, Scales scales, Strain strain) {
-    List<Knob> machine = List.of(MachineKnob.values());
+  List<Knob> knobs(Units units, Scales scales, Strain strain) {
+    List<Knob> machine = isCostly(strain) ? List.of(MachineKnob.COMPRESSION, MachineKnob.SIZE) : List.of(MachineKnob.values());
     if (subject.observed().isPresent()) {
       return Stream.concat(
               CapacityKnobs.of(units, strain.fullGroups(), availablePages(subject.observed().get()))
@@ -131,7 +137,9 @@ public final class Consultation {
         : machine;
   }
 
-  /** Snapshots of earlier releases lack MemAvailable. */
+  private boolean isCostly(Strain strain) { return scale.divisor() == null && strain.messages() > COSTLY_MESSAGES; }
+
+/** Snapshots of earlier releases lack MemAvailable. */
   private long availablePages(Observed observed) {
     return observed.readings().stream()
         .flatMapToDouble(reading -> reading.get(Gauge.AVAILABLE).stream())
@@ -208,7 +216,10 @@ public final class Consultation {
                     && (now.rates().isUnderPressure() || check.pageWait() >= Rates.NOISE_PRESSURE))
             : !now.rates().isUnderPressure() && now.kills().isEmpty();
     Experiment current = subject.reader().read();
-    if (!calm || goal.kind() == Goal.Kind.SMALL || new Footprint(current).tracedPages() > 0) {
+    if (!calm && goal.kind() == Goal.Kind.FAST && isCostly(now.strain())) {
+premises = Stream.concat(premises.stream(), Stream.of(FEWER_KNOBS)).toList();
+}
+if (!calm || goal.kind() == Goal.Kind.SMALL || new Footprint(current).tracedPages() > 0) {
       return new Advice(null, null, premises, check, null, 1, Evidence.of(stated));
     }
     follower.reach(Stage.HEADROOM);

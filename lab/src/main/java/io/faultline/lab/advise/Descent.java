@@ -73,7 +73,7 @@ public final class Descent {
       }
     }
     best = better(best, cheapest(compressors(best)));
-    if (trials.goal.kind() != Goal.Kind.FAST) {
+    if (trials.goal.kind() != Goal.Kind.FAST || trials.isOfSnapshot()) {
       return simplified(best, best); // the small gains of a further search are never recommended
     }
     Map<Knob, String> leader = cheapest(List.of(best, explore()), SEEDS);

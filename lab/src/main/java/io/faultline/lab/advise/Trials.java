@@ -115,6 +115,10 @@ final class Trials {
     return postponementCounts && goal.endsBeforeOom(run, stated);
   }
 
+  boolean isOfSnapshot() {
+    return reader.observed().isPresent();
+  }
+
   int runs() {
     return known.size() + (larger == null ? 0 : larger.runs());
   }

@@ -1,4 +1,5 @@
 package io.faultline.lab.host;
+//IMPORTS
 
 import static io.faultline.config.host.Setting.assumed;
 import static io.faultline.config.host.Setting.inferred;
@@ -35,12 +36,13 @@ record Rereads(
   /** Empty unless the process has a notable share of the machine's refaults. */
   static Optional<Rereads> of(
       Member member, List<Member> all, Paging paging, Observation observation) {
-    double pages = paging.refaults() * share(member, all, paging);
+    double faults = paging.fileFaults(member);
+double window = Drive.ofFiles(observation).readAheadPages();
+double pages = Math.min(paging.refaults() * share(member, all, paging), Math.max(paging.filePages(member), window * faults));
     if (!paging.isSignificant(pages)) {
       return Optional.empty();
     }
     Footprint memory = member.footprint();
-    double faults = paging.fileFaults(member);
     List<Member> neighbors =
         all.stream().filter(each -> each.cgroup().lineage().contains(member.cgroup())).toList();
     long cached =
@@ -64,7 +66,6 @@ record Rereads(
       return Optional.empty();
     }
     // A fault reads one window. Only the readahead of a sequential reader goes on without faults.
-    double window = Drive.ofFiles(observation).readAheadPages();
     return Optional.of(
         new Rereads(
             true,

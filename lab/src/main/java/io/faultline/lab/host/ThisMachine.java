@@ -1,4 +1,5 @@
 package io.faultline.lab.host;
+//IMPORTS
 
 import io.faultline.config.ConfigError;
 import io.faultline.config.Experiment;
@@ -116,10 +117,7 @@ public record ThisMachine(SystemFiles files) {
         .ifPresent(
             kib ->
                 notes.add(
-                    ("This machine has pages of %d KiB, and Faultline emulates pages of 4 KiB. Sizes"
-                            + " are converted, but each real fault and readahead window moves %d"
-                            + " times as much data as an emulated one.")
-                        .formatted(kib, kib / 4)));
+                    HostDescription.pageSizeNote(kib)));
     HostDescription host = HostDescription.read(files, memoryKib);
     notes.addAll(host.notes());
     return host.entries().stream().map(HostDescription.Entry::setting).toList();

@@ -15,9 +15,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Advice for a real machine: the self-check, the headroom, and workloads that move to it. */
@@ -104,19 +102,23 @@ class SnapshotAdviceTest {
   }
 
   @Test
-  @Tag("campaign")
-  @EnabledIfSystemProperty(named = "faultline.test.long", matches = "true")
-  void aCalmMachineIsToldItsHeadroomAndWhatHelpsThen(@TempDir Path directory) throws IOException {
+  void aCalmMachineIsToldItsHeadroomAndGetsNoCommands(@TempDir Path directory) throws IOException {
     Path file = Files.writeString(directory.resolve("s.conf"), MACHINE + "observed.seconds = 5");
     assertThat(Typed.typed("advise", file.toString(), "--seeds", "2").out())
         .containsSubsequence(
             "not under memory pressure",
             "Swapping begins at 2.",
             "Pressure becomes noticeable at",
-            "the OOM killer kills db",
-            "The rest of this answer is for",
-            "Recommendation: z",
-            "on the machine of the snapshot");
+            "the OOM killer kills db")
+        .doesNotContain("The rest of this answer", "Recommendation", "Step 1");
+    assertThat(
+            Typed.typed("advise", file.toString(), "--format", "json").out().replaceAll("\\s", ""))
+        .contains(
+            "\"set\":[]",
+            "\"lines\":[]",
+            "\"commands\":null",
+            "\"adviceLoad\":1.0",
+            "\"thrashesAt\"");
   }
 
   @Test
