@@ -1,5 +1,4 @@
 package io.faultline.lab.advise;
-//IMPORTS
 
 import io.faultline.config.ConfigError;
 import io.faultline.config.Experiment;
@@ -49,11 +48,12 @@ public final class Consultation {
   private static final int USUAL_LOADS = 16;
 
   /** With costlier runs, a search of all knobs takes about a minute on two cores. */
-private static final long COSTLY_MESSAGES = 130_000;
+  private static final long COSTLY_MESSAGES = 170_000;
 
-private static final String FEWER_KNOBS = "This workload is slow to emulate, so the LRU and the vm tunables are not tried. With --scale N, they are.";
+  private static final String FEWER_KNOBS =
+      "This workload is slow to emulate, so the LRU and the vm tunables are not tried. With --scale N, they are.";
 
-public final Subject subject;
+  public final Subject subject;
   final Experiment stated;
   public final Goal goal;
   private final boolean keepsKernel;
@@ -119,7 +119,10 @@ public final Subject subject;
 
   /** The knobs of the goal {@code fast}. */
   List<Knob> knobs(Units units, Scales scales, Strain strain) {
-    List<Knob> machine = isCostly(strain) ? List.of(MachineKnob.COMPRESSION, MachineKnob.SIZE) : List.of(MachineKnob.values());
+    List<Knob> machine =
+        isCostly(strain)
+            ? List.of(MachineKnob.COMPRESSION, MachineKnob.SIZE)
+            : List.of(MachineKnob.values());
     if (subject.observed().isPresent()) {
       return Stream.concat(
               CapacityKnobs.of(units, strain.fullGroups(), availablePages(subject.observed().get()))
@@ -137,9 +140,11 @@ public final Subject subject;
         : machine;
   }
 
-  private boolean isCostly(Strain strain) { return scale.divisor() == null && strain.messages() > COSTLY_MESSAGES; }
+  private boolean isCostly(Strain strain) {
+    return scale.divisor() == null && strain.messages() > COSTLY_MESSAGES;
+  }
 
-/** Snapshots of earlier releases lack MemAvailable. */
+  /** Snapshots of earlier releases lack MemAvailable. */
   private long availablePages(Observed observed) {
     return observed.readings().stream()
         .flatMapToDouble(reading -> reading.get(Gauge.AVAILABLE).stream())
@@ -217,9 +222,9 @@ public final Subject subject;
             : !now.rates().isUnderPressure() && now.kills().isEmpty();
     Experiment current = subject.reader().read();
     if (!calm && goal.kind() == Goal.Kind.FAST && isCostly(now.strain())) {
-premises = Stream.concat(premises.stream(), Stream.of(FEWER_KNOBS)).toList();
-}
-if (!calm || goal.kind() == Goal.Kind.SMALL || new Footprint(current).tracedPages() > 0) {
+      premises = Stream.concat(premises.stream(), Stream.of(FEWER_KNOBS)).toList();
+    }
+    if (!calm || goal.kind() == Goal.Kind.SMALL || new Footprint(current).tracedPages() > 0) {
       return new Advice(null, null, premises, check, null, 1, Evidence.of(stated));
     }
     follower.reach(Stage.HEADROOM);

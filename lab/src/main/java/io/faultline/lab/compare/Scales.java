@@ -1,5 +1,4 @@
 package io.faultline.lab.compare;
-//IMPORTS
 
 import io.faultline.config.Experiment;
 import io.faultline.config.FileSpec;
@@ -32,8 +31,8 @@ public record Scales(int search, int confirmation) {
   /** A machine or cgroup that is short of memory keeps 16 MiB, which is 128 reclaim batches. */
   private static final long LIMIT_PAGES = 1 << 12;
 
-  /** An inferred workload keeps 16 MiB, and 4 MiB of a limit. */
-  private static final long COARSE_WORKLOAD_PAGES = 1 << 12;
+  /** An inferred workload keeps 24 MiB, and 4 MiB of a limit. */
+  private static final long COARSE_WORKLOAD_PAGES = 6 << 10;
 
   private static final long COARSE_LIMIT_PAGES = 1 << 10;
 

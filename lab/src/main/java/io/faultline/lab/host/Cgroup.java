@@ -23,6 +23,9 @@ record Cgroup(SystemFiles files, String path) {
   /** An experiment allows 32 levels. A container and a leaf for other processes need one each. */
   private static final int MOST_LEVELS = 30;
 
+  /** A cgroup that uses this share of its limit is full. Chosen, not measured. */
+  private static final double FULL = 0.8;
+
   static Cgroup root(SystemFiles files) {
     return new Cgroup(files, "/");
   }
@@ -121,6 +124,15 @@ record Cgroup(SystemFiles files, String path) {
             / 1024,
         kib("memory.swap.current").orElse(0L)
             + (stat.get("total_swap") - stat.get("swapcached")) / 1024);
+  }
+
+  /** This cgroup or the nearest ancestor that is at its limit, or else the root. */
+  Cgroup nearestFull() {
+    long limit =
+        Math.min(limitKib().orElse(Long.MAX_VALUE), kib("memory.high").orElse(Long.MAX_VALUE));
+    return isRoot() || footprint().resident() + cacheKib() >= FULL * limit
+        ? this
+        : parent().nearestFull();
   }
 
   /** The page cache of this cgroup and its descendants, or of the machine at the root. */

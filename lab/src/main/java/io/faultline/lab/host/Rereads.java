@@ -1,5 +1,4 @@
 package io.faultline.lab.host;
-//IMPORTS
 
 import static io.faultline.config.host.Setting.assumed;
 import static io.faultline.config.host.Setting.inferred;
@@ -37,18 +36,22 @@ record Rereads(
   static Optional<Rereads> of(
       Member member, List<Member> all, Paging paging, Observation observation) {
     double faults = paging.fileFaults(member);
-double window = Drive.ofFiles(observation).readAheadPages();
-double pages = Math.min(paging.refaults() * share(member, all, paging), Math.max(paging.filePages(member), window * faults));
+    double window = Drive.ofFiles(observation).readAheadPages();
+    double pages =
+        Math.min(
+            paging.refaults() * share(member, all, paging),
+            Math.max(paging.filePages(member), window * faults));
     if (!paging.isSignificant(pages)) {
       return Optional.empty();
     }
     Footprint memory = member.footprint();
+    // The pages of a file are charged to whoever read them first, so its own cgroup says little.
+    Cgroup scope = member.cgroup().nearestFull();
     List<Member> neighbors =
-        all.stream().filter(each -> each.cgroup().lineage().contains(member.cgroup())).toList();
+        all.stream().filter(each -> each.cgroup().lineage().contains(scope)).toList();
     long cached =
         Math.max(
-            memory.fileResident(),
-            Math.round(member.cgroup().cacheKib() * share(member, neighbors, paging)));
+            memory.fileResident(), Math.round(scope.cacheKib() * share(member, neighbors, paging)));
     boolean heavy = pages > Observed.NOTABLE_REFAULTS * paging.seconds();
     // Mappings that fit into the cache cannot explain many refaults. They are usually libraries.
     if (heavy && member.activity().requestedKib() > pages && memory.fileMapped() < 2 * cached) {

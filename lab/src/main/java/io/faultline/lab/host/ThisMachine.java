@@ -1,5 +1,4 @@
 package io.faultline.lab.host;
-//IMPORTS
 
 import io.faultline.config.ConfigError;
 import io.faultline.config.Experiment;
@@ -114,10 +113,7 @@ public record ThisMachine(SystemFiles files) {
     files
         .pageKib()
         .filter(kib -> kib != 4)
-        .ifPresent(
-            kib ->
-                notes.add(
-                    HostDescription.pageSizeNote(kib)));
+        .ifPresent(kib -> notes.add(HostDescription.pageSizeNote(kib)));
     HostDescription host = HostDescription.read(files, memoryKib);
     notes.addAll(host.notes());
     return host.entries().stream().map(HostDescription.Entry::setting).toList();

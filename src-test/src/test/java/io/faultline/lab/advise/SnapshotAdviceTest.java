@@ -108,8 +108,8 @@ class SnapshotAdviceTest {
         .containsSubsequence(
             "not under memory pressure",
             "Swapping begins at 2.",
-            "Pressure becomes noticeable at",
-            "the OOM killer kills db")
+            "the OOM killer kills db",
+            "Memory pressure stays below 10 %")
         .doesNotContain("The rest of this answer", "Recommendation", "Step 1");
     assertThat(
             Typed.typed("advise", file.toString(), "--format", "json").out().replaceAll("\\s", ""))

@@ -1,5 +1,4 @@
 package io.faultline.lab.advise;
-//IMPORTS
 
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;

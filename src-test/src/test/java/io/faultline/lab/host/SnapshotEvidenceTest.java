@@ -1,5 +1,4 @@
 package io.faultline.lab.host;
-//IMPORTS
 
 import static org.assertj.core.api.Assertions.assertThat;
 
