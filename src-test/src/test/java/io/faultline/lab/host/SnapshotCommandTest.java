@@ -45,7 +45,7 @@ class SnapshotCommandTest {
     "--cgroup system.slice/crond.service"
   })
   void aSmallProcessOrItsCgroupCanBeNamed(String option) {
-    assertThat(copies.snapshot().text()).doesNotContain("crond");
+    assertThat(copies.snapshot().reader("s").read().render()).doesNotContain("crond");
 
     Typed typed = snapshot("--root BEFORE --root AFTER --pid 9999 " + option);
 
