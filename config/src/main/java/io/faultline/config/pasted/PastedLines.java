@@ -76,7 +76,7 @@ final class PastedLines {
     if (!text.isEmpty() && log.read(number, PastedText.unmarked(text).strip())) {
       logLines++;
     } else {
-      otherCharacters += line.length() + 1;
+      otherCharacters += Tables.weight(line.toString());
       if (exceedsLimit()) {
         others.clear();
       } else {
