@@ -26,13 +26,12 @@ final class PressureFiles {
     Map<String, List<Reading>> series = new LinkedHashMap<>();
     List<PastedLine> unnamed = new ArrayList<>();
     List<ShownLine> rows = ShownLine.find(lines, KIND);
-    boolean requested = followsMeminfo(rows, lines);
     for (ShownLine shown : rows) {
       String name = shown.fileName();
       if (OTHER.matcher(name).find()) {
         continue;
       }
-      if (requested || MEMORY.matcher(name).matches()) {
+      if (MEMORY.matcher(name).matches()) {
         String cgroup = name.equals("memory.pressure") ? shown.cgroup() : Reading.MACHINE;
         add(shown, cgroup, series.computeIfAbsent(cgroup, absent -> new ArrayList<>()));
       } else {
@@ -46,14 +45,6 @@ final class PressureFiles {
     }
     series.values().forEach(facts.signs::addSeries);
     ShownLine.remove(rows, lines);
-  }
-
-  /** Recognizes the output of {@code cat /proc/meminfo /proc/pressure/memory} without a prompt. */
-  private static boolean followsMeminfo(List<ShownLine> rows, List<PastedLine> lines) {
-    int index = rows.size() == 2 ? lines.indexOf(rows.get(0).line()) : 0;
-    return index > 0
-        && lines.get(index).command().isEmpty()
-        && lines.get(index - 1).text().endsWith(" kB");
   }
 
   private static void add(ShownLine shown, String cgroup, List<Reading> series) {

@@ -73,7 +73,7 @@ $ cat /sys/block/zram*/mm_stat~8192 65 4096 0 4096 0 0~8192 65 4096 0 4096 0 0 |
 @incidents/no-swap-thrash/terminal-during.txt | | PRESSURE_SOME=0.2316 PRESSURE_FULL=0.1538
 $ cat /proc/pressure/io~some avg10=90.00~full avg10=80.00 | | PRESSURE_SOME=-
 some avg10=90.00~full avg10=80.00 | | PRESSURE_SOME=-
-MemTotal: 90000 kB~some avg10=9.00~full avg10=8.00 | | PRESSURE_SOME=0.09
+MemTotal: 90000 kB~some avg10=9.00~full avg10=8.00 | | PRESSURE_SOME=-
 $ cat /proc/pressure/*~some avg10=1.00~some avg10=2.00~full avg10=3.00~full avg10=4.00~some avg10=5.00~full avg10=6.00 | | PRESSURE_SOME=0.05 PRESSURE_FULL=0.06
 $ cat /proc/pressure/*~some avg10=1.00~some avg10=2.00 | | PRESSURE_SOME=-
 $ cat /proc/pressure/{memory,io}~some avg10=1.00~some avg10=2.00 | | PRESSURE_SOME=0.01
