@@ -7,14 +7,12 @@ import io.faultline.config.diagnosis.Diagnosis;
 import io.faultline.config.diagnosis.KillReport;
 import io.faultline.config.diagnosis.LiveDiagnosis;
 import io.faultline.config.diagnosis.Signs;
-import io.faultline.config.diagnosis.State;
 import io.faultline.config.diagnosis.Wording;
 import io.faultline.config.hocon.ForeignFile;
 import io.faultline.config.pasted.PastedSigns;
+import io.faultline.lab.advise.DiagnosisText;
 import io.faultline.lab.host.HostLog;
 import io.faultline.lab.host.HostSigns;
-import io.faultline.lab.output.Block;
-import io.faultline.lab.output.Document;
 import io.faultline.trace.Pipes;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -69,7 +67,7 @@ public final class WhyCommand implements Callable<Integer> {
   public Integer call() throws InterruptedException {
     List<Path> given = files.isEmpty() && hasInput() ? List.of(Pipes.STANDARD_INPUT) : files;
     Diagnosis diagnosis = given.isEmpty() ? ofThisMachine() : of(given);
-    printing.print(diagnosis.json(), document(diagnosis));
+    printing.print(diagnosis.json(), new DiagnosisText(diagnosis).document());
     return CommandLine.ExitCode.OK;
   }
 
@@ -108,25 +106,6 @@ public final class WhyCommand implements Callable<Integer> {
       tell("the kernel's log is not readable; to explain a kill, run: sudo dmesg | faultline why");
     }
     return LiveDiagnosis.of(present, kills.orElse(List.of()), HostLog::age);
-  }
-
-  private static Document document(Diagnosis diagnosis) {
-    List<String> lines = new ArrayList<>(diagnosis.sentences());
-    if (!diagnosis.remedy().isEmpty()) {
-      lines.addAll(List.of("", String.join(" ", diagnosis.remedy())));
-    }
-    if (diagnosis.command().isEmpty()) {
-      return Document.of(new Block.Sentences(lines));
-    }
-    lines.addAll(
-        List.of(
-            "",
-            (diagnosis.state() == State.UNDECIDED ? "To decide" : "To be sure")
-                + ", run this"
-                + (diagnosis.kill().isPresent() ? "" : " while the machine is slow")
-                + ", and give its output to 'faultline why':"));
-    return Document.of(
-        new Block.Sentences(lines), new Block.Listing(diagnosis.command().get() + "\n", true));
   }
 
   private void tell(String note) {
