@@ -45,7 +45,7 @@ class HelpTest {
   void theCommonCommandsComeFirst() {
     assertThat(PROGRAM.getUsageMessage())
         .containsPattern(
-            "\n  run .*\n  advise .*\n  compare .*\n  curve .*\n  trace .*\n  serve .*\n  list .*\n  show ");
+            "\n  run .*\n  why .*\n  advise .*\n  compare .*\n  curve .*\n  trace .*\n  serve .*\n  list .*\n  show ");
   }
 
   @Test

@@ -34,7 +34,7 @@ public record DiagnosisText(Diagnosis diagnosis) {
             + ", and give its output to Faultline too:";
     return diagnosis
         .command()
-        .map(command -> Section.of(Sentences.of(sentence), new Listing("  " + command, true)))
+        .map(command -> Section.of(Sentences.of(sentence), new Listing(command, true)))
         .orElse(Section.of());
   }
 }
