@@ -6,11 +6,14 @@ import io.faultline.config.Footprint;
 import io.faultline.config.Lru;
 import io.faultline.config.Observed;
 import io.faultline.config.Presets;
+import io.faultline.config.diagnosis.Diagnosis;
 import io.faultline.config.diagnosis.Gauge;
+import io.faultline.config.diagnosis.State;
 import io.faultline.config.scaling.Scaling;
 import io.faultline.lab.advise.Follower.Stage;
 import io.faultline.lab.compare.ScaleChoice;
 import io.faultline.lab.compare.Scales;
+import io.faultline.lab.host.HostSigns;
 import io.faultline.lab.host.SystemFiles;
 import io.faultline.lab.output.Evidence;
 import io.faultline.lab.record.Recorder;
@@ -52,6 +55,9 @@ public final class Consultation {
 
   private static final String FEWER_KNOBS =
       "This workload is slow to emulate, so the LRU and the vm tunables are not tried. With --scale N, they are.";
+
+  private static final String NOT_REPRODUCED =
+      "The emulation does not show the problem that was diagnosed, so no setting was tested.";
 
   public final Subject subject;
   final Experiment stated;
@@ -108,13 +114,7 @@ public final class Consultation {
       Advice plain = new Advice(null, null, subject.premises(), null, null, 1, Evidence.of(stated));
       return search(plain, Strain.NONE, runner, follower, seeds);
     }
-    follower.reach(Stage.SELF_CHECK);
-    Rates.Run now = emulated(subject, runner);
-    Advice advice = examined(subject.observed().get(), now, runner, follower);
-    SelfCheck check = advice.selfCheck();
-    return (check != null && !check.agrees()) || advice.headroom() != null
-        ? advice
-        : search(advice, now.strain(), runner, follower, seeds);
+    return forSnapshot(subject.observed().get(), runner, follower, seeds);
   }
 
   /** The knobs of the goal {@code fast}. */
@@ -204,9 +204,12 @@ public final class Consultation {
     return new Scaling(1.0 / scales(stated, note -> {}).confirmation()).of(stated);
   }
 
-  /** Checks a snapshot, and lets the load grow if the machine has no trouble with it. */
-  private Advice examined(Observed observed, Rates.Run now, Runner runner, Follower follower)
+  /** Checks a snapshot. Only a machine whose trouble the emulation shows gets a search. */
+  private Advice forSnapshot(
+      Observed observed, Runner runner, Follower follower, @Nullable Integer seeds)
       throws InterruptedException {
+    follower.reach(Stage.SELF_CHECK);
+    Rates.Run now = emulated(subject, runner);
     SelfCheck check = observed.seconds() > 0 ? SelfCheck.of(observed, now) : null;
     List<String> premises =
         check != null
@@ -214,19 +217,52 @@ public final class Consultation {
             : subject
                 .noting("The snapshot has only one sample, so the emulation cannot be checked.")
                 .premises();
-    boolean calm =
-        check != null
-            ? check.agrees()
-                && !(check.underPressure()
-                    && (now.rates().isUnderPressure() || check.pageWait() >= Rates.NOISE_PRESSURE))
-            : !now.rates().isUnderPressure() && now.kills().isEmpty();
-    Experiment current = subject.reader().read();
+    State state = Diagnosis.of(HostSigns.of(subject.reader())).state();
+    boolean calm = isCalm(state, check, now);
+    if (calm && state.isTrouble()) {
+      return new Advice(
+          null,
+          null,
+          subject.noting(NOT_REPRODUCED).premises(),
+          check == null ? null : check.failed(),
+          null,
+          1,
+          Evidence.of(stated));
+    }
+    if (check != null && !check.agrees()) {
+      return new Advice(null, null, premises, check, null, 1, Evidence.of(stated));
+    }
     if (!calm && goal.kind() == Goal.Kind.FAST && isCostly(now.strain())) {
       premises = Stream.concat(premises.stream(), Stream.of(FEWER_KNOBS)).toList();
     }
-    if (!calm || goal.kind() == Goal.Kind.SMALL || new Footprint(current).tracedPages() > 0) {
-      return new Advice(null, null, premises, check, null, 1, Evidence.of(stated));
+    if (!calm || goal.kind() == Goal.Kind.SMALL || new Footprint(stated).tracedPages() > 0) {
+      return search(
+          new Advice(null, null, premises, check, null, 1, Evidence.of(stated)),
+          now.strain(),
+          runner,
+          follower,
+          seeds);
     }
+    return headroom(now, premises, check, runner, follower);
+  }
+
+  /** Whether the emulation can be trusted, and leaves no setting anything to gain. */
+  private static boolean isCalm(State state, @Nullable SelfCheck check, Rates.Run now) {
+    if (check == null) {
+      return !now.rates().isUnderPressure() && now.kills().isEmpty();
+    }
+    boolean real = state.isTrouble() || (state != State.HEALTHY && check.underPressure());
+    boolean emulated = now.rates().isUnderPressure() || check.pageWait() >= Rates.NOISE_PRESSURE;
+    return check.agrees() && !(real && emulated);
+  }
+
+  private Advice headroom(
+      Rates.Run now,
+      List<String> premises,
+      @Nullable SelfCheck check,
+      Runner runner,
+      Follower follower)
+      throws InterruptedException {
     follower.reach(Stage.HEADROOM);
     follower.tell("the machine is not under pressure; emulating larger loads");
     AtomicLong done = new AtomicLong();
@@ -239,7 +275,7 @@ public final class Consultation {
             () -> " (the total is an estimate)")) {
       headroom =
           Headroom.of(
-              current,
+              stated,
               load -> {
                 Rates.Run run = load == 1 ? now : emulated(subject.loaded(load), runner);
                 done.incrementAndGet();

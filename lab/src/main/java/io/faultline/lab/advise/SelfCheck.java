@@ -111,6 +111,11 @@ record SelfCheck(
         pageWait);
   }
 
+  /** The same for an emulation that lacks a symptom which the rates do not cover. */
+  SelfCheck failed() {
+    return new SelfCheck(seconds, underPressure, false, rates, killed, pageWait);
+  }
+
   /** Whether the emulation agrees, in one sentence. */
   String sentence() {
     String during = "during the snapshot of " + Figures.duration(seconds * 1e9);

@@ -36,10 +36,6 @@ public record Snapshot(String text, List<String> processes, List<String> notes, 
     return ofRunningMachine(null, List.of(), List.of(), false, tell);
   }
 
-  public static Snapshot ofRunningMachine(int seconds) throws InterruptedException {
-    return ofRunningMachine(seconds, List.of(), List.of(), false, note -> {});
-  }
-
   /** The same for exactly so many seconds, unless that is null. */
   public static Snapshot ofRunningMachine(
       @Nullable Integer seconds,

@@ -66,12 +66,25 @@ class SnapshotAdviceTest {
   void aModelThatDisagreesGivesNoAdviceAndNoCommands(@TempDir Path directory) throws IOException {
     String file = Files.writeString(directory.resolve("s.conf"), MACHINE + BUSY).toString();
     assertThat(Typed.typed("advise", file).out())
-        .startsWith("Self-check: the emulation DISAGREES")
+        .startsWith("The machine is actively swapping.")
+        .contains("Self-check: the emulation DISAGREES")
         .contains("No recommendation")
         .doesNotContain("Recommendation:", "Step 1");
     assertThat(Typed.typed("advise", file, "--format", "json").out())
         .containsPattern("\"agrees\" ?: ?false")
         .doesNotContain("tryNow");
+  }
+
+  @Test
+  void aMachineInTroubleIsNeverToldThatNothingNeedsToChange(@TempDir Path directory)
+      throws IOException {
+    String full =
+        "observed { seconds = 5, readings = [{ total = 1e9, available = 1e7, free = 1e7, anonymous = 9e8, swap-total = 1e9, swap-used = 1e9 }] }";
+    Path file = Files.writeString(directory.resolve("s.conf"), MACHINE + full);
+
+    assertThat(Typed.typed("advise", file.toString()).out())
+        .contains("does not show the problem that was diagnosed")
+        .doesNotContain("needs to change", "fits into memory", "Step 1");
   }
 
   @Test
