@@ -72,7 +72,7 @@ class AdviseView {
       "section",
       { class: "gallery", "aria-label": "Common questions" },
       h("h2", {}, "Start with a common question"),
-      h("p", { class: "hint" }, "Each runs a search over swap settings, which takes up to a few minutes."),
+      h("p", { class: "hint" }, "Each runs a search over swap settings."),
       h("div", {}, ...scenarios.map((entry) => this.invitation(entry))),
     );
     this.form.append(

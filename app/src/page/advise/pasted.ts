@@ -40,7 +40,7 @@ export class PastedFiles {
       h(
         "p",
         { class: "hint" },
-        "Paste or drop the output of free, zramctl or swapon, /proc/meminfo, sysctls, zram-generator.conf, a systemd unit or a pod's YAML.",
+        "Paste or drop an OOM report, /proc/meminfo, the output of free, vmstat, top or zramctl, sysctls, a systemd unit, a pod or a Compose file.",
       ),
       this.place,
       h(

@@ -27,7 +27,7 @@ test("pasted text is shown back as text, and a search can be cancelled", async (
   await link({ view: "advise" });
   await region("Common questions").getByRole("button").nth(8).waitFor();
   const text = page.getByRole("textbox", { name: "Pasted text" });
-  await text.fill(`MemTotal: 65536 kB\nvm.swappiness = 7\n${HOSTILE}`);
+  await text.fill(`MemTotal: 65536 kB\nSwapTotal: 65536 kB\nSwapFree: 32768 kB\nvm.swappiness = 7\n${HOSTILE}`);
   await page.getByText(`skipped a line that is not recognized ("${HOSTILE}")`).waitFor();
   await page.locator("input[type=file]").setInputFiles({
     name: "my db.service",
@@ -36,7 +36,7 @@ test("pasted text is shown back as text, and a search can be cancelled", async (
   });
   await page.getByText("my_db.service, line 2").first().waitFor();
   const recognized = await cells("Recognized settings");
-  assert.deepEqual(recognized["machine.swappiness"], ["7", "pasted.txt, line 2"]);
+  assert.deepEqual(recognized["machine.swappiness"], ["7", "pasted.txt, line 4"]);
   assert.deepEqual(recognized["groups.my_db.memory-high"], ["16MiB", "my_db.service, line 2"]);
   assert.equal(await page.locator("main img").count(), 0);
   assert.doesNotMatch(page.url(), /swappiness/);
@@ -50,6 +50,20 @@ test("pasted text is shown back as text, and a search can be cancelled", async (
   await text.first().fill('include "other.conf"');
   await page.getByText("pasted.txt is not recognized").waitFor();
   assert.ok(await page.getByRole("button", { name: "Ask" }).isDisabled());
+});
+
+test("the answer for pasted evidence begins with the diagnosis, and has no times", async () => {
+  await link({ view: "advise" });
+  const text = page.getByRole("textbox", { name: "Pasted text" }).first();
+  await text.fill("MemTotal: 16384 kB\nMemAvailable: 256 kB\nSwapTotal: 8192 kB\nSwapFree: 0 kB");
+  await page.getByText("pasted.txt, line 3").first().waitFor();
+  await press("Ask");
+  await region("Answer").waitFor();
+  assert.match(await region("Diagnosis").innerText(), /Memory and swap are full/);
+  assert.match(await region("Answer").innerText(), /^Recommendation: swap on drives at .*can grow by 20 to 80/s);
+  assert.equal(await region("Answer").locator(".numbers").count(), 0);
+  assert.match(await copy("the Apply step"), /add_swap_file/);
+  await inspect("advise-diagnosis");
 });
 
 test("an answer has the numbers and the steps of the command line", async () => {

@@ -97,7 +97,7 @@ public final class AdviseCommand implements Callable<Integer> {
       names = "--verify",
       description =
           "Also run the current and the recommended settings on a real kernel in QEMU, and say"
-              + " whether it agrees. Takes about two minutes more, and has the requirements and size limits of"
+              + " whether it agrees. This has the requirements and size limits of"
               + " 'faultline record'.")
   private boolean verify;
 

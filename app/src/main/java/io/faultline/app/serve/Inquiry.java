@@ -83,7 +83,7 @@ final class Inquiry implements Jobs.Job {
         texts.isEmpty()
             ? Optional.empty()
             : Optional.of(PastedMachine.ofTexts(texts, workload, scenario));
-    reader = pasted.map(PastedMachine::reader).orElseGet(workload::orElseThrow);
+    reader = pasted.map(PastedMachine::readerForAdvice).orElseGet(workload::orElseThrow);
     boolean trace = source.contains("/") && TraceExperiment.isTrace(source);
     triage =
         new Triage(

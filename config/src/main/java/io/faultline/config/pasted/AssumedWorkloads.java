@@ -131,7 +131,7 @@ public final class AssumedWorkloads {
   }
 
   private Occupancy heldBy(LimitedCgroup cgroup) {
-    return Occupancy.ofCgroup(cgroup.reading(), (long) machine.swap());
+    return Occupancy.ofCgroup(cgroup.reading(), (long) machine.swap(), symptom.needsRoom());
   }
 
   private static double ratioOfZram(Reading machine) {
@@ -152,7 +152,7 @@ public final class AssumedWorkloads {
     workload.addTmpfs(held.tmpfs(), Optional.of(cgroup.member()));
     settings.invent("processes." + cgroup.member() + ".group", cgroup.member());
     if (symptom.needsRoom()) {
-      cgroup.assumeNoMoreSwap(diagnosis, settings, (long) machine.swap());
+      cgroup.assumeNoMoreSwap(held, settings);
     }
   }
 

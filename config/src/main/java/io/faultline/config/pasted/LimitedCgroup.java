@@ -2,10 +2,8 @@ package io.faultline.config.pasted;
 
 import io.faultline.config.KubeletSpec;
 import io.faultline.config.PastedNames;
-import io.faultline.config.diagnosis.Diagnosis;
 import io.faultline.config.diagnosis.Gauge;
 import io.faultline.config.diagnosis.Reading;
-import io.faultline.config.diagnosis.State;
 import io.faultline.config.pasted.PastedUnits.Leaf;
 import java.util.List;
 import java.util.Map;
@@ -31,7 +29,7 @@ record LimitedCgroup(String name, String member, Reading reading) {
     }
     cgroup.setLimit("memory-max", Gauge.LIMIT, memory, settings);
     cgroup.setLimit("memory-high", Gauge.HIGH, memory, settings);
-    cgroup.setLimit("swap-max", Gauge.SWAP_LIMIT, PastedMachine.MOST_BYTES, settings);
+    cgroup.setLimit("swap-max", Gauge.SWAP_LIMIT, MachineAssembly.MOST_BYTES, settings);
     if (pasted.isEmpty() || leaves.stream().anyMatch(leaf -> leaf.name().equals(name))) {
       return cgroup;
     }
@@ -71,12 +69,9 @@ record LimitedCgroup(String name, String member, Reading reading) {
    * A cgroup that was killed could swap no more than it did, even if the evidence does not show
    * why.
    */
-  void assumeNoMoreSwap(Diagnosis diagnosis, PastedSettings settings, long machineSwap) {
-    long swapped = (long) reading.get(Gauge.SWAP_USED).orElse(0);
-    if (diagnosis.state() != State.CGROUP_SWAP_LIMIT
-        && isPlain(settings)
-        && swapped < Demand.MOST_OF_SWAP * machineSwap) {
-      settings.invent("groups." + name + ".swap-max", PastedSettings.size(swapped));
+  void assumeNoMoreSwap(Occupancy held, PastedSettings settings) {
+    if (isPlain(settings) && held.swapped() < Demand.MOST_OF_SWAP * held.swap()) {
+      settings.invent("groups." + name + ".swap-max", PastedSettings.size((long) held.swapped()));
     }
   }
 

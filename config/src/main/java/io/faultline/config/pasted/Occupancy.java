@@ -47,13 +47,24 @@ record Occupancy(
         machine, memory - compressed, (double) swap.bytes(), used - compressed, swapped, known);
   }
 
-  /** A cgroup that is at its limit, whatever it held when it was read. */
-  static Occupancy ofCgroup(Reading cgroup, long machineSwap) {
+  /**
+   * A cgroup that is at its limit, whatever it held when it was read. If it needs room, it is also
+   * taken to be at its swap limit, unless its usage of swap is known.
+   */
+  static Occupancy ofCgroup(Reading cgroup, long machineSwap, boolean needsRoom) {
     double limit = Symptom.limit(cgroup);
     double swap =
         Math.min((double) machineSwap, cgroup.get(Gauge.SWAP_LIMIT).orElse(Double.MAX_VALUE));
     double used = cgroup.get(Gauge.ANONYMOUS).orElse(limit - cgroup.get(Gauge.CACHE).orElse(0));
-    return of(cgroup, limit, swap, used, cgroup.get(Gauge.SWAP_USED).orElse(0), true).withPinned(0);
+    boolean atSwapLimit = needsRoom && cgroup.get(Gauge.SWAP_LIMIT).isPresent();
+    return of(
+            cgroup,
+            limit,
+            swap,
+            used,
+            cgroup.get(Gauge.SWAP_USED).orElse(atSwapLimit ? swap : 0),
+            true)
+        .withPinned(0);
   }
 
   private static Occupancy of(

@@ -81,7 +81,7 @@ final class RangeAdviser {
   }
 
   private boolean isForSize() {
-    return aim.kind() == Goal.Kind.SMALL && !diagnosis.state().isTrouble();
+    return aim.kind() == Goal.Kind.SMALL;
   }
 
   /** zram that has a drive behind it slows a machine long before it kills. */
@@ -97,11 +97,7 @@ final class RangeAdviser {
   private Trials trials(Variant variant, Runner runner) {
     Subject subject = placed.apply(variant.reader());
     Experiment stated = subject.reader().read();
-    // The trouble comes first: it cannot be cured by a lower limit, or in another cgroup.
-    boolean asAsked =
-        isForSize() || (aim.kind() != Goal.Kind.SMALL && workloads.cgroup().isEmpty());
-    Goal goal =
-        (asAsked ? aim.goal("", stated) : Goal.FASTEST).relieving(List.of(workloads.sufferer()));
+    Goal goal = aim.goal("", stated).relieving(List.of(workloads.sufferer()));
     int divisor =
         scale.divisor() != null
             ? scale.scales(List.of(stated), note -> {}).search()

@@ -45,7 +45,12 @@ public record Subject(
 
   /** What some inputs describe. */
   public static Subject of(Inputs inputs) {
-    return of(inputs.reader()).statingLimitIf(inputs.namesTrace());
+    ExperimentReader reader =
+        inputs
+            .pastedMachine()
+            .map(machine -> inputs.overridden(machine.readerForAdvice()))
+            .orElseGet(inputs::reader);
+    return of(reader).statingLimitIf(inputs.namesTrace());
   }
 
   /** The workload of some inputs on the machine that Faultline runs on. */

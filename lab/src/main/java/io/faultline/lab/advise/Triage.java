@@ -116,8 +116,12 @@ public final class Triage {
   private Advice forUnknownWorkload(
       AssumedWorkloads assumed, Diagnosis found, Runner runner, Follower follower, int seeds)
       throws InterruptedException {
-    if (assumed.symptom() == Symptom.NONE
-        && (aim.kind() != Goal.Kind.SMALL || found.state().isTrouble())) {
+    GoalChoice pursued =
+        isOvertaken(assumed, found) ? new GoalChoice(null, null, null, aim.paths()) : aim;
+    if (!pursued.equals(aim)) {
+      follower.tell("ignoring --goal and --for, because the diagnosed trouble comes first");
+    }
+    if (assumed.symptom() == Symptom.NONE && pursued.kind() != Goal.Kind.SMALL) {
       return withoutEmulation(
           found,
           Symptom.of(found) == Symptom.NONE
@@ -125,18 +129,24 @@ public final class Triage {
               : "To get sizes and commands, also pass the output of 'free -m' and the limits of the cgroup, if it has any.");
     }
     Optional<Prescription> prescription =
-        new RangeAdviser(found, assumed, this::placed, aim, scale).advice(runner, follower, seeds);
+        new RangeAdviser(found, assumed, this::placed, pursued, scale)
+            .advice(runner, follower, seeds);
     if (prescription.isEmpty()) {
       return withoutEmulation(
           found,
           "No setting was tested, because the assumed workloads do not reproduce this. Run 'faultline advise' on the machine.");
     }
     Subject example = placed(prescription.get().example().variant().reader());
-    consultation =
-        new Consultation(
-            example, "", assumed.cgroup().isEmpty() ? aim : GoalChoice.of(null, null, null), scale);
+    consultation = new Consultation(example, "", pursued, scale);
     return advice(prescription.get().verdict(), Evidence.of(consultation.stated).withSeeds(seeds))
         .after(found, new PrescriptionText(found, prescription.get()).answer());
+  }
+
+  /** Trouble is not cured by a lower limit, or by favoring a process outside the limited cgroup. */
+  private boolean isOvertaken(AssumedWorkloads assumed, Diagnosis found) {
+    return aim.kind() == Goal.Kind.SMALL
+        ? found.state().isTrouble()
+        : assumed.cgroup().isPresent() && !consultation.goal.counts().test(assumed.sufferer());
   }
 
   private Subject placed(ExperimentReader workload) {

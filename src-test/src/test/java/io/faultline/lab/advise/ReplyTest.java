@@ -89,7 +89,7 @@ class ReplyTest {
   }
 
   @Test
-  void adviceForALargerLoadSaysSoInItsSentence() {
+  void aHealthyMachineGetsItsHeadroomAndNoCandidates() {
     Headroom headroom = new Headroom(1 << 30, 1.5, 2.0, null, null, 4);
     Advice advice =
         new Advice(
@@ -98,12 +98,12 @@ class ReplyTest {
             List.of(),
             null,
             headroom,
-            2,
+            1,
             Evidence.of(List.of(), 2));
-    assertThat(Reply.of(advice).sentence())
-        .isEqualTo(
-            "Nothing needs to change now. Recommendation for 2 times the load (2 GiB):"
-                + " vm.swappiness=180 (currently 60).");
+    assertThat(Reply.of(advice).sentence()).isEqualTo("Nothing needs to change now.");
+    assertThat(Reply.of(advice).findings())
+        .contains("Swapping begins at 1.5 times the load (1.50 GiB).");
+    assertThat(Reply.of(advice).candidates()).isEmpty();
   }
 
   @Test
