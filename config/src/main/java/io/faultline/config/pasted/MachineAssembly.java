@@ -125,8 +125,7 @@ final class MachineAssembly {
         new AssumedWorkloads(
             diagnosis,
             Symptom.toEmulate(diagnosis, total.isPresent() || overriding.hasPath(MEMORY)),
-            Occupancy.ofMachine(
-                diagnosis.machine(), total.map(Fact::number).orElse(memory), swap, zswap),
+            Occupancy.ofMachine(diagnosis, total.map(Fact::number).orElse(memory), swap, zswap),
             leaves,
             limited,
             settings,

@@ -70,10 +70,6 @@ final class MeminfoFile {
     PastedLine line = places.getOrDefault("MemTotal", places.values().iterator().next());
     report.add(
         MemoryFields.ofMeminfo(fields), line, places.getOrDefault("SwapTotal", line), Rank.RUNNING);
-    // Pages in the swap cache are counted as resident.
-    fields
-        .sum("SwapTotal", "-SwapFree", "-SwapCached")
-        .ifPresent(bytes -> report.state(MemoryReport.SWAP_USED, bytes, line, Rank.RUNNING));
     if (fields.sum("Zswapped").orElse(0) > 0) {
       zswap = Optional.ofNullable(places.get("Zswapped"));
     }

@@ -4,43 +4,20 @@ import io.faultline.config.diagnosis.Gauge;
 import io.faultline.config.diagnosis.Reading;
 import io.faultline.config.pasted.PastedFacts.Rank;
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
 /**
  * Collects what one tool printed about the memory of the machine. Every reading goes to the
- * diagnosis. Only a few become facts, so a series may have any length. All facts are in bytes.
+ * diagnosis. Only the totals become facts, so a series may have any length. All facts are in bytes.
  */
 final class MemoryReport {
   /** The subject of its facts. */
   static final String MEMORY = "memory";
 
   static final String TOTAL = "MemTotal";
-  static final String FREE = "MemFree";
   static final String SWAP_TOTAL = "SwapTotal";
-  static final String SWAP_USED = "used swap";
-
-  /** Anonymous and shared memory in RAM. */
-  static final String RESIDENT = "resident";
-
-  /** All that is neither free nor cache, so including the kernel's memory and zram. */
-  static final String USED = "used";
-
-  private static final Map<Gauge, String> KEYS =
-      new EnumMap<>(
-          Map.of(
-              Gauge.TOTAL,
-              TOTAL,
-              Gauge.FREE,
-              FREE,
-              Gauge.USED,
-              USED,
-              Gauge.SWAP_TOTAL,
-              SWAP_TOTAL,
-              Gauge.SWAP_USED,
-              SWAP_USED));
 
   private final List<Reading> series = new ArrayList<>();
   private final Map<String, PastedFacts.Fact> first = new TreeMap<>();
@@ -56,19 +33,12 @@ final class MemoryReport {
       return;
     }
     series.add(reading);
-    KEYS.forEach(
-        (gauge, key) -> {
-          PastedLine line = gauge == Gauge.SWAP_TOTAL ? swap : memory;
-          reading.get(gauge).ifPresent(bytes -> state(key, bytes, line, rank));
-        });
-    reading
-        .get(Gauge.ANONYMOUS)
-        .ifPresent(
-            bytes -> state(RESIDENT, bytes + reading.get(Gauge.SHMEM).orElse(0), memory, rank));
+    reading.get(Gauge.TOTAL).ifPresent(bytes -> state(TOTAL, bytes, memory, rank));
+    reading.get(Gauge.SWAP_TOTAL).ifPresent(bytes -> state(SWAP_TOTAL, bytes, swap, rank));
   }
 
   /** Replaces the latest value of a fact. */
-  void state(String key, double bytes, PastedLine line, Rank rank) {
+  private void state(String key, double bytes, PastedLine line, Rank rank) {
     PastedFacts.Fact fact = new PastedFacts.Fact(Long.toString(Math.round(bytes)), line, rank);
     first.putIfAbsent(key, fact);
     last.put(key, fact);

@@ -1,7 +1,9 @@
 package io.faultline.config.pasted;
 
+import io.faultline.config.diagnosis.Diagnosis;
 import io.faultline.config.diagnosis.Gauge;
 import io.faultline.config.diagnosis.Reading;
+import io.faultline.config.diagnosis.State;
 import java.util.stream.Stream;
 
 /**
@@ -28,7 +30,8 @@ record Occupancy(
   /** The processes keep at least a tenth of the memory. */
   private static final double MOST_PINNED = 0.9;
 
-  static Occupancy ofMachine(Reading machine, long memory, PastedSwap swap, boolean zswap) {
+  static Occupancy ofMachine(Diagnosis diagnosis, long memory, PastedSwap swap, boolean zswap) {
+    Reading machine = diagnosis.machine();
     boolean known =
         Stream.of(Gauge.USED, Gauge.ANONYMOUS, Gauge.AVAILABLE)
             .anyMatch(machine.values()::containsKey);
@@ -40,8 +43,8 @@ record Occupancy(
                 .get(Gauge.ZSWAP)
                 .orElse(zswap ? PastedSwap.ZRAM_SHARE * Math.min(swapped, memory / 2.0) : 0);
     double compressed = Math.min(MOST_PINNED * memory, pools);
-    double unavailable =
-        memory - machine.get(Gauge.AVAILABLE).orElse(swapped > 0 ? 0 : memory / 4.0);
+    boolean full = swapped > 0 && diagnosis.state() != State.HEALTHY;
+    double unavailable = memory - machine.get(Gauge.AVAILABLE).orElse(full ? 0 : memory / 4.0);
     double used = machine.get(Gauge.USED).orElse(machine.get(Gauge.ANONYMOUS).orElse(unavailable));
     return of(
         machine, memory - compressed, (double) swap.bytes(), used - compressed, swapped, known);

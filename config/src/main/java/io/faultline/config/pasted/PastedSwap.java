@@ -254,19 +254,6 @@ final class PastedSwap {
         .sum();
   }
 
-  /** The bytes that were on swap; empty if no file says. */
-  Optional<Long> usedBytes() {
-    return facts
-        .latest(MEMORY, MemoryReport.SWAP_USED)
-        .map(Fact::number)
-        .or(
-            () ->
-                sizes.keySet().stream()
-                    .flatMap(name -> facts.latest(subject(name), SwapTables.USED).stream())
-                    .map(Fact::number)
-                    .reduce(Long::sum));
-  }
-
   /** The memory that zram used while so many bytes were on swap. */
   long zramBytes(long swapped) {
     long memory = 0;

@@ -67,7 +67,7 @@ final class RangeAdviser {
       for (Symptom symptom : symptoms()) {
         List<Suspect> suspects = new ArrayList<>();
         for (Guess guess : Guess.ALL) {
-          Suspect.fitted(workloads, symptom, guess, variant -> trials(variant, runner))
+          Suspect.fitted(workloads, symptom, guess, seeds, variant -> trials(variant, runner))
               .ifPresent(suspects::add);
         }
         if (suspects.size() > 1) {

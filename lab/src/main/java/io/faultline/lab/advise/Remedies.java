@@ -74,8 +74,8 @@ record Remedies(Diagnosis diagnosis, Optional<String> cgroup, Trials trials, Uni
   }
 
   /**
-   * Readahead and the choice of the LRU gain or lose with the order of the accesses, which the
-   * evidence does not show.
+   * Readahead, the LRU and the watermarks gain or lose with the order and the pace of the accesses,
+   * which the evidence does not show.
    */
   private static boolean isSafeToGuess(Knob knob) {
     return switch (knob.kind()) {

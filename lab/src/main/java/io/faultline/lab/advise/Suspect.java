@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -35,7 +36,11 @@ record Suspect(Variant variant, Trials baseline, Trials trials, double growth) {
 
   /** Empty if no load near the observed one shows the symptom and nothing worse. */
   static Optional<Suspect> fitted(
-      AssumedWorkloads workloads, Symptom symptom, Guess guess, Function<Variant, Trials> prepare)
+      AssumedWorkloads workloads,
+      Symptom symptom,
+      Guess guess,
+      int seeds,
+      Function<Variant, Trials> prepare)
       throws InterruptedException {
     double load = 1;
     for (int step = 0; step <= MOST_STEPS; step++) {
@@ -48,7 +53,7 @@ record Suspect(Variant variant, Trials baseline, Trials trials, double growth) {
               : baseline;
       Suspect suspect =
           new Suspect(variant, baseline, trials, workloads.growth(guess, Math.max(1, load)));
-      Fit fit = suspect.fit(symptom);
+      Fit fit = suspect.fit(symptom, seeds);
       if (fit == Fit.GOOD) {
         return Optional.of(suspect);
       }
@@ -57,18 +62,21 @@ record Suspect(Variant variant, Trials baseline, Trials trials, double growth) {
     return Optional.empty();
   }
 
-  private Fit fit(Symptom symptom) throws InterruptedException {
+  private Fit fit(Symptom symptom, int seeds) throws InterruptedException {
     Experience now = baseline.run(List.of(Map.of()), 0, 1).get(0).get(0);
 
-    if (!now.killed().isEmpty()) {
-      return symptom == Symptom.KILL ? Fit.GOOD : Fit.TOO_HEAVY;
+    boolean observed = symptom == Symptom.KILL;
+    Predicate<Experience> differs = run -> run.killed().isEmpty() == observed;
+    if (differs.test(now)
+        || baseline.run(List.of(Map.of()), Descent.SEEDS, seeds).get(0).stream()
+            .anyMatch(differs)) {
+      return observed ? Fit.TOO_LIGHT : Fit.TOO_HEAVY;
     }
     boolean waits =
         now.waits().values().stream().anyMatch(wait -> wait.nanos() > LEAST_WAIT * wait.ownNanos());
     boolean shown =
         switch (symptom) {
-          case NONE -> true;
-          case KILL -> false;
+          case NONE, KILL -> true;
           case FULL -> fails(run(Map.of()));
           case THROTTLING -> waits && fails(run(Map.of()));
           case SWAP_INS -> waits && now.causes().getOrDefault(Experience.MAJOR_FAULTS, 0.0) > 0;

@@ -110,7 +110,7 @@ final class LatencyFigure {
             : List.of(
                 Sheet.drawn(
                     "faults",
-                    "Latency histogram of all swap faults",
+                    "Histogram of the fault latency",
                     220,
                     narrow ->
                         io.faultline.lab.chart.Histogram.ofDurations(
