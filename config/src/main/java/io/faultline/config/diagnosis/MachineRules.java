@@ -146,7 +146,7 @@ record MachineRules(Figures machine, List<Occupant> occupants) {
           : Optional.empty();
     } else if (faultsUnderReclaim() || machine.refaults() || (!roomy && replacesCache(machine))) {
       return undecided(
-          "Much is read from the drives. These figures do not tell thrashing from a harmless large read.",
+          "Much is read from the drives. These figures do not tell page cache thrashing from a harmless large read.",
           machine.has(TOTAL) && !machine.has(MAJOR_FAULTS)
               ? DecidingCommand.OF_FAULTS
               : DecidingCommand.OF_ACTIVITY);
