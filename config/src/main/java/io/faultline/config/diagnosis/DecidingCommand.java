@@ -8,6 +8,8 @@ final class DecidingCommand {
   static final String OF_FAULTS = "sar -BWr 1 10";
   static final String OF_ZRAM = "zramctl";
   static final String OF_KILL = "sudo journalctl _TRANSPORT=kernel --since -7d";
+  static final String OF_KILLER =
+      "sudo journalctl _TRANSPORT=kernel + _COMM=systemd-oomd --since -7d";
 
   private static final String FILES =
       "/memory.{current,max,high,swap.current,swap.max,pressure,stat}";

@@ -88,6 +88,8 @@ public record KillReport(
     KERNEL_FOR_CGROUP,
     /** The kernel, for either reason. The status OOMKilled of a container does not say which. */
     KERNEL,
+    /** systemd gives a unit the result oom-kill after a kill by either of them. */
+    KERNEL_OR_OOMD,
     OOMD_FOR_SWAP,
     OOMD_FOR_PRESSURE,
     /** systemd-oomd, for either reason. */

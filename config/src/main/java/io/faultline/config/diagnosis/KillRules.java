@@ -74,7 +74,7 @@ final class KillRules {
           case KERNEL_FOR_MACHINE ->
               withProcesses(ofMachine()).say(Wording.contents(machine), Wording.swap(machine));
           case KERNEL_FOR_CGROUP -> ofCgroup();
-          case KERNEL ->
+          case KERNEL, KERNEL_OR_OOMD ->
               cgroup.filter(one -> one.has(LIMIT)).isPresent()
                   ? ofCgroup()
                       .say(
@@ -85,6 +85,9 @@ final class KillRules {
           case OOMD -> ofDaemon().ask(DecidingCommand.OF_OOMD);
           case OOMD_FOR_SWAP, OOMD_FOR_PRESSURE, EARLYOOM, KUBELET -> ofDaemon();
         };
+    if (kill.by() == KillReport.By.KERNEL_OR_OOMD && finding.state == State.UNDECIDED) {
+      finding.ask(DecidingCommand.OF_KILLER);
+    }
     return finding.explains(kill);
   }
 

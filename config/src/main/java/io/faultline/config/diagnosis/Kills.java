@@ -6,6 +6,8 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -69,9 +71,15 @@ final class Kills {
   /** Each kill once, in its most complete report, the oldest first. */
   private static List<KillReport> distinct(List<KillReport> reports) {
     int best = reports.stream().mapToInt(Kills::precision).max().orElse(0);
+    Set<String> attributed =
+        reports.stream()
+            .filter(kill -> !isResult(kill))
+            .map(KillReport::victim)
+            .collect(Collectors.toCollection(TreeSet::new));
     Map<String, List<KillReport>> byKill =
         reports.stream()
             .filter(kill -> precision(kill) == best)
+            .filter(kill -> !isResult(kill) || !attributed.contains(kill.victim()))
             .collect(
                 Collectors.groupingBy(Kills::identity, LinkedHashMap::new, Collectors.toList()));
     // the journal stamps a line when it gets to read it, so the kernel's own time is preferred
@@ -85,11 +93,16 @@ final class Kills {
         .toList();
   }
 
+  /** A unit's result only repeats the message that names the killer, if there is one. */
+  private static boolean isResult(KillReport kill) {
+    return kill.by() == KillReport.By.KERNEL_OR_OOMD;
+  }
+
   /** systemd and the kubelet repeat a kill with fewer facts than the killer gives. */
   private static int precision(KillReport kill) {
     if (kill.isOnlyCounted()) {
       return kill.by() == KillReport.By.KERNEL ? 0 : 1;
-    } else if (kill.by() == KillReport.By.KERNEL && kill.pid() == 0) {
+    } else if (isResult(kill) || (kill.by() == KillReport.By.KERNEL && kill.pid() == 0)) {
       return kill.victim().isEmpty() ? 0 : 1;
     }
     return figures(kill) == 0 && kill.pid() == 0 && kill.details().reason().isEmpty() ? 2 : 3;

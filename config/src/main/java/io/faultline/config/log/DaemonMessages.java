@@ -27,6 +27,7 @@ final class DaemonMessages {
   private static final String PERCENT = "(\\d{1,3}(?:\\.\\d{1,2})?)%";
   private static final String OF_TOTAL = " used \\(#\\) / total \\(#\\)";
   private static final String UNIT = "(?<!\\S)(?!user@)(\\S{1,255}\\.(?:service|scope)): ";
+  private static final String RESIDENT = ".{0,80}?VmRSS:? (?<mib>\\d{1,9}) MiB";
   private static final int MIB = 1 << 20;
 
   private static final List<LineRule<DaemonMessages>> RULES =
@@ -60,8 +61,9 @@ final class DaemonMessages {
                       "The memory pressure was above the limit of %s %% for %s s."
                           .formatted(line.group(2), line.group(3)),
                       Reading.of(line.group(1)))),
+          // later versions print this line only for debugging, and with decimals
           new LineRule<>(
-              "Swap" + OF_TOTAL + " is more than " + PERCENT,
+              "Swap" + OF_TOTAL + " is more than (\\d{1,3})%",
               (log, line) ->
                   log.add(
                       By.OOMD_FOR_SWAP,
@@ -75,19 +77,27 @@ final class DaemonMessages {
               UNIT
                   + "(?:A process of this unit has been killed by the OOM|The kernel OOM killer killed)",
               (log, line) -> log.ofUnit(By.KERNEL, line.group(1))),
-          new LineRule<>(UNIT + "Failed with result 'oom-kill'", DaemonMessages::failed),
+          new LineRule<>(
+              UNIT + "Failed with result 'oom-kill'",
+              (log, line) -> log.ofUnit(By.KERNEL_OR_OOMD, line.group(1))),
           new LineRule<>(
               "mem avail: +# of +# MiB .{0,20}swap free: +# of +# MiB",
               DaemonMessages::earlyoomFigures),
           new LineRule<>(
-              "[Ll]ow memory! [Aa]t or below SIG\\w+ limits.{1,3}mem:? +([\\d.]{1,6}) ?%, swap:? +([\\d.]{1,6}) ?%",
+              "(?i)low memory! at or below SIG\\w+ limits.{1,3}mem:? +([\\d.]{1,6}) ?%, swap:? +([\\d.]{1,6}) ?%",
               (log, line) ->
                   log.earlyoomLimits =
                       "Its limits are %s %% of available memory and %s %% of free swap."
                           .formatted(line.group(1), line.group(2))),
           new LineRule<>(
-              "ending SIG(?:TERM|KILL) to process # (?:uid \\d+ )?\"(.{0,64}?)\": .{0,80}?VmRSS (\\d{1,9}) MiB",
+              "ending SIG(?:TERM|KILL) to process (?<pid>#) (?:uid \\d+ )?\"(?<name>.{0,64}?)\": "
+                  + RESIDENT,
               DaemonMessages::earlyoom),
+          new LineRule<>(
+              "Killing process(?:: | ')(?<name>[^']{1,64}?)(?:' with signal (?:9|15))?, pid: (?<pid>#), "
+                  + RESIDENT,
+              DaemonMessages::earlyoom),
+          new LineRule<>("dryrun, not actually sending", (log, line) -> log.withdrawSignal.run()),
           new LineRule<>(
               "viction manager: (?:attempting|must evict pod\\(s\\)) to reclaim\\W++(?:resourceName\\W++)?(\\w+)",
               (log, line) -> log.evictsForMemory = line.group(1).equals("memory")),
@@ -96,14 +106,15 @@ final class DaemonMessages {
               DaemonMessages::evicted));
 
   private final Consumer<KillReport> kills;
+  private final Runnable withdrawSignal;
   private LogLine current = new LogLine("", "", "");
   private Reading earlyoomFigures = Reading.of(Reading.MACHINE);
   private String earlyoomLimits = "";
   private boolean evictsForMemory;
-  private boolean unitsReportKills;
 
-  DaemonMessages(Consumer<KillReport> kills) {
+  DaemonMessages(Consumer<KillReport> kills, Runnable withdrawSignal) {
     this.kills = kills;
+    this.withdrawSignal = withdrawSignal;
   }
 
   /** Returns whether it is one of these messages. */
@@ -164,15 +175,8 @@ final class DaemonMessages {
   }
 
   private void ofUnit(By by, String unit) {
-    unitsReportKills = true;
-    add(by, unit, "", Reading.of(unit));
-  }
 
-  /** The result only repeats the message about the kill, unless the log lacks such messages. */
-  private void failed(Matcher line) {
-    if (!unitsReportKills) {
-      add(By.KERNEL, line.group(1), "", Reading.of(line.group(1)));
-    }
+    add(by, unit, "", Reading.of(unit));
   }
 
   private void earlyoomFigures(Matcher line) {
@@ -193,7 +197,11 @@ final class DaemonMessages {
 
   private void earlyoom(Matcher line) {
     Occupant victim =
-        new Occupant(line.group(2), LineRule.number(line, 1), MIB * LineRule.number(line, 3), 0);
+        new Occupant(
+            line.group("name"),
+            Long.parseLong(line.group("pid")),
+            MIB * Long.parseLong(line.group("mib")),
+            0);
     kills.accept(
         new KillReport(
             By.EARLYOOM,

@@ -36,6 +36,7 @@ public final class KillLog {
           "_anon:",
           "viction m",
           "VmRSS",
+          "dryrun",
           "total_vm",
           " RAM");
 
@@ -55,7 +56,8 @@ public final class KillLog {
   private final List<Entry> entries = new ArrayList<>();
   private final Set<String> notes = new LinkedHashSet<>();
   private final DaemonMessages daemons =
-      new DaemonMessages(kill -> add(new Entry(kill, this.lines, "")));
+      new DaemonMessages(kill -> add(new Entry(kill, this.lines, "")), this::withdrawSignal);
+  private final LineOrder order = new LineOrder();
   private OomReport report = new OomReport();
   private KillReport.Time reportTime = KillReport.Time.UNKNOWN;
 
@@ -89,6 +91,9 @@ public final class KillLog {
     lastStamped = stamped ? text : lastStamped;
     boolean taken =
         (matters && line.mayBeOfKernel() && readKernel(line)) || (hasKeyword && daemons.read(line));
+    if (taken) {
+      order.read(line.message());
+    }
     boolean ofLog =
         taken
             || stamped
@@ -109,7 +114,9 @@ public final class KillLog {
 
   private boolean readKernel(LogLine line) {
     KillReport.Time time = line.stamp().isEmpty() ? reportTime : line.time();
-    if (reportTime.seconds() > 0 && time.seconds() - reportTime.seconds() > GAP_SECONDS) {
+    if (reportTime.seconds() > 0
+        && time.seconds() > 0
+        && Math.abs(time.seconds() - reportTime.seconds()) > GAP_SECONDS) {
       endReport();
     }
     boolean taken = false;
@@ -152,6 +159,19 @@ public final class KillLog {
       entries.remove(0);
       notes.add("only the last " + MOST_KILLS + " messages about kills are counted");
     }
+  }
+
+  /** In a dry run, earlyoom first announces a signal and then says that it sends none. */
+  private void withdrawSignal() {
+    int last = entries.size() - 1;
+    if (last >= 0 && entries.get(last).kill().by() == KillReport.By.EARLYOOM) {
+      entries.remove(last);
+    }
+  }
+
+  /** Whether reports of several lines run backwards, so that they have been misread. */
+  public boolean isReversed() {
+    return order.isReversed();
   }
 
   /** Whether any line so far belongs to a log. */

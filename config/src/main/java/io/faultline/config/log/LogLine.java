@@ -33,14 +33,18 @@ record LogLine(String stamp, String program, String message) {
       Pattern.compile(
           "(?:[a-z./][\\w./-]{0,99}:(?=[\\[\\w]))?(?:\\d{1,9}[:-](?=[\\[A-Z]))?(?:<\\d{1,3}>|[a-z]{3,8} {0,3}:[a-z]{3,6} {0,3}: )?");
 
+  /** With journalctl --no-hostname, only the kernel's tag or a PID tells a log from a table. */
+  private static final String HOST = "(?: [\\w.-]++|(?= kernel:| [^\\s\\[]++\\[\\d))";
+
   private static final Pattern SYSLOG =
       Pattern.compile(
           "(\\[ *"
               + UPTIME
-              + "(?: <[ \\d.*]+>)?]|\\d{10}\\.\\d{6}|[\\p{L}\\d][^:=\"]{3,20}"
+              + " *+(?:<[ \\d.*]+>)?]|\\d{10}\\.\\d{6}|[\\p{L}\\d][^:=\"]{3,20}"
               + CLOCK
               + "[\\d.,:+Z-]*+(?: [A-Z]{3,5}| \\d{4}| [+-]\\d{2,4})?)"
-              + " [\\w.-]++(?: [a-z]+\\.[a-z]+)? ([\\w.@/()-]++)(\\[\\d+])?:(?: |$)");
+              + HOST
+              + "(?: [a-z]+\\.[a-z]+)? ([\\w.@/()\\\\-]++)(\\[\\d+])?:(?: |$)");
 
   private static final Pattern DMESG =
       Pattern.compile(
@@ -50,7 +54,9 @@ record LogLine(String stamp, String program, String message) {
               + CLOCK
               + " \\d{4}|\\p{L}{3} ?\\d{1,2} \\d\\d:\\d\\d|\\+"
               + UPTIME
-              + ")(?: <[ \\d.]+>)?]"
+              + "|< *"
+              + UPTIME
+              + ">)(?: <[ \\d.]+>)?]"
               + "|("
               + ISO
               + ",\\d{6}[+-][\\d:]+))(?: ?\\[ *[TC]\\d+])?(?: |$)");
@@ -58,7 +64,7 @@ record LogLine(String stamp, String program, String message) {
   private static final Pattern KMSG =
       Pattern.compile("\\d{1,3},\\d++,(\\d{1,16}),[-+c][^;]{0,40};");
   private static final Pattern JSON_MESSAGE =
-      Pattern.compile("\"MESSAGE\" ?: ?(\"(?:[^\"\\\\]++|\\\\.)*+\")");
+      Pattern.compile("\"(?:MESSAGE|msg)\" ?: ?(\"(?:[^\"\\\\]++|\\\\.)*+\")");
   private static final Pattern JSON_TIME =
       Pattern.compile("\"__REALTIME_TIMESTAMP\" ?: ?\"(\\d{1,10})\\d{6}\"");
   private static final Pattern JSON_PROGRAM =
@@ -76,10 +82,17 @@ record LogLine(String stamp, String program, String message) {
       List.of("Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec");
   private static final String KERNEL = "kernel";
 
+  /** As journalctl -o verbose prints it. */
+  private static final String MESSAGE_FIELD = "MESSAGE=";
+
   static LogLine of(String text) {
     Matcher json = JSON_TIME.matcher(text);
     if (text.startsWith("{") && json.find()) {
       return ofJson(text, json.group(1) + ".000000");
+    } else if (JSON_MESSAGE.matcher(text).lookingAt()) {
+      return ofJson(text, ""); // dmesg --json and json-pretty print one field per line
+    } else if (text.startsWith(MESSAGE_FIELD)) {
+      return new LogLine("", "", text.substring(MESSAGE_FIELD.length()));
     }
     String rest = LEAD.matcher(text).replaceFirst("");
     Matcher syslog = SYSLOG.matcher(rest);
@@ -150,7 +163,7 @@ record LogLine(String stamp, String program, String message) {
               : Instant.ofEpochSecond((long) seconds).toString(),
           seconds);
     }
-    return stamp.startsWith("+")
+    return stamp.startsWith("+") || stamp.startsWith("<")
         ? KillReport.Time.UNKNOWN
         : new KillReport.Time(
             stamp.replaceFirst("(?<=:\\d\\d)[.,]\\d+", "").replaceAll(" +", " "),

@@ -33,6 +33,9 @@ final class OomReport {
               "oom-kill:constraint=CONSTRAINT_(NONE|MEMCG|CPUSET|MEMORY_POLICY)(.*)",
               OomReport::summary),
           new LineRule<>(
+              "^No available memory (?:\\(MPOL_BIND\\)|in cpuset)",
+              (report, line) -> report.restricted = true),
+          new LineRule<>(
               "(?:^|(cgroup out|Out) of [Mm]emory[^:]{0,40}: )([Kk]ill|Killed) process #(?:, UID \\d+,)? \\((.{1,64}?)\\)([,. ].*|$)",
               OomReport::victim));
 

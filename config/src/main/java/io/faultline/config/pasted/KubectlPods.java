@@ -14,7 +14,7 @@ final class KubectlPods implements ContainerText.Format {
       Pattern.compile(
           "(?:([a-z0-9-]++)\\s++)?(?:pod/)?([a-z0-9.-]++)\\s++\\d++/\\d++\\s++([A-Z]\\S++)\\s++\\d++(?:\\s.*)?");
 
-  private static final Pattern EVENT = Pattern.compile("\\bWarning\\s++Evicted\\s++pod/(\\S++)");
+  private static final Pattern EVENT = Pattern.compile("\\bWarning\\s++Evicted\\s++[Pp]od/(\\S++)");
 
   @Override
   public boolean recognizes(PastedLine line) {

@@ -1,5 +1,6 @@
 package io.faultline.config.pasted;
 
+import io.faultline.config.ConfigError;
 import io.faultline.config.diagnosis.Gauge;
 import io.faultline.config.diagnosis.KillReport;
 import io.faultline.config.host.HostFiles;
@@ -16,9 +17,18 @@ import java.util.function.Predicate;
  * @param lines how many lines belong to it
  */
 record PastedLog(
-    Path file, int lines, List<KillLog.Entry> kills, KillReport.Time end, List<String> notes) {
+    Path file,
+    int lines,
+    List<KillLog.Entry> kills,
+    KillReport.Time end,
+    List<String> notes,
+    boolean reversed) {
   /** Adds all kills, and what the last of them tell about the machine. */
   void addTo(PastedFacts facts) {
+    if (reversed) {
+      throw new ConfigError(
+          file + ": the log has its newest line first; run journalctl without -r");
+    }
     kills.forEach(entry -> facts.signs.add(entry.kill(), end));
     notes.forEach(note -> facts.note(file + ": " + note));
     last(entry -> !entry.release().isEmpty())

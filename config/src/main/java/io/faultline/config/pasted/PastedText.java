@@ -175,7 +175,12 @@ record PastedText(List<List<PastedLine>> outputs, PastedLog log, boolean whole) 
     return new PastedText(
         outputs,
         new PastedLog(
-            file, lines.logLines(), lines.log.finish(), lines.log.end(), lines.log.notes()),
+            file,
+            lines.logLines(),
+            lines.log.finish(),
+            lines.log.end(),
+            lines.log.notes(),
+            lines.log.isReversed()),
         whole);
   }
 

@@ -16,8 +16,14 @@ final class ProcessTable {
           "\\S++\\s++[0-9]++(\\s++[0-9.,]++){4}\\s++\\S++\\s++[DIRSTZ]\\S*+\\s++\\S++\\s++[0-9]++:[0-9]{2}\\s.+");
   private static final Pattern SIZE =
       Pattern.compile("[0-9]{1,12}|[0-9]{1,7}([.,][0-9]{1,3})?[kmgtKMGT]");
+
+  /** The columns lstart and start have spaces in them. */
+  private static final Pattern DATE =
+      Pattern.compile(
+          "\\b(?:\\p{L}{2,3} \\p{L}{3} [ \\d]\\d [\\d:]{8} \\d{4}|[A-Z][a-z]{2} [0-3]\\d)\\b");
+
   private static final Set<String> COMMAND =
-      Set.of("COMMAND", "CMD", "ARGS", "NAME", "BEFEHL", "COM.", "ORDEN");
+      Set.of("COMMAND", "CMD", "ARGS", "EXE", "NAME", "BEFEHL", "COM.", "ORDEN");
   private static final Set<String> RESIDENT = Set.of("RES", "RSS", "RSZ");
 
   private final Map<Long, Occupant> current = new LinkedHashMap<>();
@@ -57,7 +63,11 @@ final class ProcessTable {
   }
 
   private boolean row(PastedLine line, List<String> columns) {
-    List<String> cells = Tables.words(line.text());
+    List<String> cells =
+        Tables.words(
+            columns.contains("STARTED")
+                ? DATE.matcher(line.text()).replaceFirst("-")
+                : line.text());
     int surplus = cells.size() - columns.size();
     if (surplus < 0) {
       return false;

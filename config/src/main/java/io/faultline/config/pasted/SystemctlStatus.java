@@ -17,10 +17,10 @@ final class SystemctlStatus {
       Pattern.compile("Loaded: loaded.*|Active: (active|inactive|failed|(de)?activating)\\b.*");
   private static final Pattern FIELD =
       Pattern.compile(
-          "(Loaded|Transient|Drop-In|Active|Duration|Invocation|TriggeredBy|Docs|Process|Main PID|Status|IP|IO|Memory|Mem peak|CPU|CGroup): .*"
+          "(Loaded|Transient|Drop-In|Active|Duration|Invocation|TriggeredBy|Docs|Process|Main PID|Cntrl PID|Until|Condition|Assert|Error|Status|IP|IO|Memory|Mem peak|CPU|CGroup): .*"
               + "|Tasks: \\d+( \\(.*)?|([├└│]|[|`]-|man:|https?:).*");
   private static final Pattern FIGURE =
-      Pattern.compile("([A-Za-z][a-z ]{1,15}+): ++([0-9.,]++[BKMGTP])");
+      Pattern.compile("([A-Za-z][a-z ]{1,15}+(?:\\(startup\\))?): ++([0-9.,]++[BKMGTP]|infinity)");
   private static final Map<String, String> KEYS =
       Map.of(
           "Memory",

@@ -117,7 +117,7 @@ record SystemdUnit(String name, PastedFacts facts) {
             : List.of(new Reading(cgroup().isEmpty() ? name : cgroup(), values));
     readings.forEach(facts.signs::add);
     if (state(RESULT).isPresent()) {
-      facts.signs.add(new KillReport(By.KERNEL, name, 0, readings, List.of()));
+      facts.signs.add(new KillReport(By.KERNEL_OR_OOMD, name, 0, readings, List.of()));
     }
   }
 

@@ -1,6 +1,7 @@
 package io.faultline.config.diagnosis;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.faultline.app.Typed;
 import io.faultline.config.pasted.PastedFiles;
@@ -10,6 +11,8 @@ import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.zip.GZIPOutputStream;
@@ -58,6 +61,13 @@ class KillLogTest {
         "2026-01-10T12:00:00,123456+01:00 %s",
         "4,512,12345678,-;%s",
         "kernel: %s",
+        "[<    0.000004>] %s",
+        "[   12.345678                ] host kernel: %s",
+        "[   12.345678 <    0.000004*>] host kernel: %s",
+        "Jan 10 12:00:00 kernel: %s\nJan 10 12:00:00 app[7]: Out of memory: Killed process 1 (quoted)",
+        "   },{\n      \"pri\": 4,\n      \"time\":    12.345678,\n      \"msg\": \"%s\"",
+        "{\n\t\"PRIORITY\" : \"4\",\n\t\"MESSAGE\" : \"%s\",\n\t\"_TRANSPORT\" : \"kernel\"\n}",
+        "Sat 2026-01-10 12:00:00.123456 UTC [s=1f;i=2]\n    _TRANSPORT=kernel\n    PRIORITY=4\n    MESSAGE=%s",
         "Jan  3 12:00:00 host kernel: [   12.345678] %s",
         "12月 17 10:04:42 host kernel: %s",
         "2026-01-10T12:00:00.123456+01:00 host kernel: %s",
@@ -102,6 +112,7 @@ class KillLogTest {
           order=0>order=-1 | OTHER_KILL | SysRq
           order=0>order=3~anon:240000>anon:200000~free:3000>free:43000 | OTHER_KILL | 8 contiguous
           Mem-Info:>oom-kill:constraint=CONSTRAINT_CPUSET,nodemask=0 | OTHER_KILL | NUMA
+          Out of memory:>No available memory (MPOL_BIND): | OTHER_KILL | NUMA
           = 0kB>= 1000kB | OTHER_KILL | although swap was free
           anon:240000>anon:40000~total=0>total=390 | HELD_BY_KERNEL | huge pages holds 780 MiB
           anon:240000>anon:40000~unevictable:0>unevictable:200000 | HELD_BY_KERNEL | mlock
@@ -138,6 +149,15 @@ class KillLogTest {
           DAEMON_KILL | evicted a/web | "Eviction manager: must evict pod(s) to reclaim" resourceName="memory"~"Eviction manager: pod is evicted successfully" pod="a/web"
           DAEMON_KILL | evicted web_a | eviction manager: must evict pod(s) to reclaim memory~eviction manager: pod web_a(12-34) is evicted successfully
           UNDECIDED | no kill | eviction manager: must evict pod(s) to reclaim nodefs~eviction manager: pod web_a(12-34) is evicted successfully
+          UNDECIDED | no kill | sending SIGTERM to process 8 uid 0 "cc1": oom_score 900, VmRSS 4000 MiB~dryrun, not actually sending any signal
+          DAEMON_KILL | killed cc1 (PID 8) | Killing process: cc1, pid: 8, badness: 900, VmRSS: 4000 MiB
+          DAEMON_KILL | limits are 10 % | Low Memory! At or below sigterm limits (mem: 10 %, swap: 10 %)~Killing process 'cc1' with signal 15, pid: 8, badness: 900, VmRSS: 4000 MiB
+          UNDECIDED | no kill | Jan 10 12:00:00 host systemd-oomd[7]: Swap used (960000) / total (1000000) is more than 90.00%
+          UNDECIDED | kernel or systemd-oomd killed c.service | c.service: Failed with result 'oom-kill'.
+          CGROUP_MEMORY_LIMIT | The kernel killed c.service | × c.service - C~Active: failed (Result: oom-kill)~Memory: 1.0M (max: 64.0M)~CGroup: /system.slice/c.service~c.service: A process of this unit has been killed by the OOM killer.
+          CGROUP_MEMORY_LIMIT | 64 MiB | × c.service - C~Active: failed (Result: oom-kill)~Memory: 1.0M (low: infinity max: 64.0M)
+          CGROUP_MEMORY_LIMIT | 32 MiB | × c.service - C~Active: failed (Result: oom-kill)~Memory: 1.0M (high (startup): 9.0M max: 32.0M)
+          DAEMON_KILL | evicted db | 5m Warning Evicted Pod/db The node was low on resource: memory.
           UNDECIDED | killed c.service | c.service: The kernel OOM killer killed some processes in this unit.
           UNDECIDED | killed (sd-pam) (PID 5) | Out of memory: Killed process 5 ((sd-pam)) total-vm:9kB, anon-rss:4kB
           UNDECIDED | no kill | [ 1.000000] a: page allocation failure: order:4~Mem-Info:~Free swap  = 0kB~Total swap = 0kB
@@ -149,6 +169,40 @@ class KillLogTest {
 
     assertThat(EvidenceFiles.words(diagnosis)).contains(words);
     assertThat(diagnosis.state()).isEqualTo(state);
+  }
+
+  @Test
+  void aReversedLogIsRefused() throws IOException {
+    for (String log :
+        List.of(
+            GLOBAL,
+            EvidenceFiles.text("incidents/cgroup-oom-swap-max-0/dmesg.txt"),
+            EvidenceFiles.text("incidents/global-oom-tmpfs/dmesg.txt"),
+            EvidenceFiles.text("pasted/oom-cgroup-v1.log"),
+"""
+mem avail: 300 of 7812 MiB ( 3.84%), swap free: 0 of 0 MiB ( 0.00%)
+low memory! at or below SIGTERM limits: mem 10.00%, swap 10.00%
+sending SIGTERM to process 8 uid 0 "cc1": badness 900, VmRSS 4000 MiB
+""",
+"""
+eviction manager: attempting to reclaim memory
+eviction manager: must evict pod(s) to reclaim memory
+eviction manager: pod web_a(12-34) is evicted successfully
+""")) {
+      List<String> lines = new ArrayList<>(log.lines().toList());
+      Collections.reverse(lines);
+      assertThat(diagnose(log.repeat(3)).kill()).isPresent();
+      assertThatThrownBy(() -> diagnose(String.join("\n", lines)))
+          .hasMessageContaining("newest line first");
+    }
+  }
+
+  @Test
+  void killsOfOneLineAreReadInEitherOrder() throws IOException {
+    String line =
+        "2026-01-10T12:0%d:00+0000 host systemd-oomd[7]: Killed /%<d.scope due to swap used (95) / total (100) being more than 90.00%%\n";
+    assertThat(diagnose(line.formatted(2) + line.formatted(1)))
+        .isEqualTo(diagnose(line.formatted(1) + line.formatted(2)));
   }
 
   @Test

@@ -144,13 +144,13 @@ class PastedCgroupsTest {
           @pod-one-line.json AND web 1/2 OOMKilled 1 1d | KERNEL web
           @docker-inspect.json | KERNEL shop LIMIT=256 SWAP_LIMIT=128
           @compose-mem-limit.yaml AND "OOMKilled": true, | KERNEL web LIMIT=1024 SWAP_LIMIT=0
-          Result=oom-kill~MemoryMax=50%~Id=a.service AND MemTotal: 2097152 kB | KERNEL a.service LIMIT=1024
+          Result=oom-kill~MemoryMax=50%~Id=a.service AND MemTotal: 2097152 kB | KERNEL_OR_OOMD a.service LIMIT=1024
           limits:~  memory: 1Gi~State: Terminated~  Reason: OOMKilled | KERNEL pod/container LIMIT=1024
           ~  limits: {memory: 1Gi}~status:~  containerStatuses:~  - state: {terminated: {reason: OOMKilled}} | KERNEL pod/container LIMIT=1024
           {"terminated":{"exitCode":137,"reason":"OOMKilled"}} | KERNEL pod/container
           5m Warning Evicted pod/a The node was low on resource: memory. | KUBELET a
           Result=signal~MemoryMax=1G | ''
-          × a.service - A~  Active: failed (Result: oom-kill) since today AND [Service]~MemoryMax=64M | KERNEL a.service LIMIT=64
+          × a.service - A~  Active: failed (Result: oom-kill) since today AND [Service]~MemoryMax=64M | KERNEL_OR_OOMD a.service LIMIT=64
           """)
   void onlyAStatedReasonIsAKill(String inputs, String expected) throws IOException {
     assertThat(kills(inputs)).isEqualTo(expected);
