@@ -81,7 +81,7 @@ final class DaemonMessages {
               UNIT + "Failed with result 'oom-kill'",
               (log, line) -> log.ofUnit(By.KERNEL_OR_OOMD, line.group(1))),
           new LineRule<>(
-              "mem avail: +# of +# MiB .{0,20}swap free: +# of +# MiB",
+              "mem avail: +# of +# MiB .{0,30}swap free: +# of +# MiB",
               DaemonMessages::earlyoomFigures),
           new LineRule<>(
               "(?i)low memory! at or below SIG\\w+ limits.{1,3}mem:? +([\\d.]{1,6}) ?%, swap:? +([\\d.]{1,6}) ?%",
@@ -97,6 +97,14 @@ final class DaemonMessages {
               "Killing process(?:: | ')(?<name>[^']{1,64}?)(?:' with signal (?:9|15))?, pid: (?<pid>#), "
                   + RESIDENT,
               DaemonMessages::earlyoom),
+          new LineRule<>(
+              "^Invoking oom killer: done",
+              (log, line) ->
+                  log.add(
+                      By.EARLYOOM,
+                      "a process",
+                      "It asked the kernel to choose the victim.",
+                      log.earlyoomFigures)),
           new LineRule<>("dryrun, not actually sending", (log, line) -> log.withdrawSignal.run()),
           new LineRule<>(
               "viction manager: (?:attempting|must evict pod\\(s\\)) to reclaim\\W++(?:resourceName\\W++)?(\\w+)",

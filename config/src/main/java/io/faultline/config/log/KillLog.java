@@ -142,6 +142,9 @@ public final class KillLog {
       if (report.assumesPageSize()) {
         notes.add("an OOM report does not show the page size; assuming 4 KiB");
       }
+    } else if (report.hasFigures()) {
+      notes.add(
+          "skipped figures of the kernel that belong to no kill; an OOM report starts at \"invoked oom-killer\"");
     }
     report = new OomReport();
     reportTime = KillReport.Time.UNKNOWN;

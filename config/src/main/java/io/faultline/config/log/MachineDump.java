@@ -140,8 +140,9 @@ final class MachineDump {
     }
     Optional.ofNullable(bytes.get("huge")).ifPresent(size -> values.put(HUGETLB, size));
     Optional.ofNullable(bytes.get("zspages")).ifPresent(size -> values.put(ZRAM, size));
-    if (bytes.containsKey("Total") && bytes.containsKey("Free")) {
-      values.put(SWAP_TOTAL, Math.max(0, bytes("Total")));
+    Optional.ofNullable(bytes.get("Total"))
+        .ifPresent(size -> values.put(SWAP_TOTAL, Math.max(0, size)));
+    if (bytes.containsKey("Total") && (bytes.containsKey("Free") || bytes("Total") == 0)) {
       values.put(SWAP_USED, Math.max(0, bytes("Total") - Math.max(0, bytes("Free"))));
     }
     return new Reading(Reading.MACHINE, values);

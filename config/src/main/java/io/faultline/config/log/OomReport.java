@@ -32,6 +32,11 @@ final class OomReport {
           new LineRule<>(
               "oom-kill:constraint=CONSTRAINT_(NONE|MEMCG|CPUSET|MEMORY_POLICY)(.*)",
               OomReport::summary),
+          // in a call trace, a question mark precedes a function that may be left from an earlier
+          // call
+          new LineRule<>(
+              "^(?:\\[\\S++ ){0,2}mem_cgroup_(?:out_of_memory|oom_synchronize)\\+0x",
+              (report, line) -> report.by = KillReport.By.KERNEL_FOR_CGROUP),
           new LineRule<>(
               "^No available memory (?:\\(MPOL_BIND\\)|in cpuset)",
               (report, line) -> report.restricted = true),
@@ -124,6 +129,10 @@ final class OomReport {
         || pid != 0
         || !cgroup.isEmpty()
         || (!tasks.isEmpty() && !machine.isEmpty());
+  }
+
+  boolean hasFigures() {
+    return !machine.isEmpty();
   }
 
   String release() {

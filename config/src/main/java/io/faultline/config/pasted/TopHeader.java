@@ -16,6 +16,9 @@ final class TopHeader {
   private static final Pattern ROW =
       Pattern.compile(
           "(?i)(?:([KMGT])i[Bo]\\s+([\\p{L}.]+)|(Mem|Swap))\\s*[:：]\\s*((?:" + CELL + "){4,5})");
+  private static final Pattern IO_WAIT =
+      Pattern.compile(
+          "(?i)(?:%?cpu\\(s\\)|cpu):.*?(?:\\s|id,)([0-9]{1,3}(?:[.,][0-9])?)%? ?(?:wa|io)\\b");
   private static final Pattern OTHER =
       Pattern.compile(
           "top - |(Tasks|Threads): +[0-9]+ total|(?i:%?cpu)(\\(s\\)|[0-9]*) *: *[0-9.,]+(%| us)|Load average:|[0-9]+%cpu ");
@@ -52,6 +55,10 @@ final class TopHeader {
 
   private boolean accept(PastedLine line) {
     Matcher row = ROW.matcher(line.text());
+    Matcher wait = IO_WAIT.matcher(line.text());
+    if (wait.lookingAt()) {
+      readWait(wait.group(1), line);
+    }
     if (!row.matches()) {
       return OTHER.matcher(line.text()).lookingAt();
     }
@@ -72,6 +79,14 @@ final class TopHeader {
       put(chooseColumns(cells), cells, unit, line);
     }
     return true;
+  }
+
+  /** The line of the CPUs starts a frame, but BusyBox prints it after that of memory. */
+  private void readWait(String percent, PastedLine line) {
+    if (!line.text().startsWith("CPU:")) {
+      memory.ifPresent(this::endFrame);
+    }
+    bytes.put("wait", Double.parseDouble(percent.replace(',', '.')));
   }
 
   /** In old versions, the page cache ends the line of swap. BusyBox prints no total. */
@@ -118,6 +133,7 @@ final class TopHeader {
     bytes.derive(Gauge.USED, "total", "-available");
     bytes.derive(Gauge.USED, "total", "-free", "-cache", "-buffers?", "shared?");
     bytes.derive(Gauge.CACHE, "cache", "buffers?", "-shared?");
+    bytes.derive(Gauge.IO_WAIT, 0.01, "wait");
     report.add(FreeTable.reading(bytes), memory.orElse(last), last, rank);
     bytes = new NamedNumbers();
     memory = Optional.empty();

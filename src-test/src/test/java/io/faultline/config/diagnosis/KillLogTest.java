@@ -113,6 +113,7 @@ class KillLogTest {
           order=0>order=3~anon:240000>anon:200000~free:3000>free:43000 | OTHER_KILL | 8 contiguous
           Mem-Info:>oom-kill:constraint=CONSTRAINT_CPUSET,nodemask=0 | OTHER_KILL | NUMA
           Out of memory:>No available memory (MPOL_BIND): | OTHER_KILL | NUMA
+          Free swap>~= 1200kB>= 0kB | EXHAUSTED | no swap
           = 0kB>= 1000kB | OTHER_KILL | although swap was free
           anon:240000>anon:40000~total=0>total=390 | HELD_BY_KERNEL | huge pages holds 780 MiB
           anon:240000>anon:40000~unevictable:0>unevictable:200000 | HELD_BY_KERNEL | mlock
@@ -158,6 +159,9 @@ class KillLogTest {
           CGROUP_MEMORY_LIMIT | 64 MiB | × c.service - C~Active: failed (Result: oom-kill)~Memory: 1.0M (low: infinity max: 64.0M)
           CGROUP_MEMORY_LIMIT | 32 MiB | × c.service - C~Active: failed (Result: oom-kill)~Memory: 1.0M (high (startup): 9.0M max: 32.0M)
           DAEMON_KILL | evicted db | 5m Warning Evicted Pod/db The node was low on resource: memory.
+          DAEMON_KILL | 338 MiB | Low memory! mem avail: 338 of 5875 MiB (10) % <= min 10 %, swap free: 0 of 0 MiB (0 %) <= min 10 %~Invoking oom killer: done
+          CGROUP_MEMORY_LIMIT | A cgroup reached | a invoked oom-killer: order=0~ mem_cgroup_out_of_memory+0x36/0x50
+          UNDECIDED | whether the machine or a cgroup | a invoked oom-killer: order=0~ ? mem_cgroup_out_of_memory+0x36/0x50
           UNDECIDED | killed c.service | c.service: The kernel OOM killer killed some processes in this unit.
           UNDECIDED | killed (sd-pam) (PID 5) | Out of memory: Killed process 5 ((sd-pam)) total-vm:9kB, anon-rss:4kB
           UNDECIDED | no kill | [ 1.000000] a: page allocation failure: order:4~Mem-Info:~Free swap  = 0kB~Total swap = 0kB

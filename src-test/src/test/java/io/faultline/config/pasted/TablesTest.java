@@ -62,6 +62,9 @@ KiB Mem : 13186049+total, 1860490 free, 12000000+used, 10000000 buff/cache | | T
 KiB Mem : 10565000+total, 90000000+free, 10000000+used, 56500000 buff/cache | | TOTAL=1056500000K
 MiB Mem : 1031234.+total, 1234.0 free, 1000000.+used, 30000.0 buff/cache | | TOTAL=1031234M
 GiB Mem : 7,5 total, 0,5 libr, 6,0 util, 1,0 tamp/cache~GiB Éch : 2,0 total, 0,5 libr, 1,5 util. 1,2 dispo Mem | | SWAP_USED=1.5G AVAILABLE=1.2G
+%Cpu(s):  0,1 us,  5,8 id, 75,0 wa,  0,0 hi~KiB Mem : 1000 total, 100 free, 800 used, 100 buff/cache | | IO_WAIT=0.75
+%Cpu(s):  0.0 us,  0.0 id,100.0 wa,  0.0 hi~KiB Mem : 1000 total, 100 free, 800 used, 100 buff/cache | | IO_WAIT=1
+Mem: 9K used, 1K free, 0K shrd, 0K buff, 2K cached~CPU:  2% usr 48% idle 50% io  0% irq | | IO_WAIT=0.5
 Mem: 900K used, 100K free, 20K shrd, 30K buff, 200K cached | | TOTAL=1000K USED=690K SHMEM=20K
 @pasted/android-free.txt | | TOTAL=2.778G SWAP_TOTAL=1G USED=-
 @pasted/no-swap-nearly-full.txt | | AVAILABLE=76M SWAP_TOTAL=0
