@@ -184,11 +184,23 @@ public final class AdviseCommand implements Callable<Integer> {
 
   private Subject snapshot() throws InterruptedException {
     choice.inputs().refuseTraceFlags();
+    if (hasWaitingInput()) {
+      tell("ignoring standard input; to get advice for it, run 'faultline advise -'");
+    }
     Snapshot snapshot = Snapshot.ofRunningMachine(this::tell);
     Path file = written(snapshot.text());
     tell("wrote the snapshot to " + file);
     return Subject.of(choice.inputs().overridden(snapshot.reader(file.toString())))
         .running(snapshot.files());
+  }
+
+  /** It reads nothing, because the input may be meant for a later command of a script. */
+  private static boolean hasWaitingInput() {
+    try {
+      return System.in.available() > 0;
+    } catch (IOException closed) {
+      return false;
+    }
   }
 
   private void print(Advice advice) {
