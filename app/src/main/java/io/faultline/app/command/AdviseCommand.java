@@ -148,6 +148,7 @@ public final class AdviseCommand implements Callable<Integer> {
       }
       directory = ResultDirectory.at(out, ResultFiles.ADVISE);
     }
+    choice.skipUnrelatedFiles();
     Triage triage =
         new Triage(
             subject(),

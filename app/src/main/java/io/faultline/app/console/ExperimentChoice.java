@@ -157,6 +157,11 @@ public final class ExperimentChoice {
     return inputs;
   }
 
+  /** Applies {@link Inputs#withoutUnrelatedFiles} to the arguments. */
+  public void skipUnrelatedFiles() {
+    inputs = inputs().withoutUnrelatedFiles();
+  }
+
   private TraceOptions options() {
     Map<String, String> stated = new HashMap<>();
     stated.put(TraceOptions.FORMAT, format);

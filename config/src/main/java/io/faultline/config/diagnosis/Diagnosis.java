@@ -41,6 +41,11 @@ public record Diagnosis(
     return new Figures(machine).availableShare() < Figures.SHORT;
   }
 
+  /** Whether the machine as a whole is known not to have been short of memory. */
+  public boolean hasMemoryLeft() {
+    return new Figures(machine).availableShare() >= Figures.SHORT;
+  }
+
   /** Its JSON form. */
   public Map<String, Object> json() {
     return DiagnosisKeys.of(this);

@@ -75,7 +75,7 @@ final class KillRules {
               withProcesses(ofMachine()).say(Wording.contents(machine), Wording.swap(machine));
           case KERNEL_FOR_CGROUP -> ofCgroup();
           case KERNEL, KERNEL_OR_OOMD ->
-              cgroup.filter(one -> one.has(LIMIT)).isPresent()
+              hasReachableLimit()
                   ? ofCgroup()
                       .say(
                           "The limit is the likely cause. Only the kernel's log can rule out that the whole machine was full.")
@@ -89,6 +89,12 @@ final class KillRules {
       finding.ask(DecidingCommand.OF_KILLER);
     }
     return finding.explains(kill);
+  }
+
+  private boolean hasReachableLimit() {
+    return cgroup
+        .filter(one -> one.get(LIMIT) < machine.reading().get(TOTAL).orElse(Double.MAX_VALUE))
+        .isPresent();
   }
 
   private Finding ofDaemon() {
@@ -178,7 +184,8 @@ final class KillRules {
     boolean filled = itemized || resident() >= MOST * machine.get(TOTAL);
     if (!filled) {
       return incomplete(
-          "The machine ran out of memory, but this part of the report does not show what filled it.");
+              "The machine ran out of memory, but this part of the report does not show what filled it.")
+          .remedy(Remedy.IF_PROCESSES);
     } else if (machine.hasFreeSwap()) {
       return new Finding(
               State.OTHER_KILL,
@@ -225,9 +232,11 @@ final class KillRules {
                 State.HELD_BY_ZRAM,
                 State.HELD_BY_DIRTY_PAGES)
             .contains(finding.state);
+    boolean listsOthers = kill.occupants().size() > 1;
     boolean bystander = !largest.equals(kill.victim());
     // a process may own the locked pages, or the pages in zram
-    boolean blamed = held ? hasLargeProgram() : finding.state != State.UNDECIDED;
+    boolean blamed =
+        finding.state != State.UNDECIDED && (hasLargeProgram() || (!held && listsOthers));
     if (!blamed || bystander) {
       finding.say(Wording.victim(kill));
     }

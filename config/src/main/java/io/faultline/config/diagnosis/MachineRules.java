@@ -19,6 +19,11 @@ record MachineRules(Figures machine, List<Occupant> occupants) {
   /** Reads that replace the whole page cache within so many seconds may be thrashing. */
   private static final double TURNOVER_SECONDS = 10;
 
+  private static final double MUCH_IO_WAIT = 0.25;
+
+  /** Less swap than this share of the memory raises no doubt. */
+  private static final double NOTABLE_SWAP = 0.01;
+
   Finding finding() {
     Finding finding =
         trouble()
@@ -30,6 +35,13 @@ record MachineRules(Figures machine, List<Occupant> occupants) {
                 Wording.rates(machine),
                 Wording.pressure(machine));
     Holder.of(machine).ifPresent(holder -> finding.say(holder.inWords(machine)));
+    if (!finding.state.isTrouble()
+        && !finding.isCertain()
+        && isShort()
+        && machine.hasNoSwap()
+        && Holder.of(machine).isEmpty()) {
+      finding.remedy(Remedy.WITHOUT_SWAP);
+    }
     boolean byProcesses =
         Set.of(State.EXHAUSTED, State.SWAPPING, State.CACHE_THRASHING).contains(finding.state);
     return byProcesses && !machine.hasMuchFree() ? finding.blame(occupants) : finding;
@@ -163,11 +175,26 @@ record MachineRules(Figures machine, List<Occupant> occupants) {
           "The evidence shows no kill, and has too few figures to tell whether memory is short.",
           DecidingCommand.OF_ACTIVITY);
     }
-    return machine.get(SWAP_USED) > 0
-        ? undecided(
-            "Little memory is available and swap is in use, but these figures do not show whether the swapped pages are needed.",
-            DecidingCommand.OF_ACTIVITY)
-        : Optional.empty();
+    return doubtWithoutRates();
+  }
+
+  /** Memory is short, and neither pressure nor swap-ins are known, as with free or top. */
+  private Optional<Finding> doubtWithoutRates() {
+    String reason;
+    if (machine.get(Gauge.IO_WAIT) >= MUCH_IO_WAIT) {
+      reason =
+          "Little memory is available, and the CPUs wait for drives "
+              + Wording.percent(machine.get(Gauge.IO_WAIT))
+              + " of the time. This fits thrashing, but does not prove it.";
+    } else if (machine.get(SWAP_USED) >= NOTABLE_SWAP * machine.get(TOTAL)) {
+      reason =
+          "Little memory is available and swap is in use, but these figures do not show whether the swapped pages are needed.";
+    } else if (machine.availableShare() < Figures.FULL) {
+      reason = "Memory is full, but these figures do not show whether tasks wait for it.";
+    } else {
+      return Optional.empty();
+    }
+    return undecided(reason, DecidingCommand.OF_ACTIVITY);
   }
 
   private String forMissingFigures() {

@@ -8,6 +8,10 @@ import static io.faultline.config.diagnosis.Gauge.SWAP_TOTAL;
 final class Remedy {
   static final String SWAPPING =
       "Run less at once, or add memory. zswap or zram makes swapping cheaper if the pages compress.";
+  static final String WITHOUT_SWAP =
+      "If the machine freezes or kills programs, add swap or memory.";
+  static final String IF_PROCESSES =
+      "If processes filled memory and swap, add swap or memory, or run less at once.";
   static final String RAISE_LIMIT = "Raise the memory limit, or make the program use less.";
 
   private Remedy() {}

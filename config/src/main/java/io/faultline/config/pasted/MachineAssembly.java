@@ -104,6 +104,7 @@ final class MachineAssembly {
     long memory =
         settings.stated(MEMORY).map(Quantity::bytes).map(BigInteger::longValue).orElse(usual);
     new PastedHost(facts).applyTo(settings, memory);
+    replaceOldKernel();
     if (!hasWorkload) {
       assumeMachine(settings, usual);
     }
@@ -112,6 +113,23 @@ final class MachineAssembly {
       assumeCpuModel(settings);
     }
     return memory;
+  }
+
+  /** Logs are read from older kernels than are emulated. */
+  private void replaceOldKernel() {
+    String release = settings.stated("kernel").orElse("");
+    if (release.matches("[23]\\.\\d.*")
+        && Kernel.of(release).isEmpty()
+        && !overriding.hasPath("kernel")) {
+      String oldest = Kernel.values()[0].release();
+      settings.invent("kernel", oldest);
+      facts.note(
+          "Linux "
+              + PastedLine.shortened(release)
+              + " is emulated as "
+              + oldest
+              + ", the oldest supported version");
+    }
   }
 
   private AssumedWorkloads assumeWorkload(

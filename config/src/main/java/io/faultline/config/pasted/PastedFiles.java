@@ -95,6 +95,23 @@ public final class PastedFiles {
     return head.whole() && head.isBlank();
   }
 
+  /** Whether it names a directory, or a file that is no pasted file, experiment or trace. */
+  public static boolean isUnrelated(String typed) {
+    if (Presets.names().contains(typed)
+        || Presets.QUESTIONS.contains(typed)
+        || typed.endsWith(".conf")) {
+      return false;
+    }
+    Path file = HoconFile.pathOf(typed);
+    if (!Files.isRegularFile(file)) {
+      return Files.isDirectory(file) && !TraceExperiment.isTrace(typed);
+    }
+    return !isPasted(typed)
+        && !isBlank(typed)
+        && !isExperiment(PastedText.read(file, HEAD))
+        && !TraceExperiment.isTrace(typed);
+  }
+
   private static boolean isFile(String typed) {
     if (Presets.names().contains(typed)) {
       return false;

@@ -55,7 +55,8 @@ final class PlainWorkload {
   }
 
   private static long pages(double bytes) {
-    return Math.max(LEAST_BYTES, (long) bytes) / Quantity.PAGE_BYTES;
+    return Math.min(MachineAssembly.MOST_BYTES - 1, Math.max(LEAST_BYTES, (long) bytes))
+        / Quantity.PAGE_BYTES;
   }
 
   void add(Leaf leaf, double bytes) {

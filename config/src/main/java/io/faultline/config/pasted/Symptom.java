@@ -19,6 +19,12 @@ public enum Symptom {
   /** A smaller share of a cgroup's limit in swap or in the page cache explains nothing. Chosen. */
   private static final double NOTABLE = 0.05;
 
+  /** A smaller limit leaves no room for the smallest assumed process. */
+  private static final long LEAST_LIMIT = 4 * PlainWorkload.LEAST_BYTES;
+
+  /** With more swap in use than so many times the memory, a run takes too long. */
+  private static final int MOST_SWAPPED = 16;
+
   /** Continues "The workload shows". */
   public final String words;
 
@@ -42,7 +48,10 @@ public enum Symptom {
     }
     return switch (diagnosis.state()) {
       case HEALTHY, OTHER_KILL, HELD_BY_KERNEL, HELD_BY_DIRTY_PAGES -> NONE;
-      case UNDECIDED -> !killed && scope.get(Gauge.SWAP_USED).orElse(0) > 0 ? SWAP_INS : NONE;
+      case UNDECIDED ->
+          !killed && !diagnosis.hasMemoryLeft() && scope.get(Gauge.SWAP_USED).orElse(0) > 0
+              ? SWAP_INS
+              : NONE;
       case SWAPPING -> SWAP_INS;
       case CACHE_THRASHING -> REFAULTS;
       case EXHAUSTED, HELD_BY_TMPFS, HELD_BY_ZRAM -> killed ? KILL : FULL;
@@ -64,6 +73,7 @@ public enum Symptom {
             cgroup ->
                 Double.isFinite(limit(cgroup))
                     && of(diagnosis) != NONE
+                    && isInRange(diagnosis)
                     && diagnosis.state().isTrouble());
   }
 
@@ -76,7 +86,28 @@ public enum Symptom {
             || (diagnosis.state() == State.DAEMON_KILL && diagnosis.isShortOfMemory());
     boolean sized =
         knowsMemory && (symptom == SWAP_INS || machine.get(Gauge.SWAP_TOTAL).isPresent());
-    return limited(diagnosis).isPresent() || (ofMachine && sized) ? symptom : NONE;
+    return limited(diagnosis).isPresent() || (ofMachine && sized && isInRange(diagnosis))
+        ? symptom
+        : NONE;
+  }
+
+  /** Whether a workload can be emulated that outgrows the limit, or else the machine. */
+  public static boolean isInRange(Diagnosis diagnosis) {
+    Reading scope =
+        diagnosis
+            .cgroup()
+            .filter(cgroup -> Double.isFinite(limit(cgroup)))
+            .orElse(diagnosis.machine());
+    double size =
+        Double.isFinite(limit(scope)) ? limit(scope) : scope.get(Gauge.TOTAL).orElse(Double.NaN);
+    if (Double.isNaN(size)) {
+      return true;
+    }
+    double swapped = scope.get(Gauge.SWAP_USED).orElse(0);
+    return size >= LEAST_LIMIT
+        && swapped <= MOST_SWAPPED * size
+        && size <= diagnosis.machine().get(Gauge.TOTAL).orElse(size)
+        && size + swapped <= MachineAssembly.MOST_BYTES / 2.0;
   }
 
   /** The lower of memory.high and memory.max in bytes; infinite without both. */

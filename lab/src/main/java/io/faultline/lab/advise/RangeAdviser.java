@@ -117,7 +117,7 @@ final class RangeAdviser {
             .map(group -> Math.min(group.memoryMaxPages(), group.limits().highPages()))
             .orElse(stated.machine().memoryPages());
     // A load of many times its memory would take too long.
-    return Math.max(limit, pages / 8);
+    return Math.max(Math.min(limit, stated.machine().memoryPages()), pages / 3);
   }
 
   /**

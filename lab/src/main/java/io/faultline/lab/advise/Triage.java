@@ -122,11 +122,7 @@ public final class Triage {
       follower.tell("ignoring --goal and --for, because the diagnosed trouble comes first");
     }
     if (assumed.symptom() == Symptom.NONE && pursued.kind() != Goal.Kind.SMALL) {
-      return withoutEmulation(
-          found,
-          Symptom.of(found) == Symptom.NONE
-              ? ""
-              : "To get sizes and commands, also pass the output of 'free -m' and the limits of the cgroup, if it has any.");
+      return withoutEmulation(found, obstacle(found));
     }
     Optional<Prescription> prescription =
         new RangeAdviser(found, assumed, this::placed, pursued, scale)
@@ -140,6 +136,16 @@ public final class Triage {
     consultation = new Consultation(example, "", pursued, scale);
     return advice(prescription.get().verdict(), Evidence.of(consultation.stated).withSeeds(seeds))
         .after(found, new PrescriptionText(found, prescription.get()).answer());
+  }
+
+  /** Why a symptom is not emulated; empty if there is no symptom. */
+  private static String obstacle(Diagnosis found) {
+    if (Symptom.of(found) == Symptom.NONE) {
+      return "";
+    }
+    return Symptom.isInRange(found)
+        ? "To get sizes and commands, also pass the output of 'free -m' and the limits of the cgroup, if it has any."
+        : "No setting was tested, because these sizes are outside the range that can be emulated.";
   }
 
   /** Trouble is not cured by a lower limit, or by favoring a process outside the limited cgroup. */
@@ -161,11 +167,10 @@ public final class Triage {
     if (found.state().isTrouble()) {
       headline = "Recommendation: " + (findings.isEmpty() ? "none." : findings.remove(0));
     } else {
-      headline =
-          found.state() == State.HEALTHY
-              ? Advice.CALM
-              : "Recommendation: change nothing until the cause is known.";
-      findings.addAll(Reserve.sentences(found.machine()));
+      headline = headlineWithoutTrouble(found);
+      if (found.kill().isEmpty()) {
+        findings.addAll(Reserve.sentences(found.machine()));
+      }
     }
     if (!hint.isEmpty()) {
       findings.add(hint);
@@ -182,6 +187,15 @@ public final class Triage {
             0);
     return advice(unchanged, Evidence.OF_DIAGNOSIS)
         .after(found, RangeAnswer.withoutEmulation(headline, findings));
+  }
+
+  private static String headlineWithoutTrouble(Diagnosis found) {
+    if (found.state() == State.UNDECIDED) {
+      return "Recommendation: change nothing until the cause is known.";
+    }
+    return found.command().isEmpty()
+        ? Advice.CALM
+        : "Nothing needs to change if the machine works well.";
   }
 
   private Advice advice(Verdict verdict, Evidence evidence) {

@@ -5,6 +5,7 @@ import io.faultline.config.ExperimentReader;
 import io.faultline.config.Kernel;
 import io.faultline.config.Presets;
 import io.faultline.config.TraceExperiment;
+import io.faultline.config.diagnosis.Wording;
 import io.faultline.config.hocon.SkippedSetting;
 import io.faultline.config.hocon.SysctlNames;
 import io.faultline.config.pasted.PastedFiles;
@@ -45,6 +46,7 @@ public final class Inputs {
 
   private final String experiment;
   private final List<String> more;
+  private final List<String> typedSettings;
   private final List<String> settings;
   private final List<String> skippedSysctls;
   private final ForTraces traces;
@@ -67,12 +69,31 @@ public final class Inputs {
       List<String> names, List<String> settings, ForTraces traces, Consumer<String> notes) {
     this.experiment = names.get(0);
     this.more = List.copyOf(names.subList(1, names.size()));
+    this.typedSettings = List.copyOf(settings);
     this.settings =
         settings.stream().filter(each -> SysctlNames.notEmulated(each).isEmpty()).toList();
     this.skippedSysctls =
         settings.stream().flatMap(each -> SysctlNames.notEmulated(each).stream()).toList();
     this.traces = traces;
     this.notes = notes;
+  }
+
+  /** Skips with a note what a wildcard has matched beside pasted files, such as a screenshot. */
+  public Inputs withoutUnrelatedFiles() {
+    if (more.isEmpty() || traceFlag().isPresent() || !hasPastedFiles()) {
+      return this;
+    }
+    List<String> unrelated = notPasted().stream().filter(PastedFiles::isUnrelated).toList();
+    if (unrelated.isEmpty()) {
+      return this;
+    }
+    unrelated.forEach(
+        name -> notes.accept("skipped: " + Wording.printable(name) + " is not recognized"));
+    return new Inputs(
+        arguments().stream().filter(name -> !unrelated.contains(name)).toList(),
+        typedSettings,
+        traces,
+        notes);
   }
 
   /** The name of the bundled scenario; empty if the workload is none. */

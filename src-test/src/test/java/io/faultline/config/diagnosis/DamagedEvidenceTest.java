@@ -3,7 +3,11 @@ package io.faultline.config.diagnosis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.config.ConfigError;
+import io.faultline.config.pasted.AssumedWorkloads;
+import io.faultline.config.pasted.Guess;
+import io.faultline.config.pasted.PastedMachine;
 import io.faultline.config.pasted.PastedSigns;
+import io.faultline.config.pasted.Symptom;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -13,6 +17,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
@@ -90,9 +95,34 @@ class DamagedEvidenceTest {
         Collections.shuffle(lines.subList(first, Math.min(lines.size(), first + 4)), random);
       }
 
-      assertThat(state(text.substring(0, cut))).as("up to %d", cut).isIn(allowed);
-      assertThat(state(text.substring(cut))).as("from %d", cut).isIn(allowed);
-      assertThat(state(String.join("\n", lines))).as("seed %d", seed).isIn(allowed);
+      List<String> forms = List.of(text.substring(0, cut), text.substring(cut), String.join("\n", lines));
+buildExperiments(forms.get(random.nextInt(forms.size())));
+for (String damaged : forms) {
+        assertThat(state(damaged))
+            .as("seed %d, cut at %d, %d characters", seed, cut, damaged.length())
+            .isIn(allowed);
+        
+      }
+    }
+  }
+
+  /** A refusal must be about the text, and never about a key that was assumed. */
+  private static void buildExperiments(String text) {
+    PastedMachine machine;
+    try {
+      machine =
+          PastedMachine.ofTexts(Map.of(Path.of("damaged.txt"), text), Optional.empty(), false);
+      machine.reader().read();
+    } catch (ConfigError e) {
+      assertThat(e.getMessage()).startsWith("damaged.txt").hasLineCount(1);
+      return;
+    }
+    AssumedWorkloads workloads = machine.workloads().orElseThrow();
+    if (workloads.symptom() != Symptom.NONE) {
+      for (Guess guess : Guess.ALL) {
+        assertThat(workloads.variant(workloads.symptom(), guess, 1).reader().read().processes())
+            .isNotEmpty();
+      }
     }
   }
 
@@ -168,3 +198,4 @@ class DamagedEvidenceTest {
     }
   }
 }
+//IMPORTS

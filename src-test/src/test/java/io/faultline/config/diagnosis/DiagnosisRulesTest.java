@@ -16,7 +16,7 @@ class DiagnosisRulesTest {
     Reading reading = Reading.of(cgroup);
     for (String figure : figures.split(" ", -1)) {
       String[] parts = figure.split("=", -1);
-      int unit = parts[0].matches("pressure.*|major_faults") ? 1 : 1 << 20;
+      int unit = parts[0].matches("pressure.*|major_faults|io_wait") ? 1 : 1 << 20;
       reading =
           reading.with(
               Gauge.valueOf(parts[0].toUpperCase(Locale.ROOT)),
@@ -43,6 +43,11 @@ class DiagnosisRulesTest {
           HEALTHY, available=60 swap_total=900 swap_used=400 swap_in=0
           HEALTHY, available=700 free=600 swap_used=100 swap_in=5 swap_out=0
           HEALTHY, available=150 hugetlb=700
+          HEALTHY, available=200 swap_total=900 swap_used=1
+          HEALTHY, available=700 swap_total=0 io_wait=0.75
+          HEALTHY, available=30 swap_total=0 pressure_some=0
+          UNDECIDED, available=30 swap_total=0
+          UNDECIDED, available=60 swap_total=0 io_wait=0.75
           UNDECIDED, available=60 swap_total=900 swap_used=400
           UNDECIDED, available=700 free=10 cache=700 pressure_some=0.2
           SWAPPING, available=60 swap_total=900 swap_used=400 swap_in=5 swap_out=5
@@ -73,6 +78,32 @@ class DiagnosisRulesTest {
   void aCgroupAtItsLimitIsTroubleOnlyIfItSuffers(State state, String machine, String cgroup) {
     Signs signs = machine("available=700 free=600 " + machine);
     signs.add(reading("/a", cgroup));
+
+    assertThat(Diagnosis.of(signs).state()).isEqualTo(state);
+  }
+
+  @Test
+  void aVictimWithoutATableOfTasksIsNotCalledTheLargestConsumer() {
+    Signs signs = new Signs();
+    signs.add(
+        new KillReport(
+            KillReport.By.KERNEL_FOR_CGROUP,
+            "sh",
+            7,
+            List.of(reading("/a", "limit=100")),
+            List.of(new Occupant("sh", 7, 1 << 20, 0))));
+
+    assertThat(Diagnosis.of(signs).culprit()).isEmpty();
+    assertThat(Diagnosis.of(signs).sentences()).contains("The victim had 1 MiB in memory.");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"500, CGROUP_MEMORY_LIMIT", "2000, UNDECIDED"})
+  void aLimitAboveTheMemoryDoesNotExplainAKill(int limit, State state) {
+    Signs signs = machine("available=700");
+    signs.add(
+        new KillReport(
+            KillReport.By.KERNEL, "a/b", 0, List.of(reading("a/b", "limit=" + limit)), List.of()));
 
     assertThat(Diagnosis.of(signs).state()).isEqualTo(state);
   }
