@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Evidence that 'why' accepts also gets advice. */
@@ -44,7 +45,9 @@ class UnusualEvidenceTest {
         .contains("/a reached its memory limit", "outside the range");
   }
 
-  @ParameterizedTest @CsvSource({"4096, 8", "1, 50"}) void anExtremeMachineIsDiagnosedButNotEmulated(long gib, long swapGib) throws IOException {
+  @ParameterizedTest
+  @CsvSource({"4096, 8", "1, 50"})
+  void anExtremeMachineIsDiagnosedButNotEmulated(long gib, long swapGib) throws IOException {
     Typed advice = typed("advise", meminfo(gib << 20, 1024, swapGib << 20));
 
     assertThat(advice.out()).as(advice.err()).contains("Add more swap", "outside the range");
@@ -56,6 +59,13 @@ class UnusualEvidenceTest {
 
     assertThat(shown.err()).contains("2.6.32-5-amd64 is emulated as 3.6");
     assertThat(shown.out()).contains("kernel = \"3.6\"");
+  }
+
+  @Test
+  void whyNamesTheNextStep() throws IOException {
+    assertThat(typed("why", meminfo(500_000, 1000, 100_000)).err()).contains("faultline advise");
+    assertThat(typed("why", meminfo(500_000, 400_000, 0)).err()).doesNotContain("faultline advise");
+    assertThat(typed("why", write("dmesg", "")).out()).contains("systemd-oomd", "journalctl");
   }
 
   @Test
@@ -71,11 +81,14 @@ class UnusualEvidenceTest {
 
     Typed advice =
         typed(
-            "advise", write("notes.md", "It was slow again today."), directory.toString(), meminfo);
+            "advise",
+            write("notes.md", "It was slow again today."),
+            directory.toString(),
+            write("screen.png", "PNG\0\1"),
+            meminfo);
 
     assertThat(advice.out()).as(advice.err()).contains("Nothing needs to change now");
     assertThat(advice.err()).contains("notes.md is not recognized");
     assertThat(typed("advise", meminfo, meminfo + "2").exitCode()).isEqualTo(2);
   }
 }
-//IMPORTS

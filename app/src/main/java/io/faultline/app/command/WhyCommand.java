@@ -10,6 +10,7 @@ import io.faultline.config.diagnosis.Signs;
 import io.faultline.config.diagnosis.Wording;
 import io.faultline.config.hocon.ForeignFile;
 import io.faultline.config.pasted.PastedSigns;
+import io.faultline.config.pasted.Symptom;
 import io.faultline.lab.advise.DiagnosisText;
 import io.faultline.lab.host.HostLog;
 import io.faultline.lab.host.HostSigns;
@@ -68,7 +69,22 @@ public final class WhyCommand implements Callable<Integer> {
     List<Path> given = files.isEmpty() && hasInput() ? List.of(Pipes.STANDARD_INPUT) : files;
     Diagnosis diagnosis = given.isEmpty() ? ofThisMachine() : of(given);
     printing.print(diagnosis.json(), new DiagnosisText(diagnosis).document());
+    if (Symptom.isTreatable(diagnosis)) {
+      tell("to get settings and their commands, " + nextStep(given, diagnosis));
+    }
     return CommandLine.ExitCode.OK;
+  }
+
+  /** A snapshot of this machine would not show a past kill. */
+  private static String nextStep(List<Path> given, Diagnosis diagnosis) {
+    if (given.isEmpty()) {
+      return diagnosis.kill().isEmpty()
+          ? "run 'faultline advise'"
+          : "run 'sudo journalctl -b | faultline advise -'";
+    }
+    return given.equals(List.of(Pipes.STANDARD_INPUT))
+        ? "pipe the same text into 'faultline advise -'"
+        : "give the same files to 'faultline advise'";
   }
 
   /** A terminal and /dev/null are character devices, and are not read. */

@@ -24,6 +24,9 @@ record MachineRules(Figures machine, List<Occupant> occupants) {
   /** Less swap than this share of the memory raises no doubt. */
   private static final double NOTABLE_SWAP = 0.01;
 
+  private static final String OTHER_LOGS =
+      "dmesg lacks earlier boots and the kills of systemd-oomd and earlyoom. For these, use 'sudo journalctl --since -7d'.";
+
   Finding finding() {
     Finding finding =
         trouble()
@@ -172,8 +175,9 @@ record MachineRules(Figures machine, List<Occupant> occupants) {
       return Optional.empty();
     } else if (!isShort()) {
       return undecided(
-          "The evidence shows no kill, and has too few figures to tell whether memory is short.",
-          DecidingCommand.OF_ACTIVITY);
+              "The evidence shows no kill, and has too few figures to tell whether memory is short.",
+              DecidingCommand.OF_ACTIVITY)
+          .map(finding -> finding.say(machine.has(Gauge.FREE) ? "" : OTHER_LOGS));
     }
     return doubtWithoutRates();
   }

@@ -31,6 +31,14 @@ public record Reading(String cgroup, Map<Gauge, Double> values) {
     return new Reading(cgroup, more);
   }
 
+  /** The available memory of a machine. Without MemAvailable, it follows from the other sizes. */
+  public OptionalDouble available() {
+    Figures figures = new Figures(this);
+    return Double.isNaN(figures.availableShare())
+        ? get(Gauge.AVAILABLE)
+        : OptionalDouble.of(figures.available());
+  }
+
   public OptionalDouble get(Gauge gauge) {
     Double value = values.get(gauge);
     return value == null ? OptionalDouble.empty() : OptionalDouble.of(value);

@@ -6,6 +6,7 @@ import io.faultline.config.TraceExperiment;
 import io.faultline.config.hocon.ForeignFile;
 import io.faultline.config.hocon.HoconFile;
 import io.faultline.trace.Pipes;
+import io.faultline.trace.Traces;
 import java.io.ByteArrayInputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -104,12 +105,12 @@ public final class PastedFiles {
     }
     Path file = HoconFile.pathOf(typed);
     if (!Files.isRegularFile(file)) {
-      return Files.isDirectory(file) && !TraceExperiment.isTrace(typed);
+      return Files.isDirectory(file) && !typed.isBlank();
     }
     return !isPasted(typed)
         && !isBlank(typed)
         && !isExperiment(PastedText.read(file, HEAD))
-        && !TraceExperiment.isTrace(typed);
+        && !Traces.recognises(file);
   }
 
   private static boolean isFile(String typed) {

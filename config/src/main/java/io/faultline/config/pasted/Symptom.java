@@ -65,6 +65,12 @@ public enum Symptom {
     };
   }
 
+  /** Whether there is trouble, and the evidence is enough to test settings against it. */
+  public static boolean isTreatable(Diagnosis diagnosis) {
+    return diagnosis.state().isTrouble()
+        && toEmulate(diagnosis, diagnosis.machine().get(Gauge.TOTAL).isPresent()) != NONE;
+  }
+
   /** The figures of the cgroup whose own limit is the trouble. */
   static Optional<Reading> limited(Diagnosis diagnosis) {
     return diagnosis

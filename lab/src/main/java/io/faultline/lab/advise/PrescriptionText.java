@@ -61,7 +61,7 @@ record PrescriptionText(Diagnosis diagnosis, Prescription found) {
     String range = "%s to %s %%".formatted(Math.round(more.getMin()), Math.round(more.getMax()));
     return List.of(
         found.symptom() == Symptom.KILL
-            ? "This prevents the kill in %s. They need %s more than was in use at the kill."
+            ? "This prevents the kill in %s. They need %s more memory and swap in total than was in use at the kill."
                 .formatted(all(), range)
             : "With this, %s can grow by %s. With the current settings, that ends in a kill or a hang."
                 .formatted(all(), range),
@@ -101,7 +101,7 @@ record PrescriptionText(Diagnosis diagnosis, Prescription found) {
     if (Stream.of("memory.max", "memory.high", "limits.memory").noneMatch(this::changes)) {
       return List.of();
     }
-    OptionalDouble available = Reserve.available(diagnosis.machine());
+    OptionalDouble available = diagnosis.machine().available();
     return List.of(
         available.isPresent()
             ? "The machine had "

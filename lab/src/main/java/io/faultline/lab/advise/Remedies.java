@@ -30,7 +30,7 @@ record Remedies(Diagnosis diagnosis, Optional<String> cgroup, Trials trials, Uni
 
   /** A setting with one more limit raised, or with more swap. */
   List<Map<Knob, String>> moreRoom(Map<Knob, String> base) {
-    double available = Reserve.available(diagnosis.machine()).orElse(Double.MAX_VALUE);
+    double available = diagnosis.machine().available().orElse(Double.MAX_VALUE);
     List<Knob> knobs =
         CapacityKnobs.of(units, cgroup.stream().toList(), (long) (available / Quantity.PAGE_BYTES));
     return extended(base, knobs.stream().filter(this::hasEvidence).toList());

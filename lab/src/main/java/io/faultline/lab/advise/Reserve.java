@@ -12,29 +12,23 @@ import java.util.OptionalDouble;
 final class Reserve {
   private Reserve() {}
 
-  static OptionalDouble available(Reading machine) {
-    OptionalDouble read = machine.get(Gauge.AVAILABLE);
-    return read.isPresent() ? read : rest(machine, Gauge.TOTAL, Gauge.USED);
-  }
-
   static OptionalDouble freeSwap(Reading machine) {
-    return rest(machine, Gauge.SWAP_TOTAL, Gauge.SWAP_USED);
-  }
 
-  private static OptionalDouble rest(Reading machine, Gauge whole, Gauge part) {
-    double rest = machine.get(whole).orElse(Double.NaN) - machine.get(part).orElse(Double.NaN);
+    double rest =
+        machine.get(Gauge.SWAP_TOTAL).orElse(Double.NaN)
+            - machine.get(Gauge.SWAP_USED).orElse(Double.NaN);
     return Double.isNaN(rest) ? OptionalDouble.empty() : OptionalDouble.of(Math.max(0, rest));
   }
 
   /** Empty if the available memory is not known. */
   static List<String> sentences(Reading machine) {
-    if (available(machine).isEmpty()) {
+    if (machine.available().isEmpty()) {
       return List.of();
     }
     List<String> said = new ArrayList<>();
     said.add(
         "Headroom: the processes can grow by about %s before memory is full."
-            .formatted(size(available(machine).getAsDouble())));
+            .formatted(size(machine.available().getAsDouble())));
     freeSwap(machine)
         .ifPresent(
             bytes ->

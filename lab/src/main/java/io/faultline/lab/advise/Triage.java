@@ -138,9 +138,9 @@ public final class Triage {
         .after(found, new PrescriptionText(found, prescription.get()).answer());
   }
 
-  /** Why a symptom is not emulated; empty if there is no symptom. */
+  /** Why a symptom is not emulated; empty if there is none, or if the cause is not known. */
   private static String obstacle(Diagnosis found) {
-    if (Symptom.of(found) == Symptom.NONE) {
+    if (Symptom.of(found) == Symptom.NONE || !found.state().isTrouble()) {
       return "";
     }
     return Symptom.isInRange(found)

@@ -95,13 +95,13 @@ class DamagedEvidenceTest {
         Collections.shuffle(lines.subList(first, Math.min(lines.size(), first + 4)), random);
       }
 
-      List<String> forms = List.of(text.substring(0, cut), text.substring(cut), String.join("\n", lines));
-buildExperiments(forms.get(random.nextInt(forms.size())));
-for (String damaged : forms) {
+      List<String> forms =
+          List.of(text.substring(0, cut), text.substring(cut), String.join("\n", lines));
+      buildExperiments(forms.get(random.nextInt(forms.size())));
+      for (String damaged : forms) {
         assertThat(state(damaged))
             .as("seed %d, cut at %d, %d characters", seed, cut, damaged.length())
             .isIn(allowed);
-        
       }
     }
   }
@@ -198,4 +198,3 @@ for (String damaged : forms) {
     }
   }
 }
-//IMPORTS

@@ -109,6 +109,12 @@ class DiagnosisRulesTest {
   }
 
   @Test
+  void vmstatGivesTheAvailableMemoryOnlyWithATotal() {
+    assertThat(reading("", "total=9 free=1 cache=2").available()).hasValue(3 << 20);
+    assertThat(reading("", "free=1 cache=2").available()).isEmpty();
+  }
+
+  @Test
   void onlyASustainedRateCounts() {
     String calm = "available=80 swap_in=0";
     String busy = "available=70 swap_in=9";
