@@ -21,7 +21,7 @@ record MachineRules(Figures machine, List<Occupant> occupants) {
 
   private static final double MUCH_IO_WAIT = 0.25;
 
-  /** Less swap than this share of the memory raises no doubt. */
+  /** Less swap than this share of the available memory raises no doubt. */
   private static final double NOTABLE_SWAP = 0.01;
 
   private static final String OTHER_LOGS =
@@ -190,7 +190,7 @@ record MachineRules(Figures machine, List<Occupant> occupants) {
           "Little memory is available, and the CPUs wait for drives "
               + Wording.percent(machine.get(Gauge.IO_WAIT))
               + " of the time. This fits thrashing, but does not prove it.";
-    } else if (machine.get(SWAP_USED) >= NOTABLE_SWAP * machine.get(TOTAL)) {
+    } else if (machine.get(SWAP_USED) > NOTABLE_SWAP * machine.available()) {
       reason =
           "Little memory is available and swap is in use, but these figures do not show whether the swapped pages are needed.";
     } else if (machine.availableShare() < Figures.FULL) {

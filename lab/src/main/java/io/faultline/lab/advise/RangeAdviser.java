@@ -116,8 +116,9 @@ final class RangeAdviser {
             .map(name -> CgroupKnob.spec(name, stated))
             .map(group -> Math.min(group.memoryMaxPages(), group.limits().highPages()))
             .orElse(stated.machine().memoryPages());
-    // A load of many times its memory would take too long.
-    return Math.max(Math.min(limit, stated.machine().memoryPages()), pages / 3);
+    long memory = Math.min(limit, stated.machine().memoryPages());
+    // The time grows with the load, and a search for speed has far more runs.
+    return Math.max(memory, workloads.symptom().needsRoom() ? pages / 3 : 2 * pages / 3);
   }
 
   /**

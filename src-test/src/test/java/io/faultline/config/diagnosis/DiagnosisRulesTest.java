@@ -47,6 +47,7 @@ class DiagnosisRulesTest {
           HEALTHY, available=700 swap_total=0 io_wait=0.75
           HEALTHY, available=30 swap_total=0 pressure_some=0
           UNDECIDED, available=30 swap_total=0
+          UNDECIDED, available=60 swap_total=16 swap_used=4
           UNDECIDED, available=60 swap_total=0 io_wait=0.75
           UNDECIDED, available=60 swap_total=900 swap_used=400
           UNDECIDED, available=700 free=10 cache=700 pressure_some=0.2
@@ -144,3 +145,4 @@ class DiagnosisRulesTest {
     assertThat(EvidenceFiles.words(diagnosis)).contains(age, "earlyoom killed make");
   }
 }
+//IMPORTS
