@@ -33,7 +33,17 @@ record Remedies(Diagnosis diagnosis, Optional<String> cgroup, Trials trials, Uni
     double available = diagnosis.machine().available().orElse(Double.MAX_VALUE);
     List<Knob> knobs =
         CapacityKnobs.of(units, cgroup.stream().toList(), (long) (available / Quantity.PAGE_BYTES));
-    return extended(base, knobs.stream().filter(this::hasEvidence).toList());
+    return extended(base, knobs.stream().filter(this::hasEvidence).map(this::generous).toList());
+  }
+
+  /** If it is not known how much a cgroup swaps, the smallest step may leave it swapping. */
+  private Knob generous(Knob knob) {
+    boolean unknown =
+        Symptom.of(diagnosis) == Symptom.SWAP_INS
+            && diagnosis.cgroup().filter(one -> one.get(Gauge.SWAP_USED).isEmpty()).isPresent();
+    return unknown && knob instanceof CapacityKnob size && size.candidates().size() > 1
+        ? new CapacityKnob(size.raised(), size.candidates().stream().skip(1).toList())
+        : knob;
   }
 
   /** Advice does not count on swap that was only assumed, or that Kubernetes hands out. */

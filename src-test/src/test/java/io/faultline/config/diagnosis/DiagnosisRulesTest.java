@@ -145,4 +145,3 @@ class DiagnosisRulesTest {
     assertThat(EvidenceFiles.words(diagnosis)).contains(age, "earlyoom killed make");
   }
 }
-//IMPORTS
