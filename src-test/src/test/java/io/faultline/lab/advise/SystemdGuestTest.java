@@ -57,7 +57,7 @@ class SystemdGuestTest {
   }
 
   private static final List<Case> CASES =
-      List.of(containers(), desktop(), firstSwap(), raspberryPi(), services());
+      List.of(capacity(), containers(), desktop(), firstSwap(), raspberryPi(), services());
 
   static Case raspberryPi() {
     return new Case("raspberry-pi", ExperimentReader.of("raspberry-pi"), PI);
@@ -70,6 +70,26 @@ class SystemdGuestTest {
             "first-swap",
             SNAPSHOT + "swap.vdb.enabled = false, push-out = false, machine.memory = 464MiB"),
         Map.of(MachineKnob.COMPRESSION, "zram with lz4", MachineKnob.SIZE, "50"));
+  }
+
+  private static Case capacity() {
+    ExperimentReader reader =
+        ExperimentReader.text(
+            "capacity",
+            SNAPSHOT
+                + """
+                swap.vdb.enabled = false, push-out = false, machine.memory = 464MiB
+                groups.api.memory-max = 64MiB
+                observed.cgroups.api = /system.slice/api.service
+                """);
+    return new Case(
+        "capacity",
+        reader,
+        Map.of(
+            new CapacityKnob(cgroup(File.MAX, "api", reader), List.of(128L * 256)),
+            "128 MiB",
+            new CapacityKnob(new SwapSize(), List.of(232L * 256)),
+            "232 MiB"));
   }
 
   private static Knob cgroup(File file, String group, ExperimentReader reader) {
