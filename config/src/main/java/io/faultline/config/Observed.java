@@ -1,8 +1,5 @@
 package io.faultline.config;
 
-import io.faultline.config.diagnosis.Gauge;
-import io.faultline.config.diagnosis.Occupant;
-import io.faultline.config.diagnosis.Reading;
 import io.faultline.config.hocon.Section;
 import java.util.Collections;
 import java.util.List;

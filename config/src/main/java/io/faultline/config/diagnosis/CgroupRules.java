@@ -1,17 +1,18 @@
 package io.faultline.config.diagnosis;
 
-import static io.faultline.config.diagnosis.Gauge.ANONYMOUS;
-import static io.faultline.config.diagnosis.Gauge.CACHE;
-import static io.faultline.config.diagnosis.Gauge.DIRTY;
-import static io.faultline.config.diagnosis.Gauge.HIGH;
-import static io.faultline.config.diagnosis.Gauge.LIMIT;
-import static io.faultline.config.diagnosis.Gauge.MAJOR_FAULTS;
-import static io.faultline.config.diagnosis.Gauge.PRESSURE_SOME;
-import static io.faultline.config.diagnosis.Gauge.SHMEM;
-import static io.faultline.config.diagnosis.Gauge.SWAP_LIMIT;
-import static io.faultline.config.diagnosis.Gauge.SWAP_USED;
-import static io.faultline.config.diagnosis.Gauge.USED;
+import static io.faultline.config.Gauge.ANONYMOUS;
+import static io.faultline.config.Gauge.CACHE;
+import static io.faultline.config.Gauge.DIRTY;
+import static io.faultline.config.Gauge.HIGH;
+import static io.faultline.config.Gauge.LIMIT;
+import static io.faultline.config.Gauge.MAJOR_FAULTS;
+import static io.faultline.config.Gauge.PRESSURE_SOME;
+import static io.faultline.config.Gauge.SHMEM;
+import static io.faultline.config.Gauge.SWAP_LIMIT;
+import static io.faultline.config.Gauge.SWAP_USED;
+import static io.faultline.config.Gauge.USED;
 
+import io.faultline.config.Gauge;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

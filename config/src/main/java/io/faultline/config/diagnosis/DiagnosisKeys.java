@@ -1,5 +1,6 @@
 package io.faultline.config.diagnosis;
 
+import io.faultline.config.Reading;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;

@@ -1,26 +1,27 @@
 package io.faultline.config.diagnosis;
 
-import static io.faultline.config.diagnosis.Gauge.ANONYMOUS;
-import static io.faultline.config.diagnosis.Gauge.AVAILABLE;
-import static io.faultline.config.diagnosis.Gauge.CACHE;
-import static io.faultline.config.diagnosis.Gauge.FREE;
-import static io.faultline.config.diagnosis.Gauge.HIGH;
-import static io.faultline.config.diagnosis.Gauge.HUGETLB;
-import static io.faultline.config.diagnosis.Gauge.KERNEL;
-import static io.faultline.config.diagnosis.Gauge.LIMIT;
-import static io.faultline.config.diagnosis.Gauge.PRESSURE_FULL;
-import static io.faultline.config.diagnosis.Gauge.PRESSURE_SOME;
-import static io.faultline.config.diagnosis.Gauge.REFAULTS;
-import static io.faultline.config.diagnosis.Gauge.SHMEM;
-import static io.faultline.config.diagnosis.Gauge.SWAP_IN;
-import static io.faultline.config.diagnosis.Gauge.SWAP_TOTAL;
-import static io.faultline.config.diagnosis.Gauge.SWAP_USED;
-import static io.faultline.config.diagnosis.Gauge.TOTAL;
-import static io.faultline.config.diagnosis.Gauge.UNEVICTABLE;
-import static io.faultline.config.diagnosis.Gauge.USED;
-import static io.faultline.config.diagnosis.Gauge.ZRAM;
-import static io.faultline.config.diagnosis.Gauge.ZSWAP;
+import static io.faultline.config.Gauge.ANONYMOUS;
+import static io.faultline.config.Gauge.CACHE;
+import static io.faultline.config.Gauge.FREE;
+import static io.faultline.config.Gauge.HIGH;
+import static io.faultline.config.Gauge.HUGETLB;
+import static io.faultline.config.Gauge.KERNEL;
+import static io.faultline.config.Gauge.LIMIT;
+import static io.faultline.config.Gauge.PRESSURE_FULL;
+import static io.faultline.config.Gauge.PRESSURE_SOME;
+import static io.faultline.config.Gauge.REFAULTS;
+import static io.faultline.config.Gauge.SHMEM;
+import static io.faultline.config.Gauge.SWAP_IN;
+import static io.faultline.config.Gauge.SWAP_TOTAL;
+import static io.faultline.config.Gauge.SWAP_USED;
+import static io.faultline.config.Gauge.TOTAL;
+import static io.faultline.config.Gauge.UNEVICTABLE;
+import static io.faultline.config.Gauge.USED;
+import static io.faultline.config.Gauge.ZRAM;
+import static io.faultline.config.Gauge.ZSWAP;
 
+import io.faultline.config.Gauge;
+import io.faultline.config.Reading;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -83,10 +84,7 @@ record Figures(Reading reading) {
   }
 
   double available() {
-    if (has(AVAILABLE)) {
-      return get(AVAILABLE);
-    }
-    return has(TOTAL) && has(USED) ? Math.max(0, get(TOTAL) - get(USED)) : get(FREE) + get(CACHE);
+    return reading.available().orElse(get(FREE) + get(CACHE));
   }
 
   double availableShare() {

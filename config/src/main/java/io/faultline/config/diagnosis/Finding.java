@@ -1,5 +1,7 @@
 package io.faultline.config.diagnosis;
 
+import io.faultline.config.Occupant;
+import io.faultline.config.Reading;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;

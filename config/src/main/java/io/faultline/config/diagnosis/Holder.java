@@ -1,15 +1,15 @@
 package io.faultline.config.diagnosis;
 
-import static io.faultline.config.diagnosis.Gauge.ANONYMOUS;
-import static io.faultline.config.diagnosis.Gauge.CACHE;
-import static io.faultline.config.diagnosis.Gauge.DIRTY;
-import static io.faultline.config.diagnosis.Gauge.HUGETLB;
-import static io.faultline.config.diagnosis.Gauge.KERNEL;
-import static io.faultline.config.diagnosis.Gauge.SHMEM;
-import static io.faultline.config.diagnosis.Gauge.SWAP_USED;
-import static io.faultline.config.diagnosis.Gauge.UNEVICTABLE;
-import static io.faultline.config.diagnosis.Gauge.ZRAM;
-import static io.faultline.config.diagnosis.Gauge.ZRAM_STORED;
+import static io.faultline.config.Gauge.ANONYMOUS;
+import static io.faultline.config.Gauge.CACHE;
+import static io.faultline.config.Gauge.DIRTY;
+import static io.faultline.config.Gauge.HUGETLB;
+import static io.faultline.config.Gauge.KERNEL;
+import static io.faultline.config.Gauge.SHMEM;
+import static io.faultline.config.Gauge.SWAP_USED;
+import static io.faultline.config.Gauge.UNEVICTABLE;
+import static io.faultline.config.Gauge.ZRAM;
+import static io.faultline.config.Gauge.ZRAM_STORED;
 
 import java.util.Comparator;
 import java.util.Optional;

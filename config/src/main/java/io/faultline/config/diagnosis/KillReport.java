@@ -1,5 +1,10 @@
 package io.faultline.config.diagnosis;
 
+import io.faultline.config.Gauge;
+import io.faultline.config.Occupant;
+import io.faultline.config.Reading;
+import java.time.LocalDateTime;
+import java.time.ZoneOffset;
 import java.util.List;
 
 /**
@@ -34,9 +39,24 @@ public record KillReport(
   public record Time(String text, double seconds) {
     public static final Time UNKNOWN = new Time("", 0);
 
+    /** Stands for the year that syslog does not print. It is a leap year before Linux 2.6.32. */
+    public static final int NO_YEAR = 2004;
+
     /** No machine has been up for 30 years. */
     public boolean isSinceBoot() {
       return seconds < 1e9;
+    }
+
+    int year() {
+      return date().getYear();
+    }
+
+    Time plusYears(long years) {
+      return new Time(text, (double) date().plusYears(years).toEpochSecond(ZoneOffset.UTC));
+    }
+
+    private LocalDateTime date() {
+      return LocalDateTime.ofEpochSecond((long) seconds, 0, ZoneOffset.UTC);
     }
   }
 

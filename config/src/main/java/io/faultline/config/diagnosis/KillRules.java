@@ -1,16 +1,19 @@
 package io.faultline.config.diagnosis;
 
-import static io.faultline.config.diagnosis.Gauge.ANONYMOUS;
-import static io.faultline.config.diagnosis.Gauge.DIRTY;
-import static io.faultline.config.diagnosis.Gauge.KERNEL;
-import static io.faultline.config.diagnosis.Gauge.LIMIT;
-import static io.faultline.config.diagnosis.Gauge.SHMEM;
-import static io.faultline.config.diagnosis.Gauge.SWAP_LIMIT;
-import static io.faultline.config.diagnosis.Gauge.SWAP_USED;
-import static io.faultline.config.diagnosis.Gauge.TOTAL;
-import static io.faultline.config.diagnosis.Gauge.ZRAM;
-import static io.faultline.config.diagnosis.Gauge.ZRAM_STORED;
+import static io.faultline.config.Gauge.ANONYMOUS;
+import static io.faultline.config.Gauge.DIRTY;
+import static io.faultline.config.Gauge.KERNEL;
+import static io.faultline.config.Gauge.LIMIT;
+import static io.faultline.config.Gauge.SHMEM;
+import static io.faultline.config.Gauge.SWAP_LIMIT;
+import static io.faultline.config.Gauge.SWAP_USED;
+import static io.faultline.config.Gauge.TOTAL;
+import static io.faultline.config.Gauge.ZRAM;
+import static io.faultline.config.Gauge.ZRAM_STORED;
 
+import io.faultline.config.Gauge;
+import io.faultline.config.Occupant;
+import io.faultline.config.Reading;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

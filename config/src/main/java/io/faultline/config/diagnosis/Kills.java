@@ -1,5 +1,6 @@
 package io.faultline.config.diagnosis;
 
+import io.faultline.config.Gauge;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -21,7 +22,7 @@ final class Kills {
   private Kills() {}
 
   static Finding explain(Signs signs, WorstMoment moment, Finding ofReadings) {
-    List<KillReport> kills = distinct(signs.kills());
+    List<KillReport> kills = distinct(signs);
     List<Finding> findings =
         kills.stream().map(kill -> new KillRules(kill, moment).finding()).toList();
     int last = kills.size() - 1;
@@ -69,7 +70,8 @@ final class Kills {
   }
 
   /** Each kill once, in its most complete report, the oldest first. */
-  private static List<KillReport> distinct(List<KillReport> reports) {
+  private static List<KillReport> distinct(Signs signs) {
+    List<KillReport> reports = signs.kills();
     int best = reports.stream().mapToInt(Kills::precision).max().orElse(0);
     Set<String> attributed =
         reports.stream()
@@ -88,7 +90,7 @@ final class Kills {
     return byKill.values().stream()
         .sorted(
             Comparator.comparingDouble(
-                same -> same.stream().mapToDouble(Kills::seconds).max().orElse(0)))
+                same -> same.stream().mapToDouble(signs::seconds).max().orElse(0)))
         .map(same -> Collections.max(same, completeness))
         .toList();
   }

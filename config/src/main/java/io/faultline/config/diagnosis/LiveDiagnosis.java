@@ -1,5 +1,6 @@
 package io.faultline.config.diagnosis;
 
+import io.faultline.config.Reading;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -1,15 +1,17 @@
 package io.faultline.config.diagnosis;
 
-import static io.faultline.config.diagnosis.Gauge.CACHE;
-import static io.faultline.config.diagnosis.Gauge.MAJOR_FAULTS;
-import static io.faultline.config.diagnosis.Gauge.READS;
-import static io.faultline.config.diagnosis.Gauge.RECLAIMED;
-import static io.faultline.config.diagnosis.Gauge.REFAULTS;
-import static io.faultline.config.diagnosis.Gauge.SWAP_IN;
-import static io.faultline.config.diagnosis.Gauge.SWAP_OUT;
-import static io.faultline.config.diagnosis.Gauge.SWAP_USED;
-import static io.faultline.config.diagnosis.Gauge.TOTAL;
+import static io.faultline.config.Gauge.CACHE;
+import static io.faultline.config.Gauge.MAJOR_FAULTS;
+import static io.faultline.config.Gauge.READS;
+import static io.faultline.config.Gauge.RECLAIMED;
+import static io.faultline.config.Gauge.REFAULTS;
+import static io.faultline.config.Gauge.SWAP_IN;
+import static io.faultline.config.Gauge.SWAP_OUT;
+import static io.faultline.config.Gauge.SWAP_USED;
+import static io.faultline.config.Gauge.TOTAL;
 
+import io.faultline.config.Gauge;
+import io.faultline.config.Occupant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -25,7 +27,7 @@ record MachineRules(Figures machine, List<Occupant> occupants) {
   private static final double NOTABLE_SWAP = 0.01;
 
   private static final String OTHER_LOGS =
-      "dmesg lacks earlier boots and the kills of systemd-oomd and earlyoom. For these, use 'sudo journalctl --since -7d'.";
+      "If a process was killed, add the output of 'sudo journalctl --since -7d'. Unlike dmesg, it has earlier boots and the kills by daemons.";
 
   Finding finding() {
     Finding finding =

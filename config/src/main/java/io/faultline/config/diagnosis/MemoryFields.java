@@ -1,5 +1,7 @@
 package io.faultline.config.diagnosis;
 
+import io.faultline.config.Gauge;
+import io.faultline.config.Reading;
 import java.util.List;
 import java.util.Map;
 

@@ -1,13 +1,14 @@
 package io.faultline.config.diagnosis;
 
+import io.faultline.config.Occupant;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * All processes of one name.
@@ -22,7 +23,7 @@ record Program(Occupant sum, int processes) {
 
   static Optional<Program> largest(List<Occupant> occupants) {
     Map<String, List<Occupant>> byName = new TreeMap<>();
-    Set<Long> seen = new HashSet<>();
+    Set<Long> seen = new TreeSet<>();
     for (Occupant one : occupants.stream().sorted(BY_SIZE.reversed()).toList()) {
       if (one.pid() == 0 || seen.add(one.pid())) {
         byName.computeIfAbsent(one.name(), absent -> new ArrayList<>()).add(one);

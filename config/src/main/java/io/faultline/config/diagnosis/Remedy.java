@@ -1,8 +1,8 @@
 package io.faultline.config.diagnosis;
 
-import static io.faultline.config.diagnosis.Gauge.ANONYMOUS;
-import static io.faultline.config.diagnosis.Gauge.CACHE;
-import static io.faultline.config.diagnosis.Gauge.SWAP_TOTAL;
+import static io.faultline.config.Gauge.ANONYMOUS;
+import static io.faultline.config.Gauge.CACHE;
+import static io.faultline.config.Gauge.SWAP_TOTAL;
 
 /** What helps against a shortage that processes cause. */
 final class Remedy {

@@ -1,17 +1,16 @@
 package io.faultline.config.diagnosis;
 
+import io.faultline.config.Occupant;
+import io.faultline.config.Reading;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 
 /** Collects what a diagnosis is made from. Readers of logs, tables and /proc add to it. */
 public final class Signs {
   private final List<List<Reading>> series = new ArrayList<>();
   private final List<KillReport> kills = new ArrayList<>();
   private final List<Occupant> occupants = new ArrayList<>();
-
-  private final Set<KillReport.Time> old = new HashSet<>();
+  private final LogTimes times = new LogTimes();
 
   public void add(Reading reading) {
     addSeries(List.of(reading));
@@ -24,12 +23,7 @@ public final class Signs {
   /** Adds a kill from a log whose last line has the given time. */
   public void add(KillReport kill, KillReport.Time endOfLog) {
     add(kill);
-    KillReport.Time time = kill.details().time();
-    if (time.seconds() > 0
-        && time.isSinceBoot() == endOfLog.isSinceBoot()
-        && endOfLog.seconds() - time.seconds() > LiveDiagnosis.RECENT.toSeconds()) {
-      old.add(time);
-    }
+    times.add(kill.details().time(), endOfLog);
   }
 
   public void add(Occupant occupant) {
@@ -50,7 +44,12 @@ public final class Signs {
   }
 
   boolean isOld(KillReport kill) {
-    return old.contains(kill.details().time());
+    return times.isOld(kill.details().time());
+  }
+
+  /** Sorts kills from the oldest to the newest. */
+  double seconds(KillReport kill) {
+    return times.seconds(kill.details().time());
   }
 
   public List<Occupant> occupants() {

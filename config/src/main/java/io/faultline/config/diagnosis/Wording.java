@@ -1,25 +1,26 @@
 package io.faultline.config.diagnosis;
 
-import static io.faultline.config.diagnosis.Gauge.ANONYMOUS;
-import static io.faultline.config.diagnosis.Gauge.CACHE;
-import static io.faultline.config.diagnosis.Gauge.DIRTY;
-import static io.faultline.config.diagnosis.Gauge.FREE;
-import static io.faultline.config.diagnosis.Gauge.HUGETLB;
-import static io.faultline.config.diagnosis.Gauge.KERNEL;
-import static io.faultline.config.diagnosis.Gauge.MAJOR_FAULTS;
-import static io.faultline.config.diagnosis.Gauge.READS;
-import static io.faultline.config.diagnosis.Gauge.REFAULTS;
-import static io.faultline.config.diagnosis.Gauge.SHMEM;
-import static io.faultline.config.diagnosis.Gauge.SWAP_IN;
-import static io.faultline.config.diagnosis.Gauge.SWAP_OUT;
-import static io.faultline.config.diagnosis.Gauge.SWAP_TOTAL;
-import static io.faultline.config.diagnosis.Gauge.SWAP_USED;
-import static io.faultline.config.diagnosis.Gauge.TOTAL;
-import static io.faultline.config.diagnosis.Gauge.UNEVICTABLE;
-import static io.faultline.config.diagnosis.Gauge.USED;
-import static io.faultline.config.diagnosis.Gauge.ZRAM;
-import static io.faultline.config.diagnosis.Gauge.ZSWAP;
+import static io.faultline.config.Gauge.ANONYMOUS;
+import static io.faultline.config.Gauge.CACHE;
+import static io.faultline.config.Gauge.DIRTY;
+import static io.faultline.config.Gauge.FREE;
+import static io.faultline.config.Gauge.HUGETLB;
+import static io.faultline.config.Gauge.KERNEL;
+import static io.faultline.config.Gauge.MAJOR_FAULTS;
+import static io.faultline.config.Gauge.READS;
+import static io.faultline.config.Gauge.REFAULTS;
+import static io.faultline.config.Gauge.SHMEM;
+import static io.faultline.config.Gauge.SWAP_IN;
+import static io.faultline.config.Gauge.SWAP_OUT;
+import static io.faultline.config.Gauge.SWAP_TOTAL;
+import static io.faultline.config.Gauge.SWAP_USED;
+import static io.faultline.config.Gauge.TOTAL;
+import static io.faultline.config.Gauge.UNEVICTABLE;
+import static io.faultline.config.Gauge.USED;
+import static io.faultline.config.Gauge.ZRAM;
+import static io.faultline.config.Gauge.ZSWAP;
 
+import io.faultline.config.Occupant;
 import io.faultline.config.Sizes;
 import io.faultline.config.hocon.Quantity;
 import java.util.ArrayList;
@@ -123,7 +124,7 @@ public final class Wording {
 
   static String rates(Figures figures) {
     List<String> parts = new ArrayList<>();
-    if (figures.has(SWAP_IN) && !figures.hasNoSwap()) {
+    if (figures.get(SWAP_IN) > 0) {
       parts.add(size(figures.get(SWAP_IN)) + " of swap-ins");
     }
     if (figures.get(SWAP_OUT) > 0) {
@@ -137,7 +138,8 @@ public final class Wording {
     if (figures.get(MAJOR_FAULTS) >= Figures.MANY_FAULTS) {
       parts.add(Math.round(figures.get(MAJOR_FAULTS)) + " major faults");
     }
-    return parts.isEmpty() ? "" : "There are " + list(parts) + " per second.";
+    String calm = figures.get(SWAP_IN) == 0 && !figures.hasNoSwap() ? "Nothing is swapped in." : "";
+    return parts.isEmpty() ? calm : (calm + " There are " + list(parts) + " per second.").strip();
   }
 
   static String pressure(Figures figures) {

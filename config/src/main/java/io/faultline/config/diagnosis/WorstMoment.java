@@ -1,32 +1,35 @@
 package io.faultline.config.diagnosis;
 
-import static io.faultline.config.diagnosis.Gauge.ANONYMOUS;
-import static io.faultline.config.diagnosis.Gauge.AVAILABLE;
-import static io.faultline.config.diagnosis.Gauge.CACHE;
-import static io.faultline.config.diagnosis.Gauge.FREE;
-import static io.faultline.config.diagnosis.Gauge.HIGH;
-import static io.faultline.config.diagnosis.Gauge.IO_WAIT;
-import static io.faultline.config.diagnosis.Gauge.LIMIT;
-import static io.faultline.config.diagnosis.Gauge.MAJOR_FAULTS;
-import static io.faultline.config.diagnosis.Gauge.PRESSURE_FULL;
-import static io.faultline.config.diagnosis.Gauge.PRESSURE_SOME;
-import static io.faultline.config.diagnosis.Gauge.READS;
-import static io.faultline.config.diagnosis.Gauge.RECLAIMED;
-import static io.faultline.config.diagnosis.Gauge.REFAULTS;
-import static io.faultline.config.diagnosis.Gauge.SHMEM;
-import static io.faultline.config.diagnosis.Gauge.SWAP_IN;
-import static io.faultline.config.diagnosis.Gauge.SWAP_LIMIT;
-import static io.faultline.config.diagnosis.Gauge.SWAP_OUT;
-import static io.faultline.config.diagnosis.Gauge.SWAP_TOTAL;
-import static io.faultline.config.diagnosis.Gauge.SWAP_USED;
-import static io.faultline.config.diagnosis.Gauge.TOTAL;
-import static io.faultline.config.diagnosis.Gauge.USED;
-import static io.faultline.config.diagnosis.Gauge.ZRAM;
+import static io.faultline.config.Gauge.ANONYMOUS;
+import static io.faultline.config.Gauge.AVAILABLE;
+import static io.faultline.config.Gauge.CACHE;
+import static io.faultline.config.Gauge.FREE;
+import static io.faultline.config.Gauge.HIGH;
+import static io.faultline.config.Gauge.IO_WAIT;
+import static io.faultline.config.Gauge.LIMIT;
+import static io.faultline.config.Gauge.MAJOR_FAULTS;
+import static io.faultline.config.Gauge.PRESSURE_FULL;
+import static io.faultline.config.Gauge.PRESSURE_SOME;
+import static io.faultline.config.Gauge.READS;
+import static io.faultline.config.Gauge.RECLAIMED;
+import static io.faultline.config.Gauge.REFAULTS;
+import static io.faultline.config.Gauge.SHMEM;
+import static io.faultline.config.Gauge.SWAP_IN;
+import static io.faultline.config.Gauge.SWAP_LIMIT;
+import static io.faultline.config.Gauge.SWAP_OUT;
+import static io.faultline.config.Gauge.SWAP_TOTAL;
+import static io.faultline.config.Gauge.SWAP_USED;
+import static io.faultline.config.Gauge.TOTAL;
+import static io.faultline.config.Gauge.USED;
+import static io.faultline.config.Gauge.ZRAM;
 
+import io.faultline.config.Gauge;
+import io.faultline.config.Reading;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalDouble;
@@ -44,19 +47,21 @@ import java.util.stream.Stream;
  */
 final class WorstMoment {
   /** The figures that stay the same from one moment to the next. */
-  static final Set<Gauge> SETTINGS = Set.of(TOTAL, SWAP_TOTAL, LIMIT, HIGH, SWAP_LIMIT);
+  static final Set<Gauge> SETTINGS =
+      Collections.unmodifiableSet(EnumSet.of(TOTAL, SWAP_TOTAL, LIMIT, HIGH, SWAP_LIMIT));
 
   static final Set<Gauge> ACTIVITY =
-      Set.of(
-          SWAP_IN,
-          SWAP_OUT,
-          REFAULTS,
-          READS,
-          RECLAIMED,
-          MAJOR_FAULTS,
-          IO_WAIT,
-          PRESSURE_SOME,
-          PRESSURE_FULL);
+      Collections.unmodifiableSet(
+          EnumSet.of(
+              SWAP_IN,
+              SWAP_OUT,
+              REFAULTS,
+              READS,
+              RECLAIMED,
+              MAJOR_FAULTS,
+              IO_WAIT,
+              PRESSURE_SOME,
+              PRESSURE_FULL));
 
   /** A rate is sustained if it is the median of so many consecutive rows. */
   private static final int ROWS = 5;

@@ -1,15 +1,15 @@
 package io.faultline.config.log;
 
-import static io.faultline.config.diagnosis.Gauge.KERNEL;
-import static io.faultline.config.diagnosis.Gauge.LIMIT;
-import static io.faultline.config.diagnosis.Gauge.SHMEM;
-import static io.faultline.config.diagnosis.Gauge.SWAP_LIMIT;
-import static io.faultline.config.diagnosis.Gauge.SWAP_USED;
-import static io.faultline.config.diagnosis.Gauge.USED;
+import static io.faultline.config.Gauge.KERNEL;
+import static io.faultline.config.Gauge.LIMIT;
+import static io.faultline.config.Gauge.SHMEM;
+import static io.faultline.config.Gauge.SWAP_LIMIT;
+import static io.faultline.config.Gauge.SWAP_USED;
+import static io.faultline.config.Gauge.USED;
 
-import io.faultline.config.diagnosis.Gauge;
+import io.faultline.config.Gauge;
+import io.faultline.config.Reading;
 import io.faultline.config.diagnosis.MemoryFields;
-import io.faultline.config.diagnosis.Reading;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

@@ -1,16 +1,16 @@
 package io.faultline.config.log;
 
-import static io.faultline.config.diagnosis.Gauge.AVAILABLE;
-import static io.faultline.config.diagnosis.Gauge.PRESSURE_FULL;
-import static io.faultline.config.diagnosis.Gauge.SWAP_TOTAL;
-import static io.faultline.config.diagnosis.Gauge.SWAP_USED;
-import static io.faultline.config.diagnosis.Gauge.TOTAL;
-import static io.faultline.config.diagnosis.Gauge.USED;
+import static io.faultline.config.Gauge.AVAILABLE;
+import static io.faultline.config.Gauge.PRESSURE_FULL;
+import static io.faultline.config.Gauge.SWAP_TOTAL;
+import static io.faultline.config.Gauge.SWAP_USED;
+import static io.faultline.config.Gauge.TOTAL;
+import static io.faultline.config.Gauge.USED;
 
+import io.faultline.config.Occupant;
+import io.faultline.config.Reading;
 import io.faultline.config.diagnosis.KillReport;
 import io.faultline.config.diagnosis.KillReport.By;
-import io.faultline.config.diagnosis.Occupant;
-import io.faultline.config.diagnosis.Reading;
 import io.faultline.config.diagnosis.Wording;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package io.faultline.config.log;
 
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -28,8 +28,8 @@ final class LineOrder {
   /** In a cut or filtered log, each program may have one more step back than forward. */
   private static final int TOLERANCE = 1;
 
-  private final Map<List<Pattern>, Integer> lastSteps = new HashMap<>();
-  private final Map<List<Pattern>, Integer> progress = new HashMap<>();
+  private final Map<List<Pattern>, Integer> lastSteps = new LinkedHashMap<>();
+  private final Map<List<Pattern>, Integer> progress = new LinkedHashMap<>();
 
   private static List<Pattern> steps(String... starts) {
     return Stream.of(starts).map(Pattern::compile).toList();

@@ -6,7 +6,6 @@ import io.faultline.config.diagnosis.KillReport;
 import java.math.BigDecimal;
 import java.time.DateTimeException;
 import java.time.Instant;
-import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.MonthDay;
@@ -181,12 +180,7 @@ record LogLine(String stamp, String program, String message) {
       }
       MonthDay day =
           MonthDay.of(MONTHS.indexOf(date.group(1)) + 1, Integer.parseInt(date.group(2)));
-      // syslog prints no year, so the date is the last such day
-      LocalDate tomorrow = LocalDate.now(ZoneOffset.UTC).plusDays(1);
-      int year =
-          date.group(4) != null
-              ? Integer.parseInt(date.group(4))
-              : tomorrow.getYear() - (day.isAfter(MonthDay.from(tomorrow)) ? 1 : 0);
+      int year = date.group(4) == null ? KillReport.Time.NO_YEAR : Integer.parseInt(date.group(4));
       return Optional.of(day.atYear(year).atTime(LocalTime.parse(date.group(3))));
     } catch (DateTimeException inAnotherLanguage) {
       return Optional.empty();

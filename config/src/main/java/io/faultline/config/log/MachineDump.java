@@ -1,21 +1,21 @@
 package io.faultline.config.log;
 
-import static io.faultline.config.diagnosis.Gauge.ANONYMOUS;
-import static io.faultline.config.diagnosis.Gauge.CACHE;
-import static io.faultline.config.diagnosis.Gauge.DIRTY;
-import static io.faultline.config.diagnosis.Gauge.FREE;
-import static io.faultline.config.diagnosis.Gauge.HUGETLB;
-import static io.faultline.config.diagnosis.Gauge.KERNEL;
-import static io.faultline.config.diagnosis.Gauge.SHMEM;
-import static io.faultline.config.diagnosis.Gauge.SWAP_TOTAL;
-import static io.faultline.config.diagnosis.Gauge.SWAP_USED;
-import static io.faultline.config.diagnosis.Gauge.TOTAL;
-import static io.faultline.config.diagnosis.Gauge.UNEVICTABLE;
-import static io.faultline.config.diagnosis.Gauge.USED;
-import static io.faultline.config.diagnosis.Gauge.ZRAM;
+import static io.faultline.config.Gauge.ANONYMOUS;
+import static io.faultline.config.Gauge.CACHE;
+import static io.faultline.config.Gauge.DIRTY;
+import static io.faultline.config.Gauge.FREE;
+import static io.faultline.config.Gauge.HUGETLB;
+import static io.faultline.config.Gauge.KERNEL;
+import static io.faultline.config.Gauge.SHMEM;
+import static io.faultline.config.Gauge.SWAP_TOTAL;
+import static io.faultline.config.Gauge.SWAP_USED;
+import static io.faultline.config.Gauge.TOTAL;
+import static io.faultline.config.Gauge.UNEVICTABLE;
+import static io.faultline.config.Gauge.USED;
+import static io.faultline.config.Gauge.ZRAM;
 
-import io.faultline.config.diagnosis.Gauge;
-import io.faultline.config.diagnosis.Reading;
+import io.faultline.config.Gauge;
+import io.faultline.config.Reading;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

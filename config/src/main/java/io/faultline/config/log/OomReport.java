@@ -1,8 +1,8 @@
 package io.faultline.config.log;
 
+import io.faultline.config.Occupant;
+import io.faultline.config.Reading;
 import io.faultline.config.diagnosis.KillReport;
-import io.faultline.config.diagnosis.Occupant;
-import io.faultline.config.diagnosis.Reading;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

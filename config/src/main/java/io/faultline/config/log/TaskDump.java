@@ -1,6 +1,6 @@
 package io.faultline.config.log;
 
-import io.faultline.config.diagnosis.Occupant;
+import io.faultline.config.Occupant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

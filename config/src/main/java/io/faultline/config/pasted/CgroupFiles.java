@@ -1,10 +1,10 @@
 package io.faultline.config.pasted;
 
-import io.faultline.config.diagnosis.Gauge;
+import io.faultline.config.Gauge;
+import io.faultline.config.Reading;
 import io.faultline.config.diagnosis.KillReport;
 import io.faultline.config.diagnosis.MemoryFields;
 import io.faultline.config.diagnosis.NamedNumbers;
-import io.faultline.config.diagnosis.Reading;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
@@ -35,7 +35,7 @@ final class CgroupFiles {
       new ShownLine.Kind("(.*/)?memory\\.stat", CounterSamples.ROW, "anon ");
   private static final Pattern TELLING =
       Pattern.compile("(anon|cache|total_rss|low|oom|oom_kill_disable)\\s");
-  private static final Set<Gauge> LIMITS = Set.of(Gauge.LIMIT, Gauge.HIGH, Gauge.SWAP_LIMIT);
+  private static final List<Gauge> LIMITS = List.of(Gauge.LIMIT, Gauge.HIGH, Gauge.SWAP_LIMIT);
 
   /** In cgroup v1, a limit that is not set is a number near 2^63. */
   private static final double UNLIMITED = 0x1p56;

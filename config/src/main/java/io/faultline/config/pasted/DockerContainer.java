@@ -1,9 +1,9 @@
 package io.faultline.config.pasted;
 
-import io.faultline.config.diagnosis.Gauge;
+import io.faultline.config.Gauge;
+import io.faultline.config.Reading;
 import io.faultline.config.diagnosis.KillReport;
 import io.faultline.config.diagnosis.KillReport.By;
-import io.faultline.config.diagnosis.Reading;
 import io.faultline.config.pasted.PastedFacts.Fact;
 import io.faultline.config.pasted.PastedFacts.Rank;
 import java.util.List;

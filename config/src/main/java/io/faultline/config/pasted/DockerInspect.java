@@ -16,14 +16,6 @@ final class DockerInspect implements ContainerText.Format {
       Pattern.compile("\"(OOMKilled|HostConfig|MemorySwap)\" ?:");
   private static final Pattern JSON = Pattern.compile("[\\[\\]{},. ]*+(\".*)?");
   private static final Pattern FIELD = Pattern.compile("\"([\\w.]++)\" ?: *+\"?([\\w/.-]++)");
-  private static final Map<String, String> KEYS =
-      Map.of(
-          "Id", DockerContainer.ID,
-          "Memory", DockerContainer.LIMIT,
-          "MemorySwap", DockerContainer.WITH_SWAP,
-          "MemoryReservation", DockerContainer.RESERVATION,
-          "OomScoreAdj", DockerContainer.OOM_SCORE_ADJ,
-          "OOMKilled", DockerContainer.KILLED);
 
   @Override
   public boolean recognizes(PastedLine line) {
@@ -54,7 +46,7 @@ final class DockerInspect implements ContainerText.Format {
     for (PastedLine line : block) {
       for (Matcher field = FIELD.matcher(line.indented()); field.find(); ) {
         String key = field.group(1);
-        if (KEYS.containsKey(key) && fields.containsKey(key)) {
+        if (!keyOf(key).isEmpty() && fields.containsKey(key)) {
           add(fields, facts);
           fields.clear();
         }
@@ -73,10 +65,23 @@ final class DockerInspect implements ContainerText.Format {
         new DockerContainer(name == null ? DockerContainer.KIND : name.value(), facts);
     fields.forEach(
         (field, fact) -> {
-          String key = KEYS.get(field);
-          if (key != null && !fact.value().matches("false|null")) {
+          String key = keyOf(field);
+          if (!key.isEmpty() && !fact.value().matches("false|null")) {
             container.set(key, fact.value(), fact.line(), fact.rank());
           }
         });
+  }
+
+  /** Empty for a field that sets nothing. */
+  private static String keyOf(String field) {
+    return switch (field) {
+      case "Id" -> DockerContainer.ID;
+      case "Memory" -> DockerContainer.LIMIT;
+      case "MemorySwap" -> DockerContainer.WITH_SWAP;
+      case "MemoryReservation" -> DockerContainer.RESERVATION;
+      case "OomScoreAdj" -> DockerContainer.OOM_SCORE_ADJ;
+      case "OOMKilled" -> DockerContainer.KILLED;
+      default -> "";
+    };
   }
 }

@@ -2,9 +2,9 @@ package io.faultline.config.pasted;
 
 import static io.faultline.config.pasted.Tables.KIB;
 
-import io.faultline.config.diagnosis.Gauge;
+import io.faultline.config.Gauge;
+import io.faultline.config.Reading;
 import io.faultline.config.diagnosis.NamedNumbers;
-import io.faultline.config.diagnosis.Reading;
 import io.faultline.config.pasted.PastedFacts.Rank;
 import java.util.LinkedHashSet;
 import java.util.List;

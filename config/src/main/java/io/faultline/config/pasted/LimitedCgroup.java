@@ -1,9 +1,9 @@
 package io.faultline.config.pasted;
 
+import io.faultline.config.Gauge;
 import io.faultline.config.KubeletSpec;
 import io.faultline.config.PastedNames;
-import io.faultline.config.diagnosis.Gauge;
-import io.faultline.config.diagnosis.Reading;
+import io.faultline.config.Reading;
 import io.faultline.config.pasted.PastedUnits.Leaf;
 import java.util.List;
 import java.util.Map;

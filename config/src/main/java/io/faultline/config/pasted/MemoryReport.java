@@ -1,7 +1,7 @@
 package io.faultline.config.pasted;
 
-import io.faultline.config.diagnosis.Gauge;
-import io.faultline.config.diagnosis.Reading;
+import io.faultline.config.Gauge;
+import io.faultline.config.Reading;
 import io.faultline.config.pasted.PastedFacts.Rank;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.faultline.config.pasted;
 
+import io.faultline.config.Gauge;
+import io.faultline.config.Reading;
 import io.faultline.config.diagnosis.Diagnosis;
-import io.faultline.config.diagnosis.Gauge;
-import io.faultline.config.diagnosis.Reading;
 import io.faultline.config.diagnosis.State;
 import java.util.stream.Stream;
 

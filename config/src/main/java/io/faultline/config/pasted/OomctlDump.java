@@ -1,12 +1,12 @@
 package io.faultline.config.pasted;
 
-import static io.faultline.config.diagnosis.Gauge.PRESSURE_FULL;
-import static io.faultline.config.diagnosis.Gauge.SWAP_TOTAL;
-import static io.faultline.config.diagnosis.Gauge.SWAP_USED;
-import static io.faultline.config.diagnosis.Gauge.TOTAL;
-import static io.faultline.config.diagnosis.Gauge.USED;
+import static io.faultline.config.Gauge.PRESSURE_FULL;
+import static io.faultline.config.Gauge.SWAP_TOTAL;
+import static io.faultline.config.Gauge.SWAP_USED;
+import static io.faultline.config.Gauge.TOTAL;
+import static io.faultline.config.Gauge.USED;
 
-import io.faultline.config.diagnosis.Reading;
+import io.faultline.config.Reading;
 import io.faultline.config.diagnosis.Signs;
 import java.util.List;
 import java.util.regex.Matcher;

@@ -1,7 +1,7 @@
 package io.faultline.config.pasted;
 
 import io.faultline.config.ConfigError;
-import io.faultline.config.diagnosis.Gauge;
+import io.faultline.config.Gauge;
 import io.faultline.config.diagnosis.KillReport;
 import io.faultline.config.host.HostFiles;
 import io.faultline.config.log.KillLog;

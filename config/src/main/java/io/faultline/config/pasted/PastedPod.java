@@ -104,15 +104,13 @@ final class PastedPod {
   /** Only the built-in classes have a known priority. */
   void priorityClass(Fact className, PastedFacts facts) {
     if (priority.isEmpty()) {
-      Map<String, Integer> known =
-          Map.of(
-              "system-node-critical",
-              PodSpec.NODE_CRITICAL,
-              "system-cluster-critical",
-              CLUSTER_CRITICAL);
-      priority =
-          Optional.ofNullable(known.get(className.value()))
-              .map(value -> new Fact(value.toString(), className.line(), className.rank()));
+      Optional<Integer> known =
+          switch (className.value()) {
+            case "system-node-critical" -> Optional.of(PodSpec.NODE_CRITICAL);
+            case "system-cluster-critical" -> Optional.of(CLUSTER_CRITICAL);
+            default -> Optional.empty();
+          };
+      priority = known.map(value -> new Fact(value.toString(), className.line(), className.rank()));
     }
     if (priority.isEmpty()) {
       facts.skip(className.line(), "priorityClassName");

@@ -193,14 +193,11 @@ final class PastedUnits {
   private void addContainer(DockerContainer container) {
     String subject = container.subject();
     addGroup(subject, container.name(), subject);
-    Map.of(
-            "MemoryMax",
-            container.size(DockerContainer.LIMIT),
-            "MemoryLow",
-            container.size(DockerContainer.RESERVATION),
-            "MemorySwapMax",
-            container.swapLimit())
-        .forEach((key, value) -> value.ifPresent(fact -> putSize(subject, key, fact)));
+    container.size(DockerContainer.LIMIT).ifPresent(fact -> putSize(subject, "MemoryMax", fact));
+    container
+        .size(DockerContainer.RESERVATION)
+        .ifPresent(fact -> putSize(subject, "MemoryLow", fact));
+    container.swapLimit().ifPresent(fact -> putSize(subject, "MemorySwapMax", fact));
     addLeaf(subject, Optional.empty(), container.get(DockerContainer.OOM_SCORE_ADJ));
   }
 

@@ -2,8 +2,8 @@ package io.faultline.config.pasted;
 
 import static io.faultline.config.pasted.ContainerText.indentation;
 
-import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -110,7 +110,7 @@ final class PastedYaml implements ContainerText.Format {
 
   private static void readParts(YamlValue document, PastedFacts facts) {
     Map<List<String>, YamlValue> parts = new LinkedHashMap<>();
-    search(document, List.of(), parts, new HashSet<>());
+    search(document, List.of(), parts, new LinkedHashSet<>());
     if (parts.size() > 1 && document.at("resources").entries().isEmpty()) {
       parts.remove(List.<String>of());
     }

@@ -1,10 +1,9 @@
 package io.faultline.config.pasted;
 
-import io.faultline.config.diagnosis.Occupant;
+import io.faultline.config.Occupant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.regex.Pattern;
 
 /** Reads the processes that top(1) and ps(1) list. Of repeated lists, the fullest one counts. */
@@ -22,9 +21,9 @@ final class ProcessTable {
       Pattern.compile(
           "\\b(?:\\p{L}{2,3} \\p{L}{3} [ \\d]\\d [\\d:]{8} \\d{4}|[A-Z][a-z]{2} [0-3]\\d)\\b");
 
-  private static final Set<String> COMMAND =
-      Set.of("COMMAND", "CMD", "ARGS", "EXE", "NAME", "BEFEHL", "COM.", "ORDEN");
-  private static final Set<String> RESIDENT = Set.of("RES", "RSS", "RSZ");
+  private static final List<String> COMMAND =
+      List.of("COMMAND", "CMD", "ARGS", "EXE", "NAME", "BEFEHL", "COM.", "ORDEN");
+  private static final List<String> RESIDENT = List.of("RES", "RSS", "RSZ");
 
   private final Map<Long, Occupant> current = new LinkedHashMap<>();
   private List<Occupant> fullest = List.of();
@@ -109,7 +108,7 @@ final class ProcessTable {
     return index < 0 ? "0" : cells.get(index);
   }
 
-  private static int index(List<String> columns, Set<String> names) {
+  private static int index(List<String> columns, List<String> names) {
     return names.stream().mapToInt(columns::lastIndexOf).max().orElse(-1);
   }
 

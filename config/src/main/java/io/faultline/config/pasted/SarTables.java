@@ -1,7 +1,7 @@
 package io.faultline.config.pasted;
 
+import io.faultline.config.Gauge;
 import io.faultline.config.Kernel;
-import io.faultline.config.diagnosis.Gauge;
 import io.faultline.config.diagnosis.NamedNumbers;
 import io.faultline.config.hocon.Quantity;
 import io.faultline.config.host.HostFiles;

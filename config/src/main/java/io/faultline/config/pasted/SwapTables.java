@@ -1,8 +1,8 @@
 package io.faultline.config.pasted;
 
 import io.faultline.config.ContentSpec;
+import io.faultline.config.Gauge;
 import io.faultline.config.ZswapSpec;
-import io.faultline.config.diagnosis.Gauge;
 import io.faultline.config.hocon.Quantity;
 import io.faultline.config.pasted.PastedFacts.Rank;
 import java.util.ArrayList;

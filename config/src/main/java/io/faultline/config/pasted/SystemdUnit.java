@@ -1,9 +1,9 @@
 package io.faultline.config.pasted;
 
-import io.faultline.config.diagnosis.Gauge;
+import io.faultline.config.Gauge;
+import io.faultline.config.Reading;
 import io.faultline.config.diagnosis.KillReport;
 import io.faultline.config.diagnosis.KillReport.By;
-import io.faultline.config.diagnosis.Reading;
 import io.faultline.config.pasted.PastedFacts.Fact;
 import io.faultline.config.pasted.PastedFacts.Rank;
 import java.util.Comparator;
@@ -24,22 +24,15 @@ record SystemdUnit(String name, PastedFacts facts) {
   /** The kind of the subjects whose keys alone give no reason to emulate a cgroup. */
   static final String STATE = "unit-state";
 
-  /** MemoryMax sorts after its former name, and so replaces it. */
-  private static final Map<String, Gauge> GAUGES =
-      new TreeMap<>(
-          Map.of(
-              "MemoryLimit",
-              Gauge.LIMIT,
-              "MemoryMax",
-              Gauge.LIMIT,
-              "MemoryHigh",
-              Gauge.HIGH,
-              "MemorySwapMax",
-              Gauge.SWAP_LIMIT,
-              "MemoryCurrent",
-              Gauge.USED,
-              "MemorySwapCurrent",
-              Gauge.SWAP_USED));
+  /** MemoryMax comes after its former name, and so replaces it. */
+  private static final List<Map.Entry<String, Gauge>> GAUGES =
+      List.of(
+          Map.entry("MemoryLimit", Gauge.LIMIT),
+          Map.entry("MemoryMax", Gauge.LIMIT),
+          Map.entry("MemoryHigh", Gauge.HIGH),
+          Map.entry("MemorySwapMax", Gauge.SWAP_LIMIT),
+          Map.entry("MemoryCurrent", Gauge.USED),
+          Map.entry("MemorySwapCurrent", Gauge.SWAP_USED));
 
   static List<SystemdUnit> all(PastedFacts facts) {
     return facts.names(SystemdFile.UNIT).stream()
@@ -104,13 +97,13 @@ record SystemdUnit(String name, PastedFacts facts) {
   private void addSigns() {
     Optional<Long> total = facts.latest(MemoryReport.MEMORY, MemoryReport.TOTAL).map(Fact::number);
     Map<Gauge, Double> values = new TreeMap<>();
-    GAUGES.forEach(
-        (key, gauge) ->
-            get(key)
-                .filter(fact -> total.isPresent() || !fact.value().endsWith("%"))
-                .map(fact -> bytes(key, fact, total.orElse(0L)))
-                .filter(bytes -> bytes < Long.MAX_VALUE)
-                .ifPresent(bytes -> values.put(gauge, bytes.doubleValue())));
+    for (Map.Entry<String, Gauge> gauge : GAUGES) {
+      get(gauge.getKey())
+          .filter(fact -> total.isPresent() || !fact.value().endsWith("%"))
+          .map(fact -> bytes(gauge.getKey(), fact, total.orElse(0L)))
+          .filter(bytes -> bytes < Long.MAX_VALUE)
+          .ifPresent(bytes -> values.put(gauge.getValue(), bytes.doubleValue()));
+    }
     List<Reading> readings =
         values.isEmpty()
             ? List.of()

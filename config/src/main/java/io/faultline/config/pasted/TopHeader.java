@@ -1,6 +1,6 @@
 package io.faultline.config.pasted;
 
-import io.faultline.config.diagnosis.Gauge;
+import io.faultline.config.Gauge;
 import io.faultline.config.diagnosis.NamedNumbers;
 import io.faultline.config.pasted.PastedFacts.Rank;
 import java.util.List;

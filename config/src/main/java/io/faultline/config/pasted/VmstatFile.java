@@ -1,8 +1,8 @@
 package io.faultline.config.pasted;
 
-import io.faultline.config.diagnosis.Gauge;
+import io.faultline.config.Gauge;
+import io.faultline.config.Reading;
 import io.faultline.config.diagnosis.NamedNumbers;
-import io.faultline.config.diagnosis.Reading;
 import io.faultline.config.hocon.Quantity;
 import java.util.ArrayList;
 import java.util.List;

@@ -4,7 +4,6 @@ import io.faultline.config.ConfigError;
 import io.faultline.config.pasted.PastedFacts.Fact;
 import io.faultline.config.pasted.PastedFacts.Rank;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -51,7 +50,7 @@ final class YamlValue {
    * @throws ConfigError if it has a syntax error
    */
   static List<YamlValue> documents(List<PastedLine> lines) {
-    YamlValue file = new YamlValue(null, lines, new HashMap<>());
+    YamlValue file = new YamlValue(null, lines, new LinkedHashMap<>());
     String text = lines.stream().map(PastedLine::indented).collect(Collectors.joining("\n"));
     // JSON may be indented with tabs, which YAML forbids.
     String yaml = text.startsWith("{") ? text.replace('\t', ' ') : text;

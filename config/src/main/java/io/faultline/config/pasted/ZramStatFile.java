@@ -1,6 +1,6 @@
 package io.faultline.config.pasted;
 
-import io.faultline.config.diagnosis.Gauge;
+import io.faultline.config.Gauge;
 import io.faultline.config.hocon.Quantity;
 import java.util.List;
 import java.util.stream.IntStream;

@@ -1,8 +1,8 @@
 package io.faultline.lab.advise;
 
+import io.faultline.config.Gauge;
+import io.faultline.config.Reading;
 import io.faultline.config.Sizes;
-import io.faultline.config.diagnosis.Gauge;
-import io.faultline.config.diagnosis.Reading;
 import io.faultline.config.hocon.Quantity;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.faultline.lab.advise;
 
 import io.faultline.config.ExperimentReader;
+import io.faultline.config.Gauge;
 import io.faultline.config.diagnosis.Diagnosis;
-import io.faultline.config.diagnosis.Gauge;
 import io.faultline.config.diagnosis.State;
 import io.faultline.config.pasted.AssumedWorkloads;
 import io.faultline.config.pasted.PastedMachine;

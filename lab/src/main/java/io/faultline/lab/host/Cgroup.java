@@ -3,9 +3,9 @@ package io.faultline.lab.host;
 import static io.faultline.config.host.Setting.inferred;
 import static io.faultline.config.host.Setting.measured;
 
-import io.faultline.config.diagnosis.Gauge;
+import io.faultline.config.Gauge;
+import io.faultline.config.Reading;
 import io.faultline.config.diagnosis.MemoryFields;
-import io.faultline.config.diagnosis.Reading;
 import io.faultline.config.host.Setting;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.faultline.lab.host;
 
 import io.faultline.config.ConfigError;
-import io.faultline.config.diagnosis.Occupant;
+import io.faultline.config.Occupant;
 import io.faultline.config.host.Setting;
 import java.util.Collection;
 import java.util.Comparator;

@@ -1,8 +1,8 @@
 package io.faultline.lab.host;
 
-import io.faultline.config.diagnosis.Gauge;
+import io.faultline.config.Gauge;
+import io.faultline.config.Reading;
 import io.faultline.config.diagnosis.MemoryFields;
-import io.faultline.config.diagnosis.Reading;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;

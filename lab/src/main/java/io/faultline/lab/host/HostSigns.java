@@ -1,10 +1,10 @@
 package io.faultline.lab.host;
 
 import io.faultline.config.ExperimentReader;
+import io.faultline.config.Gauge;
 import io.faultline.config.Observed;
-import io.faultline.config.diagnosis.Gauge;
-import io.faultline.config.diagnosis.Occupant;
-import io.faultline.config.diagnosis.Reading;
+import io.faultline.config.Occupant;
+import io.faultline.config.Reading;
 import io.faultline.config.diagnosis.Signs;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package io.faultline.lab.host;
 
-import io.faultline.config.diagnosis.Reading;
+import io.faultline.config.Reading;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;

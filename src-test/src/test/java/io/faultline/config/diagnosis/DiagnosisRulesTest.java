@@ -2,6 +2,9 @@ package io.faultline.config.diagnosis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.faultline.config.Gauge;
+import io.faultline.config.Occupant;
+import io.faultline.config.Reading;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;

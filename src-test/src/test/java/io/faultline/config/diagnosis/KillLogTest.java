@@ -49,6 +49,38 @@ class KillLogTest {
     return EvidenceFiles.diagnose(directory, text);
   }
 
+  private static String stamped(String stamp, String victim, int pid) {
+    return GLOBAL
+        .replace("process 20 (mysqld)", "process " + pid + " (" + victim + ")")
+        .lines()
+        .map(line -> stamp + " host kernel: " + line + "\n")
+        .collect(Collectors.joining());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"Dec 30, Jan  2", "Jan 10, Oct 20", "Oct 20, Jul 10", "Feb 28, Feb 29"})
+  void aLogWithoutYearsRunsForward(String first, String second) throws IOException {
+    Diagnosis found =
+        diagnose(stamped(first + " 10:00:00", "old", 7) + stamped(second + " 09:00:00", "new", 8));
+
+    assertThat(found.kill().orElseThrow().victim()).isEqualTo("new");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "Dec 30 10:00:00, Jan  2 09:00:00",
+    "2025-12-30T10:00:00+00:00, Jan  2 09:00:00",
+    "Dec 30 10:00:00, 2026-01-02T09:00:00+00:00"
+  })
+  void logsWithoutYearsAreCloseToTheOthers(String first, String second) throws IOException {
+    Path older = Files.writeString(directory.resolve("a"), stamped(first, "old", 7));
+    Path newer = Files.writeString(directory.resolve("b"), stamped(second, "new", 8));
+
+    for (List<Path> files : List.of(List.of(older, newer), List.of(newer, older))) {
+      assertThat(EvidenceFiles.diagnose(files).kill().orElseThrow().victim()).isEqualTo("new");
+    }
+  }
+
   @ParameterizedTest
   @ValueSource(
       strings = {

@@ -7,7 +7,7 @@ import com.typesafe.config.ConfigFactory;
 import io.faultline.config.ConfigError;
 import io.faultline.config.ExperimentReader;
 import io.faultline.config.PastedNames;
-import io.faultline.config.diagnosis.Reading;
+import io.faultline.config.Reading;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package io.faultline.config.pasted;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.faultline.config.diagnosis.Occupant;
+import io.faultline.config.Occupant;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

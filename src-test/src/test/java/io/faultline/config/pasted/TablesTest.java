@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
 import io.faultline.config.ConfigError;
-import io.faultline.config.diagnosis.Gauge;
+import io.faultline.config.Gauge;
+import io.faultline.config.Occupant;
+import io.faultline.config.Reading;
 import io.faultline.config.diagnosis.KillReport;
-import io.faultline.config.diagnosis.Occupant;
-import io.faultline.config.diagnosis.Reading;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -3,8 +3,8 @@ package io.faultline.lab.host;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.config.ExperimentReader;
+import io.faultline.config.Gauge;
 import io.faultline.config.diagnosis.Diagnosis;
-import io.faultline.config.diagnosis.Gauge;
 import io.faultline.config.diagnosis.Signs;
 import io.faultline.config.diagnosis.State;
 import java.io.IOException;

@@ -1,4 +1,4 @@
-package io.faultline.config.diagnosis;
+package io.faultline.config;
 
 /** A figure of a machine or of a cgroup. Sizes are in bytes. A limit that is not set is absent. */
 public enum Gauge {

@@ -1,4 +1,4 @@
-package io.faultline.config.diagnosis;
+package io.faultline.config;
 
 import java.util.Collections;
 import java.util.Map;
@@ -33,10 +33,15 @@ public record Reading(String cgroup, Map<Gauge, Double> values) {
 
   /** The available memory of a machine. Without MemAvailable, it follows from the other sizes. */
   public OptionalDouble available() {
-    Figures figures = new Figures(this);
-    return Double.isNaN(figures.availableShare())
-        ? get(Gauge.AVAILABLE)
-        : OptionalDouble.of(figures.available());
+    if (values.containsKey(Gauge.AVAILABLE) || !values.containsKey(Gauge.TOTAL)) {
+      return get(Gauge.AVAILABLE);
+    } else if (values.containsKey(Gauge.USED)) {
+      return OptionalDouble.of(
+          Math.max(0, get(Gauge.TOTAL).orElseThrow() - get(Gauge.USED).orElseThrow()));
+    }
+    return get(Gauge.FREE).isPresent() && get(Gauge.CACHE).isPresent()
+        ? OptionalDouble.of(get(Gauge.FREE).orElseThrow() + get(Gauge.CACHE).orElseThrow())
+        : OptionalDouble.empty();
   }
 
   public OptionalDouble get(Gauge gauge) {

@@ -1,4 +1,4 @@
-package io.faultline.config.diagnosis;
+package io.faultline.config;
 
 /**
  * A process and the memory that it holds.
