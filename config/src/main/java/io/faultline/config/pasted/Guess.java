@@ -36,6 +36,12 @@ public record Guess(
     return Math.min(bytes, Math.max(0x1p34, bytes / 4));
   }
 
+  /** How well the pages compress, as a clause. */
+  public String contents() {
+    return "zstd compresses %s %% of the pages, by %s to 1"
+        .formatted(Math.round(100 * (1 - incompressible)), compressionRatio);
+  }
+
   /** The access pattern as a clause. */
   public String accesses() {
     return "%s %% of the %s go to %s %% of the pages"

@@ -46,8 +46,7 @@ final class PlainWorkload {
         settings.invent(process + ".vmas.heap.incompressible", guess.incompressible());
       }
     }
-    return "zstd compresses %s %% of the pages, by %s to 1"
-        .formatted(Math.round(100 * (1 - guess.incompressible())), guess.compressionRatio());
+    return guess.contents();
   }
 
   boolean has(String process) {

@@ -78,7 +78,7 @@ public record Advice(
   }
 
   /** The same advice after a diagnosis. */
-  Advice after(Diagnosis found, @Nullable RangeAnswer answer) {
+  Advice after(Diagnosis found) {
     return new Advice(
         verdict,
         verification,
@@ -89,6 +89,21 @@ public record Advice(
         evidence,
         scenario,
         new DiagnosisText(found),
+        ranges);
+  }
+
+  /** The same advice with ranges instead of times. */
+  Advice answered(RangeAnswer answer) {
+    return new Advice(
+        verdict,
+        verification,
+        premises,
+        selfCheck,
+        headroom,
+        adviceLoad,
+        evidence,
+        scenario,
+        diagnosis,
         answer);
   }
 

@@ -217,7 +217,7 @@ public final class Consultation {
             : subject
                 .noting("The snapshot has only one sample, so the emulation cannot be checked.")
                 .premises();
-    State state = Diagnosis.of(HostSigns.of(subject.reader())).state();
+    State state = diagnosis().state();
     boolean calm = isCalm(state, check, now);
     if (calm && state.isTrouble()) {
       return new Advice(
@@ -244,6 +244,14 @@ public final class Consultation {
           seeds);
     }
     return headroom(now, premises, check, runner, follower);
+  }
+
+  private Diagnosis diagnosis() {
+    return Diagnosis.of(HostSigns.of(subject.reader()));
+  }
+
+  private boolean hasInferredWorkload() {
+    return subject.observed().isPresent() && new Footprint(stated).tracedPages() == 0;
   }
 
   /** Whether the emulation can be trusted, and leaves no setting anything to gain. */
@@ -327,6 +335,9 @@ public final class Consultation {
                   .verdict()
               : verdict(trials, units, bound, checked);
       Advice advice = examined.with(verdict, null);
+      if (hasInferredWorkload() && goal.kind() != Goal.Kind.SMALL) {
+        return new SnapshotRange(subject, diagnosis(), trials, runner).of(advice);
+      }
       // With another goal, the user has asked another question.
       return !scenario.isEmpty() && aim.isOwnGoal(goal, scenario)
           ? advice.answering(DirectAnswer.to(Presets.description(scenario), verdict, trials))

@@ -54,6 +54,13 @@ record Contrast(Trials trials, List<Experience> before, List<Experience> after) 
         : Optional.empty();
   }
 
+  /** The relative change of the wait time of the processes that count. */
+  double waitChange() {
+    return (1 + waited(after, Experience.Wait::nanos))
+            / (1 + waited(before, Experience.Wait::nanos))
+        - 1;
+  }
+
   /** The change of each process that is never killed, the largest gain first. */
   List<Verdict.Effect> effects() {
     List<String> killed = killed(Stream.concat(before.stream(), after.stream()).toList());

@@ -40,15 +40,7 @@ record Prescription(
       Contrast contrast = Contrast.of(suspect.baseline(), Map.of(), best, seeds);
       boolean timed = !best.isEmpty() && !symptom.needsRoom() && contrast.isTimed();
       contrasts.add(contrast);
-      results.add(
-          new Emulated(
-              suspect.variant().description(),
-              Contrast.killed(contrast.before()),
-              Contrast.killed(contrast.after()),
-              timed ? contrast.overall().orElseThrow().change() : null,
-              timed
-                  ? waited(contrast, contrast.after()) / waited(contrast, contrast.before()) - 1
-                  : null));
+      results.add(Emulated.of(suspect.variant().description(), contrast, timed));
     }
     Contrast first = contrasts.get(0);
     Trials trials = first.trials();
@@ -114,13 +106,6 @@ record Prescription(
     int highest = limits.indexOf(Collections.max(limits));
     return new Prescription(
         Symptom.NONE, suspects, results, verdicts.get(highest), suspects.get(highest), limits);
-  }
-
-  private static double waited(Contrast contrast, List<Experience> runs) {
-    return 1
-        + runs.stream()
-            .mapToDouble(run -> run.waited(contrast.trials().goal.counts(), Experience.Wait::nanos))
-            .sum();
   }
 
   private static List<Verdict.Effect> effects(List<Contrast> contrasts) {

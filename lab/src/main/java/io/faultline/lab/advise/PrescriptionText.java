@@ -4,8 +4,6 @@ import io.faultline.config.Sizes;
 import io.faultline.config.diagnosis.Diagnosis;
 import io.faultline.config.diagnosis.State;
 import io.faultline.config.pasted.Symptom;
-import io.faultline.lab.advise.RangeAnswer.Emulated;
-import io.faultline.lab.advise.Verdict.Shift;
 import io.faultline.lab.compare.Scales;
 import java.util.ArrayList;
 import java.util.DoubleSummaryStatistics;
@@ -33,8 +31,7 @@ record PrescriptionText(Diagnosis diagnosis, Prescription found) {
   }
 
   private String all() {
-    return (found.suspects().size() == 2 ? "both" : "all " + found.suspects().size())
-        + " assumed workloads";
+    return RangeAnswer.all(found.results());
   }
 
   private String headline() {
@@ -69,16 +66,7 @@ record PrescriptionText(Diagnosis diagnosis, Prescription found) {
   }
 
   private List<String> speed() {
-    List<String> said = new ArrayList<>();
-    Shift waits = Prescription.range(found.results().stream().map(Emulated::waitChange));
-    if (waits != null) {
-      // The range is widened to whole tens, because more digits would claim too much.
-      long least = Math.min(9, (long) Math.floor(-10 * waits.high()));
-      long most = Math.max(least + 1, (long) Math.ceil(-10 * waits.low()));
-      said.add(
-          "This helps %s. Their wait time falls by %s to %s %%."
-              .formatted(all(), 10 * least, 10 * most));
-    }
+    List<String> said = new ArrayList<>(RangeAnswer.gain(found.results()));
     if (!found.verdict().slower().isEmpty()) {
       said.add(
           "Slower in at least one of them: " + String.join(", ", found.verdict().slower()) + ".");

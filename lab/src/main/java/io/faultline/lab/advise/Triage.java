@@ -104,7 +104,7 @@ public final class Triage {
             found ->
                 found.state().isTrouble()
                     || (found.state() == State.HEALTHY && advice.headroom() != null))
-        .map(found -> advice.after(found, null))
+        .map(advice::after)
         .orElse(advice);
   }
 
@@ -135,7 +135,8 @@ public final class Triage {
     Subject example = placed(prescription.get().example().variant().reader());
     consultation = new Consultation(example, "", pursued, scale);
     return advice(prescription.get().verdict(), Evidence.of(consultation.stated).withSeeds(seeds))
-        .after(found, new PrescriptionText(found, prescription.get()).answer());
+        .after(found)
+        .answered(new PrescriptionText(found, prescription.get()).answer());
   }
 
   /** Why a symptom is not emulated; empty if there is none, or if the cause is not known. */
@@ -186,7 +187,8 @@ public final class Triage {
             found.machine().get(Gauge.PRESSURE_FULL).orElse(0),
             0);
     return advice(unchanged, Evidence.OF_DIAGNOSIS)
-        .after(found, RangeAnswer.withoutEmulation(headline, findings));
+        .after(found)
+        .answered(RangeAnswer.withoutEmulation(headline, findings));
   }
 
   private static String headlineWithoutTrouble(Diagnosis found) {

@@ -70,8 +70,13 @@ record VerdictText(Verdict verdict, List<String> alreadySaid) {
 
   /** What the recommendation does to kills and waits. */
   List<String> consequences() {
+    return isForSpeed() ? kills() : new WaitText(verdict).consequences();
+  }
+
+  /** What it does to kills alone. */
+  List<String> kills() {
     if (!isForSpeed()) {
-      return new WaitText(verdict).consequences();
+      return new WaitText(verdict).kills();
     }
     List<String> said = new ArrayList<>();
     if (!verdict.killedNow().isEmpty()) {
@@ -127,21 +132,27 @@ record VerdictText(Verdict verdict, List<String> alreadySaid) {
   /** The time of the whole workload; empty if that is not the goal, or if it has one process. */
   List<String> overall() {
     Shift overall = verdict.overall();
-    List<String> counted = verdict.goal().counted();
-    if (!counted.isEmpty()) {
-      String names = String.join(", ", counted);
-      return List.of(
-          overall == null
-              ? "The search was for the processes that wait for memory: " + names + "."
-              : "The processes that wait for memory ("
-                  + names
-                  + ") take "
-                  + shift(overall, TIME, "")
-                  + ".");
+    if (!verdict.goal().counted().isEmpty()) {
+      return subjects();
     }
     return overall != null && verdict.effects().size() > 1 && isForSpeed()
         ? List.of("Overall, the workload takes " + shift(overall, TIME, "") + ".")
         : List.of();
+  }
+
+  /** The processes whose time counts; empty if all do. */
+  List<String> subjects() {
+    List<String> counted = verdict.goal().counted();
+    String process = verdict.goal().process();
+    if (process != null) {
+      return List.of("The search was for " + process + ".");
+    }
+    return counted.isEmpty()
+        ? List.of()
+        : List.of(
+            "The search was for the processes that wait for memory: "
+                + String.join(", ", counted)
+                + ".");
   }
 
   List<String> slower() {

@@ -22,6 +22,16 @@ record WaitText(Verdict verdict) {
   List<String> consequences() {
     Outcome now = verdict.pressure().now();
     Outcome advised = verdict.pressure().advised();
+    List<String> said = kills();
+    if (advised.waitNanos() != null) {
+      said.addAll(waited(now, advised, !verdict.set().isEmpty() && now.waitNanos() != null));
+    }
+    return said;
+  }
+
+  List<String> kills() {
+    Outcome now = verdict.pressure().now();
+    Outcome advised = verdict.pressure().advised();
     boolean changes = !verdict.set().isEmpty();
     List<String> said = new ArrayList<>();
     if (changes && !advised.kills().isEmpty()) {
@@ -34,9 +44,6 @@ record WaitText(Verdict verdict) {
     }
     if (changes && advised.kills().isEmpty() && !now.kills().isEmpty()) {
       said.add("With the recommendation, every process completes.");
-    }
-    if (advised.waitNanos() != null) {
-      said.addAll(waited(now, advised, changes && now.waitNanos() != null));
     }
     return said;
   }
