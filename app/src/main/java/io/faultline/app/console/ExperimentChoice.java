@@ -49,7 +49,7 @@ public final class ExperimentChoice {
       arity = "0..*",
       paramLabel = "PASTED",
       description =
-          "Files that describe the machine: /proc/meminfo, the output of free, zramctl or swapon,"
+          "Files that describe the machine: /proc/meminfo, the output of free, vmstat or swapon, a log with a kill,"
               + " sysctls, zram-generator.conf, a systemd unit or a pod's YAML. They may come in"
               + " any order, with or without an experiment. See docs/reference/formats.md.")
   private List<String> more = new ArrayList<>();
