@@ -196,7 +196,7 @@ final class SystemdFile {
       facts.add(UNIT + " " + unit, key, value, line, rank);
     } else if (isKill(line) || key.equals(SystemdUnit.DELEGATE)) {
       new SystemdUnit(unit, facts).setState(key, value, line, rank);
-    } else {
+    } else if (!key.matches("Id|ControlGroup")) { // these name the unit
       facts.skip(line, key);
     }
   }

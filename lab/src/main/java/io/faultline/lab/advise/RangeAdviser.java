@@ -27,8 +27,10 @@ final class RangeAdviser {
   /** The memory that is short is scaled down to between 32 and 64 MiB. */
   private static final long LEAST_PAGES = 1 << 13;
 
-  /** An estimate for the progress line. */
-  private static final int USUAL_RUNS = 100;
+  /** Estimates for the progress line. */
+  private static final int RUNS_FOR_ROOM = 30;
+
+  private static final int RUNS_FOR_SPEED = 70;
 
   private final Diagnosis diagnosis;
   private final AssumedWorkloads workloads;
@@ -57,11 +59,12 @@ final class RangeAdviser {
   /** Empty unless at least two workloads show the symptom. */
   Optional<Prescription> advice(Runner runner, Follower follower, int seeds)
       throws InterruptedException {
+    int usual = workloads.symptom().needsRoom() ? RUNS_FOR_ROOM : RUNS_FOR_SPEED;
     try (StudyListener.Count count =
         follower.count(
             "runs",
-            USUAL_RUNS,
-            () -> Math.min(USUAL_RUNS - 1, runner.runsDone()),
+            usual,
+            () -> Math.min(usual - 1, runner.runsDone()),
             () -> " (the total is an estimate)")) {
       follower.reach(Stage.FIT);
       for (Symptom symptom : symptoms()) {

@@ -1,4 +1,5 @@
 package io.faultline.lab.advise;
+import io.faultline.config.Sizes;
 
 import io.faultline.config.DeviceSpec;
 import io.faultline.config.Experiment;
@@ -68,11 +69,11 @@ record SwapSize() implements Knob {
   @Override
   public void addTo(Steps steps, Experiment stated, Experiment advised, Host host) {
     boolean less = pages(advised) < pages(stated);
-    String add =
-        "add_swap_file "
-            + host.share(less ? pages(advised) : pages(advised) - pages(stated), advised);
+    long file = less ? pages(advised) : pages(advised) - pages(stated);
+    String add = "add_swap_file " + host.share(file, advised);
     steps.warn(
-        "The commands create a swap file below /var, which only the undo step deletes. The advice applies only if /var is on the same kind of drive as the emulated swap.");
+        "The commands create a swap file%s below /var, which only the undo step deletes. The advice applies only if /var is on the same kind of drive as the emulated swap."
+            .formatted(host.hasSizesOf(advised) ? " of " + Sizes.inWords(file) : ""));
     steps.add(Phase.CHECK, "need_same_encryption");
     steps.add(Phase.TRY, add);
     steps.add(Phase.PERSIST_SWAP_ON, add);
