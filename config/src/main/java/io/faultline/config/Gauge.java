@@ -53,5 +53,7 @@ public enum Gauge {
   IO_WAIT,
   /** Memory pressure as a share of the time, from 0 to 1. */
   PRESSURE_SOME,
-  PRESSURE_FULL
+  PRESSURE_FULL,
+  /** The higher of the means of "some" over the last one and five minutes. */
+  PRESSURE_EARLIER
 }

@@ -68,6 +68,11 @@ public final class WhyCommand implements Callable<Integer> {
   public Integer call() throws InterruptedException {
     List<Path> given = files.isEmpty() && hasInput() ? List.of(Pipes.STANDARD_INPUT) : files;
     Diagnosis diagnosis = given.isEmpty() ? ofThisMachine() : of(given);
+    if (given.isEmpty() && isRedirected()) {
+      diagnosis =
+          diagnosis.adding(
+              "Standard input was empty, so this describes the machine that Faultline runs on.");
+    }
     printing.print(diagnosis.json(), new DiagnosisText(diagnosis).document());
     if (Symptom.isTreatable(diagnosis)) {
       tell("to get settings and their commands, " + nextStep(given, diagnosis));
@@ -87,12 +92,19 @@ public final class WhyCommand implements Callable<Integer> {
         : "give the same files to 'faultline advise'";
   }
 
-  /** A terminal and /dev/null are character devices, and are not read. */
   private static boolean hasInput() {
     try {
+      return isRedirected() && Pipes.head(Pipes.STANDARD_INPUT, 1).length > 0;
+    } catch (IOException closed) {
+      return false;
+    }
+  }
+
+  /** A terminal and /dev/null are character devices, and are not read. */
+  private static boolean isRedirected() {
+    try {
       return Files.getAttribute(Path.of("/dev/stdin"), "unix:mode") instanceof Integer mode
-          && (mode & FILE_TYPE) != CHARACTER_DEVICE
-          && Pipes.head(Pipes.STANDARD_INPUT, 1).length > 0;
+          && (mode & FILE_TYPE) != CHARACTER_DEVICE;
     } catch (IOException | UnsupportedOperationException closedOrNotUnix) {
       return false;
     }

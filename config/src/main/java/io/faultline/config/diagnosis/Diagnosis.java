@@ -5,6 +5,7 @@ import io.faultline.config.Reading;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * What is wrong with a machine.
@@ -36,6 +37,12 @@ public record Diagnosis(
         CgroupRules.of(moment, new MachineRules(moment.machine(), signs.occupants()).finding());
     return (signs.kills().isEmpty() ? ofReadings : Kills.explain(signs, moment, ofReadings))
         .diagnosis();
+  }
+
+  /** The same with one more sentence at the end. */
+  public Diagnosis adding(String sentence) {
+    List<String> more = Stream.concat(sentences.stream(), Stream.of(sentence)).toList();
+    return new Diagnosis(state, machine, cgroup, kill, culprit, more, remedy, command);
   }
 
   /** Whether the machine as a whole is known to have had little memory available. */

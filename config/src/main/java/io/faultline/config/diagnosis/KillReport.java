@@ -67,7 +67,7 @@ public record KillReport(
    * @param order of that allocation; -1 for a kill through SysRq
    * @param scoreAdjustment the oom_score_adj of the victim
    * @param restricted whether a cpuset or a memory policy allowed only some NUMA nodes
-   * @param reason a sentence about the rule that a daemon applied
+   * @param reason a sentence about the rule that a daemon applied, or about a panic
    */
   public record Details(
       Time time,

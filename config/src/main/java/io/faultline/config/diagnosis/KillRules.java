@@ -111,7 +111,8 @@ final class KillRules {
       finding.say(Wording.memory(machine), Wording.swap(machine));
     }
     Holder.of(machine).ifPresent(holder -> finding.say(holder.inWords(machine)));
-    return finding.blame(kill.occupants());
+    // a daemon names only its victim, which need not be the largest process
+    return hasLargeProgram() ? finding.blame(kill.occupants()) : finding.say(Wording.victim(kill));
   }
 
   private Finding ofCgroup() {
@@ -223,7 +224,7 @@ final class KillRules {
 
   /** Tells the victim from the invoker and from the cause. */
   private Finding withProcesses(Finding finding) {
-    finding.say(kill.inWords());
+    finding.say(kill.inWords(), kill.details().reason());
     String largest =
         Program.largest(kill.occupants())
             .map(program -> program.sum().name())

@@ -1,6 +1,7 @@
 package io.faultline.config.diagnosis;
 
 import io.faultline.config.Gauge;
+import io.faultline.config.Occupant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -19,6 +20,9 @@ final class Kills {
   /** Two sizes of the same swap differ by at most this share. */
   private static final double ROUNDING = 0.2;
 
+  /** Kills within so many seconds belong to one shortage. Chosen, not measured. */
+  private static final double BURST_SECONDS = 60;
+
   private Kills() {}
 
   static Finding explain(Signs signs, WorstMoment moment, Finding ofReadings) {
@@ -27,7 +31,7 @@ final class Kills {
         kills.stream().map(kill -> new KillRules(kill, moment).finding()).toList();
     int last = kills.size() - 1;
     // the kernel limits the rate of its reports, so the last kill of a burst may have no figures
-    int chosen =
+    int latest =
         IntStream.rangeClosed(0, last)
             .boxed()
             .max(
@@ -37,7 +41,11 @@ final class Kills {
                             figures(kills.get(i)) > 1 || !kills.get(i).details().reason().isEmpty())
                     .thenComparing(i -> i))
             .orElse(last);
-    Finding finding = findings.get(chosen);
+    int chosen = startOfBurst(kills, findings.get(latest), latest, moment);
+    Finding finding =
+        chosen == latest
+            ? findings.get(latest)
+            : beside(kills.get(chosen), findings.get(latest), moment);
     if (ofReadings.state.isTrouble()
         && (signs.isOld(kills.get(chosen)) || hadOtherSwap(kills.get(chosen), moment.machine()))) {
       return ofReadings.say(
@@ -49,17 +57,65 @@ final class Kills {
     }
     finding.say(
         count(kills),
-        chosen == last
+        latest == last
             ? ""
             : "A later report has too few figures to explain. " + kills.get(last).inWords());
     findings.stream()
         .filter(
             other -> other.state.isTrouble() && other.state != finding.state && other.isCertain())
+        .filter(other -> chosen == latest || other.state != State.OTHER_KILL)
         .reduce((earlier, later) -> later)
         .ifPresent(other -> finding.say("Another kill had a different cause. " + other.cause()));
     return ofReadings.state.isTrouble() && ofReadings.state != finding.state
         ? finding.say("The other figures add a finding. " + ofReadings.cause())
         : finding;
+  }
+
+  /**
+   * While a large victim exits, the same shortage can take small ones. Their reports lack that
+   * process, and may show its memory as free.
+   */
+  private static int startOfBurst(
+      List<KillReport> kills, Finding ofLatest, int latest, WorstMoment moment) {
+    KillReport later = kills.get(latest);
+    long remaining = Program.largest(later.occupants()).map(one -> bytes(one.sum())).orElse(0L);
+    return IntStream.range(0, latest)
+        .boxed()
+        .filter(
+            i ->
+                kills.get(i).by() == later.by()
+                    && later.by() != KillReport.By.KERNEL_FOR_CGROUP
+                    && Math.abs(seconds(later) - seconds(kills.get(i))) <= BURST_SECONDS
+                    && victimBytes(kills.get(i)) > remaining)
+        .max(Comparator.comparingLong(i -> victimBytes(kills.get(i))))
+        .filter(
+            i -> {
+              State state = beside(kills.get(i), ofLatest, moment).state;
+              return state == ofLatest.state
+                  ? figures(kills.get(i)) > 1
+                  : state.isTrouble() && ofLatest.state == State.OTHER_KILL;
+            })
+        .orElse(latest);
+  }
+
+  /** Explains a kill with the sizes of memory and swap that another report of its burst has. */
+  private static Finding beside(KillReport kill, Finding other, WorstMoment moment) {
+    Figures machine =
+        moment
+            .machine()
+            .filledFrom(new Figures(other.diagnosis().machine()), WorstMoment.SETTINGS::contains);
+    return new KillRules(kill, new WorstMoment(List.of(List.of(machine.reading())))).finding();
+  }
+
+  private static long victimBytes(KillReport kill) {
+    return kill.occupants().stream()
+        .filter(one -> one.pid() == kill.pid())
+        .mapToLong(Kills::bytes)
+        .sum();
+  }
+
+  private static long bytes(Occupant one) {
+    return one.residentBytes() + one.swapBytes();
   }
 
   private static boolean hadOtherSwap(KillReport kill, Figures machine) {

@@ -5,7 +5,6 @@ import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /** Diagnoses a running machine, where an old kill must not hide the present state. */
 public final class LiveDiagnosis {
@@ -34,16 +33,14 @@ public final class LiveDiagnosis {
     KillReport kill = then.kill().orElseThrow();
     String ago = inWords(age.apply(kill.details().time())) + " ago";
     if (recent.isEmpty() || now.state().isTrouble()) {
-      return adding(
-          now,
+      return now.adding(
           "There was a kill "
               + ago
               + ". "
               + String.join(
                   " ", new LinkedHashSet<>(List.of(then.sentences().get(0), kill.inWords()))));
     }
-    return adding(
-        then,
+    return then.adding(
         "The kill was " + ago + ". At present: " + Wording.memory(new Figures(now.machine())));
   }
 
@@ -51,17 +48,5 @@ public final class LiveDiagnosis {
     return age.toDays() > 1
         ? age.toDays() + " days"
         : age.toHours() > 1 ? age.toHours() + " hours" : age.toMinutes() + " min";
-  }
-
-  private static Diagnosis adding(Diagnosis to, String sentence) {
-    return new Diagnosis(
-        to.state(),
-        to.machine(),
-        to.cgroup(),
-        to.kill(),
-        to.culprit(),
-        Stream.concat(to.sentences().stream(), Stream.of(sentence)).toList(),
-        to.remedy(),
-        to.command());
   }
 }

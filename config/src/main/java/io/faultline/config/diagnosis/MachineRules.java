@@ -27,7 +27,7 @@ record MachineRules(Figures machine, List<Occupant> occupants) {
   private static final double NOTABLE_SWAP = 0.01;
 
   private static final String OTHER_LOGS =
-      "If a process was killed, add the output of 'sudo journalctl --since -7d'. Unlike dmesg, it has earlier boots and the kills by daemons.";
+      "If a process was killed, add the output of 'sudo journalctl --since -7d'. Unlike dmesg, it has earlier boots and the kills of systemd-oomd and earlyoom.";
 
   Finding finding() {
     Finding finding =
@@ -215,6 +215,16 @@ record MachineRules(Figures machine, List<Occupant> occupants) {
   }
 
   private Finding healthy() {
+    if (machine.get(Gauge.PRESSURE_EARLIER) >= Figures.STALLED) {
+      return new Finding(
+              State.HEALTHY,
+              machine,
+              "These figures show no memory problem now, but one has just ended.")
+          .say(
+              "In the last minutes, tasks waited for memory %s of the time."
+                  .formatted(Wording.percent(machine.get(Gauge.PRESSURE_EARLIER))))
+          .ask(DecidingCommand.OF_ACTIVITY);
+    }
     boolean observed = machine.has(SWAP_IN) || !Double.isNaN(machine.pressure());
     Finding finding =
         new Finding(

@@ -4,6 +4,9 @@ import io.faultline.config.Gauge;
 import io.faultline.config.Reading;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalDouble;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Translates the fields of /proc/meminfo and memory.stat. A missing field gives no gauge. */
 public final class MemoryFields {
@@ -72,5 +75,17 @@ public final class MemoryFields {
       fields.derive(Gauge.SWAP_USED, prefix + "swap");
     }
     return fields.reading(cgroup);
+  }
+
+  /**
+   * {@link Gauge#PRESSURE_EARLIER} from the text of a pressure file; empty if it lacks the means.
+   */
+  public static OptionalDouble earlierPressure(String text) {
+    return Pattern.compile("some .{0,20}avg60=(\\d{1,3}\\.\\d\\d) +avg300=(\\d{1,3}\\.\\d\\d)")
+        .matcher(text)
+        .results()
+        .flatMap(means -> Stream.of(means.group(1), means.group(2)))
+        .mapToDouble(percent -> Math.min(1, Double.parseDouble(percent) / 100))
+        .max();
   }
 }

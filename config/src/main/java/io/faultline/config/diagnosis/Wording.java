@@ -36,7 +36,7 @@ public final class Wording {
 
   private Wording() {}
 
-  static String size(double bytes) {
+  public static String size(double bytes) {
     return bytes == 0
         ? "0 B"
         : Sizes.inWords(Math.round(bytes / Quantity.PAGE_BYTES)).replaceFirst("\\.0+ ", " ");

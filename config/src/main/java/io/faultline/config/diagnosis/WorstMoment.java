@@ -61,7 +61,8 @@ final class WorstMoment {
               MAJOR_FAULTS,
               IO_WAIT,
               PRESSURE_SOME,
-              PRESSURE_FULL));
+              PRESSURE_FULL,
+              Gauge.PRESSURE_EARLIER));
 
   /** A rate is sustained if it is the median of so many consecutive rows. */
   private static final int ROWS = 5;
@@ -137,7 +138,8 @@ final class WorstMoment {
               .toArray();
       if (rates.length > 0) {
         // pressure is already a mean over ten seconds
-        boolean isMean = gauge == PRESSURE_SOME || gauge == PRESSURE_FULL;
+        boolean isMean =
+            gauge == PRESSURE_SOME || gauge == PRESSURE_FULL || gauge == Gauge.PRESSURE_EARLIER;
         values.put(gauge, rates[isMean ? rates.length - 1 : (rates.length - 1) / 2]);
       }
     }

@@ -49,6 +49,15 @@ final class DaemonMessages {
                   + PERCENT
                   + " for > ([\\w. ]{1,30}) with",
               DaemonMessages::forPressure),
+          // a pager has cut the figures off
+          new LineRule<>(
+              OOMD + "memory pressure",
+              (log, line) ->
+                  log.add(
+                      By.OOMD_FOR_PRESSURE,
+                      line.group(1),
+                      "The memory pressure was above its limit.",
+                      Reading.of(line.group(1)))),
           new LineRule<>(
               OOMD + "(?:memory|swap)", (log, line) -> log.add(By.OOMD, line.group(1), "")),
           // systemd 247 does not name its victim

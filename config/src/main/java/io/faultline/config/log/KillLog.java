@@ -20,6 +20,9 @@ public final class KillLog {
   private static final int GAP_SECONDS = 600;
   private static final int LONGEST_LINE = 1 << 14;
 
+  private static final String WRAPPED =
+      " seems to continue the line above it, so names and figures may be cut off; join wrapped lines";
+
   private static final int SHORT_LOG_LINES = 10_000;
 
   /** In a longer log, a line that shares so many characters with the last stamp is not parsed. */
@@ -65,6 +68,7 @@ public final class KillLog {
   private int reportLine;
 
   private int lines;
+  private int strayLine = -1;
   private boolean isLog;
   private String lastStamped = "";
 
@@ -91,6 +95,7 @@ public final class KillLog {
     lastStamped = stamped ? text : lastStamped;
     boolean taken =
         (matters && line.mayBeOfKernel() && readKernel(line)) || (hasKeyword && daemons.read(line));
+    noteWrapping(stamped, taken);
     if (taken) {
       order.read(line.message());
     }
@@ -101,6 +106,19 @@ public final class KillLog {
             || OTHER_LINE.matcher(text).lookingAt();
     isLog |= ofLog;
     return ofLog;
+  }
+
+  /** In a report with time stamps, unknown text between two lines is the rest of the first. */
+  private void noteWrapping(boolean stamped, boolean taken) {
+    if (stamped
+        && taken
+        && strayLine == lines - 1
+        && notes.stream().noneMatch(note -> note.endsWith(WRAPPED))) {
+      notes.add("line " + strayLine + WRAPPED);
+    }
+    if (!stamped && !taken && reportLine > 0 && reportLine == lines - 1) {
+      strayLine = lines;
+    }
   }
 
   private static boolean hasKeyword(String text) {

@@ -27,10 +27,17 @@ record LogLine(String stamp, String program, String message) {
   private static final String UPTIME = "\\d{1,10}\\.\\d{3,9}";
   private static final String ISO = "\\d{4}-\\d\\d-\\d\\dT" + CLOCK;
 
-  /** The file name and line number of grep, and the level of dmesg -r or -x. */
+  /** A line number of cat -n, or that of grep before an indented line. */
+  private static final Pattern NUMBER =
+      Pattern.compile("^\\d{1,9}(?:\\t\\s*+|[:-] {2,}+)(?=[\\[A-Za-z])");
+
+  /**
+   * The file name and line number of grep, and the level of dmesg -r, of dmesg -x or of a
+   * collector.
+   */
   private static final Pattern LEAD =
       Pattern.compile(
-          "(?:[a-z./][\\w./-]{0,99}:(?=[\\[\\w]))?(?:\\d{1,9}[:-](?=[\\[A-Z]))?(?:<\\d{1,3}>|[a-z]{3,8} {0,3}:[a-z]{3,6} {0,3}: )?");
+          "^(?:[a-z./][\\w./-]{0,99}:(?=[\\[\\w]))?(?:\\d{1,9}[:-](?=[\\[A-Z]))?(?:<\\d{1,3}>|[a-z]{3,8} {0,3}:[a-z]{3,6} {0,3}: |(?:[^\\s|]{1,40}\\|){1,4}(?=\\[))?");
 
   /** With journalctl --no-hostname, only the kernel's tag or a PID tells a log from a table. */
   private static final String HOST = "(?: [\\w.-]++|(?= kernel:| [^\\s\\[]++\\[\\d))";
@@ -84,7 +91,8 @@ record LogLine(String stamp, String program, String message) {
   /** As journalctl -o verbose prints it. */
   private static final String MESSAGE_FIELD = "MESSAGE=";
 
-  static LogLine of(String text) {
+  static LogLine of(String numbered) {
+    String text = NUMBER.matcher(numbered).replaceFirst("");
     Matcher json = JSON_TIME.matcher(text);
     if (text.startsWith("{") && json.find()) {
       return ofJson(text, json.group(1) + ".000000");

@@ -15,6 +15,8 @@ import java.util.stream.DoubleStream;
 /** Collects the lines of one report of mm/oom_kill.c. Any of them may be missing. */
 final class OomReport {
   private static final long USUAL_PAGE_BYTES = 4096;
+  private static final String PANIC =
+      "The kernel panicked, because vm.panic_on_oom is set or no process could be killed.";
   private static final Pattern FIELD =
       Pattern.compile("\\b(total-vm|anon-rss|shmem-rss):(\\d{1,15})kB");
   private static final Pattern ADJUSTMENT = Pattern.compile("oom_score_adj:(-?\\d{1,4})");
@@ -38,6 +40,10 @@ final class OomReport {
               "^(?:\\[\\S++ ){0,2}mem_cgroup_(?:out_of_memory|oom_synchronize)\\+0x",
               (report, line) -> report.by = KillReport.By.KERNEL_FOR_CGROUP),
           new LineRule<>(
+              "^Kernel panic - not syncing: (?:Out of memory|System is deadlocked on memory)",
+              (report, line) -> report.panicked = true),
+          new LineRule<>("^Tasks state \\(memory", (report, line) -> report.listsTasks = true),
+          new LineRule<>(
               "^No available memory (?:\\(MPOL_BIND\\)|in cpuset)",
               (report, line) -> report.restricted = true),
           new LineRule<>(
@@ -56,6 +62,8 @@ final class OomReport {
   private int order;
   private int adjustment;
   private boolean restricted;
+  private boolean panicked;
+  private boolean listsTasks;
   private boolean complete;
 
   /** Returns whether the message is a part of a report. */
@@ -128,7 +136,8 @@ final class OomReport {
     return !invoker.isEmpty()
         || pid != 0
         || !cgroup.isEmpty()
-        || (!tasks.isEmpty() && !machine.isEmpty());
+        || panicked
+        || ((listsTasks || !tasks.isEmpty()) && !machine.isEmpty());
   }
 
   boolean hasFigures() {
@@ -155,7 +164,7 @@ final class OomReport {
 
   KillReport kill(KillReport.Time time) {
     long pageBytes = pageBytes().orElse(USUAL_PAGE_BYTES);
-    List<Occupant> occupants = new ArrayList<>(tasks.occupants(pageBytes));
+    List<Occupant> occupants = new ArrayList<>(tasks.occupants(pageBytes, pid, victim));
     Long anonymous = victimBytes.get("anon-rss");
     if (anonymous != null && occupants.stream().noneMatch(one -> one.pid() == pid)) {
       occupants.add(
@@ -177,6 +186,7 @@ final class OomReport {
         pid,
         readings,
         occupants,
-        new KillReport.Details(time, invoker, order, adjustment, restricted, ""));
+        new KillReport.Details(
+            time, invoker, order, adjustment, restricted, panicked ? PANIC : ""));
   }
 }

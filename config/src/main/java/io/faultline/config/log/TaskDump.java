@@ -54,14 +54,22 @@ final class TaskDump {
     return row == null || index < 0 || index >= row.cells().size() ? 0 : row.cells().get(index);
   }
 
-  List<Occupant> occupants(long pageBytes) {
+  /** A pager replaces the end of a long row with ">". */
+  private static String name(Row row, long pid, long victimPid, String victim) {
+    if (!row.name().endsWith(">")) {
+      return row.name();
+    }
+    return pid == victimPid ? victim : "PID " + pid;
+  }
+
+  List<Occupant> occupants(long pageBytes, long victimPid, String victim) {
     List<Occupant> all = new ArrayList<>();
     // the pages of files are shared, and would be counted once for each worker
     rows.forEach(
         (pid, row) ->
             all.add(
                 new Occupant(
-                    row.name(),
+                    name(row, pid, victimPid, victim),
                     pid,
                     pageBytes * (cell(pid, "rss") - cell(pid, "rss_file")),
                     pageBytes * cell(pid, "swapents"))));

@@ -4,6 +4,7 @@ import io.faultline.config.Gauge;
 import io.faultline.config.Reading;
 import io.faultline.config.diagnosis.KillReport;
 import io.faultline.config.diagnosis.KillReport.By;
+import io.faultline.config.diagnosis.Wording;
 import io.faultline.config.pasted.PastedFacts.Fact;
 import io.faultline.config.pasted.PastedFacts.Rank;
 import io.faultline.config.pasted.PastedPod.Container;
@@ -139,7 +140,26 @@ final class PastedPods {
   private void addKill(By by, String victim, PastedPod pod, Optional<Container> container) {
     List<Reading> readings =
         container.filter(each -> pod.specified).map(each -> reading(pod, each)).stream().toList();
-    kills.add(new KillReport(by, victim, 0, readings, List.of()));
+    String reason = by == By.KUBELET ? usage(pod) : "";
+    kills.add(
+        new KillReport(
+            by,
+            victim,
+            0,
+            readings,
+            List.of(),
+            KillReport.Details.of(KillReport.Time.UNKNOWN, reason)));
+  }
+
+  /** An eviction message lists the containers that exceed their requests. */
+  private static String usage(PastedPod pod) {
+    return pod.usage.entrySet().stream()
+        .max(Map.Entry.comparingByValue())
+        .map(
+            largest ->
+                "The node was low on memory, and container %s used %s, which exceeds its request."
+                    .formatted(largest.getKey(), Wording.size(largest.getValue().doubleValue())))
+        .orElse("");
   }
 
   private static Reading reading(PastedPod pod, Container container) {

@@ -9,9 +9,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 
 /** What files show about a machine, for a diagnosis without an experiment. */
 public record PastedSigns(Signs signs, List<String> notes) {
+  private static final Pattern SIGKILL = Pattern.compile("(?i)exit ?code\"?: *+137\\b");
+  private static final Pattern OOM_KILLED = Pattern.compile("OOMKilled(?!\" ?: *+false)");
+
   /**
    * Reads each file once, and skips with a note those that cannot be used.
    *
@@ -60,12 +64,26 @@ public record PastedSigns(Signs signs, List<String> notes) {
       facts.note(file + " is empty");
     } else if (PastedFiles.isPasted(text, () -> false)) {
       PastedFiles.read(text, facts);
+      noteSigkill(text, facts);
     } else if (PastedFiles.isExperiment(text) && !Pipes.isPipe(file)) {
       Signs stored = snapshot.apply(file);
       stored.series().forEach(facts.signs::addSeries);
       stored.occupants().forEach(facts.signs::add);
     } else {
       throw alone ? PastedFiles.notRecognized(file) : new ConfigError(file + " is not recognized");
+    }
+  }
+
+  private static void noteSigkill(PastedText text, PastedFacts facts) {
+    if (text.lines().stream().noneMatch(line -> OOM_KILLED.matcher(line.text()).find())) {
+      text.lines().stream()
+          .filter(line -> SIGKILL.matcher(line.text()).find())
+          .findFirst()
+          .ifPresent(
+              line ->
+                  facts.note(
+                      line.place()
+                          + ": exit code 137 means SIGKILL, which a failed probe, a stop or an OOM kill can send; the host's log tells which"));
     }
   }
 }

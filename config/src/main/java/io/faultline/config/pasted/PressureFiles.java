@@ -2,6 +2,7 @@ package io.faultline.config.pasted;
 
 import io.faultline.config.Gauge;
 import io.faultline.config.Reading;
+import io.faultline.config.diagnosis.MemoryFields;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -56,5 +57,10 @@ final class PressureFiles {
     int last = series.size() - 1;
     series.set(
         last, series.get(last).with(gauge, Math.min(1, Double.parseDouble(parts.group(2)) / 100)));
+    if (gauge == Gauge.PRESSURE_SOME) {
+      MemoryFields.earlierPressure(shown.text())
+          .ifPresent(
+              share -> series.set(last, series.get(last).with(Gauge.PRESSURE_EARLIER, share)));
+    }
   }
 }

@@ -41,7 +41,7 @@ record CgroupChange(String path, File file, long pages, Experiment advised, Host
       steps.refuse(
           file.word + " of " + path,
           Sizes.inWords(pages),
-          "a new container would get the old limit again. Add --memory=%s to %s run, or change the Compose file."
+          "a new container would get the old limit again. Add --memory=%s to %s run, or change the Compose file. If --memory-swap or memswap_limit is set, raise it by as much."
               .formatted(bytes(), engine));
     } else if (file == File.LOW && !container.isDocker() && !container.isRootless()) {
       container.update(steps, "--memory-reservation", "MemoryReservation", bytes());

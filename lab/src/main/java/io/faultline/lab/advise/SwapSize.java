@@ -1,8 +1,8 @@
 package io.faultline.lab.advise;
-import io.faultline.config.Sizes;
 
 import io.faultline.config.DeviceSpec;
 import io.faultline.config.Experiment;
+import io.faultline.config.Sizes;
 import io.faultline.config.SwapAreaSpec;
 import io.faultline.device.Zram;
 import io.faultline.lab.advise.Steps.Phase;

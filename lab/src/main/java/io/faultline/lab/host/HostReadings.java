@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -105,6 +106,13 @@ final class HostReadings {
                                 .find(pressureFile, kind + " avg10=([0-9]{1,3}\\.[0-9]+)")
                                 .map(percent -> Double.parseDouble(percent) / 100))
                     .ifPresent(share -> values.put(gauge, Math.min(1, share))));
+    if (scope.equals(Reading.MACHINE)) {
+      files
+          .find(pressureFile, "(some .*)")
+          .map(MemoryFields::earlierPressure)
+          .orElse(OptionalDouble.empty())
+          .ifPresent(share -> values.put(Gauge.PRESSURE_EARLIER, share));
+    }
     double page = (double) pageBytes;
     Map.of(
             Gauge.SWAP_IN,
