@@ -119,15 +119,28 @@ enum Holder {
 
   /** The finding that this holder fills the machine, or a cgroup on it. */
   Finding finding(Figures machine, Figures filled) {
-    Finding finding = new Finding(state, machine, inWords(filled)).remedy(remedy);
     if (this == ZRAM_POOL && hidesZram(filled)) {
-      return finding
-          .say(
-              "No counter explains that memory, and the used swap is large enough to account for it.")
-          .ask(DecidingCommand.OF_ZRAM);
+      return ofHiddenZram(machine, filled);
     }
+    Finding finding = new Finding(state, machine, inWords(filled)).remedy(remedy);
     return this == ZRAM_POOL && filled.has(ZRAM_STORED)
         ? finding.say("Its pages are " + Wording.size(stored(filled)) + " before compression.")
         : finding;
+  }
+
+  /** After a kill, zram has shrunk again. zramctl then shows only that the machine has it. */
+  private Finding ofHiddenZram(Figures machine, Figures filled) {
+    boolean hasZram = filled.get(ZRAM) > 0;
+    Figures then =
+        hasZram
+            ? new Figures(
+                machine.reading().with(ZRAM, bytes(filled)).with(ZRAM_STORED, stored(filled)))
+            : machine;
+    Finding finding =
+        new Finding(state, then, inWords(filled))
+            .remedy(remedy)
+            .say(
+                "No counter explains that memory, and the used swap is large enough to account for it.");
+    return hasZram ? finding : finding.ask(DecidingCommand.OF_ZRAM);
   }
 }

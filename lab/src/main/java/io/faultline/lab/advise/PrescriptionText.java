@@ -68,8 +68,7 @@ record PrescriptionText(Diagnosis diagnosis, Prescription found) {
   private List<String> speed() {
     List<String> said = new ArrayList<>(RangeAnswer.gain(found.results()));
     if (!found.verdict().slower().isEmpty()) {
-      said.add(
-          "Slower in at least one of them: " + String.join(", ", found.verdict().slower()) + ".");
+      said.add("In at least one of them, another process gets slower.");
     }
     if (changes(MachineKnob.COMPRESSION.word())) {
       said.add(

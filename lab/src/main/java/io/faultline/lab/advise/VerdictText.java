@@ -380,7 +380,7 @@ record VerdictText(Verdict verdict, List<String> alreadySaid) {
     if (name.equals(MachineKnob.LRU.word())) {
       return value.equals("mglru") ? "MGLRU" : "the " + value + " LRU";
     }
-    if (isOfMemory(name, value) || value.endsWith("iB")) {
+    if (isOfMemory(name, value) || value.endsWith("iB") || value.equals(Share.MAX)) {
       return name + " at " + value.replace("%", " % of memory");
     }
     return name.equals(MachineKnob.SIZE.word())
