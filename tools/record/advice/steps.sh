@@ -6,10 +6,10 @@
 # swap_on NAME MODEL adds a drive of 256 MiB with the figures of one of Faultline's models, and swaps to it.
 swap_on() {
   case $2 in
-    nvme-pcie4) drive "$1" 0 none 128 '1048576 65536 1023 1023 flash 64 1000 45000 12500 714 645 550 594' ;;
-    sata-ssd) drive "$1" 0 mq-deadline 128 '1048576 65536 32 32 flash 8 7300 77000 28000 10204 11364 7314 7728' ;;
-    cloud-disk) drive "$1" 0 none 128 '1048576 65536 64 64 flash 64 4000 600000 900000 333333 333333 32768 32768' ;;
-    sd-card) drive "$1" 0 mq-deadline 128 '1048576 65536 64 1 flash 1 45000 667000 2000000 666667 2000000 45511 136533' ;;
+    nvme-pcie4) drive "$1" 0 none 128 1280 '1048576 65536 1023 1023 320 0 flash 64 1000 45000 12500 714 645 550 594 0' ;;
+    sata-ssd) drive "$1" 0 mq-deadline 128 1280 '1048576 65536 32 32 320 0 flash 8 7300 77000 28000 10204 11364 7314 7728 0' ;;
+    cloud-disk) drive "$1" 0 none 128 1280 '1048576 65536 64 64 320 0 flash 64 4000 600000 900000 333333 333333 32768 32768 0' ;;
+    sd-card) drive "$1" 0 mq-deadline 128 1280 '1048576 65536 64 1 320 0 flash 1 45000 667000 2000000 666667 2000000 45511 136533 0' ;;
   esac
   swap "$1" -1
 }
