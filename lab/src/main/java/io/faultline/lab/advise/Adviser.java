@@ -25,6 +25,12 @@ final class Adviser {
   private final ModelError error;
   private final int seeds;
   private Selection selection;
+  private Veto veto = setting -> false;
+
+  /** Rules out a setting that the search would recommend. */
+  interface Veto {
+    boolean forbids(Map<Knob, String> setting) throws InterruptedException;
+  }
 
   /** An adviser that checks its result on so many new seeds, at least 2. */
   Adviser(Trials trials, List<Knob> knobs, ModelError error, int seeds) {
@@ -35,6 +41,11 @@ final class Adviser {
     this.targeted = knobs.stream().filter(knob -> !(knob instanceof MachineKnob)).toList();
     this.error = error;
     this.seeds = seeds;
+  }
+
+  Adviser heeding(Veto other) {
+    veto = other;
+    return this;
   }
 
   Verdict verdict() throws InterruptedException {
@@ -56,11 +67,10 @@ final class Adviser {
     Finalists finalists = trials.scales.isFull() ? null : finalists(selected);
     Map<Knob, String> leader = finalists == null ? selected : finalists.winner();
     Map<Knob, String> winner = preferringZswap(leader, finalists);
-    Map<Knob, String> best =
-        Contrast.of(trials.larger(), Map.of(), winner, seeds).confirms(selection.error())
-            ? winner
-            : Map.of();
-    ScaleError scale = finalists == null ? null : finalists.error(best);
+    Map<Knob, String> confirmed = isConfirmed(winner) ? winner : Map.of();
+    boolean vetoed = !confirmed.isEmpty() && veto.forbids(confirmed);
+    Map<Knob, String> best = vetoed ? substitute(confirmed) : confirmed;
+    ScaleError scale = finalists == null ? null : finalists.including(best).error(best);
     Contrast contrast = Contrast.of(trials.larger(), Map.of(), best, seeds);
     Experiment advised = trials.experiment(best);
     boolean pressed =
@@ -81,7 +91,13 @@ final class Adviser {
             : alternative(best, candidate);
     List<Knob> indifferent = pressed ? descent.indifferent(best) : List.of();
     List<String> notes = notes(best, advised, contrast, pressed);
-    if (!best.isEmpty() && !best.equals(leader)) {
+    if (vetoed) {
+      notes.add(
+          0,
+          "Turned down, because it does not help every assumed workload: "
+              + VerdictText.settings(trials.changes(confirmed), false)
+              + ".");
+    } else if (!best.isEmpty() && !best.equals(leader)) {
       notes.add(0, ZswapPreference.NOTE);
     }
     Commands commands =
@@ -114,6 +130,33 @@ final class Adviser {
         List.of(),
         scale,
         stressed);
+  }
+
+  private boolean isConfirmed(Map<Knob, String> setting) throws InterruptedException {
+    return Contrast.of(trials.larger(), Map.of(), setting, seeds).confirms(selection.error());
+  }
+
+  /** The same setting at another size, or else a rival; empty if none passes all tests. */
+  private Map<Knob, String> substitute(Map<Knob, String> forbidden) throws InterruptedException {
+    List<Map<Knob, String>> settings = new ArrayList<>();
+    if (forbidden.containsKey(MachineKnob.COMPRESSION)) {
+      for (String size : trials.values(MachineKnob.SIZE, forbidden)) {
+        Map<Knob, String> resized = Knob.copy(forbidden);
+        resized.put(MachineKnob.SIZE, size);
+        settings.add(resized);
+      }
+    }
+    descent.otherKind(forbidden, stress).ifPresent(settings::add);
+    descent.runnerUp(forbidden, stress).ifPresent(settings::add);
+    for (Map<Knob, String> setting : settings) {
+      if (!setting.isEmpty()
+          && !veto.forbids(setting)
+          && stress.passes(setting)
+          && isConfirmed(setting)) {
+        return setting;
+      }
+    }
+    return Map.of();
   }
 
   private boolean isLimitedByLock(List<Map<Knob, String>> settings) throws InterruptedException {

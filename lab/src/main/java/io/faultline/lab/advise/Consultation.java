@@ -329,20 +329,29 @@ public final class Consultation {
                 trials.progress() < total
                     ? " (the total is an estimate)"
                     : " (past the estimate: " + trials.progress() + " runs so far)")) {
-      Verdict verdict =
-          goal.kind() == Goal.Kind.FAST
-              ? new Adviser(trials, knobs(units, scales, strain), ModelError.MEASURED, checked)
-                  .verdict()
-              : verdict(trials, units, bound, checked);
-      Advice advice = examined.with(verdict, null);
       if (hasInferredWorkload() && goal.kind() != Goal.Kind.SMALL) {
-        return new SnapshotRange(subject, diagnosis(), trials, runner).of(advice);
+        SnapshotRange range = new SnapshotRange(subject, trials, runner);
+        Verdict found = adviser(trials, units, strain, checked).heeding(range).verdict();
+        return examined.with(found, null).answered(range.answer(found, diagnosis().remedy()));
       }
+      Verdict verdict =
+          goal.kind() == Goal.Kind.SMALL
+              ? verdict(trials, units, bound, checked)
+              : adviser(trials, units, strain, checked).verdict();
+      Advice advice = examined.with(verdict, null);
       // With another goal, the user has asked another question.
       return !scenario.isEmpty() && aim.isOwnGoal(goal, scenario)
           ? advice.answering(DirectAnswer.to(Presets.description(scenario), verdict, trials))
           : advice;
     }
+  }
+
+  private Adviser adviser(Trials trials, Units units, Strain strain, int seeds) {
+    List<Knob> knobs =
+        goal.kind() == Goal.Kind.FAST
+            ? knobs(units, trials.scales, strain)
+            : ResponsiveKnobs.of(trials.goal, units);
+    return new Adviser(trials, knobs, ModelError.MEASURED, seeds);
   }
 
   /** Runs the search that the goal of the trials needs. */

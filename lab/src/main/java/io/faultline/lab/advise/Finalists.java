@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,6 +47,10 @@ record Finalists(Trials trials, List<Map<Knob, String>> settings) {
             .toList(),
         settings.indexOf(Map.<Knob, String>of()),
         settings.indexOf(recommended));
+  }
+
+  Finalists including(Map<Knob, String> setting) {
+    return new Finalists(trials, Stream.concat(settings.stream(), Stream.of(setting)).toList());
   }
 
   private @Nullable Double nanos(List<Experience> runs) {

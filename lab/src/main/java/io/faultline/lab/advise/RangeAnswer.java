@@ -39,10 +39,6 @@ record RangeAnswer(
           timed ? contrast.overall().orElseThrow().change() : null,
           timed ? contrast.waitChange() : null);
     }
-
-    boolean isHelped() {
-      return waitChange == null ? killedThen.isEmpty() : waitChange < 0;
-    }
   }
 
   /** Such as "all 3 assumed workloads". */

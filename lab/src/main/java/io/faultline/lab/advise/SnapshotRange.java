@@ -1,116 +1,104 @@
 package io.faultline.lab.advise;
 
-import io.faultline.config.ExperimentReader;
 import io.faultline.config.Observed;
-import io.faultline.config.diagnosis.Diagnosis;
 import io.faultline.config.pasted.AssumedWorkloads.Variant;
 import io.faultline.config.pasted.Guess;
 import io.faultline.lab.advise.RangeAnswer.Emulated;
 import io.faultline.lab.compare.Scales;
 import io.faultline.lab.runs.Runner;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 
 /**
- * Repeats the recommendation for a snapshot with other workloads that fit it, and gives the range.
- * The recommendation is withdrawn unless it helps all of them.
- *
- * @param trials those of the search
+ * Tries a setting with several workloads that fit a snapshot. It forbids one that does not help all
+ * of them, and gives the range of the one that does.
  */
-record SnapshotRange(Subject subject, Diagnosis diagnosis, Trials trials, Runner runner) {
-
+final class SnapshotRange implements Adviser.Veto {
   private static final String INFERRED = "as inferred from the snapshot";
 
-  Advice of(Advice searched) throws InterruptedException {
-    Verdict found = Objects.requireNonNull(searched.verdict());
-    List<Emulated> results = new ArrayList<>();
-    if (found.overall() != null) {
-      for (Variant variant : variants()) {
-        results.add(emulated(variant, found.settings()));
-      }
-    }
-    return answer(searched, found, results);
+  private final Subject subject;
+  private final Trials search;
+  private final Runner runner;
+
+  /** By their descriptions. They are made when the first setting needs them. */
+  private final Map<String, Trials> workloads = new LinkedHashMap<>();
+
+  /** Those of the last setting that was allowed. */
+  private List<Emulated> results = List.of();
+
+  SnapshotRange(Subject subject, Trials search, Runner runner) {
+    this.subject = subject;
+    this.search = search;
+    this.runner = runner;
   }
 
-  private List<Variant> variants() throws InterruptedException {
-    List<Variant> variants = new ArrayList<>(List.of(new Variant(subject.reader(), INFERRED)));
-    // The inferred workload stands for the usual guess.
-    for (Guess guess : Guess.ALL.subList(1, Guess.ALL.size())) {
-      Variant variant = SnapshotVariant.of(subject.reader(), guess);
-      if (fits(variant)) {
-        variants.add(variant);
+  @Override
+  public boolean forbids(Map<Knob, String> setting) throws InterruptedException {
+    List<Emulated> tried = new ArrayList<>();
+    for (Map.Entry<String, Trials> workload : workloads().entrySet()) {
+      Contrast contrast = Contrast.of(workload.getValue(), Map.of(), setting, RangeAdviser.SEEDS);
+      Emulated result = Emulated.of(workload.getKey(), contrast, contrast.isTimed());
+      if (result.waitChange() == null
+          ? contrast.isDefeated(contrast.after())
+          : result.waitChange() >= 0) {
+        return true;
+      }
+      tried.add(result);
+    }
+    results = tried;
+    return false;
+  }
+
+  private Map<String, Trials> workloads() throws InterruptedException {
+    if (workloads.isEmpty()) {
+      workloads.put(INFERRED, search); // It stands for the usual guess.
+      int divisor = search.scales.search();
+      for (Guess guess : Guess.ALL.subList(1, Guess.ALL.size())) {
+        Variant variant = SnapshotVariant.of(subject.reader(), guess);
+        Trials trials =
+            new Trials(
+                variant.reader(), runner, search.goal, search.host, new Scales(divisor, divisor));
+        if (fits(trials)) {
+          workloads.put(variant.description(), trials);
+        }
       }
     }
-    return variants;
+    return workloads;
   }
 
   /** A snapshot with one sample has no rates to agree with. */
-  private boolean fits(Variant variant) throws InterruptedException {
+  private boolean fits(Trials trials) throws InterruptedException {
     Observed observed = subject.observed().orElseThrow();
-    Rates.Run run =
-        runner.run(List.of(small(variant.reader()).asRun(Map.of())), Rates.Run::of).get(0);
+    Rates.Run run = runner.run(List.of(trials.asRun(Map.of())), Rates.Run::of).get(0);
     return observed.seconds() > 0 ? SelfCheck.of(observed, run).agrees() : run.kills().isEmpty();
   }
 
-  private Trials small(ExperimentReader reader) {
-    int divisor = trials.scales.search();
-    return new Trials(reader, runner, trials.goal, trials.host, new Scales(divisor, divisor));
-  }
-
-  private Emulated emulated(Variant variant, List<String> settings) throws InterruptedException {
-    ExperimentReader changed = variant.reader();
-    for (String setting : settings) {
-      changed = changed.set(setting);
-    }
-    Contrast contrast = new Contrast(trials, runs(variant.reader()), runs(changed));
-    return Emulated.of(variant.description(), contrast, contrast.isTimed());
-  }
-
-  private List<Experience> runs(ExperimentReader reader) throws InterruptedException {
-    return small(reader).run(List.of(Map.of()), Descent.SEEDS, RangeAdviser.SEEDS).get(0);
-  }
-
-  Advice answer(Advice searched, Verdict found, List<Emulated> results) {
+  /** The verdict in words, without its times. */
+  RangeAnswer answer(Verdict found, List<String> otherRemedies) {
     VerdictText words = new VerdictText(found);
-    List<String> basis = basis(found, results);
-    if (!results.stream().allMatch(Emulated::isHelped)) {
-      List<String> findings = new ArrayList<>();
-      findings.add(
-          "The best candidate was %s. It does not help every workload that fits the snapshot."
-              .formatted(VerdictText.settings(found.set(), false)));
-      findings.addAll(diagnosis.remedy());
-      Verdict.Outcome now = found.pressure().now();
-      return searched
-          .with(
-              Verdict.unchanged(trials.stated, trials.goal, now.some(), now.full(), found.runs()),
-              null)
-          .answered(new RangeAnswer("Recommendation: none.", findings, basis, results));
-    }
+    List<Emulated> ofVerdict = found.set().isEmpty() ? List.of() : results;
     List<String> findings = new ArrayList<>(words.kills());
-    findings.addAll(RangeAnswer.gain(results));
+    findings.addAll(RangeAnswer.gain(ofVerdict));
     findings.addAll(words.subjects());
     if (!found.slower().isEmpty()) {
       findings.add("Slower in the inferred workload: " + String.join(", ", found.slower()) + ".");
     }
     findings.addAll(words.notes());
     findings.addAll(found.stress().sentences(!found.set().isEmpty()));
-    findings.addAll(found.set().isEmpty() ? diagnosis.remedy() : List.of());
-    return searched.answered(
-        new RangeAnswer("Recommendation: " + words.recommendation(), findings, basis, results));
+    findings.addAll(found.set().isEmpty() ? otherRemedies : List.of());
+    return new RangeAnswer(
+        "Recommendation: " + words.recommendation(), findings, basis(found), ofVerdict);
   }
 
-  private List<String> basis(Verdict found, List<Emulated> results) {
+  private List<String> basis(Verdict found) {
     List<String> said = new ArrayList<>();
-    if (found.runnerUp() != null) {
-      said.add("Runner-up: " + VerdictText.settings(found.runnerUp().set(), false) + ".");
-    }
     said.add(new VerdictText(found).machine());
-    results.forEach(each -> said.add("Assumed workload: " + each.description() + "."));
+    workloads.keySet().forEach(description -> said.add("Assumed workload: " + description + "."));
     said.add(
         "The search took %s emulated runs %s. A snapshot does not show the order of the accesses, so measure the effect on the machine."
-            .formatted(found.runs(), Scales.inWords(trials.scales.search())));
+            .formatted(found.runs(), Scales.inWords(search.scales.search())));
     return said;
   }
 }

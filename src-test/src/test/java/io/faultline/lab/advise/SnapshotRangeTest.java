@@ -8,13 +8,14 @@ import io.faultline.config.Experiment;
 import io.faultline.config.ExperimentReader;
 import io.faultline.config.Footprint;
 import io.faultline.config.TaskSpec;
-import io.faultline.config.diagnosis.Diagnosis;
 import io.faultline.config.pasted.Guess;
 import io.faultline.lab.advise.RangeAnswer.Emulated;
 import io.faultline.lab.compare.ScaleChoice;
-import io.faultline.lab.host.HostSigns;
+import io.faultline.lab.compare.Scales;
 import io.faultline.lab.runs.Runner;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
@@ -24,13 +25,13 @@ class SnapshotRangeTest {
           "snapshot",
           """
           kernel = "6.12"
-          machine { cpus = 1, memory = 4MiB }
+          machine { cpus = 1, memory = 8MiB }
           devices.sda.model = sata-ssd
           swap.sda { device = sda, size = 16MiB }
           processes.db {
-            vmas.cool { pages = 1400, populate = true }
+            vmas.cool { pages = 2800, populate = true }
             tasks.t1 {
-              repeat = 50
+              repeat = 100
               phases = [{ vma = cool, pattern = random, write = true, accesses = 64, burst = 16, think = 200us }]
             }
           }
@@ -67,27 +68,37 @@ class SnapshotRangeTest {
     assertThat(verdict.effects()).hasSize(1);
   }
 
-  @Test
-  void aChangeThatSlowsOrKillsAnotherWorkloadIsWithdrawn() {
-    Subject subject = Subject.of(SNAPSHOT);
-    Runner runner = new Runner();
-    SnapshotRange range =
-        new SnapshotRange(
-            subject,
-            Diagnosis.of(HostSigns.of(SNAPSHOT)),
-            new Trials(SNAPSHOT, runner, Goal.FASTEST, subject.host()),
-            runner);
-    Emulated helped = new Emulated("a", List.of(), List.of(), -0.3, -0.5);
-    for (Emulated harmed :
-        List.of(
-            new Emulated("b", List.of(), List.of(), 0.01, 0.02),
-            new Emulated("b", List.of(), List.of("db"), null, null))) {
-      Advice answer =
-          range.answer(advice, requireNonNull(advice.verdict()), List.of(helped, harmed));
+  private static Trials trials() {
+    return new Trials(
+        SNAPSHOT, new Runner(), Goal.FASTEST, Subject.of(SNAPSHOT).host(), new Scales(2, 1));
+  }
 
-      assertThat(answer.text()).contains("Recommendation: none.", "does not help every workload");
-      assertThat(answer.scripts()).isEmpty();
-    }
+  private static Verdict heeding(Adviser.Veto veto) throws InterruptedException {
+    return new Adviser(
+            trials(), List.of(MachineKnob.COMPRESSION, MachineKnob.SIZE), ModelError.MEASURED, 2)
+        .heeding(veto)
+        .verdict();
+  }
+
+  @Test
+  void aSettingThatDoesNotHelpIsForbidden() throws InterruptedException {
+    SnapshotRange range = new SnapshotRange(Subject.of(SNAPSHOT), trials(), new Runner());
+
+    assertThat(range.forbids(Map.of(MachineKnob.SWAPPINESS, "60"))).isTrue();
+  }
+
+  @Test
+  void aForbiddenWinnerGivesWayToAnotherSetting() throws InterruptedException {
+    List<Map<Knob, String>> asked = new ArrayList<>();
+    Verdict second = heeding(setting -> asked.add(setting) && setting.equals(asked.get(0)));
+
+    assertThat(second.settings()).isNotEmpty().isNotEqualTo(trials().settings(asked.get(0)));
+    assertThat(second.notes().get(0)).contains("does not help every assumed workload");
+  }
+
+  @Test
+  void withoutAnAllowedSettingThereAreNoCommands() throws InterruptedException {
+    assertThat(heeding(setting -> true).commands()).isNull();
   }
 
   @Test
