@@ -36,7 +36,7 @@ final class ReadaheadSettings {
             "Hit counter",
             "Which tasks share the hit counter that sizes a window. Cluster readahead has one"
                 + " global counter, and VMA readahead has one per VMA. A choice here overrides"
-                + " the kernel's."),
+                + " the kernel's. Per VMA selects VMA readahead, so it also sets Placement to addresses."),
         Control.MENU,
         isOffered ? own.scope().word() : Setting.OWN,
         List.of("global", "process", "vma"),
