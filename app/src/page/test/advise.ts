@@ -55,7 +55,7 @@ test("pasted text is shown back as text, and a search can be cancelled", async (
 test("the answer for pasted evidence begins with the diagnosis, and has no times", async () => {
   await link({ view: "advise" });
   const text = page.getByRole("textbox", { name: "Pasted text" }).first();
-  await text.fill("MemTotal: 16384 kB\nMemAvailable: 256 kB\nSwapTotal: 8192 kB\nSwapFree: 0 kB");
+  await text.fill("MemTotal: 65536 kB\nMemAvailable: 1024 kB\nSwapTotal: 8192 kB\nSwapFree: 0 kB");
   await page.getByText("pasted.txt, line 3").first().waitFor();
   await press("Ask");
   await region("Answer").waitFor();
