@@ -10,7 +10,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -97,9 +99,25 @@ class CommandBaselineTest {
     return Baseline.digest(text) + "\n";
   }
 
+  @Test
+  void aWideWallClockTimeDoesNotChangeTheRowsAboveIt(@TempDir Path out) {
+    String narrow = " a  1\n\n median error     cells   24.6 %\n wall-clock time  2 runs  120 ms\n";
+    String wide = " a  1\n\n median error     cells    24.6 %\n wall-clock time  2 runs  99.5 ms\n";
+    assertThat(stable(wide, out)).isEqualTo(stable(narrow, out)).contains("24.6 %");
+  }
+
+  /** The wall-clock time can be the widest cell of its table, and then moves the others. */
+  private static String withoutPadding(String text) {
+    return Arrays.stream(text.split("\n\n", -1))
+        .map(
+            block ->
+                block.contains("\n wall-clock time ") ? block.replaceAll(" {2,}", "  ") : block)
+        .collect(Collectors.joining("\n\n"));
+  }
+
   /** Leaves out what depends on the host, its fonts, the wall clock or the version. */
   private static String stable(String text, Path out) {
-    return Baseline.rounded(text)
+    return Baseline.rounded(withoutPadding(text))
         .replace("\r", "")
         .replace(out.toString(), "OUT")
         .replace(Path.of("").toAbsolutePath() + "/", "")
