@@ -9,6 +9,7 @@ import io.faultline.config.sweep.SuiteReader;
 import io.faultline.config.sweep.SweepReader;
 import io.faultline.config.sweep.Workload;
 import io.faultline.study.output.Evidence;
+import io.faultline.study.output.Figures;
 import io.faultline.testkit.Scenario;
 import io.faultline.testkit.SteppedMachine;
 import java.io.IOException;
@@ -224,7 +225,9 @@ class CompareWorkloadsTest {
         .containsPattern("old\\* +2 +512 KiB +1.00 MiB +nvme +5.6 +classic")
         .containsPattern("compiler +2 +3.36 MiB +- +nvme +6.1 +classic");
     assertThat(mail.replaceAll("\\s+", " "))
-        .contains("The mark * means a synthetic access pattern", "the model error of 9.7 %")
+        .contains(
+            "The mark * means a synthetic access pattern",
+            "the model error of " + Figures.percent(Rule.MODEL_ERROR))
         .contains("A recorded program makes the same accesses with every seed.");
     assertThat(mail.lines()).allMatch(line -> line.length() <= 72);
   }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.faultline.app.Typed;
+import io.faultline.study.compare.Rule;
 import io.faultline.study.output.Figures;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
+import org.apache.commons.math3.util.Precision;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -51,6 +53,11 @@ class HeadlineFiguresCampaignTest {
         some.get("settings") + " settings",
         points(some) + " points",
         share(some, "within10Points", "settings") + " within 10 points");
+    assertThat(List.of(Rule.MODEL_ERROR, Rule.MODEL_ERROR_NINETIETH))
+        .as("Rule.MODEL_ERROR and Rule.MODEL_ERROR_NINETIETH must be those of the held-out set")
+        .containsExactly(
+            Precision.round(all.at("/headline/medianError/value").asDouble(), 3),
+            Precision.round(all.at("/headline/ninetiethPercentileError/value").asDouble(), 2));
   }
 
   @Test

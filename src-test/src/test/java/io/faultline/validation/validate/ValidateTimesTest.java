@@ -105,6 +105,48 @@ class ValidateTimesTest {
   }
 
   @Test
+  void eachHeadlineFigureHasAnIntervalAndThatOfAPerfectModel() throws IOException {
+    record(
+        "a",
+        new Run("", 1000),
+        new Run("", 1000),
+        new Run(TIGHT, 1, true, ""),
+        new Run(TIGHT, 1, true, ""));
+    record("b", new Run("", 2000), new Run("", 2000), new Run(QUICK, 1, true, ""));
+    JsonNode json = json(directory.toString());
+    JsonNode median = json.at("/summary/headline/medianError");
+    assertThat(median.get("value")).isEqualTo(json.at("/summary/medianError"));
+    assertThat(median.at("/interval/high").asDouble()).isCloseTo(0.5, within(0.02));
+    assertThat(json.at("/summary/headline/ninetiethPercentileError/value"))
+        .isEqualTo(median.at("/interval/high"));
+    assertThat(json.at("/summary/headline/pressureSomePoints/value").isNull()).isTrue();
+    assertThat(json.at("/rows/0").has("perfectModel")).isFalse();
+    assertThat(typed("validate", directory.toString()).out())
+        .containsPattern("times within 25 % +2 +50.0 % +0.0 to 100.0 % +100.0 %")
+        .containsPattern(
+            "kills agree, of 2 settings with a kill +2 +50.0 % +0.0 to 100.0 % +100.0 %")
+        .contains("leave out 1 setting with one recorded run", "often too narrow");
+    assertThat(typed("validate", path("a")).out())
+        .containsPattern("times within 25 % +1 +100.0 % +- +100.0 %");
+  }
+
+  @Test
+  void constantPressureIsDecidedByTheRecording() throws IOException {
+    for (int millis : new int[] {99, 100, 300}) {
+      Path runs = record("m" + millis, new Run("", 1000)).resolve("timed.csv");
+      Files.writeString(
+          runs,
+          Files.readString(runs)
+              .replace("pgmajfault", "psi_some_ns,psi_full_ns")
+              .replace(",7\n", "," + millis + "000000,0\n"));
+    }
+    assertThat(typed("validate", directory.toString()).out())
+        .containsPattern("PSI some: median error +3 +10.0 points")
+        .containsPattern("under constant pressure +2 +20.0 points +10.0 to 30.0 points +-")
+        .contains("record with --seeds 2 or more");
+  }
+
+  @Test
   void modeAsideCountsOnlyIfThereIsNothingElse() throws IOException {
     pressed("aside", "aside", "", "");
     assertThat(typed("validate", path("aside")).out())

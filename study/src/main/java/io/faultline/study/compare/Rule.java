@@ -14,7 +14,8 @@ public record Rule(
   /**
    * The median error of emulated times, as a share of the real time. Source: the timed recordings
    * of the generated machines that were held out, so that nothing in the model was fitted to them.
-   * docs/accuracy.md has the method.
+   * docs/accuracy.md has the method. {@code HeadlineFiguresCampaignTest} fails if this value or the
+   * next differs from what {@code validate} gives for that set.
    */
   public static final double MODEL_ERROR = 0.097;
 

@@ -11,8 +11,12 @@ import org.jspecify.annotations.Nullable;
  * The machine's memory pressure in the recorded and the emulated runs of one setting.
  *
  * @param lengthEstimated whether a recorded run lacks the length of its measured phase
+ * @param constant whether the setting is under constant pressure
  */
-record PressureComparison(Share some, Share full, boolean lengthEstimated) {
+record PressureComparison(Share some, Share full, boolean lengthEstimated, boolean constant) {
+
+  /** From this mean of the recorded PSI some on, a setting is under constant pressure. */
+  static final double CONSTANT = 0.10;
 
   /**
    * The means of one kind of pressure over the runs, as fractions.
@@ -44,10 +48,12 @@ record PressureComparison(Share some, Share full, boolean lengthEstimated) {
     if (real.isEmpty() || ours.isEmpty()) {
       return null;
     }
+    Share some = share(real, ours, Stall::some);
     return new PressureComparison(
-        share(real, ours, Stall::some),
+        some,
         share(real, ours, Stall::full),
-        !runs.stream().allMatch(TimedRun::isMeasured));
+        !runs.stream().allMatch(TimedRun::isMeasured),
+        some.recorded() >= CONSTANT);
   }
 
   /** Whether neither side stalled at all. */
@@ -55,7 +61,7 @@ record PressureComparison(Share some, Share full, boolean lengthEstimated) {
     return some.recorded() + some.emulated() == 0;
   }
 
-  private static List<Stall> stalls(List<TimedOutcome> runs) {
+  static List<Stall> stalls(List<TimedOutcome> runs) {
     return runs.stream().map(TimedOutcome::stall).filter(Objects::nonNull).toList();
   }
 

@@ -1,5 +1,6 @@
 package io.faultline.validation.validate;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import io.faultline.study.compare.TwoOutcomes;
 import io.faultline.validation.record.TimedRun;
 import java.util.Arrays;
@@ -11,6 +12,7 @@ import java.util.Objects;
 import java.util.OptionalDouble;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.DoubleStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,6 +35,7 @@ import org.jspecify.annotations.Nullable;
  * @param victims one element for each recorded run
  * @param folios the means of the counters of each size of large folios, such as {@code 64kB}
  * @param medians of the readahead counters, by name
+ * @param perfectModel the errors that {@link PerfectModel} draws for the same numbers of runs
  */
 record TimedComparison(
     String machine,
@@ -54,7 +57,8 @@ record TimedComparison(
     List<VictimComparison> victims,
     Map<String, Map<String, Counter>> folios,
     Map<String, Medians> medians,
-    KernelSpread kernelSpread) {
+    KernelSpread kernelSpread,
+    @JsonIgnore SettingErrors perfectModel) {
 
   /**
    * One process. Its times are means over the runs in which it was not killed, or null.
@@ -89,6 +93,8 @@ record TimedComparison(
             .findFirst()
             .orElse(null);
     List<ProcessTime> processes = failure == null ? processes(recorded, emulated) : List.of();
+    List<String> compared =
+        processes.stream().filter(each -> each.error() != null).map(ProcessTime::name).toList();
     return new TimedComparison(
         machine,
         runs.get(0).setting(),
@@ -101,11 +107,7 @@ record TimedComparison(
         score(recorded),
         failure == null ? score(emulated) : null,
         failure == null
-            && processes.stream()
-                .allMatch(
-                    process ->
-                        mostly(process.recordedKills(), recorded)
-                            == mostly(process.emulatedKills(), emulated)),
+            && TimedOutcome.mostlyKilled(recorded).equals(TimedOutcome.mostlyKilled(emulated)),
         processes,
         counters(TimedRun.COUNTERS, recorded, emulated, TimedOutcome::counters),
         runs.get(0).mode().word(),
@@ -116,7 +118,10 @@ record TimedComparison(
             : List.of(),
         failure == null ? parts(recorded, emulated, TimedOutcome::folios) : Map.of(),
         medians(recorded, emulated),
-        KernelSpread.of(recorded));
+        KernelSpread.of(recorded),
+        failure == null
+            ? PerfectModel.errors(recorded, emulated.size(), compared)
+            : SettingErrors.NONE);
   }
 
   private static Map<String, Medians> medians(
@@ -138,10 +143,6 @@ record TimedComparison(
   private static List<TimedOutcome> complete(List<TimedOutcome> runs) {
     List<TimedOutcome> complete = runs.stream().filter(run -> run.victims().isEmpty()).toList();
     return complete.isEmpty() ? runs : complete;
-  }
-
-  private static boolean mostly(long kills, List<TimedOutcome> runs) {
-    return 2 * kills >= runs.size();
   }
 
   private static @Nullable Double score(List<TimedOutcome> runs) {
@@ -219,6 +220,19 @@ record TimedComparison(
       List<TimedOutcome> runs, Function<TimedOutcome, @Nullable Number> value) {
     OptionalDouble mean = Arrays.stream(TimedOutcome.values(runs, value)).average();
     return mean.isPresent() ? mean.getAsDouble() : null;
+  }
+
+  /** The errors of the times, without their signs. */
+  DoubleStream errors() {
+    return processes.stream()
+        .map(ProcessTime::error)
+        .filter(Objects::nonNull)
+        .mapToDouble(Math::abs);
+  }
+
+  /** Whether either side killed a process in any run. */
+  boolean hasKills() {
+    return processes.stream().anyMatch(each -> each.recordedKills() + each.emulatedKills() > 0);
   }
 
   /** Whether the setting was emulated. */

@@ -13,6 +13,7 @@ import io.faultline.study.runs.Observation.Stall;
 import io.faultline.study.runs.Observation.Victim;
 import io.faultline.study.runs.RunResult;
 import io.faultline.validation.record.TimedRun;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -204,6 +205,15 @@ record TimedOutcome(
   /** The names of the killed processes. */
   Set<String> killed() {
     return victims.stream().map(Victim::process).collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  /** The processes that were killed in at least half of the runs. */
+  static List<String> mostlyKilled(List<TimedOutcome> runs) {
+    List<String> kills = runs.stream().flatMap(run -> run.killed().stream()).sorted().toList();
+    return kills.stream()
+        .distinct()
+        .filter(name -> 2 * Collections.frequency(kills, name) >= runs.size())
+        .toList();
   }
 
   /** Whether the process that a time belongs to was killed. */

@@ -67,7 +67,7 @@ final class TimedTables {
     this.pressure = new PressureTables(validation);
   }
 
-  /** The text, which ends with the totals. */
+  /** The text, which ends with the totals and the headline figures. */
   Document document() {
     List<Block> blocks = new ArrayList<>();
     FolioTables folios = new FolioTables(validation);
@@ -96,8 +96,9 @@ final class TimedTables {
         .forEach(
             row -> failed.row(row.machine(), label(row), Objects.requireNonNull(row.reason())));
     blocks.add(Section.of("Skipped settings", failed));
-    return new Document(blocks)
-        .and(new Sentences(totals().stream().map(line -> line + ".").toList()));
+    blocks.add(new Sentences(totals().stream().map(line -> line + ".").toList()));
+    blocks.addAll(HeadlineTable.blocks(validation.summary()));
+    return new Document(blocks);
   }
 
   private TextTable settings() {

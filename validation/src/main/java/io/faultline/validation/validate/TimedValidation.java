@@ -125,7 +125,8 @@ record TimedValidation(List<TimedComparison> rows, List<Machine> machines, Summa
       PressureComparison.Summary pressureFull,
       Map<String, FolioErrors> folios,
       KernelSpread.Summary kernelSpread,
-      int asideLeftOut) {}
+      int asideLeftOut,
+      Headline headline) {}
 
   /** The rows, their machines and the totals. */
   static TimedValidation of(List<TimedComparison> all) {
@@ -147,7 +148,7 @@ record TimedValidation(List<TimedComparison> rows, List<Machine> machines, Summa
             errors(rows).filter(error -> error <= 0.10).count(),
             errors(rows).filter(error -> error <= 0.25).count(),
             rows.stream().filter(TimedComparison::killsAgree).count(),
-            rows.stream().filter(TimedValidation::hasKills).count(),
+            rows.stream().filter(TimedComparison::hasKills).count(),
             machines.stream().filter(Machine::ranked).count(),
             machines.stream().filter(Machine::choosesWell).count(),
             rows.size() - unmarked.size(),
@@ -161,7 +162,8 @@ record TimedValidation(List<TimedComparison> rows, List<Machine> machines, Summa
                 pressures.stream().map(PressureComparison::full).toList()),
             FolioErrors.of(rows),
             KernelSpread.Summary.of(rows),
-            all.size() - rows.size()));
+            all.size() - rows.size(),
+            Headline.of(rows)));
   }
 
   /** Mode aside only approximates several CPUs, so it counts only if there is nothing else. */
@@ -195,16 +197,7 @@ record TimedValidation(List<TimedComparison> rows, List<Machine> machines, Summa
     return text.render();
   }
 
-  private static boolean hasKills(TimedComparison row) {
-    return row.processes().stream()
-        .anyMatch(each -> each.recordedKills() + each.emulatedKills() > 0);
-  }
-
   private static DoubleStream errors(List<TimedComparison> rows) {
-    return rows.stream()
-        .flatMap(row -> row.processes().stream())
-        .map(TimedComparison.ProcessTime::error)
-        .filter(Objects::nonNull)
-        .mapToDouble(Math::abs);
+    return rows.stream().flatMapToDouble(TimedComparison::errors);
   }
 }
