@@ -5,17 +5,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.faultline.actors.machine.Machine;
 import io.faultline.app.Typed;
 import io.faultline.config.Kernel;
 import io.faultline.config.KernelRule;
 import io.faultline.study.output.Figures;
 import io.faultline.study.output.ResultDirectory;
+import io.faultline.study.runs.Observation;
 import io.faultline.validation.record.TimedRecording;
 import io.faultline.validation.record.TimedRun;
 import io.faultline.validation.validate.TimedComparison.Counter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -155,6 +158,51 @@ class RecordedFoliosTest {
     assertThat(validate("allocator-test", "hugepages").at("/summary/folios"))
         .hasSize(6)
         .allSatisfy(errors -> assertThat(errors.get("largestError").asDouble()).isLessThan(0.05));
+  }
+
+  @ParameterizedTest
+  @Tag("campaign")
+  @CsvSource({
+    "8 CPUs, eight-cpus, 0, 1",
+    "1 CPU, one-cpu, 0, 2",
+    "1 CPU without a limit, one-cpu, 4, 6"
+  })
+  void theNotesHaveTheGainsOnARamDisk(String label, String machine, int small, int large)
+      throws IOException {
+    List<TimedSetting> settings =
+        TimedSetting.read(List.of(RECORDINGS.resolve("swap-out/" + machine)));
+
+    hasGain(
+        label + ", kernel", recordedNanos(settings.get(small)), recordedNanos(settings.get(large)));
+    hasGain(
+        label + ", emulated",
+        emulatedNanos(settings.get(small)),
+        emulatedNanos(settings.get(large)));
+  }
+
+  private static void hasGain(String label, double small, double large) throws IOException {
+    assertThat(large).isLessThan(small);
+    new MarkdownTable(
+            Path.of("src/test/resources/recordings/validation.md"),
+            "### Swapping out to a RAM disk",
+            Boolean.getBoolean("faultline.test.update"))
+        .hasRow(
+            label,
+            Figures.duration(small),
+            Figures.duration(large),
+            Figures.change(small / large - 1));
+  }
+
+  private static double recordedNanos(TimedSetting setting) {
+    return setting.runs().stream()
+        .mapToDouble(run -> Collections.max(run.observation().nanos().values()))
+        .average()
+        .orElseThrow();
+  }
+
+  private static double emulatedNanos(TimedSetting setting) {
+    Machine machine = new Machine(setting.reader().set("devices.z.compress=0us").read());
+    return Collections.max(Observation.asRecorded(machine.run()).nanos().values());
   }
 
   private static JsonNode validate(String set, String rows) {
