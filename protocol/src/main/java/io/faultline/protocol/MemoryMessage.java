@@ -404,9 +404,11 @@ public sealed interface MemoryMessage {
    *
    * @param requestId returned in the reply
    * @param group the cgroup to charge
+   * @param evictionAge the shadow of the page, as in {@link Charge}
    * @param replyTo receives {@link Charged}, which has no frame if memory is nearly exhausted
    */
-  record ChargeWriteback(int requestId, int group, ActorRef<? super Charged> replyTo)
+  record ChargeWriteback(
+      int requestId, int group, int evictionAge, ActorRef<? super Charged> replyTo)
       implements MemoryMessage {}
 
   /** The swap cache reports that the device is writing a page that came from zswap. */

@@ -222,6 +222,10 @@ final class Charges {
     Group group = groups.get(charge.group());
     int frame = frames.allocate(charge.group());
     group.charge();
+    // __read_swap_cache_async treats the page as a refault, although no task has asked for it.
+    if (lru.charged(group, frame, charge.evictionAge(), false)) {
+      vmstat.count(VmstatItem.WORKINGSET_RESTORE_ANON);
+    }
     frames.beginWriteback(frame);
     adds.add(frame);
     charge.replyTo().tell(new Charged(charge.requestId(), new int[] {frame}));

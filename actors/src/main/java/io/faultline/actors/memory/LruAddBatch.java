@@ -39,8 +39,9 @@ final class LruAddBatch {
     return waiting.length > 1;
   }
 
-  /** Adds a page that is on no list. */
+  /** Takes a page that has just been charged off its list, and lets it wait. */
   void add(int frame) {
+    lru.heldBack(state.group(frame), frame);
     waiting[count++] = frame;
     takePlace(frame);
   }

@@ -84,6 +84,11 @@ public interface LruPolicy {
   /** A page that zswap has brought back to write it, and that may have been written, is listed. */
   void broughtBack(Group group, int frame);
 
+  /** A page that has just been charged leaves its list until {@link #broughtBack}. */
+  default void heldBack(Group group, int frame) {
+    removed(group, frame);
+  }
+
   /** What the shadow of a page records when the job evicts it now. At least 0. */
   int evictionAge(ReclaimJob job);
 

@@ -458,7 +458,6 @@ public final class Memory extends MachineActor<MemoryMessage> {
     if (!frames.writeback(frame)) {
       frames.beginWriteback(frame);
       if (frames.onList(frame) && adds.holds()) { // it has just been charged
-        lru.removed(state.group(frame), frame);
         adds.add(frame);
       }
     }

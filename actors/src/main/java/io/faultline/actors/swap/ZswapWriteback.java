@@ -72,7 +72,7 @@ final class ZswapWriteback {
     int request = plugs.open(plug, 1);
     int group = slots.group(entry);
     if (asked.forReclaim()) {
-      memory.tell(new ChargeWriteback(request, group, self));
+      memory.tell(new ChargeWriteback(request, group, slots.evictionAge(entry), self));
     } else {
       int[] ages = {slots.evictionAge(entry)};
       Charge charge =

@@ -28,7 +28,12 @@ class RecordedShrinkerTest {
   void theEmulationIsWithinAFifth(TimedRun run) {
     MachineReport report = new Machine(RECORDING.reader(run).seed(run.seed()).read()).run();
 
-    for (VmstatItem item : List.of(VmstatItem.ZSWPOUT, VmstatItem.ZSWPWB, VmstatItem.PSWPIN)) {
+    for (VmstatItem item :
+        List.of(
+            VmstatItem.ZSWPOUT,
+            VmstatItem.ZSWPWB,
+            VmstatItem.PSWPIN,
+            VmstatItem.WORKINGSET_REFAULT_ANON)) {
       long recorded = run.counter(item.kernelName());
       assertThat(report.vmstat().get(item))
           .as(item.kernelName())

@@ -23,6 +23,7 @@ import io.faultline.config.Kernel;
 import io.faultline.config.KernelRule;
 import io.faultline.config.MemoryReclaimSpec;
 import io.faultline.protocol.MemoryMessage;
+import java.util.BitSet;
 import java.util.List;
 
 /**
@@ -58,6 +59,9 @@ final class ClassicLru implements LruPolicy {
   private final LruvecStats stats;
   private final Workingset workingset;
   private final GroupCursor cursor;
+
+  /** {@code PG_active} of the pages that are held back. */
+  private final BitSet heldActive = new BitSet();
 
   ClassicLru(MemoryState state, Kernel kernel, int swappiness) {
     this.frames = state.frames();
@@ -202,12 +206,15 @@ final class ClassicLru implements LruPolicy {
   }
 
   @Override
+  public void heldBack(Group group, int frame) {
+    heldActive.set(frame, frames.list(frame) == anon(group).active());
+    removed(group, frame);
+  }
+
+  /** {@code lru_add} puts a page at the head, even if its write has ended in the meantime. */
+  @Override
   public void broughtBack(Group group, int frame) {
-    if (frames.writeback(frame)) {
-      anon(group).inactive().addHead(frame);
-    } else {
-      anon(group).inactive().addTail(frame);
-    }
+    (heldActive.get(frame) ? anon(group).active() : anon(group).inactive()).addHead(frame);
   }
 
   @Override
