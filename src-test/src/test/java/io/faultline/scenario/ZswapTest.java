@@ -225,7 +225,7 @@ class ZswapTest {
         .contains(new ZswapUses(1, 0, 1), new CpuSpent(7, COMPRESS))
         .filteredOn(Evicted.class::isInstance)
         .hasSize(1);
-    assertThat(last(Evicted.class).fates()).containsExactly(Fate.FREED);
+    assertThat(last(Evicted.class).fates()).containsExactly(Fate.WRITTEN);
     assertThat(device.unread()).isEmpty();
     assertThat(pool.reading().storedPages()).isOne();
     assertThat(pool.vmstat().get(VmstatItem.ZSWPOUT)).isOne();
@@ -251,7 +251,7 @@ class ZswapTest {
   void anExclusiveLoadGivesTheEntryUpAndTheCleanPageIsStoredAgain() {
     ZswapPool pool = pool(true, Protection.SECOND_CHANCE_ALL, pages(100, 90));
     ActorRef<SwapCacheMessage> swapCache = swapCache(pool);
-    assertThat(evicted(swapCache, 9)).isEqualTo(Fate.FREED);
+    assertThat(evicted(swapCache, 9)).isEqualTo(Fate.WRITTEN);
 
     read(swapCache, 9, false);
 
@@ -259,7 +259,7 @@ class ZswapTest {
         .isEqualTo(new PageReady(fault(9, false), 109, true, true, 1009, 1));
     assertThat(pool.reading().storedPages()).isZero();
     scene.tell(swapCache, evict(9, false));
-    assertThat(last(Evicted.class).fates()).containsExactly(Fate.FREED);
+    assertThat(last(Evicted.class).fates()).containsExactly(Fate.WRITTEN);
     assertThat(pool.vmstat().get(VmstatItem.ZSWPOUT)).isEqualTo(2);
     assertThat(pool.vmstat().get(VmstatItem.ZSWPIN)).isOne();
     assertThat(state.vmstat().get(VmstatItem.PSWPIN)).isZero();
@@ -311,7 +311,7 @@ class ZswapTest {
 
     scene.tell(swapCache, new Drop(3, 0, new int[] {109}, new int[] {109}, AGE, new int[1]));
 
-    assertThat(last(Evicted.class).fates()).containsExactly(Fate.FREED);
+    assertThat(last(Evicted.class).fates()).containsExactly(Fate.WRITTEN);
     assertThat(pool.reading().storedPages()).isOne();
     assertThat(device.unread()).isEmpty();
   }
@@ -406,7 +406,7 @@ class ZswapTest {
     ZswapPool pool = pool(false, Protection.COUNTER, PoolLimit.upTo55(10, 20));
     ActorRef<SwapCacheMessage> swapCache = swapCache(pool);
     for (int slot = 1; slot <= 5; slot++) {
-      assertThat(evicted(swapCache, slot)).isEqualTo(Fate.FREED); // the last one opens a third page
+      assertThat(evicted(swapCache, slot)).isEqualTo(Fate.WRITTEN); // the last one opens a third page
     }
 
     scene.tell(swapCache, evict(6, true));
@@ -415,7 +415,7 @@ class ZswapTest {
       scene.tell(swapCache, new Charged(request, new int[] {frame}));
     }
 
-    assertThat(last(Evicted.class).fates()).containsExactly(Fate.FREED);
+    assertThat(last(Evicted.class).fates()).containsExactly(Fate.WRITTEN);
     assertThat(device.next(Write.class).contents()).containsExactly(1001);
     assertThat(device.next(Write.class).contents()).containsExactly(1002);
     assertThat(pool.reading().storedPages()).isEqualTo(4);
@@ -493,7 +493,7 @@ class ZswapTest {
 
     List<MemoryMessage> told = memory.unread();
     assertThat(told).contains(new CpuSpent(7, DECOMPRESS + COMPRESS)); // reclaim has waited
-    assertThat(last(Evicted.class).fates()).containsExactly(Fate.FREED);
+    assertThat(last(Evicted.class).fates()).containsExactly(Fate.WRITTEN);
     assertThat(device.next(Write.class).contents()).containsExactly(1001);
     assertThat(pool.reading().storedPages()).isEqualTo(2);
     assertThat(pool.reading().poolLimitHit()).isZero();
@@ -515,7 +515,7 @@ class ZswapTest {
     ChargeWriteback charge = last(ChargeWriteback.class);
     scene.tell(swapCache, new Charged(charge.requestId(), new int[] {101}));
 
-    assertThat(last(Evicted.class).fates()).containsExactly(Fate.FREED);
+    assertThat(last(Evicted.class).fates()).containsExactly(Fate.WRITTEN);
     assertThat(pool.reading().writtenBackPages()).isOne();
   }
 

@@ -405,7 +405,7 @@ final class Pageout {
         references.deleteWritten(entry);
       }
     }
-    return wanted ? Fate.WRITEBACK : Fate.FREED;
+    return wanted ? Fate.WRITEBACK : Fate.WRITTEN;
   }
 
   /** Pages have been written. */

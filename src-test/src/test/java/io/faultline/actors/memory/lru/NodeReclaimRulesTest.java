@@ -4,6 +4,7 @@ import static io.faultline.actors.memory.lru.ClassicLruvec.anon;
 import static io.faultline.actors.memory.lru.ClassicLruvec.file;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.faultline.actors.memory.FrameList;
 import io.faultline.actors.memory.Group;
 import io.faultline.actors.memory.MemoryFixtures;
 import io.faultline.actors.memory.MemoryState;
@@ -76,6 +77,22 @@ class NodeReclaimRulesTest {
     assertThat(anon(root).cost()).isEqualTo(20);
     workingset.updateCost(root);
     assertThat(anon(root).cost()).isEqualTo(20);
+  }
+
+  @Test
+  void aPageThatZswapHasWrittenBackEntersItsListAtTheHead() {
+    ClassicLru lru = new ClassicLru(state, Kernel.V6_12, 60);
+    for (FrameList list : List.of(anon(busy).inactive(), anon(busy).active())) {
+      int written = MemoryFixtures.allocate(state, busy.index());
+      int other = MemoryFixtures.allocate(state, busy.index());
+      list.addHead(written);
+      lru.heldBack(busy, written);
+      list.addHead(other);
+      lru.broughtBack(busy, written);
+
+      assertThat(list.size()).isEqualTo(2);
+      assertThat(list.tail()).isEqualTo(other);
+    }
   }
 
   @Test
