@@ -433,6 +433,12 @@ public sealed interface MemoryMessage {
    */
   record Shrunk(int job, long scanned) implements MemoryMessage {}
 
+  /**
+   * Answers {@link ZswapMessage.Shrink} if a drive holds back the shrinker's last write. The walk
+   * continues when the job repeats its request.
+   */
+  record ShrinkerBlocked(int job) implements MemoryMessage {}
+
   /** The swap cache reports how many frames all zram devices now need together. */
   record ZramUses(long pages) implements MemoryMessage {}
 

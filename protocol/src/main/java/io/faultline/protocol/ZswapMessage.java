@@ -92,9 +92,9 @@ public sealed interface ZswapMessage {
    * @param job the number of the reclaim job
    * @param group the cgroup's index
    * @param priority the reclaim priority, from 12 (the gentlest pass) to 0
-   * @param replyTo receives {@link MemoryMessage.Shrunk}
+   * @param replyTo receives {@link MemoryMessage.Shrunk} or {@link MemoryMessage.ShrinkerBlocked}
    */
-  record Shrink(int job, int group, int priority, ActorRef<? super MemoryMessage.Shrunk> replyTo)
+  record Shrink(int job, int group, int priority, ActorRef<MemoryMessage> replyTo)
       implements ZswapMessage {}
 
   /**

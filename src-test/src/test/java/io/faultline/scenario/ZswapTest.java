@@ -406,7 +406,8 @@ class ZswapTest {
     ZswapPool pool = pool(false, Protection.COUNTER, PoolLimit.upTo55(10, 20));
     ActorRef<SwapCacheMessage> swapCache = swapCache(pool);
     for (int slot = 1; slot <= 5; slot++) {
-      assertThat(evicted(swapCache, slot)).isEqualTo(Fate.WRITTEN); // the last one opens a third page
+      assertThat(evicted(swapCache, slot))
+          .isEqualTo(Fate.WRITTEN); // the last one opens a third page
     }
 
     scene.tell(swapCache, evict(6, true));
@@ -559,6 +560,30 @@ class ZswapTest {
     assertThat(shrunk.scanned()).isEqualTo(frames).isEqualTo(128);
     assertThat(scene.clock().now()).isEqualTo(before + 128 * DECOMPRESS);
     assertThat(pool.reading().storedPages()).isEqualTo(520 - 128);
+  }
+
+  @Test
+  void theShrinkerSleepsWhileADriveHoldsBackItsWrite() {
+    ZswapPool pool = pool(true, Protection.COUNTER, pages(1000, 90));
+    ActorRef<SwapCacheMessage> swapCache = swapCache(pool);
+    for (int slot = 1; slot <= 520; slot++) {
+      evicted(swapCache, slot);
+    }
+    ActorRef<ZswapMessage> asked = Objects.requireNonNull(zswap);
+    scene.tell(asked, new ZswapMessage.Congested(true));
+
+    for (int written = 1; written <= 128; written++) {
+      scene.tell(asked, new Shrink(4, 0, 0, memory.ref()));
+      int request = last(ChargeWriteback.class).requestId();
+      scene.tell(swapCache, new Charged(request, new int[] {1000 + written}));
+      scene.advance(DECOMPRESS);
+      assertThat(memory.unread())
+          .contains(new MemoryMessage.ShrinkerBlocked(4))
+          .noneMatch(ChargeWriteback.class::isInstance);
+    }
+    scene.tell(asked, new Shrink(4, 0, 0, memory.ref()));
+
+    assertThat(all(Shrunk.class)).containsExactly(new Shrunk(4, 128));
   }
 
   @Test

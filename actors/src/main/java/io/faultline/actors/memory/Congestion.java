@@ -62,12 +62,26 @@ final class Congestion {
       outOfBios = true;
       neighbours.unplugDrives(job); // a task that goes to sleep flushes its plug
 
-    } else if (!heldBack.containsKey(job.number)) {
+    } else if (!isHeldBack(job)) {
       return false;
     }
     blocked.add(job);
     sleep(job);
     return true;
+  }
+
+  /** As {@link #blocks}, for the last write of zswap's shrinker. */
+  boolean blocksShrinker(ReclaimJob job) {
+    if ((!job.isDirect() && !job.kswapd()) || !isHeldBack(job)) {
+      return false;
+    }
+    blocked.add(job);
+    sleep(job);
+    return true;
+  }
+
+  private boolean isHeldBack(ReclaimJob job) {
+    return heldBack.containsKey(job.inShrinker ? Writers.ZSWAP : job.number);
   }
 
   /** The thread of a job gives up its CPU until {@link #wake}. */
@@ -110,8 +124,7 @@ final class Congestion {
 
   private void wakeAll() {
     if (!outOfBios) {
-      List<ReclaimJob> woken =
-          blocked.stream().filter(job -> !heldBack.containsKey(job.number)).toList();
+      List<ReclaimJob> woken = blocked.stream().filter(job -> !isHeldBack(job)).toList();
       blocked.removeAll(woken);
       woken.forEach(this::wake);
     }

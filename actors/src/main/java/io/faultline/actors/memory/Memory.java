@@ -354,6 +354,8 @@ public final class Memory extends MachineActor<MemoryMessage> {
       writebackBegan(began.frame());
     } else if (message instanceof Shrunk shrunk) {
       reclaim.shrunk(jobs.get(shrunk.job()), shrunk.scanned());
+    } else if (message instanceof MemoryMessage.ShrinkerBlocked blocked) {
+      shrinkerBlocked(jobs.get(blocked.job()));
     } else if (message instanceof SlotWanted wanted) {
       if (!frames.isolated(frames.head(wanted.frame()))) {
         neighbours.vma(wanted.vma()).replyTo().tell(wanted.request());
@@ -451,6 +453,14 @@ public final class Memory extends MachineActor<MemoryMessage> {
     }
     batches.forget(frame);
     vmstat.count(VmstatItem.PGFREE, state.free(frame));
+  }
+
+  private void shrinkerBlocked(ReclaimJob job) {
+    if (!congestion.blocksShrinker(job)) {
+      reclaim.step(job);
+    } else if (job.kswapd() || job.isOfWriter()) {
+      charges.kswapdPauses();
+    }
   }
 
   /** A page that zswap writes back is on its way to the device. */

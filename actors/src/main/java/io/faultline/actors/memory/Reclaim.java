@@ -84,6 +84,10 @@ final class Reclaim {
 
   /** Takes a job to its next batch, or to its end. */
   void step(ReclaimJob job) {
+    if (job.inShrinker) {
+      shrinkZswap(job);
+      return;
+    }
     isolated.release(job);
     while (true) {
       boolean begins = !job.scan.isRunning();
@@ -188,12 +192,17 @@ final class Reclaim {
     if (zswap == null || !neighbours.shrinker()) {
       return false;
     }
+    if (!job.isOfWindow()) {
+      finishPlug(job); // that of shrink_lruvec, which has returned
+    }
+    job.inShrinker = true;
     zswap.tell(new Shrink(job.number, job.group().index(), job.round().priority, self));
     return true;
   }
 
   /** The shrinker of zswap is done with the group. */
   void shrunk(ReclaimJob job, long scanned) {
+    job.inShrinker = false;
     vmstat.count(VmstatItem.SLABS_SCANNED, scanned);
     if (endScan(job, false)) {
       memory.throttled();

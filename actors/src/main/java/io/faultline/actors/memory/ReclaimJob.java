@@ -72,6 +72,9 @@ public final class ReclaimJob {
   /** Whether its task has asked for a CPU and has no answer yet. */
   boolean waitsForCpu;
 
+  /** Whether it has called zswap's shrinker, and that call has not returned. */
+  boolean inShrinker;
+
   /** {@code memcg_full_walk}: whether partial walks have freed nothing. */
   private boolean fullWalk;
 

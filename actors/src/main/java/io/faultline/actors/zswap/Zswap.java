@@ -30,7 +30,9 @@ import io.faultline.protocol.ZswapMessage.Store;
 import io.faultline.protocol.ZswapMessage.WorkerGoesOn;
 import io.faultline.protocol.ZswapMessage.WrittenBack;
 import java.util.BitSet;
+import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,6 +60,10 @@ public final class Zswap extends MachineActor<ZswapMessage> {
   private final ShrinkWorker worker;
   private final long[] reportedPages;
   private long reportedPool;
+  private boolean congested;
+
+  /** The calls of the shrinker that sleep in {@code submit_bio}, by the number of their job. */
+  private final Map<Integer, Shrinking> blocked = new TreeMap<>();
 
   /** The cgroups that have ever had an entry. Reclaim calls the shrinker for them and the root. */
   private final BitSet shrinkerBits = new BitSet();
@@ -110,9 +116,10 @@ public final class Zswap extends MachineActor<ZswapMessage> {
     } else if (message instanceof ShrinkGoesOn next) {
       Writeback writeback = writebacks.get(next.writeback());
       writebacks.end(next.writeback());
-      goOn(Objects.requireNonNull(writeback.shrinking()));
+      submitted(Objects.requireNonNull(writeback.shrinking()));
     } else if (message instanceof ZswapMessage.Congested drives) {
-      worker.congested(drives.congested());
+      congested = drives.congested();
+      worker.congested(congested);
     } else if (message instanceof PoolShort shortage) {
       pool.shortOfFrames(shortage.isShort());
     } else if (message instanceof ZswapMessage.IsPresent asked) {
@@ -255,6 +262,11 @@ public final class Zswap extends MachineActor<ZswapMessage> {
 
   /** {@code do_shrink_slab}. */
   private void shrink(Shrink shrink) {
+    Shrinking woken = blocked.remove(shrink.job());
+    if (woken != null) {
+      goOn(woken);
+      return;
+    }
     int group = shrink.group();
     if (rules.shrinkerFlushes()
         && pool.usesDevice(group)
@@ -265,6 +277,15 @@ public final class Zswap extends MachineActor<ZswapMessage> {
     pool.deferred(group, 0);
     driver.begin(pool.freeable(group), shrink.priority());
     goOn(new Shrinking(shrink, driver));
+  }
+
+  private void submitted(Shrinking shrinking) {
+    if (congested) {
+      blocked.put(shrinking.asked.job(), shrinking);
+      shrinking.asked.replyTo().tell(new MemoryMessage.ShrinkerBlocked(shrinking.asked.job()));
+    } else {
+      goOn(shrinking);
+    }
   }
 
   /** Scans until the shrinker stops ({@code SHRINK_STOP}) or has scanned everything. */
