@@ -93,7 +93,10 @@ final class MmPopulate {
     int faults = frames.length / folioPages;
     state.beingCharged(false);
     for (int i = 0; i < frames.length; i++) {
-      table.mapNew(populated + i, frames[i], true);
+      table.mapNew(populated + i, frames[i], !state.object());
+      if (state.object()) { // write() fills it, which leaves no young pte
+        table.fileAccess(populated + i, true);
+      }
     }
     if (folioPages == PmdEntries.PTES) {
       table.pmds().mapHuge(populated);

@@ -6,10 +6,12 @@ import static org.assertj.core.api.Assertions.within;
 import io.faultline.actors.machine.Machine;
 import io.faultline.actors.machine.MachineReport;
 import io.faultline.actors.observe.VmstatItem;
+import io.faultline.config.ExperimentReader;
 import io.faultline.validation.record.TimedRecording;
 import io.faultline.validation.record.TimedRun;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -21,6 +23,23 @@ class RecordedShrinkerTest {
 
   static List<TimedRun> runs() {
     return RECORDING.runs();
+  }
+
+  @Test
+  void reclaimTakesPopulatedTmpfsPagesAtTheFirstScan() {
+    String text =
+        """
+        kernel = "6.12", push-out = false, machine.lru = classic, zswap {}, groups.g {}
+        devices.d.model = nvme, swap.a { device = d, size = 16MiB }
+        objects.cold { group = g, pages = 512 }
+        memory-reclaim.r { group = g, amount = 512KiB }
+        processes.p { vmas.v.pages = 1, tasks.t { vma = v, pattern = sequential, sleep = 100ms } }
+        """;
+    MachineReport report = new Machine(ExperimentReader.text("cold", text).read()).run();
+
+    assertThat(report.vmstat().get(VmstatItem.PGSCAN_ANON))
+        .isPositive()
+        .isEqualTo(report.vmstat().get(VmstatItem.ZSWPOUT));
   }
 
   @ParameterizedTest(name = "run {index}")
