@@ -15,13 +15,18 @@ import java.util.Locale;
  * Their work comes in three waves, so a run spans several periods of the kernel's statistics. A
  * task is timed from its own start, so the pauses between the waves do not dilute the error of a
  * time.
+ *
+ * <p>From {@link #FIRST_BUSY}, six in seven machines are busy: they lack more memory, and their
+ * work comes in one wave. Every third machine also has a process that outgrows its memory and swap.
  */
 final class RandomMachine {
 
   static final int FIRST_WIDE = 5001;
+  static final int FIRST_BUSY = 7001;
 
   private static final List<Integer> WIDE_MEBIBYTES =
       List.of(64, 128, 1024, 96, 256, 64, 192, 512, 128);
+  private static final List<Integer> BUSY_MEBIBYTES = List.of(64, 64, 80, 96, 128, 192, 256);
   private static final List<Integer> WAVE_MILLIS = List.of(0, 3100, 6200);
 
   /** A drive model, and about how many microseconds a random read takes on it. */
@@ -47,6 +52,7 @@ final class RandomMachine {
   private final int mebibytes;
   private final boolean mglru;
   private final boolean wide;
+  private final boolean busy;
   private final int processes;
   private final StringBuilder experiment = new StringBuilder();
   private final List<String> settings = new ArrayList<>();
@@ -55,8 +61,9 @@ final class RandomMachine {
     random = new SplitMix64(Seeds.derive(seed, "machine"));
     drive = DRIVES.get(seed % DRIVES.size());
     wide = seed >= FIRST_WIDE;
+    busy = seed >= FIRST_BUSY && seed % 7 != 0;
     mebibytes =
-        wide ? WIDE_MEBIBYTES.get(seed % WIDE_MEBIBYTES.size()) : pick(List.of(32, 40, 48, 64));
+        wide && !busy ? WIDE_MEBIBYTES.get(seed % WIDE_MEBIBYTES.size()) : pick(busy ? BUSY_MEBIBYTES : List.of(32, 40, 48, 64));
     mglru = chance(0.5);
     String kernel = pick(List.of("6.12", "6.12", "6.12", "6.12", "6.1", "7.3"));
     line("# Generated from seed %d.", seed);
@@ -71,6 +78,9 @@ final class RandomMachine {
     line("swap.a { device = drive, size = %dMiB }", 2 * mebibytes);
     line("push-out = false");
     processes(processes);
+    if (seed >= FIRST_BUSY && seed % 3 == 0) {
+      leak();
+    }
     alternatives();
     if (wide) { // a wide machine takes longer to record
       settings.retainAll(List.of(pick(settings)));
@@ -89,7 +99,7 @@ final class RandomMachine {
 
   private void processes(int count) {
     boolean cgroups = chance(0.5);
-    double anonymous = mebibytes * 256 * between(1.0, wide ? 1.25 : 1.4);
+    double anonymous = mebibytes * 256 * (busy ? between(1.2, 1.5) : between(1.0, wide ? 1.25 : 1.4));
     double[] weights = new double[Math.max(3, count)];
     Arrays.setAll(weights, i -> i == 0 ? between(2, 4) : between(1, i == 1 ? 3 : 2));
     double sum = 0;
@@ -120,6 +130,25 @@ final class RandomMachine {
     }
   }
 
+  /** The leak fills either a cgroup or the machine. In the latter, any process can be the victim. */
+  private void leak() {
+    int size;
+    if (busy && chance(0.6)) {
+      line("swap.a.size = %dMiB", mebibytes * 3 / 4);
+      size = (int) (mebibytes * between(0.6, 1.2));
+    } else {
+      line("groups.leak { memory-max = 16MiB, swap-max = 8MiB }");
+      line("processes.leak.group = leak");
+      size = (int) between(26, 40);
+    }
+    line(
+        "processes.leak { oom-score-adj = %d, vmas.heap { pages = %d, populate = false } }",
+        pick(List.of(0, 0, 300, -300)), 256 * size);
+    line(
+        "processes.leak.tasks.t { start = 20ms, vma = heap, pattern = sequential, write = true, think = %dus, burst = 16 }",
+        think());
+  }
+
   private String limit(int pages) {
     int mebibytesUsed = pages / 256;
     return switch (random.nextBelow(8)) {
@@ -146,7 +175,7 @@ final class RandomMachine {
       line("processes.%s.tasks.t { %s }", name, keys);
       return;
     }
-    for (int start : WAVE_MILLIS) {
+    for (int start : busy ? List.of(0) : WAVE_MILLIS) {
       for (int thread = 1; thread <= threads; thread++) {
         line("processes.%s.tasks.t%d-%d { start = %dms, %s }", name, thread, start, start, keys);
       }
@@ -183,7 +212,7 @@ final class RandomMachine {
   private void growing(String name) {
     line(
         "processes.%s.tasks.t { start = %dms, vma = heap, pattern = sequential, write = true, passes = %d, think = %dus, burst = 16 }",
-        name, pick(wide ? WAVE_MILLIS : List.of(10, 50, 100)), pick(List.of(1, 2)), think());
+        name, pick(wide && !busy ? WAVE_MILLIS : List.of(10, 50, 100)), pick(List.of(1, 2)), think());
   }
 
   private void streaming(String name) {
