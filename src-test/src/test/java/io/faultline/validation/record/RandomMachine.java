@@ -63,7 +63,9 @@ final class RandomMachine {
     wide = seed >= FIRST_WIDE;
     busy = seed >= FIRST_BUSY && seed % 7 != 0;
     mebibytes =
-        wide && !busy ? WIDE_MEBIBYTES.get(seed % WIDE_MEBIBYTES.size()) : pick(busy ? BUSY_MEBIBYTES : List.of(32, 40, 48, 64));
+        wide && !busy
+            ? WIDE_MEBIBYTES.get(seed % WIDE_MEBIBYTES.size())
+            : pick(busy ? BUSY_MEBIBYTES : List.of(32, 40, 48, 64));
     mglru = chance(0.5);
     String kernel = pick(List.of("6.12", "6.12", "6.12", "6.12", "6.1", "7.3"));
     line("# Generated from seed %d.", seed);
@@ -99,7 +101,8 @@ final class RandomMachine {
 
   private void processes(int count) {
     boolean cgroups = chance(0.5);
-    double anonymous = mebibytes * 256 * (busy ? between(1.2, 1.5) : between(1.0, wide ? 1.25 : 1.4));
+    double anonymous =
+        mebibytes * 256 * (busy ? between(1.2, 1.5) : between(1.0, wide ? 1.25 : 1.4));
     double[] weights = new double[Math.max(3, count)];
     Arrays.setAll(weights, i -> i == 0 ? between(2, 4) : between(1, i == 1 ? 3 : 2));
     double sum = 0;
@@ -130,7 +133,9 @@ final class RandomMachine {
     }
   }
 
-  /** The leak fills either a cgroup or the machine. In the latter, any process can be the victim. */
+  /**
+   * The leak fills either a cgroup or the machine. In the latter, any process can be the victim.
+   */
   private void leak() {
     int size;
     if (busy && chance(0.6)) {
@@ -212,7 +217,10 @@ final class RandomMachine {
   private void growing(String name) {
     line(
         "processes.%s.tasks.t { start = %dms, vma = heap, pattern = sequential, write = true, passes = %d, think = %dus, burst = 16 }",
-        name, pick(wide && !busy ? WAVE_MILLIS : List.of(10, 50, 100)), pick(List.of(1, 2)), think());
+        name,
+        pick(wide && !busy ? WAVE_MILLIS : List.of(10, 50, 100)),
+        pick(List.of(1, 2)),
+        think());
   }
 
   private void streaming(String name) {

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class RandomMachineTest {
 
   private static final Path TIMED = Path.of("src/test/resources/recordings/timed");
-  private static final int FIRST_HELD_OUT = 6001;
+  private static final int FIRST_HELD_OUT = 8001;
 
   static IntStream seeds() {
     return Stream.of(
@@ -32,7 +32,9 @@ class RandomMachineTest {
             IntStream.rangeClosed(3001, 3015),
             withOneCpu(),
             IntStream.of(5001, 5002, 5003, 5004, 5005, 5007, 5008, 5010),
-            IntStream.range(FIRST_HELD_OUT, FIRST_HELD_OUT + 20))
+            IntStream.rangeClosed(6001, 6020),
+            IntStream.of(7001, 7002, 7003, 7004, 7005, 7008),
+            IntStream.range(FIRST_HELD_OUT, FIRST_HELD_OUT + 30))
         .flatMapToInt(seeds -> seeds);
   }
 
@@ -54,7 +56,7 @@ class RandomMachineTest {
       record(
           machine,
           Files.writeString(scratch.resolve("machine.conf"), machine.experiment()),
-          heldOut ? 3 : 1,
+          heldOut ? 5 : 1,
           directory);
     }
     TimedRecording recording = TimedRecording.read(directory);
