@@ -11,4 +11,5 @@ public record Dispatched(int task, int cpu, long sliceEnd)
         SwapoffMessage.Scheduled,
         SwapCacheMessage.Scheduled,
         MemoryMessage.Scheduled,
+        VmaMessage.Scheduled,
         ZswapMessage.Scheduled {}

@@ -12,7 +12,9 @@ public final class KernelThreads {
   /** The worker that writes back zswap entries when the pool is full. */
   public static final int ZSWAP_WORKER = -3;
 
-  /** The writer of {@code memory.reclaim} that ends the setup phase. */
+  /**
+   * The thread of the setup phase, which populates VMAs and then writes to {@code memory.reclaim}.
+   */
   public static final int PUSH_OUT = -4;
 
   /** The number of these threads on a machine without daemons. */

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 public sealed interface VmaMessage
     permits VmaMessage.Populate,
         VmaMessage.PopulateOn,
+        VmaMessage.Scheduled,
         VmaMessage.Touch,
         VmaMessage.Replay,
         VmaMessage.FaultEntered,
@@ -51,13 +52,17 @@ public sealed interface VmaMessage
         SwapCacheMessage.WriteCompleted,
         Charged {
 
+  /** The thread that populates the VMA has a CPU. */
+  sealed interface Scheduled extends VmaMessage permits Dispatched {}
+
   /**
    * A process asks the VMA to write once to every page in ascending order, without a task.
    *
    * @param cpu the CPU that does the work
+   * @param alone whether nothing else is populated at the same time
    * @param replyTo receives {@link ProcessMessage.VmaPopulated} afterwards
    */
-  record Populate(int cpu, ActorRef<? super ProcessMessage.VmaPopulated> replyTo)
+  record Populate(int cpu, boolean alone, ActorRef<? super ProcessMessage.VmaPopulated> replyTo)
       implements VmaMessage {}
 
   /**

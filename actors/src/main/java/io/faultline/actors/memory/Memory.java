@@ -378,10 +378,12 @@ public final class Memory extends MachineActor<MemoryMessage> {
   }
 
   private void runs(Dispatched dispatched) {
-    switch (dispatched.task()) {
-      case KernelThreads.KSWAPD -> kswapd.runs(dispatched.cpu());
-      case KernelThreads.PUSH_OUT -> proactive.runs(dispatched.cpu(), dispatched.sliceEnd());
-      default -> congestion.runs(dispatched.task(), dispatched.cpu());
+    if (dispatched.task() == KernelThreads.KSWAPD) {
+      kswapd.runs(dispatched.cpu());
+    } else if (dispatched.task() == KernelThreads.PUSH_OUT && proactive.waits()) {
+      proactive.runs(dispatched.cpu(), dispatched.sliceEnd());
+    } else {
+      congestion.runs(dispatched.task(), dispatched.cpu());
     }
   }
 

@@ -97,10 +97,8 @@ final class PendingCharge implements Requester {
     Arrays.fill(groups, some.group());
     Arrays.fill(evictionAges, some.evictionAge());
     Charge request =
-        new Charge(some.requestId(), groups, evictionAges, some.cpu(), false, some.replyTo());
-    PendingCharge charge = new PendingCharge(request, Frames.NONE, true, true);
-    charge.task = some.requestId();
-    return charge;
+        Charge.ofTask(some.requestId(), groups, evictionAges, some.cpu(), some.replyTo());
+    return new PendingCharge(request, Frames.NONE, true, true);
   }
 
   static PendingCharge of(ChargeFile file) {

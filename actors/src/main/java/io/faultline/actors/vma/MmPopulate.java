@@ -5,6 +5,13 @@ import io.faultline.actors.observe.VmstatItem;
 import io.faultline.actors.work.Work;
 import io.faultline.actors.work.WorkAccount;
 import io.faultline.config.CpuCosts;
+import io.faultline.protocol.CpusMessage;
+import io.faultline.protocol.CpusMessage.CondResched;
+import io.faultline.protocol.CpusMessage.Ready;
+import io.faultline.protocol.CpusMessage.Reason;
+import io.faultline.protocol.CpusMessage.Sleep;
+import io.faultline.protocol.KernelThreads;
+import io.faultline.protocol.MemoryMessage;
 import io.faultline.protocol.MemoryMessage.Charge;
 import io.faultline.protocol.MemoryMessage.ChargeFolio;
 import io.faultline.protocol.MemoryMessage.ChargeSome;
@@ -19,8 +26,11 @@ import org.jspecify.annotations.Nullable;
 /** Stores once to every page of a VMA that no task populates ({@code mm_populate}). */
 final class MmPopulate {
 
-  /** Request number of its charges; tasks use their own index. */
-  static final int REQUEST = -1;
+  /**
+   * Its thread, which also numbers its charges. A single CPU is shared with kswapd, and their turns
+   * decide how much is written. Otherwise it needs no thread, and this is {@code NO_TASK}.
+   */
+  private final int thread;
 
   private final VmaState state;
   private final PageTable table;
@@ -39,6 +49,25 @@ final class MmPopulate {
     this.asked = asked;
     this.outside = outside;
     this.self = self;
+    this.thread =
+        asked.alone() && !outside.hasOtherCpus() ? KernelThreads.PUSH_OUT : MemoryMessage.NO_TASK;
+  }
+
+  void begin() {
+    goOnAfter(Ready.inKernel(thread, self));
+  }
+
+  /** The time of a batch of pages has passed. */
+  void condResched() {
+    goOnAfter(new CondResched(thread, self));
+  }
+
+  private void goOnAfter(CpusMessage request) {
+    if (thread == MemoryMessage.NO_TASK) {
+      goOn();
+    } else {
+      outside.cpus().tell(request);
+    }
   }
 
   /** Its process was killed. */
@@ -52,6 +81,9 @@ final class MmPopulate {
       self.tell(killed); // The charge that was under way has mapped more pages since.
     }
     if (populated == table.rowPages() || killed != null) {
+      if (thread != MemoryMessage.NO_TASK) {
+        outside.cpus().tell(new Sleep(thread, Reason.IDLE));
+      }
       asked.replyTo().tell(new VmaPopulated(state.vma()));
     } else {
       state.beingCharged(true);
@@ -65,13 +97,8 @@ final class MmPopulate {
     folioPages = folios.newFolio(table, populated, below);
     if (folioPages > 1) {
       Charge charge =
-          new Charge(
-              REQUEST,
-              state.payers(folioPages),
-              state.newPages(folioPages),
-              asked.cpu(),
-              false,
-              self);
+          Charge.ofTask(
+              thread, state.payers(folioPages), state.newPages(folioPages), asked.cpu(), self);
       outside.memory().tell(new ChargeFolio(charge, folios.reclaims()));
       return;
     }
@@ -81,7 +108,7 @@ final class MmPopulate {
     wanted = smallest == 0 ? wanted : Math.min(wanted, smallest - populated % smallest);
     outside
         .memory()
-        .tell(new ChargeSome(REQUEST, state.group(), wanted, state.newPage(), asked.cpu(), self));
+        .tell(new ChargeSome(thread, state.group(), wanted, state.newPage(), asked.cpu(), self));
   }
 
   /** Maps a batch of new pages and lets the time of all their faults pass at once. */

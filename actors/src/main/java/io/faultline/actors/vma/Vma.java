@@ -8,6 +8,7 @@ import io.faultline.actors.work.Work;
 import io.faultline.actors.work.WorkAccount;
 import io.faultline.protocol.Charged;
 import io.faultline.protocol.CpusMessage;
+import io.faultline.protocol.Dispatched;
 import io.faultline.protocol.MachineActor;
 import io.faultline.protocol.MemoryMessage;
 import io.faultline.protocol.MemoryMessage.Accessed;
@@ -186,7 +187,7 @@ public final class Vma extends MachineActor<VmaMessage> {
     } else if (message instanceof Unmap unmap) {
       rmap.unmap(unmap);
     } else if (message instanceof Charged charged) {
-      if (charged.requestId() == MmPopulate.REQUEST) {
+      if (charged.requestId() < 0) {
         Objects.requireNonNull(populate).charged(charged.frames());
       } else {
         faults.charged(charged.requestId(), charged.frames());
@@ -210,10 +211,12 @@ public final class Vma extends MachineActor<VmaMessage> {
     } else if (message instanceof Fork fork) {
       dupMmap(fork);
     } else if (message instanceof PopulateOn) {
+      Objects.requireNonNull(populate).condResched();
+    } else if (message instanceof Dispatched) {
       Objects.requireNonNull(populate).goOn();
     } else if (message instanceof Populate asked) {
       populate = new MmPopulate(state, asked, outside, self);
-      populate.goOn();
+      populate.begin();
     } else if (message instanceof VmaMessage.FaultPreempted preempted) {
       faults.preempted(preempted.task());
     } else if (message instanceof VmaMessage.RetryFault retry) {

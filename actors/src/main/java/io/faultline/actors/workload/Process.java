@@ -136,7 +136,7 @@ public final class Process extends MachineActor<ProcessMessage> {
       populated
           .vmas()
           .get(index)
-          .tell(new VmaMessage.Populate(populated.vmaCpus().get(index), self));
+          .tell(new VmaMessage.Populate(populated.vmaCpus().get(index), oneByOne, self));
     } else {
       populated.tasks().get(index - vmas).tell(new TaskMessage.Populate(self));
     }
