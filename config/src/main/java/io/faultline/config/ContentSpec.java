@@ -32,9 +32,10 @@ public record ContentSpec(Kind kind, double sameFilled, double incompressible, d
   public enum Kind {
     /**
      * Heap and stack of ordinary programs. Assumption: zstd makes a third of them, the quicker ones
-     * two fifths, and pages differ by a third of that either way.
+     * two fifths, and pages differ by a fifth of that either way, as measured on the pages of the
+     * recorder.
      */
-    PROGRAM("program", 1_600, 1_640, 1_300, 0.33),
+    PROGRAM("program", 1_600, 1_640, 1_300, 0.2),
     /**
      * A quarter random, the rest a pattern of 64 bytes: the pages of the recorded runs with content
      * comp. zstd and lz4 measured on 100 such pages (1042 to 1043 and 1064 to 1066 bytes); lzo from

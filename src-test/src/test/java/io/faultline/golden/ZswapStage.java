@@ -67,7 +67,8 @@ final class ZswapStage implements AutoCloseable {
             () -> Protections.builtIn(protection));
     ActorRef<ZswapMessage> zswap =
         scene.spawn(
-            Zswap.create(pool, new Zswap.Surroundings(memory.ref(), scene.clock(), null)), "zswap");
+            Zswap.create(pool, new Zswap.Surroundings(memory.ref(), scene.clock(), null, false)),
+            "zswap");
     Probe<BlockDeviceMessage> device = scene.probe("device");
     Probe<ReadaheadMessage> readahead = scene.probe("readahead");
     Probe<SwapAreasMessage> swapAreas = scene.probe("swap-areas");

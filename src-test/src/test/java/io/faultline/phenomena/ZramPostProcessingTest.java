@@ -213,10 +213,11 @@ class ZramPostProcessingTest {
     String request =
         ZSTD
             + "processes.p.vmas.m.incompressible = 0\n"
-            + "devices.z.requests.r { recompress = all, threshold = 1500, writeback = incompressible }";
+            + "devices.z.requests.r { recompress = all, threshold = 1400, writeback = incompressible }";
     MachineReport older = run(request);
 
-    assertThat(mmStat(older).recompressedPages()).isBetween(PAGES / 5L, PAGES / 2L);
+    // With lz4, 87 % of the pages are above the threshold. With zstd, 31 % are.
+    assertThat(mmStat(older).recompressedPages()).isBetween(PAGES * 45L / 100, PAGES * 67L / 100);
     assertThat(bdStat(older).writes()).isZero();
     assertThat(bdStat(run(request, "kernel=\"7.3\"")).writes()).isBetween(PAGES / 8L, PAGES / 2L);
   }

@@ -28,6 +28,7 @@ import io.faultline.protocol.BlockDeviceMessage.Write;
 import io.faultline.protocol.Charged;
 import io.faultline.protocol.CpusMessage;
 import io.faultline.protocol.CpusMessage.Wake;
+import io.faultline.protocol.KernelThreads;
 import io.faultline.protocol.MemoryMessage;
 import io.faultline.protocol.MemoryMessage.Charge;
 import io.faultline.protocol.MemoryMessage.ChargeWriteback;
@@ -88,6 +89,7 @@ class ZswapTest {
   private final Probe<VmaMessage> vma = scene.probe("vma");
   private final SwapCacheState state = SwapCacheState.empty(new int[] {AREA_PAGES});
   private @Nullable ActorRef<ZswapMessage> zswap;
+  private boolean hasOtherCpus;
   private Kernel kernel = Kernel.V6_12;
 
   @AfterEach
@@ -130,7 +132,9 @@ class ZswapTest {
   private ActorRef<SwapCacheMessage> swapCache(ZswapPool pool) {
     ActorRef<ZswapMessage> spawned =
         scene.spawn(
-            Zswap.create(pool, new Zswap.Surroundings(memory.ref(), scene.clock(), null)), "zswap");
+            Zswap.create(
+                pool, new Zswap.Surroundings(memory.ref(), scene.clock(), null, hasOtherCpus)),
+            "zswap");
     zswap = spawned;
     return swapCacheBefore(spawned);
   }
@@ -367,6 +371,7 @@ class ZswapTest {
     scene.tell(swapCache, evict(2, true)); // refused
     Charge charge = last(Charge.class);
     assertThat(charge.mayFail()).isTrue();
+    assertThat(charge.task()).isEqualTo(KernelThreads.ZSWAP_WORKER);
     assertThat(charge.evictionAges()).containsExactly(AGE);
     device.forget();
 
@@ -654,5 +659,21 @@ class ZswapTest {
             load.requestId(), new boolean[] {true}, new int[] {1009}, true));
 
     assertThat(asked.next(Invalidate.class).entry()).isEqualTo(slot(9));
+  }
+
+  /** Each run gives 16 of the 39 entries their second chance, so the third one writes back. */
+  @ParameterizedTest
+  @CsvSource({"false, 3", "true, 7"})
+  void pagesThatAreRefusedWhileTheWorkerRunsQueueItOnce(boolean otherCpus, int refusals) {
+    hasOtherCpus = otherCpus;
+    ActorRef<SwapCacheMessage> swapCache =
+        swapCache(pool(true, Protection.SECOND_CHANCE_ALL, pages(20, 50)));
+    for (int slot = 1; slot < 39 + refusals; slot++) {
+      scene.tell(swapCache, evict(slot, true));
+    }
+    assertThat(all(Charge.class)).isEmpty();
+
+    scene.tell(swapCache, evict(100, true));
+    assertThat(all(Charge.class)).hasSize(1);
   }
 }

@@ -240,7 +240,9 @@ record MachineWiring(
         : holdable(
             context,
             arrivals::atSwap,
-            Zswap.create(state.zswap, new Zswap.Surroundings(memory, runtime, cpus)),
+            Zswap.create(
+                state.zswap,
+                new Zswap.Surroundings(memory, runtime, cpus, experiment.machine().cpus() > 1)),
             "zswap");
   }
 

@@ -2,6 +2,7 @@ package io.faultline.actors.swap;
 
 import akka.actor.typed.ActorRef;
 import io.faultline.actors.swap.SwapCache.Surroundings;
+import io.faultline.protocol.KernelThreads;
 import io.faultline.protocol.MemoryMessage;
 import io.faultline.protocol.MemoryMessage.Charge;
 import io.faultline.protocol.MemoryMessage.ChargeWriteback;
@@ -85,7 +86,7 @@ final class ZswapWriteback {
               false,
               false,
               false,
-              MemoryMessage.NO_TASK,
+              KernelThreads.ZSWAP_WORKER,
               self);
       clock.tellAfter(0, memory, charge);
     }

@@ -26,6 +26,15 @@ final class ShrinkWorker {
   /** Attempts of {@code zbud_reclaim_page}. */
   private static final int ZBUD_RETRIES = 8;
 
+  /**
+   * A run that only gives second chances takes 4 µs. Reclaim on another CPU has three pages refused
+   * in that time, and they queue the work only once. On a single CPU, the worker preempts reclaim
+   * after each page. Both were traced on Linux 6.12.122.
+   */
+  private static final long IDLE_RUN_NANOS = 4000;
+
+  private static final int REFUSALS_PER_RUN = 3;
+
   /** Follows the last group. */
   private static final int END = -1;
 
@@ -35,6 +44,9 @@ final class ShrinkWorker {
   private final @Nullable ActorRef<CpusMessage> cpus;
   private final VirtualClock clock;
   private final ActorRef<ZswapMessage> self;
+  private final boolean hasOtherCpus;
+  private long busyUntil;
+  private int refusals;
   private boolean awake;
   private boolean onCpu;
   private boolean wokenAgain;
@@ -56,6 +68,7 @@ final class ShrinkWorker {
     this.rules = pool.rules();
     this.writebacks = writebacks;
     this.cpus = outside.cpus();
+    this.hasOtherCpus = outside.hasOtherCpus();
     this.clock = outside.clock();
     this.self = self;
   }
@@ -64,8 +77,14 @@ final class ShrinkWorker {
   void wake() {
     if (awake) {
       wokenAgain = true;
-      return;
+    } else if (!hasOtherCpus || clock.now() >= busyUntil || ++refusals == REFUSALS_PER_RUN) {
+      begin();
     }
+  }
+
+  private void begin() {
+    busyUntil = clock.now() + IDLE_RUN_NANOS;
+    refusals = 0;
     awake = true;
     failures = 0;
     attempts = rules.shrinksToThreshold() ? 0 : 1;
@@ -211,7 +230,7 @@ final class ShrinkWorker {
     awake = false;
     if (wokenAgain) { // a kernel thread takes its next work without sleeping in between
       wokenAgain = false;
-      wake();
+      begin();
     } else {
       leaveCpu(Reason.IDLE);
     }

@@ -48,7 +48,10 @@ public final class Zswap extends MachineActor<ZswapMessage> {
    * @param cpus processors that the worker shares with tasks; null if it has one of its own
    */
   public record Surroundings(
-      ActorRef<MemoryMessage> memory, VirtualClock clock, @Nullable ActorRef<CpusMessage> cpus) {}
+      ActorRef<MemoryMessage> memory,
+      VirtualClock clock,
+      @Nullable ActorRef<CpusMessage> cpus,
+      boolean hasOtherCpus) {}
 
   private final ZswapPool pool;
   private final ZswapPool.Rules rules;

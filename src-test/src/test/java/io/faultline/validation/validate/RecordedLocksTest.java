@@ -12,6 +12,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.CSVParser;
@@ -46,14 +48,11 @@ class RecordedLocksTest {
   @ParameterizedTest
   @MethodSource("recordings")
   void eachLockIsTakenAsOftenPerPageAsInTheGuest(CSVRecord guest) {
-    MachineReport run =
-        new Machine(
-                ExperimentReader.file(RECORDINGS.resolve(guest.get("workload") + ".conf"))
-                    .set("kernel=\"" + guest.get("kernel") + "\"")
-                    .set("order=names") // The guest starts its threads at once.
-                    .read())
-            .run();
-    double pages = PAGES.stream().mapToLong(item -> run.vmstat().get(item)).sum();
+    // Some counts have two outcomes, so one seed is not enough.
+    List<MachineReport> runs =
+        IntStream.rangeClosed(1, 5).mapToObj(seed -> run(guest, seed)).toList();
+    double pages =
+        PAGES.stream().mapToDouble(item -> sum(runs, run -> run.vmstat().get(item))).sum();
     double guestPages = PAGES.stream().mapToDouble(item -> count(guest, item.kernelName())).sum();
 
     SoftAssertions softly = new SoftAssertions();
@@ -64,14 +63,14 @@ class RecordedLocksTest {
       if (guest.isMapped(column) && !KNOWN_MISSES.contains(cell)) {
         double recorded = count(guest, column) / guestPages;
         softly
-            .assertThat(run.locks().stat(lock).acquisitions() / pages)
+            .assertThat(sum(runs, run -> run.locks().stat(lock).acquisitions()) / pages)
             .as(column)
             .isCloseTo(recorded, within(TOLERANCE * recorded));
       }
     }
     double shootdowns = count(guest, "shootdowns") / guestPages;
     softly
-        .assertThat(run.locks().shootdowns().count() / pages)
+        .assertThat(sum(runs, run -> run.locks().shootdowns().count()) / pages)
         .as("shootdowns")
         .isCloseTo(shootdowns, within(TOLERANCE * shootdowns));
     softly.assertAll();
@@ -79,5 +78,19 @@ class RecordedLocksTest {
 
   private static double count(CSVRecord guest, String column) {
     return Double.parseDouble(guest.get(column));
+  }
+
+  private static MachineReport run(CSVRecord guest, int seed) {
+    return new Machine(
+            ExperimentReader.file(RECORDINGS.resolve(guest.get("workload") + ".conf"))
+                .set("kernel=\"" + guest.get("kernel") + "\"")
+                .set("order=names") // The guest starts its threads at once.
+                .seed(seed)
+                .read())
+        .run();
+  }
+
+  private static double sum(List<MachineReport> runs, ToDoubleFunction<MachineReport> count) {
+    return runs.stream().mapToDouble(count).sum();
   }
 }
