@@ -178,6 +178,7 @@ final class MachineState {
     swapDevices.chargeZram(swapCache.charges(), contents);
     Cgroups.add(experiment, memory, swapCache.charges());
     KernelMemory.add(experiment, memory);
+    memory.isolated().countPerCpu(experiment.machine().cpus(), experiment.machine().memoryPages());
     addProcesses();
     addSwapoffs();
     addReclaimWriters();

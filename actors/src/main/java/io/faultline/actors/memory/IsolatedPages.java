@@ -21,6 +21,7 @@ public final class IsolatedPages {
   private final ArrayDeque<Sleeper> sleepers = new ArrayDeque<>();
   private long anon;
   private long file;
+  private int statThreshold;
   private boolean throttles = true;
 
   /** How many of the first sleepers another reclaimer has woken. */
@@ -35,9 +36,21 @@ public final class IsolatedPages {
     throttles = enabled;
   }
 
+  /**
+   * A CPU keeps small changes of a node's counter to itself, so other reclaimers do not see a small
+   * batch ({@code calculate_normal_threshold} in mm/vmstat.c).
+   */
+  public void countPerCpu(int cpus, long memoryPages) {
+    statThreshold = Math.min(125, 2 * fls(cpus) * (1 + fls(memoryPages >> 15)));
+  }
+
+  private static int fls(long value) {
+    return Long.SIZE - Long.numberOfLeadingZeros(value);
+  }
+
   /** Counts the batch that a job has just taken, until {@link #release}. */
   public void hold(ReclaimJob job) {
-    job.isolated = job.batch.pages();
+    job.isolated = job.batch.pages() > statThreshold ? job.batch.pages() : 0;
     add(job, job.isolated);
   }
 

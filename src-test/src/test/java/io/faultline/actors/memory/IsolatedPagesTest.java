@@ -7,6 +7,8 @@ import io.faultline.config.Lru;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class IsolatedPagesTest {
   private final MemoryState state =
@@ -50,5 +52,22 @@ class IsolatedPagesTest {
   void aScaledDownMachineNeverHasTooMany() {
     isolated.throttles(false);
     assertThat(isolated.areTooMany(false)).isFalse();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, 1024, 2", "4, 32768, 12", "8, 262144, 40"})
+  void aBatchIsSeenOnlyAboveTheThresholdOfItsCpu(int cpus, long memoryPages, int threshold) {
+    isolated.release(holder);
+    isolated.countPerCpu(cpus, memoryPages);
+    while (holder.batch.pages() < threshold) {
+      holder.batch.add(MemoryFixtures.allocate(state, 0));
+    }
+    isolated.hold(holder);
+    assertThat(isolated.areTooMany(false)).isFalse();
+
+    isolated.release(holder);
+    holder.batch.add(MemoryFixtures.allocate(state, 0));
+    isolated.hold(holder);
+    assertThat(isolated.areTooMany(false)).isTrue();
   }
 }
