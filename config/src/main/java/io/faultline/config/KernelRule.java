@@ -446,7 +446,7 @@ public final class KernelRule<V> {
           .from("get_scan_count 6.1 [V]; in 5.4 [M]");
 
   public static final KernelRule<Boolean> SWAP_WRITE_TAKES_BIO =
-      rule("MGLRU swap write at the min watermark", true, "waits for a free bio")
+      rule("swap write at the min watermark", true, "waits for a free bio")
           .since(7, 3, false, "shares a bio with adjacent writes")
           .from("mm/page_io.c 6.1.195, 6.12.122, 7.3.8 [V]; since 7.3 [M]");
 

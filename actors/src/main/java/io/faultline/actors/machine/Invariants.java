@@ -295,7 +295,7 @@ final class Invariants {
     if (inPools != compressed && frames.free() > 0) {
       violated("zswap and zram have " + compressed + " pages in " + inPools + " frames");
     }
-    if (used + frames.inSlab() + frames.free() != frames.total()) {
+    if (used + frames.inSlab() + frames.inTables() + frames.free() != frames.total()) {
       violated(used + " frames used + " + frames.free() + " free is not " + frames.total());
     }
     checkGroups(usage);

@@ -16,7 +16,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** The two kinds of the kernel's own memory that change what reclaim does. Neither uses frames. */
+/**
+ * The two kinds of the kernel's own memory that change what reclaim does. Only page tables use
+ * frames.
+ */
 final class KernelMemory {
 
   /** In the recorder's guest, ext4 keeps 7 pages with 16 MiB of files, and 15 with 1000 MiB. */
@@ -45,7 +48,9 @@ final class KernelMemory {
       if (process.trace().isEmpty()
           && group.swapMax() > 0
           && experiment.machine().swappiness() > 0) {
-        group.addPageTables(populatedPages(process) / VmaMessage.CountPages.PTES_PER_TABLE);
+        long tables = populatedPages(process) / VmaMessage.CountPages.PTES_PER_TABLE;
+        group.addPageTables(tables);
+        memory.frames().addTables(tables);
       }
     }
   }

@@ -84,6 +84,7 @@ public final class Frames {
   private int leaving;
   private int underWriteback;
   private int inSlab;
+  private long inTables;
 
   @SuppressWarnings("UnusedVariable") // what nobody keeps the compiler would not read
   private int prefetched;
@@ -104,7 +105,7 @@ public final class Frames {
 
   /** Frames that hold nothing. */
   public long free() {
-    return total - everUsed + releasedCount - inSlab;
+    return total - everUsed + releasedCount - inSlab - inTables;
   }
 
   /** Frames that {@link Bios} has taken. They are only counted, and have no numbers. */
@@ -116,9 +117,22 @@ public final class Frames {
     inSlab = pages;
   }
 
-  /** Frames in use. */
+  /** Frames that hold page tables. They too are only counted. */
+  public long inTables() {
+    return inTables;
+  }
+
+  /**
+   * Sets frames aside for page tables, before the machine starts. They are never freed, so they
+   * take at most a sixteenth of memory.
+   */
+  public void addTables(long pages) {
+    inTables = Math.min(inTables + pages, total / 16);
+  }
+
+  /** Frames in use, apart from page tables. */
   public long used() {
-    return total - free();
+    return total - free() - inTables;
   }
 
   /** Takes a free frame for a group; the caller has made sure that there is one. */

@@ -26,7 +26,7 @@ final class ClassicKind implements LruKind {
         /* hearsOfMapping= */ KernelRule.FAULT_ACTIVATES.in(kernel),
         /* looksAround= */ false,
         /* writesAfterBatch= */ false,
-        /* takesBios= */ false,
+        /* takesBios= */ KernelRule.SWAP_WRITE_TAKES_BIO.in(kernel),
         /* kswapdRests= */ KernelRule.KSWAPD_RESTS_IN_WRITEBACK.in(kernel),
         /* awaitsWrites= */ false,
         /* countsNodePressure= */ true,
