@@ -35,6 +35,7 @@ import io.faultline.config.hocon.Section;
  * @param faultAroundNanos what a read fault on such an object adds to that
  * @param faultAroundPageNanos what it adds for each resident page near its own
  * @param unmapNanos reclaim unmaps one anonymous page
+ * @param agePageNanos the aging of MGLRU promotes one young page
  */
 public record CpuCosts(
     long accessNanos,
@@ -60,7 +61,8 @@ public record CpuCosts(
     long tmpfsFaultNanos,
     long faultAroundNanos,
     long faultAroundPageNanos,
-    long unmapNanos) {
+    long unmapNanos,
+    long agePageNanos) {
 
   /** The default {@code fault_around_bytes}, in pages. */
   public static final int FAULT_AROUND_PAGES = 16;
@@ -101,7 +103,8 @@ public record CpuCosts(
         Math.round(factor * tmpfsFaultNanos),
         Math.round(factor * faultAroundNanos),
         Math.round(factor * faultAroundPageNanos),
-        Math.round(factor * unmapNanos));
+        Math.round(factor * unmapNanos),
+        Math.round(factor * agePageNanos));
   }
 
   /** The page table entries that map a folio: one for each page, or one PMD for all. */
@@ -135,7 +138,8 @@ public record CpuCosts(
         section.nanos("tmpfs-fault", 0),
         section.nanos("fault-around", 0),
         section.nanos("fault-around-page", 0),
-        section.nanos("unmap", 0));
+        section.nanos("unmap", 0),
+        section.nanos("age-page", 0));
   }
 
   void print(Node node) {
@@ -163,6 +167,7 @@ public record CpuCosts(
     printIfChanged(node, "fault-around", faultAroundNanos);
     printIfChanged(node, "fault-around-page", faultAroundPageNanos);
     printIfChanged(node, "unmap", unmapNanos);
+    printIfChanged(node, "age-page", agePageNanos);
   }
 
   private static void printIfChanged(Node node, String key, long nanos) {

@@ -30,14 +30,12 @@ final class FileRmap {
   private record Mapping(int task, int group, BitSet present, BitSet young) {}
 
   private final FilePages pages;
-  private final Flusher flusher;
   private final PageCache.Surroundings outside;
   private final Map<Integer, Mapping> mappings = new TreeMap<>();
   private boolean shared;
 
-  FileRmap(FilePages pages, Flusher flusher, PageCache.Surroundings outside) {
+  FileRmap(FilePages pages, PageCache.Surroundings outside) {
     this.pages = pages;
-    this.flusher = flusher;
     this.outside = outside;
   }
 
@@ -134,7 +132,7 @@ final class FileRmap {
     outside.memory().tell(new Walked(walk.job(), outside.file(), frames, NONE, frames.length));
   }
 
-  /** Drops clean pages; dirty ones are left to the flusher, which is woken. */
+  /** Drops clean pages; dirty ones are left to the flusher. */
   void unmap(Unmap unmap) {
     Fate[] fates = new Fate[unmap.pages().length];
     for (int i = 0; i < fates.length; i++) {
@@ -142,9 +140,7 @@ final class FileRmap {
       if (pages.has(page, FilePages.DIRTY | FilePages.WRITEBACK)) {
         fates[i] = Fate.STILL_WRITEBACK;
         pages.set(page, FilePages.RECLAIM);
-        if (flusher.isDirty(page)) {
-          flusher.sync(false);
-        }
+
       } else {
         fates[i] = Fate.FREED;
         pages.evict(page, unmap.evictionAge() | unmap.tiers()[i] << MemoryMessage.TIER_SHIFT);

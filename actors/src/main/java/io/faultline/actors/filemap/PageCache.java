@@ -126,7 +126,7 @@ public final class PageCache extends MachineActor<VmaMessage> {
     this.work = outside.work();
     this.self = self;
     flusher = new Flusher(pages, outside, self);
-    rmap = new FileRmap(pages, flusher, outside);
+    rmap = new FileRmap(pages, outside);
     around = new FaultAround(pages, rmap, outside.kernel());
     outside.memory().tell(new AddFile(outside.file(), self));
   }

@@ -33,6 +33,11 @@ public final class DirtyFiles {
     return dirty.get(frame) || writeback.get(frame);
   }
 
+  /** Whether a page is dirty, and the flusher has not begun to write it. */
+  boolean isUnqueued(int frame) {
+    return dirty.get(frame) && !writeback.get(frame);
+  }
+
   /** Sets {@code PG_reclaim}. Returns whether the page still waits for the flusher. */
   public boolean skip(int frame) {
     reclaim.set(frame);

@@ -12,6 +12,9 @@ public final class GroupScan {
   /** The page table walks that VMAs have not answered yet. */
   public int walksAwaited;
 
+  /** The young pages of the VMA that it walks at present. */
+  public int promoting;
+
   /** Whether the scan has skipped dirty file pages that are not being written. */
   public boolean wakesFlusher;
 

@@ -19,6 +19,8 @@ public interface LruPolicy {
     BATCH,
     /** VMAs were asked to look for young pages; the scan goes on when all have answered. */
     WALK,
+    /** The job promotes {@link GroupScan#promoting} young pages, and goes on after that time. */
+    PROMOTE,
     /** Other reclaimers hold too many {@link IsolatedPages}, so this one sleeps. */
     THROTTLE,
     /** The scan is over. */

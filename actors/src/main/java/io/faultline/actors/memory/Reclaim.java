@@ -132,6 +132,11 @@ final class Reclaim {
         case WALK -> {
           return;
         }
+        case PROMOTE -> {
+          job.work.add(Work.AGE_PAGE, job.scan.promoting);
+          folioList.settleWork(job);
+          return;
+        }
         case THROTTLE -> {
           memory.tooManyIsolated(job);
           return;

@@ -111,7 +111,20 @@ final class ShrinkFolioList {
     job.batchTaken(pages);
     counters.scanned(job, pages);
     state.locks().isolate(job, clock.now());
+    if (job.scan.ofFiles && !job.scan.agingActive && isAllUnqueued(job.batch)) {
+      neighbours.tellFiles(new VmaMessage.Sync(false));
+    }
     lookAt(job);
+  }
+
+  /** Reclaim wakes the flusher only for such a batch ({@code nr_unqueued_dirty == nr_taken}). */
+  private boolean isAllUnqueued(FolioList batch) {
+    for (int place = 0; place < batch.size(); place++) {
+      if (!state.dirtyFiles().isUnqueued(batch.frame(place))) {
+        return false;
+      }
+    }
+    return true;
   }
 
   /** Starts a batch with the isolated folios that the job has left for later. */
@@ -488,7 +501,7 @@ final class ShrinkFolioList {
   private Outcome written(ReclaimJob job, int frame, Fate fate) {
     if (fate == Fate.STILL_WRITEBACK) {
       if (job.scan.ofFiles) {
-        noteUnderWriteback(job, 1);
+        noteUnderWriteback(job, state.dirtyFiles().isUnqueued(frame) ? 0 : 1);
       } else {
         frames.folioUnmapped(frame);
       }
@@ -597,7 +610,7 @@ final class ShrinkFolioList {
   }
 
   /** Continues the job after the CPU time of its work has passed. */
-  private void settleWork(ReclaimJob job) {
+  void settleWork(ReclaimJob job) {
     long now = clock.now();
     job.batch.evicted.takes(job.work.settle(now) + state.locks().settle(job, now));
     beginPart(job);

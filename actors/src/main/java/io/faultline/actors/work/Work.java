@@ -50,6 +50,9 @@ public enum Work {
   SPLIT,
   /** A page table walk examines one entry. */
   PTE_SCAN,
+  /** The aging of MGLRU promotes one young page. */
+  AGE_PAGE,
+
   /** Swapoff looks up one page in the swap cache. */
   SWAPOFF_LOOKUP;
 
@@ -78,6 +81,7 @@ public enum Work {
       case PAGEOUT -> costs.pageoutNanos();
       case SPLIT -> costs.splitNanos();
       case PTE_SCAN -> costs.pteScanNanos();
+      case AGE_PAGE -> costs.agePageNanos();
       case SWAPOFF_LOOKUP -> costs.swapoffLookupNanos();
     };
   }

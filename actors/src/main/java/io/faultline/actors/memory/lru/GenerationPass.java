@@ -112,7 +112,7 @@ final class GenerationPass {
       progress.agesInNextPass &= !scan.foundColdPages(job);
       return !job.isDirect() && job.satisfied();
     }
-    if (progress.aged) {
+    if (progress.aged && !progress.overtaken) {
       memcgs.makeYoung(job.group());
     } else if (usesMemcgLru(job) && !scan.isSizable(job)) {
       memcgs.skip(job.group());

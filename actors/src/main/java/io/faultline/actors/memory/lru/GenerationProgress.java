@@ -23,6 +23,12 @@ final class GenerationProgress implements LruPolicy.Scan {
   /** Whether the scan has begun a generation. */
   boolean aged;
 
+  /** While the scan takes part in an aging, the youngest generation when it joined; otherwise 0. */
+  long agesFrom;
+
+  /** Whether another reclaim began the generation that this scan has walked for. */
+  boolean overtaken;
+
   /** {@code need_swapping}: whether the scan has isolated anonymous pages. */
   boolean swapped;
 

@@ -45,6 +45,7 @@ final class GenerationScan {
   private final BitSet refaulted;
   private final ActivateBatch activates;
   private final MinTtl minTtl;
+  private final SharedAging aging;
 
   /** A scan; pages among {@code refaulted} are spared once. */
   GenerationScan(
@@ -55,7 +56,9 @@ final class GenerationScan {
       Sightings sightings,
       BitSet refaulted,
       ActivateBatch activates,
-      MinTtl minTtl) {
+      MinTtl minTtl,
+      SharedAging aging) {
+    this.aging = aging;
     this.minTtl = minTtl;
     this.frames = state.frames();
     this.highWatermark = state.watermarks().high();
@@ -104,15 +107,22 @@ final class GenerationScan {
     }
     while (!isOver(job)) {
       if (wantsAging(job, generations)) {
-        if (generations.anon().walking() || leavesAgingToNextPass(job)) {
+        boolean joins = aging.isOpen(job.group());
+        if ((generations.anon().walking() && !joins) || leavesAgingToNextPass(job)) {
           return Next.OVER;
         }
         progress.aged = true;
         progress.justAged = true;
-        if (walks.walk(job)) {
+        if (joins) {
+          progress.agesFrom = generations.anon().maxSeq();
+          if (promotes(job)) {
+            return Next.PROMOTE;
+          }
+        } else if (walks.walk(job)) {
           return Next.WALK;
+        } else {
+          walked(job);
         }
-        walked(job);
       } else if (!evict(job)) {
         return Next.OVER;
       } else if (job.batch.size() > 0) {
@@ -205,12 +215,48 @@ final class GenerationScan {
                 && frames.free() >= lowWatermark));
   }
 
-  /** The walk before a new generation is over: the generation begins. */
+  /** All VMAs have reported their young pages. */
   void walked(ReclaimJob job) {
+    if (aging.opens(job.group())) {
+      progress(job).agesFrom = anon(job.group()).maxSeq();
+    } else {
+      beginGeneration(job);
+    }
+  }
+
+  /**
+   * Continues a job's part in an aging, if it has one. Returns whether it has taken another VMA.
+   */
+  boolean promotes(ReclaimJob job) {
+    GenerationProgress progress = progress(job);
+    if (progress.agesFrom == 0) {
+      return false;
+    }
+    aging.done(job.number);
+    progress.overtaken = progress.agesFrom != anon(job.group()).maxSeq();
+    if (progress.overtaken) {
+      endAging(job);
+      return false;
+    }
+    job.scan.promoting = aging.take(job.number, job.group());
+    if (job.scan.promoting == 0) {
+      beginGeneration(job);
+    }
+    return job.scan.promoting > 0;
+  }
+
+  private void beginGeneration(ReclaimJob job) {
     anon(job.group()).walking(false);
     anon(job.group()).begin();
     file(job.group()).begin();
+    aging.generationBegan(job.group());
     minTtl.born(job.group());
+    progress(job).overtaken = false;
+    endAging(job);
+  }
+
+  private void endAging(ReclaimJob job) {
+    progress(job).agesFrom = 0;
     if (KernelRule.GROUP_RECLAIM_OF_GENERATIONS_GOES_ON.in(kernel) && !oneShare) {
       progress(job).evicted = 0; // this scan is over: the group is low on cold pages
     }

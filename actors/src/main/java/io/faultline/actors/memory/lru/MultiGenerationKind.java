@@ -9,6 +9,7 @@ import io.faultline.actors.memory.Memory;
 import io.faultline.actors.memory.MemoryState;
 import io.faultline.actors.memory.Neighbours;
 import io.faultline.actors.memory.NodeLists;
+import io.faultline.actors.work.Work;
 import io.faultline.config.Kernel;
 import io.faultline.config.KernelRule;
 
@@ -63,6 +64,8 @@ final class MultiGenerationKind implements LruKind {
         new MmList(state.groups(), neighbours, outside.clock(), outside.switchesInAging()),
         new MinTtl(
             state, kernel, swappiness, outside.minTtlMillis(), outside.clock()::now, minTtlExpired),
+        new SharedAging(
+            state.frames(), outside.clock()::now, outside.work().estimate(Work.AGE_PAGE)),
         outside.mglruSwappiness());
   }
 }

@@ -66,6 +66,7 @@ final class MultiGenerationLru implements LruPolicy {
   private final Walks walks;
   private final GenerationScan scan;
   private final GenerationPass pass;
+  private final SharedAging aging;
 
   /** Replaces the loop of {@link #scan} with {@code patches.mglru-swappiness}. */
   private final @Nullable BalancedScan balanced;
@@ -78,9 +79,15 @@ final class MultiGenerationLru implements LruPolicy {
   /** Pages that came back while what was evicted with them was the oldest generation still. */
   private final BitSet refaulted = new BitSet();
 
+  /**
+   * Isolated pages of a file or of the swap cache that were found young for the first time. Since
+   * Linux 7.2 they return to the second oldest of four generations ({@code lru_gen_folio_seq}).
+   */
+  private final BitSet staysLow = new BitSet();
+
   private final ActivateBatch activates;
 
-  /** Without {@code min_ttl_ms}. */
+  /** Without {@code min_ttl_ms}, and with an aging that takes no time. */
   MultiGenerationLru(MemoryState state, Kernel kernel, int swappiness, Walks walks) {
     this(
         state,
@@ -88,6 +95,7 @@ final class MultiGenerationLru implements LruPolicy {
         swappiness,
         walks,
         new MinTtl(state, kernel, swappiness, 0, () -> 0, () -> {}),
+        new SharedAging(state.frames(), () -> 0, 0),
         false);
   }
 
@@ -97,7 +105,9 @@ final class MultiGenerationLru implements LruPolicy {
       int swappiness,
       Walks walks,
       MinTtl minTtl,
+      SharedAging aging,
       boolean patched) {
+    this.aging = aging;
     this.frames = state.frames();
     this.groups = state.groups();
     this.vmstat = state.vmstat();
@@ -111,7 +121,7 @@ final class MultiGenerationLru implements LruPolicy {
     this.activates = new ActivateBatch(KernelRule.PAGEVEC_SIZE.in(kernel), this::activate);
     this.scan =
         new GenerationScan(
-            state, kernel, swappiness, walks, sightings, refaulted, activates, minTtl);
+            state, kernel, swappiness, walks, sightings, refaulted, activates, minTtl, aging);
     this.balanced = patched ? new BalancedScan(scan, walks) : null;
     this.pass = new GenerationPass(state, kernel, scan, minTtl);
   }
@@ -278,6 +288,9 @@ final class MultiGenerationLru implements LruPolicy {
 
   @Override
   public Next next(ReclaimJob job) {
+    if (scan.promotes(job)) {
+      return Next.PROMOTE;
+    }
     return balanced == null ? scan.next(job) : balanced.next(job);
   }
 
@@ -299,6 +312,9 @@ final class MultiGenerationLru implements LruPolicy {
       } else {
         frames.setReferenced(frame);
       }
+    }
+    if (job.scan.walksAwaited > 0) {
+      aging.found(job.group(), young);
     }
     anon(job.group()).dense(vma, densePmds, job.scan.walksAwaited > 0);
   }
@@ -342,7 +358,14 @@ final class MultiGenerationLru implements LruPolicy {
   public Outcome inUse(ReclaimJob job, int frame, boolean young, boolean slot) {
     if (countsSightings && young && sightings.byEviction(frame)) {
       return Outcome.ACTIVATE;
-    } else if (slot) { // it would be of the oldest generation again, and is marked anew
+    }
+    Generations generations = of(frame);
+    boolean backed = slot || (young && frames.file(frame));
+    staysLow.set(frame, startsLow && backed && generations.count() == Generations.MAX);
+    if (!staysLow.get(frame)
+        && (countsSightings
+            ? backed
+            : slot)) { // it would be of the oldest generation again, and is marked anew
       sightings.forget(frame);
     }
     return Outcome.KEEP;
@@ -371,6 +394,10 @@ final class MultiGenerationLru implements LruPolicy {
       vmstat.count(
           VmstatItem.PGACTIVATE, batch.has(place, Outcome.ACTIVATE) ? frames.pages(frame) : 0);
       boolean kept = countsSightings && batch.has(place, Outcome.KEEP);
+      if (kept && staysLow.get(frame) && generations.count() == Generations.MAX) {
+        least = generations.minSeq() + 1;
+      }
+      staysLow.clear(frame);
       generations.addHead(frame, kept ? least : Math.max(least, activated(generations, frame)));
     }
   }

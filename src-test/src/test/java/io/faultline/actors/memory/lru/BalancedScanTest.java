@@ -34,6 +34,7 @@ class BalancedScanTest {
           60,
           walking -> aged = true,
           new MinTtl(state, kernel, 60, 0, () -> 0, () -> {}),
+          new SharedAging(state.frames(), () -> 0, 0),
           true);
 
   private void fill(Generations type, int belowYoungest, int pages) {

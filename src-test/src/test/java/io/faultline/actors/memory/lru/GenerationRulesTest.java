@@ -213,4 +213,22 @@ class GenerationRulesTest {
 
     assertThat(GenerationLruvec.file(root).list(1).tail() == often).isEqualTo(first);
   }
+
+  @ParameterizedTest
+  @CsvSource({"6.18, 4, true, 6", "7.3, 4, true, 5", "7.3, 5, true, 6", "7.3, 4, false, 6"})
+  void aPageWithASlotReturnsToTheSecondOfFourGenerationsAtItsFirstSighting(
+      String kernel, int oldest, boolean slot, long expected) {
+    MultiGenerationLru lru = lru(kernel);
+    Group group = limitedGroup();
+    beginGenerations(group, oldest, 7);
+    ReclaimJob job = MemoryFixtures.ofGroup(state, group, 64);
+    int frame = MemoryFixtures.allocate(state, 1);
+    job.batch.add(frame);
+
+    assertThat(lru.inUse(job, frame, true, slot)).isEqualTo(ReclaimJob.Outcome.KEEP);
+    MemoryFixtures.keepBatch(job);
+    lru.putBack(group, job.batch, 1);
+
+    assertThat(generation(group, frame)).isEqualTo(expected);
+  }
 }

@@ -1,0 +1,99 @@
+package io.faultline.actors.memory.lru;
+
+import io.faultline.actors.memory.Frames;
+import io.faultline.actors.memory.Group;
+import java.util.ArrayDeque;
+import java.util.BitSet;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.LongSupplier;
+
+/**
+ * The time that aging takes, and the race between the reclaimers that share it. Each takes the next
+ * page table of the cgroup. The first to find none left begins the new generation, and does not
+ * wait for the others. Their remaining pages are then promoted to that generation.
+ *
+ * <p>The VMAs report their young pages at once, so that none of them is evicted in the meantime.
+ *
+ * <p>Source: {@code iterate_mm_list} and {@code walk_pte_range} in mm/vmscan.c, 6.12.122 and 7.3.8.
+ */
+final class SharedAging {
+  /** A reclaimer that has been going through the young pages of one VMA since some time. */
+  private record Walker(int group, int[] young, long since) {}
+
+  private final Frames frames;
+  private final LongSupplier clock;
+  private final long pageNanos;
+
+  /** By cgroup: the young pages of each VMA that no reclaimer has taken yet. */
+  private final Map<Integer, ArrayDeque<int[]>> untaken = new TreeMap<>();
+
+  /** The cgroups whose VMAs have all answered, and whose new generation has not begun. */
+  private final BitSet open = new BitSet();
+
+  /** By the number of the reclaim. */
+  private final Map<Integer, Walker> walkers = new TreeMap<>();
+
+  SharedAging(Frames frames, LongSupplier clock, long pageNanos) {
+    this.frames = frames;
+    this.clock = clock;
+    this.pageNanos = pageNanos;
+  }
+
+  /** A VMA has reported its young pages. */
+  void found(Group group, int[] young) {
+    if (young.length > 0 && pageNanos > 0) {
+      untaken.computeIfAbsent(group.index(), any -> new ArrayDeque<>()).add(young);
+    }
+  }
+
+  /** All VMAs have answered. Returns whether the aging takes any time. */
+  boolean opens(Group group) {
+    open.set(group.index(), untaken.containsKey(group.index()));
+    return isOpen(group);
+  }
+
+  /** Whether another reclaimer can join the aging of a cgroup. */
+  boolean isOpen(Group group) {
+    return open.get(group.index());
+  }
+
+  /** Gives a reclaim the next VMA, and returns its young pages. Returns 0 if none is left. */
+  int take(int job, Group group) {
+    ArrayDeque<int[]> left = untaken.get(group.index());
+    if (left == null || left.isEmpty()) {
+      return 0;
+    }
+    int[] young = left.remove();
+    walkers.put(job, new Walker(group.index(), young, clock.getAsLong()));
+    return young.length;
+  }
+
+  /** A reclaim is done with its VMA. */
+  void done(int job) {
+    walkers.remove(job);
+  }
+
+  /** A generation has just begun. It gets the pages that the walkers have not reached yet. */
+  void generationBegan(Group group) {
+    untaken.remove(group.index());
+    open.clear(group.index());
+    for (Walker walker : walkers.values()) {
+      if (walker.group == group.index()) {
+        long reached = (clock.getAsLong() - walker.since) / pageNanos;
+        for (long i = reached; i < walker.young.length; i++) {
+          promoteAgain(group, walker.young[(int) i]);
+        }
+      }
+    }
+  }
+
+  private void promoteAgain(Group group, int frame) {
+    if (frames.onList(frame) && frames.group(frame) == group.index()) {
+      Generations generations = GenerationLruvec.generations(group, frames.file(frame));
+      if (generations.below(frame) == 1) {
+        generations.promote(frame);
+      }
+    }
+  }
+}
