@@ -1,0 +1,204 @@
+package io.faultline.validation.validate;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.faultline.actors.observe.Vmstat;
+import io.faultline.actors.observe.VmstatItem;
+import io.faultline.config.Experiment;
+import io.faultline.config.ExperimentReader;
+import io.faultline.study.compare.ComparedTables;
+import io.faultline.study.compare.Effect;
+import io.faultline.study.compare.Rule;
+import io.faultline.study.compare.Sample;
+import io.faultline.study.compare.Unit;
+import io.faultline.study.output.CsvFile;
+import io.faultline.study.output.Document;
+import io.faultline.study.output.Figures;
+import io.faultline.study.output.TextTable;
+import io.faultline.study.runs.Plan;
+import io.faultline.study.runs.Results;
+import io.faultline.study.runs.Runner;
+import io.faultline.validation.record.TimedRecording;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.DoubleStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+
+/**
+ * Three kernels that differ only in the protection from the zswap shrinker, against the emulation.
+ * The stored tables name each change that the emulation misses. {@code
+ * -Dfaultline.test.update=true} rewrites them.
+ */
+@Tag("campaign")
+class RecordedProtectionsTest {
+
+  private static final Path RECORDINGS = Path.of("src/test/resources/recordings/zswap-shrinker");
+  private static final Path TABLES = Path.of("../tools/record/zswap-shrinker");
+  private static final List<String> SCHEMES =
+      List.of("counter", "second-chance", "second-chance-all");
+  private static final String BUILD = "build";
+  private static final int SEEDS = 10;
+
+  /**
+   * With lz4, {@code zswap_shrinker_scan} was measured at 3.5us per written entry on the small
+   * kernel. Debian's takes 3.8us, and the defaults give 3.9us.
+   */
+  private static final String WRITEBACK = "zswap.writeback=1600ns";
+
+  private record Side(String workload, String scheme) {
+
+    private TimedRecording recording() {
+      return TimedRecording.read(RECORDINGS.resolve(scheme).resolve(workload));
+    }
+
+    List<Experiment> experiments() {
+      if (workload.equals(BUILD)) {
+        ExperimentReader build = ExperimentReader.file(RECORDINGS.resolve("build.conf"));
+        return Plan.seeded(
+            build.set(WRITEBACK).set("zswap.shrinker-protection=" + scheme).read(), 1, SEEDS);
+      }
+      TimedRecording recording = recording();
+      return recording.runs().stream()
+          .map(run -> recording.reader(run).set(WRITEBACK).read())
+          .toList();
+    }
+
+    Sample recorded(String counter) {
+      DoubleStream.Builder counts = DoubleStream.builder();
+      if (workload.equals(BUILD)) {
+        new CsvFile(RECORDINGS.resolve(scheme).resolve("build.csv"))
+            .forEach(List.of(counter), row -> counts.add((double) row.number(counter)));
+      } else {
+        recording().runs().forEach(run -> counts.add((double) run.counter(counter)));
+      }
+      return Sample.of(Unit.COUNT, counts.build().toArray());
+    }
+
+    Sample emulated(VmstatItem item, Results<Side, Vmstat> runs) {
+      return Sample.of(
+          Unit.COUNT, runs.of(this).stream().mapToDouble(run -> (double) run.get(item)).toArray());
+    }
+  }
+
+  private record Change(Side from, Side to, String counter, Effect recorded, Effect emulated) {
+
+    boolean hasRightDirection() {
+      return !recorded.isSignificant() || recorded.change() * emulated.change() > 0;
+    }
+
+    boolean isClose() {
+      double change = emulated.change();
+      return Math.abs(change - recorded.change()) <= 0.05
+          || recorded
+              .interval()
+              .filter(ci -> ci.low() <= change && change <= ci.high())
+              .isPresent();
+    }
+
+    String verdict() {
+      return !hasRightDirection() ? "WRONG DIRECTION" : isClose() ? "agrees" : "MISS";
+    }
+  }
+
+  @Test
+  void theTableOfTheWorkloadsShowsWhichChangesAgree() throws IOException, InterruptedException {
+    try (Stream<Path> files = Files.list(TABLES.resolve("workloads"))) {
+      check(
+          files.map(file -> file.getFileName().toString().replace(".conf", "")).sorted().toList(),
+          "results.txt");
+    }
+  }
+
+  @Test
+  @EnabledIfSystemProperty(named = "faultline.test.long", matches = "true")
+  void theTableOfTheBuildShowsWhichChangesAgree() throws IOException, InterruptedException {
+    check(List.of(BUILD), "results-build.txt");
+  }
+
+  private static void check(List<String> workloads, String table)
+      throws IOException, InterruptedException {
+    List<Side> sides =
+        workloads.stream()
+            .flatMap(workload -> SCHEMES.stream().map(scheme -> new Side(workload, scheme)))
+            .toList();
+    Results<Side, Vmstat> runs =
+        new Runner()
+            .run(Plan.of(sides.stream(), Side::experiments), run -> run.reportOrThrow().vmstat());
+    List<Change> changes = changes(sides, runs);
+    String text =
+        Document.of(verdicts(changes), means(sides, runs)).text()
+            + "\n%d of %d changes agree.\n"
+                .formatted(
+                    changes.stream().filter(c -> c.hasRightDirection() && c.isClose()).count(),
+                    changes.size());
+    if (Boolean.getBoolean("faultline.test.update")) {
+      Files.writeString(TABLES.resolve(table), text);
+    }
+    assertThat(Files.readString(TABLES.resolve(table))).isEqualTo(text);
+    // Only the workloads with a tiny pool have known errors of direction.
+    assertThat(changes)
+        .filteredOn(change -> !change.hasRightDirection())
+        .map(change -> change.from().workload())
+        .isSubsetOf("found-155", "found-159", "found-197");
+  }
+
+  private static List<Change> changes(List<Side> sides, Results<Side, Vmstat> runs) {
+    List<Change> changes = new ArrayList<>();
+    for (Side from : sides) {
+      for (String later : SCHEMES.subList(SCHEMES.indexOf(from.scheme()) + 1, SCHEMES.size())) {
+        Side to = new Side(from.workload(), later);
+        for (VmstatItem item : List.of(VmstatItem.PSWPIN, VmstatItem.ZSWPWB)) {
+          String counter = item.kernelName();
+          changes.add(
+              new Change(
+                  from,
+                  to,
+                  counter,
+                  Effect.between(from.recorded(counter), to.recorded(counter), Rule.COMPARE),
+                  Effect.between(
+                      from.emulated(item, runs), to.emulated(item, runs), Rule.COMPARE)));
+        }
+      }
+    }
+    return changes;
+  }
+
+  private static TextTable verdicts(List<Change> changes) {
+    TextTable table = new TextTable().left("workload").left("from").left("to").left("pages");
+    table.right("recorded").right("95 % CI").right("emulated").right("95 % CI").left("result");
+    for (Change change : changes) {
+      table.row(
+          change.from().workload(),
+          change.from().scheme(),
+          change.to().scheme(),
+          change.counter(),
+          Figures.change(change.recorded().change()),
+          ComparedTables.interval(change.recorded()),
+          Figures.change(change.emulated().change()),
+          ComparedTables.interval(change.emulated()),
+          change.verdict());
+    }
+    return table;
+  }
+
+  private static TextTable means(List<Side> sides, Results<Side, Vmstat> runs) {
+    TextTable table = new TextTable().left("workload").left("scheme");
+    table.right("recorded pswpin").right("emulated").right("recorded zswpwb").right("emulated");
+    for (Side side : sides) {
+      table.row(
+          side.workload(),
+          side.scheme(),
+          Math.round(side.recorded("pswpin").average()),
+          Math.round(side.emulated(VmstatItem.PSWPIN, runs).average()),
+          Math.round(side.recorded("zswpwb").average()),
+          Math.round(side.emulated(VmstatItem.ZSWPWB, runs).average()));
+    }
+    return table;
+  }
+}
