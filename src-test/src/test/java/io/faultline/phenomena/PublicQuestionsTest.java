@@ -45,8 +45,8 @@ class PublicQuestionsTest {
   void pagesThatHardlyShrinkAreStoredAsTheyAre() {
     String[] nearly = {"machine.compression-ratio=1.7", "processes.p.vmas.m.pages=34000"};
     ZramPool.MmStat stat = run("zram-memory", nearly).zram().get(0);
-    // of 1986 to 3943 bytes, those from 3257 on have a page of their own in 6.1: 35 %
-    assertThat(4096.0 * stat.hugePages() / stat.origSize()).isBetween(0.33, 0.37);
+    // of 2372 to 3558 bytes, those from 3257 on have a page of their own in 6.1: 25 %
+    assertThat(4096.0 * stat.hugePages() / stat.origSize()).isBetween(0.23, 0.27);
     assertThat(stat.memUsedTotal()).isBetween(stat.comprSize(), stat.comprSize() * 11 / 10);
   }
 

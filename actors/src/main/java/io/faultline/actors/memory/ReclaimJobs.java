@@ -57,7 +57,9 @@ final class ReclaimJobs {
   /** The task that does a direct reclaim; -1 for any other reclaim, or one that is over. */
   int taskOf(int number) {
     ReclaimJob job = number >= 0 && number < jobs.size() ? jobs.get(number) : null;
-    return job != null && job.requester instanceof PendingCharge charge ? charge.task : -1;
+    return job != null && job.requester instanceof PendingCharge charge
+        ? Math.max(-1, charge.task)
+        : -1;
   }
 
   /** The task or kswapd that does a reclaim; {@link MemoryMessage#NO_TASK} for any other thread. */
