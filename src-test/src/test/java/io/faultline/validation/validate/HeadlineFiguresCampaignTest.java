@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.apache.commons.math3.util.Precision;
@@ -41,7 +42,27 @@ class HeadlineFiguresCampaignTest {
 
   @Test
   void timesOfTheHeldOutMachines() throws IOException {
-    JsonNode all = times("held-out");
+    JsonNode all = choices("held-out");
+    headline("Median error of the times", all.at("/headline/medianError"), 100, "%");
+    headline("Times within 10 %", all.at("/headline/shareWithin10Percent"), 100, "%");
+    headline("Times within 25 %", all.at("/headline/shareWithin25Percent"), 100, "%");
+    headline(
+        "Error that nine in ten times stay within",
+        all.at("/headline/ninetiethPercentileError"),
+        100,
+        "%");
+    headline("Median error of PSI `some`", all.at("/headline/pressureSomePoints"), 1, "points");
+    headline(
+        "The same under constant pressure",
+        all.at("/headline/constantPressureSomePoints"),
+        1,
+        "points");
+    headline("Median error of PSI `full`", all.at("/headline/pressureFullPoints"), 1, "points");
+    headline(
+        "Settings with a kill that have the same victims",
+        all.at("/headline/shareOfKillsAgreeing"),
+        100,
+        "%");
     readme.hasRow(
         "Elapsed times of generated machines that were held out",
         all.get("times") + " times",
@@ -117,28 +138,47 @@ class HeadlineFiguresCampaignTest {
     programs("six programs, Linux 7.3", System.getProperty(PROGRAMS) + "/programs-7.3.csv");
   }
 
-  private static JsonNode times(String set) throws IOException {
-    JsonNode all = validate(RECORDINGS + "timed/" + set);
-    String label = "`" + set + "`";
+  private static void headline(String label, JsonNode figure, int factor, String unit)
+      throws IOException {
+    UnaryOperator<String> number =
+        path -> String.format(Locale.ROOT, "%.1f", factor * figure.at(path).asDouble());
     accuracy("### Error of the times")
+        .hasRow(
+            label,
+            figure.get("count"),
+            figure.get("machines"),
+            number.apply("/value") + " " + unit,
+            number.apply("/interval/low") + " to " + number.apply("/interval/high"),
+            number.apply("/perfectModel") + " " + unit);
+  }
+
+  private static JsonNode choices(String set) throws IOException {
+    JsonNode all = validate(RECORDINGS + "timed/" + set);
+    accuracy("### Choice of the best setting")
+        .hasRow(
+            "`" + set + "`",
+            all.get("ranked"),
+            all.get("choiceWithin5Percent"),
+            all.get("settings"),
+            all.get("killsAgree"),
+            all.get("withCaveats"));
+    return all;
+  }
+
+  private static void times(String set) throws IOException {
+    JsonNode all = choices(set);
+    String label = "`" + set + "`";
+    notes("## The generated machines")
         .hasRow(
             label,
             all.get("times"),
             percent(all.get("medianError")),
             share(all, "within10Percent", "times"),
             share(all, "within25Percent", "times"));
-    accuracy("### Choice of the best setting")
-        .hasRow(
-            label,
-            all.get("ranked"),
-            all.get("choiceWithin5Percent"),
-            all.get("settings"),
-            all.get("killsAgree"),
-            all.get("withCaveats"));
     if (!set.equals("scenarios")) { // most of those were recorded in mode aside
       JsonNode some = all.get("pressureSome");
       JsonNode full = all.get("pressureFull");
-      accuracy("## Memory pressure")
+      notes("### Pressure of the tuning machines")
           .hasRow(
               label,
               some.get("settings"),
@@ -147,7 +187,6 @@ class HeadlineFiguresCampaignTest {
               points(full),
               share(full, "within10Points", "settings"));
     }
-    return all;
   }
 
   private static String points(JsonNode pressure) {
