@@ -147,4 +147,30 @@ class ZswapTest {
     assertThat(report.vmstat().get(VmstatItem.ZSWPIN) + report.vmstat().get(VmstatItem.PSWPIN))
         .isBetween(3072L, 4096L);
   }
+
+  @Test
+  void aWorkerThatGetsNoMemoryDoesNotStopTheClock() {
+    MachineReport report =
+        text(
+            """
+            kernel = "7.3"
+            machine { cpus = 3, memory = 8MiB, lru = mglru }
+            devices.d.model = zram
+            swap.a { device = d, size = 8MiB }
+            zswap { compressor = lz4, zpool = zsmalloc, shrinker-enabled = true }
+            groups.g {}
+            processes {
+              p { group = g, vmas.v { pages = 3000, populate = true } }
+              q { group = g, vmas.v { pages = 1000, populate = true } }
+              r { group = g, vmas.v { pages = 700, populate = false } }
+              p.tasks.t { vma = v, pattern = random, write = true, accesses = 50 }
+              q.tasks.t { vma = v, pattern = random, write = true, accesses = 50 }
+              r.tasks.t { vma = v, pattern = random, write = true, accesses = 1200 }
+            }
+            init = parallel
+            push-out = false
+            """);
+
+    assertThat(report.killed()).hasSize(1);
+  }
 }

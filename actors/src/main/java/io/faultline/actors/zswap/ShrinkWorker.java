@@ -52,6 +52,7 @@ final class ShrinkWorker {
   private boolean wokenAgain;
   private boolean congested;
   private boolean blocked;
+  private boolean lackedMemory;
   private int failures;
   private int attempts;
   private boolean moved;
@@ -177,7 +178,10 @@ final class ShrinkWorker {
 
   /** The CPU time of its last writeback has passed. */
   void goesOn() {
-    if (congested) {
+    if (lackedMemory) {
+      lackedMemory = false;
+      goOnAfterFailure(false);
+    } else if (congested) {
       blocked = true;
       leaveCpu(Reason.IO);
     } else if (!writesNext(Objects.requireNonNull(step))) {
@@ -210,6 +214,15 @@ final class ShrinkWorker {
    * @param cached whether because the page is in the swap cache, and not for want of memory
    */
   void failed(boolean cached) {
+    if (cached) {
+      goOnAfterFailure(true);
+    } else { // A reclaim that scans nothing takes no emulated time, so the clock could stand still.
+      lackedMemory = true;
+      clock.tellAfter(IDLE_RUN_NANOS, self, new WorkerGoesOn());
+    }
+  }
+
+  private void goOnAfterFailure(boolean cached) {
     LruWalk walk = Objects.requireNonNull(step);
     if (writesNext(walk)) {
       return;
