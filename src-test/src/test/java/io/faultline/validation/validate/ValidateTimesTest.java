@@ -375,4 +375,16 @@ class ValidateTimesTest {
     Files.writeString(machine.resolve("processes.csv"), processes);
     return machine;
   }
+
+  @Test
+  void anEmptyPressureIsNotTakenForZero() throws IOException {
+    Path runs = record("m", new Run("", 1000)).resolve("timed.csv");
+    Files.writeString(
+        runs,
+        Files.readString(runs)
+            .replace("pgmajfault", "psi_some_ns,psi_full_ns")
+            .replace(",7\n", ",,\n"));
+
+    assertThat(json(path("m")).at("/summary/headline/pressureSomePoints/value").isNull()).isTrue();
+  }
 }

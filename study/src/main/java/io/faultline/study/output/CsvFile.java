@@ -245,7 +245,16 @@ public final class CsvFile {
     /** Says that a cell is not what it should be. */
     public ConfigError wrong(String column, String right) {
       return new ConfigError(
-          path + ":" + line + ": " + column + " must be " + right + ", not '" + text(column) + "'");
+          path
+              + ":"
+              + line
+              + ": "
+              + column
+              + " must be "
+              + right
+              + ", not '"
+              + Failures.oneLine(text(column))
+              + "'");
     }
   }
 }

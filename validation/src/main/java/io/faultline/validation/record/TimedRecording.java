@@ -304,7 +304,8 @@ public record TimedRecording(
   private static Map<String, Long> counters(CsvFile.Row row, List<String> names) {
     Map<String, Long> counters = new HashMap<>();
     for (String name : names) {
-      if (row.cells().isMapped(name)) {
+      // An empty counter is 0, but an empty pressure was not recorded.
+      if (row.cells().isMapped(name) && !(name.startsWith("psi_") && row.text(name).isEmpty())) {
         counters.put(name, row.text(name).isEmpty() ? 0 : row.number(name));
       }
     }

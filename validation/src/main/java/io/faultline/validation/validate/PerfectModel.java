@@ -47,7 +47,8 @@ final class PerfectModel {
 
   /** Either half may stand for the model, so each ratio counts in both directions. */
   private Stream<Double> timeErrors(String name) {
-    return differences(TimedOutcome.values(recorded, run -> run.nanos().get(name)), Math::log1p)
+    double[] times = TimedOutcome.values(recorded, run -> run.nanos().get(name));
+    return differences(Arrays.stream(times).filter(time -> time > 0).toArray(), Math::log1p)
         .stream()
         .flatMap(log -> Stream.of(Math.expm1(log), -Math.expm1(-log)));
   }
