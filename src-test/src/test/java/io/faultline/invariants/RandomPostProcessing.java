@@ -38,7 +38,7 @@ final class RandomPostProcessing {
       device.add(kernel.since(6, 19) ? dice.maybe(50, "writeback-batch-size", "1 4 512") : "");
     }
     if (recompresses) {
-      device.add(dice.set("recomp-algorithm", "lzo lzo-rle lz4 zstd zstd zstd"));
+      device.add(dice.set("recomp-algorithm", "lzo lzo-rle lz4 zstd"));
       device.add(dice.maybe(25, "recomp-compress", "0us 100us"));
       device.add(dice.maybe(25, "recomp-decompress", "0us 40us"));
     }
