@@ -471,6 +471,7 @@ class ZswapTest {
 
     for (int attempt = 0; attempt < 16; attempt++) {
       scene.tell(swapCache, new Charged(last(Charge.class).requestId(), new int[0]));
+      scene.runUntilIdle();
     }
 
     assertThat(memory.unread()).isEmpty();
