@@ -114,6 +114,7 @@ export const MEMORY: Track[] = [
         { name: "page cache", colour: "--several" },
         { name: "compressed", colour: "--series-6" },
         { name: "swap cache", colour: "--series-7" },
+        { name: "page tables", colour: "--series-5" },
       ].map((each, i) => ({ ...each, value: ({ where }) => PAGE_BYTES * (where.memory[i] ?? 0) })),
   },
   {

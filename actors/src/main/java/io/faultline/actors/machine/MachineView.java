@@ -125,7 +125,12 @@ public final class MachineView {
     return state.devices.get(device).queue().unfinished();
   }
 
-  /** Frames in use, for whatever. */
+  /** Frames that hold page tables. */
+  public long tablePages() {
+    return state.memory.frames().inTables();
+  }
+
+  /** Frames in use, apart from page tables. */
   public long usedPages() {
     return state.memory.frames().used();
   }

@@ -15,7 +15,7 @@ final class Census {
    * Where pages were at one moment.
    *
    * @param memory pages that each owner maps; then those of files, those that hold compressed ones,
-   *     and all others in use
+   *     those of the swap cache, and page tables
    * @param zswap bytes of each owner
    * @param slots in use, in all swap areas
    * @param swapped pages that have a slot and that no process maps
@@ -58,7 +58,7 @@ final class Census {
   }
 
   Count count() {
-    long[] memory = new long[owners.size() + 3];
+    long[] memory = new long[owners.size() + 4];
     long[] zswap = new long[owners.size()];
     int[][] met = new int[shifts.length][CELLS];
     int[][] swapped = new int[shifts.length][CELLS];
@@ -84,6 +84,7 @@ final class Census {
     memory[owners.size()] = view.filePages();
     memory[owners.size() + 1] = view.compressedPages();
     memory[owners.size() + 2] = view.usedPages() - Arrays.stream(memory).sum();
+    memory[owners.size() + 3] = view.tablePages();
     return new Count(
         memory,
         zswap,
