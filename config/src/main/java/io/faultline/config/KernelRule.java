@@ -706,27 +706,28 @@ public final class KernelRule<V> {
   public static final KernelRule<Boolean> ANONYMOUS_FAULT_LOCKS_VMA =
       rule("lock of a fault on an anonymous page", false, "mmap_lock")
           .since(6, 4, true, "that of the VMA")
-          .from("lock_vma_under_rcu 6.12, 7.3 [V]; since 6.4 [M]");
+          .from("lock_vma_under_rcu 6.4.6, 6.12, 7.3, the MM merge for 6.4 [V]");
 
   public static final KernelRule<Boolean> SWAP_FAULT_LOCKS_VMA =
       rule("lock of a swap fault, until it sleeps", false, "mmap_lock")
           .since(6, 6, true, "that of the VMA")
-          .from("do_swap_page 6.12, 7.3 [V]; since 6.6 [M]");
+          .from("do_swap_page 6.5.0, 6.6.9, 6.12, 7.3 [V]");
 
+  /** In 6.6, the VMA's lock is already enough for a read that fault-around serves. */
   public static final KernelRule<Boolean> FILE_FAULT_LOCKS_VMA =
       rule("lock of a fault on a file or tmpfs", false, "mmap_lock")
           .since(6, 7, true, "that of the VMA")
-          .from("vmf_can_call_fault 6.12, 7.3 [V]; since 6.7 [M]");
+          .from("do_read_fault 6.6.9, vmf_can_call_fault 6.12, 7.3, the MM merge for 6.7 [V]");
 
   public static final KernelRule<Boolean> DONTNEED_LOCKS_VMA =
       rule("lock of MADV_DONTNEED", false, "mmap_lock")
           .since(6, 17, true, "that of the VMA")
-          .from("mm/madvise.c 6.12, 7.3 [V]; since 6.17 [M]");
+          .from("mm/madvise.c 6.12, 7.3, commit a6fde7add78d in the MM merge for 6.17 [V]");
 
   public static final KernelRule<Boolean> MUNMAP_DOWNGRADES =
       rule("munmap frees pages with mmap_lock held", false, "for writing")
           .since(4, 20, true, "for reading")
-          .from("vms_complete_munmap_vmas 6.12, 7.3 [V]; since 4.20 [M]");
+          .from("mm/mmap.c 4.19.1, 4.20.0, vms_complete_munmap_vmas 6.12, 7.3 [V]");
 
   public static final KernelRule<LockScope> SWAP_CGROUP_LOCK =
       rule("lock of the swap cgroup", LockScope.AREA, "one per area")
@@ -743,12 +744,12 @@ public final class KernelRule<V> {
   public static final KernelRule<Boolean> RECLAIM_COST_TAKES_LOCKS =
       rule("the costs of reclaim are noted and read", true, "under the LRU lock")
           .since(7, 3, false, "without the LRU lock")
-          .from("lru_note_cost 6.12.117, 7.1, 7.3.8 [V]; in 7.3 [R]");
+          .from("lru_note_cost 6.12.117, 7.1, 7.3.8, merge 18fbf5151d2c for 7.3 [V]");
 
   public static final KernelRule<Boolean> ZSMALLOC_FREE_LOCKS_POOL =
       rule("freeing a compressed page", true, "locks its pool")
           .since(7, 3, false, "locks only its size class, and frees an empty zspage afterwards")
-          .from("zs_free 6.12.117, 7.3.8 [V]; in 7.3 [R]");
+          .from("zs_free 6.12.117, 7.3.8, merge ed3b875bea55 for 7.3 [V]");
 
   public static final KernelRule<Boolean> ZSWAP_INDEX_IS_SPLIT =
       rule("lock of zswap's index", false, "one per area")
@@ -803,7 +804,7 @@ public final class KernelRule<V> {
   public static final KernelRule<Boolean> CPU_STAYS_IN_MM_CPUMASK =
       rule("reclaim's TLB shootdowns reach", false, "the CPUs that run the process")
           .since(6, 14, true, "the busy CPUs that have run the process")
-          .from("switch_mm_irqs_off 6.12.117, 7.3.8 [V]; commit 209954cbc7d0");
+          .from("switch_mm_irqs_off 6.12.117, 6.13.7, 6.14.0, 7.3.8 [V]; commit 209954cbc7d0");
 
   // --- CPU scheduling ---
 
