@@ -109,7 +109,7 @@ public final class LruLocks {
       unbooked[account.cpu()]--;
       drain();
       Hold hold = isClassic ? Hold.LRU_ISOLATE : Hold.LRU_ISOLATE_SORTING;
-      account.takeFor(hold, number(job.group().index()), (int) real, 0);
+      account.takeFor(hold, number(job.group().index()), (int) real);
     }
     account.pass(Work.RECLAIM_SCAN, 50 * folios);
   }
@@ -187,7 +187,7 @@ public final class LruLocks {
   }
 
   private void move(int group, int folios) {
-    account.takeFor(folios == 1 ? Hold.LRU_MOVE_ALONE : Hold.LRU_MOVE, number(group), folios, 0);
+    account.takeFor(folios == 1 ? Hold.LRU_MOVE_ALONE : Hold.LRU_MOVE, number(group), folios);
   }
 
   private void drain() {

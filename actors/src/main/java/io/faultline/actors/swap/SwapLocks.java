@@ -167,8 +167,11 @@ public final class SwapLocks {
         account.take(Hold.AREA_COUNT, area);
       }
       int slots = (search.slots() + i) / searches;
-      long nested = hasClusterLocks(entry) ? allocate(entry, slots) : 0;
-      account.takeFor(refillsSingly ? Hold.AREA_SCAN : Hold.AREA_SEARCH, area, slots, nested);
+      account.takeAround(
+          refillsSingly ? Hold.AREA_SCAN : Hold.AREA_SEARCH,
+          area,
+          slots,
+          () -> hasClusterLocks(entry) ? allocate(entry, slots) : 0);
       account.pass(Work.RECLAIM_SCAN, 50);
     }
   }
@@ -208,7 +211,7 @@ public final class SwapLocks {
   void stored(long entry, long nanos) {
     int sizeClass = charges.sizeClass(entry);
     if (sizeClass >= 0 && zramHasOneStream) {
-      account.takeFor(Hold.COMPRESSION, charges.pool(entry), 0, nanos);
+      account.takeDuring(Hold.COMPRESSION, charges.pool(entry), nanos);
     } else {
       account.pass(nanos);
     }
@@ -294,13 +297,17 @@ public final class SwapLocks {
     List<FreedSlot> list = returning.get(account.cpu());
     list.add(slot);
     if (list.size() == freedTogether) {
-      long nested = 0;
-      for (FreedSlot each : list) {
-        nested += release(each) + (hasClusterLocks(each.entry) ? count(each.entry, 1) : 0);
-      }
-      account.takeFor(Hold.AREA_FREE, areas.number(entry), freedTogether, nested);
+      account.takeAround(Hold.AREA_FREE, areas.number(entry), freedTogether, () -> release(list));
       list.clear();
     }
+  }
+
+  private long release(List<FreedSlot> list) {
+    long nanos = 0;
+    for (FreedSlot each : list) {
+      nanos += release(each) + (hasClusterLocks(each.entry) ? count(each.entry, 1) : 0);
+    }
+    return nanos;
   }
 
   /** Takes the inner locks of a slot that returns to its area, and returns their time. */
@@ -319,6 +326,16 @@ public final class SwapLocks {
 
   /** {@code __swap_entries_free} takes only the locks of zram and zswap for each slot of a run. */
   void freedRun(long first, int slots, int group) {
+    if (areaGuardsListsOnly) {
+      releaseRun(first, slots, group);
+      slotCounters(first);
+    } else {
+      account.takeAround(
+          Hold.AREA_FREE, areas.number(first), 1, () -> releaseRun(first, slots, group));
+    }
+  }
+
+  private long releaseRun(long first, int slots, int group) {
     long nested = count(first, 1) + cgroup(first, group) + charged(group);
     for (long entry = first; entry < first + slots; entry++) {
       account.pass(Work.ZAP_SLOT, 50);
@@ -331,13 +348,9 @@ public final class SwapLocks {
       }
     }
     if (!cacheIsTable) {
-      nested += account.takeFor(Hold.CACHE_SHADOW, trees.number(first), slots, 0);
+      nested += account.takeFor(Hold.CACHE_SHADOW, trees.number(first), slots);
     }
-    if (areaGuardsListsOnly) {
-      slotCounters(first);
-    } else {
-      account.takeFor(Hold.AREA_FREE, areas.number(first), 1, nested);
-    }
+    return nested;
   }
 
   private boolean hasClusterLocks(long entry) {

@@ -6,6 +6,7 @@ import io.faultline.config.LockClass;
 import io.faultline.config.MachineSpec;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.LongSupplier;
 
 /**
  * The locks that one actor owns, and the time that each CPU has lost to them.
@@ -131,13 +132,40 @@ public final class LockAccount {
     return take(hold, number, times, workNanos[hold.ordinal()]);
   }
 
+  /** The same once, for several units of work. */
+  public long takeFor(Hold hold, int number, int units) {
+    return take(hold, number, 1, units * workNanos[hold.ordinal()]);
+  }
+
+  /** The same once, for work that its thread pays for elsewhere. */
+  public long takeDuring(Hold hold, int number, long nanos) {
+    return take(hold, number, 1, nanos);
+  }
+
   /**
-   * The same once, for several units of work.
+   * Takes a lock, and other locks inside it. Their holds begin after the wait for the outer one, so
+   * CPUs that it excludes from each other do not meet at the inner ones.
    *
-   * @param nestedNanos the time of the inner locks, which were taken and paid for already
+   * @param inner takes the inner locks, and returns how long that took
    */
-  public long takeFor(Hold hold, int number, int units, long nestedNanos) {
-    return take(hold, number, 1, units * workNanos[hold.ordinal()] + nestedNanos);
+  public void takeAround(Hold hold, int number, int units, LongSupplier inner) {
+    LocksOfClass locks = byClass[hold.lock.ordinal()];
+    long contentions = locks.contentions;
+    long waited = 0;
+    if (!locks.isRemoved && reached.length > 1 && reached[cpu] < horizon()) {
+      waited = locks.get(number, cpu).freeFrom(now, reached[cpu]) - reached[cpu];
+      owe(waited);
+    }
+    long lockedAt = reached[cpu];
+    long nestedNanos = inner.getAsLong();
+    long innerEnd = reached[cpu];
+    reached[cpu] = lockedAt;
+    take(hold, number, 1, units * workNanos[hold.ordinal()] + nestedNanos);
+    reached[cpu] = Math.max(reached[cpu], innerEnd);
+    if (waited > 0) {
+      locks.waitNanos += waited;
+      locks.contentions = contentions + 1;
+    }
   }
 
   private long take(Hold hold, int number, int times, long work) {
@@ -170,9 +198,7 @@ public final class LockAccount {
     for (int i = 0; i < times; i++) {
       long asked = reached[cpu];
       reached[cpu] = lock.book(now, asked, cpu, work, transfer);
-      long waited = reached[cpu] - asked - lock.lastHold();
-      locks.waitNanos += waited;
-      locks.contentions += waited > 0 ? 1 : 0;
+      locks.waited(reached[cpu] - asked - lock.lastHold());
     }
     long took = reached[cpu] - began;
     owed[cpu] += took - times * work;
@@ -217,9 +243,7 @@ public final class LockAccount {
 
   /** Notes a wait for a sleeping lock, whose owner has delayed the thread itself. */
   public void waited(LockClass lock, long nanos) {
-    LocksOfClass locks = byClass[lock.ordinal()];
-    locks.waitNanos += nanos;
-    locks.contentions += nanos > 0 ? 1 : 0;
+    byClass[lock.ordinal()].waited(nanos);
   }
 
   /** Notes the time for which one part of the actor's only sleeping lock of a class was held. */

@@ -48,6 +48,11 @@ final class LocksOfClass {
     return added;
   }
 
+  void waited(long nanos) {
+    waitNanos += nanos;
+    contentions += nanos > 0 ? 1 : 0;
+  }
+
   void reset() {
     Arrays.fill(sleepingHolds, 0);
     acquisitions = 0;

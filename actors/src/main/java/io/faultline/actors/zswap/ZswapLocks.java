@@ -5,6 +5,7 @@ import io.faultline.actors.work.LockAccount;
 import io.faultline.actors.work.SlotRanges;
 import io.faultline.config.Kernel;
 import io.faultline.config.KernelRule;
+import java.util.function.LongSupplier;
 
 /**
  * The locks of zswap: its index, its LRU list and its pool.
@@ -52,7 +53,7 @@ public final class ZswapLocks {
     if (sizeClass >= 0) {
       pools.store(pool(slot), sizeClass);
     }
-    update(slot, sizeClass >= 0 ? list(group) : 0);
+    update(slot, () -> sizeClass >= 0 ? list(group) : 0);
   }
 
   /** An entry is found and decompressed. A tree is locked for the lookup and for the release. */
@@ -68,12 +69,10 @@ public final class ZswapLocks {
 
   /** An entry is erased and freed. */
   void removed(long slot, int group, int sizeClass) {
-    long freeing = 0;
     if (sizeClass >= 0) {
       pools.countFreed();
-      freeing = list(group) + pools.free(pool(slot), sizeClass);
     }
-    update(slot, freeing);
+    update(slot, () -> sizeClass >= 0 ? list(group) + pools.free(pool(slot), sizeClass) : 0);
   }
 
   /** {@code zswap_invalidate} locks the index, although the slot has no entry. */
@@ -86,8 +85,13 @@ public final class ZswapLocks {
   }
 
   /** A tree stays locked while its entry is listed or freed, and an xarray does not. */
-  private void update(long slot, long nestedNanos) {
-    account.takeFor(Hold.ZSWAP_INDEX, trees.number(slot), 1, isXarray ? 0 : nestedNanos);
+  private void update(long slot, LongSupplier entryLocks) {
+    if (isXarray) {
+      entryLocks.getAsLong();
+      index(slot);
+    } else {
+      account.takeAround(Hold.ZSWAP_INDEX, trees.number(slot), 1, entryLocks);
+    }
   }
 
   private long list(int group) {

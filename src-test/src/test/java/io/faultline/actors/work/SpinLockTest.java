@@ -39,10 +39,12 @@ class SpinLockTest {
   }
 
   @Test
-  void afterAWaitEachHoldOfTheBatchMovesTheLines() {
+  void forAMillisecondAfterAWaitEachHoldMovesTheLines() {
     lock.book(0, 0, 0, 100, 40);
     assertThat(lock.book(10, 10, 1, 100, 40)).isEqualTo(240);
     assertThat(lock.book(10, 1000, 1, 100, 40)).isEqualTo(1140);
+    assertThat(lock.book(1_000_000, 1_000_000, 1, 100, 40)).isEqualTo(1_000_140);
+    assertThat(lock.book(1_100_000, 1_100_000, 1, 100, 40)).isEqualTo(1_100_100);
   }
 
   @Test

@@ -20,7 +20,8 @@ import org.apache.commons.csv.CSVParser;
 import org.apache.commons.csv.CSVRecord;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The gains of published lock patches. The README of their directory defines the columns. */
 class PublishedLockPatchesTest {
@@ -31,26 +32,31 @@ class PublishedLockPatchesTest {
       "experiment,published gain (%),emulated gain (%),lowest (%),highest (%),right direction,"
           + "within a factor of two\n";
 
-  @Test
-  void eachPatchChangesAValidExperiment() throws IOException {
-    assertThat(patches())
+  @ParameterizedTest
+  @ValueSource(strings = {".", "second"})
+  void eachPatchChangesAValidExperiment(String name) throws IOException {
+    Path set = DIRECTORY.resolve(name);
+    assertThat(patches(set))
         .isNotEmpty()
         .allSatisfy(
             patch ->
-                assertThat(experiment(patch, "after", 1).sha256())
-                    .isNotEqualTo(experiment(patch, "before", 1).sha256()));
+                assertThat(experiment(set, patch, "after", 1).sha256())
+                    .isNotEqualTo(experiment(set, patch, "before", 1).sha256()));
   }
 
-  @Test
+  @ParameterizedTest
   @Tag("campaign")
-  void theGainsEqualTheStoredResults() throws IOException, InterruptedException {
+  @ValueSource(strings = {".", "second"})
+  void theGainsEqualTheStoredResults(String name) throws IOException, InterruptedException {
+    Path set = DIRECTORY.resolve(name);
     // A failed run must not hide the results of the other patches.
     SoftAssertions softly = new SoftAssertions();
     StringBuilder table = new StringBuilder(HEADER);
-    for (CSVRecord patch : patches()) {
-      table.append(row(patch, measure(patch, "before", softly), measure(patch, "after", softly)));
+    for (CSVRecord patch : patches(set)) {
+      table.append(
+          row(patch, measure(set, patch, "before", softly), measure(set, patch, "after", softly)));
     }
-    Path stored = DIRECTORY.resolve("results.csv");
+    Path stored = set.resolve("results.csv");
     if (Baseline.UPDATE) {
       Files.writeString(stored, table);
     }
@@ -97,11 +103,13 @@ class PublishedLockPatchesTest {
   }
 
   /** The metric for each seed. It is NaN for a run that failed. */
-  private static List<Double> measure(CSVRecord patch, String side, SoftAssertions softly)
+  private static List<Double> measure(Path set, CSVRecord patch, String side, SoftAssertions softly)
       throws InterruptedException {
     String metric = patch.get("metric");
     List<Experiment> experiments =
-        IntStream.rangeClosed(1, SEEDS).mapToObj(seed -> experiment(patch, side, seed)).toList();
+        IntStream.rangeClosed(1, SEEDS)
+            .mapToObj(seed -> experiment(set, patch, side, seed))
+            .toList();
     List<Reading> runs = new Runner().run(experiments, run -> Metrics.reading(run, metric::equals));
     for (Reading run : runs) {
       softly
@@ -112,17 +120,17 @@ class PublishedLockPatchesTest {
     return runs.stream().map(run -> run.figures().getOrDefault(metric, Double.NaN)).toList();
   }
 
-  private static Experiment experiment(CSVRecord patch, String side, int seed) {
-    return ExperimentReader.file(DIRECTORY.resolve(patch.get("experiment") + ".conf"))
+  private static Experiment experiment(Path set, CSVRecord patch, String side, int seed) {
+    return ExperimentReader.file(set.resolve(patch.get("experiment") + ".conf"))
         .set(patch.get(side))
         .seed(seed)
         .read();
   }
 
-  private static List<CSVRecord> patches() throws IOException {
+  private static List<CSVRecord> patches(Path set) throws IOException {
     CSVFormat format = CSVFormat.RFC4180.builder().setHeader().get();
     try (CSVParser rows =
-        CSVParser.parse(DIRECTORY.resolve("published.csv"), StandardCharsets.UTF_8, format)) {
+        CSVParser.parse(set.resolve("published.csv"), StandardCharsets.UTF_8, format)) {
       return rows.getRecords();
     }
   }
