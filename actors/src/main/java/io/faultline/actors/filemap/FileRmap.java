@@ -14,12 +14,13 @@ import io.faultline.protocol.VmaMessage.Age;
 import io.faultline.protocol.VmaMessage.CountPages;
 import io.faultline.protocol.VmaMessage.Unmap;
 import io.faultline.protocol.VmaMessage.Walk;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.IntConsumer;
-import java.util.stream.IntStream;
 
 /** Answers reclaim about the pages of a file. Each task has its own mapping of it. */
 final class FileRmap {
@@ -29,12 +30,21 @@ final class FileRmap {
   /** {@code MIN_LRU_BATCH}: the ptes that MGLRU reads around a young one. */
   private static final int LOOK_AROUND = 64;
 
-  private record Mapping(int task, int group, BitSet present, BitSet young) {}
+  private static final int PTES = CountPages.PTES_PER_TABLE;
+
+  /** One page table of a task's mapping. Its bits count from the table's first page. */
+  private record Table(int task, int group, BitSet present, BitSet young) {}
 
   private final FilePages pages;
   private final PageCache.Surroundings outside;
-  private final Map<Integer, Mapping> mappings = new TreeMap<>();
+
+  /** For each range of the file that has page tables, these tables by task. */
+  private final Map<Integer, Map<Integer, Table>> tables = new TreeMap<>();
+
   private boolean shared;
+
+  /** The first task that has used a shared mapping stands for all of them. */
+  private int sharer = -1;
 
   FileRmap(FilePages pages, PageCache.Surroundings outside) {
     this.pages = pages;
@@ -46,40 +56,41 @@ final class FileRmap {
     shared = true;
   }
 
-  private Mapping of(int task) {
-    return mappings.computeIfAbsent(
-        shared ? 0 : task,
-        any -> new Mapping(task, outside.groups().get(task), new BitSet(), new BitSet()));
+  private Table of(int task, int page) {
+    if (shared && sharer < 0) {
+      sharer = task;
+    }
+    return tables
+        .computeIfAbsent(page / PTES, any -> new TreeMap<>())
+        .computeIfAbsent(
+            shared ? sharer : task,
+            owner -> new Table(owner, outside.groups().get(owner), new BitSet(), new BitSet()));
+  }
+
+  /** The page tables that may map a page. */
+  private Collection<Table> tablesOf(int page) {
+    return tables.getOrDefault(page / PTES, Map.of()).values();
   }
 
   boolean isMapped(int task, int page) {
-    return of(task).present.get(page);
+    return of(task, page).present.get(page % PTES);
   }
 
   /** Gives a task a young pte for a page. */
   void touched(int task, int page) {
-    Mapping mapping = of(task);
-    mapping.present.set(page);
-    mapping.young.set(page);
+    Table table = of(task, page);
+    table.present.set(page % PTES);
+    table.young.set(page % PTES);
     pages.set(page, FilePages.MAPPED);
   }
 
   /** {@code folio_referenced}. A page of a file has its place on the device: it needs no slot. */
   void age(Age age) {
     Reference[] references = new Reference[age.pages().length];
-    IntStream.Builder around = IntStream.builder();
+    List<Integer> around = new ArrayList<>();
     for (int i = 0; i < references.length; i++) {
       int page = age.pages()[i];
-      int young = 0;
-      for (Mapping mapping : mappings.values()) {
-        if (mapping.young.get(page)) {
-          young++;
-          mapping.young.clear(page);
-          if (age.lookAround()) {
-            lookAround(mapping.young, page, age.pages(), around);
-          }
-        }
-      }
+      int young = pages.has(page, FilePages.MAPPED) ? clearYoung(page, age, around) : 0;
       references[i] =
           switch (young) {
             case 0 -> pages.locked(page) ? Reference.BUSY : Reference.OLD_WITH_SLOT;
@@ -87,23 +98,34 @@ final class FileRmap {
             default -> Reference.YOUNG_IN_SEVERAL;
           };
     }
-    outside
-        .memory()
-        .tell(new Aged(age.job(), age.frames(), references, around.build().toArray(), NONE));
+    int[] found = around.isEmpty() ? NONE : around.stream().mapToInt(frame -> frame).toArray();
+    outside.memory().tell(new Aged(age.job(), age.frames(), references, found, NONE));
+  }
+
+  /** Returns how many ptes of a page were young. */
+  private int clearYoung(int page, Age age, List<Integer> around) {
+    int young = 0;
+    for (Table table : tablesOf(page)) {
+      if (table.young.get(page % PTES)) {
+        young++;
+        table.young.clear(page % PTES);
+        if (age.lookAround()) {
+          lookAround(table.young, page, age.pages(), around);
+        }
+      }
+    }
+    return young;
   }
 
   /** {@code lru_gen_look_around}. The pages of the batch are left for their own turn. */
-  private void lookAround(BitSet young, int center, int[] batch, IntConsumer found) {
-    int table = center & -CountPages.PTES_PER_TABLE;
-    int first =
-        Math.max(
-            table,
-            Math.min(center - LOOK_AROUND / 2, table + CountPages.PTES_PER_TABLE - LOOK_AROUND));
+  private void lookAround(BitSet young, int center, int[] batch, List<Integer> found) {
+    int table = center & -PTES;
+    int first = Math.max(table, Math.min(center - LOOK_AROUND / 2, table + PTES - LOOK_AROUND));
     for (int i = 0; i < LOOK_AROUND; i++) {
       int page = first + i;
-      if (young.get(page) && Arrays.stream(batch).noneMatch(each -> each == page)) {
-        young.clear(page);
-        found.accept(pages.frame(page));
+      if (young.get(page - table) && Arrays.stream(batch).noneMatch(each -> each == page)) {
+        young.clear(page - table);
+        found.add(pages.frame(page));
       }
     }
   }
@@ -115,7 +137,7 @@ final class FileRmap {
     for (int page = asked.first(); page < asked.end(); page++) {
       if (pages.has(page, FilePages.MAPPED)) {
         mapped++;
-        pageTables.set((page - asked.first()) / CountPages.PTES_PER_TABLE);
+        pageTables.set((page - asked.first()) / PTES);
       }
     }
     asked.replyTo().tell(new Counted(asked.process(), 0, 0, mapped, pageTables.cardinality()));
@@ -124,10 +146,12 @@ final class FileRmap {
   /** Aging walks only the page tables of its own cgroup ({@code iterate_mm_list}). */
   void walk(Walk walk) {
     BitSet young = new BitSet();
-    for (Mapping mapping : mappings.values()) {
-      if (mapping.group == walk.group()) {
-        young.or(mapping.young);
-        mapping.young.clear();
+    for (Map.Entry<Integer, Map<Integer, Table>> range : tables.entrySet()) {
+      for (Table table : range.getValue().values()) {
+        if (table.group == walk.group() && !table.young.isEmpty()) {
+          table.young.stream().forEach(pte -> young.set(range.getKey() * PTES + pte));
+          table.young.clear();
+        }
       }
     }
     int[] frames = young.stream().map(pages::frame).toArray();
@@ -138,21 +162,26 @@ final class FileRmap {
   void unmap(Unmap unmap) {
     Fate[] fates = new Fate[unmap.pages().length];
     int mapped = 0;
+    Map<Integer, Integer> clearedByTask = new TreeMap<>();
     for (int i = 0; i < fates.length; i++) {
       int page = unmap.pages()[i];
       if (pages.has(page, FilePages.DIRTY | FilePages.WRITEBACK)) {
         fates[i] = Fate.STILL_WRITEBACK;
         pages.set(page, FilePages.RECLAIM);
-
       } else {
         fates[i] = Fate.FREED;
-        mapped += pages.has(page, FilePages.MAPPED) ? 1 : 0;
+        if (pages.has(page, FilePages.MAPPED)) {
+          mapped++;
+          clearPtes(page, clearedByTask);
+        }
         pages.evict(page, unmap.evictionAge() | unmap.tiers()[i] << MemoryMessage.TIER_SHIFT);
       }
     }
-    for (Mapping mapping : mappings.values()) {
-      clearPtes(mapping, unmap, fates);
-    }
+    clearedByTask.forEach(
+        (task, ptes) ->
+            outside
+                .cpus()
+                .tell(new FlushTlb(unmap.cpu(), outside.file(), task, 0, ptes, outside.memory())));
     if (mapped > 0) {
       long nanos = mapped * outside.work().estimate(Work.UNMAP);
       outside.memory().tell(new CpuSpent(unmap.job(), nanos));
@@ -160,22 +189,13 @@ final class FileRmap {
     outside.memory().tell(new Evicted(unmap.job(), unmap.frames(), fates));
   }
 
-  private void clearPtes(Mapping mapping, Unmap unmap, Fate[] fates) {
-    int cleared = 0;
-    for (int i = 0; i < fates.length; i++) {
-      int page = unmap.pages()[i];
-      if (fates[i] == Fate.FREED && mapping.present.get(page)) {
-        mapping.present.clear(page);
-        mapping.young.clear(page);
-        cleared++;
+  private void clearPtes(int page, Map<Integer, Integer> clearedByTask) {
+    for (Table table : tablesOf(page)) {
+      if (table.present.get(page % PTES)) {
+        table.present.clear(page % PTES);
+        table.young.clear(page % PTES);
+        clearedByTask.merge(table.task, 1, Integer::sum);
       }
-    }
-    if (cleared > 0) {
-      outside
-          .cpus()
-          .tell(
-              new FlushTlb(
-                  unmap.cpu(), outside.file(), mapping.task, 0, cleared, outside.memory()));
     }
   }
 }
