@@ -69,7 +69,8 @@ final class FileRmap {
 
   /** The page tables that may map a page. */
   private Collection<Table> tablesOf(int page) {
-    return tables.getOrDefault(page / PTES, Map.of()).values();
+    Map<Integer, Table> byTask = tables.get(page / PTES);
+    return byTask == null ? List.of() : byTask.values();
   }
 
   boolean isMapped(int task, int page) {

@@ -6,7 +6,6 @@ import io.faultline.config.LockClass;
 import io.faultline.config.MachineSpec;
 import java.util.Arrays;
 import java.util.List;
-import java.util.function.LongSupplier;
 
 /**
  * The locks that one actor owns, and the time that each CPU has lost to them.
@@ -25,6 +24,12 @@ public final class LockAccount {
    * this far ahead, which bounds the periods that a lock remembers.
    */
   private static final long HORIZON_NANOS = 4_000_000;
+
+  /** The locks that are taken inside another. */
+  public interface InnerLocks {
+    /** Takes and releases them, and returns how long that took. */
+    long take();
+  }
 
   private final LocksOfClass[] byClass = new LocksOfClass[LockClass.values().length];
   private final long[] workNanos = new long[Hold.values().length];
@@ -145,10 +150,8 @@ public final class LockAccount {
   /**
    * Takes a lock, and other locks inside it. Their holds begin after the wait for the outer one, so
    * CPUs that it excludes from each other do not meet at the inner ones.
-   *
-   * @param inner takes the inner locks, and returns how long that took
    */
-  public void takeAround(Hold hold, int number, int units, LongSupplier inner) {
+  public void takeAround(Hold hold, int number, int units, InnerLocks inner) {
     LocksOfClass locks = byClass[hold.lock.ordinal()];
     long contentions = locks.contentions;
     long waited = 0;
@@ -157,7 +160,7 @@ public final class LockAccount {
       owe(waited);
     }
     long lockedAt = reached[cpu];
-    long nestedNanos = inner.getAsLong();
+    long nestedNanos = inner.take();
     long innerEnd = reached[cpu];
     reached[cpu] = lockedAt;
     take(hold, number, 1, units * workNanos[hold.ordinal()] + nestedNanos);

@@ -5,7 +5,6 @@ import io.faultline.actors.work.LockAccount;
 import io.faultline.actors.work.SlotRanges;
 import io.faultline.config.Kernel;
 import io.faultline.config.KernelRule;
-import java.util.function.LongSupplier;
 
 /**
  * The locks of zswap: its index, its LRU list and its pool.
@@ -85,9 +84,9 @@ public final class ZswapLocks {
   }
 
   /** A tree stays locked while its entry is listed or freed, and an xarray does not. */
-  private void update(long slot, LongSupplier entryLocks) {
+  private void update(long slot, LockAccount.InnerLocks entryLocks) {
     if (isXarray) {
-      entryLocks.getAsLong();
+      entryLocks.take();
       index(slot);
     } else {
       account.takeAround(Hold.ZSWAP_INDEX, trees.number(slot), 1, entryLocks);
