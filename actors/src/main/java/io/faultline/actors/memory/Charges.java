@@ -466,6 +466,7 @@ final class Charges {
     before.uncharge();
     payer.charge();
     frames.group(frame, index);
+    batches.moved(frame);
     if (frames.onList(frame)) {
       lru.paid(before, payer, frame);
     }
