@@ -175,12 +175,7 @@ public final class LockAccount {
     LocksOfClass locks = byClass[hold.lock.ordinal()];
     long allWork = times * work;
     if (locks.isRemoved) {
-      // The data that the lock guarded is still shared. Only the lock's own line is saved.
-      long transfer = hold.instructions == 0 ? 0 : (hold.lines - 1) * transferNanos;
-      long moved = transfer > 0 && locks.get(number, cpu).passesTo(cpu) ? transfer : 0;
-      reached[cpu] += allWork;
-      owe(moved);
-      return allWork + moved;
+      return useUnlocked(locks, hold, number, allWork);
     }
     locks.acquisitions += times;
     if (work + transferNanos == 0) {
@@ -196,14 +191,24 @@ public final class LockAccount {
     return book(locks, lock, times, work, hold.lines * transferNanos);
   }
 
+  /** The data that a removed lock guarded is still shared. Only the lock's own line is saved. */
+  private long useUnlocked(LocksOfClass locks, Hold hold, int number, long work) {
+    long transfer = hold.instructions == 0 ? 0 : (hold.lines - 1) * transferNanos;
+    long moved = transfer > 0 && locks.get(number, cpu).passesTo(cpu) ? transfer : 0;
+    reached[cpu] += work;
+    owe(moved);
+    return work + moved;
+  }
+
   private long book(LocksOfClass locks, SpinLock lock, int times, long work, long transfer) {
-    long began = reached[cpu];
+    long released = reached[cpu];
     for (int i = 0; i < times; i++) {
-      long asked = reached[cpu];
-      reached[cpu] = lock.book(now, asked, cpu, work, transfer);
-      locks.waited(reached[cpu] - asked - lock.lastHold());
+      long asked = released;
+      released = lock.book(now, asked, cpu, work, transfer);
+      locks.waited(released - asked - lock.lastHold());
     }
-    long took = reached[cpu] - began;
+    long took = released - reached[cpu];
+    reached[cpu] = released;
     owed[cpu] += took - times * work;
     return took;
   }

@@ -39,6 +39,13 @@ class SpinLockTest {
   }
 
   @Test
+  void aHoldBeforeAllBookedOnesFollowsTheLastHolderOfThePast() {
+    lock.book(0, 0, 0, 100, 40);
+    lock.book(500, 5000, 1, 100, 40);
+    assertThat(lock.book(500, 500, 2, 100, 40)).isEqualTo(640);
+  }
+
+  @Test
   void forAMillisecondAfterAWaitEachHoldMovesTheLines() {
     lock.book(0, 0, 0, 100, 40);
     assertThat(lock.book(10, 10, 1, 100, 40)).isEqualTo(240);
