@@ -126,12 +126,13 @@ final class PlacementSurvey {
     long[] adjacent = new long[firstNumber.length];
     for (int area = 0; area < numberOnSlot.length; area++) {
       int[] numbers = numberOnSlot[area];
+      int vma = 0;
       for (int slot = 1; slot < slotsMet[area]; slot++) {
         int before = numbers[slot - 1];
         int here = numbers[slot];
         if (before != NO_PAGE && here != NO_PAGE) {
-          int vma = vmaOf(here);
-          int vmaBefore = vmaOf(before);
+          int vmaBefore = vmaOf(before, vma);
+          vma = vmaOf(here, vmaBefore);
           pairs[vmaBefore]++;
           if (vmaBefore != vma) {
             pairs[vma]++;
@@ -148,7 +149,11 @@ final class PlacementSurvey {
     return all;
   }
 
-  private int vmaOf(int number) {
+  private int vmaOf(int number, int likely) {
+    if (number >= firstNumber[likely]
+        && (likely + 1 == firstNumber.length || number < firstNumber[likely + 1])) {
+      return likely;
+    }
     int found = Arrays.binarySearch(firstNumber, number);
     return found >= 0 ? found : -found - 2;
   }

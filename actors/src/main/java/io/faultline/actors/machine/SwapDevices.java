@@ -32,11 +32,10 @@ import io.faultline.protocol.KernelThreads;
 import io.faultline.protocol.SwapEntry;
 import io.faultline.protocol.VirtualClock;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
-import java.util.TreeMap;
 import java.util.function.IntToLongFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -58,7 +57,8 @@ final class SwapDevices {
   /** The devices with writeback or recompression. They have the first daemon threads. */
   private final List<Integer> postProcessing = new ArrayList<>();
 
-  private final Map<Integer, ZramPool> pools = new TreeMap<>();
+  /** By device. */
+  private final @Nullable ZramPool[] pools;
 
   /** By zram device: where its backing device begins on its drive. */
   private final int[] firstBlocks;
@@ -79,6 +79,7 @@ final class SwapDevices {
       used[device] = Math.addExact(used[device], Math.toIntExact(area.pages()));
     }
 
+    pools = new ZramPool[specs.size()];
     firstBlocks = new int[specs.size()];
     for (int i = 0; i < firstBlocks.length; i++) {
       if (specs.get(i).postProcessing().isUsed()) {
@@ -124,7 +125,7 @@ final class SwapDevices {
   }
 
   private ZramPool poolOf(int device) {
-    return Objects.requireNonNull(pools.get(device));
+    return Objects.requireNonNull(pools[device]);
   }
 
   private DeviceQueue<BlockDeviceMessage> queue(
@@ -169,13 +170,13 @@ final class SwapDevices {
       AreaPlace area = areas.get(i);
       DeviceSpec device = devices.get(area.device()).spec();
       if (device.figures() instanceof Zram stated && device.hasZsmallocPool()) {
-        charges.onZram(
-            i,
-            pools.computeIfAbsent(area.device(), any -> pool(device, stated, contents)),
-            area.firstPage());
+        if (pools[area.device()] == null) {
+          pools[area.device()] = pool(device, stated, contents);
+        }
+        charges.onZram(i, poolOf(area.device()), area.firstPage());
       }
     }
-    zram.addAll(pools.values());
+    Arrays.stream(pools).filter(Objects::nonNull).forEach(zram::add);
   }
 
   private ZramPool pool(DeviceSpec device, Zram stated, PageContents contents) {

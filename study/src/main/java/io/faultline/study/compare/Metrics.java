@@ -105,7 +105,7 @@ public final class Metrics {
     tree.path("vmstat")
         .properties()
         .forEach(counter -> figures.put(counter.getKey(), counter.getValue().doubleValue()));
-    flatten("", tree, figures);
+    flatten("", tree, wanted, figures);
     for (MachineReport.TaskReport task : report.tasks()) {
       String name = "tasks." + task.process() + "." + task.spec().name() + ".";
       if (task.record().virtualNanos() > 0) {
@@ -246,9 +246,12 @@ public final class Metrics {
     return isSparse.test(pattern) ? matches : matches.and(isSparse.negate());
   }
 
-  private static void flatten(String path, JsonNode node, Map<String, Double> figures) {
+  private static void flatten(
+      String path, JsonNode node, Predicate<String> wanted, Map<String, Double> figures) {
     if (node.isNumber()) {
-      figures.putIfAbsent(path, node.doubleValue());
+      if (wanted.test(path)) {
+        figures.putIfAbsent(path, node.doubleValue());
+      }
     } else if (node.isObject()) {
       node.properties()
           .forEach(
@@ -256,10 +259,11 @@ public final class Metrics {
                   flatten(
                       path.isEmpty() ? field.getKey() : path + "." + field.getKey(),
                       field.getValue(),
+                      wanted,
                       figures));
     } else if (node.isArray()) {
       for (int i = 0; i < node.size(); i++) {
-        flatten(path + "." + elementName(node.get(i), i), node.get(i), figures);
+        flatten(path + "." + elementName(node.get(i), i), node.get(i), wanted, figures);
       }
     }
   }
