@@ -199,15 +199,17 @@ public final class Metrics {
 
   /** Whether one of the patterns means a name. */
   public static Predicate<String> meantBy(List<String> patterns) {
-    List<Predicate<String>> each = patterns.stream().map(Metrics::meant).toList();
-    // A stream is too slow for the thousands of names that each run has.
+    // Each run has thousands of names, so only the wildcards are tried one by one.
+    Set<String> names = Set.copyOf(patterns);
+    List<Predicate<String>> wildcards =
+        patterns.stream().filter(pattern -> pattern.contains("*")).map(Metrics::meant).toList();
     return name -> {
-      for (Predicate<String> pattern : each) {
-        if (pattern.test(name)) {
+      for (Predicate<String> wildcard : wildcards) {
+        if (wildcard.test(name)) {
           return true;
         }
       }
-      return false;
+      return names.contains(name);
     };
   }
 
