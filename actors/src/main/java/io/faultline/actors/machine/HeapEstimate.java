@@ -36,8 +36,8 @@ public record HeapEstimate(long leastBytes, long enoughBytes, boolean fitsArrays
   /** A row of {@code Frames}, its position, and its place among the released frames. */
   private static final int FRAME = 6 * Integer.BYTES;
 
-  /** {@code CachedFrames} while it doubles (48), LRU rings (16), and {@link Invariants} (4). */
-  private static final int MORE_PER_FRAME = 68;
+  /** {@code CachedFrames} (16), LRU rings (16), and {@link Invariants} (4). */
+  private static final int MORE_PER_FRAME = 36;
 
   /** A device's contents while they double (12), and {@link Invariants} (8). */
   private static final int MORE_PER_SLOT = 20;
