@@ -337,12 +337,16 @@ public sealed interface MemoryMessage {
 
   /**
    * The workload asks memory to reclaim all that it can. This is like writing to {@code
-   * memory.reclaim} until swap usage stops growing.
+   * memory.reclaim} until no page is left, or none can be freed.
    *
    * @param replyTo receives {@link WorkloadMessage.PushedOut} when the pages have been written and
    *     dropped
    */
   record PushOut(ActorRef<? super WorkloadMessage.PushedOut> replyTo) implements MemoryMessage {}
+
+  /** Memory's own timer for the pause in which a {@link PushOut} lets zswap's writeback finish. */
+  record PushOutPaused(ActorRef<? super WorkloadMessage.PushedOut> replyTo)
+      implements MemoryMessage {}
 
   /**
    * A swapoff registers itself. Memory will ask it to give up before declaring the machine out of

@@ -43,6 +43,7 @@ public sealed interface VmaMessage
         VmaMessage.PageOut,
         VmaMessage.Remap,
         VmaMessage.GiveUpSlot,
+        VmaMessage.ChargedAhead,
         VmaMessage.Age,
         VmaMessage.AgeAndUnmap,
         VmaMessage.Walk,
@@ -427,6 +428,12 @@ public sealed interface VmaMessage
    */
   record Age(int job, int[] frames, int[] pages, int[] heads, boolean lookAround, boolean pastBatch)
       implements VmaMessage {}
+
+  /**
+   * Memory has the frames for a {@link MemoryMessage.ChargeRun}, but a lock delays the last one
+   * until other events are due. The VMA maps the others now. {@link Charged} follows for the last.
+   */
+  record ChargedAhead(int task, int[] frames) implements VmaMessage {}
 
   /**
    * Reclaim combines {@link Age} and {@link Unmap} for single pages, when no other event can occur

@@ -12,6 +12,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Where nobody can come between two steps they take one message, and nothing else changes. */
 class StepsTogetherTest {
@@ -35,7 +36,6 @@ class StepsTogetherTest {
     "mixed, readahead.algorithm=leap",
     "mixed-vma, jitter.distribution=none",
     "mixed-threads, jitter.distribution=none",
-    "two-programs, seed=1",
     "mixed, init=none push-out=false",
     "mixed, init=none push-out=false machine.cpus=1 jitter.period=100us",
     "mixed, init=none push-out=false machine.cpus=1 machine.cpu.time-slice=50us",
@@ -84,6 +84,23 @@ class StepsTogetherTest {
         """;
 
     assertThat(StepByStep.savedWithEqualFigures(ExperimentReader.text("zram", hocon).read()))
+        .isNotNegative();
+  }
+
+  /** Each file once gave two results, and its first line says why. */
+  @ParameterizedTest
+  @ValueSource(strings = {"two-reclaims-in-one-turn", "lock-wait-after-a-row"})
+  void anEarlierDifferenceStaysFixed(String name) {
+    Experiment experiment =
+        ExperimentReader.of("src/test/resources/cases/" + name + ".conf").read();
+
+    assertThat(StepByStep.savedWithEqualFigures(experiment)).isPositive();
+  }
+
+  /** Its batches span several VMAs or drop unused readahead, so it may have no step to combine. */
+  @Test
+  void twoProgramsKeepTheirFigures() {
+    assertThat(StepByStep.savedWithEqualFigures(experiment("two-programs", "seed=1")))
         .isNotNegative();
   }
 

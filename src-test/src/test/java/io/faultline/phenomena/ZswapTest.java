@@ -3,9 +3,12 @@ package io.faultline.phenomena;
 import static io.faultline.phenomena.Runs.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.faultline.actors.machine.Machine;
 import io.faultline.actors.machine.MachineReport;
 import io.faultline.actors.observe.VmstatItem;
 import io.faultline.actors.zswap.ZswapCounters;
+import io.faultline.config.Experiment;
+import io.faultline.config.ExperimentReader;
 import java.util.Arrays;
 import java.util.Objects;
 import java.util.stream.IntStream;
@@ -128,8 +131,10 @@ class ZswapTest {
 
   @Test
   void aPushOutWithAShrinkerReclaimsThePagesOfTheRegionBeforeThoseWrittenBack() {
-    MachineReport report = text(PUSHED_OUT_WITH_SHRINKER);
+    Experiment experiment = ExperimentReader.text("shrinker", PUSHED_OUT_WITH_SHRINKER).read();
+    MachineReport report = new Machine(experiment).pushingOutLikeSwapload().run();
 
+    assertThat(report.invariantsHold()).isTrue();
     // seven calls for 16 MiB each, the last of which reclaims nothing but what was written back
     assertThat(zswap(report).storedPages()).isGreaterThan(500);
   }

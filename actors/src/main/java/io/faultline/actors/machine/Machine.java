@@ -7,6 +7,7 @@ import io.faultline.actors.hold.Holds;
 import io.faultline.actors.hold.Step;
 import io.faultline.actors.hold.StepTable;
 import io.faultline.actors.memory.Group;
+import io.faultline.actors.memory.MemoryState;
 import io.faultline.actors.observe.DecisionLog;
 import io.faultline.actors.observe.DeliveryLog;
 import io.faultline.actors.observe.EventHash;
@@ -160,7 +161,7 @@ public final class Machine {
    * two filters the next walk goes by: it has where the seed is even.
    */
   private void resumeGenerations() {
-    Machine before = new Machine(state.stated).deliveredBy(delivery);
+    Machine before = new Machine(state.stated).pushingOutLikeSwapload().deliveredBy(delivery);
     before.onMeasuring(() -> before.finished = true);
     before.run();
     boolean even = experiment.seed() % 2 == 0;
@@ -214,6 +215,12 @@ public final class Machine {
    */
   public Machine primedBy(String process) {
     priming.set(experiment.processes().indexOf(experiment.process(process)));
+    return this;
+  }
+
+  /** See {@link MemoryState#endPushOutEarly}. For comparisons with that program's recordings. */
+  public Machine pushingOutLikeSwapload() {
+    state.memory.endPushOutEarly();
     return this;
   }
 
@@ -422,7 +429,7 @@ public final class Machine {
 
   /** The run ends where no message is under way: only there is conservation a question. */
   private void onQuiescent(VirtualRuntime runtime, Measurement measurement, long now) {
-    measurement.sample(now, runtime);
+    measurement.sample(runtime);
     if (checkAlways) {
       checkNow(runtime);
     }
@@ -474,7 +481,7 @@ public final class Machine {
         if (decisions != null) {
           state.noteDecisions(decisions);
         }
-        measurement.begin(runtime.now(), runtime.deliveries());
+        measurement.begin(runtime);
         if (eventLog != null) {
           eventLog.measuring(runtime.now());
           if (!experiment.readahead().algorithm().equals(ReadaheadSpec.HITS)) {

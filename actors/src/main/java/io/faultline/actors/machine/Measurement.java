@@ -68,10 +68,10 @@ final class Measurement {
   }
 
   /** The phase begins. */
-  void begin(long now, long deliveries) {
-    measuredFrom = now;
+  void begin(VirtualRuntime runtime) {
+    measuredFrom = runtime.now();
     busyBefore = state.cpuTime.busyNanos(measuredFrom);
-    measuredFromDeliveries = deliveries;
+    measuredFromDeliveries = runtime.deliveries();
     state.locks.forEach(LockAccount::reset);
     state.mmLocks.forEach(MmLocks::reset);
     shootdownsBefore = state.tlb.shootdowns();
@@ -89,7 +89,7 @@ final class Measurement {
     }
     placementBefore = survey.whole();
     placementsBefore = survey.byVma();
-    placements.begin(measuredFrom, measuredFromDeliveries);
+    placements.begin(runtime);
     ledgerBefore = state.ledgerSums();
     watches.begin();
     zswapBefore = state.zswap == null ? null : state.zswap.reading();
@@ -101,10 +101,8 @@ final class Measurement {
   }
 
   /** Samples where pages lie, if that is due. */
-  void sample(long now, VirtualRuntime runtime) {
-    if (placements.due(now)) {
-      placements.sample(now, runtime.deliveries());
-    }
+  void sample(VirtualRuntime runtime) {
+    placements.atRest(runtime);
   }
 
   /** What came of the phase that has ended. */

@@ -1,5 +1,8 @@
 package io.faultline.actors.machine;
 
+import io.faultline.actors.observe.Vmstat;
+import io.faultline.actors.observe.VmstatItem;
+import io.faultline.actors.virtualtime.VirtualRuntime;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -13,11 +16,12 @@ final class PlacementSamples {
   private static final int MOST = 128;
   private static final long FINEST_NANOS = 1 << 20;
 
-  /** What a sample costs for each page and slot, as a share of what a message costs. */
-  private static final int MESSAGES_PER_PAGE = 2;
+  /** A sample needs one page to be swapped in or out for so many pages and slots that it visits. */
+  private static final int VISITS_PER_SWAP = 4;
 
+  private final MachineState machine;
   private final PlacementSurvey survey;
-  private final long messagesBetween;
+  private final long swapsBetween;
   private final List<PlacementReport.Sample> samples = new ArrayList<>();
   private long intervalNanos = FINEST_NANOS;
   private long from;
@@ -25,47 +29,66 @@ final class PlacementSamples {
   private long nextAfter;
 
   PlacementSamples(MachineState machine, PlacementSurvey survey) {
+    this.machine = machine;
     this.survey = survey;
     long pages = machine.vmas.stream().mapToLong(vma -> vma.table().pages()).sum();
     for (int area = 0; area < machine.areas.size(); area++) {
       pages += machine.slots.areas().slots(area).size();
     }
-    messagesBetween = MESSAGES_PER_PAGE * pages;
+    swapsBetween = 1 + pages / VISITS_PER_SWAP;
   }
 
   /** The measured phase begins. */
-  void begin(long now, long messages) {
-    from = now;
-    nextAt = now + intervalNanos;
-    nextAfter = messages + messagesBetween;
+  void begin(VirtualRuntime runtime) {
+    from = runtime.now();
+    nextAt = from + intervalNanos;
+    nextAfter = swaps() + swapsBetween;
+    runtime.observeAt(nextAt);
   }
 
-  /** Whether it is time for a sample, as far as virtual time goes. */
-  boolean due(long now) {
-    return now >= nextAt;
-  }
-
-  /** Takes a sample if enough has happened. */
-  void sample(long now, long messages) {
-    if (messages < nextAfter) {
+  /**
+   * An instant has nothing left to do. Takes a sample if it is the last instant before the next
+   * sampling time, and enough has happened.
+   */
+  void atRest(VirtualRuntime runtime) {
+    long nextEvent = runtime.nextEventAt();
+    if (nextEvent < nextAt || nextEvent == Long.MAX_VALUE) {
       return;
     }
-    samples.add(new PlacementReport.Sample(now - from, survey.whole()));
-    nextAfter = messages + messagesBetween;
+    if (swaps() >= nextAfter) {
+      sample();
+    }
+    nextAt += intervalNanos * (1 + (nextEvent - nextAt) / intervalNanos);
+    runtime.observeAt(nextAt);
+  }
+
+  private void sample() {
+    samples.add(new PlacementReport.Sample(nextAt - from, survey.whole()));
+    nextAfter = swaps() + swapsBetween;
     if (samples.size() == MOST) {
       for (int i = MOST - 2; i >= 0; i -= 2) {
         samples.remove(i);
       }
       intervalNanos *= 2;
     }
-    nextAt = now + intervalNanos;
+  }
+
+  /** Unlike the number of messages, this does not depend on whether steps are combined. */
+  private long swaps() {
+    Vmstat drives = machine.swapCache.vmstat();
+    long pages = drives.get(VmstatItem.PSWPIN) + drives.get(VmstatItem.PSWPOUT);
+    if (machine.zswap != null) {
+      Vmstat pool = machine.zswap.vmstat();
+      pages += pool.get(VmstatItem.ZSWPIN) + pool.get(VmstatItem.ZSWPOUT);
+    }
+    return pages;
   }
 
   /** The samples, with the beginning and the end. */
   List<PlacementReport.Sample> between(Placement start, Placement end, long now) {
     List<PlacementReport.Sample> all = new ArrayList<>();
     all.add(new PlacementReport.Sample(0, start));
-    all.addAll(samples);
+    samples.stream().filter(sample -> sample.nanos() < now - from).forEach(all::add);
     all.add(new PlacementReport.Sample(now - from, end));
     return all;
   }

@@ -6,6 +6,7 @@ import io.faultline.protocol.Charged;
 import io.faultline.protocol.MemoryMessage.Charge;
 import io.faultline.protocol.MemoryMessage.ChargeRun;
 import io.faultline.protocol.VirtualClock;
+import io.faultline.protocol.VmaMessage.ChargedAhead;
 import java.util.Arrays;
 
 /**
@@ -16,10 +17,19 @@ final class ChargesInARow {
 
   private final Memory memory;
   private final Charges charges;
+  private final Neighbours neighbours;
+  private final PeriodicFlush flushTimer;
   private final VirtualClock clock;
   private final WorkAccount work;
 
-  ChargesInARow(Memory memory, Charges charges, Memory.Surroundings outside) {
+  ChargesInARow(
+      Memory memory,
+      Charges charges,
+      Neighbours neighbours,
+      PeriodicFlush flushTimer,
+      Memory.Surroundings outside) {
+    this.neighbours = neighbours;
+    this.flushTimer = flushTimer;
     this.memory = memory;
     this.charges = charges;
     this.clock = outside.clock();
@@ -43,12 +53,17 @@ final class ChargesInARow {
         break;
       }
       asked = at + run.gaps()[count - 1];
-      if (asked + work.forecast(0, asked, work.estimate(Work.ALLOCATE_NEW)) >= run.until()) {
+      if (asked + work.forecast(0, asked, work.estimate(Work.ALLOCATE_NEW)) >= run.until()
+          || flushTimer.isDue(asked)) {
         break;
       }
       memory.mapped(frames[count - 1], run.vma(), run.page() + count - 1, false);
     }
-    Charged answer = new Charged(charge.requestId(), Arrays.copyOf(frames, count));
-    clock.tellAfter(at - clock.now(), charge.replyTo(), answer);
+    int[] charged = Arrays.copyOf(frames, count);
+    if (count > 1 && at >= run.until()) { // The wait for a lock cannot be forecast.
+      neighbours.vma(run.vma()).replyTo().tell(new ChargedAhead(charge.requestId(), charged));
+      charged = new int[] {charged[count - 1]};
+    }
+    clock.tellAfter(at - clock.now(), charge.replyTo(), new Charged(charge.requestId(), charged));
   }
 }

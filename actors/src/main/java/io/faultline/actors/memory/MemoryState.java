@@ -32,12 +32,25 @@ public final class MemoryState {
   private @Nullable ReclaimJobs reclaims;
   private @Nullable BatchStops batchStops;
   private long metadataPages;
+  private boolean endsPushOutEarly;
   private LruLocks locks = LruLocks.none();
 
   private MemoryState(Frames frames, Watermarks watermarks, LruKind lru) {
     this.frames = frames;
     this.watermarks = watermarks;
     this.lru = lru;
+  }
+
+  /**
+   * Ends the push-out with the first call that allocates no slot, as {@code push_out} in
+   * tools/record/swapload.c does. That can leave pages in the swap cache.
+   */
+  public void endPushOutEarly() {
+    endsPushOutEarly = true;
+  }
+
+  boolean endsPushOutEarly() {
+    return endsPushOutEarly;
   }
 
   void reclaims(ReclaimJobs jobs) {

@@ -13,9 +13,14 @@ final class PeriodicFlush {
     this.period = period;
   }
 
+  /** Whether the timer expires at or before a time. */
+  boolean isDue(long time) {
+    return time >= next;
+  }
+
   /** Returns whether the timer has expired since the last call. */
   boolean expired(long now) {
-    if (now < next) {
+    if (!isDue(now)) {
       return false;
     }
     next += period * (1 + (now - next) / period);

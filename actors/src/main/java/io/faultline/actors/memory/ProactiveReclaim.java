@@ -11,6 +11,7 @@ import io.faultline.protocol.CpusMessage.Sleep;
 import io.faultline.protocol.CpusMessage.Yield;
 import io.faultline.protocol.KernelThreads;
 import io.faultline.protocol.MemoryMessage;
+import io.faultline.protocol.MemoryMessage.PushOutPaused;
 import io.faultline.protocol.VirtualClock;
 import io.faultline.protocol.WorkloadMessage.PushedOut;
 import java.util.List;
@@ -47,6 +48,12 @@ final class ProactiveReclaim {
   private @Nullable ReclaimJob offCpu;
   private long sliceEnd;
 
+  /** See {@link MemoryState#endPushOutEarly}. */
+  private final boolean endsEarly;
+
+  /** Whether a write has ended since the last round. Its pages are still in the swap cache. */
+  private boolean writtenInPause;
+
   /** The rounds of the present call that have freed nothing. */
   private int fruitlessInCall;
 
@@ -59,6 +66,7 @@ final class ProactiveReclaim {
       ActorRef<MemoryMessage> self) {
     this.frames = state.frames();
     this.groups = state.groups();
+    this.endsEarly = state.endsPushOutEarly();
     this.jobs = jobs;
     this.reclaim = reclaim;
     this.kernel = outside.kernel();
@@ -120,6 +128,7 @@ final class ProactiveReclaim {
 
   /** Pages have been written: begins another round if it waited for that. */
   void written() {
+    writtenInPause = true;
     ReclaimJob job = stalled;
     if (job != null) {
       stalled = null;
@@ -149,18 +158,20 @@ final class ProactiveReclaim {
   }
 
   /**
-   * The recorded push-out asks for 16 MiB in each call, and ends with the first call that puts
-   * nothing new on swap. A call gives up after {@code limitRetries} fruitless rounds, consecutive
-   * or not. With a shrinker it never waits for writeback.
+   * Each call asks for 16 MiB, and gives up after {@code limitRetries} fruitless rounds,
+   * consecutive or not. With a shrinker it never waits for writeback. A call can reach its goal
+   * with pages that earlier calls have written, so one that allocates no slot does not show that
+   * memory is empty.
    *
    * <p>Source: {@code memory_reclaim} in mm/memcontrol.c, 6.9 and later [M].
    */
   private void callFinished(ReclaimJob job, ActorRef<? super PushedOut> replyTo) {
     boolean callGoesOn =
         job.reclaimed() < job.goal && fruitlessInCall <= KernelRule.LIMIT_RETRIES.in(kernel);
+    boolean callFreedPages = job.reclaimed() > job.goal - PUSH_OUT_PAGES;
     if (callGoesOn) {
       nextRound(job);
-    } else if (job.newSlots > 0) {
+    } else if (job.newSlots > 0 || (!endsEarly && callFreedPages && anythingListed())) {
       job.newSlots = 0;
       fruitlessInCall = 0;
       job.goal = job.reclaimed() + PUSH_OUT_PAGES;
@@ -192,9 +203,21 @@ final class ProactiveReclaim {
     jobs.end(job);
     if (hasZswap()) {
       cpus.tell(new Sleep(KernelThreads.PUSH_OUT, Reason.IDLE));
-      clock.tellAfter(PAUSE_NANOS, replyTo, new PushedOut());
+      writtenInPause = false;
+      clock.tellAfter(PAUSE_NANOS, self, new PushOutPaused(replyTo));
     } else {
       replyTo.tell(new PushedOut());
+    }
+  }
+
+  /** The pages that zswap has written back meanwhile need another push-out. */
+  void paused(PushOutPaused pause) {
+    if (!endsEarly && frames.underWriteback() > 0) {
+      clock.tellAfter(PAUSE_NANOS, self, pause);
+    } else if (!endsEarly && writtenInPause) {
+      begin(pause.replyTo());
+    } else {
+      pause.replyTo().tell(new PushedOut());
     }
   }
 }

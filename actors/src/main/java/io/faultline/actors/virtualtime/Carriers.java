@@ -74,6 +74,9 @@ abstract sealed class Carriers permits SingleCarrier, ParallelCarriers {
     return 0;
   }
 
+  /** See {@link VirtualRuntime#observeAt}. */
+  void observeAt(long instant) {}
+
   abstract void unschedule(Timer timer);
 
   abstract Hold hold();

@@ -26,6 +26,7 @@ final class SingleCarrier extends Carriers {
   private boolean ended;
   private long turns;
   private long horizon;
+  private long observedAt = Long.MAX_VALUE;
   private @Nullable TellTimer spare;
   private @Nullable Runnable running;
 
@@ -84,13 +85,19 @@ final class SingleCarrier extends Carriers {
   @Override
   void reopen() {
     super.reopen();
+    observedAt = Long.MAX_VALUE;
     spare = null;
   }
 
   @Override
   long quietNanos() {
     boolean quiet = !stepByStep && queue.isEmpty() && isLastMessageOfRunningActor();
-    return quiet ? Math.min(timers.nextAt(), horizon) - now() : 0;
+    return quiet ? Math.min(timers.nextAt(), Math.min(horizon, observedAt)) - now() : 0;
+  }
+
+  @Override
+  void observeAt(long instant) {
+    observedAt = instant;
   }
 
   private boolean isLastMessageOfRunningActor() {

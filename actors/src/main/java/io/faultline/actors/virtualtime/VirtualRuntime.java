@@ -359,6 +359,14 @@ public final class VirtualRuntime implements VirtualClock, AutoCloseable {
     return carriers.quietNanos();
   }
 
+  /**
+   * Keeps actors from combining steps across a future instant, so that the state before it is the
+   * same as in a run step by step. Each call replaces the previous instant.
+   */
+  public void observeAt(long instant) {
+    carriers.observeAt(instant);
+  }
+
   @Override
   public <T> ActorRef<T> shortcut(ActorRef<T> actor) {
     return Shortcut.to(actor);

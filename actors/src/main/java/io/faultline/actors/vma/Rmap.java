@@ -13,6 +13,7 @@ import io.faultline.protocol.SwapCacheMessage;
 import io.faultline.protocol.SwapCacheMessage.Evict;
 import io.faultline.protocol.SwapCacheMessage.FreeSlots;
 import io.faultline.protocol.SwapEntry;
+import io.faultline.protocol.VirtualClock;
 import io.faultline.protocol.VmaMessage.Age;
 import io.faultline.protocol.VmaMessage.AgeAndUnmap;
 import io.faultline.protocol.VmaMessage.GiveUpSlot;
@@ -33,6 +34,7 @@ final class Rmap {
   private final PageTable table;
   private final YoungPages young;
   private final TlbBatch tlb;
+  private final VirtualClock clock;
   private final IntPredicate isZero;
   private final boolean accessesAreTold;
   private final ActorRef<MemoryMessage> memory;
@@ -44,6 +46,7 @@ final class Rmap {
     this.table = state.table();
     this.young = new YoungPages(table);
     this.tlb = new TlbBatch(state, outside);
+    this.clock = outside.clock();
     this.isZero = outside.folios().isZero();
     this.memory = outside.memory();
     this.swapCache = outside.swapCache();
@@ -114,7 +117,12 @@ final class Rmap {
     }
   }
 
-  /** {@code folio_referenced}, and {@code try_to_unmap} as well if all old pages are clean. */
+  /**
+   * {@code folio_referenced}, and {@code try_to_unmap} as well if all old pages are clean and no
+   * other message is pending. Memory cannot know the latter when it asks: in the same turn it may
+   * ask other VMAs about the batch, or start another reclaim, and an early unmap would overtake
+   * them.
+   */
   void ageAndUnmap(AgeAndUnmap asked) {
     int[] frames = asked.frames();
     int[] ptes = ptesOf(frames, asked.pages());
@@ -130,7 +138,8 @@ final class Rmap {
         onlyClean = false;
       }
     }
-    Evict evict = onlyClean && clean != 0 ? unmapClean(asked, ptes, clean, references) : null;
+    boolean atOnce = onlyClean && clean != 0 && clock.quietNanos() > 0;
+    Evict evict = atOnce ? unmapClean(asked, ptes, clean, references) : null;
     memory.tell(new Aged(asked.job(), frames, references, NO_FRAMES, NO_FRAMES));
     if (evict != null) {
       swapCache.tell(evict);

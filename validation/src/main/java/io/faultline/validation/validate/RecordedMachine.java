@@ -120,6 +120,7 @@ final class RecordedMachine {
 
   /** Prepares the machine of such an experiment. */
   Machine prepared(Machine machine) {
+    machine.pushingOutLikeSwapload();
     return primed ? machine.primedBy(PRIMER) : machine;
   }
 
