@@ -153,12 +153,6 @@
           <version>3.14.1</version>
           <configuration>
             <parameters>true</parameters>
-            <showWarnings>true</showWarnings>
-            <compilerArgs>
-              <!-- not try: a resource may be there for its closing alone, as a hold on the clock is; not classfile: Parquet's
-                   classes have annotations that are not in its jar -->
-              <arg>-Xlint:all,-processing,-serial,-try,-classfile</arg>
-            </compilerArgs>
           </configuration>
         </plugin>
         <plugin>
@@ -264,6 +258,7 @@
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-compiler-plugin</artifactId>
             <configuration>
+              <showWarnings>true</showWarnings>
               <failOnWarning>true</failOnWarning>
               <!-- Two checks contradict the house: messages carry primitive arrays by design (ArrayRecordComponent), and
                    counters by enum are dense arrays (EnumOrdinal). What JMH generates is not looked at. Error Prone runs inside Maven's own JVM:
@@ -280,7 +275,10 @@
                   <version>${nullaway.version}</version>
                 </path>
               </annotationProcessorPaths>
-              <compilerArgs combine.children="append">
+              <compilerArgs>
+                <!-- not try: a resource may be there for its closing alone, as a hold on the clock is; not classfile: Parquet's
+                     classes have annotations that are not in its jar -->
+                <arg>-Xlint:all,-processing,-serial,-try,-classfile</arg>
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>--should-stop=ifError=FLOW</arg>
                 <arg>-XDaddTypeAnnotationsToSymbol=true</arg>

@@ -5,8 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardWatchEventKinds;
+import java.nio.file.WatchKey;
+import java.nio.file.WatchService;
 import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -14,6 +18,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,6 +36,21 @@ class LauncherTest {
   private static final String LOAD = "-XX:AOTCache=";
   private static final String INSTALLED = "a package/bin/faultline";
   private static final String CLONED = "a clone/faultline";
+
+  /** Logs which modules it is asked for. A jar has the interface in its first line. */
+  private static final String MAVEN =
+      """
+      while [ $1 != -pl ]; do shift; done
+      echo $2 >>builds
+      for module in $(echo $2 | sed 's/,/ /g; s/app/actors study app/'); do
+        mkdir -p $module/target/quick
+        cat $module/src/main/interface $module/src/main/code >$module/target/quick/$module.jar
+      done
+      [ $2 = app ] || exit 0
+      if grep broken actors/src/main/interface; then exit 1; fi
+      mkdir -p app/target/quick/lib
+      cp actors/target/quick/*.jar study/target/quick/*.jar app/target/quick/lib
+      """;
 
   @TempDir private Path directory;
   private final Map<String, String> environment = new HashMap<>();
@@ -193,12 +213,83 @@ class LauncherTest {
         seq 50 | sed 's/^/[INFO] Downloaded from central: /'
         mkdir -p app/target/quick/lib && touch app/target/quick/a.jar app/target/quick/lib/b.jar
         """);
+    environment.put("FAULTLINE_AWAIT_ARCHIVE", "1");
 
     Typed first = launched(CLONED);
 
     assertThat(first.err()).contains("[8/8] Faultline app\n", "downloaded 50 library files");
     assertThat(first.out().lines()).contains("-Dfaultline.commit=");
     assertThat(launched(CLONED)).isEqualTo(new Typed(0, first.out(), ""));
+  }
+
+  @Test
+  @Timeout(120)
+  void aCheckoutAnswersBeforeItCreatesTheArchive() throws Exception {
+    sourcesBuiltBy(MAVEN);
+
+    Typed first = launched(CLONED);
+
+    assertThat(first.out()).contains("io.faultline.app.Main").doesNotContain(LOAD);
+    Path jars = directory.resolve("a clone/target/launch").resolve(current());
+    try (WatchService changes = jars.getFileSystem().newWatchService()) {
+      jars.register(changes, StandardWatchEventKinds.ENTRY_CREATE);
+      while (names(jars).stream().noneMatch(name -> name.endsWith(".aot"))) {
+        WatchKey key = changes.take();
+        key.pollEvents();
+        key.reset();
+      }
+    }
+    assertThat(archive(CLONED)).hasParent(jars);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "actors/src/main/code, actors",
+    "app/src/main/interface, app",
+    "docs/reference/glossary.md, app",
+    "actors/src/main/interface, actors app",
+    "actors/src/main/code study/src/main/code, 'actors,study'",
+    "actors/pom.xml, app"
+  })
+  void anEditRebuildsDependentModulesOnlyIfAnInterfaceHasChanged(String files, String builds)
+      throws Exception {
+    aBuiltCheckout();
+    for (String file : files.split(" ", -1)) {
+      edit(file, "edited");
+    }
+
+    assertThat(launched(CLONED).exitCode()).isZero();
+
+    assertThat(Files.readAllLines(directory.resolve("a clone/builds")))
+        .containsExactly(("app " + builds).split(" ", -1));
+  }
+
+  @Test
+  void theNextBuildHasTheEditedCodeAndNoDeletedResource() throws Exception {
+    aBuiltCheckout();
+    write("a clone/actors/target/quick/classes/deleted.conf", "");
+    write("a clone/app/target/quick/app-sources.jar", "");
+    edit("actors/src/main/code", "edited");
+
+    launched(CLONED);
+
+    Path jars = directory.resolve("a clone/target/launch").resolve(current());
+    assertThat(jars.resolve("actors.jar")).content().contains("edited");
+    assertThat(names(jars)).containsExactlyInAnyOrder("actors.jar", "study.jar", "app.jar");
+    assertThat(directory.resolve("a clone/actors/target/quick/classes")).isEmptyDirectory();
+  }
+
+  @Test
+  void dependentModulesAreRebuiltAfterAChangeThatBrokeThemIsUndone() throws Exception {
+    aBuiltCheckout();
+    edit("actors/src/main/interface", "broken");
+    assertThat(launched(CLONED).exitCode()).isEqualTo(2);
+    edit("actors/src/main/interface", "interface");
+
+    assertThat(launched(CLONED).exitCode()).isZero();
+
+    assertThat(Files.readAllLines(directory.resolve("a clone/builds")))
+        .containsExactly("app", "actors", "app", "app");
   }
 
   @Test
@@ -236,7 +327,38 @@ class LauncherTest {
     return "limited";
   }
 
+  private void aBuiltCheckout() throws IOException, InterruptedException {
+    sourcesBuiltBy(MAVEN);
+    environment.put("FAULTLINE_JAVA_OPTS", "-Xshare:off");
+    write("java/bin/jar", "#!/bin/sh\necho A.class");
+    write("java/bin/javap", "#!/bin/sh\nwhile [ $1 != -cp ]; do shift; done; head -n 1 \"$2\"");
+    launched(CLONED);
+  }
+
+  /** Changes a file of the checkout, and dates it after the last build. */
+  private void edit(String file, String text) throws IOException {
+    write("a clone/" + file, text + "\n");
+    Instant built =
+        Files.getLastModifiedTime(directory.resolve("a clone/target/launch/current")).toInstant();
+    Files.setLastModifiedTime(
+        directory.resolve("a clone/" + file), FileTime.from(built.plusSeconds(1)));
+  }
+
+  private String current() throws IOException {
+    return Files.readString(directory.resolve("a clone/target/launch/current")).strip();
+  }
+
+  private static List<String> names(Path folder) throws IOException {
+    try (Stream<Path> files = Files.list(folder)) {
+      return files.map(file -> file.getFileName().toString()).toList();
+    }
+  }
+
   private void sourcesBuiltBy(String maven) throws IOException {
+    for (String module : List.of("actors", "study", "app")) {
+      write("a clone/" + module + "/src/main/interface", "interface\n");
+      write("a clone/" + module + "/src/main/code", "code\n");
+    }
     write(CLONED, Files.readString(LAUNCHER));
     write("a clone/pom.xml", "");
     write("java/bin/javac", "");
