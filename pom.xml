@@ -30,7 +30,8 @@
     <maven.compiler.release>17</maven.compiler.release>
     <!-- tests of several processes that take minutes; -Dexcluded.tests=none runs them as well -->
     <excluded.tests>campaign</excluded.tests>
-    <test.forks>2</test.forks>
+    <!-- How many test classes run at once. They share one JVM, so that the JIT compiles the emulator only once. -->
+    <test.threads>2</test.threads>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-30T00:00:00Z</project.build.outputTimestamp>
 
@@ -173,13 +174,26 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.5.6</version>
           <configuration>
-            <forkCount>${test.forks}</forkCount>
+            <properties>
+              <configurationParameters>
+                junit.jupiter.execution.parallel.enabled = true
+                junit.jupiter.execution.parallel.mode.classes.default = concurrent
+                junit.jupiter.execution.parallel.config.strategy = fixed
+                junit.jupiter.execution.parallel.config.fixed.parallelism = ${test.threads}
+                junit.jupiter.execution.parallel.config.fixed.max-pool-size = ${test.threads}
+              </configurationParameters>
+            </properties>
+            <systemPropertyVariables>
+              <!-- JOL needs the first to measure records and lambdas. It gives the same sizes without attaching a debugger. -->
+              <jol.magicFieldOffset>true</jol.magicFieldOffset>
+              <jol.skipHotspotSAAttach>true</jol.skipHotspotSAAttach>
+            </systemPropertyVariables>
             <excludedGroups>${excluded.tests}</excludedGroups>
             <excludedEnvironmentVariables><variable>COLUMNS</variable></excludedEnvironmentVariables>
             <!-- Akka and Scala use Unsafe, which newer JDKs warn of; older ones do not know the option.
                  Huge pages and a compiler that waits longer and inlines less are as in ./faultline, which says why. -->
             <argLine>
-              -XX:+UseSerialGC -XX:+IgnoreUnrecognizedVMOptions --sun-misc-unsafe-memory-access=allow
+              -XX:+UseSerialGC -Xms1g -XX:+IgnoreUnrecognizedVMOptions --sun-misc-unsafe-memory-access=allow
               -Xlog:disable -XX:+UseTransparentHugePages
               -XX:Tier4InvocationThreshold=30000 -XX:Tier4MinInvocationThreshold=4000
               -XX:Tier4CompileThreshold=90000 -XX:Tier4BackEdgeThreshold=240000

@@ -8,7 +8,9 @@ import io.faultline.study.output.Terminal;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
+@Isolated
 class OneScreenTest {
   private static final String TWO = "src/test/resources/baseline/inputs/two.conf";
 

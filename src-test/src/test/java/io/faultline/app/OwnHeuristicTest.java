@@ -30,12 +30,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * The example of docs/reference/java-api.md, typed in by somebody who has the launcher and nothing
  * else, and the messages about a class path that is wrong.
  */
 @DisabledOnOs(OS.WINDOWS) // the launcher is a shell script
+@Isolated
 class OwnHeuristicTest {
 
   private static final Path PAGE = Path.of("../docs/reference/java-api.md");

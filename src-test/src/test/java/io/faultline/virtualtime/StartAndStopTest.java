@@ -12,10 +12,12 @@ import io.faultline.config.Interleaving;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A machine leaves nothing behind. */
+@Isolated
 class StartAndStopTest {
 
   private static Set<String> threadsNamed(String prefix) {

@@ -22,11 +22,6 @@ class BytesOfAPageTest {
   /** So many that what does not grow with them is below a hundredth of a byte each. */
   private static final int PAGES = 1 << 20;
 
-  static {
-    System.setProperty(
-        "jol.magicFieldOffset", "true"); // it looks into records and lambdas only then
-  }
-
   private static double bytes(Object kept) {
     return (double) GraphLayout.parseInstance(kept).totalSize() / PAGES;
   }

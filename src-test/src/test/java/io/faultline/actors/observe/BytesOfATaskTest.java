@@ -14,11 +14,6 @@ class BytesOfATaskTest {
 
   private static final int TASK = 70;
 
-  static {
-    System.setProperty(
-        "jol.magicFieldOffset", "true"); // it looks into records and lambdas only then
-  }
-
   /** Bytes of a VMA of which one task has earned and spent hits, without what all VMAs share. */
   private static long bytesOfAVmaAmong(int tasks) {
     LedgerRows rows =

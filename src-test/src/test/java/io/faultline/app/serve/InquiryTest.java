@@ -31,11 +31,13 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Questions in the web UI: the guards of their route, and that they equal the command line. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Isolated
 class InquiryTest {
 
   private static final String TINY =

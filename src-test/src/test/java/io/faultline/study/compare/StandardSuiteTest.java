@@ -19,12 +19,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * The verdicts of the standard suite come from the policy, and not from the length of a run. The
  * long tests save their tables in {@code target/standard-suite}.
  */
 @Tag("campaign")
+@Isolated
 class StandardSuiteTest {
 
   private static final String POLICIES =

@@ -16,8 +16,10 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** A sweep never mixes the results of two versions of a user class. */
+@Isolated
 class SweepClassesTest {
 
   private static final String JARS = "src/test/resources/released/heuristics/";

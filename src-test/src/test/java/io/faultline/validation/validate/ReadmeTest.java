@@ -18,8 +18,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** What README.md shows is what the program prints now, and what was recorded. */
+@Isolated
 class ReadmeTest {
 
   private static final Path README = Path.of("../README.md");
