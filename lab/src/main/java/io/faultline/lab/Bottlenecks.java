@@ -2,13 +2,15 @@ package io.faultline.lab;
 
 import io.faultline.study.output.Json;
 import io.faultline.study.report.BottleneckSummary;
-import io.faultline.study.report.Summary;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** What limits an experiment, as reruns with each shared resource made free have shown. */
-public final class Bottlenecks implements Result {
+/**
+ * One run of an experiment, and what limits it, as reruns with each shared resource made free have
+ * shown.
+ */
+public final class Bottlenecks extends Run {
 
   /**
    * What freeing one resource saves. A number is NaN if the reruns do not give it.
@@ -26,11 +28,10 @@ public final class Bottlenecks implements Result {
       double high,
       boolean confirmed) {}
 
-  private final Summary run;
   private final BottleneckSummary found;
 
-  Bottlenecks(Summary run, BottleneckSummary found) {
-    this.run = run;
+  Bottlenecks(Run run, BottleneckSummary found) {
+    super(run);
     this.found = found;
   }
 
@@ -64,7 +65,7 @@ public final class Bottlenecks implements Result {
 
   @Override
   public String json() {
-    return Json.text(new BottleneckSummary.OfRun(run, found));
+    return Json.text(new BottleneckSummary.OfRun(summary(), found));
   }
 
   @Override

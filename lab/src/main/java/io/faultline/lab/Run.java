@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 
 /** The result of one run. */
-public final class Run implements Result {
+public sealed class Run implements Result permits Bottlenecks {
 
   private final Summary summary;
   private final Map<String, Double> values;
@@ -24,6 +24,12 @@ public final class Run implements Result {
     summary = finished.summary();
     values = Metrics.reading(result, metric -> true, true).figures();
     killed = finished.report().killed().stream().map(victim -> victim.process()).toList();
+  }
+
+  Run(Run other) {
+    summary = other.summary;
+    values = other.values;
+    killed = other.killed;
   }
 
   /**

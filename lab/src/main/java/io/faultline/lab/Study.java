@@ -95,7 +95,7 @@ public final class Study {
   public Bottlenecks bottlenecks() throws InterruptedException {
     BottleneckStudy study =
         new BottleneckStudy(1, seeds == null ? BottleneckStudy.SEEDS : seeds, runner(), note -> {});
-    return new Bottlenecks(run().summary(), study.run(unvaried().reader()));
+    return new Bottlenecks(run(), study.run(unvaried().reader()));
   }
 
   /**
