@@ -50,12 +50,21 @@ final class JavaAsks {
                 frames ->
                     frames
                         .limit(FRAMES_BELOW_ASK)
-                        .anyMatch(frame -> frame.getClassName().startsWith(ASK_PATTERN)));
+                        .map(StackWalker.StackFrame::getClassName)
+                        .takeWhile(JavaAsks::isOfAkkaOrTheClock)
+                        .anyMatch(name -> name.startsWith(ASK_PATTERN)));
     if (asks) {
       used = true;
       open.incrementAndGet();
     }
     return asks;
+  }
+
+  /** Any other frame is the message factory of an ask, which may set timers of its own. */
+  private static boolean isOfAkkaOrTheClock(String className) {
+    return className.startsWith("akka.")
+        || className.startsWith("scala.")
+        || className.startsWith(JavaAsks.class.getPackageName());
   }
 
   /** Takes a message from a foreign thread if it is the result of an ask. */

@@ -8,8 +8,12 @@ import akka.dispatch.Envelope;
 import akka.dispatch.Mailbox;
 import akka.dispatch.MessageDispatcherConfigurator;
 import akka.dispatch.TaskInvocation;
+import akka.dispatch.sysmsg.DeathWatchNotification;
 import akka.dispatch.sysmsg.Failed;
 import akka.dispatch.sysmsg.SystemMessage;
+import akka.dispatch.sysmsg.Unwatch;
+import java.util.Comparator;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import scala.concurrent.duration.FiniteDuration;
 
@@ -101,8 +105,27 @@ final class VirtualDispatcher extends Dispatcher {
                   + " ns: "
                   + cause,
               cause));
+    } else if (message instanceof DeathWatchNotification ended && ended.existenceConfirmed()) {
+      tellInOrderOfPaths(receiver, ended);
+    } else if (message instanceof Unwatch && carriers.onCarrier() && !carriers.closing()) {
+      // An actor that ends sends these in a random order. They can wait for the next turn.
+      receiver.mailbox().systemEnqueue(receiver.self(), message);
     } else {
       super.systemDispatch(receiver, message);
+    }
+  }
+
+  /** Tells all watchers when Akka tells the first of them. */
+  private void tellInOrderOfPaths(ActorCell receiver, DeathWatchNotification ended) {
+    List<ActorCell> watchers = Watchers.of(ended.actor(), this);
+    int position = watchers.indexOf(receiver);
+    if (position < 0) {
+      super.systemDispatch(receiver, ended);
+    } else if (position == 0) {
+      watchers.sort(Comparator.comparing(watcher -> ActorName.of(watcher.self())));
+      for (ActorCell watcher : watchers) {
+        super.systemDispatch(watcher, new DeathWatchNotification(ended.actor(), true, false));
+      }
     }
   }
 
