@@ -33,6 +33,7 @@ import io.faultline.app.sweeps.SweepCommand;
 import io.faultline.app.sweeps.SweepReportCommand;
 import io.faultline.app.sweeps.SweepStatusCommand;
 import io.faultline.config.ConfigError;
+import io.faultline.config.ExitGuard;
 import io.faultline.study.output.Failures;
 import java.io.PrintStream;
 import java.io.PrintWriter;
@@ -143,6 +144,7 @@ public final class Main implements Callable<Integer> {
               && !(parsed.subcommand().commandSpec().userObject() instanceof ServeCommand)) {
             TraceProgress.show(commandLine.getErr());
           }
+          ExitGuard.reportTo(e -> FailureReport.report(e, commandLine, Verbosity.traces(parsed)));
           return run(parsed);
         });
 

@@ -21,7 +21,7 @@ final class ClassCopies extends ClassLoader {
       };
 
   private ClassCopies(ClassLoader originals) {
-    super(originals);
+    super(OwnClassLoader.NAME, originals);
   }
 
   /** The one copy of a class. */

@@ -26,6 +26,9 @@ final class OwnClassLoader extends URLClassLoader {
   /** A class that was compiled in memory. */
   record Compiled(byte[] code, SourceFile source) {}
 
+  /** The frames of its classes have this name in a stack trace. */
+  static final String NAME = "class-path";
+
   private final SortedMap<String, Compiled> compiled;
 
   /** The class path as the user gave it. */
@@ -39,7 +42,7 @@ final class OwnClassLoader extends URLClassLoader {
       List<URL> libraries,
       SortedMap<String, Compiled> compiled,
       ClassLoader parent) {
-    super(libraries.toArray(URL[]::new), parent);
+    super(NAME, libraries.toArray(URL[]::new), parent);
     this.compiled = compiled;
     this.classPath = classPath;
   }

@@ -178,6 +178,12 @@ public final class UserClasses {
    */
   private static Object instantiate(
       String subject, Class<?> found, ParameterDeclarations parameters) {
+    return Watchdog.creating(() -> construct(subject, found, parameters));
+  }
+
+  private static Object construct(
+      String subject, Class<?> found, ParameterDeclarations parameters) {
+    Watchdog.nextCall();
     try {
       if (!takesParameters(found)) {
         return found.getConstructor().newInstance();
@@ -214,6 +220,10 @@ public final class UserClasses {
    * @throws IllegalArgumentException if it is missing or broken
    */
   private static Class<?> load(String subject, String className, List<String> known) {
+    return Watchdog.creating(() -> initialize(subject, className, known));
+  }
+
+  private static Class<?> initialize(String subject, String className, List<String> known) {
     try {
       return Class.forName(className, true, OwnClasses.loader());
     } catch (ClassNotFoundException e) {

@@ -26,7 +26,7 @@ public final class Probe<T> {
 
   Probe(Scene scene, String name) {
     ref =
-        scene.spawn(
+        scene.spawnUnwatched(
             Behaviors.receiveMessage(
                 message -> {
                   heard.add(new Heard<>(scene.now(), message));

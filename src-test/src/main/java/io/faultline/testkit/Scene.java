@@ -7,6 +7,8 @@ import io.faultline.actors.observe.EventHash;
 import io.faultline.actors.virtualtime.Delivery;
 import io.faultline.actors.virtualtime.VirtualRuntime;
 import io.faultline.config.Interleaving;
+import io.faultline.config.Watchdog;
+import io.faultline.protocol.MachineActor;
 import io.faultline.protocol.VirtualClock;
 import java.time.Duration;
 import java.util.function.Consumer;
@@ -55,6 +57,14 @@ public final class Scene implements AutoCloseable {
 
   /** Starts an actor in this scene. */
   public <T> ActorRef<T> spawn(Behavior<T> behavior, String name) {
+    if (!(behavior instanceof MachineActor<?>)) {
+      runtime.watch(Watchdog.Limits.DEFAULT);
+    }
+    return spawnUnwatched(behavior, name);
+  }
+
+  /** Starts an actor that cannot block. */
+  <T> ActorRef<T> spawnUnwatched(Behavior<T> behavior, String name) {
     requireOpen();
     return runtime.spawn(behavior, name);
   }

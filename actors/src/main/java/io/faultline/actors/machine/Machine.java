@@ -30,6 +30,7 @@ import io.faultline.config.Lru;
 import io.faultline.config.ObjectSpec;
 import io.faultline.config.ReadaheadSpec;
 import io.faultline.config.Schedule;
+import io.faultline.config.Watchdog;
 import io.faultline.protocol.CpusMessage;
 import io.faultline.protocol.SwapEntry;
 import io.faultline.protocol.WorkloadMessage;
@@ -64,6 +65,7 @@ public final class Machine {
   private boolean checkAlways;
   private boolean stepByStep;
   private Delivery delivery = Delivery.FAST;
+  private Watchdog.Limits limits = Watchdog.Limits.DEFAULT;
   private boolean mapSlots;
   private long mostMessages = Long.MAX_VALUE;
   private LongUnaryOperator periodicMessages = now -> 0;
@@ -78,7 +80,10 @@ public final class Machine {
    *     does not exist
    */
   public Machine(Experiment experiment) {
-    this.state = new MachineState(experiment);
+    this.state =
+        experiment.userClasses().isEmpty()
+            ? new MachineState(experiment)
+            : Watchdog.creating(() -> new MachineState(experiment));
     this.experiment = state.experiment;
     this.userActors = new UserActors(state.experiment);
     this.stepByStep = Heuristics.isActor(experiment);
@@ -310,6 +315,12 @@ public final class Machine {
     return this;
   }
 
+  /** Sets how long a call of a user's class may take. For tests. */
+  public Machine waitingAtMost(Watchdog.Limits forUserClasses) {
+    limits = forUserClasses;
+    return this;
+  }
+
   /** Notes whose the slots are when the measured phase begins and when it ends. */
   public Machine mappingSlots() {
     mapSlots = true;
@@ -361,6 +372,9 @@ public final class Machine {
   }
 
   private MachineReport runOn(VirtualRuntime runtime) {
+    if (!experiment.userClasses().isEmpty()) {
+      runtime.watch(limits);
+    }
     runtime.whoWaits(() -> new WhoWaits(state).toString());
     state.clock(runtime::now);
     Measurement measurement = new Measurement(state, mapSlots);

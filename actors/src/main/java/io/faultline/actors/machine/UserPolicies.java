@@ -4,6 +4,7 @@ import io.faultline.actors.memory.lru.Lrus;
 import io.faultline.actors.readahead.Heuristics;
 import io.faultline.actors.zswap.Protections;
 import io.faultline.config.Experiment;
+import io.faultline.config.Watchdog;
 
 /** Validates the user classes of an experiment without running it. */
 public final class UserPolicies {
@@ -16,9 +17,12 @@ public final class UserPolicies {
    * @throws io.faultline.config.ConfigError if one is missing or cannot be used
    */
   public static void check(Experiment experiment) {
-    if (experiment.userClasses().isEmpty()) {
-      return;
+    if (!experiment.userClasses().isEmpty()) {
+      Watchdog.creating(() -> instantiate(experiment));
     }
+  }
+
+  private static Experiment instantiate(Experiment experiment) {
     if (!experiment.readahead().proposed()) {
       Heuristics.of(experiment);
     }
@@ -28,5 +32,6 @@ public final class UserPolicies {
     if (experiment.machine().slotAllocator().builtIn(experiment.kernel()).isEmpty()) {
       SlotAllocators.userClass(experiment);
     }
+    return experiment;
   }
 }

@@ -1,5 +1,6 @@
 package io.faultline.actors.readahead;
 
+import io.faultline.config.Watchdog;
 import io.faultline.protocol.PolicyFailure;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +20,7 @@ record GuardedHeuristic(ReadaheadHeuristic user, ReadaheadHeuristic form)
 
   @Override
   public int window(ReadaheadState state, long position, int pageCluster) {
+    Watchdog.nextCall();
     try {
       return form.window(state, position, pageCluster);
     } catch (Exception | Error e) {
@@ -28,6 +30,7 @@ record GuardedHeuristic(ReadaheadHeuristic user, ReadaheadHeuristic form)
 
   @Override
   public void hit(ReadaheadState state, long position, boolean flagged) {
+    Watchdog.nextCall();
     try {
       form.hit(state, position, flagged);
     } catch (Exception | Error e) {

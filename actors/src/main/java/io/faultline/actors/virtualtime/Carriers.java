@@ -1,6 +1,8 @@
 package io.faultline.actors.virtualtime;
 
+import akka.actor.ActorCell;
 import akka.dispatch.Mailbox;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
@@ -76,6 +78,16 @@ abstract sealed class Carriers permits SingleCarrier, ParallelCarriers {
 
   /** See {@link VirtualRuntime#observeAt}. */
   void observeAt(long instant) {}
+
+  /** The carriers other than the thread that drives. From any thread. */
+  List<Thread> crew() {
+    return List.of();
+  }
+
+  /** The actor whose turn it is, if that is known. Another thread may ask while it is stuck. */
+  @Nullable ActorCell runningActor() {
+    return null;
+  }
 
   abstract void unschedule(Timer timer);
 

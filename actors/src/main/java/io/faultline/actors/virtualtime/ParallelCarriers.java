@@ -29,6 +29,7 @@ final class ParallelCarriers extends Carriers {
   private @Nullable Rest rest;
   private boolean driven;
   private volatile boolean ended;
+  private volatile List<Thread> threads = List.of();
 
   ParallelCarriers(String name, int carriers, long tasksPerInstant) {
     super(tasksPerInstant);
@@ -76,6 +77,11 @@ final class ParallelCarriers extends Carriers {
   }
 
   @Override
+  List<Thread> crew() {
+    return threads;
+  }
+
+  @Override
   void unschedule(Timer timer) {
     lock.lock();
     try {
@@ -118,6 +124,7 @@ final class ParallelCarriers extends Carriers {
     for (int i = 0; i < carriers; i++) {
       crew.add(new Carrier(this, name + "-carrier-" + i));
     }
+    threads = List.copyOf(crew);
     crew.forEach(Thread::start);
     join(crew);
     lock.lock();

@@ -1,5 +1,6 @@
 package io.faultline.actors.virtualtime;
 
+import akka.actor.ActorCell;
 import akka.dispatch.Mailbox;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -107,6 +108,11 @@ final class SingleCarrier extends Carriers {
     return running instanceof Mailbox mailbox
         && mailbox.messageQueue() instanceof SharedQueue own
         && !own.hasMessages();
+  }
+
+  @Override
+  @Nullable ActorCell runningActor() {
+    return running instanceof Mailbox mailbox ? mailbox.actor() : null;
   }
 
   @Override

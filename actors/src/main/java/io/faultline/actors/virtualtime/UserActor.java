@@ -1,5 +1,6 @@
 package io.faultline.actors.virtualtime;
 
+import akka.actor.ActorPath;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.BehaviorInterceptor;
@@ -74,6 +75,7 @@ public final class UserActor<M, R> {
                   return Behaviors.same();
                 }),
             PREFIX + "replies-" + name);
+    runtime.add(this);
   }
 
   /** Whether an actor of this name is a user's actor, its child, or the receiver of its replies. */
@@ -172,6 +174,27 @@ public final class UserActor<M, R> {
     }
   }
 
+  boolean isOrHasChild(ActorPath path) {
+    return path.equals(actor.path()) || (!path.equals(path.root()) && isOrHasChild(path.parent()));
+  }
+
+  /** One line on this actor or a descendant that does not return from a message. */
+  String describeStall(ActorPath stuck, @Nullable Object message, String problem) {
+    Object occasion = message == null || message instanceof Start ? "its start" : message;
+    return (stuck.equals(actor.path()) ? "" : "the child " + stuck.name() + " of ")
+        + title
+        + " "
+        + problem
+        + (message == null ? "" : ", on " + occasion)
+        + withOpenRequest(occasion);
+  }
+
+  private String withOpenRequest(Object occasion) {
+    boolean named =
+        open.isEmpty() || open.values().stream().anyMatch(each -> each.request().equals(occasion));
+    return named ? "" : ", before it answered " + oldest().request();
+  }
+
   private Open<R> oldest() {
     return Objects.requireNonNull(open.firstEntry()).getValue();
   }
@@ -240,13 +263,6 @@ public final class UserActor<M, R> {
             e);
         return Behaviors.ignore();
       }
-    }
-
-    private String withOpenRequest(Object occasion) {
-      boolean named =
-          open.isEmpty()
-              || open.values().stream().anyMatch(each -> each.request().equals(occasion));
-      return named ? "" : ", before it answered " + oldest().request();
     }
   }
 }

@@ -1,6 +1,8 @@
 package io.faultline.actors.virtualtime;
 
+import akka.dispatch.Mailbox;
 import java.util.ArrayDeque;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs users' actors. Such an actor handles a message as soon as it is sent, within the turn of the
@@ -12,6 +14,7 @@ final class UserTurns {
   private final Carriers carriers;
   private final ArrayDeque<Runnable> mailboxes = new ArrayDeque<>();
   private boolean running;
+  private @Nullable Runnable turn;
 
   UserTurns(Carriers carriers) {
     this.carriers = carriers;
@@ -20,6 +23,11 @@ final class UserTurns {
   /** Whether a user's actor is handling a message. */
   boolean isRunning() {
     return running;
+  }
+
+  /** The mailbox whose turn it is. Another thread may ask while the carrier is stuck. */
+  @Nullable Mailbox mailbox() {
+    return turn instanceof Mailbox mailbox ? mailbox : null;
   }
 
   /** Runs a mailbox, and all others that it makes runnable. Only on the single carrier. */
@@ -31,10 +39,12 @@ final class UserTurns {
     running = true;
     try {
       for (long turns = 0; turns < carriers.tasksPerInstant && !mailboxes.isEmpty(); turns++) {
-        mailboxes.remove().run();
+        turn = mailboxes.remove();
+        turn.run();
       }
     } finally {
       running = false;
+      turn = null;
     }
     if (!mailboxes.isEmpty()) {
       carriers.fail(carriers.instantTooLong(mailbox, mailboxes));

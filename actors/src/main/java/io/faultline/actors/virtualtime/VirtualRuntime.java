@@ -1,13 +1,20 @@
 package io.faultline.actors.virtualtime;
 
 import akka.Done;
+import akka.actor.ActorCell;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.ActorContext;
+import akka.dispatch.Envelope;
+import akka.dispatch.Mailbox;
 import io.faultline.config.Interleaving;
+import io.faultline.config.Watchdog;
+import io.faultline.protocol.PolicyFailure;
 import io.faultline.protocol.VirtualClock;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
@@ -48,6 +55,12 @@ public final class VirtualRuntime implements VirtualClock, AutoCloseable {
   private final ActorSystem<Guardian.Wire> system;
   private long seed;
   private Supplier<String> whoWaits = () -> NOBODY_KNOWS;
+  private final List<UserActor<?, ?>> userActors = new ArrayList<>();
+  private @Nullable Watchdog watchdog;
+
+  /** Set once a carrier is stuck in a user's class. Nothing can run or be stopped after that. */
+  private @Nullable MachineFailure stalled;
+
   private boolean closed;
 
   private VirtualRuntime(Builder settings) {
@@ -174,6 +187,57 @@ public final class VirtualRuntime implements VirtualClock, AutoCloseable {
     }
   }
 
+  /**
+   * Makes a call of a user's class that does not return a {@link MachineFailure}. From now on, the
+   * carrier is another thread than the caller, which watches it.
+   */
+  public void watch(Watchdog.Limits limits) {
+    watchdog = new Watchdog(limits, foundation::deliveries, carriers::crew);
+  }
+
+  /** Lets the report of a stuck carrier name a user's actor. */
+  void add(UserActor<?, ?> actor) {
+    userActors.add(actor);
+  }
+
+  private Carriers.Rest drive(Runnable first, long horizon) {
+    if (stalled != null) {
+      throw stalled;
+    }
+    if (watchdog == null) {
+      return carriers.drive(first, horizon);
+    }
+    try {
+      return watchdog.run(() -> carriers.drive(first, horizon));
+    } catch (Watchdog.Stall stall) {
+      String line = describe(stall);
+      stalled = new MachineFailure(line, new PolicyFailure(line, stall));
+      RuntimeRegistry.remove(id);
+      carriers.fail(stalled); // The run must not continue if the call returns after all.
+      throw stalled;
+    }
+  }
+
+  private String describe(Watchdog.Stall stall) {
+    Mailbox mailbox = foundation.userTurns.mailbox();
+    ActorCell cell = mailbox == null ? null : mailbox.actor();
+    if (cell != null) {
+      Envelope envelope = cell.currentMessage();
+      for (UserActor<?, ?> actor : userActors) {
+        if (actor.isOrHasChild(cell.self().path())) {
+          return actor.describeStall(
+              cell.self().path(), envelope == null ? null : envelope.message(), stall.problem());
+        }
+      }
+    }
+    cell = carriers.runningActor();
+    Envelope envelope = cell == null ? null : cell.currentMessage();
+    return cell == null || envelope == null || !stall.isCalledByAkka()
+        ? String.valueOf(stall.getMessage())
+        : "the actor %s %s, on %s"
+            .formatted(ActorName.of(cell.self()), stall.problem(), envelope.message());
+  }
+
   /** Says, for the report of a deadlock, who waits for whom. Called when all actors are at rest. */
   public void whoWaits(Supplier<String> report) {
     whoWaits = report;
@@ -207,7 +271,7 @@ public final class VirtualRuntime implements VirtualClock, AutoCloseable {
   }
 
   private void inGuardian(Consumer<ActorContext<?>> work) {
-    carriers.drive(() -> system.tell(new Guardian.Wire(work)), carriers.now());
+    drive(() -> system.tell(new Guardian.Wire(work)), carriers.now());
   }
 
   private <R> @Nullable R wired(Function<ActorContext<?>, R> wiring, ActorContext<?> context) {
@@ -239,7 +303,7 @@ public final class VirtualRuntime implements VirtualClock, AutoCloseable {
    */
   public void run(Runnable kick) {
     carriers.reseed(seed);
-    if (carriers.drive(kick, Long.MAX_VALUE) == Carriers.Rest.IDLE) {
+    if (drive(kick, Long.MAX_VALUE) == Carriers.Rest.IDLE) {
       throw new Deadlock(
           "deadlock at virtual time " + now() + " ns: nothing is left to do; " + whoWaits.get());
     }
@@ -251,7 +315,7 @@ public final class VirtualRuntime implements VirtualClock, AutoCloseable {
    * @throws MachineFailure as {@link #run}
    */
   public void runUntilIdle() {
-    carriers.drive(() -> {}, Long.MAX_VALUE);
+    drive(() -> {}, Long.MAX_VALUE);
   }
 
   /**
@@ -263,7 +327,7 @@ public final class VirtualRuntime implements VirtualClock, AutoCloseable {
    */
   public void advance(Duration duration) {
     long horizon = Math.addExact(now(), duration.toNanos());
-    if (carriers.drive(() -> {}, horizon) != Carriers.Rest.ENDED) {
+    if (drive(() -> {}, horizon) != Carriers.Rest.ENDED) {
       carriers.standAt(horizon);
     }
   }
@@ -402,6 +466,8 @@ public final class VirtualRuntime implements VirtualClock, AutoCloseable {
     foundation.listener(null);
     carriers.reopen();
     whoWaits = () -> NOBODY_KNOWS;
+    userActors.clear();
+    watchdog = null;
     return empty.get();
   }
 
@@ -414,7 +480,7 @@ public final class VirtualRuntime implements VirtualClock, AutoCloseable {
   /** Stops all actors where they stand and waits until every thread of the machine has ended. */
   @Override
   public void close() {
-    if (closed) {
+    if (closed || stalled != null) {
       return;
     }
     closed = true;
@@ -434,10 +500,10 @@ public final class VirtualRuntime implements VirtualClock, AutoCloseable {
             .toCompletableFuture()
             .whenComplete((done, failure) -> untilTerminated.close());
     boolean interrupted = Thread.interrupted();
-    carriers.drive(system::terminate, carriers.now());
+    drive(system::terminate, carriers.now());
     while (!terminated.isDone()) {
       interrupted |= Thread.interrupted();
-      carriers.drive(() -> {}, carriers.now());
+      drive(() -> {}, carriers.now());
     }
     if (interrupted) {
       Thread.currentThread().interrupt();

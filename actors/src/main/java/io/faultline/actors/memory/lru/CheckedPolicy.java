@@ -1,5 +1,6 @@
 package io.faultline.actors.memory.lru;
 
+import io.faultline.config.Watchdog;
 import io.faultline.protocol.PolicyFailure;
 import java.util.function.IntPredicate;
 
@@ -28,6 +29,7 @@ public final class CheckedPolicy implements EvictionPolicy {
 
   @Override
   public void added(int frame, int refaultDistance) {
+    Watchdog.nextCall();
     pages++;
     try {
       user.added(frame, refaultDistance);
@@ -38,6 +40,7 @@ public final class CheckedPolicy implements EvictionPolicy {
 
   @Override
   public int nextCandidate() {
+    Watchdog.nextCall();
     int frame;
     try {
       frame = user.nextCandidate();
@@ -67,6 +70,7 @@ public final class CheckedPolicy implements EvictionPolicy {
 
   @Override
   public void removed(int frame) {
+    Watchdog.nextCall();
     pages--;
     try {
       user.removed(frame);
@@ -99,6 +103,7 @@ public final class CheckedPolicy implements EvictionPolicy {
 
   @Override
   public void accessed(int frame) {
+    Watchdog.nextCall();
     sparedInARow = 0;
     try {
       user.accessed(frame);
