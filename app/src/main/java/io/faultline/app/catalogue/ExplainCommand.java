@@ -1,5 +1,6 @@
 package io.faultline.app.catalogue;
 
+import io.faultline.app.console.Progress;
 import io.faultline.config.ConfigError;
 import io.faultline.study.events.LoggedWindows;
 import io.faultline.study.output.ResultDirectory;
@@ -46,8 +47,8 @@ public final class ExplainCommand implements Callable<Integer> {
       names = "--task",
       paramLabel = "TASK",
       description =
-          "The task (such as p1.seq), swapoff or build to explain. Omit it to see the"
-              + " available names.")
+          "The task (such as p1.seq), swapoff or build to explain. Default: the task that lost its"
+              + " readahead for the longest time. Without such a task, the names are listed.")
   private @Nullable String task;
 
   @Option(names = "--all", description = "Print every readahead decision instead of a summary.")
@@ -69,6 +70,7 @@ public final class ExplainCommand implements Callable<Integer> {
       throw new ConfigError("explain reads one event log, but got " + words.size());
     }
     LoggedWindows windows = new LoggedWindows(events, task);
+    windows.chosen().ifPresent(Progress.listener(commandLine.getErr())::tell);
     if (windows.countsFromBoot()) {
       commandLine
           .getErr()

@@ -197,7 +197,7 @@ class ExplainCommandTest {
                 assertThat(typed.err())
                     .contains("no readahead decision for p9.x", "p1.seq, p2.rnd")
                     .hasLineCount(1));
-    assertThat(typed("explain", file))
+    assertThat(typed("explain", events("no-loss.jsonl", "--set=readahead.scope=task")))
         .satisfies(typed -> assertThat(typed.exitCode()).isEqualTo(2))
         .satisfies(
             typed ->
@@ -210,6 +210,29 @@ class ExplainCommandTest {
     assertThat(typed("explain", directory.resolve("nowhere").toString(), "--task", "t").err())
         .contains("there is no such file");
     assertThat(typed("diff", file, other.toString()).exitCode()).isEqualTo(2);
+  }
+
+  @Test
+  void withoutATaskItExplainsTheOneThatLostItsReadahead() {
+    String file = directory.resolve("trap.jsonl").toString();
+    typed("run", "src/test/resources/cases/explain/trap.conf", "--events", file);
+
+    Typed chosen = typed("explain", file);
+
+    assertThat(chosen.exitCode()).isZero();
+    assertThat(chosen.out())
+        .startsWith("The readahead of scan.t collapsed")
+        .isEqualTo(typed("explain", file, "--task", "scan.t").out());
+    assertThat(chosen.err())
+        .contains("explaining scan.t", "another task: lookup.t")
+        .hasLineCount(1);
+  }
+
+  @Test
+  void theOnlyTaskNeedsNoName() {
+    String file = events("alone.jsonl", "--set=processes.p2.copies=0");
+
+    assertThat(typed("explain", file)).isEqualTo(typed("explain", file, "--task", "p1.seq"));
   }
 
   /** Two of them would be the same run. */

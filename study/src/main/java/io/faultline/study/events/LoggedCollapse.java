@@ -4,11 +4,17 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.faultline.actors.observe.Collapse;
 import io.faultline.study.output.Figures;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 
 /** Describes the event {@code collapse} of one task. */
 final class LoggedCollapse {
+
+  /** A collapse is worse than any lesser loss. Otherwise, the longer one is worse. */
+  static final Comparator<LoggedCollapse> BY_SEVERITY =
+      Comparator.comparing((LoggedCollapse each) -> each.collapse.collapsed())
+          .thenComparingLong(each -> each.collapse.nanos());
 
   private static final int MOST_EPISODES = 8;
 

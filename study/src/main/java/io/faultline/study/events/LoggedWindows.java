@@ -7,19 +7,30 @@ import io.faultline.config.ConfigError;
 import io.faultline.study.output.Terminal;
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The readahead decisions of one task, read from an event log. */
 public final class LoggedWindows {
 
   private final String events;
-  private final @Nullable String task;
   private final ObjectMapper mapper = new ObjectMapper();
+  private final Map<String, LoggedCollapse> collapses = new TreeMap<>();
+
+  /** The hits and decisions so far, while it is not known whose story they will tell. */
+  private final List<Consumer<WindowStory>> kept = new ArrayList<>();
+
+  private final boolean chooses;
+  private String task;
   private WindowStory story;
-  private @Nullable LoggedCollapse collapse;
 
   /** When the measured phase began; null until the log has said so. */
   private @Nullable Long originNanos;
@@ -27,12 +38,14 @@ public final class LoggedWindows {
   /**
    * Reads a log.
    *
+   * @param named null for the task that lost its readahead for the longest time, or the only task
    * @throws ConfigError if it is invalid, or has no decision of the task
    */
-  public LoggedWindows(String events, @Nullable String task) {
+  public LoggedWindows(String events, @Nullable String named) {
     this.events = events;
-    this.task = task;
-    story = new WindowStory(Objects.requireNonNullElse(task, ""));
+    chooses = named == null;
+    task = Objects.requireNonNullElse(named, "");
+    story = new WindowStory(task);
     try (BufferedReader reader = EventsFile.open(events)) {
       long number = 0;
       for (String line = EventsFile.line(reader, events);
@@ -44,15 +57,40 @@ public final class LoggedWindows {
     } catch (IOException e) {
       throw new ConfigError(events + ": cannot be read: " + e.getMessage(), e);
     }
+    if (chooses) {
+      task = choice();
+      story = new WindowStory(task);
+      kept.forEach(event -> event.accept(story));
+      kept.clear();
+    }
     if (story.isEmpty()) {
       throw new ConfigError(
-          (task == null
-                  ? "choose a task with --task"
-                  : "there is no readahead decision for " + task)
+          (chooses ? "choose a task with --task" : "there is no readahead decision for " + task)
               + (story.tasks().isEmpty()
                   ? ". No task in this log made one."
                   : ". Available tasks: " + String.join(", ", story.tasks())));
     }
+  }
+
+  private String choice() {
+    List<String> tasks = story.tasks();
+    return tasks.stream()
+        .filter(collapses::containsKey)
+        .max(Comparator.comparing(collapses::get, LoggedCollapse.BY_SEVERITY))
+        .orElse(tasks.size() == 1 ? tasks.get(0) : "");
+  }
+
+  /** Says which of several tasks was chosen, if the caller named none. */
+  public Optional<String> chosen() {
+    return chooses && story.tasks().size() > 1
+        ? Optional.of(
+            "explaining %s, which lost its readahead. Use --task for another task: %s"
+                .formatted(
+                    task,
+                    story.tasks().stream()
+                        .filter(other -> !other.equals(task))
+                        .collect(Collectors.joining(", "))))
+        : Optional.empty();
   }
 
   /** Whether the log lacks the start of the measured phase. */
@@ -63,6 +101,7 @@ public final class LoggedWindows {
   /** The summary or all decisions. Long lines are wrapped, and keep their indentation. */
   public String text(boolean all, Terminal terminal) {
     StringBuilder text = new StringBuilder();
+    LoggedCollapse collapse = collapses.get(task);
     (all ? story.all() : (collapse == null ? "" : collapse.text()) + story.summary())
         .lines()
         .forEach(
@@ -95,28 +134,40 @@ public final class LoggedWindows {
       JsonNode event = mapper.readTree(line);
       if (measuring) { // the report leaves out the setup phase, too
         originNanos = event.path("ns").asLong();
-        story = new WindowStory(Objects.requireNonNullElse(task, ""));
+        story = new WindowStory(task);
+        kept.clear();
       } else if (heuristic) {
-        story.decidedBy(event.path("algorithm").asText());
+        String algorithm = event.path("algorithm").asText();
+        tell(each -> each.decidedBy(algorithm));
       } else if (collapsed) {
-        if (event.path("task").asText().equals(task)) {
-          collapse = new LoggedCollapse(event);
+        String whose = event.path("task").asText();
+        if (chooses || whose.equals(task)) {
+          collapses.put(whose, new LoggedCollapse(event));
         }
       } else if (decision) {
         Map<String, Integer> taken = new TreeMap<>();
         event.path("taken").properties().forEach(e -> taken.put(e.getKey(), e.getValue().asInt()));
-        story.decided(
+        WindowStory.Decision made =
             new WindowStory.Decision(
                 event.path("ns").asLong() - Objects.requireNonNullElse(originNanos, 0L),
                 event.path("actor").asText(),
                 event.path("task").asText(),
                 event.path("window").asInt(),
-                taken));
+                taken);
+        tell(each -> each.decided(made));
       } else {
-        story.hit(event.path("earner").asText());
+        String earner = event.path("earner").asText();
+        tell(each -> each.hit(earner));
       }
     } catch (JsonProcessingException | IllegalArgumentException e) {
       throw new ConfigError(broken(number), e);
+    }
+  }
+
+  private void tell(Consumer<WindowStory> event) {
+    event.accept(story);
+    if (chooses) {
+      kept.add(event);
     }
   }
 
