@@ -6,6 +6,7 @@ import io.faultline.admin.advise.Follower;
 import io.faultline.admin.advise.Subject;
 import io.faultline.admin.advise.Triage;
 import io.faultline.admin.snapshot.Snapshot;
+import io.faultline.app.console.CoresOption;
 import io.faultline.app.console.ExperimentChoice;
 import io.faultline.app.console.Printing;
 import io.faultline.app.console.Progress;
@@ -127,6 +128,8 @@ public final class AdviseCommand implements Callable<Integer> {
 
   @Mixin private final Printing printing = new Printing();
 
+  @Mixin private final CoresOption cores = new CoresOption();
+
   @Spec private @Nullable CommandSpec spec;
 
   @Override
@@ -156,7 +159,7 @@ public final class AdviseCommand implements Callable<Integer> {
             choice.inputs().scenario(),
             aim.choice(),
             scale.choice());
-    Advice advice = triage.advice(new Runner(), new StandardError(), seeds);
+    Advice advice = triage.advice(Runner.within(cores.count()), new StandardError(), seeds);
     try {
       advice = verify ? triage.consultation().verified(advice, kernel, this::tell) : advice;
     } finally {

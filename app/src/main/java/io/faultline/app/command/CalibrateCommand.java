@@ -1,5 +1,6 @@
 package io.faultline.app.command;
 
+import io.faultline.app.console.CoresOption;
 import io.faultline.app.console.Progress;
 import io.faultline.study.output.UnwritableOutput;
 import io.faultline.validation.reproduce.CalibrationStudy;
@@ -8,6 +9,7 @@ import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -49,13 +51,16 @@ public final class CalibrateCommand implements Callable<Integer> {
       description = "Write to this file instead of standard output.")
   private @Nullable String out;
 
+  @Mixin private final CoresOption cores = new CoresOption();
+
   @Spec private @Nullable CommandSpec spec;
 
   @Override
   public Integer call() throws InterruptedException {
     CommandLine commandLine = Objects.requireNonNull(spec).commandLine();
     CalibrationStudy study =
-        CalibrationStudy.run(name, scale, out, Progress.listener(commandLine.getErr()));
+        CalibrationStudy.run(
+            name, scale, out, cores.count(), Progress.listener(commandLine.getErr()));
     if (out == null) {
       commandLine.getOut().print(study.text());
       commandLine.getOut().flush();

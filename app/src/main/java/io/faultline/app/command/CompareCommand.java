@@ -1,6 +1,7 @@
 package io.faultline.app.command;
 
 import io.faultline.actors.machine.FolioMetrics;
+import io.faultline.app.console.CoresOption;
 import io.faultline.app.console.ExperimentChoice;
 import io.faultline.app.console.Invocation;
 import io.faultline.app.console.PatchOrAddressBase;
@@ -58,8 +59,8 @@ import picocli.CommandLine.Spec;
     name = "compare",
     description = {
       "Compare settings and test the differences.",
-      "Runs every combination of the --vary values with the same seeds, in parallel"
-          + " on all cores, and reports which differences are statistically significant.",
+      "Runs every combination of the --vary values with the same seeds, in parallel,"
+          + " and reports which differences are statistically significant.",
       "With several workloads or with --patched, it prints one table of base against"
           + " patched and marks the regressions. --vary then varies the patched side, or else"
           + " its first value is the base. For a text trace, --base 10 or --base 16 gives the"
@@ -167,6 +168,8 @@ public final class CompareCommand implements Callable<Integer> {
   @Option(names = "--format", paramLabel = "FORMAT", description = TableFormat.HELP)
   private TableFormat format = TableFormat.TABLE;
 
+  @Mixin private final CoresOption cores = new CoresOption();
+
   @Spec private @Nullable CommandSpec spec;
 
   @Override
@@ -194,7 +197,7 @@ public final class CompareCommand implements Callable<Integer> {
                 && !FolioMetrics.includes(metric)
                 && !(byWorkload && Metrics.isOfTimeSeries(metric));
     ComparisonResult result;
-    Runner runner = Runner.reportingRefusals();
+    Runner runner = Runner.reportingRefusals(cores.count());
     try (Progress progress =
         Progress.of(commandLine.getErr(), "runs", plan.runs(), runner::runsDone)) {
       result = plan.run(runner, distributions, saved);

@@ -1,5 +1,6 @@
 package io.faultline.app.command;
 
+import io.faultline.app.console.CoresOption;
 import io.faultline.app.console.ExperimentChoice;
 import io.faultline.app.console.Printing;
 import io.faultline.app.console.Progress;
@@ -123,6 +124,8 @@ public final class CurveCommand implements Callable<Integer> {
 
   @Mixin private final Printing printing = new Printing();
 
+  @Mixin private final CoresOption cores = new CoresOption();
+
   @Spec private @Nullable CommandSpec spec;
 
   @Override
@@ -135,7 +138,7 @@ public final class CurveCommand implements Callable<Integer> {
         new CurveStudy(
             new CurveRequest(choice.inputs(), x, logarithmic, lines, metric, seeds),
             scale.choice(),
-            new Runner(),
+            Runner.within(cores.count()),
             tell);
     CurveResult result;
     try (Progress progress =

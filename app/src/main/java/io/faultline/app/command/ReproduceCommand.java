@@ -1,5 +1,6 @@
 package io.faultline.app.command;
 
+import io.faultline.app.console.CoresOption;
 import io.faultline.app.console.Printing;
 import io.faultline.app.console.Progress;
 import io.faultline.study.output.Terminal;
@@ -63,13 +64,15 @@ public final class ReproduceCommand implements Callable<Integer> {
 
   @Mixin private final Printing printing = new Printing();
 
+  @Mixin private final CoresOption cores = new CoresOption();
+
   @Spec private @Nullable CommandSpec spec;
 
   @Override
   public Integer call() throws InterruptedException {
     CommandLine commandLine = Objects.requireNonNull(spec).commandLine();
     StudyListener listener = Progress.listener(commandLine.getErr());
-    ReproductionStudy study = ReproductionStudy.run(name, scale, out, listener);
+    ReproductionStudy study = ReproductionStudy.run(name, scale, out, cores.count(), listener);
     printing.print(study.result(), study.render(Terminal.here()));
     study.save(listener);
     study.failures().forEach(listener::tell);

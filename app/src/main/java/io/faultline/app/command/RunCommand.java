@@ -3,6 +3,7 @@ package io.faultline.app.command;
 import io.faultline.actors.machine.Invariant;
 import io.faultline.actors.virtualtime.Delivery;
 import io.faultline.app.console.ClassPathOption;
+import io.faultline.app.console.CoresOption;
 import io.faultline.app.console.ExperimentChoice;
 import io.faultline.app.console.Printing;
 import io.faultline.app.console.Progress;
@@ -159,6 +160,8 @@ public final class RunCommand implements Callable<Integer> {
 
   @Mixin private final Printing printing = new Printing();
 
+  @Mixin private final CoresOption cores = new CoresOption();
+
   @Spec private @Nullable CommandSpec spec;
 
   @Override
@@ -213,11 +216,12 @@ public final class RunCommand implements Callable<Integer> {
       throw new ConfigError(
           "--seeds needs --bottlenecks; use --seed for one run, or 'faultline compare' for several");
     }
+    int threads = cores.count();
     return bottlenecks
         ? new BottleneckStudy(
             scale,
             Objects.requireNonNullElse(seeds, BottleneckStudy.SEEDS),
-            Runner.reportingRefusals(),
+            Runner.reportingRefusals(threads),
             Progress.listener(err))
         : null;
   }

@@ -1,6 +1,7 @@
 package io.faultline.app.command;
 
 import io.faultline.app.console.ClassPathOption;
+import io.faultline.app.console.CoresOption;
 import io.faultline.app.console.PatchOptions;
 import io.faultline.app.console.Progress;
 import io.faultline.config.ConfigError;
@@ -117,6 +118,8 @@ public final class SearchCommand implements Callable<Integer> {
       })
   private @Nullable String out;
 
+  @Mixin private final CoresOption cores = new CoresOption();
+
   @Spec private @Nullable CommandSpec spec;
 
   @Override
@@ -128,7 +131,8 @@ public final class SearchCommand implements Callable<Integer> {
           (metric != null ? "--metric" : "--set")
               + " needs a patched side; add --patched KEY=VALUE");
     }
-    SearchStudy study = new SearchStudy(out, Progress.listener(commandLine.getErr()));
+    SearchStudy study =
+        new SearchStudy(out, cores.count(), Progress.listener(commandLine.getErr()));
     SearchStudy.Result result =
         patch.isGiven()
             ? study.loss(

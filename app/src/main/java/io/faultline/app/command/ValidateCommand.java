@@ -1,5 +1,6 @@
 package io.faultline.app.command;
 
+import io.faultline.app.console.CoresOption;
 import io.faultline.app.console.ExperimentChoice;
 import io.faultline.app.console.Progress;
 import io.faultline.config.ConfigError;
@@ -14,6 +15,7 @@ import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -132,6 +134,8 @@ public final class ValidateCommand implements Callable<Integer> {
   @Option(names = "--out", paramLabel = "FILE", description = "Also write the comparison as JSON.")
   private @Nullable String out;
 
+  @Mixin private final CoresOption cores = new CoresOption();
+
   @Spec private @Nullable CommandSpec spec;
 
   @Override
@@ -145,6 +149,7 @@ public final class ValidateCommand implements Callable<Integer> {
         new ValidationStudy(
             new ValidationStudy.Request(
                 recordings, rows, seeds, order, emulateSetup || fromInit, traces, out),
+            cores.count(),
             Progress.listener(commandLine.getErr()));
     if (format == Output.CSV && !study.isTimed()) {
       throw new ConfigError("--format csv is only for timed recordings; use --format json");

@@ -59,11 +59,13 @@ public final class SearchStudy {
   }
 
   private final @Nullable String out;
+  private final int cores;
   private final StudyListener listener;
 
   /** Prepares a search. It writes no files if the directory {@code out} is null. */
-  public SearchStudy(@Nullable String out, StudyListener listener) {
+  public SearchStudy(@Nullable String out, int cores, StudyListener listener) {
     this.out = out;
+    this.cores = cores;
     this.listener = listener;
   }
 
@@ -71,7 +73,7 @@ public final class SearchStudy {
   public Result readahead(Search.Settings settings) throws InterruptedException {
     ResultDirectory directory = directory(ResultFiles.SEARCH);
     Optional<SearchLog<Search.Entry>> log = log(settings, Search.Entry.class);
-    Runner runner = new Runner();
+    Runner runner = Runner.within(cores);
     Search search = new Search(settings, runner, log.map(SearchLog::entries).orElse(List.of()));
     List<Search.Entry> tried;
     try (StudyListener.Count count = listener.count("runs", search.runsLeft(), runner::runsDone)) {
@@ -97,7 +99,7 @@ public final class SearchStudy {
         new LossSearch.Settings(length, sides, criterion.metric(), space.fingerprints());
     ResultDirectory directory = directory(ResultFiles.LOSS_SEARCH);
     Optional<SearchLog<Duel>> log = log(settings, Duel.class);
-    Runner runner = new Runner();
+    Runner runner = Runner.within(cores);
     Duels duels =
         new Duels(
             sides, criterion, runner, log.map(SearchLog::entries).orElse(List.of()), appender(log));

@@ -26,7 +26,7 @@ public final class CalibrationStudy {
    * @param out the file for {@link #save}, which is checked before anything runs
    */
   public static CalibrationStudy run(
-      String name, int scale, @Nullable String out, StudyListener listener)
+      String name, int scale, @Nullable String out, int cores, StudyListener listener)
       throws InterruptedException {
     Reproduction reproduction = Reproductions.named(Failures.oneLine(name));
     Calibration calibration =
@@ -39,7 +39,7 @@ public final class CalibrationStudy {
                             + " has nothing to calibrate: it has no fitted parameters of its own"));
     Scale divided = Scale.requested(scale);
     StreamedFile file = out == null ? null : new StreamedFile("--out", out, ResultFiles.CALIBRATE);
-    Runner runner = new Runner();
+    Runner runner = Runner.within(cores);
     Calibrated calibrated;
     try (StudyListener.Count count =
         listener.count("runs at most", calibration.mostRuns(), runner::runsDone)) {

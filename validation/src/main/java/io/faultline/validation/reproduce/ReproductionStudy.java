@@ -47,13 +47,13 @@ public final class ReproductionStudy {
    * @param out the directory for {@link #save}, which is checked before anything runs
    */
   public static ReproductionStudy run(
-      String name, int scale, @Nullable String out, StudyListener listener)
+      String name, int scale, @Nullable String out, int cores, StudyListener listener)
       throws InterruptedException {
     Reproduction reproduction = Reproductions.named(Failures.oneLine(name));
     Scale divided = Scale.requested(scale);
     ResultDirectory directory = out == null ? null : ResultDirectory.at(out, ResultFiles.REPRODUCE);
     Set<Run> runs = ReproductionResult.runsOf(reproduction, divided);
-    Runner runner = new Runner();
+    Runner runner = Runner.within(cores);
     long startedAt = System.nanoTime();
     Results<Run, RunResult> outcomes;
     try (StudyListener.Count count = listener.count("runs", runs.size(), runner::runsDone)) {

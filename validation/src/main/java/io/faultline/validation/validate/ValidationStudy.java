@@ -66,13 +66,15 @@ public final class ValidationStudy {
   }
 
   private final Request request;
+  private final int cores;
   private final StudyListener listener;
   private final RowEmulation.Settings settings;
   private final List<Path> named;
   private final List<Path> timed;
 
   /** Throws a {@link ConfigError} if the recordings cannot be validated together. */
-  public ValidationStudy(Request request, StudyListener listener) {
+  public ValidationStudy(Request request, int cores, StudyListener listener) {
+    this.cores = cores;
     this.request = request;
     this.listener = listener;
     settings =
@@ -142,7 +144,7 @@ public final class ValidationStudy {
     TimedEmulation emulation =
         new TimedEmulation(selected, request.seeds(), request.interleaving());
     checkOut(directories.get(0).resolve(TimedRecording.RUNS), List.of());
-    Runner runner = new Runner();
+    Runner runner = Runner.within(cores);
     List<TimedComparison> compared;
     try (StudyListener.Count count =
         listener.count("runs", emulation.experiments().size(), runner::runsDone)) {
@@ -316,7 +318,7 @@ public final class ValidationStudy {
     int carriers =
         settings.interleaving() instanceof Interleaving.Parallel parallel ? parallel.carriers() : 1;
     AtomicInteger done = new AtomicInteger();
-    Runner runner = Runner.forMachinesWith(carriers);
+    Runner runner = Runner.within(Math.max(1, cores / carriers));
     try (StudyListener.Count count = listener.count(unit, emulations.size(), done::get)) {
       return runner.map(
           emulations,
