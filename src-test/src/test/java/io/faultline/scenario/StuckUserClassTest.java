@@ -125,7 +125,7 @@ class StuckUserClassTest {
   public static final class Slow implements ReadaheadHeuristic {
     @Override
     public int window(ReadaheadState state, long position, int pageCluster) {
-      waitFor(4);
+      waitFor(8);
       return 1;
     }
   }
@@ -227,7 +227,11 @@ class StuckUserClassTest {
     try (SpareRuntimes spares = new SpareRuntimes()) {
       assertThatThrownBy(() -> machine(select("devices.d.actor", Blocks.class)).run(spares))
           .hasMessageContaining("was blocked");
-      assertThat(machine(select("readahead.algorithm", Slow.class)).run(spares).tasks()).hasSize(2);
+      Duration limit = Duration.ofMillis(600);
+      Machine slow =
+          machine(select("readahead.algorithm", Slow.class))
+              .waitingAtMost(new Watchdog.Limits(LIMITS.period(), limit, limit, limit));
+      assertThat(slow.run(spares).tasks()).hasSize(2);
     }
   }
 

@@ -16,8 +16,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** Death watch and ask in users' actors stay repeatable, and in virtual time. */
+@Isolated
 class WatchAndAskTest {
 
   private static final String CASES = "src/test/resources/cases/user-actors/";
