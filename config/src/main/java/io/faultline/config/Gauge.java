@@ -69,5 +69,9 @@ public enum Gauge {
   /** The system memory that graphics drivers report. */
   GPU,
   /** The part of {@link #SWAP_IN} that comes from zswap. */
-  ZSWAP_IN
+  ZSWAP_IN,
+  /** The part of {@link #ANONYMOUS} that is also in {@link #UNEVICTABLE}. */
+  LOCKED_ANONYMOUS,
+  /** The part of {@link #SHMEM} that is also in {@link #UNEVICTABLE}. */
+  LOCKED_SHMEM
 }

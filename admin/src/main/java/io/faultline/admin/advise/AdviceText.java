@@ -89,10 +89,10 @@ final class AdviceText {
           commands.warnings().stream()
               .map(each -> each.reworded("Warning: " + each.text()))
               .toList());
-      rest +=
+      rest =
           saved
-              ? " Each script begins with all warnings."
-              : " --out DIR saves the commands as scripts.";
+              ? rest + " Each script begins with all warnings."
+              : "Use --all to see the whole answer with its commands. --out DIR saves them as scripts.";
     }
     grounds.premises().forEach(premise -> screen.ifRoom(Sentences.of(premise)));
     grounds

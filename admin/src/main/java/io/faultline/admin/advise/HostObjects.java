@@ -6,6 +6,7 @@ import io.faultline.config.PastedNames;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * How the cgroups and sizes of an experiment relate to those of a real machine.
@@ -24,6 +25,18 @@ record HostObjects(
     boolean insideContainer) {
 
   static final HostObjects NONE = new HostObjects(Map.of(), Map.of(), Map.of(), false, false);
+
+  /** The real name of an emulated cgroup whose name had to be shortened, or else that name. */
+  String unshortened(String group) {
+    return Stream.of(
+            Optional.ofNullable(containers.get(group)).map(PastedNames.PodContainer::name),
+            Optional.ofNullable(services.get(group)),
+            Optional.ofNullable(cgroups.get(group)).map(path -> path.replaceFirst(".*/", "")))
+        .flatMap(Optional::stream)
+        .filter(real -> real.replaceFirst("\\.[a-z]+$", "").length() > group.length())
+        .findFirst()
+        .orElse(group);
+  }
 
   /** A snapshot names the root cgroup only if that is a container's. */
   static HostObjects of(ExperimentReader reader) {

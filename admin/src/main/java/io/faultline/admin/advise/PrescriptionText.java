@@ -5,6 +5,7 @@ import io.faultline.admin.advise.workload.Symptom;
 import io.faultline.admin.diagnosis.Diagnosis;
 import io.faultline.admin.diagnosis.Note;
 import io.faultline.admin.diagnosis.State;
+import io.faultline.config.Gauge;
 import io.faultline.config.Sizes;
 import io.faultline.study.compare.Scales;
 import java.util.ArrayList;
@@ -50,8 +51,17 @@ record PrescriptionText(Diagnosis diagnosis, Prescription found) {
     return (unproven
             ? "Recommendation, only if the machine is slow and keeps swapping: "
             : "Recommendation: ")
-        + VerdictText.settings(found.verdict().set(), true)
+        + VerdictText.settings(
+            found.verdict().set().stream().map(this::withRealName).toList(), true)
         + ".";
+  }
+
+  private Verdict.Change withRealName(Verdict.Change change) {
+    int start = change.name().lastIndexOf(' ') + 1;
+    String real =
+        found.example().trials().host.objects().unshortened(change.name().substring(start));
+    return new Verdict.Change(
+        change.name().substring(0, start) + real, change.now(), change.advised());
   }
 
   private List<String> room() {
@@ -62,7 +72,11 @@ record PrescriptionText(Diagnosis diagnosis, Prescription found) {
     ObservedUse.of(diagnosis).sentence().ifPresent(said::add);
     said.add("The change makes room for %s, which need %s more.".formatted(all(), range));
     said.add(
-        "The evidence does not show how much more the real programs need. If one grows without end, more room only delays the trouble.");
+        "The size follows from that assumed growth. The evidence does not show how much more the real programs need. If one grows without end, more room only delays the trouble.");
+    if (raisesLimit()) {
+      said.add(
+          "A program that sizes itself by its limit, such as a JVM without -Xmx, can fill the higher limit too.");
+    }
     return said;
   }
 
@@ -85,16 +99,23 @@ record PrescriptionText(Diagnosis diagnosis, Prescription found) {
     return found.verdict().set().stream().anyMatch(change -> change.name().startsWith(name));
   }
 
+  private boolean raisesLimit() {
+    return Stream.of("memory.max", "memory.high", "limits.memory").anyMatch(this::changes);
+  }
+
   private List<String> costOfLimit() {
-    if (Stream.of("memory.max", "memory.high", "limits.memory").noneMatch(this::changes)) {
+    if (!raisesLimit()) {
       return List.of();
     }
-    OptionalDouble available = diagnosis.machine().available();
+    OptionalDouble available = diagnosis.background().available();
     return List.of(
         available.isPresent()
             ? "The machine had "
                 + Reserve.size(available.getAsDouble())
-                + " available, which covers the higher limit."
+                + (diagnosis.background().equals(diagnosis.machine())
+                    ? " available"
+                    : " available at another moment")
+                + ", which covers the higher limit."
             : "The evidence does not show the machine's available memory. Check that it covers the higher limit.");
   }
 
@@ -118,6 +139,11 @@ record PrescriptionText(Diagnosis diagnosis, Prescription found) {
       said.add("Assumed workload: " + suspect.variant().description() + ".");
     }
     said.add("With the current settings, each of them shows " + found.symptom().words + ".");
+    if (diagnosis.state() == State.EXHAUSTED
+        && diagnosis.machine().get(Gauge.SWAP_USED).isEmpty()
+        && diagnosis.machine().get(Gauge.SWAP_TOTAL).orElse(0) > 0) {
+      said.add("The workloads assume that swap was full at the kill.");
+    }
     if (diagnosis.state() == State.DAEMON_KILL) {
       said.add("The emulation has the shortage to which the daemon reacted, but not the daemon.");
     }

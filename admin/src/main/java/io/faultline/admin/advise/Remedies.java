@@ -31,7 +31,7 @@ record Remedies(Diagnosis diagnosis, Optional<String> cgroup, Trials trials, Uni
 
   /** A setting with one more limit raised, or with more swap. */
   List<Map<Knob, String>> moreRoom(Map<Knob, String> base) {
-    double available = diagnosis.machine().available().orElse(Double.MAX_VALUE);
+    double available = diagnosis.background().available().orElse(Double.MAX_VALUE);
     List<Knob> knobs =
         CapacityKnobs.of(units, cgroup.stream().toList(), (long) (available / Quantity.PAGE_BYTES));
     return extended(
@@ -67,7 +67,7 @@ record Remedies(Diagnosis diagnosis, Optional<String> cgroup, Trials trials, Uni
 
   /** Advice does not count on swap that was only assumed, or that Kubernetes hands out. */
   private boolean hasEvidence(Knob knob) {
-    Reading machine = diagnosis.machine();
+    Reading machine = diagnosis.background();
     return switch (knob.kind()) {
       case SWAP_SIZE -> machine.get(Gauge.SWAP_TOTAL).isPresent();
       case SWAP_MAX -> {

@@ -9,6 +9,8 @@ import static io.faultline.config.Gauge.FREE;
 import static io.faultline.config.Gauge.GPU;
 import static io.faultline.config.Gauge.HUGETLB;
 import static io.faultline.config.Gauge.KERNEL;
+import static io.faultline.config.Gauge.LOCKED_ANONYMOUS;
+import static io.faultline.config.Gauge.LOCKED_SHMEM;
 import static io.faultline.config.Gauge.PAGE_TABLES;
 import static io.faultline.config.Gauge.SHMEM;
 import static io.faultline.config.Gauge.SOCKETS;
@@ -22,6 +24,7 @@ import static io.faultline.config.Gauge.ZSWAP;
 
 import java.util.Comparator;
 import java.util.EnumMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,13 +33,15 @@ import java.util.stream.Stream;
 /** Divides the memory of a machine, a cgroup or some zones into parts that add up to it. */
 final class Account {
   /** A part is the cause from this share on. */
-  private static final double DOMINANT = 0.4;
+  static final double DOMINANT = 0.4;
 
   /** This share is enough if the processes and the cache each have less. */
   static final double LARGE = 0.25;
 
   /** With this share, no part that is not known can be dominant. */
   static final double DECISIVE = 1 - DOMINANT;
+
+  private static final double MOST = 0.5;
 
   /** Counters are not read at one instant, so their sum may exceed the whole by this share. */
   private static final double SLACK = 0.15;
@@ -64,8 +69,8 @@ final class Account {
   Account(Figures figures, String zones, Map<Part, Double> reserves) {
     this.figures = figures;
     this.zones = zones;
-    put(Part.PROCESSES, figures.get(ANONYMOUS));
-    put(Part.TMPFS, figures.get(SHMEM));
+    put(Part.PROCESSES, figures.get(ANONYMOUS) - figures.orZero(LOCKED_ANONYMOUS));
+    put(Part.TMPFS, figures.get(SHMEM) - figures.orZero(LOCKED_SHMEM));
     put(Part.SWAP_WRITES, figures.get(SWAP_WRITEBACK));
     put(Part.LOCKED_PAGES, figures.get(UNEVICTABLE));
     put(Part.TABLES, figures.get(PAGE_TABLES));
@@ -103,13 +108,38 @@ final class Account {
     put(from, bytes(from) - bytes(to));
   }
 
-  /** Locked pages and swap writes may also be counted as anonymous memory or as tmpfs. */
+  /**
+   * Swap writes may also be counted as anonymous memory or as tmpfs. So may locked pages, if the
+   * LRU lists are not known.
+   */
   private void removeOverlap(double excess) {
     Part larger = bytes(Part.TMPFS) > bytes(Part.PROCESSES) ? Part.TMPFS : Part.PROCESSES;
-    double twice = Math.min(excess, bytes(Part.LOCKED_PAGES, Part.SWAP_WRITES));
+    double locked = figures.has(LOCKED_ANONYMOUS) ? 0 : bytes(Part.LOCKED_PAGES);
+    double twice = Math.min(excess, locked + bytes(Part.SWAP_WRITES));
     if (twice >= NOTABLE * size()) {
       parts.computeIfPresent(larger, (part, bytes) -> Math.max(0, bytes - twice));
     }
+  }
+
+  /**
+   * The parts in bytes, and their total. The part without a counter is the rest, so it is negative
+   * if the counters exceed the total. It is empty unless all main counters are known.
+   */
+  Map<String, Long> json() {
+    Map<String, Long> keys = new LinkedHashMap<>();
+    double total = figures.isMachine() ? size() : figures.get(USED);
+    if (isComplete() && total > 0) {
+      parts.forEach(
+          (part, bytes) -> {
+            if (part != Part.UNCOUNTED && bytes > 0) {
+              keys.put(part.key, Math.round(bytes));
+            }
+          });
+      long counted = keys.values().stream().mapToLong(Long::longValue).sum();
+      keys.put(Part.UNCOUNTED.key, Math.round(total) - counted);
+      keys.put("total", Math.round(total));
+    }
+    return keys;
   }
 
   /** A cgroup can be above its limit. */
@@ -206,7 +236,7 @@ final class Account {
   }
 
   /** /proc/meminfo and most OOM reports do not count zram. It is at most as large as used swap. */
-  private boolean hidesZram() {
+  boolean hidesZram() {
     double uncounted = bytes(Part.UNCOUNTED);
     return figures.isMachine()
         && figures.get(ZRAM) != 0
@@ -255,6 +285,35 @@ final class Account {
         : "";
   }
 
+  /** Anonymous memory is listed in full, although its locked pages belong to another part. */
+  private String listed(Part part) {
+    double elsewhere = figures.orZero(ANONYMOUS) - bytes(Part.PROCESSES);
+    if (part == Part.PROCESSES) {
+      return sizeInWords(figures.get(ANONYMOUS))
+          + " "
+          + part.listed
+          + (elsewhere >= NOTABLE * size()
+              ? " ("
+                  + sizeInWords(elsewhere)
+                  + " of it among the "
+                  + (bytes(Part.SWAP_WRITES) > bytes(Part.LOCKED_PAGES)
+                      ? "pages on their way to swap)"
+                      : "locked pages)")
+              : "");
+    }
+    boolean shared = part == Part.LOCKED_PAGES && figures.get(LOCKED_SHMEM) >= MOST * bytes(part);
+    return sizeInWords(bytes(part)) + " " + part.listed + (shared ? " (mostly shared memory)" : "");
+  }
+
+  /** It is empty if few pages are locked, or if they are the cause. */
+  String lockedInWords() {
+    return share(Part.LOCKED_PAGES) >= 2 * NOTABLE
+            && !isOverdrawn()
+            && !holder().equals(Optional.of(Part.LOCKED_PAGES))
+        ? "Swap cannot take the locked pages."
+        : "";
+  }
+
   /** Lists the notable parts. */
   String contents() {
     List<String> listed =
@@ -262,7 +321,7 @@ final class Account {
             .filter(
                 part ->
                     part == Part.PROCESSES || part == Part.CLEAN_CACHE || share(part) >= NOTABLE)
-            .map(part -> sizeInWords(bytes(part)) + " " + part.listed)
+            .map(this::listed)
             .toList();
     if (listed.isEmpty() || isOverdrawn()) {
       return "";
@@ -276,8 +335,13 @@ final class Account {
 
   /** The finding that a part fills this scope. */
   Finding finding(Part part, Figures machine) {
+    return finding(part, machine, figures.get(ZRAM) > 0);
+  }
+
+  /** The same if other evidence shows whether the machine has zram. */
+  Finding finding(Part part, Figures machine, boolean hasZram) {
     if (part == Part.ZRAM_POOL && hidesZram()) {
-      return ofHiddenZram(machine);
+      return ofHiddenZram(machine, hasZram);
     }
     Finding finding = new Finding(part.state, machine, inWords(part)).remedy(part.remedy);
     if (part == Part.EITHER_POOL) {
@@ -289,9 +353,8 @@ final class Account {
   }
 
   /** After a kill, zram has shrunk again. zramctl then shows only that the machine has it. */
-  private Finding ofHiddenZram(Figures machine) {
+  private Finding ofHiddenZram(Figures machine, boolean hasZram) {
     Part zram = Part.ZRAM_POOL;
-    boolean hasZram = figures.get(ZRAM) > 0;
     Figures then = hasZram ? machine.with(ZRAM, weight(zram)).with(ZRAM_STORED, stored()) : machine;
     Finding finding =
         new Finding(zram.state, then, inWords(zram))

@@ -206,6 +206,7 @@ record CgroupRules(Figures machine, Figures cgroup) {
                 ? Wording.usage(cgroup)
                 : "",
             contents,
+            new Account(cgroup).lockedInWords(),
             Wording.rates(cgroup),
             Wording.pressure(cgroup),
             Wording.swap(machine));

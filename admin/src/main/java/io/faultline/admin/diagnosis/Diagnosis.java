@@ -12,6 +12,7 @@ import java.util.stream.Stream;
  * What is wrong with a machine.
  *
  * @param machine its figures at the time of the trouble, as far as they are known
+ * @param otherMoment its figures from before or after the kill, which do not describe the kill
  * @param cgroup the figures of the cgroup in which the trouble is; empty if it is the machine's
  * @param kill the kill that is explained
  * @param culprit the process that holds the memory, which need not be the victim
@@ -22,6 +23,7 @@ import java.util.stream.Stream;
 public record Diagnosis(
     State state,
     Reading machine,
+    Optional<Reading> otherMoment,
     Optional<Reading> cgroup,
     Optional<KillReport> kill,
     Optional<Occupant> culprit,
@@ -36,6 +38,7 @@ public record Diagnosis(
         CgroupRules.of(moment, new MachineRules(moment.machine(), signs.occupants()).finding());
     Finding finding =
         signs.kills().isEmpty() ? ofReadings : Kills.explain(signs, moment, ofReadings);
+    signs.explainWaiting(finding);
     return DecidingCommand.advance(withFailure(finding, signs, moment), moment).diagnosis();
   }
 
@@ -59,12 +62,26 @@ public record Diagnosis(
   /** The same with one more note at the end. */
   public Diagnosis adding(Note note) {
     List<Note> more = Stream.concat(notes.stream(), Stream.of(note)).toList();
-    return new Diagnosis(state, machine, cgroup, kill, culprit, more, remedy, command);
+    return new Diagnosis(state, machine, otherMoment, cgroup, kill, culprit, more, remedy, command);
   }
 
-  /** Whether the machine as a whole is known to have had little memory available. */
+  /**
+   * The figures by which a remedy is sized. They are from another moment only if the kill says
+   * nothing about the memory of the whole machine, as at the limit of a cgroup.
+   */
+  public Reading background() {
+    boolean ofKill =
+        machine.available().isPresent()
+            || kill.filter(one -> one.by() == KillReport.By.KERNEL_FOR_MACHINE).isPresent();
+    return otherMoment
+        .filter(other -> !ofKill)
+        .map(other -> new Figures(machine).filledFrom(new Figures(other), gauge -> true).reading())
+        .orElse(machine);
+  }
+
+  /** Whether the {@link #background} has little memory available. */
   public boolean isShortOfMemory() {
-    return new Figures(machine).availableShare() < Figures.SHORT;
+    return new Figures(background()).availableShare() < Figures.SHORT;
   }
 
   /** Whether the machine as a whole is known not to have been short of memory. */

@@ -19,6 +19,12 @@ final class DiagnosisKeys {
     diagnosis.command().ifPresent(command -> keys.put("command", command));
     keys.put("machine", of(diagnosis.machine()));
     diagnosis.cgroup().ifPresent(cgroup -> keys.put("cgroup", of(cgroup)));
+    Map<String, Long> account =
+        new Account(new Figures(diagnosis.cgroup().orElse(diagnosis.machine()))).json();
+    if (!account.isEmpty()) {
+      keys.put("account", account);
+    }
+    diagnosis.otherMoment().ifPresent(other -> keys.put("otherMoment", of(other)));
     diagnosis.kill().ifPresent(kill -> keys.put("kill", of(kill)));
     diagnosis.culprit().ifPresent(culprit -> keys.put("culprit", culprit));
     return keys;

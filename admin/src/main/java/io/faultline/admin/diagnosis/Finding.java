@@ -16,6 +16,7 @@ final class Finding {
   private final Figures machine;
   private final Map<String, Note> notes = new LinkedHashMap<>();
   private final List<String> remedy = new ArrayList<>();
+  private @Nullable Reading otherMoment;
   private @Nullable Reading cgroup;
   private @Nullable KillReport kill;
   private @Nullable Occupant culprit;
@@ -74,6 +75,11 @@ final class Finding {
     return this;
   }
 
+  Finding besides(Figures ofOtherMoment) {
+    otherMoment = ofOtherMoment.reading();
+    return this;
+  }
+
   Finding explains(KillReport report) {
     kill = report;
     return this;
@@ -94,6 +100,7 @@ final class Finding {
     return new Diagnosis(
         state,
         machine.reading(),
+        Optional.ofNullable(otherMoment),
         Optional.ofNullable(cgroup),
         Optional.ofNullable(kill),
         Optional.ofNullable(culprit),

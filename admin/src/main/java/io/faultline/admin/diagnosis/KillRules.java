@@ -4,15 +4,13 @@ import static io.faultline.config.Gauge.ANONYMOUS;
 import static io.faultline.config.Gauge.COMPRESSED;
 import static io.faultline.config.Gauge.KERNEL;
 import static io.faultline.config.Gauge.LIMIT;
-import static io.faultline.config.Gauge.SHMEM;
 import static io.faultline.config.Gauge.SWAP_LIMIT;
 import static io.faultline.config.Gauge.SWAP_USED;
 import static io.faultline.config.Gauge.TOTAL;
 import static io.faultline.config.Gauge.ZRAM;
-import static io.faultline.config.Gauge.ZRAM_STORED;
 import static io.faultline.config.Gauge.ZSWAP;
 
-import io.faultline.config.Gauge;
+import io.faultline.admin.diagnosis.Shortage.Size;
 import io.faultline.config.Occupant;
 import io.faultline.config.Reading;
 import java.util.List;
@@ -24,12 +22,19 @@ final class KillRules {
   /** A program explains a kill from this share on. */
   private static final double MOST = 0.5;
 
+  /** A total that is rounded to two digits may be too low by this factor. */
+  private static final double ROUNDING = 1.1;
+
   private final KillReport kill;
   private final Figures machine;
   private final Optional<Figures> cgroup;
 
+  /** The readings outside the report. Nothing ties them to the moment of the kill. */
+  private final WorstMoment others;
+
   KillRules(KillReport kill, WorstMoment moment) {
     this.kill = kill;
+    others = moment;
     List<Figures> own = kill.readings().stream().map(Figures::new).toList();
     machine =
         completed(
@@ -48,7 +53,8 @@ final class KillRules {
                         moment.cgroup(one.reading().cgroup()),
                         // a limit that the kernel's report lacks was not set at that time
                         gauge ->
-                            outlastsKill(gauge) && !(gauge == SWAP_LIMIT && one.has(SWAP_USED))))
+                            WorstMoment.SETTINGS.contains(gauge)
+                                && !(gauge == SWAP_LIMIT && one.has(SWAP_USED))))
             .map(this::withSwapOfTasks);
   }
 
@@ -60,35 +66,74 @@ final class KillRules {
         : own;
   }
 
-  /** Other readings may be from long before or after the kill, so not all of their sizes apply. */
-  private Figures completed(Figures printed, Figures others) {
+  /** Other readings give only what lasts: the sizes, and which compressed pool the machine has. */
+  private Figures completed(Figures printed, Figures other) {
     Figures own = printed;
     if (kill.by() == KillReport.By.EARLYOOM) {
-      own = new Figures(MemoryFields.ofEarlyoom(own.reading(), others.get(TOTAL)));
-    } else if (own.has(COMPRESSED) && others.has(ZRAM) != (others.get(ZSWAP) > 0)) {
-      own = own.with(others.get(ZRAM) > 0 ? ZRAM : ZSWAP, own.get(COMPRESSED));
+      own = new Figures(MemoryFields.ofEarlyoom(own.reading(), other.get(TOTAL)));
+    } else if (own.has(COMPRESSED) && other.has(ZRAM) != (other.get(ZSWAP) > 0)) {
+      own = own.with(other.get(ZRAM) > 0 ? ZRAM : ZSWAP, own.get(COMPRESSED));
     }
-    boolean wasFull =
-        kill.by() == KillReport.By.KERNEL_FOR_MACHINE || !Double.isNaN(own.available());
-    boolean applies = !wasFull || (!own.has(SHMEM) && others.availableShare() < Figures.SHORT);
-    boolean zramFits = new Account(own).bytes(Part.UNCOUNTED) >= Figures.USED_UP * others.get(ZRAM);
+    boolean shrunk = kill.details().shortage().get(Size.LARGEST_OWN) > ROUNDING * other.get(TOTAL);
     return own.filledFrom(
-        others,
+        other,
         gauge ->
-            applies
-                || WorstMoment.SETTINGS.contains(gauge)
-                || WorstMoment.ACTIVITY.contains(gauge)
-                || (zramFits && (gauge == ZRAM || gauge == ZRAM_STORED)));
+            (WorstMoment.SETTINGS.contains(gauge) && !shrunk)
+                || (gauge == ZRAM && other.get(ZRAM) == 0));
   }
 
-  private static boolean outlastsKill(Gauge gauge) {
-    return WorstMoment.SETTINGS.contains(gauge) || gauge == SHMEM;
+  /** Says what the other readings show, so that nobody takes them for figures of the kill. */
+  private Finding withOtherMoment(Finding finding) {
+    Figures other = others.machine();
+    String ofCgroup =
+        cgroup
+            .map(own -> new Account(others.cgroup(own.reading().cgroup())).holderInWords())
+            .orElse("");
+    String ofMachine =
+        Double.isNaN(machine.available()) && other.availableShare() < Figures.SHORT
+            ? new Account(other).holderInWords()
+            : "";
+    if (!WorstMoment.SETTINGS.containsAll(other.reading().values().keySet())) {
+      finding.besides(other);
+      if (cgroup.isPresent() && other.has(SWAP_USED) && !other.hasNoSwap()) {
+        finding.say("At another moment, " + Wording.swap(other));
+      } else if (!new Account(scope()).isComplete()
+          && (other.has(SWAP_USED) || !Double.isNaN(other.available()))) {
+        finding.say(
+            "The other figures are from another moment, so they do not describe the "
+                + (kill.by() == KillReport.By.NOBODY ? "failure." : "kill."));
+      }
+    }
+    String holder = ofCgroup.isEmpty() ? ofMachine : ofCgroup;
+    return finding.say(holder.isEmpty() ? "" : "At another moment: " + holder);
+  }
+
+  private ShortageRules shortageRules() {
+    return new ShortageRules(kill, machine, others.machine().get(ZRAM) > 0);
+  }
+
+  private Finding contradicted(String reason) {
+    return new Finding(
+            State.UNDECIDED,
+            new Figures(Reading.of(Reading.MACHINE)),
+            "The figures of this report contradict each other, so they show no cause.")
+        .ask(DecidingCommand.OF_KILL)
+        .report(reason, kill.inWords())
+        .remedy(
+            "Check whether the log was changed when it was copied, or mixes the lines of several reports.");
   }
 
   Finding finding() {
     Finding finding =
+        kill.details().shortage().contradiction().map(this::contradicted).orElseGet(this::cause);
+    withOtherMoment(finding);
+    return kill.by() == KillReport.By.NOBODY ? finding : finding.explains(kill);
+  }
+
+  private Finding cause() {
+    Finding finding =
         switch (kill.by()) {
-          case NOBODY -> new ShortageRules(kill, machine).failed();
+          case NOBODY -> shortageRules().failed();
           case KERNEL_FOR_MACHINE -> ofMachine();
           case KERNEL_FOR_CGROUP -> ofCgroup();
           case KERNEL, KERNEL_OR_OOMD ->
@@ -108,7 +153,7 @@ final class KillRules {
     if (kill.by() == KillReport.By.KERNEL_OR_OOMD && finding.state == State.UNDECIDED) {
       finding.ask(DecidingCommand.OF_KILLER);
     }
-    return kill.by() == KillReport.By.NOBODY ? finding : finding.explains(kill);
+    return finding;
   }
 
   private boolean hasReachableLimit() {
@@ -155,7 +200,7 @@ final class KillRules {
   }
 
   private Finding ofMachine() {
-    ShortageRules rules = new ShortageRules(kill, machine);
+    ShortageRules rules = shortageRules();
     return rules.described(withProcesses(rules.killed()));
   }
 
@@ -196,8 +241,10 @@ final class KillRules {
             || kill.details().restricted();
     boolean bystander = !largest.equals(kill.victim());
     // a process may own the locked pages, or the pages in zram
+    boolean cut = kill.details().shortage().cutRows();
     boolean blamed =
         finding.state != State.UNDECIDED
+            && !cut
             && (hasLargeProgram() || (!held && listsOthers && matters));
     if (!blamed || bystander) {
       finding.say(Wording.victim(kill, scope()));
@@ -205,9 +252,14 @@ final class KillRules {
     if (blamed) {
       finding.blame(kill.occupants(), scope());
     }
+    if (cut) {
+      finding.report(
+          "The rows of the table of tasks are cut off, so the largest consumer is not known.");
+    }
     String invoker = kill.details().invoker();
     boolean uninvolved =
-        !List.of("", kill.victim(), largest).contains(invoker)
+        !cut
+            && !List.of("", kill.victim(), largest).contains(invoker)
             && !kill.victim().isEmpty()
             && !invoker.startsWith("kswapd")
             && kill.details().order() >= 0;

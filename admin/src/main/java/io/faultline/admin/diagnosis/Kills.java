@@ -58,7 +58,11 @@ final class Kills {
         && ofReadings.state.isTrouble()) {
       return ofReadings
           .explains(kills.get(chosen))
-          .report(kills.get(chosen).inWords(), count(kills));
+          .report(
+              kills.get(chosen).inWords(),
+              "These figures are from another moment than the kill, whose cause may differ.",
+              kills.get(chosen).details().shortage().contradiction().orElse(""),
+              count(kills));
     }
     placed.get(chosen).logged().qualify(finding);
     finding.report(
@@ -79,7 +83,7 @@ final class Kills {
                             : "An earlier kill has a known cause. ")
                         + other.cause()));
     return ofReadings.state.isTrouble() && ofReadings.state != finding.state
-        ? finding.say("The other figures add a finding. " + ofReadings.cause())
+        ? finding.say("The figures from another moment add a finding. " + ofReadings.cause())
         : finding;
   }
 

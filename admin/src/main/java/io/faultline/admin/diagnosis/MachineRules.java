@@ -202,7 +202,10 @@ record MachineRules(Figures machine, List<Occupant> occupants) {
               + " of the time. This fits thrashing, but does not prove it.";
     } else if (machine.get(SWAP_USED) > NOTABLE_SWAP * machine.available()) {
       reason =
-          "Little memory is available and swap is in use, but these figures do not show whether the swapped pages are needed.";
+          (machine.availableShare() < Figures.FULL
+                  ? "Memory is full"
+                  : "Little memory is available")
+              + " and swap is in use, but these figures do not show whether the swapped pages are needed.";
     } else if (machine.availableShare() < Figures.FULL) {
       reason = "Memory is full, but these figures do not show whether tasks wait for it.";
     } else {

@@ -43,6 +43,10 @@ public final class MemoryFields {
     fields.derive(Gauge.BALLOON, "Balloon");
     fields.derive(Gauge.GPU, "GPUActive", "GPUReclaim?");
     fields.derive(Gauge.UNEVICTABLE, "Unevictable");
+    deriveLocked(
+        fields,
+        fields.sum("Active(anon)", "Inactive(anon)"),
+        mostLockedShmem(fields, "Unevictable", "Mlocked", "Mapped"));
     fields.derive(
         Gauge.KERNEL, "SUnreclaim", "KernelStack?", "PageTables?", "SecPageTables?", "Percpu?");
     fields.derive(Gauge.HUGETLB, "Hugetlb");
@@ -64,7 +68,6 @@ public final class MemoryFields {
   /** Reads either version. In version 1, the totals that include the descendants are preferred. */
   public static Reading ofMemoryStat(String cgroup, NamedNumbers fields) {
     fields.derive(Gauge.ANONYMOUS, "anon");
-    fields.derive(Gauge.CACHE, "file", "-shmem");
     fields.derive(Gauge.PAGE_TABLES, "pagetables");
     fields.derive(Gauge.SOCKETS, "sock");
     fields.derive(Gauge.HUGETLB, "hugetlb");
@@ -76,13 +79,51 @@ public final class MemoryFields {
     for (String prefix : List.of("total_", "")) {
       fields.derive(Gauge.ANONYMOUS, prefix + "rss");
       fields.derive(Gauge.SHMEM, prefix + "shmem");
-      fields.derive(Gauge.CACHE, prefix + "active_file", prefix + "inactive_file?");
+      fields.derive(
+          Gauge.CACHE,
+          prefix + "active_file",
+          prefix + (fields.has("file") ? "inactive_file" : "inactive_file?"));
       deriveWrites(fields, 1, prefix + "dirty", prefix + "writeback");
       fields.derive(Gauge.UNEVICTABLE, prefix + "unevictable");
       fields.derive(Gauge.SWAP_USED, prefix + "swap");
     }
+    fields.derive(Gauge.CACHE, "file", "-shmem");
     deriveWrites(fields, 1, "file_dirty", "file_writeback");
+    for (String prefix : List.of("total_", "")) {
+      deriveLocked(
+          fields,
+          fields.sum(prefix + "active_anon", prefix + "inactive_anon"),
+          Double.POSITIVE_INFINITY);
+    }
     return fields.reading(cgroup);
+  }
+
+  /** Shared memory that mlock keeps is mapped. Graphics buffers and SHM_LOCK need no mapping. */
+  public static double mostLockedShmem(
+      NamedNumbers fields, String unevictable, String mlocked, String mapped) {
+    return fields.sum(unevictable, "-" + mlocked, mapped).orElse(Double.POSITIVE_INFINITY);
+  }
+
+  /**
+   * Derives the locked parts of anonymous and shared memory, after those gauges. A page is on one
+   * LRU list (folio_lru_list in include/linux/mm_inline.h), so what the two anonymous lists lack is
+   * on the unevictable one. No counter tells the two kinds apart, and shared memory is taken first.
+   */
+  public static void deriveLocked(
+      NamedNumbers fields, OptionalDouble anonymousLists, double mostShmem) {
+    Figures known = new Figures(fields.reading());
+    double locked =
+        Math.min(
+            known.get(Gauge.UNEVICTABLE),
+            known.get(Gauge.ANONYMOUS)
+                + known.orZero(Gauge.SHMEM)
+                - anonymousLists.orElse(Double.NaN));
+    if (known.get(Gauge.UNEVICTABLE) > 0 && !Double.isNaN(locked)) {
+      double likely = Math.min(locked, Math.min(known.orZero(Gauge.SHMEM), mostShmem));
+      double shmem = Math.max(0, Math.max(likely, locked - known.get(Gauge.ANONYMOUS)));
+      fields.set(Gauge.LOCKED_SHMEM, shmem);
+      fields.set(Gauge.LOCKED_ANONYMOUS, Math.max(0, locked - shmem));
+    }
   }
 
   /**

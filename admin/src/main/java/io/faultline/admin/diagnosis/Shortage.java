@@ -16,6 +16,9 @@ import java.util.OptionalLong;
  * @param ballooning whether a hypervisor was taking memory at that time
  * @param foreignDrivers whether the report shows modules from outside the kernel, or a hypervisor
  *     whose balloon has no counter
+ * @param largestMapping the process that has the most file-rss
+ * @param cutRows whether the table of tasks has lost the names of processes that matter
+ * @param contradiction a sentence about two figures of the report that cannot both be right
  */
 public record Shortage(
     OptionalLong flags,
@@ -24,7 +27,10 @@ public record Shortage(
     Optional<Owner> largestSlab,
     Optional<Owner> largestPageTables,
     boolean ballooning,
-    boolean foreignDrivers) {
+    boolean foreignDrivers,
+    Optional<Owner> largestMapping,
+    boolean cutRows,
+    Optional<String> contradiction) {
   public static final Shortage UNKNOWN =
       new Shortage(
           OptionalLong.empty(),
@@ -33,7 +39,10 @@ public record Shortage(
           Optional.empty(),
           Optional.empty(),
           false,
-          false);
+          false,
+          Optional.empty(),
+          false,
+          Optional.empty());
 
   /** The sizes that only a report has. */
   public enum Size {
@@ -43,6 +52,10 @@ public record Shortage(
     HIGH_OR_MOVABLE,
     FREE_CMA,
     SWAP_CACHE,
+    /** All pages of files, including tmpfs and the swap cache. */
+    PAGE_CACHE,
+    /** The most anonymous and shared memory that one process is known to have. */
+    LARGEST_OWN,
     RECLAIMABLE_SLAB,
     UNRECLAIMABLE_SLAB,
     UNUSED_HUGE_PAGES,

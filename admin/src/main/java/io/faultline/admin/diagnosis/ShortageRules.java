@@ -8,6 +8,7 @@ import static io.faultline.config.Gauge.HUGETLB;
 import static io.faultline.config.Gauge.KERNEL;
 import static io.faultline.config.Gauge.PAGE_TABLES;
 import static io.faultline.config.Gauge.SHMEM;
+import static io.faultline.config.Gauge.SWAP_TOTAL;
 import static io.faultline.config.Gauge.SWAP_USED;
 import static io.faultline.config.Gauge.TOTAL;
 import static io.faultline.config.Gauge.UNEVICTABLE;
@@ -29,6 +30,8 @@ final class ShortageRules {
   private static final String MORE_NODES =
       "Allow more nodes in cpuset.mems or in the options of numactl.";
 
+  private static final String UNKNOWN_SWAP = "The use of swap at the kill is unknown.";
+
   private enum Scope {
     MACHINE,
     NODES,
@@ -42,8 +45,10 @@ final class ShortageRules {
   private final Zones zones;
   private final Scope scope;
   private final Account account;
+  private final boolean hasZram;
 
-  ShortageRules(KillReport report, Figures machine) {
+  ShortageRules(KillReport report, Figures machine, boolean hasZram) {
+    this.hasZram = hasZram || machine.get(ZRAM) > 0;
     this.report = report;
     this.machine = machine;
     shortage = report.details().shortage();
@@ -135,7 +140,47 @@ final class ShortageRules {
 
   /** Adds the account. */
   Finding described(Finding finding) {
-    return finding.say(account.contents(), Wording.swap(machine), unmanagedInWords());
+    boolean swapUnknown =
+        machine.get(SWAP_TOTAL) > 0
+            && !machine.has(SWAP_USED)
+            && report.by() != KillReport.By.NOBODY;
+    return finding
+        .report(mappingInWords(), swapUnknown ? UNKNOWN_SWAP : "")
+        .say(
+            account.contents(), account.lockedInWords(), Wording.swap(machine), unmanagedInWords());
+  }
+
+  /**
+   * The pages that a driver has mapped into a process count as file-rss (insert_page in
+   * mm/memory.c), but are not in the page cache. It is NaN if the report does not tell.
+   */
+  private double ofDriver() {
+    double mapped = fileRss() - shortage.get(Size.PAGE_CACHE);
+    return account.isComplete()
+        ? Math.min(mapped, account.bytes(Part.UNCOUNTED, Part.GRAPHICS))
+        : mapped;
+  }
+
+  private double fileRss() {
+    return shortage.largestMapping().map(Shortage.Owner::bytes).orElse(0.0);
+  }
+
+  private String mappingInWords() {
+    String name = shortage.largestMapping().map(Shortage.Owner::name).orElse("");
+    String subject = name.equals(report.victim()) ? "The victim" : name;
+    if (ofDriver() >= Figures.NEARLY_FULL * account.size()) {
+      return "%s maps a driver's memory: %s of its size are file-rss, while the page cache has only %s. Swap cannot take those pages."
+              .formatted(
+                  subject, Wording.size(fileRss()), Wording.size(shortage.get(Size.PAGE_CACHE)))
+          + (account.isComplete() ? " They count both for the process and for the driver." : "");
+    }
+    return Double.isNaN(ofDriver())
+            && fileRss() > shortage.get(Size.LARGEST_OWN)
+            && !(fileRss() < Figures.NEARLY_FULL * account.size())
+            && account.size() > 0
+        ? "%s maps %s of files or of a driver's memory (file-rss). Swap cannot take those pages."
+            .formatted(subject, Wording.size(fileRss()))
+        : "";
   }
 
   private String unmanagedInWords() {
@@ -255,8 +300,23 @@ final class ShortageRules {
 
   private Finding ofMachine() {
     Optional<Part> holder = account.holder();
-    if (holder.equals(Optional.of(Part.ZRAM_POOL))
-        && !machine.has(ZRAM)
+    if (ofDriver() >= Account.DOMINANT * account.size()
+        && (!account.isComplete() || account.hidesZram())) {
+      return new Finding(
+              State.HELD_BY_KERNEL,
+              machine,
+              "A driver holds at least " + account.ofWhole(ofDriver()) + ".")
+          .remedy(Part.UNCOUNTED.remedy)
+          .ask(account.isComplete() ? null : DecidingCommand.OF_KILL);
+    } else if (holder.equals(Optional.of(Part.UNCOUNTED))
+        && !zones.areKnown()
+        && isClaimedByTasks()) {
+      return incomplete(
+              "The listed tasks have %s in memory, which is more than the counters show. They share pages, or a counter is wrong."
+                  .formatted(Wording.size(resident())))
+          .say(account.unexplained());
+    } else if (holder.equals(Optional.of(Part.ZRAM_POOL))
+        && !hasZram
         && shortage.foreignDrivers()) {
       return new Finding(State.UNDECIDED, machine, account.unexplained())
           .report(
@@ -300,6 +360,12 @@ final class ShortageRules {
     return swappedTmpfs().orElseGet(this::ofProcesses);
   }
 
+  /** Whether the tasks could own most of the memory that has no counter. */
+  private boolean isClaimedByTasks() {
+    double counted = account.bytes(Part.PROCESSES, Part.TMPFS, Part.LOCKED_PAGES, Part.CLEAN_CACHE);
+    return !(ofDriver() > 0) && resident() - counted > MOST * account.bytes(Part.UNCOUNTED);
+  }
+
   /** Whether the report has some lines of counters, but has lost others. */
   private boolean lacksCounters() {
     return hasOwnFigures()
@@ -322,7 +388,7 @@ final class ShortageRules {
   }
 
   private Finding ofHolder(Part part) {
-    Finding finding = account.finding(part, machine);
+    Finding finding = account.finding(part, machine, hasZram);
     DoubleFunction<String> size = bytes -> Wording.size(Math.min(bytes, account.bytes(part)));
     double most = MOST * account.bytes(part);
     if (part == Part.SLAB && shortage.get(Size.RECLAIMABLE_SLAB) > most) {
@@ -378,6 +444,7 @@ final class ShortageRules {
     double bytes = machine.get(SHMEM) + machine.get(SWAP_USED) - ofProcesses;
     boolean listed =
         ofProcesses > 0
+            && !shortage.cutRows()
             && resident() >= Figures.USED_UP * machine.get(ANONYMOUS)
             && unlisted() < bytes;
     return listed && bytes >= MOST * (machine.get(TOTAL) + machine.get(SWAP_USED))
@@ -395,8 +462,11 @@ final class ShortageRules {
 
   private Finding ofProcesses() {
     if (!hasOwnFigures()) {
-      return account.isFilledByProcesses() || resident() >= MOST * machine.get(TOTAL)
-          ? filledBy("Processes")
+      if (shortage.get(Size.LARGEST_OWN) >= MOST * machine.get(TOTAL)) {
+        return filledBy("One process");
+      }
+      return resident() - fileRss() >= MOST * machine.get(TOTAL)
+          ? filledBy("Processes probably").ask(DecidingCommand.OF_KILL)
           : unexplained();
     } else if (!account.isFilledByProcesses() && !isFilledByOneProcess()) {
       return unexplained();
@@ -425,12 +495,12 @@ final class ShortageRules {
 
   /**
    * Without the counters, a sum of processes proves nothing, because they may share their pages.
+   * The column rss proves nothing either, because it includes the memory of drivers.
    */
   private boolean isFilledByOneProcess() {
     return !machine.has(ANONYMOUS)
         && !machine.hasFreeSwap()
-        && report.occupants().stream()
-            .anyMatch(one -> (double) one.residentBytes() >= Account.DECISIVE * machine.get(TOTAL));
+        && shortage.get(Size.LARGEST_OWN) >= Account.DECISIVE * machine.get(TOTAL);
   }
 
   private Finding filledBy(String subject) {

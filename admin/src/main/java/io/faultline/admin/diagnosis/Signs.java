@@ -3,6 +3,7 @@ package io.faultline.admin.diagnosis;
 import io.faultline.config.Occupant;
 import io.faultline.config.Reading;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 
 /** Collects what a diagnosis is made from. Readers of logs, tables and /proc add to it. */
@@ -11,6 +12,7 @@ public final class Signs {
   private final List<KillReport> kills = new ArrayList<>();
   private final List<LoggedKill> failures = new ArrayList<>();
   private final List<Occupant> occupants = new ArrayList<>();
+  private final List<Waiting> waiting = new ArrayList<>();
   private final LogTimes times = new LogTimes();
 
   public void add(Reading reading) {
@@ -27,6 +29,18 @@ public final class Signs {
     log.forEach(one -> (one.kill().by() == KillReport.By.NOBODY ? failures : killed).add(one));
     killed.forEach(one -> kills.add(one.kill()));
     times.add(killed, end);
+  }
+
+  public void add(Waiting status) {
+    waiting.add(status);
+    add(status.machine());
+  }
+
+  /** Says why earlyoom did not act when memory was lowest. */
+  void explainWaiting(Finding finding) {
+    waiting.stream()
+        .min(Comparator.comparingDouble(Waiting::available))
+        .ifPresent(worst -> worst.explain(finding));
   }
 
   public void add(Occupant occupant) {

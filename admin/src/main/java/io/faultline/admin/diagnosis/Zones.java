@@ -6,6 +6,7 @@ import static io.faultline.config.Gauge.DIRTY;
 import static io.faultline.config.Gauge.FREE;
 import static io.faultline.config.Gauge.HUGETLB;
 import static io.faultline.config.Gauge.KERNEL;
+import static io.faultline.config.Gauge.LOCKED_ANONYMOUS;
 import static io.faultline.config.Gauge.PAGE_TABLES;
 import static io.faultline.config.Gauge.SHMEM;
 import static io.faultline.config.Gauge.TOTAL;
@@ -260,7 +261,7 @@ final class Zones {
     double cache = total("active_file", "inactive_file");
     double lists = total("active_anon", "inactive_anon");
     // zones no longer count tmpfs, so this is only the part that cannot be elsewhere
-    double shmem = Math.max(0, lists - machine.get(ANONYMOUS));
+    double shmem = Math.max(0, lists - machine.get(ANONYMOUS) + machine.orZero(LOCKED_ANONYMOUS));
     double pending = total("writepending");
     values.put(TOTAL, size());
     values.put(FREE, sum(Zone::free));

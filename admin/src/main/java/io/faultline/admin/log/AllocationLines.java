@@ -4,6 +4,7 @@ import io.faultline.admin.diagnosis.KillReport;
 import io.faultline.admin.diagnosis.Shortage;
 import io.faultline.admin.diagnosis.Shortage.Size;
 import io.faultline.admin.diagnosis.Zone;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -80,11 +81,22 @@ final class AllocationLines {
     return !failedTask.isEmpty();
   }
 
-  Shortage shortage(MachineDump machine, CgroupDump cgroup, TaskDump tasks, long pageBytes) {
+  Shortage shortage(
+      MachineDump machine,
+      CgroupDump cgroup,
+      TaskDump tasks,
+      long pageBytes,
+      List<Resident> processes,
+      CrossCheck check) {
     Map<String, Double> tables = tasks.pageTables(pageBytes);
     Map<Size, Double> sizes = machine.sizes(pageBytes);
     sizes.put(Size.KERNEL_LIMIT, cgroup.kernelLimit());
     sizes.put(Size.LISTED_PAGE_TABLES, tables.values().stream().reduce(0.0, Double::sum));
+    processes.stream()
+        .mapToDouble(Resident::own)
+        .filter(bytes -> bytes >= 0)
+        .max()
+        .ifPresent(bytes -> sizes.put(Size.LARGEST_OWN, bytes));
     sizes.values().removeIf(bytes -> bytes.isNaN());
     return new Shortage(
         flags,
@@ -95,7 +107,13 @@ final class AllocationLines {
             .max(Map.Entry.comparingByValue())
             .map(most -> new Shortage.Owner(most.getKey(), most.getValue())),
         ballooning,
-        foreignDrivers);
+        foreignDrivers,
+        processes.stream()
+            .filter(one -> one.file() > 0)
+            .max(Comparator.comparingDouble(Resident::file))
+            .map(one -> new Shortage.Owner(one.name(), one.file())),
+        tasks.isCut(),
+        check.found());
   }
 
   private boolean isAllowed(Zone zone) {
@@ -114,12 +132,15 @@ final class AllocationLines {
   }
 
   KillReport failure(KillReport.Time time, MachineDump machine, long pageBytes) {
-    Shortage shortage = shortage(machine, new CgroupDump(), new TaskDump(), pageBytes);
+    CrossCheck check = new CrossCheck();
+    machine.check(check, pageBytes, List.of());
+    Shortage shortage =
+        shortage(machine, new CgroupDump(), new TaskDump(), pageBytes, List.of(), check);
     return new KillReport(
         KillReport.By.NOBODY,
         "",
         0,
-        List.of(machine.reading(pageBytes)),
+        List.of(machine.reading(pageBytes, 0)),
         List.of(),
         new KillReport.Details(time, failedTask, failedOrder, 0, false, "", shortage));
   }

@@ -1,5 +1,7 @@
 package io.faultline.admin.log;
 
+import static io.faultline.config.Gauge.ANONYMOUS;
+import static io.faultline.config.Gauge.CACHE;
 import static io.faultline.config.Gauge.KERNEL;
 import static io.faultline.config.Gauge.LIMIT;
 import static io.faultline.config.Gauge.SHMEM;
@@ -9,6 +11,7 @@ import static io.faultline.config.Gauge.USED;
 import static io.faultline.config.Gauge.ZSWAP;
 
 import io.faultline.admin.diagnosis.MemoryFields;
+import io.faultline.admin.diagnosis.NamedNumbers;
 import io.faultline.config.Gauge;
 import io.faultline.config.Reading;
 import java.util.List;
@@ -18,6 +21,7 @@ import java.util.function.BiConsumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.DoubleStream;
+import java.util.stream.Stream;
 
 /** A cgroup's part of an OOM report, as mm/memcontrol.c prints it for either version. */
 final class CgroupDump {
@@ -89,7 +93,18 @@ final class CgroupDump {
     return get(limits, "kmem");
   }
 
-  Reading reading() {
+  void check(CrossCheck check, List<Resident> processes) {
+    NamedNumbers bytes = new NamedNumbers();
+    fields.forEach((field, size) -> bytes.put(field, (double) size));
+    bytes.put("usage", get(usage, "memory"));
+    bytes.put("limit", get(limits, "memory"));
+    bytes.put("both", get(usage, "memory+swap"));
+    bytes.put("limit of both", get(limits, "memory+swap"));
+    check.ofCgroup(bytes, processes);
+  }
+
+  /** Takes the most anonymous memory that one process has. */
+  Reading reading(double largestProcess) {
     String path = name.isEmpty() ? "(unnamed cgroup)" : name;
     Map<Gauge, Double> values = new TreeMap<>(MemoryFields.ofMemoryStat(path, fields).values());
     BiConsumer<Gauge, Double> put =
@@ -118,6 +133,15 @@ final class CgroupDump {
             - get(fields, "active_file")
             - get(fields, "inactive_file")
             - get(fields, "unevictable"));
+    // the statistics may lag, or lack the line of a descendant
+    double room =
+        get(usage, "memory")
+            - Stream.of(CACHE, SHMEM, KERNEL)
+                .mapToDouble(gauge -> values.getOrDefault(gauge, 0.0))
+                .sum();
+    if (largestProcess <= room) {
+      values.computeIfPresent(ANONYMOUS, (gauge, bytes) -> Math.max(bytes, largestProcess));
+    }
     return new Reading(path, values);
   }
 

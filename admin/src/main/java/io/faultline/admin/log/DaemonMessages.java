@@ -10,13 +10,16 @@ import static io.faultline.config.Gauge.USED;
 import io.faultline.admin.diagnosis.KillReport;
 import io.faultline.admin.diagnosis.KillReport.By;
 import io.faultline.admin.diagnosis.MemoryFields;
+import io.faultline.admin.diagnosis.Waiting;
 import io.faultline.admin.diagnosis.Wording;
+import io.faultline.config.Gauge;
 import io.faultline.config.Occupant;
 import io.faultline.config.Reading;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.stream.IntStream;
@@ -33,6 +36,9 @@ final class DaemonMessages {
       "(?<![\\w:.@\\\\-])(?!user@)([\\w:.@\\\\-]{1,255}\\.(?:service|scope)): ";
   private static final String RESIDENT = ".{0,80}?VmRSS:? (?<mib>\\d{1,9}) MiB";
   private static final int MIB = 1 << 20;
+
+  /** A status that is older does not describe a kill. earlyoom waits 10 s for a victim to exit. */
+  private static final int STATUS_SECONDS = 60;
 
   private static final List<LineRule<DaemonMessages>> RULES =
       List.of(
@@ -113,6 +119,12 @@ final class DaemonMessages {
               "mem avail: +# of +# MiB .{0,30}swap free: +# of +# MiB",
               DaemonMessages::earlyoomFigures),
           new LineRule<>(
+              "SIGTERM +when mem(?: avail)? <= *(\\d{1,3}(?:\\.\\d{1,2})?) ?% and swap(?: free)? <= *(\\d{1,3}(?:\\.\\d{1,2})?) ?%",
+              (log, line) -> {
+                log.memoryLimit = Double.parseDouble(line.group(1)) / 100;
+                log.swapLimit = Double.parseDouble(line.group(2)) / 100;
+              }),
+          new LineRule<>(
               "(?i)low memory! at or below SIG\\w+ limits.{1,3}mem:? +([\\d.]{1,6}) ?%, swap:? +([\\d.]{1,6}) ?%",
               (log, line) ->
                   log.earlyoomLimits =
@@ -133,14 +145,14 @@ final class DaemonMessages {
                       By.EARLYOOM,
                       "a process",
                       "It asked the kernel to choose the victim.",
-                      log.earlyoomFigures)),
-          new LineRule<>("dryrun, not actually sending", (log, line) -> log.withdrawSignal.run()),
+                      log.figuresOfKill())),
+          new LineRule<>("dryrun, not actually sending", (log, line) -> log.dryRun()),
           new LineRule<>(
               "[Ee]viction manager: (?:attempting|must evict pod\\(s\\)) to reclaim\\W++(?:resourceName\\W++)?(\\w+)",
               (log, line) -> log.evictsForMemory = line.group(1).equals("memory")),
           new LineRule<>(
               "[Ee]viction manager: (?:able to reduce|unable to evict any)",
-              (log, line) -> log.evictsForMemory = false),
+              (log, line) -> log.endEviction()),
           new LineRule<>(
               "[Ee]viction manager: pod (?:is evicted successfully\" pod=\"([^\"]++)\"|([^\\s(]++)\\S*+ (?:is )?evicted successfully)",
               DaemonMessages::evicted));
@@ -159,6 +171,7 @@ final class DaemonMessages {
           "'oom-kill'",
           "mem total",
           "mem avail",
+          "when mem",
           "emory!",
           "VmRSS",
           "oom killer",
@@ -168,13 +181,25 @@ final class DaemonMessages {
   private final Consumer<KillReport> kills;
   private final Runnable withdrawSignal;
   private final Consumer<String> refuse;
+  private final Consumer<String> notes;
   private LogLine current = LogLine.NONE;
-  private Reading earlyoomFigures = Reading.of(Reading.MACHINE);
+
+  /** earlyoom's last status, and its worst one since its last kill. */
+  private Optional<Waiting> status = Optional.empty();
+
+  private Optional<Waiting> waiting = Optional.empty();
+  private double memoryLimit = Double.NaN;
+  private double swapLimit = Double.NaN;
   private double earlyoomTotal;
   private String earlyoomLimits = "";
   private boolean evictsForMemory;
 
-  DaemonMessages(Consumer<KillReport> kills, Runnable withdrawSignal, Consumer<String> refuse) {
+  DaemonMessages(
+      Consumer<KillReport> kills,
+      Runnable withdrawSignal,
+      Consumer<String> refuse,
+      Consumer<String> notes) {
+    this.notes = notes;
     this.refuse = refuse;
     this.kills = kills;
     this.withdrawSignal = withdrawSignal;
@@ -278,7 +303,7 @@ final class DaemonMessages {
 
   private void earlyoomFigures(Matcher line) {
     double swap = LineRule.bytes(line, 4, MIB);
-    earlyoomFigures =
+    Reading printed =
         new Reading(
             Reading.MACHINE,
             Map.of(
@@ -290,7 +315,42 @@ final class DaemonMessages {
                 swap,
                 SWAP_USED,
                 Math.max(0, swap - LineRule.bytes(line, 3, MIB))));
-    earlyoomFigures = MemoryFields.ofEarlyoom(earlyoomFigures, earlyoomTotal);
+    double available = LineRule.bytes(line, 1, 1) / LineRule.bytes(line, 2, 1);
+    status =
+        Optional.of(
+            new Waiting(
+                MemoryFields.ofEarlyoom(printed, earlyoomTotal),
+                current.time(),
+                available,
+                memoryLimit,
+                swapLimit));
+    if (available <= waiting.map(Waiting::available).orElse(1.0)) {
+      waiting = status;
+    }
+  }
+
+  /** earlyoom logs its status before each kill. An older one gives only the sizes. */
+  private Reading figuresOfKill() {
+    waiting = Optional.empty();
+    Reading last = status.map(Waiting::machine).orElse(Reading.of(Reading.MACHINE));
+    if (status
+        .filter(one -> Math.abs(one.time().until(current.time())) > STATUS_SECONDS)
+        .isEmpty()) {
+      return last;
+    }
+    Map<Gauge, Double> sizes = new TreeMap<>(last.values());
+    sizes.keySet().retainAll(List.of(TOTAL, SWAP_TOTAL));
+    return new Reading(Reading.MACHINE, sizes);
+  }
+
+  private void dryRun() {
+    withdrawSignal.run();
+    waiting = status;
+    notes.accept("earlyoom would have killed, but it runs with --dryrun");
+  }
+
+  Optional<Waiting> waiting() {
+    return waiting;
   }
 
   private void earlyoom(Matcher line) {
@@ -305,7 +365,7 @@ final class DaemonMessages {
             By.EARLYOOM,
             victim.name(),
             victim.pid(),
-            List.of(earlyoomFigures),
+            List.of(figuresOfKill()),
             List.of(victim),
             KillReport.Details.of(current.time(), earlyoomLimits)));
   }
@@ -323,6 +383,14 @@ final class DaemonMessages {
     kills.accept(
         new KillReport(
             By.LMKD, name, pid, List.of(), victim, KillReport.Details.of(current.time(), reason)));
+  }
+
+  /** Notes an attempt of the kubelet that has led to no eviction. */
+  void endEviction() {
+    if (evictsForMemory) {
+      notes.accept("the kubelet tried to reclaim memory without evicting a pod");
+    }
+    evictsForMemory = false;
   }
 
   private void evicted(Matcher line) {

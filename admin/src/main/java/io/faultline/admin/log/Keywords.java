@@ -27,6 +27,7 @@ final class Keywords {
           "n failure",
           "puff",
           "total_vm",
+          "pagecache",
           " RAM");
 
   /**

@@ -2,6 +2,7 @@ package io.faultline.admin.log;
 
 import io.faultline.admin.diagnosis.KillReport;
 import io.faultline.admin.diagnosis.LoggedKill;
+import io.faultline.admin.diagnosis.Waiting;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collections;
@@ -47,13 +48,17 @@ public final class KillLog {
     }
   }
 
+  /** A status of earlyoom, and the number of its line. */
+  public record Status(Waiting waiting, int line) {}
+
   private final List<Entry> entries = new ArrayList<>();
   private final Set<String> notes = new LinkedHashSet<>();
   private final DaemonMessages daemons =
       new DaemonMessages(
           kill -> entries.add(new Entry(new LoggedKill(kill, 0, false), this.lines, "")),
           this::withdrawSignal,
-          this::refuse);
+          this::refuse,
+          notes::add);
   private final Predicate<String> isCommand;
   private final Consumer<IntPredicate> examined;
   private Passage passage = new Passage();
@@ -69,6 +74,7 @@ public final class KillLog {
 
   private final Balloon balloon = new Balloon();
   private int lines;
+  private int waitingLine;
 
   /** Counts the messages in the order of their reading, which may be that of the lines reversed. */
   private int position;
@@ -79,6 +85,7 @@ public final class KillLog {
   /** Whether the kernel is killing the other processes of a cgroup with memory.oom.group. */
   private boolean killsGroup;
 
+  private Margin margin = Margin.NONE;
   private String lastMessage = "";
   private Optional<String> refusal = Optional.empty();
   private KillReport.Time end = KillReport.Time.UNKNOWN;
@@ -118,6 +125,7 @@ public final class KillLog {
     BitSet ofLog = passage.omitted();
     passage = new Passage();
     Prefixes prefixes = new Prefixes(messages);
+    margin = Margin.of(messages);
     int before = entries.size();
     boolean wasReversed = reversed;
     reversed = LineOrder.restore(messages, prefixes, wasReversed);
@@ -158,11 +166,18 @@ public final class KillLog {
     boolean stamped =
         !(matters || lines > SHORT_LOG_LINES ? line : source.parsed()).stamp().isEmpty();
     lastStamped = line.stamp().isEmpty() ? lastStamped : source;
-    return (matters && line.mayBeOfKernel() && readKernel(line))
-        || (source.hasKeyword && daemons.read(line))
+    return (matters && line.mayBeOfKernel() && readKernel(margin.marked(source, line)))
+        || (source.hasKeyword && readDaemon(line))
         || stamped
         || (isLog && !line.program().isEmpty())
         || OTHER_LINE.matcher(text.strip()).lookingAt();
+  }
+
+  private boolean readDaemon(LogLine line) {
+    Optional<Waiting> before = daemons.waiting();
+    boolean taken = daemons.read(line);
+    waitingLine = daemons.waiting().equals(before) ? waitingLine : lines;
+    return taken;
   }
 
   /** Whether it is the line that journalctl puts between two boots. */
@@ -309,7 +324,13 @@ public final class KillLog {
   public List<Entry> finish() {
     flush();
     endReport();
+    daemons.endEviction();
     return Stream.concat(failure.stream(), entries.stream()).toList();
+  }
+
+  /** The worst status of earlyoom that no kill of its own has followed. */
+  public Optional<Status> waiting() {
+    return daemons.waiting().map(waiting -> new Status(waiting, waitingLine));
   }
 
   /** The time of the last line that has one. */

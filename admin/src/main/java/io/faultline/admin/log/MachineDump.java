@@ -27,6 +27,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.regex.Matcher;
@@ -97,10 +98,31 @@ final class MachineDump {
 
   /** From the smallest block of the buddy lists, or from a figure that has both units. */
   DoubleStream pageSizes() {
-    return DoubleStream.of(
-        zones.smallestBlock(),
-        zones.sum("present") / pages("RAM"),
-        zones.sum("shmem") / pages("shmem"));
+    return DoubleStream.concat(
+        DoubleStream.of(zones.smallestBlock(), zones.sum("present") / pages("RAM")),
+        REPEATED.stream().mapToDouble(name -> zones.sum(name) / pages(name)));
+  }
+
+  /** It is 0 without a buddy list. */
+  double smallestBlock() {
+    return zones.smallestBlock();
+  }
+
+  void check(CrossCheck check, long pageBytes, List<Resident> processes) {
+    NamedNumbers bytes = counters(pageBytes);
+    reading(pageBytes, 0).get(SWAP_USED).ifPresent(used -> bytes.put("used swap", used));
+    largestSlab.ifPresent(cache -> bytes.put("largest slab", cache.bytes()));
+    check.ofMachine(bytes, zones, processes);
+  }
+
+  /** All pages of files, including tmpfs; NaN if that is not known. */
+  double pageCache(long pageBytes) {
+    NamedNumbers bytes = counters(pageBytes);
+    return DoubleStream.concat(
+            bytes.sum("pagecache").stream(),
+            bytes.sum("active_file", "inactive_file", "shmem", "unevictable").stream())
+        .max()
+        .orElse(Double.NaN);
   }
 
   private double pages(String name) {
@@ -130,19 +152,53 @@ final class MachineDump {
     sizes.put(Size.RECLAIMABLE_SLAB, pages("slab_reclaimable"));
     sizes.put(Size.UNRECLAIMABLE_SLAB, pages("slab_unreclaimable"));
     sizes.replaceAll((size, count) -> count * (double) pageBytes);
+    sizes.put(Size.PAGE_CACHE, pageCache(pageBytes));
     sizes.put(Size.UNUSED_HUGE_PAGES, zones.unusedHugeBytes());
     return sizes;
   }
 
-  Reading reading(long pageBytes) {
+  /**
+   * Divides the LRU lists. The two anonymous lists also hold shared memory, unless it is locked.
+   * The unevictable list holds locked pages of all kinds.
+   *
+   * @param largestProcess the most anonymous memory that one process has
+   */
+  private static void deriveAnonymous(NamedNumbers bytes, double largestProcess) {
+    OptionalDouble lists = bytes.sum("active_anon", "inactive_anon", "isolated_anon?");
+    if (lists.isEmpty() || !bytes.has("shmem")) {
+      return;
+    }
+    double shmem = bytes.sum("shmem").orElseThrow();
+    double locked = bytes.sum("unevictable").orElse(0);
+    double mostShmem = MemoryFields.mostLockedShmem(bytes, "unevictable", "mlocked", "mapped");
+    // the page cache counts locked files, which no list of files has
+    double notOfFiles =
+        bytes
+            .sum(
+                "pagecache",
+                "-shmem",
+                "-active_file",
+                "-inactive_file",
+                "-isolated_file?",
+                "-swap cache?")
+            .stream()
+            .map(files -> Math.max(0, locked - files))
+            .findAny()
+            .orElse(Math.min(locked, Math.min(shmem, mostShmem)));
+    double anonymous = lists.orElseThrow() + notOfFiles - shmem;
+    bytes.set(ANONYMOUS, Math.max(0, Math.max(anonymous, largestProcess)));
+    MemoryFields.deriveLocked(bytes, lists, mostShmem);
+  }
+
+  Reading reading(long pageBytes, double largestProcess) {
     NamedNumbers bytes = counters(pageBytes);
     bytes.derive(TOTAL, "total");
     bytes.derive(FREE, "free", "free_pcp?");
     bytes.derive(CACHE, "active_file", "inactive_file", "isolated_file?");
     bytes.derive(SHMEM, "shmem");
-    bytes.derive(ANONYMOUS, "active_anon", "inactive_anon", "isolated_anon?", "-shmem");
     MemoryFields.deriveWrites(bytes, 1, "dirty", "writeback");
     bytes.derive(UNEVICTABLE, "unevictable");
+    deriveAnonymous(bytes, largestProcess);
     bytes.derive(PAGE_TABLES, "pagetables", "sec_pagetables?");
     // slab that is still there at a kill could not be reclaimed
     bytes.derive(
@@ -209,7 +265,8 @@ final class MachineDump {
     if (isAbout(inZones, total)) {
       REPEATED.forEach(name -> add.accept(name, zones.sum(name)));
     }
-    List.of("kernel_stack", "zspages").forEach(name -> add.accept(name, zones.sum(name)));
+    List.of("kernel_stack", "zspages", "mlocked")
+        .forEach(name -> add.accept(name, zones.sum(name)));
     if (bytes.has("slab")) {
       // Before 2.6.32, tmpfs has no counter. Before 2.6.28, all pages are on the same two lists.
       add.accept("active_anon", bytes.sum("mapped-anon").orElse(Double.NaN));

@@ -16,10 +16,14 @@ import java.util.stream.DoubleStream;
 /** Collects the lines of one report of mm/oom_kill.c. Any of them may be missing. */
 final class OomReport {
   private static final long USUAL_PAGE_BYTES = 4096;
+
+  /** A ratio that is further from a page size comes from a damaged or a changing figure. */
+  private static final double PAGE_ERROR = 0.03;
+
   private static final String PANIC =
       "The kernel panicked, because vm.panic_on_oom is set or no process could be killed.";
   private static final Pattern FIELD =
-      Pattern.compile("\\b(total-vm|anon-rss|shmem-rss):(\\d{1,15})kB");
+      Pattern.compile("\\b(total-vm|anon-rss|file-rss|shmem-rss):(\\d{1,15})kB");
   private static final Pattern ADJUSTMENT = Pattern.compile("oom_score_adj:(-?\\d{1,4})");
   private static final Pattern LIMITING_CGROUP = Pattern.compile(",oom_memcg=(/[^,]*+),");
   private static final Pattern TASK = Pattern.compile("(?d),task=(.{1,64}),pid=(\\d{1,9}),");
@@ -176,13 +180,52 @@ final class OomReport {
   }
 
   private OptionalLong pageBytes() {
-    double ofVictim =
-        victimBytes.getOrDefault("total-vm", 0L) / (double) tasks.cell(pid, "total_vm");
-    return DoubleStream.concat(DoubleStream.of(ofVictim), machine.pageSizes())
+    return pageBytes(
+        DoubleStream.concat(
+            DoubleStream.of(perPage("total-vm", "total_vm")),
+            DoubleStream.concat(
+                machine.pageSizes(), DoubleStream.of(perPage("anon-rss", "rss_anon")))));
+  }
+
+  /** The ratio of a size in the kill line to the same size in the victim's row. */
+  private double perPage(String field, String column) {
+    return victimBytes.getOrDefault(field, 0L) / (double) tasks.cell(pid, column);
+  }
+
+  /** The first ratio that is close to a possible page size. */
+  private static OptionalLong pageBytes(DoubleStream ratios) {
+    return ratios
+        .filter(
+            bytes -> Math.abs(bytes / 1024 / (double) Math.round(bytes / 1024) - 1) < PAGE_ERROR)
         .mapToLong(bytes -> Math.round(bytes / 1024))
         .filter(kib -> kib >= 4 && kib <= 256 && Long.bitCount(kib) == 1)
         .map(kib -> 1024 * kib)
         .findFirst();
+  }
+
+  private Resident process(long id, long pageBytes) {
+    String name = tasks.name(id).isEmpty() && id == pid ? victim : tasks.name(id);
+    return Resident.of(
+        name.isEmpty() ? "PID " + id : name,
+        id,
+        tasks,
+        id == pid ? victimBytes : Map.of(),
+        pageBytes);
+  }
+
+  private CrossCheck checked(List<Resident> processes, long pageBytes) {
+    CrossCheck check = new CrossCheck();
+    double ofVictim = perPage("total-vm", "total_vm");
+    if (ofVictim == (double) pageBytes && machine.smallestBlock() > 0) {
+      check.ofPageSize(ofVictim, machine.smallestBlock());
+    }
+    if (cgroup.isEmpty()) {
+      machine.check(check, pageBytes, processes);
+    } else {
+      cgroup.check(check, processes);
+    }
+    check.ofVictim(process(pid, pageBytes), victimBytes);
+    return check;
   }
 
   KillReport failure(KillReport.Time time) {
@@ -191,20 +234,30 @@ final class OomReport {
 
   KillReport kill(KillReport.Time time) {
     long pageBytes = pageBytes().orElse(USUAL_PAGE_BYTES);
-    List<Occupant> occupants = new ArrayList<>(tasks.occupants(pageBytes, pid, victim));
-    Long anonymous = victimBytes.get("anon-rss");
-    if (anonymous != null && occupants.stream().noneMatch(one -> one.pid() == pid)) {
-      occupants.add(
-          new Occupant(victim, pid, anonymous + victimBytes.getOrDefault("shmem-rss", 0L), 0));
+    List<Resident> processes = new ArrayList<>();
+    tasks.pids().forEach(id -> processes.add(process(id, pageBytes)));
+    if (victimBytes.containsKey("anon-rss") && !tasks.pids().contains(pid)) {
+      processes.add(process(pid, pageBytes));
     }
+    double pageCache = machine.pageCache(pageBytes);
+    List<Occupant> occupants =
+        processes.stream()
+            .map(one -> one.occupant(tasks.has(one.pid(), "rss_file"), pageCache))
+            .toList();
+    double largest =
+        processes.stream()
+            .mapToDouble(Resident::anonymous)
+            .filter(bytes -> bytes > 0)
+            .max()
+            .orElse(0);
     List<Reading> readings = new ArrayList<>();
     KillReport.By killer = by;
     if (!machine.isEmpty()) {
-      readings.add(machine.reading(pageBytes));
+      readings.add(machine.reading(pageBytes, largest));
       killer = by == KillReport.By.KERNEL ? KillReport.By.KERNEL_FOR_MACHINE : by;
     }
     if (!cgroup.isEmpty()) {
-      readings.add(cgroup.reading());
+      readings.add(cgroup.reading(largest));
       killer = KillReport.By.KERNEL_FOR_CGROUP;
     }
     return new KillReport(
@@ -220,6 +273,7 @@ final class OomReport {
             adjustment,
             restricted,
             panicked ? PANIC : "",
-            allocation.shortage(machine, cgroup, tasks, pageBytes)));
+            allocation.shortage(
+                machine, cgroup, tasks, pageBytes, processes, checked(processes, pageBytes))));
   }
 }

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.ToDoubleFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -131,6 +132,19 @@ final class ZoneDump {
                 .flatMap(node -> node.values().stream())
                 .map(lines -> lines.fields),
             field);
+  }
+
+  /** The sum of some fields over the lines of nodes or of zones, as far as they have them. */
+  double printed(String... names) {
+    ToDoubleFunction<Map<String, Double>> sum =
+        fields -> Stream.of(names).mapToDouble(name -> fields.getOrDefault(name, 0.0)).sum();
+    return Math.max(
+        nodes.values().stream().mapToDouble(sum).sum(),
+        zones.values().stream()
+            .flatMap(node -> node.values().stream())
+            .map(lines -> lines.fields)
+            .mapToDouble(sum)
+            .sum());
   }
 
   private static double sum(Stream<Map<String, Double>> lines, String field) {

@@ -20,6 +20,7 @@ record PastedLog(
     Path file,
     int lines,
     List<KillLog.Entry> kills,
+    Optional<KillLog.Status> waiting,
     KillReport.Time end,
     List<String> notes,
     Optional<String> refusal) {
@@ -30,6 +31,7 @@ record PastedLog(
           file + " " + refusal.get() + "; paste the report unchanged, or leave it out");
     }
     facts.signs.addLog(kills.stream().map(KillLog.Entry::logged).toList(), end);
+    waiting.map(KillLog.Status::waiting).ifPresent(facts.signs::add);
     notes.forEach(note -> facts.note(file + ": " + note));
     last(entry -> !entry.release().isEmpty())
         .ifPresent(
@@ -50,6 +52,16 @@ record PastedLog(
                     (long) size(entry, gauge).orElseThrow(),
                     line(entry),
                     rank(entry)));
+    if (kills.isEmpty()) {
+      waiting.ifPresent(
+          status ->
+              facts.add(
+                  MemoryReport.MEMORY,
+                  key,
+                  (long) status.waiting().machine().get(gauge).orElseThrow(),
+                  new PastedLine(file, status.line(), "", ""),
+                  PastedFacts.Rank.INFERRED));
+    }
   }
 
   private Optional<KillLog.Entry> last(Predicate<KillLog.Entry> wanted) {

@@ -188,6 +188,7 @@ record PastedText(List<List<PastedLine>> outputs, PastedLog log, boolean whole) 
             file,
             lines.logLines(),
             lines.log.finish(),
+            lines.log.waiting(),
             lines.log.end(),
             lines.log.notes(),
             lines.log.refusal()),

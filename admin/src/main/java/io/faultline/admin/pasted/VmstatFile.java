@@ -76,6 +76,12 @@ final class VmstatFile {
     pages.derive(Gauge.CACHE, page, "nr_active_file", "nr_inactive_file");
     MemoryFields.deriveWrites(pages, page, "nr_dirty", "nr_writeback");
     pages.derive(Gauge.UNEVICTABLE, page, "nr_unevictable");
+    MemoryFields.deriveLocked(
+        pages,
+        pages.sum("nr_active_anon", "nr_inactive_anon").stream()
+            .map(count -> page * count)
+            .findAny(),
+        page * MemoryFields.mostLockedShmem(pages, "nr_unevictable", "nr_mlock", "nr_mapped"));
     pages.derive(Gauge.KERNEL, page, "nr_slab_unreclaimable", "nr_page_table_pages?");
     return pages.reading();
   }

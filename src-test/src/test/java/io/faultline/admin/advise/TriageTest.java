@@ -215,6 +215,44 @@ class TriageTest {
   }
 
   @Test
+  void theRecommendationHasTheRealNameAndSaysWhatItAssumes() throws Exception {
+    String slice = "kubepods-burstable-pod11111111_2222_3333_4444_555555555555.slice";
+
+    Advice advice = ofCgroupKill("/kubepods.slice/" + slice, 4096, 0);
+
+    assertThat(advice.headline()).contains("memory.max of " + slice + " at");
+    assertThat(advice.screen(false).text()).contains("follows from that assumed growth", "-Xmx");
+  }
+
+  @Test
+  void aLaterReadingDoesNotSizeTheNeedAndOnlyAPipeGetsTheScript() throws Exception {
+    Advice advice = advice("../consistency", "kill-lines.log free-after-restart.txt", FAST, 2048);
+
+    assertThat(advice.headline()).contains("swap on drives at");
+    assertThat(advice.text())
+        .contains(
+            "in use: 14.4 GiB of memory.", "at the kill is unknown", "assume that swap was full");
+    assertThat(advice.screen(false).text())
+        .contains("--all", "--out DIR")
+        .doesNotContain("add_swap_file");
+    assertThat(advice.document().text()).contains("add_swap_file");
+    assertThat(Json.text(advice)).contains("add_swap_file");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "driver-memory-tail.log, More swap cannot help",
+    "one-digit-lost.log, change nothing until the cause is known"
+  })
+  void noSwapIsAddedForADriverOrForFiguresThatContradictEachOther(String file, String answer)
+      throws Exception {
+    Advice advice = advice("../consistency", file, FAST, null);
+
+    assertThat(advice.headline()).contains(answer);
+    assertThat(advice.scripts()).isEmpty();
+  }
+
+  @Test
   void memoryThatNoProcessOwnsGetsNoSwapFile() throws Exception {
     Advice advice = advice("reports", "anonymous-without-owner.log", FAST, null);
 

@@ -74,25 +74,25 @@ class AccountTest {
           EXHAUSTED | Processes filled | order=0>order=2
           EXHAUSTED | no swap | Free swap  = 0kB;Total swap = 0kB;>
           EXHAUSTED | table of tasks is cut | 239000     495>900 5
-          UNDECIDED | unless the swap is zram | anon:240000>anon:40000~Total swap = 0>Total swap = 900000~Mem-Info>Hardware name: VMware;Mem-Info
+          UNDECIDED | unless the swap is zram | anon:240000>anon:40000~Total swap = 0>Total swap = 900000~Mem-Info>Hardware name: VMware;Mem-Info~239000>39000
           HELD_BY_KERNEL | reservation at boot holds 2.95 GiB | 262144>1030144~6144 p>774144 p
           UNDECIDED | does not show what filled | anon:240000>anon:40000~shmem:0>shmem:201000~ unevictable:0 dirty:0 writeback:0;>
           UNDECIDED | full or fragmented | order=0>order=2~free:3000>free:9000~free:12000>free:36000~ 0*16kB = 12000kB>
           UNDECIDED | suspect a leak | 239000>900
           UNDECIDED | add up to more | unreclaimable:900>unreclaimable:200000
-          UNDECIDED | were free | anon:240000>anon:140000~free:3000>free:103000~free:12000>free:412000
-          UNDECIDED | no single part | anon:240000>anon:110000~shmem:0>shmem:55000~unevictable:0>unevictable:55000~inactive_file:10>inactive_file:40000
+          UNDECIDED | were free | anon:240000>anon:140000~free:3000>free:103000~free:12000>free:412000~239000>50000
+          UNDECIDED | no single part | anon:240000>anon:110000~shmem:0>shmem:55000~unevictable:0>unevictable:55000~inactive_file:10>inactive_file:40000~239000>50000~20 total>150020 total
           OTHER_KILL | 4 contiguous | order=0>order=2~free:3000>free:9000~free:12000>free:36000
           OTHER_KILL | highatomic | order=0>order=2~free:3000>free:9000~free:12000>free:36000~0*16kB>400*16kB (H)
-          OTHER_KILL | Lower vm.min_free_kbytes | anon:240000>anon:140000~free:3000>free:103000~free:12000>free:412000~12100kB low:15000kB high:18000>420000kB low:500000kB high:600000
+          OTHER_KILL | Lower vm.min_free_kbytes | anon:240000>anon:140000~free:3000>free:103000~free:12000>free:412000~12100kB low:15000kB high:18000>420000kB low:500000kB high:600000~239000>50000
           OTHER_KILL | did not reclaim | anon:240000>anon:100000~inactive_file:10>inactive_file:140000
           OTHER_KILL | min_ttl_ms tells | cron invoked>kswapd0 invoked~anon:240000>anon:200000~inactive_file:10>inactive_file:40000
           OTHER_KILL | NUMA nodes | 262144>518144~free:3000>free:250000
           OTHER_KILL | only Movable | Normal>Movable~free:12000>free:1000000~262144>518144~free:3000>free:250000~Out of>oom-kill:constraint=CONSTRAINT_CPUSET,nodemask=(null),mems_allowed=0;Out of
           OTHER_KILL | 64-bit kernel | 262144>518144~free:3000>free:250000~0 0 0 0>0 0 0 0;HighMem free:988000kB min:512kB managed:1024000kB
           HELD_BY_KERNEL | Low memory ran out | 262144>1030144~slab_reclaimable:100>slab_reclaimable:230000~free:3000>free:520000~0 0 0 0>0 0 0 0;HighMem free:2068000kB min:512kB managed:3072000kB
-          HELD_BY_KERNEL | without a counter hold 826 MiB | anon:240000>anon:40000
-          HELD_BY_KERNEL | Graphics drivers hold 781 MiB | anon:240000>anon:40000~free_cma:0>free_cma:0;Node 0 active_anon:160000kB gpu_active:800000kB gpu_reclaim:0kB
+          HELD_BY_KERNEL | without a counter hold 826 MiB | anon:240000>anon:40000~239000>39000
+          HELD_BY_KERNEL | Graphics drivers hold 781 MiB | anon:240000>anon:40000~free_cma:0>free_cma:0;Node 0 active_anon:160000kB gpu_active:800000kB gpu_reclaim:0kB~239000>39000
           HELD_BY_KERNEL | balloon holds 2.86 GiB | 262144>1030144~6144 p>774144 p~free_cma:0>free_cma:0;Node 0 active_anon:960000kB Balloon:3000000kB
           HELD_BY_KERNEL | Locked pages | anon:240000>anon:40000~unevictable:0>unevictable:200000~shmem:0>shmem:201000
           FAILED_ALLOCATION | Even the reserves | cron invoked oom-killer: gfp_mask=0xcc0, order=0, oom_score_adj=0>cron: page allocation failure: order:0, mode:0xcc0~;[>;#~Out of>#~free:3000>free:0~free:12000>free:0~3000*4>0*4~= 12000>= 0~= 0kB;Total swap = 0>= 900000kB;Total swap = 999999

@@ -146,11 +146,11 @@ class KillLogTest {
           Out of memory:>No available memory (MPOL_BIND): | OTHER_KILL | NUMA
           Free swap>~= 1200kB>= 0kB | EXHAUSTED | no swap
           = 0kB>= 1000kB | OTHER_KILL | although swap was free
-          anon:240000>anon:40000~total=0>total=390 | HELD_BY_KERNEL | huge pages holds 780 MiB
+          anon:240000>anon:40000~anon-rss:400000>anon-rss:100000~  100000     200>   25000     200~ 70000>  7000~total=0>total=390 | HELD_BY_KERNEL | huge pages holds 780 MiB
           anon:240000>anon:40000~unevictable:0>unevictable:200000 | HELD_BY_KERNEL | mlock
-          anon:240000>anon:40000~inactive_file:10>inactive_file:200000~dirty:0>dirty:199000 | HELD_BY_DIRTY_PAGES | 777 MiB
-          anon:240000>anon:40000~Mem-Info:>Node 0 DMA32 free:9kB zspages:800000kB | HELD_BY_ZRAM | zram or zswap holds 781 MiB
-          anon:240000>anon:40000~= 1200kB>= 820000kB | HELD_BY_ZRAM | probably
+          anon:240000>anon:40000~anon-rss:400000>anon-rss:100000~  100000     200>   25000     200~ 70000>  7000~inactive_file:10>inactive_file:200000~dirty:0>dirty:199000 | HELD_BY_DIRTY_PAGES | 777 MiB
+          anon:240000>anon:40000~anon-rss:400000>anon-rss:100000~  100000     200>   25000     200~ 70000>  7000~Mem-Info:>Node 0 DMA32 free:9kB zspages:800000kB | HELD_BY_ZRAM | zram or zswap holds 781 MiB
+          anon:240000>anon:40000~anon-rss:400000>anon-rss:100000~  100000     200>   25000     200~ 70000>  7000~= 1200kB>= 820000kB | HELD_BY_ZRAM | probably
           = 1200kB>= 4000000kB | HELD_BY_TMPFS | no listed process owns
           """)
   void aReportTellsWhatFilledMemory(String changes, State state, String words) throws IOException {

@@ -2,6 +2,7 @@ package io.faultline.admin.advise.workload;
 
 import io.faultline.admin.diagnosis.Diagnosis;
 import io.faultline.admin.diagnosis.KillReport;
+import io.faultline.admin.diagnosis.Shortage;
 import io.faultline.admin.pasted.PastedFacts;
 import io.faultline.config.Gauge;
 import io.faultline.config.Occupant;
@@ -42,6 +43,20 @@ public record ObservedUse(double memory, double swap, boolean owned) {
     }
     if (scope.get(Gauge.ANONYMOUS).isEmpty() && scope.available().isPresent()) {
       memory = Math.max(0, scope.get(Gauge.TOTAL).orElse(0) - scope.available().orElseThrow());
+    }
+    if (scope.get(Gauge.ANONYMOUS).isEmpty()) {
+      memory =
+          Math.max(
+              memory,
+              diagnosis
+                  .kill()
+                  .map(
+                      kill ->
+                          kill.details()
+                              .shortage()
+                              .sizes()
+                              .getOrDefault(Shortage.Size.LARGEST_OWN, 0.0))
+                  .orElse(0.0));
     }
     double unowned = anonymous - listed.stream().mapToDouble(Occupant::residentBytes).sum();
     // A report without a table still lists its victim.

@@ -32,19 +32,22 @@ record Occupancy(
   private static final double MOST_PINNED = 0.9;
 
   static Occupancy ofMachine(Diagnosis diagnosis, long memory, PastedSwap swap, boolean zswap) {
-    Reading machine = diagnosis.machine();
+    Reading machine = diagnosis.background();
     boolean known =
         Stream.of(Gauge.USED, Gauge.ANONYMOUS, Gauge.AVAILABLE)
             .anyMatch(machine.values()::containsKey);
     long usual = known ? 0 : Math.min(memory / 10, swap.bytes() / 2);
-    double swapped = machine.get(Gauge.SWAP_USED).orElse((double) usual);
+    // As long as swap is free, processes that fill memory are not killed.
+    boolean exhausted = diagnosis.state() == State.EXHAUSTED;
+    double swapped =
+        machine.get(Gauge.SWAP_USED).orElse((double) (exhausted ? swap.bytes() : usual));
     double pools =
         machine.get(Gauge.ZRAM).orElse((double) swap.zramBytes((long) swapped))
             + machine
                 .get(Gauge.ZSWAP)
                 .orElse(zswap ? PastedSwap.ZRAM_SHARE * Math.min(swapped, memory / 2.0) : 0);
     double compressed = Math.min(MOST_PINNED * memory, pools);
-    boolean full = swapped > 0 && diagnosis.state() != State.HEALTHY;
+    boolean full = exhausted || (swapped > 0 && diagnosis.state() != State.HEALTHY);
     double unavailable = memory - machine.get(Gauge.AVAILABLE).orElse(full ? 0 : memory / 4.0);
     double used = machine.get(Gauge.USED).orElse(machine.get(Gauge.ANONYMOUS).orElse(unavailable));
     return of(
@@ -73,13 +76,11 @@ record Occupancy(
 
   private static Occupancy of(
       Reading read, double size, double swap, double used, double swapped, boolean known) {
-    double shared = read.get(Gauge.SHMEM).orElse(0);
+    double shmem = read.get(Gauge.SHMEM).orElse(0);
+    double shared = shmem - read.get(Gauge.LOCKED_SHMEM).orElse(0);
+    double locked = read.get(Gauge.LOCKED_ANONYMOUS).orElse(read.get(Gauge.UNEVICTABLE).orElse(0));
     double swappable =
-        Math.max(
-            0,
-            read.get(Gauge.ANONYMOUS).orElse(used - shared)
-                + shared
-                - read.get(Gauge.UNEVICTABLE).orElse(0));
+        Math.max(0, read.get(Gauge.ANONYMOUS).orElse(used - shmem) + shared - locked);
     double tmpfs =
         shared < NOTABLE_TMPFS * size
             ? 0
