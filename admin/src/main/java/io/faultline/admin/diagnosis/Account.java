@@ -135,6 +135,10 @@ final class Account {
               keys.put(part.key, Math.round(bytes));
             }
           });
+      double reclaimable = total - figures.get(USED) - bytes(Part.UNUSED, Part.CLEAN_CACHE, Part.DIRTY_PAGES);
+      if (figures.isMachine() && reclaimable >= 1) {
+        keys.put("reclaimable", Math.round(reclaimable));
+      }
       long counted = keys.values().stream().mapToLong(Long::longValue).sum();
       keys.put(Part.UNCOUNTED.key, Math.round(total) - counted);
       keys.put("total", Math.round(total));

@@ -275,10 +275,13 @@ class ConsistentAnswerTest {
             Unevictable: 4000000 kB
             AnonPages: 3500000 kB
             Shmem: 4000000 kB
+            SReclaimable: 50000 kB
             SUnreclaim: 100000 kB
             """);
 
     assertThat(found.sentences().get(0)).startsWith("Locked pages");
+    assertThat(found.json().get("account")).asInstanceOf(InstanceOfAssertFactories.map(String.class, Long.class))
+        .containsEntry("reclaimable", 1024 * 50_000L).containsEntry("uncounted", 1024 * 250_000L).doesNotContainKey("shmem");
   }
 
   @Test
