@@ -135,7 +135,8 @@ final class Account {
               keys.put(part.key, Math.round(bytes));
             }
           });
-      double reclaimable = total - figures.get(USED) - bytes(Part.UNUSED, Part.CLEAN_CACHE, Part.DIRTY_PAGES);
+      double reclaimable =
+          total - figures.get(USED) - bytes(Part.UNUSED, Part.CLEAN_CACHE, Part.DIRTY_PAGES);
       if (figures.isMachine() && reclaimable >= 1) {
         keys.put("reclaimable", Math.round(reclaimable));
       }

@@ -280,8 +280,11 @@ class ConsistentAnswerTest {
             """);
 
     assertThat(found.sentences().get(0)).startsWith("Locked pages");
-    assertThat(found.json().get("account")).asInstanceOf(InstanceOfAssertFactories.map(String.class, Long.class))
-        .containsEntry("reclaimable", 1024 * 50_000L).containsEntry("uncounted", 1024 * 250_000L).doesNotContainKey("shmem");
+    assertThat(found.json().get("account"))
+        .asInstanceOf(InstanceOfAssertFactories.map(String.class, Long.class))
+        .containsEntry("reclaimable", 1024 * 50_000L)
+        .containsEntry("uncounted", 1024 * 250_000L)
+        .doesNotContainKey("shmem");
   }
 
   @Test
