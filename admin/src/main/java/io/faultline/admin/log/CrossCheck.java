@@ -122,6 +122,7 @@ final class CrossCheck {
     }
     for (Resident one : processes) {
       within("the anonymous memory of " + one.name(), one.anonymous(), "the memory", total);
+      within("the file-rss of " + one.name(), one.file(), "the memory", total);
       within("the swap of " + one.name(), one.swap(), "the used swap", sum(bytes, "used swap"));
     }
   }

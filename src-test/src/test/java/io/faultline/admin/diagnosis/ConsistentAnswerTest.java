@@ -197,6 +197,13 @@ class ConsistentAnswerTest {
   }
 
   @Test
+  void aProcessCannotMapMoreThanTheMemory() throws IOException {
+    String log = changed(text("driver-memory-tail.log"), "4174296 pages>417429 pages");
+
+    assertThat(EvidenceFiles.words(diagnose(log))).contains("contradict", "file-rss");
+  }
+
+  @Test
   void pagesThatAgeBetweenTwoLinesAreNoContradiction() throws IOException {
     String aged =
         changed(
