@@ -208,6 +208,7 @@ abstract class SwappedProcess implements AutoCloseable {
                     false,
                     false,
                     15,
+                    1,
                     FolioRules.NEVER,
                     new MmLocks(
                         new MmLockRules(ExperimentReader.preset("mixed").read(), true),

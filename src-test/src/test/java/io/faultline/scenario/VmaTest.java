@@ -121,6 +121,7 @@ class VmaTest {
                     true,
                     false,
                     15,
+                    1,
                     FolioRules.NEVER,
                     new MmLocks(
                         new MmLockRules(ExperimentReader.preset("mixed").read(), true),

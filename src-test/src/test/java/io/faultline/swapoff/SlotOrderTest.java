@@ -46,7 +46,7 @@ class SlotOrderTest {
   @Test
   void theSearchCostsAsMuchAsThereArePageTables() {
     // a pte costs more than the read of its page, so that the search is what counts
-    String[] dear = {BY_SLOTS, "machine.cpu.costs.pte-scan=1us"};
+    String[] dear = {BY_SLOTS, "machine.cpu.costs.pte-scan=8us"};
     long one = emptied(LaidOut.run(sequential(256), dear)).record().elapsedNanos();
     long two = emptied(LaidOut.run(sequential(512), dear)).record().elapsedNanos();
     long neighbours =

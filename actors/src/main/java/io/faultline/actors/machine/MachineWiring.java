@@ -187,6 +187,7 @@ record MachineWiring(
                             lru.hearsOfMapping(),
                             machine.cpus() > 1,
                             KernelRule.PAGEVEC_SIZE.in(experiment.kernel()),
+                            machine.cpu().lockScale(),
                             vma.object()
                                 ? FolioRules.NEVER
                                 : state.folios.of(vma.vma(), state.zswap != null),

@@ -30,10 +30,18 @@ final class UnuseVma {
 
   private static final UnuseRules ONE_PAGE = new UnuseRules(false, false, Reads.PAGE, Hits.KEPT);
 
+  /**
+   * The search for one slot only compares PTEs, so a cache line of 8 costs one {@code pte-scan}.
+   * That is 0.5 ns per PTE with the CPU model {@code server}. Commit b56a2d8af914 reports 384 s of
+   * CPU time for 1.2 billion page tables, which is at most 0.63 ns per PTE.
+   */
+  private static final int PTES_PER_LINE = 8;
+
   private final VmaState state;
   private final PageTable table;
   private final VmaFaults faults;
   private final WorkAccount work;
+  private final double lockScale;
   private final VirtualClock clock;
   private final ActorRef<SwapCacheMessage> swapCache;
   private final ActorRef<MemoryMessage> memory;
@@ -43,6 +51,7 @@ final class UnuseVma {
     this.table = state.table();
     this.faults = faults;
     this.work = outside.work();
+    this.lockScale = outside.lockScale();
     this.clock = outside.clock();
     this.swapCache = outside.swapCache();
     this.memory = outside.memory();
@@ -165,7 +174,9 @@ final class UnuseVma {
     fault.runsOn(unuse.cpu(), unuse.sliceEnd());
     int searched = page != NOWHERE ? page + 1 : table.pages();
     UnuseWalk walk = UnuseWalk.forSlot(unuse.entry(), table.pages(), ONE_PAGE, unuse.replyTo());
-    long owed = work.add(Work.PTE_SCAN, searched).settleExactly();
+    // A scaled machine searches the real one's page tables, so that the search keeps its share.
+    long lines = (long) Math.ceil(searched * lockScale / PTES_PER_LINE);
+    long owed = work.add(Work.PTE_SCAN, lines).settleExactly();
     if (page != NOWHERE && toUnuse(page, area)) {
       unuse(fault, walk, page, owed);
       return;

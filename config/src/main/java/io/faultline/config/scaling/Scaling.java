@@ -15,13 +15,19 @@ import io.faultline.config.MinFree;
 import io.faultline.config.PostProcessingSpec;
 import io.faultline.config.PostProcessingSpec.BackingDev;
 import io.faultline.config.ProcessSpec;
+import io.faultline.config.Sizes;
 import io.faultline.config.SwapAreaSpec;
 import io.faultline.config.TraceReader;
 import io.faultline.config.TraceSpec;
+import io.faultline.config.hocon.Quantity;
+import io.faultline.device.Disk;
+import io.faultline.device.Flash;
 import io.faultline.device.Zram;
 import io.faultline.trace.SampledTrace;
 import io.faultline.trace.Trace;
 import io.faultline.trace.TraceError;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
@@ -39,7 +45,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * drive, and it would have kills that the full size does not have.
  *
  * <p>Its lists also run empty sooner, so it flushes the memcg statistics more often. It keeps the
- * number of locks that the full size has.
+ * number of locks that the full size has, and the length of a swapoff's search for one slot.
  *
  * <p>The canonical text of the result is an ordinary experiment, unless it has a {@link
  * SampledTrace}.
@@ -113,6 +119,39 @@ public final class Scaling {
         jitter(full.jitter()),
         jitter(full.deviceJitter()),
         full.parameters());
+  }
+
+  /** Sentences on the parts of an experiment that a smaller copy does not shrink in proportion. */
+  public List<String> distortions(Experiment full) {
+    List<String> sentences = new ArrayList<>();
+    if (staysLarger(full.machine().memoryPages())) {
+      sentences.add("The machine keeps more than its share of memory.");
+    }
+    for (GroupSpec group : full.groups()) {
+      if (staysLarger(group.memoryMaxPages()) || staysLarger(group.limits().highPages())) {
+        sentences.add(
+            "No limit is reduced below %s, so cgroup %s keeps more than its share."
+                .formatted(Sizes.inWords(LEAST_LIMIT_PAGES), group.name()));
+        break;
+      }
+    }
+    for (DeviceSpec device : full.devices()) {
+      if (device.figures() instanceof Disk) {
+        sentences.add("Drive %s seeks over shorter distances.".formatted(device.name()));
+      } else if (device.figures() instanceof Flash flash && flash.burstNanos() > 0) {
+        sentences.add(
+            "Drive %s keeps its whole burst of %s."
+                .formatted(device.name(), Quantity.ofNanos(flash.burstNanos())));
+      }
+    }
+    if (full.oomd().isPresent()) {
+      sentences.add("systemd-oomd keeps its periods and durations.");
+    }
+    return sentences;
+  }
+
+  private boolean staysLarger(long pages) {
+    return limit(pages) > factor.pages(pages);
   }
 
   private ProcessSpec sampled(ProcessSpec process) {
