@@ -484,6 +484,7 @@ public final class Machine {
       @Override
       public void filled() {
         state.scopes.filled();
+        measurement.filled();
         cpus.tell(
             new CpusMessage.Spread(new FillingCpus(experiment).afterwards(state.tasks.size())));
       }

@@ -61,6 +61,7 @@ import org.jspecify.annotations.Nullable;
  * @param pressure pressure stall information for memory
  * @param slotOwners whose the slots were, when the measured phase began and when it ended; empty
  *     unless it was asked for
+ * @param leftInMemory the pages that did not start on swap, although the experiment says so
  * @param clusters the clusters of swap at the end; null unless large folios are enabled
  * @param invariants what was checked at the end
  */
@@ -90,6 +91,7 @@ public record MachineReport(
     LockReport locks,
     PressureReport pressure,
     List<SlotOwners> slotOwners,
+    List<LeftInMemory> leftInMemory,
     @Nullable SwapClusters clusters,
     List<Invariant> invariants) {
 

@@ -37,6 +37,7 @@ final class Measurement {
   private final PlacementSamples placements;
   private final CollapseWatches watches;
   private final List<SlotOwners> slotOwners = new ArrayList<>();
+  private List<LeftInMemory> leftInMemory = List.of();
   private long measuredFrom;
   private long busyBefore;
   private Shootdowns shootdownsBefore = new Shootdowns(0, 0, 0, 0);
@@ -65,6 +66,11 @@ final class Measurement {
     this.placements = new PlacementSamples(state, survey);
     this.ledgerBefore = new LedgerSums(state.ledgerRows);
     this.windowsBefore = state.windows();
+  }
+
+  /** The setup phase has filled memory, and pushed it out if the experiment says so. */
+  void filled() {
+    leftInMemory = PushOutSurvey.of(state);
   }
 
   /** The phase begins. */
@@ -210,6 +216,7 @@ final class Measurement {
             runtime.now() - measuredFrom),
         ReportOrder.of(state.psi.report(runtime.now()), state),
         List.copyOf(slotOwners),
+        leftInMemory,
         state.experiment.machine().folios().anySizes() == 0 || state.areas.isEmpty()
             ? null
             : SwapClusters.of(state),

@@ -171,7 +171,7 @@ public final class SlotTable {
   }
 
   /** Whether the slot holds nothing, though the page is in the swap cache: zswap gave it up. */
-  boolean dirty(long entry) {
+  public boolean dirty(long entry) {
     return flag(entry, DIRTY);
   }
 

@@ -201,7 +201,7 @@ public final class RunCommand implements Callable<Integer> {
           new BottleneckSummary.OfRun(summary, found),
           new BottleneckText(found)
               .document()
-              .and(oneScreen ? tables.scaleNote() : tables.document()));
+              .and(oneScreen ? tables.caveats() : tables.document()));
     }
     int exitCode =
         finished.result() instanceof RunResult.Failed failed

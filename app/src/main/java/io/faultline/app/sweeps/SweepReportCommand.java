@@ -139,6 +139,9 @@ public final class SweepReportCommand implements Callable<Integer> {
     if (format != TableFormat.TABLE || report.variesExperiment()) {
       SweepWorkloads workloads = new SweepWorkloads(report, name, along);
       if (workloads.hasVariant()) {
+        if (!report.startNote().isEmpty()) {
+          Progress.listener(commandLine.getErr()).tell(report.startNote().strip());
+        }
         return format.render(
             workloads.table(compared(report), Invocation.words(commandLine)).with(evidence),
             Terminal.here());

@@ -3,13 +3,14 @@ package io.faultline.study.compare;
 import java.io.PrintWriter;
 import java.util.List;
 
-/** Runs that failed, each on a line of standard error, and the number of runs with a kill. */
+/** Tells on standard error which runs failed, had a kill, or did not start as stated. */
 public final class FailedRuns {
 
   private FailedRuns() {}
 
   /** Tells how many runs of these workloads failed, and whether any did. The table says why. */
   public static boolean told(List<WorkloadRuns> workloads, PrintWriter err) {
+    workloads.forEach(workload -> tellStart(workload, workload.name() + ": ", err));
     long failed =
         workloads.stream()
             .flatMap(workload -> workload.sides().stream())
@@ -47,10 +48,19 @@ public final class FailedRuns {
         }
       }
     }
+    tellStart(measurement, "", err);
     if (measurement.resultsWithKill() > 0) {
       err.print("faultline: " + PressureMetrics.notice(measurement.resultsWithKill()));
     }
     err.flush();
     return any;
+  }
+
+  private static void tellStart(WorkloadRuns runs, String name, PrintWriter err) {
+    String note = runs.startNote();
+    if (!note.isEmpty()) {
+      err.print("faultline: " + name + note);
+      err.flush();
+    }
   }
 }

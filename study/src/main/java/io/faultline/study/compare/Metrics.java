@@ -3,6 +3,7 @@ package io.faultline.study.compare;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.faultline.actors.machine.FolioMetrics;
+import io.faultline.actors.machine.LeftInMemory;
 import io.faultline.actors.machine.LockMetrics;
 import io.faultline.actors.machine.MachineMetrics;
 import io.faultline.actors.machine.MachineReport;
@@ -79,7 +80,13 @@ public final class Metrics {
     }
     MachineReport report = run.report().get();
     return new Reading(
-            seed, interleaving, of(report, wanted), null, killed, LockLimit.of(report.locks()))
+            seed,
+            interleaving,
+            of(report, wanted),
+            null,
+            killed,
+            LockLimit.of(report.locks()),
+            report.leftInMemory().stream().map(LeftInMemory::name).toList())
         .only(killed ? wanted.and(Metrics::isValidAfterKill) : wanted);
   }
 

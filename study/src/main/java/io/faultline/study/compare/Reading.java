@@ -1,8 +1,11 @@
 package io.faultline.study.compare;
 
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param failure why the run is no result; null if it is one
  * @param killed whether a process was killed
  * @param limit the lock that limits the run; null if none does
+ * @param leftInMemory the tasks, VMAs and objects whose pages the push-out left in memory
  */
 public record Reading(
     long seed,
@@ -20,7 +24,24 @@ public record Reading(
     Map<String, Double> figures,
     @Nullable String failure,
     boolean killed,
-    @Nullable LockLimit limit) {
+    @Nullable LockLimit limit,
+    List<String> leftInMemory) {
+
+  /** The metrics that a sweep stores with every run that has them. */
+  public static final String LEFT_IN_MEMORY = "leftInMemory.*.pages";
+
+  private static final Pattern LEFT = Pattern.compile("leftInMemory\\.(.*)\\.pages");
+
+  /** A run that started as its experiment says. */
+  public Reading(
+      long seed,
+      String interleaving,
+      Map<String, Double> figures,
+      @Nullable String failure,
+      boolean killed,
+      @Nullable LockLimit limit) {
+    this(seed, interleaving, figures, failure, killed, limit, List.of());
+  }
 
   /** A run that no lock limits. */
   public Reading(
@@ -38,11 +59,19 @@ public record Reading(
     boolean killed =
         (failure != null && failure.startsWith("out of memory"))
             || figures.getOrDefault(PressureMetrics.KILLS, 0.0) > 0;
-    return new Reading(seed, interleaving, figures, failure, killed, LockLimit.stored(figures));
+    List<String> left = new ArrayList<>();
+    figures.forEach(
+        (metric, value) -> {
+          if (value > 0 && metric.startsWith("leftInMemory.")) {
+            left.add(LEFT.matcher(metric).replaceFirst("$1"));
+          }
+        });
+    return new Reading(
+        seed, interleaving, figures, failure, killed, LockLimit.stored(figures), left);
   }
 
   Reading with(Map<String, Double> others) {
-    return new Reading(seed, interleaving, others, failure, killed, limit);
+    return new Reading(seed, interleaving, others, failure, killed, limit, leftInMemory);
   }
 
   Reading only(Predicate<String> kept) {

@@ -2,6 +2,7 @@ package io.faultline.study.compare;
 
 import io.faultline.config.Experiment;
 import io.faultline.study.output.Evidence;
+import io.faultline.study.report.StartText;
 import io.faultline.study.runs.RunResult;
 import io.faultline.study.runs.Runner;
 import java.util.ArrayList;
@@ -181,6 +182,12 @@ public record WorkloadRuns(String name, List<Side> sides) {
   /** The number of runs that had a kill and count as results. */
   long resultsWithKill() {
     return sides.stream().mapToLong(Side::resultsWithKill).sum();
+  }
+
+  /** Says in how many runs pages did not start on swap, and whose; empty if they all did. */
+  public String startNote() {
+    return StartText.ofRuns(
+        sides.stream().flatMap(side -> side.runs().stream()).map(Reading::leftInMemory).toList());
   }
 
   /** The metrics in the order of their columns, in which those of later releases come last. */

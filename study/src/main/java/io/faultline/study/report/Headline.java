@@ -25,7 +25,7 @@ public record Headline(
   /** The headline for the web UI, which can show the micro sign. */
   public static Headline of(Summary summary) {
     return new Headline(
-        (summary.contention() + " " + sentenceOf(summary))
+        (summary.contention() + " " + sentenceOf(summary) + " " + summary.startNote())
             .strip()
             .replaceAll("(?<= [0-9.]{1,5}) us\\b", " µs"),
         summary.virtualNanos(),

@@ -75,6 +75,7 @@ public final class ReportPage {
     blocks.add(
         Section.of(
             Sentences.of(summary.contention()),
+            Sentences.of(summary.startNote()),
             Sentences.of(summary.scaleNote()),
             new Section(
                 Timeline.TITLE, "timeline", false, List.of(Timeline.table(summary.timeline()))),

@@ -68,6 +68,7 @@ public final class RunTables {
   public Document document() {
     return Document.of(
             Sentences.of(summary.contention()),
+            Sentences.of(summary.startNote()),
             Sentences.of(summary.scaleNote()),
             Section.of(Timeline.TITLE, Timeline.table(summary.timeline())))
         .and(summary.answer() == null ? Document.of() : new AnswerText(summary.answer()).document())
@@ -79,9 +80,9 @@ public final class RunTables {
         .and(Sentences.of(all ? "" : leftOut()), speed());
   }
 
-  /** What the figures refer to; empty at full size. */
-  public Document scaleNote() {
-    return Document.of(Sentences.of(summary.scaleNote()));
+  /** What the figures refer to, if that is not the experiment as it is stated. */
+  public Document caveats() {
+    return Document.of(Sentences.of(summary.startNote()), Sentences.of(summary.scaleNote()));
   }
 
   /** Without readahead, the findings may not say how long the run took. */
@@ -97,6 +98,7 @@ public final class RunTables {
   /** The answer and the main numbers on one screen. Every killed process is named. */
   public Document screen() {
     Screen screen = new Screen().always(Sentences.of(summary.contention()));
+    screen.always(Sentences.of(summary.startNote()));
     screen.always(Sentences.of(summary.scaleNote())).gap();
     if (summary.answer() == null) {
       screen.always(Sentences.of(Headline.sentenceOf(summary))).always(victims());

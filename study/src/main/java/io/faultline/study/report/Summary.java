@@ -10,6 +10,7 @@ import static io.faultline.actors.observe.Measured.Quantity.SHARE;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.faultline.actors.machine.Invariant;
+import io.faultline.actors.machine.LeftInMemory;
 import io.faultline.actors.machine.MachineMetrics;
 import io.faultline.actors.machine.MachineReport;
 import io.faultline.actors.observe.Measured;
@@ -68,6 +69,7 @@ import org.jspecify.annotations.Nullable;
  * @param collapsed 1 if the readahead of any task counts as collapsed, else 0
  * @param collapse for how long, and when
  * @param timeline when it thrashed and who was killed; empty if neither happened
+ * @param leftInMemory the pages that the push-out did not swap out; not printed if there are none
  * @param reclaim the writes to {@code memory.reclaim}; null, and not printed, without a writer
  * @param invariants what was checked at the end
  * @param scale what the figures refer to; null, and not printed, at full size
@@ -109,6 +111,8 @@ public record Summary(
     @Measured(value = SHARE, better = LOWER, columnGroup = 5) int collapsed,
     @Measured.Section(columnGroup = 5) CollapseSummary collapse,
     List<Timeline.Entry> timeline,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) @Measured.Section(columnGroup = 7)
+        List<LeftInMemory> leftInMemory,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable ReclaimSummary reclaim,
     List<Held> invariants,
     Evidence evidence,
@@ -361,6 +365,7 @@ public record Summary(
         (int) MachineMetrics.value("collapsed", report),
         CollapseSummary.of(report),
         Timeline.of(report),
+        report.leftInMemory(),
         ReclaimSummary.of(report),
         report.invariants().stream().map(Summary::held).toList(),
         Evidence.of(experiment),
@@ -403,6 +408,11 @@ public record Summary(
   /** What the figures refer to; empty at full size. */
   String scaleNote() {
     return scale == null ? "" : scale.note();
+  }
+
+  /** Says whose pages did not start on swap; empty if all did. */
+  String startNote() {
+    return StartText.ofRun(leftInMemory);
   }
 
   /** A counter. */

@@ -6,6 +6,7 @@ import io.faultline.config.sweep.SweepSpec;
 import io.faultline.study.compare.Along;
 import io.faultline.study.compare.Compared;
 import io.faultline.study.compare.ComparedTables;
+import io.faultline.study.compare.Metrics;
 import io.faultline.study.compare.PressureMetrics;
 import io.faultline.study.compare.Reading;
 import io.faultline.study.compare.WorkloadRuns;
@@ -16,6 +17,7 @@ import io.faultline.study.output.CsvFile;
 import io.faultline.study.output.Document;
 import io.faultline.study.output.Evidence;
 import io.faultline.study.output.TextTable;
+import io.faultline.study.report.StartText;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -43,6 +45,8 @@ public final class SweepReport {
 
   private final List<String> axes = new ArrayList<>();
   private final List<String> metrics = new ArrayList<>();
+  private final List<String> ofStart = new ArrayList<>();
+  private final List<List<String>> leftInMemory = new ArrayList<>();
   private final Map<List<String>, List<StoredRun>> combinations = new LinkedHashMap<>();
   private final Set<String> seeds = new LinkedHashSet<>();
   private final Set<String> interleavings = new LinkedHashSet<>();
@@ -60,7 +64,12 @@ public final class SweepReport {
     if (points++ == 0) {
       axes.addAll(axesOf(row));
       metrics.addAll(metricsOf(row));
+      metrics.stream()
+          .filter(Metrics.meantBy(List.of(Reading.LEFT_IN_MEMORY)))
+          .forEach(ofStart::add);
+      metrics.removeAll(ofStart);
     }
+    leftInMemory.add(ofStart.isEmpty() ? List.of() : reading(row, ofStart).leftInMemory());
     combinations
         .computeIfAbsent(axes.stream().map(row::text).toList(), values -> new ArrayList<>())
         .add(stored(row));
@@ -115,6 +124,11 @@ public final class SweepReport {
   /** Names of the metrics, in the order of their columns. */
   public List<String> metrics() {
     return List.copyOf(metrics);
+  }
+
+  /** Says in how many runs pages did not start on swap, and whose; empty if they all did. */
+  public String startNote() {
+    return StartText.ofRuns(leftInMemory);
   }
 
   /** Whether the experiment is an axis. */
@@ -184,6 +198,7 @@ public final class SweepReport {
     }
     text.append(ComparedTables.lockError(compared));
     text.append(PressureMetrics.notice(runsWithKill));
+    text.append(startNote());
     List<Block> blocks = new ArrayList<>(List.of(Sentences.of(text.toString())));
     for (Compared.Metric metric : compared) {
       blocks.add(ComparedTables.table(metric, baseline, interleavings.size() > 1));

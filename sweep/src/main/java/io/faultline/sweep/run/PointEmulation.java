@@ -90,6 +90,7 @@ public final class PointEmulation implements PointRunner, AutoCloseable {
       List<String> metrics =
           new ArrayList<>(
               spec.metrics().isEmpty() ? Metrics.USUAL : PressureMetrics.withKills(spec.metrics()));
+      metrics.add(Reading.LEFT_IN_MEMORY);
       if (spec.variesExperiment()) {
         metrics.addAll(ElapsedTime.NEEDS);
       }
