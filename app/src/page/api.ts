@@ -84,8 +84,17 @@ export type Summary = WithEvidence & {
   marking?: string;
   vmstat: Record<string, number>;
   /** Missing in the files of earlier releases. */
-  collapse?: { tasks: number; nanos: number; hiddenAdjacentMisses: number; timeline: CollapseEpisode[] };
-  ledger: { crossTalk: number; bypassed?: boolean; earnedBySpentBy: Record<string, Record<string, number>> };
+  collapse?: {
+    tasks: number | null;
+    nanos: number | null;
+    hiddenAdjacentMisses: number | null;
+    timeline: CollapseEpisode[];
+  };
+  ledger: {
+    crossTalk: number | null;
+    bypassed?: boolean;
+    earnedBySpentBy: Record<string, Record<string, number | null>>;
+  };
   tasks: {
     process: string;
     name: string;
@@ -93,7 +102,8 @@ export type Summary = WithEvidence & {
     background: boolean;
     accesses: number;
     pgmajfault: number;
-    virtualNanos: number;
+    /** Null if the task never ran. */
+    virtualNanos: number | null;
   }[];
 };
 export type Finished = {

@@ -31,7 +31,9 @@ export function doSameWork(a: Finished, b: Finished): boolean {
 /** Whether the elapsed times measure the same thing: the work is equal, and one task or its copy takes longest. */
 export function haveSameSpan(a: Finished, b: Finished): boolean {
   const [one, other] = [a, b].map(({ summary }) => {
-    const [longest] = summary.tasks.filter((task) => !task.background).sort((x, y) => y.virtualNanos - x.virtualNanos);
+    const [longest] = summary.tasks
+      .filter((task) => !task.background)
+      .sort((x, y) => (y.virtualNanos ?? 0) - (x.virtualNanos ?? 0));
     return longest && nameOf(longest).replace(/-\d+\b/g, "");
   });
   return doSameWork(a, b) && one === other;

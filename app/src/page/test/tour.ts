@@ -23,7 +23,7 @@ async function measure(parameters: Parameters, seed: number) {
   const preset = `io/faultline/config/presets/${parameters.source}.conf`;
   writeFileSync(join(folder, source), `include required(classpath("${preset}"))\nseed = ${seed}`);
   const { summary } = await run({ ...parameters, source });
-  const [readerTime = 0, neighborTime = 0] = summary.tasks.map((task) => task.virtualNanos);
+  const [readerTime = 0, neighborTime = 0] = summary.tasks.map((task) => task.virtualNanos ?? Number.NaN);
   return {
     ...facts(summary as unknown as Details),
     readerTime,

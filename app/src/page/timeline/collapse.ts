@@ -14,8 +14,8 @@ export const collapsesOf = (run: Run) => run.finished?.summary.collapse?.timelin
 
 export function described(episode: CollapseEpisode): string {
   return [
-    `The readahead of ${episode.task} was collapsed from ${duration(episode.fromNanos)} to ${duration(episode.toNanos)} because other tasks ${CAUSES[episode.cause]}.`,
-    `It had ${count(episode.misses)} misses instead of about ${count(episode.missesAlone)} alone.`,
+    `A replay estimates that the readahead of ${episode.task} was collapsed from ${duration(episode.fromNanos)} to ${duration(episode.toNanos)}, after other tasks ${CAUSES[episode.cause]}.`,
+    `It had ${count(episode.misses)} misses, and ${count(episode.missesAlone)} in the replay.`,
     `Other tasks hid ${count(episode.hiddenAdjacentMisses)} of its adjacent misses and spent ${count(episode.hitsSpentByOthers)} of its hits.`,
   ].join(" ");
 }

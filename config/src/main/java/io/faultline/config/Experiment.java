@@ -275,6 +275,20 @@ public record Experiment(
         parameters);
   }
 
+  /** The same with {@code readahead.scope = task}; empty if it has that, or cannot have it. */
+  public Optional<Experiment> withPrivateReadahead() {
+    ReadaheadSpec own =
+        new ReadaheadSpec(
+            readahead.algorithm(),
+            ReadaheadSpec.Scope.TASK,
+            readahead.placement(),
+            readahead.marking());
+    return readahead.canBeMadePrivate()
+        ? Optional.of(
+            with(machine, groups, processes, own, seed, interleaving, schedule, parameters))
+        : Optional.empty();
+  }
+
   private Experiment with(List<ProcessSpec> others, long otherSeed, Interleaving order) {
     return with(machine, groups, others, otherSeed, order, schedule, parameters);
   }
@@ -283,6 +297,26 @@ public record Experiment(
       MachineSpec otherMachine,
       List<GroupSpec> otherGroups,
       List<ProcessSpec> others,
+      long otherSeed,
+      Interleaving otherInterleaving,
+      Schedule holds,
+      List<ClassParameter> otherParameters) {
+    return with(
+        otherMachine,
+        otherGroups,
+        others,
+        readahead,
+        otherSeed,
+        otherInterleaving,
+        holds,
+        otherParameters);
+  }
+
+  private Experiment with(
+      MachineSpec otherMachine,
+      List<GroupSpec> otherGroups,
+      List<ProcessSpec> others,
+      ReadaheadSpec otherReadahead,
       long otherSeed,
       Interleaving otherInterleaving,
       Schedule holds,
@@ -298,7 +332,7 @@ public record Experiment(
         objects,
         files,
         builds,
-        readahead,
+        otherReadahead,
         swapoffs,
         memoryReclaims,
         senpais,

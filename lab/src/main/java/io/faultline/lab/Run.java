@@ -1,5 +1,6 @@
 package io.faultline.lab;
 
+import io.faultline.actors.machine.Absence;
 import io.faultline.config.ConfigError;
 import io.faultline.study.compare.Metrics;
 import io.faultline.study.output.Json;
@@ -35,8 +36,8 @@ public sealed class Run implements Result permits Bottlenecks {
   /**
    * The value of a metric, such as {@code slowest} or {@code pswpin}. Times are in nanoseconds.
    *
-   * @throws ConfigError if the run has no such metric. After a kill, it has only those of pressure
-   *     and kills.
+   * @throws ConfigError if the run has no such metric, or no value for it. After a kill, it has
+   *     only those of pressure and kills.
    */
   public double value(String metric) {
     Double value = values.get(metric);
@@ -47,6 +48,10 @@ public sealed class Run implements Result permits Bottlenecks {
               + (killed.isEmpty() ? "" : ", and " + killed.get(0) + " was killed")
               + "; metrics() lists those that it has");
     }
+    if (value.isNaN()) {
+      throw new ConfigError(
+          "this run has no value for " + metric + ", because " + Absence.of(metric).reason());
+    }
     return value;
   }
 
@@ -56,7 +61,10 @@ public sealed class Run implements Result permits Bottlenecks {
 
   /** The names of the metrics that have a value. */
   public List<String> metrics() {
-    return List.copyOf(values.keySet());
+    return values.entrySet().stream()
+        .filter(each -> !each.getValue().isNaN())
+        .map(Map.Entry::getKey)
+        .toList();
   }
 
   /** Returns the names of the killed processes, in the order of the kills. */

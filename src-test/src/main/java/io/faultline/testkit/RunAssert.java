@@ -3,6 +3,7 @@ package io.faultline.testkit;
 import static io.faultline.testkit.Names.place;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.faultline.actors.machine.Absence;
 import io.faultline.actors.machine.Machine;
 import io.faultline.actors.machine.MachineMetrics;
 import io.faultline.actors.machine.MachineReport;
@@ -20,7 +21,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Assertions on a finished run. Start with {@link #assertThatRun} or {@link SteppedMachine#finish}.
  * A task is named {@code PROCESS.TASK}, such as {@code p1.seq}. An unknown name throws an {@link
- * IllegalArgumentException} that lists the choices.
+ * IllegalArgumentException} that lists the choices. An assertion on a value that the run does not
+ * have throws an {@link IllegalStateException} that says why.
  */
 public final class RunAssert {
 
@@ -116,14 +118,29 @@ public final class RunAssert {
    *
    * @return the value, in nanoseconds for a time; NaN if this run has no value, such as a hit ratio
    *     without readahead
+   * @throws IllegalStateException if the value is unknown, such as {@code collapsed} with a
+   *     statistics actor, or {@code slowest} after a task was killed
    */
   public double value(String metric) {
     List<String> names = MachineMetrics.names();
-    return MachineMetrics.value(names.get(place(metric, names)), report);
+    String name = names.get(place(metric, names));
+    Absence absence = Absence.of(name);
+    if (absence == Absence.CROSS_TALK) {
+      requireVisibleCounter();
+    }
+    require(absence != Absence.COLLAPSE || !report.hidesCollapse(), name, absence.reason());
+    require(
+        !name.equals("slowest")
+            || report.tasks().stream()
+                .noneMatch(task -> task.record().killed() && !task.spec().background()),
+        name,
+        "a task was killed before it finished");
+    return MachineMetrics.value(name, report);
   }
 
   /** Returns an assertion on a task's elapsed time, in virtual nanoseconds. */
   public AbstractLongAssert<?> nanos(String task) {
+    require(task(task).ran(), "the time of " + task, Absence.ELAPSED.reason());
     return assertThat(task(task).record().virtualNanos()).as("nanoseconds of %s", task);
   }
 
@@ -147,7 +164,8 @@ public final class RunAssert {
   public AbstractDoubleAssert<?> shareOfWindow(String task, int pages) {
     Map<Integer, Long> windows = task(task).windows();
     double calls = windows.values().stream().mapToLong(Long::longValue).sum();
-    return assertThat(windows.getOrDefault(pages, 0L) / Math.max(1, calls))
+    require(calls > 0, "the share of a window", task + " made no readahead decision");
+    return assertThat(windows.getOrDefault(pages, 0L) / calls)
         .as("share of %s's windows of %d among %s", task, pages, windows);
   }
 
@@ -169,13 +187,22 @@ public final class RunAssert {
    */
   public AbstractDoubleAssert<?> crossTalk() {
     requireVisibleCounter();
-    return assertThat(report.ledger().crossTalk()).as("cross-talk");
+    double crossTalk = report.ledger().crossTalk();
+    require(!Double.isNaN(crossTalk), "cross-talk", Absence.CROSS_TALK.reason());
+    return assertThat(crossTalk).as("cross-talk");
   }
 
   private void requireVisibleCounter() {
     if (Heuristics.isActor(report.experiment())) {
       throw new IllegalStateException(
           "only your statistics actor knows who spent which hits; assert on windows or on counter(\"swap_ra_hit\") instead");
+    }
+    require(!report.hidesHits(), "the spending of hits", Absence.SPENDERS.reason());
+  }
+
+  private static void require(boolean hasValue, String what, String reason) {
+    if (!hasValue) {
+      throw new IllegalStateException("this run has no value for " + what + ", because " + reason);
     }
   }
 

@@ -230,6 +230,8 @@ public final class SteppedMachine implements AutoCloseable {
   /**
    * The unspent hits of the readahead counter that a task uses. With cluster readahead, all tasks
    * share one counter. With VMA readahead, it is that of the task's first VMA.
+   *
+   * @throws IllegalStateException with a statistics actor, whose counter Faultline cannot see
    */
   public int hits(String task) {
     return inspection.hits(Names.place(task, inspection.tasks()));

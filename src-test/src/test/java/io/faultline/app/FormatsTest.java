@@ -24,6 +24,10 @@ class FormatsTest {
 
   private static final Path RELEASED = Path.of("src/test/resources/released");
 
+  /** That commit wrote 0 for the means of an idle drive, and of a VMA with no page on swap. */
+  private static final String WRONG_ZEROS =
+      "(.*(pagesPerRequest|meanQueueNanos)|placement\\.byVma\\.make\\.\\S*) .*, now \\[NULL]";
+
   @TempDir private Path directory;
 
   private Typed type(String command) {
@@ -70,7 +74,9 @@ class FormatsTest {
       Path today = directory.resolve(stored.getFileName().toString().replace(".gz", ""));
       Shape before = Shape.of(stored);
       Shape now = Shape.of(today);
-      assertThat(before.missingFrom(now)).as("of %s", today.getFileName()).isEmpty();
+      assertThat(before.missingFrom(now))
+          .as("of %s", today.getFileName())
+          .allMatch(change -> change.matches(WRONG_ZEROS));
       if (today.toString().endsWith(".csv")) {
         assertThat(now.names()).startsWith(before.names().toArray(String[]::new));
         assertThat(now.names()).last().asString().matches("(run\\.)?format");

@@ -58,7 +58,7 @@ class LedgerOfAScopeTest {
     LedgerReport report = report();
     assertThat(report.spent(report.boot(), FIRST)).isEqualTo(4);
     assertThat(report.spentBy(FIRST)).isEqualTo(4);
-    assertThat(report.crossTalk()).isZero();
+    assertThat(report.crossTalk()).isNaN();
   }
 
   @Test

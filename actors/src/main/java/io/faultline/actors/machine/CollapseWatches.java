@@ -126,7 +126,7 @@ final class CollapseWatches {
   /** Ends the watches, and returns the result of each task. */
   List<Collapse> finish() {
     Collapse[] byTask = new Collapse[state.tasks.size()];
-    Arrays.fill(byTask, Collapse.NONE);
+    Arrays.fill(byTask, Heuristics.isActor(experiment) ? Collapse.UNKNOWN : Collapse.NONE);
     watches.forEach(watch -> watch.finish(byTask));
     return List.of(byTask);
   }

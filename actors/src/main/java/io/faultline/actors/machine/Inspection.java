@@ -1,6 +1,7 @@
 package io.faultline.actors.machine;
 
 import io.faultline.actors.observe.Vmstat;
+import io.faultline.actors.readahead.Heuristics;
 import io.faultline.actors.swap.SlotTable;
 import io.faultline.actors.vma.PageTable;
 import io.faultline.actors.vma.VmaState;
@@ -88,6 +89,9 @@ public final class Inspection {
 
   /** The unspent hits of the counter that serves the first VMA of a task; 0 if it has no VMA. */
   public int hits(int task) {
+    if (Heuristics.isActor(state.experiment)) {
+      throw new IllegalStateException("only your statistics actor knows how many hits it holds");
+    }
     return state.tasks.get(task).places().stream()
         .filter(range -> range.vma() < state.vmas.size())
         .findFirst()

@@ -27,12 +27,13 @@ public final class LockMetrics {
   /** The share of the run for which the busiest lock of a class was held. */
   public static double utilisation(MachineReport run, LockStat stat) {
     return run.virtualNanos() == 0
-        ? 0
+        ? Double.NaN
         : Math.min(1, (double) stat.busiestHoldNanos() / run.virtualNanos());
   }
 
   /**
-   * The shootdowns for each page that went to a device, to zswap or to the bitmap of zero pages.
+   * The shootdowns for each page that went to a device, to zswap or to the bitmap of zero pages;
+   * NaN if none did.
    */
   public static double shootdownsPerPage(MachineReport run) {
     // A page that zswap writes back is in both zswpout and pswpout.
@@ -41,7 +42,7 @@ public final class LockMetrics {
             + run.vmstat().get(VmstatItem.ZSWPOUT)
             - run.vmstat().get(VmstatItem.ZSWPWB)
             + run.vmstat().get(VmstatItem.SWPOUT_ZERO);
-    return pages <= 0 ? 0 : (double) run.locks().shootdowns().count() / pages;
+    return pages <= 0 ? Double.NaN : (double) run.locks().shootdowns().count() / pages;
   }
 
   /** The CPU time that shootdowns took from their senders and their targets. */

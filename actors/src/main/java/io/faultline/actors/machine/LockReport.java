@@ -54,17 +54,17 @@ public record LockReport(
   }
 
   /**
-   * A CPU time as a share of the busy time, from 0 to 1. The last waits of a run are counted but
-   * never paid for, so in a very short run the waits can exceed the busy time.
+   * A CPU time as a share of the busy time, from 0 to 1, or NaN without any. The last waits of a
+   * run are counted but never paid for, so in a very short run the waits can exceed the busy time.
    */
   public double share(long nanos) {
     long all = Math.max(busyNanos, waitNanos());
-    return all == 0 ? 0 : Math.min(1, (double) nanos / all);
+    return all == 0 ? Double.NaN : Math.min(1, (double) nanos / all);
   }
 
   /** The class with the longest spin time, if locks are contended. It need not limit the run. */
   public Optional<LockStat> limit() {
-    return elapsedNanos == 0 || share(waitNanos()) < LIMITING_SHARE
+    return elapsedNanos == 0 || waitNanos() == 0 || share(waitNanos()) < LIMITING_SHARE
         ? Optional.empty()
         : classes.stream()
             .max(Comparator.comparingLong(LockStat::spinNanos))

@@ -55,26 +55,35 @@ public final class MachineMetrics {
     all.put("pressure.someNanos", run -> run.pressure().machine().some().totalNanos());
     all.put("pressure.fullNanos", run -> run.pressure().machine().full().totalNanos());
     all.put("placement.adjacency", run -> run.placements().start().adjacency());
-    all.put("ledger.crossTalk", run -> run.ledger().crossTalk());
-    all.put("collapsed", run -> collapses(run).anyMatch(Collapse::collapsed) ? 1 : 0);
-    all.put("collapse.tasks", run -> collapses(run).filter(Collapse::collapsed).count());
-    all.put("collapse.nanos", run -> collapses(run).mapToLong(Collapse::nanos).max().orElse(0));
+    all.put("ledger.crossTalk", run -> run.hidesHits() ? Double.NaN : run.ledger().crossTalk());
+    all.put("collapsed", ifReplayed(run -> collapses(run).anyMatch(Collapse::collapsed) ? 1 : 0));
+    all.put(
+        "collapse.tasks", ifReplayed(run -> collapses(run).filter(Collapse::collapsed).count()));
+    all.put(
+        "collapse.nanos",
+        ifReplayed(run -> collapses(run).mapToLong(Collapse::nanos).max().orElse(0)));
     all.put(
         "collapse.share",
-        run ->
-            run.tasks().stream()
-                .mapToDouble(MachineReport.TaskReport::collapsedShare)
-                .max()
-                .orElse(0));
+        ifReplayed(
+            run ->
+                run.tasks().stream()
+                    .mapToDouble(MachineReport.TaskReport::collapsedShare)
+                    .max()
+                    .orElse(0)));
     all.put(
         "collapse.hiddenAdjacentMisses",
-        run -> collapses(run).mapToLong(Collapse::hiddenAdjacentMisses).sum());
+        ifReplayed(run -> collapses(run).mapToLong(Collapse::hiddenAdjacentMisses).sum()));
     for (VmstatItem item : VmstatItem.values()) {
       all.put(item.kernelName(), run -> counter(run, item));
     }
     FolioMetrics.addTo(all);
     LockMetrics.addTo(all);
     return all;
+  }
+
+  private static ToDoubleFunction<MachineReport> ifReplayed(
+      ToDoubleFunction<MachineReport> metric) {
+    return run -> run.hidesCollapse() ? Double.NaN : metric.applyAsDouble(run);
   }
 
   private static Stream<MachineReport.TaskReport> foreground(MachineReport run) {
@@ -108,7 +117,7 @@ public final class MachineMetrics {
   }
 
   private static double share(long nanos, MachineReport run) {
-    return run.virtualNanos() == 0 ? 0 : Math.min(1, (double) nanos / run.virtualNanos());
+    return run.virtualNanos() == 0 ? Double.NaN : Math.min(1, (double) nanos / run.virtualNanos());
   }
 
   private static double ratio(double part, double whole) {

@@ -11,6 +11,7 @@ import io.faultline.actors.observe.Collapse;
 import io.faultline.actors.observe.LedgerReport;
 import io.faultline.actors.observe.Measured;
 import io.faultline.actors.observe.Vmstat;
+import io.faultline.actors.readahead.Heuristics;
 import io.faultline.actors.swap.FolioCounters;
 import io.faultline.actors.swap.ZramPool;
 import io.faultline.actors.swapoff.SwapoffRecord;
@@ -25,6 +26,7 @@ import io.faultline.config.Experiment;
 import io.faultline.config.SwapoffSpec;
 import io.faultline.config.TaskLife;
 import io.faultline.config.TaskSpec;
+import io.faultline.config.UserClasses;
 import io.faultline.device.DeviceStatistics;
 import io.faultline.device.QueueDepth;
 import java.util.List;
@@ -75,6 +77,7 @@ public record MachineReport(
     Vmstat vmstat,
     MemoryLevels memory,
     SortedMap<Integer, Long> windows,
+    ReadaheadInUse readaheadInUse,
     List<TaskReport> tasks,
     List<SwapoffReport> swapoffs,
     List<DeviceReport> devices,
@@ -168,6 +171,13 @@ public record MachineReport(
       long hitsSpent,
       Collapse collapse) {
 
+    /** False if it was killed, or the run ended, before it began. It then has no elapsed time. */
+    public boolean ran() {
+      return record.accesses() > 0
+          || record.virtualNanos() > 0
+          || !(record.killed() || spec.background());
+    }
+
     /** The share of its time in which its readahead was collapsed. */
     public double collapsedShare() {
       return Math.min(1, (double) collapse.nanos() / Math.max(1, record.virtualNanos()));
@@ -244,6 +254,17 @@ public record MachineReport(
   /** Whether readahead was the kernel's VMA readahead, each VMA deciding for itself. */
   public boolean vmaReadahead() {
     return experiment.readahead().vma();
+  }
+
+  /** Whether a user's class keeps the hits to itself, so that their spenders are unknown. */
+  public boolean hidesHits() {
+    return Heuristics.isActor(experiment)
+        || (ledger.bypassed() && UserClasses.isName(experiment.readahead().algorithm()));
+  }
+
+  /** Whether a task could not be replayed, so that it may have collapsed unnoticed. */
+  public boolean hidesCollapse() {
+    return tasks.stream().anyMatch(task -> !task.collapse().isKnown());
   }
 
   /** CPU time that no process took for itself, in nanoseconds. */

@@ -47,6 +47,8 @@ final class Measurement {
   private LedgerSums ledgerBefore;
   private Vmstat vmstatBefore = new Vmstat();
   private WindowHistogram windowsBefore;
+  private long objectDecisionsBefore;
+  private long skipsBefore;
   private FolioCounters foliosBefore = new FolioCounters();
   private UnusedPages unusedBefore = UnusedPages.NONE;
   private List<DeviceStatistics.Summary> devicesBefore = List.of();
@@ -85,6 +87,8 @@ final class Measurement {
     foliosBefore = state.folioCounters();
     unusedBefore = state.unused(PageTable::unusedDeparted);
     windowsBefore = state.windows();
+    objectDecisionsBefore = state.scopes.objectDecisions();
+    skipsBefore = state.swapCache.use().skips();
     devicesBefore =
         state.devices.stream()
             .map(device -> device.queue().statistics().upTo(measuredFrom))
@@ -109,6 +113,14 @@ final class Measurement {
   /** Samples where pages lie, if that is due. */
   void sample(VirtualRuntime runtime) {
     placements.atRest(runtime);
+  }
+
+  private ReadaheadInUse readaheadInUse(long decisions) {
+    long ofObjects = state.scopes.objectDecisions() - objectDecisionsBefore;
+    return new ReadaheadInUse(
+        decisions > ofObjects,
+        ofObjects > 0 ? state.scopes.ofObjects().words() : null,
+        state.swapCache.use().skips() > skipsBefore);
   }
 
   /** What came of the phase that has ended. */
@@ -184,6 +196,7 @@ final class Measurement {
             state.memory.watermarks(),
             byName(new GroupReports(state).all(), MachineReport.GroupReport::name)),
         windows.calls(),
+        readaheadInUse(windows.decisions()),
         ReportOrder.ofTasks(tasks, state),
         byName(swapoffs, swapoff -> swapoff.spec().name()),
         byName(devices, device -> device.spec().name()),

@@ -11,10 +11,10 @@ import io.faultline.actors.observe.Measured;
  *
  * @param pages pages on swap, those aside that are mapped too
  * @param meanRun mean length in pages of the longest stretches of pages that follow each other both
- *     in their VMA and on swap; 0 if there are none
+ *     in their VMA and on swap; NaN if there are none
  * @param adjacency of all pairs of slots in use that lie next to each other in one area, the share
  *     whose pages are neighbours in one VMA, in either order; slots of pages that are mapped too
- *     count. 0 to 1; 0 if there is no such pair
+ *     count. 0 to 1; NaN if there is no such pair
  */
 public record Placement(
     @Measured(COUNT) long pages,
@@ -22,5 +22,5 @@ public record Placement(
     @Measured(value = SHARE, better = HIGHER) double adjacency) {
 
   /** Nothing is on swap. */
-  static final Placement NONE = new Placement(0, 0, 0);
+  static final Placement NONE = new Placement(0, Double.NaN, Double.NaN);
 }

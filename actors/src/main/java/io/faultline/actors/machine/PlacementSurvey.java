@@ -163,6 +163,6 @@ final class PlacementSurvey {
   }
 
   private static double share(long part, long whole) {
-    return whole == 0 ? 0 : (double) part / whole;
+    return whole == 0 ? Double.NaN : (double) part / whole;
   }
 }

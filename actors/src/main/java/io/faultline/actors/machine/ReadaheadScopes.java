@@ -127,23 +127,42 @@ final class ReadaheadScopes {
     if (spec.scope() != ReadaheadSpec.Scope.GLOBAL || !bySlots || all.isEmpty()) {
       scope = all.size();
       objectScope = scope;
-      all.add(newScope(objectHeuristic(spec, bySlots)));
+      all.add(newScope(objectHeuristic()));
     }
     while (ofVma.size() < vmas) { // VMAs that decide for themselves ask nobody
       ofVma.add(scope);
     }
   }
 
-  private ReadaheadHeuristic objectHeuristic(ReadaheadSpec spec, boolean bySlots) {
-    if (proposed != null) {
-      return proposed;
+  private ReadaheadHeuristic objectHeuristic() {
+    String algorithm = ofObjects().algorithm();
+    return algorithm.equals(experiment.readahead().algorithm())
+        ? heuristic()
+        : Heuristics.named(algorithm);
+  }
+
+  /** The readahead of tmpfs objects, which have no VMA to keep a state or to place a window in. */
+  ReadaheadSpec ofObjects() {
+    ReadaheadSpec spec = experiment.readahead();
+    String algorithm = spec.algorithm();
+    if (algorithm.equals(ReadaheadSpec.LI_2012)) {
+      algorithm = ReadaheadSpec.FIXED; // an object has no anon_vma to count its misses
+    } else if (spec.placement() != ReadaheadSpec.Placement.SLOTS
+        && !(perTask || spec.proposed() || spec.clairvoyant() || Heuristics.isActor(experiment))) {
+      algorithm = ReadaheadSpec.HITS;
     }
-    if (spec.algorithm().equals(ReadaheadSpec.LI_2012)) {
-      return Heuristics.named(ReadaheadSpec.FIXED); // an object has no anon_vma to count its misses
-    }
-    return bySlots || spec.clairvoyant() || Heuristics.isActor(experiment)
-        ? Heuristics.of(experiment)
-        : Heuristics.named(ReadaheadSpec.HITS);
+    return new ReadaheadSpec(
+        algorithm,
+        perTask ? ReadaheadSpec.Scope.TASK : ReadaheadSpec.Scope.GLOBAL,
+        ReadaheadSpec.Placement.SLOTS,
+        spec.marking());
+  }
+
+  /** The decisions so far that followed {@link #ofObjects} instead of the experiment's choice. */
+  long objectDecisions() {
+    return objectScope < 0 || ofObjects().equals(experiment.readahead())
+        ? 0
+        : all.stream().skip(objectScope).mapToLong(scope -> scope.windows().decisions()).sum();
   }
 
   /** Whether a scope's windows lie around addresses. */

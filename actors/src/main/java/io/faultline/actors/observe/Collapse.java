@@ -18,10 +18,35 @@ import java.util.stream.Stream;
  * @param episodes in the order of time, without overlap
  */
 public record Collapse(
-    long misses, long missesAlone, long hiddenAdjacentMisses, List<Episode> episodes) {
+    long misses,
+    long missesAlone,
+    long hiddenAdjacentMisses,
+    List<Episode> episodes,
+    Replay replay) {
 
   /** The result for a task that shares no state. */
-  public static final Collapse NONE = new Collapse(0, 0, 0, List.of());
+  public static final Collapse NONE = new Collapse(0, 0, 0, List.of(), Replay.NOT_NEEDED);
+
+  /** The result for a task that could not be replayed. Its numbers mean nothing. */
+  public static final Collapse UNKNOWN = new Collapse(0, 0, 0, List.of(), Replay.IMPOSSIBLE);
+
+  /** Whether the task's faults were replayed on a state of its own. */
+  public enum Replay {
+    NOT_NEEDED,
+    MADE,
+    IMPOSSIBLE
+  }
+
+  /** The result of a replay. */
+  public Collapse(
+      long misses, long missesAlone, long hiddenAdjacentMisses, List<Episode> episodes) {
+    this(misses, missesAlone, hiddenAdjacentMisses, episodes, Replay.MADE);
+  }
+
+  /** Whether it is known if the task collapsed. */
+  public boolean isKnown() {
+    return replay != Replay.IMPOSSIBLE;
+  }
 
   /** A task counts as collapsed if this share of its misses falls into episodes. */
   private static final double NOTABLE = 0.5;
@@ -113,6 +138,9 @@ public record Collapse(
 
   /** Adds what the same task went through at another state, such as that of another VMA. */
   public Collapse plus(Collapse other) {
+    if (!isKnown() || !other.isKnown()) {
+      return UNKNOWN;
+    }
     List<Episode> all = new ArrayList<>(episodes);
     all.addAll(other.episodes);
     all.sort(Comparator.comparingLong(Episode::fromNanos));

@@ -157,36 +157,32 @@ public final class LedgerReport {
     return 2 * (after.uncounted - before.uncounted) > allEarnedByTasks;
   }
 
-  /** The few hits that pass a bypassed counter must not stand for all hits. */
-  private long crossTalkBase() {
-    return bypassed() ? allEarnedByTasks : spent();
-  }
-
   /**
    * Cross-talk: hits spent by another than their earner, of all hits spent; those that nobody
-   * earned are left out. If the counter is {@link #bypassed}, it is a share of all hits earned.
+   * earned are left out.
    *
-   * @return 0 to 1; 0 if none was spent
+   * @return 0 to 1; NaN if none was spent, or if the counter is {@link #bypassed}
    */
   public double crossTalk() {
     long others = 0;
     for (int spender = 0; spender < rows.names().size(); spender++) {
       others += spentOfOthersBy(spender);
     }
-    return share(others, crossTalkBase());
+    return shareOfSpent(others);
   }
 
   /**
    * Cross-talk of one direction.
    *
-   * @return the share of all hits spent that one earned and the other spent, 0 to 1
+   * @return the share of all hits spent that one earned and the other spent, or NaN as above
    */
   public double crossTalk(int earner, int spender) {
-    return share(spent(earner, spender), crossTalkBase());
+    return shareOfSpent(spent(earner, spender));
   }
 
-  private static double share(long part, long whole) {
-    return whole == 0 ? 0 : (double) part / whole;
+  /** The few hits that pass a bypassed counter must not stand for all hits. */
+  private double shareOfSpent(long hits) {
+    return spent() == 0 || bypassed() ? Double.NaN : (double) hits / spent();
   }
 
   /** Pages that a row's windows read beside the missed ones. */
@@ -194,7 +190,7 @@ public final class LedgerReport {
     return use(row, ReadaheadUse.Lane.READ_AHEAD);
   }
 
-  /** Pages read in windows above 1 that hits opened, and none of the row's own. */
+  /** The pages of {@link #readAhead} that were in stolen windows. */
   public long stolenWindowPages(int row) {
     return use(row, ReadaheadUse.Lane.STOLEN);
   }

@@ -1,6 +1,7 @@
 package io.faultline.actors.observe;
 
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.function.LongSupplier;
 
 /**
@@ -16,7 +17,7 @@ public final class ReadaheadUse {
     READ_AHEAD,
     /** Pages that left the swap cache without having been touched. */
     DROPPED,
-    /** Pages read, the missed ones included, in windows that are stolen. */
+    /** The pages of {@link #READ_AHEAD} that were in stolen windows. */
     STOLEN
   }
 
@@ -28,6 +29,8 @@ public final class ReadaheadUse {
   private final TimeBuckets inTime = new TimeBuckets();
   private LongSupplier now = () -> 0;
   private long[] memoryNanos = new long[1];
+  private final BitSet lastWasStolen = new BitSet();
+  private long skips;
 
   /** Has events counted in time from now on. */
   public void clock(LongSupplier virtualNanos) {
@@ -35,13 +38,20 @@ public final class ReadaheadUse {
   }
 
   /** A window reads pages that were not missed. */
-  public void readAhead(int task, int pages) {
+  public void readAhead(int task, int pages, boolean stolen) {
     count(task, Lane.READ_AHEAD, pages);
+    lastWasStolen.set(task, stolen);
+    if (stolen) {
+      count(task, Lane.STOLEN, pages);
+    }
   }
 
   /** There was no memory for a page that was to be read ahead: it is not. */
   public void notReadAhead(int task) {
     count(task, Lane.READ_AHEAD, -1);
+    if (lastWasStolen.get(task)) {
+      count(task, Lane.STOLEN, -1);
+    }
   }
 
   /** A page that was read ahead is mapped. */
@@ -55,9 +65,14 @@ public final class ReadaheadUse {
     count(task, Lane.DROPPED, 1);
   }
 
-  /** A stolen window reads pages. */
-  public void stolen(int task, int pages) {
-    count(task, Lane.STOLEN, pages);
+  /** A miss reads its page without a readahead decision, as on zram. */
+  public void skipped() {
+    skips++;
+  }
+
+  /** How often {@link #skipped} was called. */
+  public long skips() {
+    return skips;
   }
 
   /** A task asks for the memory of the pages that its miss reads. */

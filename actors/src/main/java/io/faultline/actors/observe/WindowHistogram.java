@@ -159,6 +159,11 @@ public final class WindowHistogram {
     return hitsSpent.sum();
   }
 
+  /** The number of calls of all tasks. */
+  public long decisions() {
+    return calls().values().stream().mapToLong(Long::longValue).sum();
+  }
+
   /** Calls by window, without windows that never occurred, for one task. */
   public SortedMap<Integer, Long> calls(int task) {
     SortedMap<Integer, Long> byWindow = new TreeMap<>();

@@ -205,7 +205,9 @@ public final class CollapseWatch {
   public void finish(Collapse[] byTask) {
     for (int index = 0; index < tasks.length; index++) {
       Watched one = watched[index];
-      if (one != null) {
+      if (failed) {
+        byTask[tasks[index]] = Collapse.UNKNOWN;
+      } else if (one != null) {
         byTask[tasks[index]] = byTask[tasks[index]].plus(one.episodes.finish());
       }
     }

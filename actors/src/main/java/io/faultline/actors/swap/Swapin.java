@@ -121,19 +121,16 @@ final class Swapin {
     for (int i = 0; i < visited; i++) {
       count = getOrTake(first + i * step, fault, count);
     }
-    countWindow(read.stolen(), fault, count);
+    countWindow(read.stolen(), fault);
     readTaken(fault, count, visited);
   }
 
-  /** Counts the pages that a window has taken. */
-  private void countWindow(boolean stolen, SwapFault fault, int pages) {
+  /** Counts the pages that a window has taken beside the missed one. */
+  private void countWindow(boolean stolen, SwapFault fault) {
     if (readAhead > 0) {
       vmstat.count(VmstatItem.SWAP_RA, readAhead);
-      use.readAhead(fault.task(), readAhead);
+      use.readAhead(fault.task(), readAhead, stolen);
       readAhead = 0;
-    }
-    if (stolen) {
-      use.stolen(fault.task(), pages);
     }
   }
 
@@ -155,7 +152,7 @@ final class Swapin {
     for (long entry : read.entries()) {
       count = getOrTake(entry, fault, count);
     }
-    countWindow(read.stolen(), fault, count);
+    countWindow(read.stolen(), fault);
     if (asleep) {
       readTaken(fault, count, 0, true, false);
     } else {
@@ -174,18 +171,20 @@ final class Swapin {
     for (long entry : part.entries()) {
       count = getOrTake(entry, fault, count);
     }
-    countWindow(part.stolen(), fault, count);
+    countWindow(part.stolen(), fault);
     long nanos = work.add(Work.WINDOW_SLOT, part.entries().length).settleExactly();
     readTaken(fault, count, nanos, false, false);
   }
 
   /** Reads the page of a fault, without a window. */
   void readAlone(SwapFault fault) {
+    use.skipped();
     readTaken(fault, getOrTake(fault.entry(), fault, 0), 1);
   }
 
   /** Reads the page of a fault past the swap cache. */
   void readPastCache(SwapFault fault) {
+    use.skipped();
     slots.takePastCache(fault.entry(), fault.task());
     window[0] = fault.entry();
     readTaken(fault, 1, 0, false, true);
@@ -193,6 +192,7 @@ final class Swapin {
 
   /** The same for a large folio around that page, if there is memory for it. */
   void readPastCache(LookupFolio lookup, int pages) {
+    use.skipped();
     SwapFault fault = lookup.fault();
     long first = fault.entry() & -pages;
     long[] entries = LongStream.range(first, first + pages).toArray();
@@ -421,7 +421,7 @@ final class Swapin {
     if (plug.asleep()) {
       waitForTarget(fault, 0, true);
     } else if (plug.entries().length > 1 || slots.cached(fault.entry())) {
-      readAlone(fault);
+      readTaken(fault, getOrTake(fault.entry(), fault, 0), 1);
     } else {
       fault.replyTo().tell(new NoMemory(fault));
     }

@@ -41,21 +41,34 @@ final class ReadaheadSettings {
             "Hit counter",
             "Which tasks share the hit counter that sizes a window. Cluster readahead has one"
                 + " global counter, and VMA readahead has one per VMA. A choice here overrides"
-                + " the kernel's. Per VMA selects VMA readahead, so it also sets Placement to addresses."),
+                + " the kernel's. Per VMA selects VMA readahead, so it also sets Placement to addresses."
+                + " Faults on tmpfs use the global counter with each of these choices, and a miss that"
+                + " skips readahead, as on zram, uses none."),
         Control.MENU,
         isOffered ? own.scope().word() : Setting.OWN,
         List.of("global", "process", "vma"),
         scope ->
             switch (scope) {
               case "global" -> "Global";
-              case "process" -> "Per process";
-              case "vma" -> "Per VMA";
+              case "process" -> besideTmpfs("Per process", experiment);
+              case "vma" -> besideTmpfs("Per VMA", experiment);
               default -> own.algorithm() + " (" + own.scope().word() + ")";
             },
         scope ->
             scope.equals("process")
                 ? List.of("readahead=cluster", "readahead.scope=process")
                 : List.of(scope.equals("vma") ? "readahead=vma" : "readahead=cluster"));
+  }
+
+  /** Faults on tmpfs use the global counter, although VMAs or processes have their own. */
+  private static String besideTmpfs(String choice, Experiment experiment) {
+    if (experiment.objects().isEmpty()) {
+      return choice;
+    }
+    boolean onlyTmpfs =
+        experiment.builds().isEmpty()
+            && experiment.processes().stream().allMatch(process -> process.vmas().isEmpty());
+    return onlyTmpfs ? "Global (tmpfs ignores \"" + choice + "\")" : choice + ", global for tmpfs";
   }
 
   static Setting algorithm(Experiment experiment) {

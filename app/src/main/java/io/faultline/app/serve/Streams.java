@@ -10,6 +10,7 @@ import akka.util.ByteString;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.faultline.study.output.Failures;
+import io.faultline.study.output.Json;
 import java.time.Duration;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -20,7 +21,7 @@ import java.util.concurrent.TimeUnit;
  */
 final class Streams {
 
-  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final ObjectMapper JSON = new ObjectMapper().registerModule(Json.missingAsNull());
 
   /** A connection is known to be gone only when something is written to it. */
   private static final Duration HEARTBEAT = Duration.ofMillis(100);

@@ -80,10 +80,11 @@ public final class CollapseOutputTest {
     String own = "readahead.algorithm=\"" + KeepsMostHits.class.getName() + "\"";
 
     assertThat(run(own))
-        .contains("Most hits bypass the hit counter")
-        .doesNotContain("spends hits", "spent readahead hits", "Cross-talk", "forgotten", "Stolen");
+        .contains("Most hits bypass the hit counter", "Cross-talk is unknown")
+        .doesNotContain(
+            "spends hits", "spent readahead hits", "Cross-talk:", "forgotten", "Stolen");
     assertThat(explain()).contains("only the hit counter").doesNotContain(": no hits");
-    assertThat(CollapseTest.run(own).ledger().crossTalk()).isStrictlyBetween(0.0, 0.2);
+    assertThat(CollapseTest.run(own).ledger().crossTalk()).isNaN();
   }
 
   /** Passes one hit in 16 to the counter. */

@@ -108,7 +108,7 @@ class RunCommandTest {
   void withACounterPerVmaTheRandomTaskInheritsNothing() {
     assertThat(typed("run", "mixed-vma").out())
         .contains("VMA readahead")
-        .contains("one page at a time, as if it were alone")
+        .contains("It reads one page at a time.")
         .doesNotContain("It spends hits");
   }
 

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param baseline the values of the combination that all others are held against
  * @param metrics in the order in which they are printed
  * @param failures what went wrong
+ * @param absent notes on the metrics that have no value in some runs
  */
 public record Compared(
     String experiment,
@@ -29,7 +30,8 @@ public record Compared(
     Map<String, String> baseline,
     List<Metric> metrics,
     List<Failure> failures,
-    Evidence evidence) {
+    Evidence evidence,
+    List<String> absent) {
 
   /**
    * A metric.
@@ -148,7 +150,8 @@ public record Compared(
         measurement.side(baseline).settings(),
         rows,
         failures,
-        measurement.evidence());
+        measurement.evidence(),
+        measurement.absences(metrics));
   }
 
   /** Compares each side with the side whose index {@code baseOf} gives. */

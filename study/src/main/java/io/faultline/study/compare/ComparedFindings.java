@@ -63,6 +63,12 @@ final class ComparedFindings {
           + baseline
           + ".\n";
     }
+    if (metrics.stream()
+            .flatMap(metric -> metric.combinations().stream())
+            .allMatch(column -> column.difference() == null)
+        && !compared.absent().isEmpty()) {
+      return "Too few runs have a value to compare with " + baseline + ".\n";
+    }
     if (differing.isEmpty() && !withinLockError().isEmpty()) {
       return "No metric differs from " + baseline + " by more than " + LockFindings.ERROR + ".\n";
     }

@@ -57,7 +57,7 @@ public final class ComparedTables {
     for (Compared.Metric metric : metrics) {
       if (all || named || shown.isEmpty() || saysSomething(metric)) {
         shown.add(metric);
-      } else {
+      } else if (averages(metric).size() == metric.combinations().size() || compared.absent().isEmpty()) {
         silent.add(metric.name());
       }
     }
@@ -66,6 +66,7 @@ public final class ComparedTables {
       text.append(compared.failures().size())
           .append(" runs failed and are excluded from the results.\n");
     }
+    compared.absent().forEach(note -> text.append(note).append('\n'));
     if (!silent.isEmpty()) {
       text.append("Not shown because they are 0 or differ by less than 1 % (use --all): ")
           .append(String.join(", ", silent))
@@ -131,7 +132,7 @@ public final class ComparedTables {
       text.append("Runs with different seeds are compared with Welch's t-test.\n");
     }
     text.append(marker(others)).append(lockError(compared.metrics()));
-    if (!columns.isEmpty()
+    if (columns.stream().anyMatch(column -> column.average() != null)
         && compared.failures().isEmpty()
         // Runs that differ can still agree in whether they collapse.
         && compared.metrics().stream().anyMatch(each -> !Metrics.isOfCollapse(each.name()))

@@ -6,8 +6,10 @@ import io.faultline.study.output.Json;
 import io.faultline.study.output.Terminal;
 import io.faultline.trace.Traces;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** A measured curve as text, as JSON and as files. */
@@ -64,6 +66,9 @@ public final class CurveResult {
     return (memory == null
             ? new CurveTables(curve).render(terminal)
             : memory.render(terminal) + lacks(program.orElseThrow()))
+        + runs.workloads().get(0).absences(List.of(plan.metric())).stream()
+            .map(note -> note + "\n")
+            .collect(Collectors.joining())
         + (error == null ? "" : "\n" + error.text())
         + "\n"
         + curve.evidence().block().in(terminal);

@@ -31,7 +31,7 @@ public record LockLimit(@Nullable String lock, double waitShare) {
   /** The limit of a row of a sweep; null if it has none, or lacks the metric that tells. */
   static @Nullable LockLimit stored(Map<String, Double> figures) {
     double share = figures.getOrDefault(LockMetrics.WAIT_SHARE, 0.0);
-    return share < LockReport.LIMITING_SHARE ? null : new LockLimit(null, share);
+    return share >= LockReport.LIMITING_SHARE ? new LockLimit(null, share) : null;
   }
 
   /** The most frequent lock and the mean share of the limited runs; null if there are none. */

@@ -25,7 +25,8 @@ import java.util.function.Predicate;
 
 /**
  * The figures of a run by name: every number of {@code summary.json} under its path, list elements
- * by their names, counters of vmstat also without {@code vmstat.}, and some that are worked out.
+ * by their names, counters of vmstat also without {@code vmstat.}, and some that are worked out. A
+ * number that is null there is NaN here, so that it keeps its column.
  */
 public final class Metrics {
 
@@ -260,6 +261,12 @@ public final class Metrics {
     if (node.isNumber()) {
       if (wanted.test(path)) {
         figures.putIfAbsent(path, node.doubleValue());
+      }
+    } else if (node.isNull()) {
+      if (wanted.test(path)
+          && MetricCatalog.OF_RUNS.find(path).isPresent()
+          && !isOfTimeSeries(path)) {
+        figures.putIfAbsent(path, Double.NaN);
       }
     } else if (node.isObject()) {
       node.properties()

@@ -86,7 +86,7 @@ public final class PatchCsv {
           line.add(run.seed());
           line.add(run.interleaving());
           line.add(orEmpty(run.failure()));
-          metrics.forEach(metric -> line.add(orEmpty(run.figures().get(metric))));
+          metrics.forEach(metric -> line.add(orEmpty(run.value(metric))));
           line.addAll(Stamp.cells());
           text.row(line);
         }

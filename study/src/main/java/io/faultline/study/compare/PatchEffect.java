@@ -1,5 +1,6 @@
 package io.faultline.study.compare;
 
+import io.faultline.actors.machine.Absence;
 import io.faultline.study.compare.Statistics.Interval;
 import io.faultline.study.compare.WorkloadRuns.Side;
 import java.util.Arrays;
@@ -53,7 +54,7 @@ final class PatchEffect {
   private static double mean(Side side, String metric) {
     if (side.runs().isEmpty()
         || !side.failures().isEmpty()
-        || !side.runs().stream().allMatch(run -> run.figures().containsKey(metric))) {
+        || !side.runs().stream().allMatch(run -> run.value(metric) != null)) {
       return Double.NaN;
     }
     return side.sample(metric).average();
@@ -73,7 +74,9 @@ final class PatchEffect {
       return failure(patched, "patched");
     }
     if (base.kills() + patched.kills() == 0) {
-      return new Obstacle(NO_VALUE, "not every run has the metric " + metric);
+      return new Obstacle(
+          NO_VALUE,
+          "not every run has the metric " + metric + ", because " + Absence.of(metric).reason());
     }
     return new Obstacle(
         base.kills() == 0 ? OOM_KILL : patched.kills() == 0 ? KILL_AVOIDED : KILL_IN_BOTH,

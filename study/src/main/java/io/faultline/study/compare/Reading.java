@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * The metrics of one run.
  *
  * @param interleaving the order of the actors within an instant
- * @param figures by the name of the metric; empty if the run failed
+ * @param figures by the name of the metric; NaN for a missing value; empty if the run failed
  * @param failure why the run is no result; null if it is one
  * @param killed whether a process was killed
  * @param limit the lock that limits the run; null if none does
@@ -68,6 +68,12 @@ public record Reading(
         });
     return new Reading(
         seed, interleaving, figures, failure, killed, LockLimit.stored(figures), left);
+  }
+
+  /** The value of a metric; null if the run has none. */
+  public @Nullable Double value(String metric) {
+    Double value = figures.get(metric);
+    return value == null || value.isNaN() ? null : value;
   }
 
   Reading with(Map<String, Double> others) {

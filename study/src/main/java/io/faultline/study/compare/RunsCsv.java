@@ -26,7 +26,7 @@ public final class RunsCsv {
         line.add(run.interleaving());
         line.add(Objects.requireNonNullElse(run.failure(), ""));
         for (String metric : metrics) {
-          Double figure = run.figures().get(metric);
+          Double figure = run.value(metric);
           line.add(figure == null ? "" : figure);
         }
         line.addAll(Stamp.cells());

@@ -1,5 +1,6 @@
 package io.faultline.study.compare;
 
+import io.faultline.actors.machine.Absence;
 import io.faultline.config.Experiment;
 import io.faultline.study.output.Evidence;
 import io.faultline.study.report.StartText;
@@ -8,6 +9,7 @@ import io.faultline.study.runs.Runner;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -188,6 +190,36 @@ public record WorkloadRuns(String name, List<Side> sides) {
   public String startNote() {
     return StartText.ofRuns(
         sides.stream().flatMap(side -> side.runs().stream()).map(Reading::leftInMemory).toList());
+  }
+
+  /** Says which of some metrics have no value in runs that completed, and why that happens. */
+  public List<String> absences(List<String> metrics) {
+    List<Reading> completed =
+        sides.stream()
+            .flatMap(side -> side.runs().stream())
+            .filter(run -> run.failure() == null && !run.killed())
+            .toList();
+    Map<Absence, List<String>> byReason = new EnumMap<>(Absence.class);
+    for (String metric : metrics) {
+      if (completed.stream().anyMatch(run -> run.value(metric) == null)) {
+        byReason.computeIfAbsent(Absence.of(metric), any -> new ArrayList<>()).add(metric);
+      }
+    }
+    List<String> notes = new ArrayList<>();
+    byReason.forEach(
+        (absence, names) ->
+            notes.add(
+                "%s no value in %s of %s runs. That happens when %s."
+                    .formatted(
+                        names.size() == 1
+                            ? names.get(0) + " has"
+                            : names.get(0) + " and " + (names.size() - 1) + " more have",
+                        completed.stream()
+                            .filter(run -> names.stream().anyMatch(name -> run.value(name) == null))
+                            .count(),
+                        completed.size(),
+                        absence.reason())));
+    return notes;
   }
 
   /** The metrics in the order of their columns, in which those of later releases come last. */

@@ -90,6 +90,11 @@ public final class Figures {
     return figure -> String.format(Locale.ROOT, "%." + decimals + "f", figure / size) + name;
   }
 
+  /** A number with a fixed number of decimals; a dash for NaN. */
+  public static String decimal(double number, int decimals) {
+    return Double.isNaN(number) ? "-" : String.format(Locale.ROOT, "%." + decimals + "f", number);
+  }
+
   /** A share as a percentage with one decimal; {@code -} of nothing. */
   public static String percent(long part, long whole) {
     return whole == 0 ? "-" : percent((double) part / whole);
@@ -116,7 +121,7 @@ public final class Figures {
   }
 
   private static String percentage(String format, @Nullable Double share) {
-    return share == null ? "-" : String.format(Locale.ROOT, format, 100 * share);
+    return share == null || share.isNaN() ? "-" : String.format(Locale.ROOT, format, 100 * share);
   }
 
   private static String digits(double value, boolean whole) {

@@ -1,22 +1,46 @@
 package io.faultline.study.output;
 
+import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonSerializer;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.ObjectWriter;
+import com.fasterxml.jackson.databind.SerializerProvider;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
 import io.faultline.protocol.OomMessage.Killer;
+import java.io.IOException;
 
 /** Results as JSON, with their {@link Stamp}. */
 public final class Json {
 
   private static final ObjectMapper MAPPER =
       new ObjectMapper()
+          .registerModule(missingAsNull())
           .registerModule(
               new SimpleModule().addSerializer(Killer.class, ToStringSerializer.instance));
 
   private Json() {}
+
+  /** Writes NaN, which stands for a missing value in Java, as {@code null}. */
+  public static SimpleModule missingAsNull() {
+    JsonSerializer<Double> numbers =
+        new JsonSerializer<>() {
+          @Override
+          public void serialize(Double value, JsonGenerator json, SerializerProvider provider)
+              throws IOException {
+            if (value.isNaN()) {
+              json.writeNull();
+            } else {
+              json.writeNumber(value.doubleValue());
+            }
+          }
+        };
+    return new SimpleModule("missing-as-null")
+        .addSerializer(double.class, numbers)
+        .addSerializer(Double.class, numbers);
+  }
 
   /**
    * A record, its keys in the order of its components, on lines of its own; ends with a line end.

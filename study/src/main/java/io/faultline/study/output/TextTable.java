@@ -33,7 +33,10 @@ public final class TextTable implements Block {
     return column(header, Kind.FIGURES);
   }
 
-  /** Adds a column whose cells are numbers of nanoseconds; all are printed in one unit. */
+  /**
+   * Adds a column whose cells are numbers of nanoseconds; all are printed in one unit, and NaN as a
+   * dash.
+   */
   public TextTable times(String header) {
     return column(header, Kind.TIMES);
   }
@@ -88,11 +91,12 @@ public final class TextTable implements Block {
 
   private static Column inOneUnit(Column times) {
     List<Double> nanos = times.cells().stream().map(Double::valueOf).toList();
-    DoubleFunction<String> printed = Figures.durations(nanos);
+    DoubleFunction<String> printed =
+        Figures.durations(nanos.stream().filter(each -> !each.isNaN()).toList());
     return new Column(
         times.header(),
         Kind.FIGURES,
-        nanos.stream().map(printed::apply).toList(),
+        nanos.stream().map(each -> each.isNaN() ? "-" : printed.apply(each)).toList(),
         times.strongRows());
   }
 

@@ -31,9 +31,7 @@ record AlikeTasks(List<Summary.Task> tasks) {
           .computeIfAbsent(alone ? task.fullName() : kind(task), key -> new ArrayList<>())
           .add(task);
     }
-    groups
-        .values()
-        .forEach(group -> group.sort(Comparator.comparingLong(Summary.Task::virtualNanos)));
+    groups.values().forEach(group -> group.sort(Comparator.comparingLong(Summary.Task::nanos)));
     return groups.values().stream().map(AlikeTasks::new).toList();
   }
 

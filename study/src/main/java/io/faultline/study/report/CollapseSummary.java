@@ -15,7 +15,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The {@link Collapse} of a run, as {@code summary.json} has it.
+ * The {@link Collapse} of a run, as {@code summary.json} has it. A number that is unknown is null
+ * or NaN.
  *
  * @param tasks how many count as collapsed
  * @param nanos the longest time that one task spent in episodes
@@ -24,10 +25,10 @@ import org.jspecify.annotations.Nullable;
  * @param timeline the longest episodes of each task; these are no metrics
  */
 record CollapseSummary(
-    @Measured(value = COUNT, better = LOWER) long tasks,
-    @Measured(value = NANOS, better = LOWER) long nanos,
+    @Measured(value = COUNT, better = LOWER) @Nullable Long tasks,
+    @Measured(value = NANOS, better = LOWER) @Nullable Long nanos,
     @Measured(value = SHARE, better = LOWER) double share,
-    @Measured(value = COUNT, better = LOWER) long hiddenAdjacentMisses,
+    @Measured(value = COUNT, better = LOWER) @Nullable Long hiddenAdjacentMisses,
     List<Episode> timeline) {
 
   private static final int MOST_EPISODES = 100;
@@ -39,20 +40,23 @@ record CollapseSummary(
    * @param cause null without an episode
    * @param hitsSpentByOthers in its episodes or just before them
    */
-  @JsonInclude(JsonInclude.Include.NON_NULL)
   record OfTask(
-      @Measured(value = NANOS, better = LOWER) long nanos,
+      @Measured(value = NANOS, better = LOWER) @Nullable Long nanos,
       @Measured(value = SHARE, better = LOWER) double share,
-      @Measured(COUNT) int episodes,
-      @Measured(NANOS) @Nullable Long firstNanos,
-      @Nullable String cause,
-      @Measured(value = COUNT, better = LOWER) long misses,
-      @Measured(COUNT) long missesAlone,
-      @Measured(COUNT) long hitsSpentByOthers,
-      @Measured(value = COUNT, better = LOWER) long hiddenAdjacentMisses) {
+      @Measured(COUNT) @Nullable Integer episodes,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Measured(NANOS) @Nullable Long firstNanos,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String cause,
+      @Measured(value = COUNT, better = LOWER) @Nullable Long misses,
+      @Measured(COUNT) @Nullable Long missesAlone,
+      @Measured(COUNT) @Nullable Long hitsSpentByOthers,
+      @Measured(value = COUNT, better = LOWER) @Nullable Long hiddenAdjacentMisses) {
 
     static OfTask of(MachineReport.TaskReport task) {
       Collapse collapse = task.collapse();
+      if (!collapse.isKnown()) {
+        return new OfTask(null, Double.NaN, null, null, null, null, null, null, null);
+      }
+      boolean replayed = collapse.replay() == Collapse.Replay.MADE;
       List<Collapse.Episode> all = collapse.episodes();
       return new OfTask(
           collapse.nanos(),
@@ -60,10 +64,10 @@ record CollapseSummary(
           all.size(),
           all.isEmpty() ? null : all.get(0).fromNanos(),
           all.isEmpty() ? null : collapse.cause().word(),
-          collapse.misses(),
-          collapse.missesAlone(),
+          replayed ? collapse.misses() : null,
+          replayed ? collapse.missesAlone() : null,
           collapse.sum(Collapse.Episode::hitsSpentByOthers),
-          collapse.hiddenAdjacentMisses());
+          replayed ? collapse.hiddenAdjacentMisses() : null);
     }
   }
 
@@ -79,14 +83,19 @@ record CollapseSummary(
 
   static CollapseSummary of(MachineReport report) {
     return new CollapseSummary(
-        (long) MachineMetrics.value("collapse.tasks", report),
-        (long) MachineMetrics.value("collapse.nanos", report),
+        whole("collapse.tasks", report),
+        whole("collapse.nanos", report),
         MachineMetrics.value("collapse.share", report),
-        (long) MachineMetrics.value("collapse.hiddenAdjacentMisses", report),
+        whole("collapse.hiddenAdjacentMisses", report),
         report.tasks().stream()
             .flatMap(task -> longest(task).stream())
             .sorted(Comparator.comparingLong(Episode::fromNanos))
             .toList());
+  }
+
+  private static @Nullable Long whole(String metric, MachineReport report) {
+    double value = MachineMetrics.value(metric, report);
+    return Double.isNaN(value) ? null : (long) value;
   }
 
   private static List<Episode> longest(MachineReport.TaskReport task) {

@@ -1,32 +1,53 @@
 package io.faultline.study.report;
 
+import static java.util.Objects.requireNonNull;
+
+import io.faultline.actors.machine.Absence;
 import io.faultline.actors.observe.Collapse;
 import io.faultline.study.output.Figures;
 import io.faultline.study.output.TextTable;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Objects;
+import java.util.Map;
 
-/** What a run says about collapsed readahead. */
+/** What a run says about collapsed readahead. It names a cause only if the control run agrees. */
 final class CollapseText {
+
+  private final Summary summary;
+  private final Map<String, ControlSummary.Task> controls = new HashMap<>();
 
   /** The tasks with an episode. The one that was hit hardest comes first. */
   private final List<Summary.Task> affected;
 
-  CollapseText(List<Summary.Task> tasks) {
+  CollapseText(Summary summary) {
+    this.summary = summary;
+    if (summary.control() != null) {
+      summary.control().tasks().forEach(task -> controls.put(task.name(), task));
+    }
     affected =
-        tasks.stream()
-            .filter(task -> task.collapse().episodes() > 0)
+        summary.tasks().stream()
+            .filter(task -> task.collapse().cause() != null)
             .sorted(
-                Comparator.comparingInt(Summary.Task::collapsed)
-                    .thenComparingLong(task -> task.collapse().nanos())
+                Comparator.comparing(this::isConfirmed)
+                    .thenComparing(Summary.Task::countsAsCollapsed)
+                    .thenComparingLong(CollapseText::nanos)
                     .reversed())
             .toList();
   }
 
-  /** Says which task collapsed, for how long and why; empty if none counts as collapsed. */
+  private boolean isConfirmed(Summary.Task task) {
+    ControlSummary.Task control = controls.get(task.fullName());
+    return control != null && control.confirmed();
+  }
+
+  private static long nanos(Summary.Task task) {
+    return requireNonNull(task.collapse().nanos());
+  }
+
+  /** Says which task collapsed, for how long and why; empty unless the control confirms it. */
   String sentence() {
-    long others = affected.stream().mapToLong(Summary.Task::collapsed).sum() - 1;
+    long others = affected.stream().filter(this::isConfirmed).count() - 1;
     if (others < 0) {
       return "";
     }
@@ -34,7 +55,7 @@ final class CollapseText {
     return "The readahead of %s collapsed for %s (%s of its time) because %s%s."
         .formatted(
             worst.fullName(),
-            Figures.duration(worst.collapse().nanos()),
+            Figures.duration(nanos(worst)),
             Figures.wholePercent(worst.collapse().share()),
             why(worst),
             others == 0
@@ -44,34 +65,54 @@ final class CollapseText {
                     + " collapsed too");
   }
 
-  /** Compares the task that was hit hardest with itself alone; empty without an episode. */
+  /** The evidence about the task that was hit hardest, or why there can be none. */
   List<String> findings() {
-    return affected.stream().limit(1).map(CollapseText::finding).toList();
+    return summary.collapsed() == null
+        ? List.of(
+            "It is unknown whether readahead collapsed, because " + Absence.COLLAPSE.reason() + ".")
+        : affected.stream().limit(1).map(this::finding).toList();
   }
 
-  private static String finding(Summary.Task task) {
-    CollapseSummary.OfTask collapse = task.collapse();
-    if (task.collapsed() == 0) {
-      return "%s lost its readahead for %s (%s of its time) because %s."
-          .formatted(
-              task.fullName(),
-              Figures.duration(collapse.nanos()),
-              Figures.percent(collapse.share()),
-              why(task));
+  private String finding(Summary.Task task) {
+    String estimate =
+        "For %s (%s of its time), %s had fewer than half of the hits that a replay on a private state estimates."
+            .formatted(
+                Figures.duration(nanos(task)),
+                Figures.percent(task.collapse().share()),
+                task.fullName());
+    ControlSummary.Task control = controls.get(task.fullName());
+    if (control == null) {
+      return estimate + (task.countsAsCollapsed() ? " No control run has tested this." : "");
     }
-    return "%s missed the swap cache %s times. With the readahead state to itself, it would miss about %s times."
-        .formatted(task.fullName(), collapse.misses(), collapse.missesAlone());
+    boolean sameWork = control.accesses() == task.accesses();
+    String compared =
+        "%s had %s major faults in %s. In a control run with %s, it had %s in %s."
+            .formatted(
+                task.fullName(),
+                task.pgmajfault(),
+                sameWork ? Figures.duration(task.nanos()) : task.accesses() + " accesses",
+                ControlSummary.SET,
+                control.pgmajfault(),
+                sameWork
+                    ? Figures.duration(control.virtualNanos())
+                    : control.accesses() + " accesses");
+    return control.confirmed()
+        ? compared
+        : compared + " This does not confirm the collapse that the replay estimates.";
   }
 
-  private static String why(Summary.Task task) {
-    Collapse.Cause cause = Collapse.Cause.of(Objects.requireNonNull(task.collapse().cause()));
-    return cause == Collapse.Cause.HITS_SPENT && task.collapse().hitsSpentByOthers() == 0
+  private String why(Summary.Task task) {
+    Collapse.Cause cause = Collapse.Cause.of(requireNonNull(task.collapse().cause()));
+    boolean lostOwnHits =
+        summary.ledger().crossTalkByDirection().stream()
+            .anyMatch(flow -> flow.earner().equals(task.fullName()) && flow.hits() > 0);
+    return cause == Collapse.Cause.HITS_SPENT && !lostOwnHits
         ? "other tasks spent the hits that the counter began with"
         : cause.clause();
   }
 
-  /** A row for each task with an episode. */
-  TextTable table() {
+  /** A row for each of some tasks that has an episode. */
+  TextTable table(List<Summary.Task> shown) {
     TextTable table =
         new TextTable()
             .left("task")
@@ -79,20 +120,20 @@ final class CollapseText {
             .right("episodes")
             .right("first at")
             .right("misses")
-            .right("misses alone")
+            .right("misses in replay")
             .right("hidden adjacent misses")
             .right("spent by others");
-    for (Summary.Task task : affected) {
+    for (Summary.Task task : affected.stream().filter(shown::contains).toList()) {
       CollapseSummary.OfTask collapse = task.collapse();
       table.row(
           task.fullName(),
-          Figures.duration(collapse.nanos()),
-          collapse.episodes(),
-          Figures.duration(Objects.requireNonNull(collapse.firstNanos())),
-          collapse.misses(),
-          collapse.missesAlone(),
-          collapse.hiddenAdjacentMisses(),
-          collapse.hitsSpentByOthers());
+          Figures.duration(nanos(task)),
+          requireNonNull(collapse.episodes()),
+          Figures.duration(requireNonNull(collapse.firstNanos())),
+          requireNonNull(collapse.misses()),
+          requireNonNull(collapse.missesAlone()),
+          requireNonNull(collapse.hiddenAdjacentMisses()),
+          requireNonNull(collapse.hitsSpentByOthers()));
     }
     return table;
   }

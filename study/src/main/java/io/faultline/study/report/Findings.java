@@ -1,5 +1,7 @@
 package io.faultline.study.report;
 
+import io.faultline.actors.machine.Absence;
+import io.faultline.actors.machine.ReadaheadInUse;
 import io.faultline.actors.observe.VmstatItem;
 import io.faultline.config.Kernel;
 import io.faultline.config.SwapoffSpec.Variant;
@@ -7,7 +9,6 @@ import io.faultline.config.pattern.PatternSpec;
 import io.faultline.study.output.Figures;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -17,8 +18,8 @@ import java.util.TreeSet;
 public final class Findings {
 
   /**
-   * Below this share of its readahead decisions a random task is as good as undisturbed: alone it
-   * has 0.3 %.
+   * A random task reads one page at a time if a smaller share of its windows is larger. Alone, that
+   * share is 0.3 %.
    */
   private static final double UNDISTURBED = 0.01;
 
@@ -36,33 +37,24 @@ public final class Findings {
 
   private final List<AlikeTasks> tasks;
 
-  /**
-   * For each hit counter, the positions in {@link #tasks} of those that use it, are not scattered,
-   * and lost hits to other tasks.
-   */
+  /** For each task, the positions in {@link #tasks} of the ordered tasks whose hits it spent. */
   private final Map<String, Set<Integer>> earners = new HashMap<>();
 
   Findings(Summary summary, boolean all) {
     this.tasks = AlikeTasks.of(summary, all);
     this.summary = summary;
-    Set<String> robbed = new HashSet<>();
-    for (LedgerSummary.Direction flow : summary.ledger().crossTalkByDirection()) {
-      if (flow.hits() > 0) {
-        robbed.add(flow.earner());
-      }
-    }
-    for (LedgerSummary.Row row : summary.ledger().rows()) {
-      if (summary.ledger().bypassed() || 2 * row.forgotten() > row.earned()) {
-        robbed.remove(row.name());
-      }
-    }
+    Map<String, Integer> ordered = new HashMap<>();
     for (int i = 0; i < tasks.size(); i++) {
       if (!PatternSpec.isScattered(tasks.get(i).pattern())) {
         for (Summary.Task task : tasks.get(i).tasks()) {
-          if (robbed.contains(task.fullName())) {
-            earners.computeIfAbsent(counter(task), any -> new TreeSet<>()).add(i);
-          }
+          ordered.put(task.fullName(), i);
         }
+      }
+    }
+    for (LedgerSummary.Direction flow : summary.ledger().crossTalkByDirection()) {
+      Integer earner = ordered.get(flow.earner());
+      if (earner != null && flow.hits() > 0 && !summary.ledger().bypassed()) {
+        earners.computeIfAbsent(flow.spender(), any -> new TreeSet<>()).add(earner);
       }
     }
   }
@@ -98,13 +90,11 @@ public final class Findings {
       sentences.add("No readahead window was chosen, so nothing was read ahead.");
       return sentences;
     }
-    sentences.add(
-        switch (summary.readahead()) {
-          case "cluster" -> "Cluster readahead: all tasks share one hit counter.";
-          case "vma" -> "VMA readahead: each VMA has its own hit counter.";
-          default -> "Readahead algorithm, scope and placement: " + summary.readahead() + ".";
-        });
-    sentences.addAll(new CollapseText(summary.tasks()).findings());
+    sentences.add(counters());
+    sentences.addAll(new CollapseText(summary).findings());
+    if (summary.ledger().stolenWindowPages() == null) {
+      sentences.add("Cross-talk is unknown, because " + Absence.SPENDERS.reason() + ".");
+    }
     List<AlikeTasks> scattered =
         tasks.stream().filter(task -> PatternSpec.isScattered(task.pattern())).toList();
     for (AlikeTasks task : tasks) {
@@ -173,8 +163,31 @@ public final class Findings {
             + " slots were still in use, and the area is enabled again.";
   }
 
-  private boolean isGlobal() {
-    return summary.readahead().equals("cluster") || summary.readahead().contains(", global,");
+  /** Describes the counters that the misses used, which need not be those of the setting. */
+  private String counters() {
+    ReadaheadInUse used = summary.readaheadInUse();
+    List<String> parts = new ArrayList<>();
+    if (used.configured()) {
+      parts.add(
+          switch (summary.readahead()) {
+            case "cluster" ->
+                used.skipped()
+                    ? "Cluster readahead: all readahead decisions share one hit counter."
+                    : "Cluster readahead: all tasks share one hit counter.";
+            case "vma" -> "VMA readahead: each VMA has its own hit counter.";
+            default -> "Readahead algorithm, scope and placement: " + summary.readahead() + ".";
+          });
+    }
+    if (used.tmpfs() != null) {
+      parts.add(
+          used.tmpfs().equals("cluster")
+              ? "Faults on tmpfs use cluster readahead: they all share one hit counter."
+              : "Readahead algorithm, scope and placement on tmpfs: " + used.tmpfs() + ".");
+    }
+    if (used.skipped()) {
+      parts.add("Some misses skipped readahead and used no counter.");
+    }
+    return String.join(" ", parts);
   }
 
   private String ordered(AlikeTasks task) {
@@ -202,10 +215,7 @@ public final class Findings {
             + (task.many() ? " of their readahead decisions" : " of its readahead decisions");
     String partners = partners(task);
     if (share < UNDISTURBED) {
-      return said
-          + (task.many() ? ". Each reads" : ". It reads")
-          + " one page at a time"
-          + (tasks.size() > 1 ? ", as if it were alone." : ".");
+      return said + (task.many() ? ". Each reads" : ". It reads") + " one page at a time.";
     }
     return partners.isEmpty() || !summary.countsHits()
         ? said + "."
@@ -219,11 +229,7 @@ public final class Findings {
   private String partners(AlikeTasks some) {
     List<String> names =
         some.tasks().stream()
-            .map(this::counter)
-            .distinct()
-            .flatMap(
-                counter ->
-                    earners.getOrDefault(counter, Set.of()).stream().limit(MOST_PARTNERS + 1))
+            .flatMap(task -> earners.getOrDefault(task.fullName(), Set.of()).stream())
             .distinct()
             .sorted()
             .map(i -> tasks.get(i).name())
@@ -231,11 +237,6 @@ public final class Findings {
     return names.size() <= MOST_PARTNERS
         ? String.join(" and ", names)
         : String.join(", ", names.subList(0, MOST_PARTNERS)) + " and other tasks";
-  }
-
-  /** A key that is equal for the tasks that share a hit counter. */
-  private String counter(Summary.Task task) {
-    return isGlobal() ? "" : task.process() + "." + task.vma();
   }
 
   private static String pages(String window) {

@@ -118,7 +118,7 @@ public record Headline(
       return Optional.empty();
     }
     return summary.ledger().rows().stream()
-        .filter(row -> Math.min(row.stolenWindowPages(), row.wastedReadahead()) > NOTABLE * read)
+        .filter(row -> Math.min(row.stolen(), row.wastedReadahead()) > NOTABLE * read)
         .max(Comparator.comparingLong(LedgerSummary.Row::wastedReadahead))
         .flatMap(
             spender ->
@@ -139,7 +139,9 @@ public record Headline(
     PressureSummary.Scope pressure = summary.pressure().machine();
     long stalled = summary.tasks().stream().mapToLong(Summary.Task::stallNanos).sum();
     long waited = summary.tasks().stream().mapToLong(Summary.Task::waitNanos).sum();
-    if (pressure.someShare() < NOTABLE || (2 * stalled < waited && swappedIn(summary) > 0)) {
+    if (summary.virtualNanos() == 0
+        || pressure.someShare() < NOTABLE
+        || (2 * stalled < waited && swappedIn(summary) > 0)) {
       return Optional.empty();
     }
     return pressure.causeNanos().entrySet().stream()

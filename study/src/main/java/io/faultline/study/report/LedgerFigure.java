@@ -1,5 +1,7 @@
 package io.faultline.study.report;
 
+import io.faultline.actors.machine.Absence;
+import io.faultline.actors.machine.MachineReport;
 import io.faultline.actors.observe.LedgerReport;
 import io.faultline.actors.observe.LedgerRows;
 import io.faultline.study.chart.HeatMap;
@@ -16,7 +18,7 @@ final class LedgerFigure {
       "the number of hits that each task earned or provided, by the task that spent"
           + " them. Pending hits were still in a counter at the end. Forgotten hits were"
           + " lost without being spent. Hits from boot were in the counter initially. Zero"
-          + " cells are omitted.";
+          + " cells are omitted, and an empty cell is unknown.";
 
   private static final String PENDING = "pending";
   private static final String FORGOTTEN = "forgotten";
@@ -25,7 +27,11 @@ final class LedgerFigure {
 
   private final LedgerReport ledger;
 
-  private LedgerFigure(LedgerReport ledger) {
+  /** Whether only a user's class knows what became of the hits. */
+  private final boolean hidden;
+
+  private LedgerFigure(LedgerReport ledger, boolean hidden) {
+    this.hidden = hidden;
     this.ledger = ledger;
   }
 
@@ -34,8 +40,8 @@ final class LedgerFigure {
    *
    * @param cast of the rows of the ledger
    */
-  static Figure of(LedgerReport ledger, Cast cast) {
-    return new LedgerFigure(ledger).figure(cast);
+  static Figure of(MachineReport report, Cast cast) {
+    return new LedgerFigure(report.ledger(), report.hidesHits()).figure(cast);
   }
 
   private Figure figure(Cast cast) {
@@ -48,14 +54,16 @@ final class LedgerFigure {
         "Hit ledger",
         hits == 0
             ? "No task earned a readahead hit."
-            : ledger.bypassed()
-                ? "Hits that bypass the hit counter are listed as forgotten, although the heuristic may have used them."
-                : "A task earns a hit when it accesses a page that was read ahead. The next"
-                    + " readahead decision spends that hit. The diagonal shows hits that a task"
-                    + " earned and spent itself. The other task cells show cross-talk: one task"
-                    + " earned the hit and another spent it.",
+            : hidden
+                ? "The ledger is empty, because " + Absence.SPENDERS.reason() + "."
+                : ledger.bypassed()
+                    ? "Hits that bypass the hit counter are listed as forgotten, although the heuristic may have used them."
+                    : "A task earns a hit when it accesses a page that was read ahead. The next"
+                        + " readahead decision spends that hit. The diagonal shows hits that a task"
+                        + " earned and spent itself. The other task cells show cross-talk: one task"
+                        + " earned the hit and another spent it.",
         List.of(),
-        hits == 0 ? List.of() : List.of(drawn(cast, false), drawn(cast, true)),
+        hits == 0 || hidden ? List.of() : List.of(drawn(cast, false), drawn(cast, true)),
         new Figure.Source("ledger.csv", COLUMNS, csv()));
   }
 
@@ -124,9 +132,9 @@ final class LedgerFigure {
     return csv.render();
   }
 
-  private static void cell(CsvText csv, String matrix, String from, String by, long hits) {
+  private void cell(CsvText csv, String matrix, String from, String by, long hits) {
     if (hits > 0) {
-      csv.row(List.of(matrix, from, by, hits));
+      csv.row(List.of(matrix, from, by, hidden ? "" : hits));
     }
   }
 }

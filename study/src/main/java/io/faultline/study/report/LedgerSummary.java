@@ -14,21 +14,23 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The hit ledger: who earned, who provided and who spent the hits of the measured phase.
+ * The hit ledger: who earned, who provided and who spent the hits of the measured phase. If a
+ * user's class keeps the hits to itself, what became of them is null.
  *
  * @param earnedBySpentBy hits by earner, then by spender; {@code pending} are those left at the
  *     end, {@code forgotten} those that nobody spent and no counter has; the earner {@code boot} is
  *     nobody
  * @param providedBySpentBy the same hits by the task whose miss read the page
  * @param crossTalk hits spent by another than their earner, of all hits spent but those of {@code
- *     boot}; 0 to 1, 0 if none was spent
+ *     boot}; 0 to 1, NaN if none was spent or the counter is bypassed
  * @param crossTalkByDirection what each spent of each other's; of many tasks only where that is
  *     above 0
- * @param stolenWindowPages pages read in windows above 1 that hits opened, and none of the task's
- *     own
+ * @param stolenWindowPages pages read ahead in windows that only the hits of other tasks opened
  * @param wastedReadahead pages read ahead and dropped untouched, or untouched at the end
  * @param rows task by task, then swapoffs and builds
  * @param inTime the same in virtual time
@@ -39,7 +41,7 @@ record LedgerSummary(
     @Measured(COUNT) Map<String, Map<String, Long>> providedBySpentBy,
     @Measured(value = SHARE, better = LOWER) double crossTalk,
     List<Direction> crossTalkByDirection,
-    @Measured(COUNT) long stolenWindowPages,
+    @Measured(COUNT) @Nullable Long stolenWindowPages,
     @Measured(COUNT) long wastedReadahead,
     List<Row> rows,
     InTime inTime,
@@ -79,15 +81,21 @@ record LedgerSummary(
       String name,
       @Measured(COUNT) long earned,
       @Measured(COUNT) long provided,
-      @Measured(COUNT) long spent,
-      @Measured(COUNT) long spentOfOthers,
-      @Measured(COUNT) long pending,
-      @Measured(COUNT) long forgotten,
-      @Measured(COUNT) long stolenWindowPages,
+      @Measured(COUNT) @Nullable Long spent,
+      @Measured(COUNT) @Nullable Long spentOfOthers,
+      @Measured(COUNT) @Nullable Long pending,
+      @Measured(COUNT) @Nullable Long forgotten,
+      @Measured(COUNT) @Nullable Long stolenWindowPages,
       @Measured(COUNT) long readAhead,
       @Measured(COUNT) long dropped,
       @Measured(COUNT) long untouched,
-      @Measured(COUNT) long wastedReadahead) {}
+      @Measured(COUNT) long wastedReadahead) {
+
+    /** For a ledger that is not {@link LedgerSummary#bypassed}. */
+    long stolen() {
+      return Objects.requireNonNull(stolenWindowPages);
+    }
+  }
 
   /**
    * Counts in equal buckets of virtual time.
@@ -114,13 +122,13 @@ record LedgerSummary(
       @Measured(COUNT) List<Long> calls,
       @Measured(COUNT) List<Long> windowPages,
       @Measured(COUNT) List<Long> earned,
-      @Measured(COUNT) List<Long> spent,
-      @Measured(COUNT) List<Long> spentOfOthers,
-      @Measured(COUNT) List<Long> stolenWindowPages,
+      @Measured(COUNT) @Nullable List<Long> spent,
+      @Measured(COUNT) @Nullable List<Long> spentOfOthers,
+      @Measured(COUNT) @Nullable List<Long> stolenWindowPages,
       @Measured(COUNT) List<Long> readAhead,
       @Measured(COUNT) List<Long> dropped) {}
 
-  static LedgerSummary of(LedgerReport ledger) {
+  static LedgerSummary of(LedgerReport ledger, boolean hidden) {
     List<Direction> directions = new ArrayList<>();
     List<Row> rows = new ArrayList<>();
     List<Series> series = new ArrayList<>();
@@ -128,7 +136,7 @@ record LedgerSummary(
     for (int row = 0; row < count; row++) {
       for (int spender : count <= FEW ? everybody(ledger) : ledger.spenders(row)) {
         long hits = ledger.spent(row, spender);
-        if (spender != row && (hits > 0 || count <= FEW)) {
+        if (!hidden && spender != row && (hits > 0 || count <= FEW)) {
           directions.add(
               new Direction(
                   ledger.names().get(row),
@@ -137,22 +145,23 @@ record LedgerSummary(
                   ledger.crossTalk(row, spender)));
         }
       }
-      rows.add(row(ledger, row));
-      series.add(series(ledger, row));
+      rows.add(row(ledger, row, hidden));
+      series.add(series(ledger, row, hidden));
     }
     return new LedgerSummary(
-        matrix(ledger, false),
-        matrix(ledger, true),
-        ledger.crossTalk(),
+        matrix(ledger, false, hidden),
+        matrix(ledger, true, hidden),
+        hidden ? Double.NaN : ledger.crossTalk(),
         directions,
-        ledger.stolenWindowPages(),
+        hidden ? null : ledger.stolenWindowPages(),
         ledger.wastedReadahead(),
         rows,
         new InTime(ledger.firstBucketNanos(), ledger.bucketNanos(), series),
-        ledger.bypassed());
+        hidden || ledger.bypassed());
   }
 
-  private static Map<String, Map<String, Long>> matrix(LedgerReport ledger, boolean providers) {
+  private static Map<String, Map<String, Long>> matrix(
+      LedgerReport ledger, boolean providers, boolean hidden) {
     Map<String, Map<String, Long>> matrix = new LinkedHashMap<>();
     boolean all = ledger.names().size() < MANY;
     for (int row = 0; row <= ledger.boot(); row++) {
@@ -165,6 +174,9 @@ record LedgerSummary(
       }
       cells.put(PENDING, providers ? ledger.pendingOfProvider(row) : ledger.pending(row));
       cells.put(FORGOTTEN, providers ? ledger.forgottenOfProvider(row) : ledger.forgotten(row));
+      if (hidden) {
+        cells.replaceAll((spender, hits) -> null);
+      }
       matrix.put(row == ledger.boot() ? LedgerRows.BOOT : ledger.names().get(row), cells);
     }
     return matrix;
@@ -178,31 +190,31 @@ record LedgerSummary(
     return providers ? ledger.spendersOfProvider(row) : ledger.spenders(row);
   }
 
-  private static Row row(LedgerReport ledger, int row) {
+  private static Row row(LedgerReport ledger, int row, boolean hidden) {
     return new Row(
         ledger.names().get(row),
         ledger.earned(row),
         ledger.provided(row),
-        ledger.spentBy(row),
-        ledger.spentOfOthersBy(row),
-        ledger.pending(row),
-        ledger.forgotten(row),
-        ledger.stolenWindowPages(row),
+        hidden ? null : ledger.spentBy(row),
+        hidden ? null : ledger.spentOfOthersBy(row),
+        hidden ? null : ledger.pending(row),
+        hidden ? null : ledger.forgotten(row),
+        hidden ? null : ledger.stolenWindowPages(row),
         ledger.readAhead(row),
         ledger.dropped(row),
         ledger.untouched(row),
         ledger.wastedReadahead(row));
   }
 
-  private static Series series(LedgerReport ledger, int row) {
+  private static Series series(LedgerReport ledger, int row, boolean hidden) {
     return new Series(
         ledger.names().get(row),
         ledger.inTime(row, HitLedger.Lane.CALLS),
         ledger.inTime(row, HitLedger.Lane.WINDOW_PAGES),
         ledger.inTime(row, HitLedger.Lane.EARNED),
-        ledger.inTime(row, HitLedger.Lane.SPENT),
-        ledger.inTime(row, HitLedger.Lane.SPENT_OF_OTHERS),
-        ledger.inTime(row, ReadaheadUse.Lane.STOLEN),
+        hidden ? null : ledger.inTime(row, HitLedger.Lane.SPENT),
+        hidden ? null : ledger.inTime(row, HitLedger.Lane.SPENT_OF_OTHERS),
+        hidden ? null : ledger.inTime(row, ReadaheadUse.Lane.STOLEN),
         ledger.inTime(row, ReadaheadUse.Lane.READ_AHEAD),
         ledger.inTime(row, ReadaheadUse.Lane.DROPPED));
   }

@@ -9,6 +9,7 @@ import io.faultline.study.output.TextTable;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
@@ -23,7 +24,8 @@ final class LedgerTable {
 
   private final LedgerSummary ledger;
   private final PlacementSummary placement;
-  private final CollapseSummary collapse;
+  private final long hiddenMisses;
+  private final boolean collapsed;
   private final Set<String> leftOut;
   private final boolean zeros;
 
@@ -38,7 +40,8 @@ final class LedgerTable {
     this.zeros = zeros;
     this.ledger = summary.ledger();
     this.placement = summary.placement();
-    this.collapse = summary.collapse();
+    this.hiddenMisses = Objects.requireNonNullElse(summary.collapse().hiddenAdjacentMisses(), 0L);
+    this.collapsed = !new CollapseText(summary).sentence().isEmpty();
   }
 
   /** The table and its sentences; empty if there is nobody but one task, or nobody read ahead. */
@@ -55,7 +58,7 @@ final class LedgerTable {
   /** What stands below the table. */
   String inWords() {
     long readAhead = ledger.rows().stream().mapToLong(LedgerSummary.Row::readAhead).sum();
-    if (ledger.rows().size() < 2 || (readAhead == 0 && collapse.tasks() == 0)) {
+    if (ledger.rows().size() < 2 || (readAhead == 0 && !collapsed)) {
       return "";
     }
     return sentences(readAhead);
@@ -108,7 +111,7 @@ final class LedgerTable {
     }
   }
 
-  private String spending() {
+  private String spending(long readAhead) {
     if (ledger.bypassed()) {
       return "Most hits bypass the hit counter, because the heuristic keeps its own hits or ignores"
           + " them. The ledger cannot tell who used them.\n";
@@ -120,11 +123,13 @@ final class LedgerTable {
             .limit(MOST_NAMED)
             .toList();
     StringBuilder text = new StringBuilder();
-    if (collapse.tasks() > 0) {
+    if (collapsed) {
       text.append(
           "Readahead collapsed, which leaves few hits to spend. Cross-talk understates this contention.\n");
     }
-    if (collapse.tasks() == 0 || !directions.isEmpty()) {
+    if (Double.isNaN(ledger.crossTalk())) {
+      text.append("Cross-talk has no value, because no hit that a task earned was spent.\n");
+    } else if (!collapsed || !directions.isEmpty()) {
       text.append(
           "Cross-talk: %s of the spent hits were earned by another task.\n"
               .formatted(Figures.percent(ledger.crossTalk())));
@@ -140,17 +145,17 @@ final class LedgerTable {
                   Figures.percent(one.share())));
     }
     text.append(
-        "Stolen windows: %s pages were read only because of other tasks' hits%s.\n"
-            .formatted(ledger.stolenWindowPages(), named(LedgerSummary.Row::stolenWindowPages)));
+        "Stolen windows: %s of the %s pages read ahead were in windows that only other tasks' hits had opened%s.\n"
+            .formatted(ledger.stolenWindowPages(), readAhead, named(LedgerSummary.Row::stolen)));
     return text.toString();
   }
 
   private String sentences(long readAhead) {
-    StringBuilder text = new StringBuilder(spending());
-    if (collapse.hiddenAdjacentMisses() > 0) {
+    StringBuilder text = new StringBuilder(spending(readAhead));
+    if (hiddenMisses > 0) {
       text.append(
-          "Hidden adjacent misses: %s read a single page because another task had overwritten the previous position.\n"
-              .formatted(collapse.hiddenAdjacentMisses()));
+          "Hidden adjacent misses: %s read a single page after another task had overwritten the previous position.\n"
+              .formatted(hiddenMisses));
     }
     text.append(
         "Unused readahead: %s of %s pages were never accessed%s.\n"
@@ -167,9 +172,9 @@ final class LedgerTable {
         .toString();
   }
 
-  /** Describes the swap layout at one moment; empty if no page is in swap. */
+  /** Describes the swap layout at one moment; empty if it has no adjacent slots. */
   private static String placed(String moment, long pages, double adjacency, double meanRun) {
-    return pages == 0
+    return pages == 0 || Double.isNaN(adjacency)
         ? ""
         : String.format(
             Locale.ROOT,

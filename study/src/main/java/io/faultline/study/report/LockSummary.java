@@ -59,7 +59,7 @@ public record LockSummary(
   /**
    * The TLB shootdowns of reclaim.
    *
-   * @param perPage shootdowns for each page swapped out; 0 if no page was
+   * @param perPage shootdowns for each page swapped out; NaN if no page was
    * @param cpuNanos the time of the senders and the targets
    */
   public record Shootdowns(
@@ -153,9 +153,9 @@ public record LockSummary(
 
   /** The table, with the longest wait first. It is empty unless the time is notable. */
   Section section(long threadNanos) {
-    if (waitShare < LockReport.NOTABLE_SHARE
-        && shootdowns.cpuShare() < LockReport.NOTABLE_SHARE
-        && sleptOn(LockReport.NOTABLE_SHARE * (double) threadNanos).isEmpty()) {
+    boolean busy =
+        waitShare >= LockReport.NOTABLE_SHARE || shootdowns.cpuShare() >= LockReport.NOTABLE_SHARE;
+    if (!busy && sleptOn(LockReport.NOTABLE_SHARE * (double) threadNanos).isEmpty()) {
       return Section.of();
     }
     TextTable table =
@@ -195,11 +195,11 @@ public record LockSummary(
         : spinning
             + String.format(
                 Locale.ROOT,
-                "TLB shootdowns took %s: %d were sent (%.3f per page swapped out), with %d"
+                "TLB shootdowns took %s: %d were sent (%s per page swapped out), with %d"
                     + " interrupts.\n",
                 Figures.percent(shootdowns.cpuShare()),
                 shootdowns.count(),
-                shootdowns.perPage(),
+                Figures.decimal(shootdowns.perPage(), 3),
                 shootdowns.interrupts());
   }
 }

@@ -109,8 +109,8 @@ public record PressureSummary(
         Scope.of(pressure.machine(), report.virtualNanos()), groups, processes);
   }
 
-  /** A part of a time, 0 to 1. */
+  /** A part of a time, 0 to 1; NaN of no time. */
   static double share(long nanos, long whole) {
-    return whole == 0 ? 0 : Math.min(1, (double) nanos / whole);
+    return whole == 0 ? Double.NaN : Math.min(1, (double) nanos / whole);
   }
 }

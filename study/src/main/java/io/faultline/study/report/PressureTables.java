@@ -112,9 +112,9 @@ final class PressureTables {
         table.row(
             task.fullName(),
             task.stallNanos(),
-            Figures.percent(PressureSummary.share(task.stallNanos(), task.virtualNanos())),
+            Figures.percent(PressureSummary.share(task.stallNanos(), task.nanos())),
             task.waitNanos(),
-            Figures.percent(PressureSummary.share(task.waitNanos(), task.virtualNanos())));
+            Figures.percent(PressureSummary.share(task.waitNanos(), task.nanos())));
       }
     }
     return table;

@@ -124,10 +124,15 @@ public final class ReportPage {
                             + zswap.maxPoolPercent()
                             + " % of memory")
                 .orElse("off"))
-        .row("readahead", summary.readahead())
+        .row("readahead", readahead())
         .row("vm.page-cluster", machine.pageCluster())
         .row("vm.swappiness", machine.swappiness())
         .row("LRU", machine.lru().word());
+  }
+
+  private String readahead() {
+    String tmpfs = summary.readaheadInUse().tmpfs();
+    return summary.readahead() + (tmpfs == null ? "" : "; on tmpfs: " + tmpfs);
   }
 
   private TextTable pin() {

@@ -20,7 +20,7 @@ public final class RunFigures {
         new ArrayList<>(
             List.of(
                 WindowFigure.of(report, cast),
-                LedgerFigure.of(report.ledger(), cast),
+                LedgerFigure.of(report, cast),
                 SlotsFigure.of(report)));
     if (report.clusters() != null) {
       figures.add(ClustersFigure.of(report.clusters()));

@@ -21,6 +21,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** A run's result as a reader wants to see it. */
 public final class RunTables {
@@ -181,7 +182,8 @@ public final class RunTables {
         Section.of(WINDOWS, new Listing(KernelText.windows(summary.windows()), false)).fold());
     sections.add(
         Section.of("window sizes in pages, as a share of each task's decisions", windowsByTask()));
-    sections.add(Section.of("episodes of readahead collapse", new CollapseText(shown).table()));
+    sections.add(
+        Section.of("episodes of readahead collapse", new CollapseText(summary).table(shown)));
     sections.add(Section.of("hit ledger", ledger()));
     sections.add(Section.of("vmstat", vmstat()).fold());
     sections.add(Section.of("zswap", zswap()));
@@ -246,7 +248,7 @@ public final class RunTables {
   }
 
   private String placement() {
-    return hibernated
+    return hibernated && summary.placement().pages() > 0
         ? String.format(
             Locale.ROOT,
             "%d pages are in swap. In page-table order, the mean contiguous run is %.1f slots.\n",
@@ -280,9 +282,13 @@ public final class RunTables {
           task.accesses(),
           task.pgfault(),
           task.pgmajfault(),
-          task.virtualNanos());
+          orMissing(task.virtualNanos()));
     }
     return table;
+  }
+
+  private static double orMissing(@Nullable Long nanos) {
+    return nanos == null ? Double.NaN : nanos;
   }
 
   private TextTable swapoffs() {
@@ -331,12 +337,12 @@ public final class RunTables {
       table.row(
           task.fullName(),
           latency.count(),
-          latency.p50(),
-          latency.p80(),
-          latency.p90(),
-          latency.p95(),
-          latency.p99(),
-          latency.max());
+          orMissing(latency.p50()),
+          orMissing(latency.p80()),
+          orMissing(latency.p90()),
+          orMissing(latency.p95()),
+          orMissing(latency.p99()),
+          orMissing(latency.max()));
     }
     return table;
   }
@@ -349,7 +355,9 @@ public final class RunTables {
     table.right("hits spent");
     for (Summary.Task task : shown) {
       if (all || !task.windows().isEmpty()) {
-        table.row(windowShares(task.fullName(), task.windows(), windows, task.hitsSpent()));
+        table.row(
+            windowShares(
+                task.fullName(), task.windows(), windows, Objects.toString(task.hitsSpent(), "-")));
       }
     }
     for (Summary.Swapoff swapoff : summary.swapoffs()) {
@@ -426,7 +434,7 @@ public final class RunTables {
           device.model() + (device.rotational() ? ", rotational" : ""),
           device.readRequests(),
           device.writeRequests(),
-          String.format(Locale.ROOT, "%.2f", device.pagesPerRequest()),
+          Figures.decimal(device.pagesPerRequest(), 2),
           Figures.percent(device.utilisation()),
           device.meanQueueNanos());
     }

@@ -9,10 +9,13 @@ import static io.faultline.actors.observe.Measured.Quantity.SHARE;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import io.faultline.actors.machine.Absence;
 import io.faultline.actors.machine.Invariant;
 import io.faultline.actors.machine.LeftInMemory;
 import io.faultline.actors.machine.MachineMetrics;
 import io.faultline.actors.machine.MachineReport;
+import io.faultline.actors.machine.ReadaheadInUse;
+import io.faultline.actors.observe.Collapse;
 import io.faultline.actors.observe.Measured;
 import io.faultline.actors.observe.VmstatItem;
 import io.faultline.actors.vma.UnusedPages;
@@ -66,7 +69,7 @@ import org.jspecify.annotations.Nullable;
  * @param memory what is free, zram, and who was killed
  * @param pressure how long tasks were stalled on memory
  * @param locks how long CPUs spun on locks, and the TLB shootdowns
- * @param collapsed 1 if the readahead of any task counts as collapsed, else 0
+ * @param collapsed 1 if the readahead of any task counts as collapsed, else 0; null if unknown
  * @param collapse for how long, and when
  * @param timeline when it thrashed and who was killed; empty if neither happened
  * @param leftInMemory the pages that the push-out did not swap out; not printed if there are none
@@ -77,6 +80,9 @@ import org.jspecify.annotations.Nullable;
  * @param traces how text traces were read; not printed where there are none
  * @param parameters of user classes; not printed where there are none
  * @param answer what a recorded program takes and why; null, and not printed, where there is none
+ * @param readaheadInUse which readahead the misses used
+ * @param control the run that tests a collapse; null, and not printed, if none was made
+ * @param absent for the keys that have no value, why; a star stands for any text
  */
 public record Summary(
     String version,
@@ -108,7 +114,7 @@ public record Summary(
     @Measured.Section(columnGroup = 1) MemorySummary memory,
     @Measured.Section(validAfterKill = true, columnGroup = 3) PressureSummary pressure,
     @Measured.Section(columnGroup = 4) LockSummary locks,
-    @Measured(value = SHARE, better = LOWER, columnGroup = 5) int collapsed,
+    @Measured(value = SHARE, better = LOWER, columnGroup = 5) @Nullable Integer collapsed,
     @Measured.Section(columnGroup = 5) CollapseSummary collapse,
     List<Timeline.Entry> timeline,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) @Measured.Section(columnGroup = 7)
@@ -119,7 +125,10 @@ public record Summary(
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<TextTrace> traces,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable ScaleSummary scale,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ClassSummary> parameters,
-    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Answer answer) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Answer answer,
+    ReadaheadInUse readaheadInUse,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable ControlSummary control,
+    Map<String, String> absent) {
 
   /** Node counters of {@code /proc/vmstat}, which come before the events; levels aside. */
   private static final List<VmstatItem> NODE_ITEMS =
@@ -138,13 +147,13 @@ public record Summary(
    *
    * @param background whether it ran for as long as anything else did
    * @param pgfault minor and major faults
-   * @param virtualNanos from its start to its last access
+   * @param virtualNanos from its start to its last access; null if it never ran
    * @param windows calls by window
-   * @param hitsSpent readahead hits that its window decisions took
+   * @param hitsSpent readahead hits that its window decisions took; null if unknown
    * @param faultLatencyNanos of every fault that found a swap entry, swap-cache hits included
    * @param stallNanos how long it was stalled on memory, as PSI counts it
    * @param waitNanos how long it neither computed nor slept by choice; includes the stalls
-   * @param collapsed 1 if its readahead counts as collapsed, else 0
+   * @param collapsed 1 if its readahead counts as collapsed, else 0; null if unknown
    */
   record Task(
       String name,
@@ -156,20 +165,29 @@ public record Summary(
       @Measured(COUNT) long accesses,
       @Measured(value = COUNT, better = LOWER) long pgfault,
       @Measured(value = COUNT, better = LOWER) long pgmajfault,
-      @Measured(value = NANOS, better = LOWER, speed = true) long virtualNanos,
+      @Measured(value = NANOS, better = LOWER, speed = true) @Nullable Long virtualNanos,
       @Measured(COUNT) Map<String, Long> windows,
-      @Measured(COUNT) long hitsSpent,
+      @Measured(COUNT) @Nullable Long hitsSpent,
       Latency faultLatencyNanos,
       @Measured(value = NANOS, better = LOWER, validAfterKill = true, columnGroup = 3)
           long stallNanos,
       @Measured(value = NANOS, better = LOWER, validAfterKill = true, columnGroup = 3)
           long waitNanos,
-      @Measured(value = SHARE, better = LOWER, columnGroup = 5) int collapsed,
+      @Measured(value = SHARE, better = LOWER, columnGroup = 5) @Nullable Integer collapsed,
       @Measured.Section(columnGroup = 5) CollapseSummary.OfTask collapse) {
 
     /** Process and task, such as {@code p1.seq}. */
     String fullName() {
       return process + "." + name;
+    }
+
+    /** The time for which it ran, to add up or to sort by. */
+    long nanos() {
+      return virtualNanos == null ? 0 : virtualNanos;
+    }
+
+    boolean countsAsCollapsed() {
+      return collapsed != null && collapsed == 1;
     }
   }
 
@@ -226,17 +244,20 @@ public record Summary(
       @Measured(value = NANOS, better = LOWER) long userNanos,
       @Measured(value = NANOS, better = LOWER) long sysNanos) {}
 
-  /** Percentiles in nanoseconds, 0 where nothing was counted. */
+  /** Percentiles in nanoseconds, null where nothing was counted. */
   record Latency(
       @Measured(COUNT) long count,
-      @Measured(value = NANOS, better = LOWER) long p50,
-      @Measured(value = NANOS, better = LOWER) long p80,
-      @Measured(value = NANOS, better = LOWER) long p90,
-      @Measured(value = NANOS, better = LOWER) long p95,
-      @Measured(value = NANOS, better = LOWER) long p99,
-      @Measured(value = NANOS, better = LOWER) long max) {
+      @Measured(value = NANOS, better = LOWER) @Nullable Long p50,
+      @Measured(value = NANOS, better = LOWER) @Nullable Long p80,
+      @Measured(value = NANOS, better = LOWER) @Nullable Long p90,
+      @Measured(value = NANOS, better = LOWER) @Nullable Long p95,
+      @Measured(value = NANOS, better = LOWER) @Nullable Long p99,
+      @Measured(value = NANOS, better = LOWER) @Nullable Long max) {
 
     static Latency of(Histogram histogram) {
+      if (histogram.getTotalCount() == 0) {
+        return new Latency(0, null, null, null, null, null, null);
+      }
       return new Latency(
           histogram.getTotalCount(),
           histogram.getValueAtPercentile(50),
@@ -251,9 +272,9 @@ public record Summary(
   /**
    * A device.
    *
-   * @param pagesPerRequest mean length of a request
+   * @param pagesPerRequest mean length of a request; NaN without one
    * @param utilisation share of the time during which it was busy, 0 to 1
-   * @param meanQueueNanos mean wait of a request for its service
+   * @param meanQueueNanos mean wait of a request for its service; NaN without one
    * @param maxInFlight most requests it held at once since the start of the run
    */
   record Device(
@@ -320,16 +341,20 @@ public record Summary(
    * @param wallNanos real duration of the measured phase
    */
   public static Summary of(MachineReport report, long wallNanos) {
-    return of(report, wallNanos, null, null);
+    return of(report, wallNanos, null, null, null);
   }
 
   /**
-   * The summary of a report with an answer.
+   * The summary of a report with what further runs have shown.
    *
    * @param wallNanos real duration of the measured phase
    */
   public static Summary of(
-      MachineReport report, long wallNanos, @Nullable Answer answer, @Nullable ScaleSummary scale) {
+      MachineReport report,
+      long wallNanos,
+      @Nullable Answer answer,
+      @Nullable ScaleSummary scale,
+      @Nullable ControlSummary control) {
     Experiment experiment = report.experiment();
     boolean hasFolios = !report.folios().isEmpty();
     return new Summary(
@@ -347,7 +372,7 @@ public record Summary(
         wallNanos,
         report.messages(),
         PlacementSummary.of(report.placements()),
-        LedgerSummary.of(report.ledger()),
+        LedgerSummary.of(report.ledger(), report.hidesHits()),
         vmstat(report),
         keyed(report.windows()),
         tasks(report),
@@ -362,7 +387,7 @@ public record Summary(
         MemorySummary.of(report),
         PressureSummary.of(report),
         LockSummary.of(report),
-        (int) MachineMetrics.value("collapsed", report),
+        report.hidesCollapse() ? null : (int) MachineMetrics.value("collapsed", report),
         CollapseSummary.of(report),
         Timeline.of(report),
         report.leftInMemory(),
@@ -372,7 +397,47 @@ public record Summary(
         TextTrace.of(experiment),
         scale,
         experiment.parameters().isEmpty() ? List.of() : ClassSummary.of(experiment),
-        answer);
+        answer,
+        report.readaheadInUse(),
+        control,
+        absent(report));
+  }
+
+  private static Map<String, String> absent(MachineReport report) {
+    Map<String, Boolean> lacks = new LinkedHashMap<>();
+    lacks.put("collapsed", report.hidesCollapse());
+    lacks.put("ledger.*", report.hidesHits());
+    for (String key :
+        List.of(
+            "ledger.crossTalk",
+            "placement.adjacency",
+            "pressure.fullShare",
+            "locks.shootdowns.perPage")) {
+      lacks.put(key, Double.isNaN(MachineMetrics.value(key, report)));
+    }
+    List<MachineReport.TaskReport> tasks = report.tasks();
+    lacks.put("tasks.*.virtualNanos", tasks.stream().anyMatch(task -> !task.ran()));
+    lacks.put(
+        "tasks.*.faultLatencyNanos.*",
+        tasks.stream().anyMatch(task -> task.record().faultLatency().getTotalCount() == 0));
+    lacks.put(
+        "tasks.*.collapse.misses",
+        tasks.stream().anyMatch(task -> task.collapse().replay() != Collapse.Replay.MADE));
+    lacks.put(
+        "devices.*.pagesPerRequest",
+        report.devices().stream().anyMatch(device -> isIdle(device.statistics())));
+    Map<String, String> reasons = new LinkedHashMap<>();
+    lacks.forEach(
+        (key, lacking) -> {
+          if (lacking) {
+            reasons.put(key, Absence.of(key).reason());
+          }
+        });
+    return reasons;
+  }
+
+  private static boolean isIdle(DeviceStatistics.Summary device) {
+    return device.readRequests() + device.writeRequests() == 0;
   }
 
   /**
@@ -381,7 +446,7 @@ public record Summary(
    */
   String contention() {
     return memory.killed().isEmpty()
-        ? (new CollapseText(tasks).sentence() + " " + lockWaits()).strip()
+        ? (new CollapseText(this).sentence() + " " + lockWaits()).strip()
         : "";
   }
 
@@ -392,7 +457,7 @@ public record Summary(
 
   /** The elapsed times of all tasks added up, and at least that of the run. */
   long threadNanos() {
-    return Math.max(virtualNanos, tasks.stream().mapToLong(Task::virtualNanos).sum());
+    return Math.max(virtualNanos, tasks.stream().mapToLong(Task::nanos).sum());
   }
 
   /** Faults that found a swap entry: major ones and hits in the swap cache. */
@@ -447,16 +512,18 @@ public record Summary(
 
   private static List<Task> tasks(MachineReport report) {
     List<Task> tasks = new ArrayList<>();
+    boolean hidesHits = report.hidesHits();
     for (MachineReport.TaskReport task : report.tasks()) {
       long stall = report.pressure().taskStallNanos().get(tasks.size());
       double wait = task.waitNanos(report.experiment().machine().cpu().costs().accessNanos());
       // A killed task can stall after its last access, where its elapsed time ends.
-      tasks.add(task(task, stall, Math.max(stall, Math.round(wait))));
+      tasks.add(task(task, stall, Math.max(stall, Math.round(wait)), hidesHits));
     }
     return List.copyOf(tasks);
   }
 
-  private static Task task(MachineReport.TaskReport task, long stallNanos, long waitNanos) {
+  private static Task task(
+      MachineReport.TaskReport task, long stallNanos, long waitNanos, boolean hidesHits) {
     return new Task(
         task.spec().name(),
         task.process(),
@@ -467,13 +534,13 @@ public record Summary(
         task.record().accesses(),
         task.record().minorFaults() + task.record().majorFaults(),
         task.record().majorFaults(),
-        task.record().virtualNanos(),
+        task.ran() ? task.record().virtualNanos() : null,
         keyed(task.windows()),
-        task.hitsSpent(),
+        hidesHits ? null : task.hitsSpent(),
         Latency.of(task.record().faultLatency()),
         stallNanos,
         waitNanos,
-        task.collapse().collapsed() ? 1 : 0,
+        task.collapse().isKnown() ? (task.collapse().collapsed() ? 1 : 0) : null,
         CollapseSummary.OfTask.of(task));
   }
 
@@ -510,9 +577,9 @@ public record Summary(
         statistics.writeRequests(),
         statistics.pagesRead(),
         statistics.pagesWritten(),
-        statistics.pagesPerRequest(),
-        statistics.utilisation(),
-        statistics.meanQueueNanos(),
+        isIdle(statistics) ? Double.NaN : statistics.pagesPerRequest(),
+        statistics.elapsedNanos() == 0 ? Double.NaN : statistics.utilisation(),
+        isIdle(statistics) ? Double.NaN : statistics.meanQueueNanos(),
         statistics.maxInFlight());
   }
 

@@ -2,6 +2,7 @@ package io.faultline.study.runs;
 
 import io.faultline.actors.machine.FaultTrace;
 import io.faultline.actors.machine.FaultTracer;
+import io.faultline.actors.machine.HeapEstimate;
 import io.faultline.actors.machine.Machine;
 import io.faultline.actors.machine.MachineReport;
 import io.faultline.actors.machine.Spectator;
@@ -11,6 +12,7 @@ import io.faultline.config.Footprint;
 import io.faultline.config.KernelRule;
 import io.faultline.config.scaling.Scaling;
 import io.faultline.study.report.Answer;
+import io.faultline.study.report.ControlSummary;
 import io.faultline.study.report.ScaleSummary;
 import io.faultline.study.report.Summary;
 import java.util.List;
@@ -148,7 +150,8 @@ public final class SingleRun {
   }
 
   /**
-   * Runs the experiment. A recorded program may also run with enough memory, on another thread.
+   * Runs the experiment. A recorded program may also run with enough memory, on another thread. A
+   * run with a collapse is followed by its {@link ControlSummary control}.
    *
    * @throws io.faultline.config.ConfigError if the experiment is refused
    * @throws io.faultline.actors.virtualtime.MachineFailure if an actor failed
@@ -177,8 +180,25 @@ public final class SingleRun {
     }
     long wallNanos = System.nanoTime() - startedAt;
     Answer answer = Answer.of(report, enough.map(Supplier::get)).orElse(null);
+    ControlSummary control = control(report).orElse(null);
     return new Finished(
-        report, Summary.of(report, measuringUntil - measuringSince, answer, scale), wallNanos);
+        report,
+        Summary.of(report, measuringUntil - measuringSince, answer, scale, control),
+        wallNanos);
+  }
+
+  /** Empty if the run needs no control, or if the control cannot finish. The run stays valid. */
+  private Optional<ControlSummary> control(MachineReport report) {
+    return ControlSummary.askedForBy(report)
+        // The first machine is still in the heap.
+        .filter(
+            other -> 2 * HeapEstimate.of(other).enoughBytes() <= Runtime.getRuntime().maxMemory())
+        .map(
+            other ->
+                Runner.reportingRefusals().runHere(other, machine -> machine.deliveredBy(delivery)))
+        .filter(RunResult::isValid)
+        .flatMap(RunResult::report)
+        .flatMap(control -> ControlSummary.of(report, control));
   }
 
   private Supplier<MachineReport> secondRun(Experiment other) {

@@ -1,5 +1,6 @@
 package io.faultline.study.search;
 
+import io.faultline.actors.machine.Absence;
 import io.faultline.study.compare.Effect;
 import io.faultline.study.output.Terminal;
 import io.faultline.study.output.TextTable;
@@ -74,7 +75,10 @@ record LossReport(
     List<Duel> measured = explored.stream().filter(Duel::hasValues).toList();
     String why;
     if (measured.isEmpty()) {
-      why = "No workload gave a value of this metric on both sides.";
+      why =
+          "No workload gave a value of this metric on both sides. A run has none if it is cut short, or if "
+              + Absence.of(criterion.metric()).reason()
+              + ".";
     } else if (measured.stream().allMatch(duel -> duel.base().equals(duel.patched()))) {
       why = "Both sides had the same value on every workload that they completed.";
     } else {

@@ -107,7 +107,9 @@ public final class ResultTable implements AutoCloseable {
   private Run run(PointRow row) {
     Map<String, Double> figures = new HashMap<>(2 * row.metrics().length);
     for (int i = 0; i < row.metrics().length; i++) {
-      figures.put(row.metrics()[i], row.figures()[i]);
+      if (!Double.isNaN(row.figures()[i])) {
+        figures.put(row.metrics()[i], row.figures()[i]);
+      }
     }
     return new Run(spec.point(row.point()), row, figures);
   }

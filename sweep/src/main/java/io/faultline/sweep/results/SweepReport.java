@@ -197,6 +197,7 @@ public final class SweepReport {
           "With so few seeds, only large differences can be significant. Try seeds = 10.\n");
     }
     text.append(ComparedTables.lockError(compared));
+    runs.absences(chosen).forEach(note -> text.append(note).append('\n'));
     text.append(PressureMetrics.notice(runsWithKill));
     text.append(startNote());
     List<Block> blocks = new ArrayList<>(List.of(Sentences.of(text.toString())));

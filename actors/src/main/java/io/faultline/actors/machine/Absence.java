@@ -1,0 +1,46 @@
+package io.faultline.actors.machine;
+
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Why a run that completed can have no value for a metric. Every output gives these reasons. */
+public enum Absence {
+  COLLAPSE(
+      "(tasks\\..*\\.)?collapse(d|\\.(tasks|nanos|share|episodes|hitsSpentByOthers))|collapse\\.hidden.*",
+      "the heuristic is a statistics actor or fails in a replay"),
+  REPLAY(
+      "tasks\\..*\\.collapse\\.\\w+", "the task was not replayed on a readahead state of its own"),
+  CROSS_TALK(
+      "ledger\\.crossTalk.*",
+      "no earned hit was spent, or the heuristic keeps its hits outside the hit counter"),
+  SPENDERS("ledger\\..*|tasks\\..*\\.hitsSpent", "a user's class keeps the hits to itself"),
+  HITS("hit-ratio|(vmstat\\.)?swap_ra_hit", "no page was read ahead and marked"),
+  LATENCY("(.*\\.)?fault-latency|.*\\.faultLatencyNanos\\..*", "there was no swap fault"),
+  ELAPSED("tasks\\..*\\.virtualNanos", "the task never ran"),
+  REQUESTS("devices\\..*\\.(pagesPerRequest|meanQueueNanos)", "the device had no request"),
+  LAYOUT("placement\\..*", "no two adjacent swap slots were in use"),
+  SWAP_OUT("locks\\.shootdowns\\.perPage", "no page was swapped out"),
+  TIME("pressure|.*(Share|utilisation|throughput)", "no time passed"),
+  OTHER(".*", "the experiment does not have what it measures");
+
+  private final Pattern metrics;
+  private final String reason;
+
+  Absence(String metrics, String reason) {
+    this.metrics = Pattern.compile(metrics, Pattern.DOTALL);
+    this.reason = reason;
+  }
+
+  /** The reason that applies to a metric. */
+  public static Absence of(String metric) {
+    return Stream.of(values())
+        .filter(each -> each.metrics.matcher(metric).matches())
+        .findFirst()
+        .orElseThrow();
+  }
+
+  /** The clause that follows "because". */
+  public String reason() {
+    return reason;
+  }
+}

@@ -1,0 +1,71 @@
+package io.faultline.study.report;
+
+import static io.faultline.actors.observe.Measured.Quantity.COUNT;
+import static io.faultline.actors.observe.Measured.Quantity.NANOS;
+
+import io.faultline.actors.machine.MachineReport;
+import io.faultline.actors.observe.Measured;
+import io.faultline.actors.workload.TaskRecord;
+import io.faultline.config.Experiment;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The run with a readahead state for each task, which confirms or refutes a collapse: the key
+ * {@code control} of {@code summary.json}. The replay that finds a collapse is only an estimate.
+ *
+ * @param set the override that repeats the run
+ * @param tasks those that count as collapsed, with their figures in the control run
+ */
+public record ControlSummary(String set, List<Task> tasks) {
+
+  static final String SET = "readahead.scope=task";
+
+  /** A collapse is confirmed if the control saves this share of the major faults per access. */
+  private static final double LEAST_SAVING = 0.1;
+
+  /** A task in the control run. */
+  record Task(
+      String name,
+      @Measured(COUNT) long accesses,
+      @Measured(COUNT) long pgmajfault,
+      @Measured(NANOS) long virtualNanos,
+      boolean confirmed) {}
+
+  /** The control of a run; empty if no task collapsed, or a kill cut the run short. */
+  public static Optional<Experiment> askedForBy(MachineReport run) {
+    return run.killed().isEmpty()
+            && run.invariantsHold()
+            && run.tasks().stream().anyMatch(task -> task.collapse().collapsed())
+        ? run.experiment().withPrivateReadahead()
+        : Optional.empty();
+  }
+
+  /** Compares a run with its control; empty if a kill cut the control short. */
+  public static Optional<ControlSummary> of(MachineReport run, MachineReport control) {
+    if (!control.killed().isEmpty()) {
+      return Optional.empty();
+    }
+    List<Task> tasks = new ArrayList<>();
+    for (int i = 0; i < run.tasks().size(); i++) {
+      MachineReport.TaskReport task = run.tasks().get(i);
+      TaskRecord own = control.tasks().get(i).record();
+      if (task.collapse().collapsed()) {
+        tasks.add(
+            new Task(
+                task.process() + "." + task.spec().name(),
+                own.accesses(),
+                own.majorFaults(),
+                own.virtualNanos(),
+                faultRate(own) < (1 - LEAST_SAVING) * faultRate(task.record())));
+      }
+    }
+    return Optional.of(new ControlSummary(SET, List.copyOf(tasks)));
+  }
+
+  /** A background task makes a different number of accesses in each run. */
+  private static double faultRate(TaskRecord task) {
+    return (double) task.majorFaults() / (double) task.accesses();
+  }
+}
