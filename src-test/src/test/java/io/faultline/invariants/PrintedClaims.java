@@ -1,0 +1,334 @@
+package io.faultline.invariants;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.faultline.actors.machine.Machine;
+import io.faultline.actors.machine.MachineMetrics;
+import io.faultline.actors.machine.MachineReport;
+import io.faultline.actors.machine.MachineReport.TaskReport;
+import io.faultline.actors.observe.LedgerReport;
+import io.faultline.actors.virtualtime.SpareRuntimes;
+import io.faultline.config.Experiment;
+import io.faultline.config.ExperimentReader;
+import io.faultline.study.compare.BottleneckStudy;
+import io.faultline.study.output.Json;
+import io.faultline.study.report.BottleneckSummary;
+import io.faultline.study.report.BottleneckText;
+import io.faultline.study.report.Findings;
+import io.faultline.study.report.Headline;
+import io.faultline.study.report.RunTables;
+import io.faultline.study.report.Summary;
+import io.faultline.study.runs.Runner;
+import io.faultline.study.runs.SingleRun;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the claims from what a run prints, and tests each with the run that would refute it. */
+final class PrintedClaims {
+
+  /** What a sentence claims, with the controls that were run for it. */
+  enum Kind {
+    COLLAPSE,
+    COLLAPSE_ALONE,
+    CULPRIT_POSITION,
+    CULPRIT_HITS,
+    CONTROL_FIGURES,
+    CROSS_TALK,
+    STOLEN_WINDOWS,
+    GLOBAL_COUNTER,
+    VMA_COUNTERS,
+    TMPFS_COUNTER,
+    SKIPPED_READAHEAD,
+    BOTTLENECK
+  }
+
+  private static final String OWN_STATE = "readahead.scope=task";
+  private static final String TASK = "([\\w-]+\\.[\\w-]+)";
+  private static final String EACH_VMA = "each VMA has its own hit counter";
+  private static final int FRESH_SEEDS = 5;
+
+  private final String text;
+  private final @Nullable RandomContention contention;
+  private final SpareRuntimes spares;
+  private final MachineReport run;
+  private final String printed;
+  private final Map<List<String>, MachineReport> controls = new HashMap<>();
+  private final List<Kind> tested = new ArrayList<>();
+
+  /**
+   * Runs an experiment.
+   *
+   * @param contention its source; null if it has another, so that no task can be run alone
+   */
+  PrintedClaims(String text, @Nullable RandomContention contention, SpareRuntimes spares) {
+    this.text = text;
+    this.contention = contention;
+    this.spares = spares;
+    SingleRun.Finished finished = new SingleRun(CheckedRun.read(text)).onOneThread().run();
+    Summary summary = finished.summary();
+    run = finished.report();
+    printed =
+        String.join(
+            "\n",
+            new RunTables(summary, 1, false, true).document().text(),
+            String.join("\n", Findings.of(summary)),
+            Headline.of(summary).sentence());
+    assertThat(printed + Json.text(summary)).doesNotContain("NaN", "Infinity");
+    assertThat(printed).doesNotContainPattern("\\bnull\\b(?!-blk)");
+  }
+
+  /** Tests all claims about readahead, and returns their kinds. */
+  List<Kind> ofReadahead() {
+    collapse();
+    crossTalk();
+    stolenWindows();
+    counters();
+    return tested;
+  }
+
+  private List<MatchResult> sentences(String regex) {
+    Map<String, MatchResult> distinct = new TreeMap<>();
+    Pattern.compile(regex)
+        .matcher(printed)
+        .results()
+        .forEach(each -> distinct.put(each.group(), each));
+    return List.copyOf(distinct.values());
+  }
+
+  private MachineReport control(String... settings) {
+    return controls.computeIfAbsent(
+        List.of(settings), any -> emulate(CheckedRun.read(text, settings)));
+  }
+
+  private MachineReport emulate(Experiment experiment) {
+    return new Machine(experiment).run(spares);
+  }
+
+  private static TaskReport task(MachineReport report, String name) {
+    return report.tasks().get(report.ledger().names().indexOf(name));
+  }
+
+  private void assertFewerFaults(Kind kind, String name, MachineReport control) {
+    assertThat(faultRate(task(control, name)))
+        .as("%s: major faults per access of %s in the control", kind, name)
+        .isLessThan(faultRate(task(run, name)));
+    tested.add(kind);
+  }
+
+  private static double faultRate(TaskReport task) {
+    return (double) task.record().majorFaults() / (double) task.record().accesses();
+  }
+
+  private void collapse() {
+    for (MatchResult claim :
+        sentences("The readahead of " + TASK + " collapsed for .*? because ([^.;]*)")) {
+      String name = claim.group(1);
+      assertFewerFaults(Kind.COLLAPSE, name, control(OWN_STATE));
+      if (contention != null) {
+        assertFewerFaults(
+            Kind.COLLAPSE_ALONE, name, emulate(CheckedRun.read(contention.alone(name))));
+      }
+      culprit(name, claim.group(2));
+    }
+    for (MatchResult claim : sentences("; " + TASK + " collapsed too")) {
+      assertFewerFaults(Kind.COLLAPSE, claim.group(1), control(OWN_STATE));
+    }
+    for (MatchResult claim :
+        sentences(
+            TASK + " had (\\d+) major faults in .*? control run with (\\S+), it had (\\d+)")) {
+      assertThat(List.of(Long.valueOf(claim.group(2)), Long.valueOf(claim.group(4))))
+          .as(claim.group())
+          .containsExactly(
+              task(run, claim.group(1)).record().majorFaults(),
+              task(control(claim.group(3)), claim.group(1)).record().majorFaults());
+      tested.add(Kind.CONTROL_FIGURES);
+    }
+  }
+
+  /** Protects only the part of the state that the sentence blames. */
+  private void culprit(String name, String cause) {
+    if (!run.experiment().readahead().cluster()) {
+      return;
+    }
+    boolean position = cause.contains("previous position");
+    Class<?> heuristic =
+        position ? PartlyPrivateHeuristic.Position.class : PartlyPrivateHeuristic.Hits.class;
+    if (position || cause.contains("spent")) {
+      assertFewerFaults(
+          position ? Kind.CULPRIT_POSITION : Kind.CULPRIT_HITS,
+          name,
+          control("readahead.algorithm=\"" + heuristic.getName() + "\""));
+    }
+  }
+
+  private void crossTalk() {
+    for (MatchResult claim :
+        sentences("(?m)^" + TASK + " \\(.* It spends hits that (.*) earned\\.")) {
+      for (MatchResult earner : Pattern.compile(TASK).matcher(claim.group(2)).results().toList()) {
+        assertSpends(claim.group(1), earner.group());
+      }
+    }
+    for (MatchResult claim :
+        sentences(TASK + " spent (?:\\d+|readahead) hits? that " + TASK + " earned")) {
+      assertSpends(claim.group(1), claim.group(2));
+    }
+  }
+
+  private void assertSpends(String spender, String earner) {
+    List<String> names = run.ledger().names();
+    int from = names.indexOf(earner);
+    int to = names.indexOf(spender);
+    assertThat(run.ledger().spent(from, to))
+        .as("hits of %s that %s spent", earner, spender)
+        .isPositive();
+    if (run.experiment().readahead().canBeMadePrivate()) {
+      assertThat(control(OWN_STATE).ledger().spent(from, to)).isZero();
+    }
+    tested.add(Kind.CROSS_TALK);
+  }
+
+  private void stolenWindows() {
+    for (MatchResult claim : sentences("Stolen windows: ([1-9]\\d*) of the (\\d+) pages.*")) {
+      LedgerReport ledger = run.ledger();
+      assertThat(Double.valueOf(claim.group(2))).isEqualTo(MachineMetrics.value("swap_ra", run));
+      assertThat(Long.valueOf(claim.group(1))).isLessThanOrEqualTo(Long.valueOf(claim.group(2)));
+      for (int row = 0; row < ledger.names().size(); row++) {
+        assertThat(ledger.stolenWindowPages(row))
+            .as(claim.group())
+            .isBetween(0L, ledger.readAhead(row));
+      }
+      if (run.experiment().readahead().canBeMadePrivate()) {
+        assertThat(control(OWN_STATE).ledger().stolenWindowPages()).isZero();
+      }
+      tested.add(Kind.STOLEN_WINDOWS);
+    }
+  }
+
+  private void counters() {
+    boolean ofVmas = printed.contains(EACH_VMA);
+    boolean ofTmpfs = printed.contains("Faults on tmpfs use cluster readahead");
+    boolean skipped = printed.contains("skipped readahead");
+    boolean allShare =
+        printed.contains("share one hit counter") && !printed.contains("placement: ");
+    // Another experiment may have used VMA readahead in its setup phase.
+    if (allShare && !ofVmas && (contention != null || !ofTmpfs)) {
+      MachineReport global =
+          control(
+              "readahead.algorithm=hits",
+              "readahead.scope=global",
+              "readahead.placement=slots",
+              "patches.proposed-readahead=false");
+      assertThat(global.windows()).as("windows on one global counter").isEqualTo(run.windows());
+      tested.add(Kind.GLOBAL_COUNTER);
+    }
+    if (contention == null) {
+      return;
+    }
+    if (run.experiment().readahead().vma()) {
+      assertThat(ofVmas)
+          .as("a task in a VMA chose a window")
+          .isEqualTo(anyDecided(contention, false));
+      assertThat(ofTmpfs)
+          .as("a task on tmpfs chose a window")
+          .isEqualTo(anyDecided(contention, true));
+    }
+    if (ofVmas) {
+      assertNoHitLeavesItsVma(contention);
+      tested.add(Kind.VMA_COUNTERS);
+    }
+    if (ofTmpfs) {
+      tested.add(Kind.TMPFS_COUNTER);
+    }
+    if (!run.windows().isEmpty()) {
+      assertThat(skipped)
+          .as("a major fault had no readahead decision")
+          .isEqualTo(
+              run.tasks().stream().anyMatch(task -> decisions(task) < task.record().majorFaults()));
+    }
+    if (skipped) {
+      tested.add(Kind.SKIPPED_READAHEAD);
+    }
+  }
+
+  private static long decisions(TaskReport task) {
+    return task.windows().values().stream().mapToLong(Long::longValue).sum();
+  }
+
+  private boolean anyDecided(RandomContention source, boolean onTmpfs) {
+    return source.tasks().stream()
+        .anyMatch(each -> each.onTmpfs() == onTmpfs && decisions(task(run, each.name())) > 0);
+  }
+
+  /** Each process has at most one VMA. */
+  private void assertNoHitLeavesItsVma(RandomContention source) {
+    List<String> names = run.ledger().names();
+    for (RandomContention.Task earner : source.tasks()) {
+      for (RandomContention.Task spender : source.tasks()) {
+        boolean sameVma =
+            !spender.onTmpfs()
+                && task(run, earner.name()).process().equals(task(run, spender.name()).process());
+        if (!earner.onTmpfs() && !sameVma) {
+          assertThat(
+                  run.ledger().spent(names.indexOf(earner.name()), names.indexOf(spender.name())))
+              .isZero();
+        }
+      }
+    }
+  }
+
+  /** Frees each printed limit with the printed overrides, on seeds that the study did not use. */
+  List<Kind> ofBottlenecks() throws InterruptedException {
+    BottleneckSummary found =
+        new BottleneckStudy(1, BottleneckStudy.SEEDS, Runner.within(1, any -> {}), note -> {})
+            .run(ExperimentReader.text("checked", text));
+    String said = new BottleneckText(found).document().text();
+    List<Kind> kinds = new ArrayList<>();
+    String[] base = {};
+    for (BottleneckSummary.Round round : found.rounds()) {
+      if (round.freed() != null) {
+        base = overrides(said, round.freed());
+      }
+      for (BottleneckSummary.Row row : round.resources()) {
+        String verb = round.freed() == null ? "limited by " : "the next limit is ";
+        if (Pattern.compile(Pattern.quote(verb + row.description()) + "[:.]")
+            .matcher(said)
+            .find()) {
+          List<String> freed = new ArrayList<>(List.of(base));
+          freed.addAll(List.of(overrides(said, row.name())));
+          assertThat(freshNanos(freed.toArray(String[]::new)))
+              .as("time with %s free", row.name())
+              .isLessThan(freshNanos(base));
+          kinds.add(Kind.BOTTLENECK);
+        }
+      }
+    }
+    return kinds;
+  }
+
+  private static String[] overrides(String said, String resource) {
+    String start = resource + ": --set ";
+    String line =
+        said.lines()
+            .map(String::strip)
+            .filter(each -> each.startsWith(start))
+            .findFirst()
+            .orElseThrow();
+    return line.substring(start.length()).split(" --set ", -1);
+  }
+
+  private double freshNanos(String... settings) {
+    double sum = 0;
+    for (int seed = 0; seed < FRESH_SEEDS; seed++) {
+      sum +=
+          MachineMetrics.value(
+              "slowest", emulate(CheckedRun.read(text, settings).reseeded(5000 + seed)));
+    }
+    return sum;
+  }
+}

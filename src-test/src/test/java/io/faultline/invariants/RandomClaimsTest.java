@@ -1,0 +1,85 @@
+package io.faultline.invariants;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.faultline.actors.memory.OutOfMemory;
+import io.faultline.actors.virtualtime.MachineFailure;
+import io.faultline.actors.virtualtime.SpareRuntimes;
+import io.faultline.invariants.PrintedClaims.Kind;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/**
+ * No control refutes a claim that {@code run} prints. {@code -Dfaultline.test.seeds} sets the
+ * number of experiments in the campaign, and {@code -Dfaultline.test.first-seed} the first seed.
+ */
+class RandomClaimsTest {
+
+  private static final int QUICK_SEEDS = 6;
+  private static final int SEEDS = 150;
+
+  /** One seed in so many is an experiment with any feature, and the others are contentions. */
+  private static final int ANY_FEATURE = 3;
+
+  /** One seed in so many also has its bottlenecks tested, which takes about 50 runs. */
+  private static final int WITH_BOTTLENECKS = 30;
+
+  @Test
+  void noControlRefutesAClaimOfAFewExperiments() throws InterruptedException {
+    assertThat(claims(2, QUICK_SEEDS)).containsKeys(Kind.COLLAPSE, Kind.CROSS_TALK);
+  }
+
+  @Tag("campaign")
+  @Test
+  void noControlRefutesAClaimAndEveryKindOfClaimOccurs() throws InterruptedException {
+    long seeds = Long.getLong("faultline.test.seeds", SEEDS);
+    Map<Kind, Integer> claims = claims(Long.getLong("faultline.test.first-seed", 0), seeds);
+
+    System.out.println("Claims tested in " + seeds + " experiments: " + claims);
+    if (seeds >= SEEDS) {
+      assertThat(Kind.values())
+          .allSatisfy(
+              kind ->
+                  assertThat(claims.getOrDefault(kind, 0))
+                      .as("%s", kind)
+                      .isGreaterThanOrEqualTo(3));
+    }
+  }
+
+  private static Map<Kind, Integer> claims(long first, long count) throws InterruptedException {
+    Map<Kind, Integer> claims = new EnumMap<>(Kind.class);
+    List<String> refuted = new ArrayList<>();
+    try (SpareRuntimes spares = new SpareRuntimes()) {
+      for (long seed = first; seed < first + count; seed++) {
+        RandomContention contention = seed % ANY_FEATURE == 0 ? null : RandomContention.of(seed);
+        // A race would not repeat in the control.
+        String text =
+            contention == null
+                ? RandomExperiment.text(seed).replaceFirst("(?m)^interleaving = \"?parallel.*", "")
+                : contention.text();
+        try {
+          PrintedClaims printed = new PrintedClaims(text, contention, spares);
+          printed.ofReadahead().forEach(kind -> claims.merge(kind, 1, Integer::sum));
+          if (seed % WITH_BOTTLENECKS == 1) {
+            printed.ofBottlenecks().forEach(kind -> claims.merge(kind, 1, Integer::sum));
+          }
+        } catch (RuntimeException | AssertionError e) {
+          // Where there is no room, memory can run out with no process to kill.
+          boolean hasNoResult =
+              e instanceof MachineFailure
+                  && e.getCause() instanceof OutOfMemory
+                  && !Room.isLeftIn(CheckedRun.read(text));
+          if (!hasNoResult) {
+            refuted.add("seed " + seed + ": " + e + "\n" + text);
+          }
+        }
+      }
+    }
+    assertThat(refuted).as("refuted, beside %s", claims).isEmpty();
+    return claims;
+  }
+}
