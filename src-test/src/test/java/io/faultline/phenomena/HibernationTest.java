@@ -74,7 +74,8 @@ class HibernationTest {
 
   @Test
   void nothingIsReclaimedWhereEverythingFits() {
-    assertThat(run("hibernation.image=80_000KiB").placement()).isEqualTo(new Placement(0, Double.NaN, Double.NaN));
+    assertThat(run("hibernation.image=80_000KiB").placement())
+        .isEqualTo(new Placement(0, Double.NaN, Double.NaN));
   }
 
   @Test

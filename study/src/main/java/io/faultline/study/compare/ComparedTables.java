@@ -57,7 +57,8 @@ public final class ComparedTables {
     for (Compared.Metric metric : metrics) {
       if (all || named || shown.isEmpty() || saysSomething(metric)) {
         shown.add(metric);
-      } else if (averages(metric).size() == metric.combinations().size() || compared.absent().isEmpty()) {
+      } else if (averages(metric).size() == metric.combinations().size()
+          || compared.absent().isEmpty()) {
         silent.add(metric.name());
       }
     }
