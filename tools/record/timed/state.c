@@ -31,6 +31,7 @@ static void flush_memcg_statistics(long next_ms) {
 }
 
 void reset_before_setup(void) {
+  try_put(1, MODULE "setup"); /* without kprobes, the setup phase can have a kill */
   reset_throttling();
   flush_memcg_statistics(FLUSH_PERIOD_MS);
   put(1, MODULE "reclaim");
@@ -38,6 +39,7 @@ void reset_before_setup(void) {
 
 void reset_before_measuring(void) {
   char readahead[80];
+  try_put(0, MODULE "setup");
   snprintf(readahead, sizeof readahead, "%ld %ld %ld", job.hits, job.last_window, job.prev_offset);
   write_text(MODULE "readahead", readahead);
   reset_throttling();
