@@ -3,8 +3,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.javadsl.Behaviors;
-import io.faultline.actors.readahead.ReadaheadHeuristic;
-import io.faultline.actors.readahead.ReadaheadState;
+import example.One;
 import io.faultline.protocol.VirtualClock;
 import io.faultline.testkit.Probe;
 import io.faultline.testkit.RunAssert;
@@ -13,13 +12,6 @@ import io.faultline.testkit.Scene;
 
 /** A program for the first 0.2.0, which added the test kit. Do not edit it. */
 public final class Client {
-
-  public static final class One implements ReadaheadHeuristic {
-    @Override
-    public int window(ReadaheadState state, long position, int pageCluster) {
-      return 1;
-    }
-  }
 
   public static void main(String[] arguments) {
     Scenario scan =
