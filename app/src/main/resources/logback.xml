@@ -14,6 +14,10 @@
   <logger name="akka.remote.PhiAccrualFailureDetector" level="ERROR"/>
   <!-- the program says itself where it cannot listen -->
   <logger name="akka.io.TcpListener" level="OFF"/>
+  <!-- the program says itself why a journal cannot be read or written -->
+  <logger name="akka.persistence" level="OFF"/>
+  <logger name="com.zaxxer.hikari" level="OFF"/>
+  <logger name="slick" level="OFF"/>
   <root level="WARN">
     <appender-ref ref="stderr"/>
   </root>

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.faultline.study.output.Version;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -104,7 +105,7 @@ class FormatsTest {
   }
 
   @Test
-  void aStoredSearchIsGoneOnWith() throws IOException {
+  void anUnfinishedSearchOfAnotherModelIsKeptAndStartsAgain() throws IOException {
     copied("search");
     Path log = directory.resolve("search.jsonl");
     List<String> lines = Files.readAllLines(log);
@@ -114,9 +115,25 @@ class FormatsTest {
 
     assertThat(typed.exitCode()).as(typed.err()).isZero();
     assertThat(typed.err()).contains("started by another version whose results may differ");
+    assertThat(Files.readAllLines(directory.resolve("search.jsonl.~1~")))
+        .isEqualTo(lines.subList(0, lines.size() - 1));
     assertThat(Files.readAllLines(log))
         .hasSameSizeAs(lines)
-        .startsWith(lines.subList(0, lines.size() - 1).toArray(String[]::new));
+        .first()
+        .asString()
+        .contains("\"results\":" + Version.RESULTS);
+  }
+
+  @Test
+  void aFinishedSearchOfAnotherModelIsShownAsItIs() throws IOException {
+    copied("search");
+
+    Typed typed = type("search --mixtures 2 --refinements 1 --seeds 1 --out OUT");
+
+    assertThat(typed.exitCode()).as(typed.err()).isZero();
+    assertThat(typed.err()).contains("results may differ").doesNotContain("starting again");
+    assertThat(directory.resolve("search.jsonl"))
+        .hasSameBinaryContentAs(RELEASED.resolve("search/search.jsonl"));
   }
 
   @Test

@@ -70,9 +70,22 @@ public final class Program implements AutoCloseable {
    * @param jvm options of the JVM's
    */
   public static Program start(Path log, List<String> jvm, String... arguments) {
+    return start(log, builder(jvm, arguments));
+  }
+
+  /** Starts it with a limit on the size of its files, which acts like a full disk. */
+  public static Program withFileLimit(Path log, int kibibytes, String... arguments) {
+    ProcessBuilder builder = builder(List.of("-XX:-UsePerfData"), arguments);
+    builder
+        .command()
+        .addAll(0, List.of("sh", "-c", "ulimit -f " + 2 * kibibytes + "; exec \"$@\"", "sh"));
+    return start(log, builder);
+  }
+
+  private static Program start(Path log, ProcessBuilder builder) {
     try {
       return new Program(
-          builder(jvm, arguments)
+          builder
               .redirectErrorStream(true)
               .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
               .start(),

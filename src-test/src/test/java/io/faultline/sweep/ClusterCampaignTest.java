@@ -34,6 +34,7 @@ class ClusterCampaignTest {
       killed.kill();
 
       assertThat(sweep.exitCode()).as(sweep.said()).isZero();
+      assertThat(sweep.said()).containsPattern("\\d+ on node 127.0.0.1:\\d+");
       assertThat(nodes.begun()).isBetween(small.points(), small.points() + 1);
       small.assertUndisturbedResults(out);
     }

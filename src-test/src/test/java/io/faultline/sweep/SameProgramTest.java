@@ -87,6 +87,7 @@ class SameProgramTest {
     try (SweepSystem node =
             SweepSystem.start(
                 settings.config(),
+                new JournalHealth("the journal", true),
                 context -> {
                   Cluster cluster = Cluster.get(context.getSystem());
                   cluster.manager().tell(new Join(cluster.selfMember().address()));
@@ -97,6 +98,7 @@ class SameProgramTest {
         SweepSystem other =
             SweepSystem.start(
                 settings(List.of(), "1.0").config(),
+                new JournalHealth("the journal", true),
                 context -> {
                   stranger.complete(Adapter.toClassic(context.getSystem()));
                   return context.getSystem().<SweepMessage>deadLetters();

@@ -23,6 +23,8 @@ import org.junit.jupiter.api.Test;
 /** A coordinator whose neighbours are probes and whose journal is in memory. */
 class SweepCoordinatorTest {
 
+  private static final Maker MAKER = new Maker(7, "1.0");
+
   private static final ActorTestKit KIT = ActorTestKit.create("faultline", TestNode.config());
 
   private TestProbe<SweepMessage> desk;
@@ -53,7 +55,7 @@ class SweepCoordinatorTest {
 
   private ActorRef<SweepMessage> spawn() {
     ActorRef<RowReader.Message> rows = KIT.spawn(RowReader.create(TestNode.READ_JOURNAL));
-    return KIT.spawn(SweepCoordinator.create(desk.getRef(), rows));
+    return KIT.spawn(SweepCoordinator.create(desk.getRef(), rows, MAKER));
   }
 
   /** Another coordinator after the first has died, with the same journal. */
@@ -91,7 +93,7 @@ class SweepCoordinatorTest {
   }
 
   private static PointResult result(PointRow row, String name, boolean mayRetry) {
-    return new PointResult(row, new PointRun(name, 1, 1000, 2000), mayRetry);
+    return new PointResult(row, new PointRun(name, 1, 1000, 2000, MAKER), mayRetry);
   }
 
   private static PointResult result(int point, String name) {
@@ -129,6 +131,49 @@ class SweepCoordinatorTest {
         .usingRecursiveComparison()
         .isEqualTo(List.of(row(0), row(1)));
     assertThat(rows(plan, 0).last()).isTrue();
+  }
+
+  @Test
+  void onlyTheRunsOfOtherModelsAreRepeatedAlsoAfterAFailover() {
+    SweepPlan plan = plan("s", 3);
+    submit(plan, false, false);
+    PointRow failed = PointRow.failed(0, "", "", "old error");
+    report(
+        "w",
+        1,
+        plan,
+        new PointResult(failed, new PointRun("w", 1, 0, 0, Maker.UNKNOWN), false),
+        result(1, "w"),
+        new PointResult(row(2), new PointRun("w", 1, 0, 0, new Maker(6, "0.9")), false));
+    assertThat(status().models())
+        .extracting(ModelCounts.Model::results)
+        .containsExactly(null, 6, 7);
+
+    coordinator.tell(new SweepMessage.RepeatOld(plan.id(), 7, submitter.getRef()));
+    assertThat(submitter.receiveMessage()).isEqualTo(new SubmitReply.Accepted(1, "", 2));
+    failOver();
+
+    assertThat(List.of(given(plan, "a"), given(plan, "b"))).containsExactly(0, 2);
+    report("a", 2, plan, result(0, "a"));
+    report("b", 2, plan, result(2, "b"));
+    assertThat(status().phase()).isEqualTo(Phase.COMPLETE);
+    assertThat(status().failed()).isZero();
+    assertThat(status().models()).containsExactly(new ModelCounts.Model(7, 3));
+    assertThat(rows(plan, 0).entries())
+        .extracting(entry -> entry.row().point())
+        .containsExactly(1, 0, 2);
+  }
+
+  @Test
+  void aSnapshotKeepsTheModelOfEachPoint() {
+    SweepState state = new SweepState().apply(new SweepEvent.SweepSubmitted(plan("s", 2)));
+    state.apply(SweepEvent.PointDone.of(row(0), 0, new PointRun("w", 1, 0, 0, Maker.UNKNOWN)));
+    state.apply(SweepEvent.PointDone.of(row(1), 0, new PointRun("w", 1, 0, 0, MAKER)));
+
+    SweepState restored = SweepState.of(state.snapshot());
+
+    assertThat(restored.models()).isEqualTo(state.models()).hasSize(2);
+    assertThat(restored.doneByOthers(7).stream()).containsExactly(0);
   }
 
   @Test

@@ -9,6 +9,7 @@ import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorRef;
 import akka.persistence.testkit.javadsl.PersistenceTestKit;
 import io.faultline.sweep.SweepStatus.Phase;
+import java.io.IOException;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -22,6 +23,7 @@ class SweepDeskTest {
   private ActorTestKit kit;
   private PersistenceTestKit journal;
   private ExecutorService cores;
+  private final JournalHealth health = new JournalHealth("the journal in d", false);
   private final ConcurrentLinkedQueue<Integer> runs = new ConcurrentLinkedQueue<>();
 
   @BeforeEach
@@ -38,7 +40,7 @@ class SweepDeskTest {
   }
 
   private ActorRef<SweepMessage> desk() {
-    return kit.spawn(SweepDesk.create(TestNode.READ_JOURNAL));
+    return kit.spawn(SweepDesk.create(TestNode.READ_JOURNAL, health, Maker.UNKNOWN));
   }
 
   private void spawnWorker(ActorRef<SweepMessage> desk, String name) {
@@ -137,6 +139,39 @@ class SweepDeskTest {
     assertThat(asking.receiveSeveralMessages(5000)).hasSize(5000);
     awaitCompletion(desk);
     assertThat(status(desk).done()).isEqualTo(3);
+  }
+
+  @Test
+  void aFullDiskEndsTheAttemptsAndTheStatusSaysWhy() {
+    ActorRef<SweepMessage> desk = desk();
+    submit(desk, plan("s", 4));
+    journal.failNextPersisted(
+        SweepCoordinator.PERSISTENCE_ID.id(), new IOException("No space left on device"));
+    spawnWorker(desk, "w");
+
+    kit.createTestProbe()
+        .awaitAssert(
+            () ->
+                assertThat(status(desk).failure())
+                    .isEqualTo("cannot write to the journal in d: No space left on device"));
+    assertThat(runs).hasSize(1);
+  }
+
+  @Test
+  void aJournalOnAServerIsGivenUpAfterTenFailuresWithoutProgress() {
+    JournalHealth server = new JournalHealth("the journal at s", true);
+    for (int done = 1; done <= 2; done++) {
+      server.recorded(done);
+      for (int i = 0; i < 9; i++) {
+        server.failed(new IOException("Connection refused"), false);
+        server.recorded(done);
+      }
+    }
+    assertThat(server.failure()).isEmpty();
+
+    server.failed(new IOException("Connection refused"), false);
+
+    assertThat(server.failure()).isEqualTo("cannot write to the journal at s: Connection refused");
   }
 
   @Test

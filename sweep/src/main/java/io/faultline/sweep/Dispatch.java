@@ -138,6 +138,12 @@ final class Dispatch {
     again.add(point);
   }
 
+  /** Points that were done have to be run again. */
+  void reopen(BitSet discarded) {
+    done.andNot(discarded);
+    discarded.stream().filter(point -> point < next).forEach(again::add);
+  }
+
   /** A point is done. */
   void done(int point) {
     done.set(point);

@@ -7,8 +7,6 @@ import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import java.sql.SQLException;
 import java.time.Duration;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Has the disk keep what a journal in files was given: a commit there is written and not synced, so
@@ -17,24 +15,25 @@ import org.slf4j.LoggerFactory;
 final class JournalSync extends AbstractBehavior<JournalSync.Tick> {
 
   private static final Duration PAUSE = Duration.ofSeconds(3);
-  private static final Logger LOG = LoggerFactory.getLogger(JournalSync.class);
 
   private final SweepJournal journal;
+  private final JournalHealth health;
 
   /** Time to do it again. */
   record Tick() {}
 
-  private JournalSync(ActorContext<Tick> context, SweepJournal journal) {
+  private JournalSync(ActorContext<Tick> context, SweepJournal journal, JournalHealth health) {
     super(context);
     this.journal = journal;
+    this.health = health;
   }
 
   /** Does it every few seconds until it is stopped. */
-  static Behavior<Tick> create(SweepJournal journal) {
+  static Behavior<Tick> create(SweepJournal journal, JournalHealth health) {
     return Behaviors.withTimers(
         timers -> {
           timers.startTimerWithFixedDelay(new Tick(), PAUSE);
-          return Behaviors.setup(context -> new JournalSync(context, journal));
+          return Behaviors.setup(context -> new JournalSync(context, journal, health));
         });
   }
 
@@ -44,12 +43,13 @@ final class JournalSync extends AbstractBehavior<JournalSync.Tick> {
   }
 
   private Behavior<Tick> sync() {
+    if (!health.failure().isEmpty()) {
+      return Behaviors.stopped();
+    }
     try {
       journal.sync();
     } catch (SQLException e) {
-      LOG.warn(
-          "cannot sync the journal, so a power failure could lose recent results: {}",
-          e.getMessage());
+      health.failed(e, false);
     }
     return this;
   }

@@ -13,6 +13,9 @@ import org.h2.store.fs.FileUtils;
  */
 final class LastCommit {
 
+  /** A file begins with two copies of its header, and its commits follow. */
+  private static final int HEADER_BYTES = 2 * 4096;
+
   private LastCommit() {}
 
   /**
@@ -24,7 +27,10 @@ final class LastCommit {
   static void find(String database) throws SQLException {
     String file = database + ".mv.db";
     try {
-      if (FileUtils.size(file) > 0 && !wasClosed(file)) {
+      long size = FileUtils.size(file);
+      if (size > 0 && size < HEADER_BYTES) {
+        FileUtils.delete(file); // A full disk has cut off the header, and H2 cannot open the rest.
+      } else if (size > 0 && !wasClosed(file)) {
         new MVStore.Builder().fileName(file).recoveryMode().autoCommitDisabled().open().close();
       }
     } catch (MVStoreException e) {

@@ -29,7 +29,7 @@ public record PointResult(PointRow row, PointRun run, boolean mayRetry) implemen
     long wallNanos = System.nanoTime() - startedAt;
     return new PointResult(
         outcome.row(),
-        new PointRun(worker, attempt, System.currentTimeMillis(), wallNanos),
+        new PointRun(worker, attempt, System.currentTimeMillis(), wallNanos, runner.maker()),
         outcome.mayRetry());
   }
 }

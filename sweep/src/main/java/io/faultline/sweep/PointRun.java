@@ -1,12 +1,70 @@
 package io.faultline.sweep;
 
+import org.jspecify.annotations.Nullable;
+
 /**
- * How a point was run: what differs from one attempt to the next and is no part of a result.
+ * How a point was run, and by which program.
  *
  * @param worker who ran it: host, port and number of the worker
  * @param attempt 1 for the first time that a coordinator gave it out
  * @param endedAtMillis when it ended, in milliseconds since 1970 by the clock of that host
  * @param wallNanos how long it took
+ * @param results the number of its model; releases up to 0.3.0 stored none
+ * @param version of that program; releases up to 0.3.0 stored none
  */
-public record PointRun(String worker, int attempt, long endedAtMillis, long wallNanos)
-    implements RemoteMessage {}
+public record PointRun(
+    String worker,
+    int attempt,
+    long endedAtMillis,
+    long wallNanos,
+    @Nullable Integer results,
+    @Nullable String version)
+    implements RemoteMessage {
+
+  /** The last model whose runs do not state their number. */
+  private static final int LAST_UNNUMBERED = 5;
+
+  public PointRun(String worker, int attempt, long endedAtMillis, long wallNanos, Maker maker) {
+    this(worker, attempt, endedAtMillis, wallNanos, maker.results(), maker.version());
+  }
+
+  /**
+   * Adds what the start of a sweep proves about a run that has no number. Any later release may
+   * have resumed the sweep, so the start alone does not prove the model.
+   *
+   * @param startedBy the model that started the sweep; 0 if it is unknown
+   * @param sameProcess whether the process that started the sweep made this run
+   */
+  public PointRun inferred(int startedBy, String startVersion, boolean sameProcess) {
+    if (results != null) {
+      return this;
+    }
+    boolean proven = startedBy == LAST_UNNUMBERED || (sameProcess && startedBy > 0);
+    // The last two models without numbers were both released as 0.3.0.
+    boolean sameVersion =
+        sameProcess || startedBy == LAST_UNNUMBERED || startedBy == LAST_UNNUMBERED - 1;
+    return new PointRun(
+        worker,
+        attempt,
+        endedAtMillis,
+        wallNanos,
+        proven ? startedBy : null,
+        sameVersion ? startVersion : null);
+  }
+
+  /** Whether it states that this model made it. */
+  public boolean states(int model) {
+    return results != null && results == model;
+  }
+
+  /** The address of the node in the worker's name. */
+  public String node() {
+    return SweepWorker.nodeOf(worker);
+  }
+
+  /** Whether a local sweep made it, in a process that was already running at that time. */
+  public boolean ofLocalProcessAt(long millis) {
+    return worker.matches(SweepSystem.LOCAL + "/[0-9]+@[0-9]{1,18}")
+        && Long.parseLong(worker.substring(worker.indexOf('@') + 1)) <= millis;
+  }
+}

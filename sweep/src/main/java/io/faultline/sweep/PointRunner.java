@@ -16,6 +16,11 @@ public interface PointRunner {
    */
   Outcome run(SweepPlan plan, int point);
 
+  /** The program that is recorded with each of its runs. */
+  default Maker maker() {
+    return Maker.UNKNOWN;
+  }
+
   /** Why this process must not run the points of a sweep; empty if it may. */
   default Optional<String> unfitFor(SweepPlan plan) {
     return Optional.empty();

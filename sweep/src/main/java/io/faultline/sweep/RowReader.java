@@ -15,6 +15,7 @@ import akka.stream.javadsl.Source;
 import io.faultline.sweep.SweepEvent.PointDone;
 import io.faultline.sweep.SweepEvent.PointsDone;
 import io.faultline.sweep.SweepEvent.ResultDropped;
+import io.faultline.sweep.SweepSnapshot.Discard;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -40,7 +41,12 @@ final class RowReader extends AbstractBehavior<RowReader.Message> {
    * @param last sequence number of the last event to read
    * @param columns lists of metrics that the rows have
    */
-  record Read(long from, long last, List<String[]> columns, ActorRef<RowsPage> replyTo)
+  record Read(
+      long from,
+      long last,
+      List<String[]> columns,
+      List<Discard> discards,
+      ActorRef<RowsPage> replyTo)
       implements Message {}
 
   private record Found(Read read, Page page) implements Message {}
@@ -113,6 +119,7 @@ final class RowReader extends AbstractBehavior<RowReader.Message> {
     private final List<RowsPage.Entry> entries = new ArrayList<>();
     private long next;
     private long mostBytes;
+    private long submittedAtMillis;
 
     Page(Read read) {
       this.read = read;
@@ -138,8 +145,13 @@ final class RowReader extends AbstractBehavior<RowReader.Message> {
         PointRow row = PointRow.failed(late.point(), "", "", "late");
         more.add(new RowsPage.Entry(row, -1, late.run(), true));
         bytes = Frame.mostBytes(row, late.run());
+      } else if (envelope.event() instanceof SweepEvent.SweepSubmitted) {
+        submittedAtMillis = envelope.timestamp();
       }
-      if (!entries.isEmpty() && mostBytes + bytes > PAGE_BYTES) {
+      for (Discard discard : read.discards()) {
+        more.removeIf(entry -> discard.covers(envelope.sequenceNr(), entry.run()));
+      }
+      if (mostBytes > 0 && mostBytes + bytes > PAGE_BYTES) {
         lists.subList(listsBefore, lists.size()).clear();
         return false;
       }
@@ -168,7 +180,16 @@ final class RowReader extends AbstractBehavior<RowReader.Message> {
     RowsPage rows(Frame frame) {
       boolean last = next == read.from() || next > read.last();
       RowsPage page =
-          new RowsPage(lists.stream().map(read.columns()::get).toList(), entries, next, last, "");
+          new RowsPage(
+              lists.stream().map(read.columns()::get).toList(),
+              entries,
+              next,
+              last,
+              submittedAtMillis,
+              "");
+      if (entries.isEmpty()) {
+        return new RowsPage(List.of(), entries, next, last, submittedAtMillis, "");
+      }
       if (frame.fits(page, mostBytes)) {
         return page;
       }
@@ -179,6 +200,7 @@ final class RowReader extends AbstractBehavior<RowReader.Message> {
           List.of(new RowsPage.Entry(frame.tooLarge(entry.row()), -1, entry.run(), false)),
           next,
           last,
+          submittedAtMillis,
           "");
     }
   }

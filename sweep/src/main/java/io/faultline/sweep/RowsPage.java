@@ -9,10 +9,16 @@ import java.util.List;
  * @param entries rows and how they came about
  * @param next where the next page begins
  * @param last whether there is nothing more for now
+ * @param submittedAtMillis when the sweep was submitted; 0 unless this is its first page
  * @param error why there are no rows; empty if nothing is wrong
  */
 public record RowsPage(
-    List<String[]> columns, List<Entry> entries, long next, boolean last, String error)
+    List<String[]> columns,
+    List<Entry> entries,
+    long next,
+    boolean last,
+    long submittedAtMillis,
+    String error)
     implements RemoteMessage {
 
   /** Copies the lists. */
@@ -23,13 +29,18 @@ public record RowsPage(
 
   /** A page without rows, after which there is none. */
   static RowsPage none(long from, String error) {
-    return new RowsPage(List.of(), List.of(), from, true, error);
+    return new RowsPage(List.of(), List.of(), from, true, 0, error);
   }
 
   /** This with the names of the metrics in each row. */
   RowsPage named() {
     return new RowsPage(
-        List.of(), entries.stream().map(entry -> entry.named(columns)).toList(), next, last, error);
+        List.of(),
+        entries.stream().map(entry -> entry.named(columns)).toList(),
+        next,
+        last,
+        submittedAtMillis,
+        error);
   }
 
   /**

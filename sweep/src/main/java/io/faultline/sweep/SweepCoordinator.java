@@ -14,11 +14,13 @@ import akka.persistence.typed.javadsl.EventSourcedBehavior;
 import akka.persistence.typed.javadsl.RetentionCriteria;
 import akka.persistence.typed.javadsl.SignalHandler;
 import io.faultline.sweep.Dispatch.Given;
+import io.faultline.sweep.SweepEvent.OldRunsDiscarded;
 import io.faultline.sweep.SweepEvent.SweepSubmitted;
 import io.faultline.sweep.SweepMessage.FetchRows;
 import io.faultline.sweep.SweepMessage.FindPlan;
 import io.faultline.sweep.SweepMessage.GetStatus;
 import io.faultline.sweep.SweepMessage.Progressed;
+import io.faultline.sweep.SweepMessage.RepeatOld;
 import io.faultline.sweep.SweepMessage.Report;
 import io.faultline.sweep.SweepMessage.Reports;
 import io.faultline.sweep.SweepMessage.StillRunning;
@@ -66,6 +68,9 @@ final class SweepCoordinator extends EventSourcedBehavior<SweepMessage, SweepEve
   private final ActorRef<SweepMessage> desk;
   private final ActorRef<RowReader.Message> rows;
 
+  /** It is recorded with a run that this coordinator gives up. */
+  private final Maker maker;
+
   private final Set<String> workers = new HashSet<>();
 
   /** Workers that were lost. Such a one may still be heard, and hear nothing itself. */
@@ -79,8 +84,11 @@ final class SweepCoordinator extends EventSourcedBehavior<SweepMessage, SweepEve
   private SweepCoordinator(
       ActorContext<SweepMessage> context,
       ActorRef<SweepMessage> desk,
-      ActorRef<RowReader.Message> rows) {
+      ActorRef<RowReader.Message> rows,
+      Maker maker) {
     super(PERSISTENCE_ID);
+    this.maker = maker;
+    context.setLoggerName("akka.persistence.coordinator"); // The desk reports its failures.
     this.context = context;
     this.desk = desk;
     this.rows = rows;
@@ -93,8 +101,8 @@ final class SweepCoordinator extends EventSourcedBehavior<SweepMessage, SweepEve
    * @param rows reads the journal
    */
   static Behavior<SweepMessage> create(
-      ActorRef<SweepMessage> desk, ActorRef<RowReader.Message> rows) {
-    return Behaviors.setup(context -> new SweepCoordinator(context, desk, rows));
+      ActorRef<SweepMessage> desk, ActorRef<RowReader.Message> rows, Maker maker) {
+    return Behaviors.setup(context -> new SweepCoordinator(context, desk, rows, maker));
   }
 
   @Override
@@ -153,6 +161,7 @@ final class SweepCoordinator extends EventSourcedBehavior<SweepMessage, SweepEve
         .onCommand(StillRunning.class, this::onStillRunning)
         .onCommand(WorkerLost.class, this::onWorkerLost)
         .onCommand(Submit.class, this::onSubmit)
+        .onCommand(RepeatOld.class, this::onRepeatOld)
         .onCommand(FindPlan.class, this::onFindPlan)
         .onCommand(FetchRows.class, this::onFetchRows)
         .onCommand(GetStatus.class, this::onGetStatus)
@@ -192,6 +201,27 @@ final class SweepCoordinator extends EventSourcedBehavior<SweepMessage, SweepEve
               // The desk must have the new status before the client can ask for it.
               open(begun);
               submit.replyTo().tell(new SubmitReply.Accepted(0, discardedName, discarded));
+            });
+  }
+
+  private Effect<SweepEvent, SweepState> onRepeatOld(SweepState state, RepeatOld repeat) {
+    if (!state.runs(repeat.sweep())) {
+      repeat.replyTo().tell(new SubmitReply.Refused("has run another sweep since this one"));
+      return Effect().none();
+    }
+    BitSet old = state.doneByOthers(repeat.kept());
+    List<SweepEvent> events =
+        old.isEmpty() ? List.of() : List.of(new OldRunsDiscarded(repeat.kept()));
+    return Effect()
+        .persist(events)
+        .thenRun(
+            after -> {
+              dispatch.reopen(old);
+              giveOut(after, 1);
+              tellProgress(after);
+              repeat
+                  .replyTo()
+                  .tell(new SubmitReply.Accepted(after.doneCount(), "", old.cardinality()));
             });
   }
 
@@ -318,7 +348,7 @@ final class SweepCoordinator extends EventSourcedBehavior<SweepMessage, SweepEve
         String error = "it was begun " + attempt + " times and each time its node was lost";
         entries.add(
             PointRow.failed(point, "", "", error),
-            new PointRun(worker, attempt, System.currentTimeMillis(), 0));
+            new PointRun(worker, attempt, System.currentTimeMillis(), 0, maker));
       }
     }
     return persist(entries, 1, () -> {});
@@ -347,6 +377,7 @@ final class SweepCoordinator extends EventSourcedBehavior<SweepMessage, SweepEve
             Math.max(fetch.from(), sweep.get().first()),
             sweep.get().last(),
             sweep.get().columns(),
+            sweep.get().discards(),
             fetch.replyTo()));
     return Effect().none();
   }
@@ -364,7 +395,7 @@ final class SweepCoordinator extends EventSourcedBehavior<SweepMessage, SweepEve
     Optional<Sweep> current = state.current();
     if (current.isEmpty()) {
       return new SweepStatus(
-          SweepStatus.Phase.IDLE, "", "", 0, 0, 0, 0, 0, workers.size(), List.of());
+          SweepStatus.Phase.IDLE, "", "", 0, 0, 0, 0, 0, workers.size(), List.of(), List.of(), "");
     }
     List<Report> unfit =
         idle.values().stream().filter(report -> report.declines(current.get().plan())).toList();
@@ -383,6 +414,8 @@ final class SweepCoordinator extends EventSourcedBehavior<SweepMessage, SweepEve
                 report ->
                     new SweepStatus.Unfit(SweepWorker.nodeOf(report.worker()), report.unfit()))
             .distinct()
-            .toList());
+            .toList(),
+        state.models(),
+        "");
   }
 }

@@ -2,6 +2,7 @@ package io.faultline.sweep;
 
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
+import akka.actor.typed.ChildFailed;
 import akka.actor.typed.SupervisorStrategy;
 import akka.actor.typed.javadsl.AbstractBehavior;
 import akka.actor.typed.javadsl.ActorContext;
@@ -27,6 +28,7 @@ import java.util.Map;
  * slow journal gets longer writes and not a longer queue.
  *
  * <p>A coordinator that cannot write to its journal stops, and this begins anew with another one.
+ * Once {@link JournalHealth} has given up, this only says why.
  */
 public final class SweepDesk extends AbstractBehavior<SweepMessage> {
 
@@ -38,14 +40,18 @@ public final class SweepDesk extends AbstractBehavior<SweepMessage> {
   private static final int ENOUGH_TOGETHER = 256;
 
   private final ActorRef<SweepMessage> coordinator;
+  private final JournalHealth health;
   private SweepStatus status = SweepStatus.recovering();
   private final Map<String, Report> waiting = new LinkedHashMap<>();
   private boolean writing;
 
-  private SweepDesk(ActorContext<SweepMessage> context, String readJournal) {
+  private SweepDesk(
+      ActorContext<SweepMessage> context, String readJournal, JournalHealth health, Maker maker) {
     super(context);
+    this.health = health;
     ActorRef<RowReader.Message> rows = context.spawn(RowReader.create(readJournal), "rows");
-    coordinator = context.spawn(SweepCoordinator.create(context.getSelf(), rows), "coordinator");
+    coordinator =
+        context.spawn(SweepCoordinator.create(context.getSelf(), rows, maker), "coordinator");
     context.watch(coordinator);
   }
 
@@ -54,10 +60,13 @@ public final class SweepDesk extends AbstractBehavior<SweepMessage> {
    *
    * @param readJournal id of the plugin that reads the journal
    */
-  public static Behavior<SweepMessage> create(String readJournal) {
+  static Behavior<SweepMessage> create(String readJournal, JournalHealth health, Maker maker) {
     return Behaviors.supervise(
-            Behaviors.<SweepMessage>setup(context -> new SweepDesk(context, readJournal)))
-        .onFailure(SupervisorStrategy.restartWithBackoff(FIRST_PAUSE, LONGEST_PAUSE, PAUSE_SPREAD));
+            Behaviors.<SweepMessage>setup(
+                context -> new SweepDesk(context, readJournal, health, maker)))
+        .onFailure(
+            SupervisorStrategy.restartWithBackoff(FIRST_PAUSE, LONGEST_PAUSE, PAUSE_SPREAD)
+                .withLoggingEnabled(false));
   }
 
   @Override
@@ -68,16 +77,26 @@ public final class SweepDesk extends AbstractBehavior<SweepMessage> {
         .onMessage(Report.class, this::onReport)
         .onMessage(Written.class, written -> onWritten())
         .onAnyMessage(this::passOn)
+        .onSignal(ChildFailed.class, this::onCoordinatorFailed)
         .build();
   }
 
+  private Behavior<SweepMessage> onCoordinatorFailed(ChildFailed failed) {
+    health.failed(failed.getCause(), status.phase() == SweepStatus.Phase.RECOVERING);
+    if (health.failure().isEmpty()) {
+      throw new IllegalStateException("the coordinator is restarted", failed.getCause());
+    }
+    return this;
+  }
+
   private Behavior<SweepMessage> onGetStatus(GetStatus question) {
-    question.replyTo().tell(status);
+    question.replyTo().tell(status.withFailure(health.failure()));
     return this;
   }
 
   private Behavior<SweepMessage> onProgressed(Progressed progressed) {
     status = progressed.status();
+    health.recorded(status.done());
     return this;
   }
 

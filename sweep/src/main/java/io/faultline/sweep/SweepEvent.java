@@ -54,6 +54,9 @@ public sealed interface SweepEvent {
     }
   }
 
+  /** The rows so far are discarded, except those of the model {@code kept}. */
+  record OldRunsDiscarded(int kept) implements SweepEvent {}
+
   /** A result came when its point was done already. */
   record ResultDropped(int point, PointRun run) implements SweepEvent {}
 }

@@ -98,11 +98,13 @@ public final class SweepJournal {
         PRIMARY KEY (persistence_id, sequence_number));
       """;
 
+  private final String place;
   private final String url;
   private final String user;
   private final String password;
 
-  private SweepJournal(String url, String user, String password) {
+  private SweepJournal(String place, String url, String user, String password) {
+    this.place = place;
     this.url = url;
     this.user = user;
     this.password = password;
@@ -114,7 +116,11 @@ public final class SweepJournal {
    */
   public static SweepJournal inDirectory(Path directory) {
     String path = SemicolonPath.of(directory.toAbsolutePath().resolve("journal").toString());
-    return new SweepJournal(H2 + path + ";WRITE_DELAY=0;DB_CLOSE_ON_EXIT=FALSE", "sa", "");
+    return new SweepJournal(
+        "the journal in " + directory,
+        H2 + path + ";WRITE_DELAY=0;DB_CLOSE_ON_EXIT=FALSE;TRACE_LEVEL_FILE=0",
+        "sa",
+        "");
   }
 
   /**
@@ -144,6 +150,7 @@ public final class SweepJournal {
       }
     }
     return new SweepJournal(
+        "the journal at " + shown(url),
         (question < 0 ? url : url.substring(0, question)) + rest,
         login.getOrDefault("user", ""),
         password.isEmpty() ? login.getOrDefault("password", "") : password);
@@ -152,6 +159,11 @@ public final class SweepJournal {
   /** A URL without what may be a secret in it. */
   public static String shown(String url) {
     return url.replaceFirst("[?;].*", "").replaceFirst("//[^/]*@", "//");
+  }
+
+  /** What messages call it. */
+  public String place() {
+    return place;
   }
 
   /** Whether several nodes can reach it. */

@@ -2,6 +2,7 @@ package io.faultline.sweep;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * {@link SweepState} as it is stored: the plans, and one bit a point.
@@ -13,6 +14,7 @@ import java.util.List;
  * @param dropped how many results came when their point was done already
  * @param workers those whose last result is known
  * @param lastPoints the point of that result
+ * @param models the done points whose rows state their model; missing up to release 0.3.0
  */
 record SweepSnapshot(
     List<Sweep> sweeps,
@@ -21,11 +23,24 @@ record SweepSnapshot(
     int failed,
     int dropped,
     String[] workers,
-    int[] lastPoints) {
+    int[] lastPoints,
+    List<ModelPoints> models) {
 
   /** Copies the list. */
   SweepSnapshot {
     sweeps = List.copyOf(sweeps);
+    models = List.copyOf(Objects.requireNonNullElse(models, List.of()));
+  }
+
+  /** The points that one model has made, and how many of them failed. */
+  record ModelPoints(int results, long[] done, int failed) {}
+
+  /** An {@link SweepEvent.OldRunsDiscarded} and its sequence number. */
+  record Discard(long at, int kept) {
+
+    boolean covers(long sequenceNumber, PointRun run) {
+      return sequenceNumber < at && !run.states(kept);
+    }
   }
 
   /**
@@ -35,22 +50,36 @@ record SweepSnapshot(
    * @param last sequence number of its last event so far
    * @param complete whether every point is done
    * @param columns lists of metrics that its rows have
+   * @param discards missing up to release 0.3.0
    */
-  record Sweep(SweepPlan plan, long first, long last, boolean complete, List<String[]> columns) {
+  record Sweep(
+      SweepPlan plan,
+      long first,
+      long last,
+      boolean complete,
+      List<String[]> columns,
+      List<Discard> discards) {
 
     /** Copies the list. */
     Sweep {
       columns = List.copyOf(columns);
+      discards = List.copyOf(Objects.requireNonNullElse(discards, List.of()));
     }
 
     Sweep upTo(long sequenceNumber, boolean nowComplete) {
-      return new Sweep(plan, first, sequenceNumber, nowComplete, columns);
+      return new Sweep(plan, first, sequenceNumber, nowComplete, columns, discards);
     }
 
     Sweep withColumns(String[] metrics) {
       List<String[]> more = new ArrayList<>(columns);
       more.add(metrics);
-      return new Sweep(plan, first, last, complete, more);
+      return new Sweep(plan, first, last, complete, more, discards);
+    }
+
+    Sweep with(Discard discard) {
+      List<Discard> more = new ArrayList<>(discards);
+      more.add(discard);
+      return new Sweep(plan, first, last, complete, columns, more);
     }
   }
 }

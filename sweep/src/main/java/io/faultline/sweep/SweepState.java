@@ -1,10 +1,13 @@
 package io.faultline.sweep;
 
 import io.faultline.sweep.SweepEvent.ColumnsFound;
+import io.faultline.sweep.SweepEvent.OldRunsDiscarded;
 import io.faultline.sweep.SweepEvent.PointDone;
 import io.faultline.sweep.SweepEvent.PointsDone;
 import io.faultline.sweep.SweepEvent.ResultDropped;
 import io.faultline.sweep.SweepEvent.SweepSubmitted;
+import io.faultline.sweep.SweepSnapshot.Discard;
+import io.faultline.sweep.SweepSnapshot.ModelPoints;
 import io.faultline.sweep.SweepSnapshot.Sweep;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -13,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * What a coordinator remembers: which sweep it runs and which of its points are done. The rows
@@ -26,12 +30,20 @@ final class SweepState {
 
   private final List<Sweep> sweeps = new ArrayList<>();
   private final Map<String, Integer> lastPointOfWorker = new LinkedHashMap<>();
+  private final Map<Integer, Made> byModel = new TreeMap<>();
   private BitSet done = new BitSet();
   private int doneCount;
   private int failed;
   private int dropped;
   private long sequenceNumber;
   private long snapshotAt;
+
+  /** The done points whose rows state one model. */
+  private static final class Made {
+    private final BitSet points = new BitSet();
+    private int count;
+    private int failed;
+  }
 
   /** Takes in the next event of the journal. */
   SweepState apply(SweepEvent event) {
@@ -45,10 +57,14 @@ final class SweepState {
     } else if (event instanceof ResultDropped late) {
       dropped++;
       remember(late.run().worker(), late.point());
+    } else if (event instanceof OldRunsDiscarded discarded) {
+      keepOnly(discarded.kept());
     } else if (event instanceof SweepSubmitted submitted) {
       sweeps.removeIf(
           sweep -> !sweep.complete() || sweep.plan().id().equals(submitted.plan().id()));
-      sweeps.add(new Sweep(submitted.plan(), sequenceNumber, sequenceNumber, false, List.of()));
+      sweeps.add(
+          new Sweep(submitted.plan(), sequenceNumber, sequenceNumber, false, List.of(), List.of()));
+      byModel.clear();
       lastPointOfWorker.clear();
       done = new BitSet();
       doneCount = 0;
@@ -67,6 +83,37 @@ final class SweepState {
     doneCount++;
     failed += point.error().isEmpty() ? 0 : 1;
     remember(point.run().worker(), point.point());
+    Integer results = point.run().results();
+    if (results != null) {
+      Made made = byModel.computeIfAbsent(results, first -> new Made());
+      made.points.set(point.point());
+      made.count++;
+      made.failed += point.error().isEmpty() ? 0 : 1;
+    }
+  }
+
+  private void keepOnly(int model) {
+    Made kept = byModel.getOrDefault(model, new Made());
+    byModel.keySet().retainAll(List.of(model));
+    done = (BitSet) kept.points.clone();
+    doneCount = kept.count;
+    failed = kept.failed;
+    lastPointOfWorker.values().removeIf(point -> !done.get(point));
+    current().ifPresent(sweep -> replaceCurrent(sweep.with(new Discard(sequenceNumber, model))));
+  }
+
+  /** The done points whose rows do not state this model. */
+  BitSet doneByOthers(int model) {
+    BitSet others = donePoints();
+    others.andNot(byModel.getOrDefault(model, new Made()).points);
+    return others;
+  }
+
+  List<ModelCounts.Model> models() {
+    ModelCounts counts = new ModelCounts();
+    byModel.forEach((results, made) -> counts.add(results, made.count));
+    counts.add(null, doneCount - byModel.values().stream().mapToInt(made -> made.count).sum());
+    return counts.models();
   }
 
   private void replaceCurrent(Sweep sweep) {
@@ -164,7 +211,15 @@ final class SweepState {
         failed,
         dropped,
         lastPointOfWorker.keySet().toArray(String[]::new),
-        lastPointOfWorker.values().stream().mapToInt(Integer::intValue).toArray());
+        lastPointOfWorker.values().stream().mapToInt(Integer::intValue).toArray(),
+        byModel.entrySet().stream()
+            .map(
+                each ->
+                    new ModelPoints(
+                        each.getKey(),
+                        each.getValue().points.toLongArray(),
+                        each.getValue().failed))
+            .toList());
   }
 
   static SweepState of(SweepSnapshot snapshot) {
@@ -178,6 +233,13 @@ final class SweepState {
     state.dropped = snapshot.dropped();
     for (int i = 0; i < snapshot.workers().length; i++) {
       state.lastPointOfWorker.put(snapshot.workers()[i], snapshot.lastPoints()[i]);
+    }
+    for (ModelPoints stored : snapshot.models()) {
+      Made made = new Made();
+      made.points.or(BitSet.valueOf(stored.done()));
+      made.count = made.points.cardinality();
+      made.failed = stored.failed();
+      state.byModel.put(stored.results(), made);
     }
     return state;
   }

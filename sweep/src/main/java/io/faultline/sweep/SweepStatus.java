@@ -1,5 +1,7 @@
 package io.faultline.sweep;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
 import java.util.Objects;
 
@@ -16,6 +18,8 @@ import java.util.Objects;
  * @param running how many are being run
  * @param workers how many there are that can run the sweep
  * @param unfit the nodes that cannot
+ * @param models the models that made the recorded runs
+ * @param failure why the coordinator has given up its journal; empty if it has not
  */
 public record SweepStatus(
     Phase phase,
@@ -27,12 +31,34 @@ public record SweepStatus(
     int dropped,
     int running,
     int workers,
-    List<Unfit> unfit)
+    List<Unfit> unfit,
+    List<ModelCounts.Model> models,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) String failure)
     implements RemoteMessage {
 
-  /** The status files of earlier versions have no unfit nodes. */
+  /** The status files of earlier versions lack the last components. */
   public SweepStatus {
     unfit = List.copyOf(Objects.requireNonNullElse(unfit, List.of()));
+    models = List.copyOf(Objects.requireNonNullElse(models, List.of()));
+    failure = Objects.requireNonNullElse(failure, "");
+  }
+
+  /** Says that the runs are of different models; empty if they are not. */
+  @JsonProperty
+  @JsonInclude(JsonInclude.Include.NON_EMPTY)
+  public String mixture() {
+    return String.join(" ", ModelCounts.mixture(models));
+  }
+
+  public SweepStatus withModels(List<ModelCounts.Model> counted) {
+    return new SweepStatus(
+        phase, sweep, name, points, done, failed, dropped, running, workers, unfit, counted,
+        failure);
+  }
+
+  SweepStatus withFailure(String why) {
+    return new SweepStatus(
+        phase, sweep, name, points, done, failed, dropped, running, workers, unfit, models, why);
   }
 
   /** A node that gets no work of this sweep, and why. */
@@ -42,7 +68,18 @@ public record SweepStatus(
   public static SweepStatus atRest(SweepPlan plan, int done, int failed) {
     Phase phase = done == plan.points() ? Phase.COMPLETE : Phase.RUNNING;
     return new SweepStatus(
-        phase, plan.id(), plan.name(), plan.points(), done, failed, 0, 0, 0, List.of());
+        phase,
+        plan.id(),
+        plan.name(),
+        plan.points(),
+        done,
+        failed,
+        0,
+        0,
+        0,
+        List.of(),
+        List.of(),
+        "");
   }
 
   /** What a coordinator does. */
@@ -59,6 +96,6 @@ public record SweepStatus(
 
   /** Before anything is known. */
   public static SweepStatus recovering() {
-    return new SweepStatus(Phase.RECOVERING, "", "", 0, 0, 0, 0, 0, 0, List.of());
+    return new SweepStatus(Phase.RECOVERING, "", "", 0, 0, 0, 0, 0, 0, List.of(), List.of(), "");
   }
 }

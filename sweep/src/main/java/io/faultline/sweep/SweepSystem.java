@@ -33,6 +33,9 @@ public final class SweepSystem implements AutoCloseable {
   /** What nodes of one cluster are called. */
   static final String NAME = "faultline";
 
+  /** The name of the node in a local sweep. */
+  static final String LOCAL = "local";
+
   private static final String CORES = "faultline.sweep.cores";
   private static final String HEARTBEATS = "faultline.sweep.cluster";
   private static final String READ_JOURNAL = "jdbc-read-journal";
@@ -42,8 +45,11 @@ public final class SweepSystem implements AutoCloseable {
 
   private final ActorSystem<Void> system;
   private final ActorRef<SweepMessage> coordinator;
+  private final JournalHealth health;
 
-  SweepSystem(ActorSystem<Void> system, ActorRef<SweepMessage> coordinator) {
+  private SweepSystem(
+      ActorSystem<Void> system, ActorRef<SweepMessage> coordinator, JournalHealth health) {
+    this.health = health;
     this.system = system;
     this.coordinator = coordinator;
   }
@@ -55,12 +61,15 @@ public final class SweepSystem implements AutoCloseable {
    * @param cores how many workers, at least 0
    */
   public static SweepSystem local(SweepJournal journal, int cores, PointRunner runner) {
+    JournalHealth health = JournalHealth.of(journal);
     return start(
         config(cores).withFallback(journal.config()),
+        health,
         context -> {
-          spawnSync(context, journal);
-          ActorRef<SweepMessage> desk = context.spawn(SweepDesk.create(READ_JOURNAL), "sweeps");
-          spawnWorkers(context, cores, runner, desk, "local");
+          spawnSync(context, journal, health);
+          ActorRef<SweepMessage> desk =
+              context.spawn(SweepDesk.create(READ_JOURNAL, health, runner.maker()), "sweeps");
+          spawnWorkers(context, cores, runner, desk, LOCAL);
           return desk;
         });
   }
@@ -71,17 +80,25 @@ public final class SweepSystem implements AutoCloseable {
    * @param runner runs points, if there are to be workers
    */
   public static SweepSystem node(NodeSettings settings, PointRunner runner) {
+    JournalHealth health =
+        settings
+            .journal()
+            .map(JournalHealth::of)
+            .orElseGet(() -> new JournalHealth("the journal", true));
     return start(
         settings.config(),
+        health,
         context -> {
           ActorSystem<?> system = context.getSystem();
           TimelyEnd.of(system);
           context.spawn(
               PauseWatch.of(system), "pause-watch", DispatcherSelector.fromConfig(HEARTBEATS));
-          settings.journal().ifPresent(journal -> spawnSync(context, journal));
+          settings.journal().ifPresent(journal -> spawnSync(context, journal, health));
           ActorRef<SweepMessage> coordinator =
               ClusterSingleton.get(system)
-                  .init(SingletonActor.of(SweepDesk.create(READ_JOURNAL), "sweeps"));
+                  .init(
+                      SingletonActor.of(
+                          SweepDesk.create(READ_JOURNAL, health, runner.maker()), "sweeps"));
           Address self = Cluster.get(system).selfMember().address();
           List<Address> seeds = new ArrayList<>();
           for (NodeAddress node : settings.join()) {
@@ -133,7 +150,9 @@ public final class SweepSystem implements AutoCloseable {
 
   /** Starts a system whose guardian does that, and waits until it has told the coordinator. */
   static SweepSystem start(
-      Config special, Function<ActorContext<Void>, ActorRef<SweepMessage>> setup) {
+      Config special,
+      JournalHealth health,
+      Function<ActorContext<Void>, ActorRef<SweepMessage>> setup) {
     // The settings can name the user's own classes, such as a JDBC driver.
     ClassLoader classes = Thread.currentThread().getContextClassLoader();
     Config config =
@@ -158,12 +177,14 @@ public final class SweepSystem implements AutoCloseable {
                 }),
             NAME,
             ActorSystemSetup.create(BootstrapSetup.create(config).withClassloader(classes)));
-    return new SweepSystem(system, ready.join());
+    return new SweepSystem(system, ready.join(), health);
   }
 
-  private static void spawnSync(ActorContext<?> context, SweepJournal journal) {
+  private static void spawnSync(
+      ActorContext<?> context, SweepJournal journal, JournalHealth health) {
     if (!journal.isShared()) {
-      context.spawn(JournalSync.create(journal), "journal-sync", DispatcherSelector.blocking());
+      context.spawn(
+          JournalSync.create(journal, health), "journal-sync", DispatcherSelector.blocking());
     }
   }
 
@@ -198,6 +219,16 @@ public final class SweepSystem implements AutoCloseable {
   /** Submits a sweep. */
   public CompletionStage<SubmitReply> submit(SweepPlan plan, boolean fresh, boolean alone) {
     return ask(replyTo -> new SweepMessage.Submit(plan, fresh, alone, replyTo), LONG);
+  }
+
+  /** Has the runs of a sweep repeated that another model than {@code kept} made. */
+  public CompletionStage<SubmitReply> repeatOld(SweepPlan plan, int kept) {
+    return ask(replyTo -> new SweepMessage.RepeatOld(plan.id(), kept, replyTo), LONG);
+  }
+
+  /** Why the coordinator in this process has given up its journal; empty if it has not. */
+  public String journalFailure() {
+    return health.failure();
   }
 
   /** Asks how far it is. */

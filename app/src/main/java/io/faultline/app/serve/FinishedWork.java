@@ -15,8 +15,11 @@ import io.faultline.study.compare.WorkloadRuns;
 import io.faultline.study.output.CsvFile;
 import io.faultline.study.output.Evidence;
 import io.faultline.study.output.Failures;
+import io.faultline.sweep.ModelCounts;
+import io.faultline.sweep.results.ResultTable;
 import io.faultline.sweep.results.SweepDirectory;
 import io.faultline.sweep.results.SweepEvidence;
+import io.faultline.sweep.results.SweepReport;
 import io.faultline.validation.reproduce.Reproduction;
 import io.faultline.validation.reproduce.Reproductions;
 import java.io.IOException;
@@ -46,12 +49,16 @@ record FinishedWork(String kind, Object content) {
       List<Unit> units,
       List<List<@Nullable Object>> rows,
       @Nullable Evidence evidence,
-      @JsonIgnore List<String> seeds) {
+      @JsonIgnore List<String> seeds,
+      @JsonIgnore List<ModelCounts.Model> models) {
 
     /** What {@code report --along} says about a metric. */
     List<String> findings(String axis, String metric) {
       if (!metrics.contains(metric)) {
         throw new ConfigError("this sweep has no metric " + Failures.oneLine(metric));
+      }
+      if (models.size() > 1) {
+        return ModelCounts.mixture(models);
       }
       Map<Map<String, String>, List<Reading>> runs = new LinkedHashMap<>();
       Map<String, Integer> numbers = new LinkedHashMap<>();
@@ -72,7 +79,11 @@ record FinishedWork(String kind, Object content) {
       }
       List<WorkloadRuns.Side> sides = new ArrayList<>();
       runs.forEach((settings, own) -> sides.add(new WorkloadRuns.Side(settings, null, own, null)));
-      return Along.parse(axis, runs.keySet()).findings(new WorkloadRuns("", sides), metric);
+      List<String> findings =
+          new ArrayList<>(
+              Along.parse(axis, runs.keySet()).findings(new WorkloadRuns("", sides), metric));
+      findings.addAll(ModelCounts.doubt(models));
+      return findings;
     }
   }
 
@@ -203,6 +214,8 @@ record FinishedWork(String kind, Object content) {
     List<String> metrics = new ArrayList<>();
     List<List<@Nullable Object>> rows = new ArrayList<>();
     List<String> seeds = new ArrayList<>();
+    List<String> labels = new ArrayList<>();
+    ModelCounts models = new ModelCounts();
     new CsvFile(file)
         .forEach(
             List.of(POINT, SEED),
@@ -223,12 +236,31 @@ record FinishedWork(String kind, Object content) {
               metrics.forEach(metric -> cells.add(figure(row, metric)));
               rows.add(cells);
               seeds.add(row.text(SEED));
+              Integer model = SweepReport.model(row);
+              labels.add(ModelCounts.label(model));
+              // A table that has neither column is not one that a sweep wrote.
+              if (row.cells().isMapped(ResultTable.VERSION)
+                  || row.cells().isMapped(ResultTable.RESULTS)) {
+                models.add(model, 1);
+              }
             });
     if (metrics.isEmpty()) {
       throw new ConfigError(file + " has no rows with metrics");
     }
+    if (models.models().size() > 1) { // As an axis, the model keeps its runs out of other means.
+      for (int i = 0; i < rows.size(); i++) {
+        rows.get(i).add(axes.size(), labels.get(i));
+      }
+      axes.add("model number");
+    }
     return new Table(
-        axes, metrics, metrics.stream().map(Metrics::unit).toList(), rows, evidence, seeds);
+        axes,
+        metrics,
+        metrics.stream().map(Metrics::unit).toList(),
+        rows,
+        evidence,
+        seeds,
+        models.models());
   }
 
   private static @Nullable Double figure(CsvFile.Row row, String metric) {

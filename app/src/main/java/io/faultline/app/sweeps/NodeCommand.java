@@ -16,8 +16,8 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
@@ -71,6 +71,12 @@ public final class NodeCommand implements Callable<Integer> {
    */
   private static final long MOST_ENDING = 600;
 
+  /** A node that has had no run for this long says how many it has made. */
+  private static final Duration IDLE = Duration.ofSeconds(2);
+
+  /** Submitters ask once per second, and have this long to learn why the coordinator ends. */
+  private static final long LAST_ANSWERS_SECONDS = 3;
+
   @Mixin private final NodeOptions node = new NodeOptions();
 
   @Option(
@@ -123,6 +129,14 @@ public final class NodeCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
+    try {
+      return run();
+    } catch (UnwritableOutput e) {
+      throw e.ifWriting("the same command resumes the sweep");
+    }
+  }
+
+  private int run() throws InterruptedException {
     CommandLine commandLine = Objects.requireNonNull(spec).commandLine();
     PrintWriter err = commandLine.getErr();
     Set<String> chosen = roles();
@@ -133,13 +147,24 @@ public final class NodeCommand implements Callable<Integer> {
     boolean first = true;
     try (Interruption interruption = new Interruption();
         PointEmulation emulation = new PointEmulation()) {
+      NodeRunner runner = new NodeRunner(emulation);
       while (true) {
-        try (SweepSystem system = SweepConnection.startNode(settings, new NodeRunner(emulation))) {
+        try (SweepSystem system = SweepConnection.startNode(settings, runner)) {
           if (first) {
             tell(err, "node " + system.address() + " started as " + String.join(" and ", chosen));
           }
-          Ending ending = serve(system, interruption, err);
+          Ending ending =
+              serve(
+                  system,
+                  interruption,
+                  err,
+                  () -> {
+                    if (emulation.running() == 0) {
+                      tellFinished(runner, IDLE, err);
+                    }
+                  });
           if (ending == Ending.INTERRUPTED) {
+            tellFinished(runner, Duration.ZERO, err);
             system.leave();
             return Interruption.EXIT_CODE;
           }
@@ -158,6 +183,17 @@ public final class NodeCommand implements Callable<Integer> {
     }
   }
 
+  private static void tellFinished(NodeRunner runner, Duration quiet, PrintWriter err) {
+    runner
+        .takeFinished(quiet)
+        .forEach(
+            (sweep, runs) ->
+                tell(
+                    err,
+                    "this node made %d %s of sweep %s"
+                        .formatted(runs, runs == 1 ? "run" : "runs", Failures.oneLine(sweep))));
+  }
+
   private enum Ending {
     INTERRUPTED,
     LOST,
@@ -168,14 +204,20 @@ public final class NodeCommand implements Callable<Integer> {
    * Waits until this node has to stop, or to begin anew.
    *
    * @throws ConfigError if the others refuse it
-   * @throws UnwritableOutput if it has to end, and does not
+   * @throws UnwritableOutput if it has to end and does not, or if it has given up its journal
    */
-  private static Ending serve(SweepSystem system, Interruption interruption, PrintWriter err)
+  private static Ending serve(
+      SweepSystem system, Interruption interruption, PrintWriter err, Runnable meanwhile)
       throws InterruptedException {
     boolean joined = false;
     long waits = 0;
     long ending = 0;
     while (!system.ended().toCompletableFuture().isDone()) {
+      if (!system.journalFailure().isEmpty()) {
+        interruption.await(LAST_ANSWERS_SECONDS, TimeUnit.SECONDS);
+        throw new UnwritableOutput(system.journalFailure());
+      }
+      meanwhile.run();
       if (!joined && system.hasJoined()) {
         joined = true;
         tell(err, "joined the cluster");
@@ -236,26 +278,23 @@ public final class NodeCommand implements Callable<Integer> {
 
   private SweepJournal journal() {
     String url = journal;
+    SweepJournal opened;
     try {
-      SweepJournal opened;
+      opened =
+          url == null
+              ? SweepJournal.inDirectory(ResultDirectory.path(dir))
+              : SweepJournal.at(url, password());
+    } catch (IllegalArgumentException e) {
+      throw new ConfigError("--journal: " + e.getMessage(), e);
+    }
+    try {
       if (url == null) {
-        Path directory = ResultDirectory.path(dir);
-        Files.createDirectories(directory);
-        opened = SweepJournal.inDirectory(directory);
-      } else {
-        opened = SweepJournal.at(url, password());
+        Files.createDirectories(ResultDirectory.path(dir));
       }
       opened.prepare();
       return opened;
-    } catch (IllegalArgumentException e) {
-      throw new ConfigError("--journal: " + e.getMessage(), e);
     } catch (IOException | SQLException e) {
-      throw new UnwritableOutput(
-          "the journal "
-              + (url == null ? "in " + dir : "at " + SweepJournal.shown(url))
-              + " cannot be opened: "
-              + Failures.oneLine(e.getMessage()),
-          e);
+      throw SweepConnection.unopened(opened, e);
     }
   }
 

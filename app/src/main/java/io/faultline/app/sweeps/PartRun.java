@@ -6,6 +6,7 @@ import io.faultline.config.Printable;
 import io.faultline.study.output.Failures;
 import io.faultline.study.output.ResultDirectory;
 import io.faultline.study.output.ShellWords;
+import io.faultline.sweep.ModelCounts;
 import io.faultline.sweep.PointResult;
 import io.faultline.sweep.PointRunner;
 import io.faultline.sweep.SweepPlan;
@@ -19,6 +20,7 @@ import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -29,8 +31,19 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import picocli.CommandLine;
 
-/** Runs or resumes one part of a sweep. It writes no file of any other part. */
-record PartRun(Part part, Path directory, int workers, boolean fresh, CommandLine commandLine) {
+/**
+ * Runs or resumes one part of a sweep. It writes no file of any other part.
+ *
+ * @param opened is run when the file has the header of this sweep
+ */
+record PartRun(
+    Part part,
+    Path directory,
+    int workers,
+    boolean fresh,
+    boolean repeatOld,
+    CommandLine commandLine,
+    Runnable opened) {
 
   private static final long EVERY_MILLIS = 50;
 
@@ -43,10 +56,12 @@ record PartRun(Part part, Path directory, int workers, boolean fresh, CommandLin
 
   /** Returns the exit code. */
   int run(SweepRequest request) throws InterruptedException {
+    Optional<SweepParts> present = SweepParts.in(directory);
     Optional<PartFile.Header> earlier =
         fresh
             ? Optional.empty()
-            : SweepParts.in(directory).flatMap(parts -> parts.begunByEarlierVersion(part));
+            : present.flatMap(
+                parts -> repeatOld ? parts.newest() : parts.begunByEarlierVersion(part));
     Optional<SweepRequest.Choice> resumed = earlier.flatMap(first -> request.resumed(first.plan()));
     SweepRequest.Choice choice = resumed.orElseGet(request::started);
     PartFile.Header header =
@@ -54,12 +69,20 @@ record PartRun(Part part, Path directory, int workers, boolean fresh, CommandLin
             ? earlier.orElseThrow().forPart(part)
             : PartFile.Header.of(part, choice.plan());
     Path path = SweepParts.file(directory, part);
+    Optional<String> foreign = present.flatMap(parts -> parts.ofOtherSweep(header));
+    if (foreign.isPresent() && !fresh && !Files.exists(path)) {
+      throw new ConfigError(
+          foreign.get() + "\nchoose another directory, or run every part with --fresh");
+    }
     try (Interruption interruption = new Interruption();
         PointEmulation emulation = new PointEmulation()) {
       Files.createDirectories(SweepParts.folder(directory));
       try (PartFile file = PartFile.toWrite(path, part)) {
         SweepPlan plan = open(file, header, path);
-        choice.notices().forEach(this::tell);
+        opened.run();
+        foreign.ifPresent(
+            what -> tell(what + "; the parts cannot be merged until that one is replaced"));
+        choice.notices(repeatOld).forEach(this::tell);
         boolean ended = runRest(emulation, plan, file, interruption);
         file.sync();
         return ended ? told(plan, file, path) : stopped(plan, file);
@@ -71,24 +94,38 @@ record PartRun(Part part, Path directory, int workers, boolean fresh, CommandLin
 
   private SweepPlan open(PartFile file, PartFile.Header own, Path path) throws IOException {
     Optional<PartFile.Header> stored = file.header();
-    if (stored.isEmpty()) {
+    if (stored.isEmpty() && (fresh || file.damage().isEmpty())) {
       file.begin(own);
       return own.plan();
     }
-    SweepPlan plan = stored.get().plan();
-    file.skipRuns();
+    PartFile.Header header = stored.orElse(own);
+    SweepPlan plan = header.plan();
+    if (stored.isPresent()) {
+      file.skipRuns();
+    }
     if (fresh) {
       tell("discarded " + file.done() + " runs of " + plan.name());
       file.begin(own);
       return own.plan();
     }
-    Optional<String> difference = stored.get().difference(own);
+    if (repeatOld && header.results() < own.results() && header.otherSweep(own).isEmpty()) {
+      // The parts were started apart, so their plans may have different defaults.
+      tell(SweepCommand.repeating(file.done()));
+      file.begin(own);
+      return own.plan();
+    }
+    Optional<String> difference = header.difference(own);
     if (difference.isPresent()) {
       throw new ConfigError(
           "%s and this command are of %s\nchoose another directory, or use --fresh to discard the part"
               .formatted(path, difference.get()));
     }
-    file.dropRest();
+    int old = file.old();
+    file.resume(header, repeatOld);
+    file.damage().ifPresent(what -> tell(what + "; repeating the runs that were lost"));
+    if (repeatOld) {
+      tell(SweepCommand.repeating(old));
+    }
     if (file.done() > 0) {
       tell(file.done() + " of " + part.size(plan.points()) + " runs are already done");
     }
@@ -101,25 +138,29 @@ record PartRun(Part part, Path directory, int workers, boolean fresh, CommandLin
       throws InterruptedException, IOException {
     int[] left = part.points(plan.points()).filter(point -> !file.isDone(point)).toArray();
     AtomicInteger next = new AtomicInteger();
-    CompletableFuture<Void> all =
-        CompletableFuture.allOf(
-            IntStream.rangeClosed(1, Math.min(workers, left.length))
-                .mapToObj(core -> "part " + part + ", core " + core)
-                .map(
-                    worker ->
-                        CompletableFuture.runAsync(
-                            () -> {
-                              for (int i = next.getAndIncrement();
-                                  i < left.length;
-                                  i = next.getAndIncrement()) {
-                                add(file, attempted(runner, plan, left[i], worker));
-                              }
-                            },
-                            THREADS))
-                .toArray(CompletableFuture<?>[]::new));
+    CompletableFuture<?>[] cores =
+        IntStream.rangeClosed(1, Math.min(workers, left.length))
+            .mapToObj(core -> "part " + part + ", core " + core)
+            .map(
+                worker ->
+                    CompletableFuture.runAsync(
+                        () -> {
+                          for (int i = next.getAndIncrement();
+                              i < left.length;
+                              i = next.getAndIncrement()) {
+                            add(file, attempted(runner, plan, left[i], worker));
+                          }
+                        },
+                        THREADS))
+            .toArray(CompletableFuture<?>[]::new);
+    CompletableFuture<Void> all = CompletableFuture.allOf(cores);
     try (Progress unused =
         Progress.of(commandLine.getErr(), "runs", part.size(plan.points()), file::done)) {
       while (!all.isDone()) {
+        // After a failed write, the runs of the other cores could not be stored either.
+        Arrays.stream(cores)
+            .filter(CompletableFuture::isCompletedExceptionally)
+            .forEach(CompletableFuture::join);
         if (interruption.await(EVERY_MILLIS, TimeUnit.MILLISECONDS)) {
           return false;
         }
@@ -171,6 +212,7 @@ record PartRun(Part part, Path directory, int workers, boolean fresh, CommandLin
                 file.done(),
                 file.done() == 1 ? "run" : "runs",
                 file.failed()));
+    ModelCounts.mixture(file.models()).forEach(out::println);
     out.println("Wrote " + path + ".");
     out.println(
         "When all parts are done, merge them with: "

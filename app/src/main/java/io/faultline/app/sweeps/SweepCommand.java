@@ -9,6 +9,7 @@ import io.faultline.study.output.ResultDirectory;
 import io.faultline.study.output.ResultFiles;
 import io.faultline.study.output.ShellWords;
 import io.faultline.study.output.UnwritableOutput;
+import io.faultline.sweep.ModelCounts;
 import io.faultline.sweep.SubmitReply;
 import io.faultline.sweep.SweepPlan;
 import io.faultline.sweep.SweepStatus;
@@ -114,12 +115,33 @@ public final class SweepCommand implements Callable<Integer> {
           "Discard the existing sweep and start again. Prints how many runs were discarded.")
   private boolean fresh;
 
+  @Option(
+      names = ModelCounts.OPTION,
+      description = "Repeat the runs that a version with another model made, and keep the others.")
+  private boolean repeatOld;
+
   @Spec private @Nullable CommandSpec spec;
 
   private SweepStatus status = SweepStatus.recovering();
 
+  /** Whether {@code --fresh} has taken effect, so that repeating it would discard new runs. */
+  private boolean discarded;
+
   @Override
   public Integer call() throws Exception {
+    if (fresh && repeatOld) {
+      throw new ConfigError(
+          "--fresh repeats all runs; leave out either --fresh or " + ModelCounts.OPTION);
+    }
+    try {
+      return run();
+    } catch (UnwritableOutput e) {
+      throw e.ifWriting(
+          "the same command " + (discarded ? "without --fresh " : "") + "resumes the sweep");
+    }
+  }
+
+  private int run() throws Exception {
     CommandLine commandLine = Objects.requireNonNull(spec).commandLine();
     PrintWriter err = commandLine.getErr();
     int workers = cores == null ? Runtime.getRuntime().availableProcessors() : cores;
@@ -128,7 +150,15 @@ public final class SweepCommand implements Callable<Integer> {
     }
     Path path = ResultDirectory.path(out);
     if (part != null) {
-      return runPart(new PartRun(Part.parse(part), path, workers, fresh, commandLine));
+      return runPart(
+          new PartRun(
+              Part.parse(part),
+              path,
+              workers,
+              fresh,
+              repeatOld,
+              commandLine,
+              () -> discarded = fresh));
     }
     if (SweepParts.in(path).isPresent()) {
       throw new ConfigError(
@@ -137,7 +167,7 @@ public final class SweepCommand implements Callable<Integer> {
     SweepRequest request = request(!fresh && SweepDirectory.wasUsed(path));
     ResultDirectory.at(out, ResultFiles.SWEEP); // says what is wrong with it
     SweepPlan plan;
-    int failed;
+    SweepResults.Totals totals;
     try (SweepDirectory directory = take(path);
         Interruption interruption = new Interruption();
         SweepConnection connection =
@@ -153,8 +183,8 @@ public final class SweepCommand implements Callable<Integer> {
                   .orElseGet(request::started);
       plan = choice.plan();
       SubmitReply.Accepted accepted = connection.submit(plan, fresh);
-      int before = accepted.done();
-      int lost = fresh ? 0 : StatusFile.done(path, plan.id()) - before;
+      discarded = fresh;
+      int lost = fresh ? 0 : StatusFile.done(path, plan.id()) - accepted.done();
       if (lost > 0) {
         tell(
             err,
@@ -162,8 +192,13 @@ public final class SweepCommand implements Callable<Integer> {
                 + lost
                 + " completed runs (was it truncated or deleted?); repeating them");
       }
+      if (repeatOld) {
+        accepted = connection.repeatOld(plan);
+        tell(err, repeating(accepted.discardedPoints()));
+      }
+      int before = accepted.done();
       begin(accepted, plan, directory, err);
-      choice.notices().forEach(notice -> tell(err, notice));
+      choice.notices(repeatOld).forEach(notice -> tell(err, notice));
       // A finished sweep keeps its status, which has the evidence, until it is written again.
       boolean finished =
           before == plan.points()
@@ -189,21 +224,24 @@ public final class SweepCommand implements Callable<Integer> {
         tell(err, stopped(plan, connection.isRemote()));
         return Interruption.EXIT_CODE;
       }
-      failed =
+      totals =
           SweepResults.write(
-              SweepResults.of(connection.system(), plan),
-              plan,
-              status,
-              "",
-              directory,
-              note -> tell(err, note));
+              connection.runs(plan), plan, status, "", directory, note -> tell(err, note));
     } catch (SweepConnection.Lost e) {
       List<String> again =
           Invocation.words(commandLine).stream().filter(word -> !word.equals("--fresh")).toList();
       throw new UnwritableOutput(
           e.getMessage() + "\nwhen a coordinator is up, resume with: " + ShellWords.line(again), e);
+    } catch (IOException e) {
+      throw ResultDirectory.unwritable(path, e);
     }
-    return told(commandLine, plan, path, failed);
+    return told(commandLine, plan, path, totals);
+  }
+
+  static String repeating(int runs) {
+    return runs == 0
+        ? "there are no old runs to repeat"
+        : "repeating " + runs + (runs == 1 ? " old run" : " old runs");
   }
 
   private SweepRequest request(boolean mayResume) throws InterruptedException {
@@ -248,7 +286,9 @@ public final class SweepCommand implements Callable<Integer> {
         0,
         0,
         0,
-        List.of());
+        List.of(),
+        List.of(),
+        "");
   }
 
   private static SweepDirectory take(Path path) {
@@ -282,7 +322,9 @@ public final class SweepCommand implements Callable<Integer> {
             : " runs done; repeat the command to resume");
   }
 
-  private int told(CommandLine commandLine, SweepPlan plan, Path directory, int failed) {
+  private int told(
+      CommandLine commandLine, SweepPlan plan, Path directory, SweepResults.Totals totals) {
+    int failed = totals.failed();
     PrintWriter text = commandLine.getOut();
     text.println(
         "sweep "
@@ -292,6 +334,12 @@ public final class SweepCommand implements Callable<Integer> {
             + (plan.points() == 1 ? " run, " : " runs, ")
             + failed
             + " failed");
+    if (!node.joined().isEmpty()) {
+      totals
+          .nodes()
+          .forEach((name, runs) -> text.println("  " + runs + " on node " + Printable.of(name)));
+    }
+    ModelCounts.mixture(totals.models()).forEach(text::println);
     text.println(
         "Wrote "
             + directory.resolve(SweepDirectory.CSV)

@@ -14,6 +14,7 @@ import io.faultline.study.output.Failures;
 import io.faultline.study.output.ResultDirectory;
 import io.faultline.study.output.ResultFiles;
 import io.faultline.study.output.Terminal;
+import io.faultline.sweep.ModelCounts;
 import io.faultline.sweep.parts.SweepParts;
 import io.faultline.sweep.results.SweepDirectory;
 import io.faultline.sweep.results.SweepEvidence;
@@ -46,6 +47,7 @@ import picocli.CommandLine.Spec;
           + " they are averaged first.",
       "If the experiment is an axis, or with --format, it prints one table of base against"
           + " patched. The first combination of the other axes is the base.",
+      "If different models made the runs, it prints the means of each model and tests no difference.",
       "For a directory from tools/record/try-patch, it compares the times of the two kernels."
     },
     sortOptions = false,
@@ -119,6 +121,10 @@ public final class SweepReportCommand implements Callable<Integer> {
     PrintWriter out = commandLine.getOut();
     out.print(text(report, String.valueOf(path.getFileName()), commandLine));
     out.flush();
+    List<String> doubt = ModelCounts.doubt(report.models());
+    if (!doubt.isEmpty() && report.combinations().size() > 1) {
+      Progress.listener(commandLine.getErr()).tell(String.join(" ", doubt));
+    }
     return CommandLine.ExitCode.OK;
   }
 
@@ -136,6 +142,16 @@ public final class SweepReportCommand implements Callable<Integer> {
     Evidence evidence =
         SweepEvidence.storedIn(ResultDirectory.path(directory).resolve(SweepDirectory.STATUS));
     Along along = axis == null ? null : Along.parse(axis, report.combinations().keySet());
+    List<String> mixture = ModelCounts.mixture(report.models());
+    if (!mixture.isEmpty()) {
+      if (format != TableFormat.TABLE) { // These formats consist of differences.
+        throw new ConfigError(directory + ": " + String.join(" ", mixture));
+      }
+      return Terminal.here()
+          .render(
+              report.mixture(
+                  metrics.contains(PatchTable.TIME) ? report.metrics() : chosen(report)));
+    }
     if (format != TableFormat.TABLE || report.variesExperiment()) {
       SweepWorkloads workloads = new SweepWorkloads(report, name, along);
       if (workloads.hasVariant()) {

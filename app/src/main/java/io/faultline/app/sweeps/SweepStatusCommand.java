@@ -9,6 +9,7 @@ import io.faultline.study.output.ResultDirectory;
 import io.faultline.study.output.Terminal;
 import io.faultline.study.output.TextTable;
 import io.faultline.study.output.UnwritableOutput;
+import io.faultline.sweep.ModelCounts;
 import io.faultline.sweep.SweepStatus;
 import io.faultline.sweep.parts.SweepParts;
 import io.faultline.sweep.results.StatusFile;
@@ -16,9 +17,12 @@ import io.faultline.sweep.results.SweepDirectory;
 import io.faultline.sweep.run.SweepConnection;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionException;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -65,9 +69,7 @@ public final class SweepStatusCommand implements Callable<Integer> {
       Path path = ResultDirectory.path(typed);
       Optional<SweepParts> parts = SweepParts.in(path);
       if (parts.isPresent()) {
-        status = parts.get().status();
-        printing.print(
-            status, table(status, "unfinished ('faultline report' names the parts that are left)"));
+        print(parts.get().progress());
         return CommandLine.ExitCode.OK;
       }
       status = StatusFile.read(path);
@@ -77,6 +79,18 @@ public final class SweepStatusCommand implements Callable<Integer> {
         inUse ? status : atRest(status),
         table(status, inUse ? RUNNING : "stopped (repeat the sweep command to resume)"));
     return CommandLine.ExitCode.OK;
+  }
+
+  private void print(SweepParts.Reached parts) {
+    ObjectNode json = new ObjectMapper().valueToTree(parts.status());
+    if (parts.damaged().isEmpty()) {
+      printing.print(
+          json,
+          table(parts.status(), "unfinished ('faultline report' names the parts that are left)"));
+    } else {
+      parts.damaged().forEach(json.putArray("damaged")::add);
+      printing.print(json, table(parts.status(), "damaged") + parts.damaged().get(0) + "\n");
+    }
   }
 
   /** What the directory says of a sweep that nobody runs is from when somebody did. */
@@ -121,6 +135,11 @@ public final class SweepStatusCommand implements Callable<Integer> {
         table.row("unfit node", Failures.oneLine(unfit.node() + ": " + unfit.reason()));
       }
     }
-    return table.render(Terminal.here());
+    List<String> notes = new ArrayList<>(ModelCounts.mixture(status.models()));
+    if (!status.failure().isEmpty()) {
+      notes.add("The coordinator " + status.failure() + ".");
+    }
+    return table.render(Terminal.here())
+        + notes.stream().map(note -> note + "\n").collect(Collectors.joining());
   }
 }

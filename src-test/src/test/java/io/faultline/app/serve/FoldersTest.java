@@ -40,6 +40,22 @@ class FoldersTest {
   }
 
   @Test
+  void aSweepOfTwoModelsGetsNoVerdictAndNoCommonMean(@TempDir Path folder) throws IOException {
+    FinishedWork.Table sweep =
+        work(
+                folder,
+                "results.csv",
+                "run.point,x,run.seed,pswpin,run.results/0,a,1,9,/1,a,2,8,6/2,b,1,1,6/3,b,2,2,6")
+            .sweep();
+
+    assertThat(sweep.axes()).containsExactly("x", "model number");
+    assertThat(sweep.rows()).startsWith(List.of("a", "unknown", 9.0), List.of("a", "6", 8.0));
+    assertThat(String.join(" ", sweep.findings("x", "pswpin")))
+        .contains("1 run of an unknown earlier model, 3 runs of model 6", "--repeat-old")
+        .doesNotContain("%");
+  }
+
+  @Test
   void aSweepThatWasSavedWithDecimalCommasOpens(@TempDir Path folder) throws IOException {
     FinishedWork sweep =
         work(folder, "results.csv", "run.point;run.seed;throughput;slowest/0;1;3297,54;1,125");

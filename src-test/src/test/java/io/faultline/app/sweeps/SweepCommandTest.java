@@ -8,7 +8,9 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.faultline.app.Typed;
 import io.faultline.config.sweep.SweepReader;
 import io.faultline.config.sweep.SweepSpec;
+import io.faultline.study.output.Version;
 import io.faultline.sweep.PointRow;
+import io.faultline.sweep.PointRun;
 import io.faultline.sweep.SweepPlan;
 import io.faultline.sweep.results.ResultTable;
 import io.faultline.sweep.results.SweepDirectory;
@@ -31,6 +33,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Sweeps of small machines, as they are typed. */
 class SweepCommandTest {
+
+  private static final PointRun RUN = new PointRun("w", 1, 0, 0, 3, "1.0");
 
   @TempDir private Path directory;
 
@@ -102,11 +106,13 @@ class SweepCommandTest {
     assertThat(typed.exitCode()).as(typed.err()).isZero();
     assertThat(typed.err())
         .contains("1 of 20 runs are already done", "as it was then", "results may differ");
+    assertThat(csv(out).get(1)).contains(",0.1.0-SNAPSHOT,").endsWith(",1,1");
     assertThat(csv(out))
         .hasSize(21)
         .last()
         .asString()
-        .contains(",0.1.0-SNAPSHOT,", then.experiment(then.point(19)).sha256())
+        .endsWith(",1," + Version.RESULTS)
+        .contains("," + Version.number() + ",", then.experiment(then.point(19)).sha256())
         .doesNotContain(today.experiment(today.point(19)).sha256());
   }
 
@@ -118,17 +124,18 @@ class SweepCommandTest {
             "axes { swap.a.priority = [-1], kernel = [6.10], machine.lru = [\"=1+1\", \"'=1+1\", classic] }");
     SweepPlan plan = new SweepPlan("id", "s", "1.0", 3, SweepReader.read(file.toString()).text());
     try (ResultTable table = ResultTable.in(directory, plan)) {
-      table.add(PointRow.failed(0, "", "", "@error"));
+      table.add(PointRow.failed(0, "", "", "@error"), RUN);
       for (int point = 1; point < 3; point++) {
         table.add(
             new PointRow(
-                point, "6.1", "hash", "events", "", new String[] {"pswpin"}, new double[] {-2.5}));
+                point, "6.1", "hash", "events", "", new String[] {"pswpin"}, new double[] {-2.5}),
+            RUN);
       }
       table.write(directory.resolve("results.csv"), directory.resolve("results.parquet"));
     }
 
     assertThat(csv(directory).get(1)).startsWith("0,6.10,'=1+1,-1,").contains(",'@error,");
-    assertThat(csv(directory).get(2)).startsWith("1,6.10,''=1+1,-1,").endsWith(",-2.5,1");
+    assertThat(csv(directory).get(2)).startsWith("1,6.10,''=1+1,-1,").endsWith(",-2.5,1,3");
     assertThat(typed("report", directory.toString()).out())
         .contains("3 combinations", " =1+1 ", " '=1+1 ", " @error")
         .doesNotContain("''=");
@@ -145,6 +152,17 @@ class SweepCommandTest {
     assertThat(typed.exitCode()).as(typed.err()).isZero();
     assertThat(typed.err()).contains("1 of 20 runs are already done", "results may differ");
     assertThat(csv(out)).hasSize(21);
+    String mixture = "1 run of model 1, 19 runs of model " + Version.RESULTS;
+    assertThat(typed("report", out.toString()).out()).contains(mixture).doesNotContain("baseline");
+    assertThat(typed("sweep-status", out.toString()).out()).contains(mixture);
+    List<String> newRows = csv(out).stream().filter(row -> !row.endsWith(",1,1")).toList();
+
+    assertThat(run(file, out, "--repeat-old").err())
+        .contains("repeating 1 old run", "19 of 20 runs are already done");
+
+    assertThat(csv(out)).hasSize(21).containsAll(newRows).noneMatch(row -> row.contains("0.1.0"));
+    assertThat(Files.readAllLines(out.resolve("runs.jsonl"))).hasSize(20);
+    assertThat(typed("report", out.toString()).out()).contains("baseline");
   }
 
   @Test
@@ -321,7 +339,8 @@ class SweepCommandTest {
       for (int point = 0; point < 2; point++) {
         table.add(
             new PointRow(
-                point, "6.1", "hash", "events", "", metrics, new double[] {point, 10, 20, 30}));
+                point, "6.1", "hash", "events", "", metrics, new double[] {point, 10, 20, 30}),
+            RUN);
       }
       table.write(directory.resolve("c.csv"), parquet);
     }
@@ -343,7 +362,7 @@ class SweepCommandTest {
       }
     }
     assertThat(Files.readAllLines(directory.resolve("c.csv")).get(0))
-        .endsWith(String.join(",", metrics) + ",run.format");
+        .endsWith(String.join(",", metrics) + ",run.format,run.results");
   }
 
   @Test
@@ -405,7 +424,10 @@ class SweepCommandTest {
             out.resolve("..faultline.sha256." + ProcessHandle.current().pid() + ".incomplete"));
     Files.delete(out.resolve("status.json"));
 
-    assertThat(run(other, out, "--fresh").exitCode()).isOne();
+    Typed failed = run(other, out, "--fresh");
+    assertThat(failed.exitCode()).isOne();
+    assertThat(failed.err())
+        .contains("cannot write to " + out, "the same command without --fresh resumes");
     assertThat(csv(out)).isEqualTo(old);
     assertThat(typed("report", out.toString()).err()).contains("those from before --fresh");
 

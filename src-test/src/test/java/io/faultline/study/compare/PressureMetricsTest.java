@@ -89,7 +89,7 @@ class PressureMetricsTest {
 
     assertThat(typed.exitCode()).as(typed.err()).isZero();
     List<String> rows = Files.readAllLines(Path.of(out, "results.csv"));
-    assertThat(rows.get(0)).endsWith("run.error,pressure,kills,slowest,run.format");
+    assertThat(rows.get(0)).endsWith("run.error,pressure,kills,slowest,run.format,run.results");
     assertThat(rows.get(1)).endsWith(",1,,1");
     assertThat(typed("report", out).out()).contains("A process was killed in 1 run.");
   }

@@ -7,8 +7,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.faultline.app.Typed;
 import io.faultline.config.ConfigError;
 import io.faultline.study.output.Checksums;
+import io.faultline.sweep.PointResult;
+import io.faultline.sweep.PointRow;
+import io.faultline.sweep.PointRun;
+import io.faultline.sweep.SweepPlan;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -17,6 +22,7 @@ import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
@@ -164,8 +170,15 @@ class SweepPartsTest {
   void partsOfDifferentSweepsVersionsOrDivisionsAreRefused() throws IOException {
     parts("1/2", "2/2");
     String second = Files.readString(file("2-of-2"));
-    Files.writeString(file("2-of-2"), second.replaceFirst("\"version\":\"", "$0old-"));
+    try (PartFile file = PartFile.toWrite(file("2-of-2"), new Part(2, 2))) {
+      SweepPlan plan = file.header().orElseThrow().plan();
+      file.begin(
+          PartFile.Header.of(
+              new Part(2, 2),
+              new SweepPlan(plan.id(), plan.name(), "old", plan.points(), plan.text())));
+    }
     assertThat(report().err()).contains("1-of-2.jsonl and 2-of-2.jsonl are of different versions");
+    Files.writeString(file("2-of-2"), second);
 
     sweep(Files.readString(sweep).replace("[0, 3]", "[0, 2]"));
     assertThat(part("1/2").err()).contains("are of different sweeps", "--fresh");
@@ -175,6 +188,103 @@ class SweepPartsTest {
     assertThat(part("1/3").err()).contains("has a sweep in 2 parts, not 3");
     Files.createFile(file("1-of-3"));
     assertThat(report().err()).contains("different divisions");
+  }
+
+  @Test
+  void aPartNoticesThePartsOfAnotherSweep() throws IOException {
+    parts("1/4");
+    sweep(Files.readString(sweep).replace("[0, 3]", "[0, 2]"));
+
+    Typed refused = part("2/4");
+
+    assertThat(refused.exitCode()).isEqualTo(2);
+    assertThat(refused.err()).contains("1-of-4.jsonl and this command are of different sweeps");
+    assertThat(file("2-of-4")).doesNotExist();
+    assertThat(part("2/4", "--fresh").err()).contains("1-of-4.jsonl", "cannot be merged");
+    assertThat(file("2-of-4")).isNotEmptyFile();
+  }
+
+  @Test
+  void aDamagedPartIsRefusedWithItsLineAndResumingRepairsIt() throws IOException {
+    sweep(Files.readString(sweep) + "\nmetrics = [slowest]");
+    parts("1/2", "2/2");
+    report();
+    byte[] results = Files.readAllBytes(out.resolve("results.csv"));
+    List<String> lines = Files.readAllLines(file("2-of-2"));
+    record Damage(int line, String pattern, String replacement, int kept) {}
+
+    for (Damage damage :
+        List.of(
+            new Damage(3, "figures\":\\[", "$09", 3),
+            new Damage(4, "eventHash.", "\0".repeat(10), 3),
+            new Damage(5, ",\"checksum\":\"\\w+\"", "", 3),
+            new Damage(1, "\"points\":8", "\"points\":9", 4),
+            new Damage(1, "^.{10}", "\0".repeat(10), 4))) {
+      List<String> damaged = new ArrayList<>(lines);
+      damaged.set(
+          damage.line() - 1,
+          lines.get(damage.line() - 1).replaceFirst(damage.pattern(), damage.replacement()));
+      Files.write(file("2-of-2"), damaged);
+      String named = file("2-of-2") + ":" + damage.line() + ": this part is damaged";
+
+      Typed refused = report();
+      assertThat(refused.exitCode()).as("%s", damage).isEqualTo(2);
+      assertThat(refused.err()).contains(named, "--part 2/2").doesNotContain("wait");
+      assertThat(typed("sweep-status", out.toString()).out()).contains(named);
+      assertThat(part("2/2").err()).contains(named, damage.kept() + " of 4 runs are already done");
+      assertThat(report().exitCode()).isZero();
+      assertThat(out.resolve("results.csv")).hasBinaryContent(results);
+    }
+  }
+
+  @Test
+  void aPartThatWasSavedAgainIsResumedLikeACleanOne() throws IOException {
+    sweep("experiment " + TINY + "\nseeds = 2");
+    parts("1/1");
+    report();
+    byte[] results = Files.readAllBytes(out.resolve("results.csv"));
+    String text = String.join("\n", Files.readAllLines(file("1-of-1")).subList(0, 2)) + "\n";
+
+    for (byte[] saved :
+        List.of(
+            text.strip().getBytes(StandardCharsets.UTF_8),
+            text.replace('\n', '\r').getBytes(StandardCharsets.UTF_8),
+            text.replace(".0,", ", ").getBytes(StandardCharsets.UTF_8),
+            text.getBytes(StandardCharsets.UTF_16))) {
+      Files.write(file("1-of-1"), saved);
+
+      assertThat(part("1/1").err())
+          .contains("1 of 2 runs are already done")
+          .doesNotContain("damaged");
+      assertThat(report().exitCode()).isZero();
+      assertThat(out.resolve("results.csv")).hasBinaryContent(results);
+    }
+  }
+
+  @Test
+  void anAbsentValueAndAnyTextMatchTheirChecksum() throws IOException {
+    Part part = new Part(1, 1);
+    Path path = directory.resolve("part");
+    PointRow row =
+        new PointRow(
+            0,
+            "6.1",
+            "\u00e4\u2028\r",
+            "",
+            "",
+            new String[] {"a", "b", "c"},
+            new double[] {Double.NaN, -0.0, 1e-5});
+    try (PartFile file = PartFile.toWrite(path, part)) {
+      file.begin(PartFile.Header.of(part, new SweepPlan("id", "s", "1.0", 1, "")));
+      file.add(new PointResult(row, new PointRun("w", 1, 0, 0, 7, "1.0"), false));
+    }
+
+    try (PartFile file = PartFile.toRead(path, part)) {
+      assertThat(file.header()).isPresent();
+      PointRow read = Objects.requireNonNull(file.next()).row();
+      assertThat(read.experiment()).isEqualTo(row.experiment());
+      assertThat(Arrays.toString(read.figures())).isEqualTo("[NaN, -0.0, 1.0E-5]");
+    }
   }
 
   @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.config.sweep.SweepReader;
 import io.faultline.sweep.PointRow;
+import io.faultline.sweep.PointRun;
 import io.faultline.sweep.SweepPlan;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -39,14 +40,30 @@ class ResultTableTest {
             "machine.lru VARCHAR",
             "vm.swappiness BIGINT",
             "run.seed BIGINT")
-        .endsWith("run.error VARCHAR", "a DOUBLE", "b DOUBLE", "run.format INTEGER");
+        .endsWith(
+            "run.error VARCHAR",
+            "a DOUBLE",
+            "b DOUBLE",
+            "run.format INTEGER",
+            "run.results INTEGER");
     assertThat(query("SELECT [a, b]::VARCHAR FROM FILE"))
         .containsExactly("[0.5, NULL]", "[NULL, NULL]", "[4.0, 1e-05]");
     assertThat(query("SELECT \"run.error\" FROM FILE")).containsExactly(null, error, null);
     assertThat(Files.readAllLines(directory.resolve("csv")).get(3))
         .startsWith("2,6.1,classic,3,")
-        .endsWith(",events,,4,1e-05,1");
+        .endsWith(",events,,4,1e-05,1,3");
     assertThat(directory).isDirectoryNotContaining("glob:**/.results*");
+  }
+
+  @Test
+  void aNamedMetricHasAColumnOfNullsIfEveryRunFails() throws Exception {
+    writeWith(
+        "metrics = [slowest, \"tasks.*\"]", PointRow.failed(0, "6.1", "hash", "out of memory"));
+
+    assertThat(query("SELECT column_name || ' ' || column_type FROM (DESCRIBE FROM FILE)"))
+        .containsSequence("run.error VARCHAR", "slowest DOUBLE", "run.format INTEGER")
+        .contains("run.kernel VARCHAR");
+    assertThat(query("SELECT slowest FROM FILE")).containsOnlyNulls().hasSize(1);
   }
 
   @Test
@@ -74,14 +91,19 @@ class ResultTableTest {
   }
 
   private void write(PointRow... rows) throws IOException {
+    writeWith("", rows);
+  }
+
+  private void writeWith(String line, PointRow... rows) throws IOException {
     Path sweep =
         Files.writeString(
             directory.resolve("s.conf"),
-            "experiment = mixed, axes { kernel = [6.1], machine.lru = [classic], vm.swappiness = [1, 2, 3] }");
+            "experiment = mixed, axes { kernel = [6.1], machine.lru = [classic], vm.swappiness = [1, 2, 3] }\n"
+                + line);
     SweepPlan plan = new SweepPlan("id", "s", "1.0", 3, SweepReader.read(sweep.toString()).text());
     try (ResultTable table = ResultTable.in(directory, plan)) {
       for (PointRow row : rows) {
-        table.add(row);
+        table.add(row, new PointRun("w", 1, 0, 0, 3, "1.0"));
       }
       table.write(directory.resolve("csv"), parquet());
     }

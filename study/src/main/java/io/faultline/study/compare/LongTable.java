@@ -99,6 +99,12 @@ public final class LongTable {
 
   /** Adds a run. A failed run has no metrics, and thus no rows. */
   public void add(String workload, Map<String, String> settings, Reading run) {
+    add(workload, settings, run, Map.of());
+  }
+
+  /** Adds a run with the cells of columns that follow the axes and are not settings. */
+  public void add(
+      String workload, Map<String, String> settings, Reading run, Map<String, String> further) {
     String assigned = PatchCsv.settings(settings);
     CsvText rows = new CsvText();
     run.figures()
@@ -116,7 +122,8 @@ public final class LongTable {
                           value.isNaN() ? "" : value,
                           run.interleaving()));
               cells.addAll(Stamp.cells());
-              axes.forEach(axis -> cells.add(settings.getOrDefault(axis, "")));
+              axes.forEach(
+                  axis -> cells.add(settings.getOrDefault(axis, further.getOrDefault(axis, ""))));
               rows.row(cells);
             });
     try {

@@ -39,7 +39,7 @@ public enum Unit {
   }
 
   /** Prints figures that stand in one column, all in one unit. */
-  DoubleFunction<String> column(List<Double> figures) {
+  public DoubleFunction<String> column(List<Double> figures) {
     return switch (this) {
       case TIME -> Figures.durations(figures);
       case SHARE -> Figures::percent;

@@ -99,7 +99,7 @@ public final class Checksums {
     return HexFormat.of().formatHex(digest.digest());
   }
 
-  static String sha256(String text) {
+  public static String sha256(String text) {
     return HexFormat.of().formatHex(digest().digest(text.getBytes(StandardCharsets.UTF_8)));
   }
 

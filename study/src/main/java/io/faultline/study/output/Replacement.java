@@ -140,10 +140,7 @@ public final class Replacement implements AutoCloseable {
     if (old.isEmpty()) {
       return;
     }
-    int number = 1;
-    while (hasBackup(old, number)) {
-      number++;
-    }
+    int number = freeNumber(old);
     for (Path file : old) {
       try {
         Files.createLink(backup(file, number), file);
@@ -156,6 +153,19 @@ public final class Replacement implements AutoCloseable {
         Failures.oneLine(
             "kept the earlier results as %s, because no checksum shows whether they were edited"
                 .formatted(backup(named, number))));
+  }
+
+  /** The first name of a numbered backup that no file has. */
+  public static Path nextBackup(Path file) {
+    return backup(file, freeNumber(List.of(file)));
+  }
+
+  private static int freeNumber(List<Path> old) {
+    int number = 1;
+    while (hasBackup(old, number)) {
+      number++;
+    }
+    return number;
   }
 
   private static boolean hasBackup(List<Path> old, int number) {

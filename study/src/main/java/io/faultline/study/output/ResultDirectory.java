@@ -256,6 +256,11 @@ public final class ResultDirectory {
 
   /** What to say when a file cannot be written. */
   public static UnwritableOutput unwritable(Path target, IOException e) {
+    return unwritable(target.toString(), e);
+  }
+
+  /** The same for a place that is described in words. */
+  public static UnwritableOutput unwritable(String target, IOException e) {
     String why =
         e instanceof AccessDeniedException
             ? "permission denied"

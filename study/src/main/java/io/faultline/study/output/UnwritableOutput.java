@@ -12,4 +12,12 @@ public final class UnwritableOutput extends RuntimeException {
   public UnwritableOutput(String message, Throwable cause) {
     super(message, cause);
   }
+
+  /** Adds what to do next if this is a failed write. Any other failure stays as it is. */
+  public UnwritableOutput ifWriting(String remedy) {
+    String message = String.valueOf(getMessage());
+    return message.startsWith("cannot write to ")
+        ? new UnwritableOutput(message + "; when that is fixed, " + remedy, this)
+        : this;
+  }
 }

@@ -18,11 +18,10 @@ public final class Version {
    *
    * @param work what is resumed, such as {@code sweep}
    * @param version that started it; empty if it is unknown
-   * @param remedy how to repeat all runs
    */
-  public static String resultsMayDiffer(String work, String version, String remedy) {
-    return "this %s was started by another version%s whose results may differ; keeping its rows (%s to repeat all runs)"
-        .formatted(work, version.isEmpty() ? "" : " (" + version + ")", remedy);
+  public static String resultsMayDiffer(String work, String version) {
+    return "this %s was started by another version%s whose results may differ"
+        .formatted(work, version.isEmpty() ? "" : " (" + version + ")");
   }
 
   /** The version without the program's name and the commit. */

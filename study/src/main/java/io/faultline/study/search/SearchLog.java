@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.faultline.config.ConfigError;
 import io.faultline.study.output.Failures;
 import io.faultline.study.output.Json;
+import io.faultline.study.output.Replacement;
 import io.faultline.study.output.ResultDirectory;
 import io.faultline.study.output.UnwritableOutput;
 import io.faultline.study.output.Version;
@@ -151,17 +152,36 @@ public final class SearchLog<E extends SearchLog.Numbered> {
     return entries;
   }
 
+  /** Stops a search that would add runs of this model to those of another. */
+  static final class OtherModel extends RuntimeException {
+    private static final long serialVersionUID = 1;
+  }
+
+  /**
+   * Renames the file as a numbered backup, so that the search starts again.
+   *
+   * @return the new name
+   */
+  static Path setAside(Path file) {
+    try {
+      return Files.move(file, Replacement.nextBackup(file));
+    } catch (IOException e) {
+      throw ResultDirectory.unwritable(file, e);
+    }
+  }
+
   /** What to tell the user if a version with other results started the search. */
   public Optional<String> notice() {
     return header.path(RESULTS).asInt() == Version.RESULTS
         ? Optional.empty()
-        : Optional.of(
-            Version.resultsMayDiffer(
-                "search", header.path("version").asText(), "choose another directory"));
+        : Optional.of(Version.resultsMayDiffer("search", header.path("version").asText()));
   }
 
-  /** Adds what was tried. */
+  /** Adds what was tried. A log of another model takes nothing, and throws {@link OtherModel}. */
   public void append(List<E> tried) {
+    if (!tried.isEmpty() && notice().isPresent()) {
+      throw new OtherModel();
+    }
     StringBuilder text = new StringBuilder();
     try {
       for (E entry : tried) {

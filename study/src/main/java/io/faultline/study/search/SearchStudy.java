@@ -5,9 +5,11 @@ import io.faultline.study.output.ResultFiles;
 import io.faultline.study.output.Terminal;
 import io.faultline.study.runs.Runner;
 import io.faultline.study.runs.StudyListener;
+import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -71,6 +73,10 @@ public final class SearchStudy {
 
   /** Finds where VMA and cluster readahead differ most. */
   public Result readahead(Search.Settings settings) throws InterruptedException {
+    return withOneModel(() -> searchReadahead(settings));
+  }
+
+  private Result searchReadahead(Search.Settings settings) throws InterruptedException {
     ResultDirectory directory = directory(ResultFiles.SEARCH);
     Optional<SearchLog<Search.Entry>> log = log(settings, Search.Entry.class);
     Runner runner = Runner.within(cores);
@@ -92,6 +98,12 @@ public final class SearchStudy {
    * @param classPath the user's class path, for the commands that reproduce a loss; may be empty
    */
   public Result loss(Search.Settings length, Contenders sides, String metric, String classPath)
+      throws InterruptedException {
+    return withOneModel(() -> searchLoss(length, sides, metric, classPath));
+  }
+
+  private Result searchLoss(
+      Search.Settings length, Contenders sides, String metric, String classPath)
       throws InterruptedException {
     Criterion criterion = Criterion.of(metric);
     WorkloadSpace space = WorkloadSpace.of(sides, criterion);
@@ -116,6 +128,26 @@ public final class SearchStudy {
         () -> reproducer.files(findings),
         directory,
         search.explored().stream().anyMatch(duel -> duel.base().get(0).completed()));
+  }
+
+  private interface Attempt {
+    Result run() throws InterruptedException;
+  }
+
+  /**
+   * A finished search of another model is shown as it is. An unfinished one starts again, because
+   * each step depends on the results before it.
+   */
+  private Result withOneModel(Attempt search) throws InterruptedException {
+    try {
+      return search.run();
+    } catch (SearchLog.OtherModel unfinished) {
+      Path kept =
+          SearchLog.setAside(
+              ResultDirectory.path(Objects.requireNonNull(out)).resolve(SearchLog.NAME));
+      listener.tell("starting again, so that all runs have one model; the old log is now " + kept);
+      return search.run();
+    }
   }
 
   private @Nullable ResultDirectory directory(ResultFiles kind) {

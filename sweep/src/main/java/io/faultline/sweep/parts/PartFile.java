@@ -2,35 +2,43 @@ package io.faultline.sweep.parts;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.ObjectReader;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.faultline.config.ConfigError;
 import io.faultline.config.sweep.SweepSpec;
 import io.faultline.study.output.Stamp;
 import io.faultline.study.output.Version;
+import io.faultline.sweep.ModelCounts;
 import io.faultline.sweep.PointResult;
 import io.faultline.sweep.PointRow;
 import io.faultline.sweep.PointRun;
 import io.faultline.sweep.SweepPlan;
 import io.faultline.sweep.plan.SweepClasses;
 import io.faultline.sweep.plan.SweepTraces;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The journal of one part of a sweep: a line of JSON with the plan, and then one for each finished
- * run. It is only appended to, and by one process, so it is safe on a network file system. A line
- * that a kill has cut off does not count.
+ * run. One process appends to it, or replaces it as a whole, so it is safe on a network file
+ * system. A last line that a kill has cut off does not count. Any other line that cannot be read is
+ * damage.
  */
 public final class PartFile implements AutoCloseable {
 
@@ -42,12 +50,17 @@ public final class PartFile implements AutoCloseable {
           .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
   private static final String BEGINNING = "{\"part\":";
   private static final long SYNC_NANOS = TimeUnit.SECONDS.toNanos(3);
-  private static final int BUFFER_BYTES = 1 << 16;
+  private static final String ROW_BEGINNING = "{\"row\":";
+
+  /** The keys of the lines of releases up to 0.3.0, which have no checksums. */
+  private static final int FORMER_HEADER_KEYS = 5;
+
+  private static final int FORMER_ROW_KEYS = 3;
 
   /**
    * The first line.
    *
-   * @param results {@link Version#RESULTS} of the program that wrote it
+   * @param results {@link Version#RESULTS} of the program that started the sweep
    */
   public record Header(int part, int parts, int format, int results, SweepPlan plan) {
 
@@ -76,6 +89,11 @@ public final class PartFile implements AutoCloseable {
       if (results != other.results) {
         return Optional.of("different builds of Faultline " + plan.version());
       }
+      return otherSweep(other);
+    }
+
+    /** How the sweep under another header differs, whichever versions started them. */
+    public Optional<String> otherSweep(Header other) {
       return plan.id().equals(other.plan.id())
           ? Optional.empty()
           : difference(other.plan).map(what -> "different sweeps (" + what + ")");
@@ -107,21 +125,30 @@ public final class PartFile implements AutoCloseable {
 
   private final Path path;
   private final Part part;
-  private final FileChannel channel;
-  private final ByteBuffer buffer = ByteBuffer.allocate(BUFFER_BYTES).limit(0);
+  private FileChannel channel;
+  private PartLines lines;
+  private @Nullable Header header;
+  private boolean headerIsDamaged;
+  private String damage = "";
+  private @Nullable IOException writeFailure;
+  private ModelCounts models = new ModelCounts();
+  private int old;
   private final BitSet done = new BitSet();
   private String[] metrics = {};
-  private int points;
   private int failed;
   private String firstFailure = "";
-  private long read;
-  private long valid;
   private long syncedAt = System.nanoTime();
 
-  private PartFile(Path path, Part part, FileChannel channel) {
+  private PartFile(Path path, Part part, FileChannel channel) throws IOException {
     this.path = path;
     this.part = part;
     this.channel = channel;
+    try {
+      this.lines = new PartLines(channel);
+    } catch (IOException e) {
+      channel.close();
+      throw e;
+    }
   }
 
   static PartFile toRead(Path path, Part part) throws IOException {
@@ -155,57 +182,112 @@ public final class PartFile implements AutoCloseable {
   }
 
   /**
-   * Reads the first line; empty if it has not been written completely.
+   * Reads the first line; empty if it has not been written completely, or is damaged.
    *
    * @throws ConfigError if the file has something else
    */
   public Optional<Header> header() throws IOException {
-    byte[] line = line();
-    if (line == null && beginsLikeAHeader()) {
+    String text = lines.next();
+    if (text == null) {
       return Optional.empty();
     }
-    Header header = line == null ? null : parsed(line, Header.class);
-    if (header == null || header.part() != part.number() || header.parts() != part.count()) {
+    ObjectNode json = parsed(text);
+    if (json == null
+        && lines.mayBeCutOff()
+        && (text.startsWith(BEGINNING) || BEGINNING.startsWith(text))) {
+      return Optional.empty();
+    }
+    Header first = json == null ? null : converted(json, Header.class);
+    boolean intact =
+        json != null && first != null && isIntact(json, "", json.size() == FORMER_HEADER_KEYS);
+    if (first != null && intact && first.format() > Stamp.FORMAT) {
+      throw new ConfigError(path + " was written by a newer Faultline, " + first.plan().version());
+    }
+    if (!intact) {
+      int number = lines.number();
+      if (first != null
+          || text.startsWith(BEGINNING)
+          || String.valueOf(lines.next()).startsWith(ROW_BEGINNING)) {
+        headerIsDamaged = true;
+        damaged(number, json, "");
+        return Optional.empty();
+      }
+    }
+    if (first == null || first.part() != part.number() || first.parts() != part.count()) {
       throw new ConfigError(path + " is not part " + part + " of a sweep; move it elsewhere");
     }
-    if (header.format() > Stamp.FORMAT) {
-      throw new ConfigError(path + " was written by a newer Faultline, " + header.plan().version());
-    }
-    points = header.plan().points();
-    valid = read;
-    return Optional.of(header);
+    header = first;
+    return Optional.of(first);
   }
 
-  private boolean beginsLikeAHeader() throws IOException {
-    ByteBuffer first = ByteBuffer.allocate(BEGINNING.length());
-    channel.read(first, 0);
-    return BEGINNING.startsWith(
-        new String(first.array(), 0, first.position(), StandardCharsets.UTF_8));
-  }
-
-  /** After the header, reads the next run; null at the end, and at the first damaged line. */
+  /** After the header, reads the next run; null at the end. It skips damaged lines. */
   @Nullable Line next() throws IOException {
-    for (byte[] text = line(); text != null; text = line()) {
-      Line line = parsed(text, Line.class);
-      if (line == null || !part.has(line.row().point(), points)) {
+    Header first = Objects.requireNonNull(header);
+    for (String text = lines.next(); text != null; text = lines.next()) {
+      ObjectNode json = parsed(text);
+      if (json == null && lines.mayBeCutOff()) {
         return null;
+      }
+      Line line = json == null ? null : line(json, first);
+      if (line == null) {
+        damaged(lines.number(), json, first.plan().id());
+        continue;
       }
       PointRow row = line.row();
-      if (row.metrics().length == 0 && row.figures().length > 0) {
-        row = row.named(metrics);
-      }
-      if (row.metrics().length != row.figures().length
-          || Arrays.hashCode(row.metrics()) != line.metricsHash()) {
-        return null;
-      }
-      valid = read;
-      if (!done.get(row.point() / part.count())) {
-        count(row);
-        return new Line(row, line.run(), line.metricsHash());
-      }
       metrics = row.metrics().length == 0 ? metrics : row.metrics();
+      if (!isDone(row.point())) {
+        count(row, line.run());
+        return line;
+      }
     }
     return null;
+  }
+
+  /** The run with the names of its figures; null if the line is damaged. */
+  private @Nullable Line line(ObjectNode json, Header first) {
+    // Without a header, only a checksum shows that a line belongs to this sweep.
+    boolean former =
+        !headerIsDamaged && json.size() == FORMER_ROW_KEYS && !json.path("run").has("results");
+    if (!isIntact(json, first.plan().id(), former)) {
+      return null;
+    }
+    PointRun run = converted(json.path("run"), PointRun.class);
+    PointRow row = converted(json.path("row"), PointRow.class);
+    if (row == null || run == null || !part.has(row.point(), first.plan().points())) {
+      return null;
+    }
+    if (row.metrics().length == 0 && row.figures().length > 0) {
+      row = row.named(metrics);
+    }
+    int hash = Arrays.hashCode(row.metrics());
+    return row.metrics().length == row.figures().length && hash == json.path("metricsHash").asInt()
+        ? new Line(row, run, hash)
+        : null;
+  }
+
+  private static boolean isIntact(ObjectNode json, String sweep, boolean mayLackChecksum) {
+    if (!json.has(LineChecksum.KEY)) {
+      return mayLackChecksum;
+    }
+    ObjectNode content = json.objectNode().setAll(json);
+    return content.remove(LineChecksum.KEY).asText().equals(LineChecksum.of(content, sweep));
+  }
+
+  private void damaged(int line, @Nullable ObjectNode json, String sweep) {
+    boolean changed = json != null && !isIntact(json, sweep, true);
+    if (damage.isEmpty()) {
+      damage =
+          "%s:%d: this part is damaged: %s"
+              .formatted(
+                  path,
+                  line,
+                  changed ? "the line does not match its checksum" : "the line cannot be read");
+    }
+  }
+
+  /** The first damage in what has been read, with its file and line. */
+  public Optional<String> damage() {
+    return Optional.of(damage).filter(text -> !text.isEmpty());
   }
 
   /** After the header, reads all runs only to count them. */
@@ -216,74 +298,99 @@ public final class PartFile implements AutoCloseable {
     }
   }
 
-  private void count(PointRow row) {
+  /** A stored run with the model that the header proves. */
+  PointRun inferred(PointRun run) {
+    Header first = Objects.requireNonNull(header);
+    return run.inferred(first.results(), first.plan().version(), false);
+  }
+
+  private void count(PointRow row, PointRun run) {
     done.set(row.point() / part.count());
     if (row.failed() && failed++ == 0) {
       firstFailure = "run " + row.point() + " failed: " + row.error();
     }
-    metrics = row.metrics().length == 0 ? metrics : row.metrics();
+    models.add(inferred(run).results(), 1);
+    old += run.states(Version.RESULTS) ? 0 : 1;
   }
 
-  /** The next line that is not blank; null if none has its line end. */
-  private byte @Nullable [] line() throws IOException {
-    ByteArrayOutputStream line = new ByteArrayOutputStream();
-    while (buffer.hasRemaining() || fill()) {
-      int from = buffer.position();
-      int to = from;
-      while (to < buffer.limit() && buffer.get(to) != '\n') {
-        to++;
-      }
-      boolean ends = to < buffer.limit();
-      line.write(buffer.array(), from, to - from);
-      buffer.position(ends ? to + 1 : to);
-      read += buffer.position() - from;
-      if (ends && !line.toString(StandardCharsets.ISO_8859_1).isBlank()) {
-        return line.toByteArray();
-      }
-    }
-    return null;
-  }
-
-  private boolean fill() throws IOException {
-    int bytes = channel.read(buffer.clear(), read);
-    buffer.flip();
-    return bytes > 0;
-  }
-
-  private static <T> @Nullable T parsed(byte[] line, Class<T> type) {
+  private static @Nullable ObjectNode parsed(String line) {
     try {
-      return MAPPER.readValue(line, type);
+      return MAPPER.readTree(line) instanceof ObjectNode object ? object : null;
+    } catch (JsonProcessingException e) {
+      return null;
+    }
+  }
+
+  private static <T> @Nullable T converted(JsonNode json, Class<T> type) {
+    try {
+      ObjectReader reader = MAPPER.readerFor(type);
+      if (type == PointRun.class && json.hasNonNull("worker")) { // Its model may be unknown.
+        reader = reader.without(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES);
+      }
+      return reader.readValue(json);
     } catch (IOException e) {
       return null;
     }
   }
 
   /** Discards everything, and writes the first line. */
-  public void begin(Header header) throws IOException {
+  public void begin(Header first) throws IOException {
     done.clear();
     failed = 0;
+    old = 0;
+    models = new ModelCounts();
     metrics = new String[0];
-    points = header.plan().points();
-    valid = 0;
-    dropRest();
-    write(header);
+    header = first;
+    channel.truncate(0).position(0);
+    write(first, "");
   }
 
-  /** Discards what follows the last run that was read. */
-  public void dropRest() throws IOException {
-    channel.truncate(valid).position(valid);
+  /**
+   * Prepares for more runs, after all have been read. If lines have to go, it replaces the file by
+   * a copy without them, so that a kill or a full disk loses nothing.
+   *
+   * @param first the header, which replaces a damaged one
+   * @param withoutOld whether the runs of other models are discarded
+   */
+  public void resume(Header first, boolean withoutOld) throws IOException {
+    if (damage.isEmpty() && lines.isAppendable() && !(withoutOld && old > 0)) {
+      channel.position(channel.size());
+      return;
+    }
+    Path temporary = path.resolveSibling("." + path.getFileName() + ".incomplete");
+    PartFile stored = new PartFile(path, part, channel);
+    stored.header = first;
+    stored.headerIsDamaged = headerIsDamaged;
+    stored.lines.next();
+    try (FileChannel unused = channel) {
+      channel = toWrite(temporary, part).channel;
+      begin(first);
+      for (Line line = stored.next(); line != null; line = stored.next()) {
+        if (!withoutOld || line.run().states(Version.RESULTS)) {
+          append(line.row(), line.run());
+        }
+      }
+      sync();
+      Files.move(temporary, path, StandardCopyOption.ATOMIC_MOVE);
+    } finally {
+      Files.deleteIfExists(temporary);
+    }
   }
 
   public synchronized void add(PointResult result) throws IOException {
-    PointRow row = result.row();
-    boolean known = Arrays.equals(row.metrics(), metrics);
-    write(
-        new Line(
-            known ? row.named(new String[0]) : row, result.run(), Arrays.hashCode(row.metrics())));
-    count(row);
+    append(result.row(), result.run());
     if (System.nanoTime() - syncedAt > SYNC_NANOS) {
       sync();
     }
+  }
+
+  private void append(PointRow row, PointRun run) throws IOException {
+    boolean known = Arrays.equals(row.metrics(), metrics);
+    write(
+        new Line(known ? row.named(new String[0]) : row, run, Arrays.hashCode(row.metrics())),
+        Objects.requireNonNull(header).plan().id());
+    metrics = row.metrics().length == 0 ? metrics : row.metrics();
+    count(row, run);
   }
 
   public synchronized void sync() throws IOException {
@@ -291,15 +398,32 @@ public final class PartFile implements AutoCloseable {
     syncedAt = System.nanoTime();
   }
 
-  private void write(Object record) throws IOException {
-    ByteBuffer bytes = StandardCharsets.UTF_8.encode(json(record) + "\n");
-    while (bytes.hasRemaining()) {
-      channel.write(bytes);
+  /** Nothing follows a failed write, so that its rest stays the last line. */
+  private void write(Object record, String sweep) throws IOException {
+    if (writeFailure != null) {
+      throw writeFailure;
+    }
+    // The checksum is that of the values as a reader will parse them.
+    ObjectNode json = (ObjectNode) MAPPER.readTree(MAPPER.writeValueAsString(record));
+    json.put(LineChecksum.KEY, LineChecksum.of(json, sweep));
+    ByteBuffer bytes = StandardCharsets.UTF_8.encode(MAPPER.writeValueAsString(json) + "\n");
+    try {
+      while (bytes.hasRemaining()) {
+        channel.write(bytes);
+      }
+    } catch (IOException e) {
+      writeFailure = e;
+      throw e;
     }
   }
 
-  private static String json(Object record) throws JsonProcessingException {
-    return MAPPER.writeValueAsString(record);
+  /** How many of the runs do not state this program's model. */
+  public synchronized int old() {
+    return old;
+  }
+
+  public synchronized List<ModelCounts.Model> models() {
+    return models.models();
   }
 
   public synchronized boolean isDone(int point) {

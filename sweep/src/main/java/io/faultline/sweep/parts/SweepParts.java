@@ -7,6 +7,7 @@ import io.faultline.study.output.Failures;
 import io.faultline.study.output.ResultDirectory;
 import io.faultline.study.output.ResultFiles;
 import io.faultline.study.output.Version;
+import io.faultline.sweep.ModelCounts;
 import io.faultline.sweep.RowsPage;
 import io.faultline.sweep.SweepPlan;
 import io.faultline.sweep.SweepStatus;
@@ -21,15 +22,26 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The parts of a sweep in one directory, and their merging. */
 public final class SweepParts {
+
+  private static final String REMOVE =
+      "remove the files that do not belong, and run the missing parts";
+
+  /**
+   * A part reads this many other headers, because a large job array cannot read all in each task.
+   */
+  private static final int NEIGHBORS = 16;
 
   private final Path directory;
   private final List<Part> parts;
@@ -40,9 +52,23 @@ public final class SweepParts {
    * @param plan that of the first part; null if no part has begun
    * @param missing the parts that have not begun, by their numbers
    * @param unfinished those that have begun and not ended
+   * @param damage what is wrong with each damaged part, by its number
    */
   private record Survey(
-      @Nullable SweepPlan plan, int done, int failed, BitSet missing, BitSet unfinished) {}
+      @Nullable SweepPlan plan,
+      int done,
+      int failed,
+      BitSet missing,
+      BitSet unfinished,
+      Map<Integer, String> damage,
+      List<ModelCounts.Model> models) {}
+
+  /**
+   * How far the parts are together.
+   *
+   * @param damaged a line for each damaged part
+   */
+  public record Reached(SweepStatus status, List<String> damaged) {}
 
   private SweepParts(Path directory, List<Part> parts) {
     this.directory = directory;
@@ -79,38 +105,87 @@ public final class SweepParts {
    * The part then continues that sweep, as a journal would.
    */
   public Optional<PartFile.Header> begunByEarlierVersion(Part own) {
-    for (Part part :
-        parts.stream().sorted(Comparator.comparing(each -> !each.equals(own))).toList()) {
-      try (PartFile file = PartFile.toRead(file(directory, part), part)) {
-        Optional<PartFile.Header> header = file.header();
-        if (header.isPresent()) {
-          return header.filter(first -> first.results() < Version.RESULTS);
-        }
-      } catch (IOException | ConfigError unreadable) {
-        // The run of that part, or the merge, reports it.
+    return parts.stream()
+        .sorted(Comparator.comparing(each -> !each.equals(own)))
+        .map(this::header)
+        .filter(Optional::isPresent)
+        .findFirst()
+        .flatMap(header -> header)
+        .filter(first -> first.results() < Version.RESULTS);
+  }
+
+  /** The header with the newest model that this version can continue. */
+  public Optional<PartFile.Header> newest() {
+    return parts.stream()
+        .flatMap(part -> header(part).stream())
+        .filter(header -> header.results() <= Version.RESULTS)
+        .max(Comparator.comparingInt(PartFile.Header::results));
+  }
+
+  /** Names a part that is of another sweep than this header; empty if none was found. */
+  public Optional<String> ofOtherSweep(PartFile.Header own) {
+    Set<String> same = new HashSet<>();
+    for (Part part : parts.subList(0, Math.min(NEIGHBORS, parts.size()))) {
+      Optional<String> difference =
+          part.number() == own.part()
+              ? Optional.empty()
+              : header(part)
+                  .filter(other -> same.add(other.plan().id()))
+                  .flatMap(other -> other.otherSweep(own));
+      if (difference.isPresent()) {
+        return Optional.of(file(directory, part) + " and this command are of " + difference.get());
       }
     }
     return Optional.empty();
   }
 
-  /** How far the parts are together. */
-  public SweepStatus status() {
+  private Optional<PartFile.Header> header(Part part) {
+    try (PartFile file = PartFile.toRead(file(directory, part), part)) {
+      return file.header();
+    } catch (IOException | ConfigError unreadable) {
+      return Optional.empty(); // The run of that part, or the merge, reports it.
+    }
+  }
+
+  public Reached progress() {
     Survey survey = survey();
     if (survey.plan() == null) {
+      checkIntact(survey);
       throw new ConfigError(directory + ": no part has begun yet");
     }
-    return SweepStatus.atRest(survey.plan(), survey.done(), survey.failed());
+    return new Reached(
+        SweepStatus.atRest(survey.plan(), survey.done(), survey.failed())
+            .withModels(survey.models()),
+        List.copyOf(survey.damage().values()));
+  }
+
+  private void checkIntact(Survey survey) {
+    if (survey.damage().isEmpty()) {
+      return;
+    }
+    BitSet numbers = new BitSet();
+    survey.damage().keySet().forEach(numbers::set);
+    int count = parts.get(0).count();
+    throw new ConfigError(
+        survey.damage().values().iterator().next()
+            + (numbers.cardinality() == 1
+                ? "\nto repair it, repeat its sweep command with --part %s/%d"
+                    .formatted(ranges(numbers), count)
+                : "\nto repair all damaged parts (%s), repeat the sweep command of each with --part I/%d"
+                    .formatted(ranges(numbers), count)));
   }
 
   /**
    * Writes the result files of the whole sweep, unless they were made from these parts.
    *
-   * @throws ConfigError if a part is missing or unfinished, or does not belong with the others
+   * @throws ConfigError if a part is missing, unfinished or damaged, or does not belong with the
+   *     others
    */
   public void merge(Consumer<String> tell) {
     String checksum =
         checksum(); // It comes first, so that a part that changes now is merged again.
     Survey survey = survey();
+    checkIntact(survey);
     SweepPlan plan = survey.plan();
     if (plan != null && isMerged(plan, checksum)) {
       removeTemporaryFiles();
@@ -215,7 +290,7 @@ public final class SweepParts {
     Part first = parts.get(0);
     Part last = parts.get(parts.size() - 1);
     if (first.count() != last.count()) {
-      throw mixed(first, last, "different divisions of a sweep");
+      throw mixed(first, last, "different divisions of a sweep", REMOVE);
     }
     BitSet missing = new BitSet();
     missing.set(1, first.count() + 1);
@@ -223,22 +298,35 @@ public final class SweepParts {
     PartFile.Header reference = null;
     // Comparing plans with different IDs expands both, so it is done once for each ID.
     Map<String, PartFile.Header> accepted = new HashMap<>();
+    Map<Integer, String> damage = new TreeMap<>();
+    ModelCounts models = new ModelCounts();
     int done = 0;
     int failed = 0;
     for (Part part : parts) {
       try (PartFile file = PartFile.toRead(file(directory, part), part)) {
         PartFile.Header header = file.header().orElse(null);
         if (header == null) {
+          file.damage().ifPresent(what -> damage.put(part.number(), what));
           continue;
         }
         reference = reference == null ? header : reference;
         Optional<String> difference =
             accepted.getOrDefault(header.plan().id(), reference).difference(header);
         if (difference.isPresent()) {
-          throw mixed(new Part(reference.part(), reference.parts()), part, difference.get());
+          throw mixed(
+              new Part(reference.part(), reference.parts()),
+              part,
+              difference.get(),
+              reference.results() != header.results() && reference.otherSweep(header).isEmpty()
+                  ? "to repeat only the old runs, add "
+                      + ModelCounts.OPTION
+                      + " to the sweep command of each part"
+                  : REMOVE);
         }
         accepted.putIfAbsent(header.plan().id(), header);
         file.skipRuns();
+        file.damage().ifPresent(what -> damage.put(part.number(), what));
+        file.models().forEach(model -> models.add(model.results(), model.runs()));
         missing.clear(part.number());
         unfinished.set(part.number(), file.done() < part.size(header.plan().points()));
         done += file.done();
@@ -248,13 +336,19 @@ public final class SweepParts {
       }
     }
     return new Survey(
-        reference == null ? null : reference.plan(), done, failed, missing, unfinished);
+        reference == null ? null : reference.plan(),
+        done,
+        failed,
+        missing,
+        unfinished,
+        damage,
+        models.models());
   }
 
-  private ConfigError mixed(Part one, Part other, String what) {
+  private ConfigError mixed(Part one, Part other, String what, String remedy) {
     return new ConfigError(
-        "%s: %s and %s are of %s\nremove the files that do not belong, and run the missing parts"
-            .formatted(folder(directory), one.fileName(), other.fileName(), what));
+        "%s: %s and %s are of %s\n%s"
+            .formatted(folder(directory), one.fileName(), other.fileName(), what, remedy));
   }
 
   private String incomplete(Survey survey) {
@@ -288,7 +382,7 @@ public final class SweepParts {
       try (PartFile file = PartFile.toRead(file(directory, part), part)) {
         if (file.header().isPresent()) {
           for (PartFile.Line line = file.next(); line != null; line = file.next()) {
-            sink.add(new RowsPage.Entry(line.row(), -1, line.run(), false));
+            sink.add(new RowsPage.Entry(line.row(), -1, file.inferred(line.run()), false));
           }
         }
       }

@@ -4,13 +4,13 @@ import io.faultline.config.ConfigError;
 import io.faultline.config.sweep.SweepReader;
 import io.faultline.config.sweep.SweepSpec;
 import io.faultline.study.compare.MetricNames;
+import io.faultline.study.output.Checksums;
 import io.faultline.study.output.Version;
+import io.faultline.sweep.ModelCounts;
 import io.faultline.sweep.SweepPlan;
-import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -18,6 +18,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The sweep that the command line names. Decides whether it is one that a journal already has. */
 public final class SweepRequest {
+
+  private static final String REMEDY = "; " + ModelCounts.OPTION + " repeats only the old runs";
 
   private final String presetOrFile;
   private final @Nullable SweepSpec current;
@@ -28,7 +30,15 @@ public final class SweepRequest {
    *
    * @param notices what the user must be told about it
    */
-  public record Choice(SweepPlan plan, List<String> notices) {}
+  public record Choice(SweepPlan plan, List<String> notices) {
+
+    /**
+     * The notices for a command that may repeat the old runs, and then needs no advice to do so.
+     */
+    public List<String> notices(boolean repeatsOld) {
+      return notices.stream().filter(notice -> !(repeatsOld && notice.endsWith(REMEDY))).toList();
+    }
+  }
 
   private SweepRequest(
       String presetOrFile, @Nullable SweepSpec current, @Nullable ConfigError invalid) {
@@ -134,22 +144,41 @@ public final class SweepRequest {
     String version = Version.number();
     if (!plan.id().equals(id(stored, classes, traces))) {
       version = plan.version();
-      notices.add(Version.resultsMayDiffer("sweep", version, "use --fresh"));
+      notices.add(Version.resultsMayDiffer("sweep", version) + REMEDY);
     }
     return Optional.of(
         new Choice(
             new SweepPlan(plan.id(), plan.name(), version, plan.points(), plan.text()), notices));
   }
 
+  /** The model that started a sweep, which its ID depends on; 0 if no release gives that ID. */
+  public static int startedBy(SweepPlan plan) {
+    if (plan.id().equals(Checksums.sha256(plan.version() + "\n" + plan.text()))) {
+      return 1; // The first release had no number.
+    }
+    String identity =
+        identity(
+            SweepSpec.parse(plan.text()),
+            SweepClasses.storedIn(plan.text()),
+            SweepTraces.storedIn(plan.text()));
+    for (int results = Version.RESULTS; results > 1; results--) {
+      if (plan.id().equals(id(results, identity)) || plan.id().equals(id(results, plan.text()))) {
+        return results;
+      }
+    }
+    return 0;
+  }
+
   private static String id(SweepSpec sweep, SweepClasses classes, SweepTraces traces) {
-    String text =
-        "results "
-            + Version.RESULTS
-            + "\n"
-            + sweep.definition()
-            + classes.identity()
-            + traces.identity();
-    return HexFormat.of().formatHex(sha256().digest(text.getBytes(StandardCharsets.UTF_8)));
+    return id(Version.RESULTS, identity(sweep, classes, traces));
+  }
+
+  private static String id(int results, String identity) {
+    return Checksums.sha256("results " + results + "\n" + identity);
+  }
+
+  private static String identity(SweepSpec sweep, SweepClasses classes, SweepTraces traces) {
+    return sweep.definition() + classes.identity() + traces.identity();
   }
 
   static MessageDigest sha256() {

@@ -4,9 +4,12 @@ import io.faultline.config.sweep.SweepAxis;
 import io.faultline.config.sweep.SweepPoint;
 import io.faultline.config.sweep.SweepSpec;
 import io.faultline.study.compare.Metrics;
+import io.faultline.study.compare.PressureMetrics;
 import io.faultline.study.output.CsvText;
 import io.faultline.study.output.Stamp;
+import io.faultline.sweep.Maker;
 import io.faultline.sweep.PointRow;
+import io.faultline.sweep.PointRun;
 import io.faultline.sweep.SweepPlan;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,6 +22,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.CSVPrinter;
 import org.jspecify.annotations.Nullable;
@@ -29,8 +33,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ResultTable implements AutoCloseable {
 
-  /** The last column. */
   static final String FORMAT = "run.format";
+  public static final String VERSION = "run.version";
+
+  /** The number of the model. It is the last column, and releases up to 0.3.0 lack it. */
+  public static final String RESULTS = "run.results";
 
   private static final CSVFormat CSV = CSVFormat.RFC4180.builder().setRecordSeparator('\n').get();
 
@@ -38,7 +45,7 @@ public final class ResultTable implements AutoCloseable {
   private final SweepSpec spec;
   private final RowStore rows;
 
-  private record Run(SweepPoint point, PointRow row, Map<String, Double> figures) {}
+  private record Run(SweepPoint point, PointRow row, Map<String, Double> figures, Maker maker) {}
 
   private record Column(ColumnType type, boolean metric, Function<Run, @Nullable Object> cell) {
 
@@ -77,8 +84,8 @@ public final class ResultTable implements AutoCloseable {
   }
 
   /** Adds a row; a point that has one keeps it. */
-  public void add(PointRow row) throws IOException {
-    rows.add(row);
+  public void add(PointRow row, PointRun run) throws IOException {
+    rows.add(row, new Maker(run.results(), run.version()));
   }
 
   /** Writes all rows, ordered by point. */
@@ -90,7 +97,7 @@ public final class ResultTable implements AutoCloseable {
         ParquetTable table = new ParquetTable(parquet, types)) {
       printer.printRecord(columns.keySet().stream().map(CsvText::escaped).toList());
       for (RowStore.Entry entry : rows.entries()) {
-        Run run = run(rows.read(entry));
+        Run run = run(rows.read(entry), entry.maker());
         List<@Nullable Object> cells = new ArrayList<>(columns.size());
         for (Column column : columns.values()) {
           Object cell = column.cell().apply(run);
@@ -104,14 +111,14 @@ public final class ResultTable implements AutoCloseable {
     }
   }
 
-  private Run run(PointRow row) {
+  private Run run(PointRow row, Maker maker) {
     Map<String, Double> figures = new HashMap<>(2 * row.metrics().length);
     for (int i = 0; i < row.metrics().length; i++) {
       if (!Double.isNaN(row.figures()[i])) {
         figures.put(row.metrics()[i], row.figures()[i]);
       }
     }
-    return new Run(spec.point(row.point()), row, figures);
+    return new Run(spec.point(row.point()), row, figures, maker);
   }
 
   /** The columns by name. Their order does not depend on the order in which rows were added. */
@@ -123,7 +130,7 @@ public final class ResultTable implements AutoCloseable {
     }
     columns.put("run.seed", seed());
     columns.put("run.interleaving", interleaving());
-    columns.put("run.version", Column.of(ColumnType.STRING, run -> plan.version()));
+    columns.put(VERSION, Column.of(ColumnType.STRING, run -> run.maker().version()));
     columns.put("run.kernel", Column.text(PointRow::kernel));
     columns.put("run.sweep", Column.of(ColumnType.STRING, run -> plan.id()));
     columns.put("run.experiment", Column.text(PointRow::experiment));
@@ -133,14 +140,24 @@ public final class ResultTable implements AutoCloseable {
       columns.put(metric, new Column(ColumnType.DOUBLE, true, run -> run.figures().get(metric)));
     }
     columns.put(FORMAT, Column.of(ColumnType.INTEGER, run -> Stamp.FORMAT));
+    columns.put(RESULTS, Column.of(ColumnType.INTEGER, run -> run.maker().results()));
     return columns;
   }
 
+  /** A metric that the sweep names has a column, even if no run has a value for it. */
   private List<String> metrics() {
-    return rows.entries().stream()
-        .map(RowStore.Entry::metrics)
-        .distinct()
-        .flatMap(Arrays::stream)
+    List<String> found =
+        rows.entries().stream()
+            .map(RowStore.Entry::metrics)
+            .distinct()
+            .flatMap(Arrays::stream)
+            .distinct()
+            .toList();
+    List<String> named =
+        spec.metrics().isEmpty() && found.isEmpty()
+            ? Metrics.USUAL
+            : PressureMetrics.withKills(spec.metrics());
+    return Stream.concat(found.stream(), named.stream().filter(name -> !name.contains("*")))
         .distinct()
         .sorted(Comparator.comparing(Metrics::isOfCollapse))
         .toList();

@@ -2,6 +2,7 @@ package io.faultline.sweep.results;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.faultline.sweep.Maker;
 import io.faultline.sweep.PointRow;
 import java.io.Closeable;
 import java.io.EOFException;
@@ -24,11 +25,12 @@ import java.util.stream.Stream;
 final class RowStore implements Closeable {
 
   /** The place of a row in the file. Rows with equal metric names share one array of them. */
-  record Entry(int point, long offset, int length, String[] metrics) {}
+  record Entry(int point, long offset, int length, String[] metrics, Maker maker) {}
 
   private final FileChannel file;
   private final SortedMap<Integer, Entry> index = new TreeMap<>();
   private final Map<List<String>, String[]> metricLists = new HashMap<>();
+  private final Map<Maker, Maker> makers = new HashMap<>();
   private long end;
 
   RowStore(Path directory) throws IOException {
@@ -42,7 +44,7 @@ final class RowStore implements Closeable {
   }
 
   /** Adds a row, unless its point already has one. */
-  void add(PointRow row) throws IOException {
+  void add(PointRow row, Maker maker) throws IOException {
     if (index.containsKey(row.point())) {
       return;
     }
@@ -62,7 +64,10 @@ final class RowStore implements Closeable {
     }
     String[] metrics =
         metricLists.computeIfAbsent(Arrays.asList(row.metrics()), names -> row.metrics());
-    index.put(row.point(), new Entry(row.point(), end, length, metrics));
+    index.put(
+        row.point(),
+        new Entry(
+            row.point(), end, length, metrics, makers.computeIfAbsent(maker, first -> first)));
     end += length;
   }
 

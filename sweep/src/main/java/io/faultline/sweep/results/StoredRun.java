@@ -12,9 +12,16 @@ import org.jspecify.annotations.Nullable;
  *
  * @param error empty if the run succeeded
  * @param refused whether the run's settings made no experiment
+ * @param results the number of the model; null if it is unknown
  * @param figures by column; NaN for an empty cell
  */
-record StoredRun(long seed, String interleaving, String error, boolean refused, double[] figures) {
+record StoredRun(
+    long seed,
+    String interleaving,
+    String error,
+    boolean refused,
+    @Nullable Integer results,
+    double[] figures) {
 
   /**
    * The run with some of its metrics. The figures are not copied.

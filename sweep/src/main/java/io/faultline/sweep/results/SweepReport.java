@@ -9,6 +9,7 @@ import io.faultline.study.compare.ComparedTables;
 import io.faultline.study.compare.Metrics;
 import io.faultline.study.compare.PressureMetrics;
 import io.faultline.study.compare.Reading;
+import io.faultline.study.compare.Unit;
 import io.faultline.study.compare.WorkloadRuns;
 import io.faultline.study.output.Block;
 import io.faultline.study.output.Block.Section;
@@ -18,20 +19,22 @@ import io.faultline.study.output.Document;
 import io.faultline.study.output.Evidence;
 import io.faultline.study.output.TextTable;
 import io.faultline.study.report.StartText;
+import io.faultline.sweep.ModelCounts;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** The rows of a sweep, gathered by the values that were swept. */
 public final class SweepReport {
 
   private static final String KERNEL = "run.kernel";
-  private static final String VERSION = "run.version";
   private static final String POINT = "run.point";
   static final String SEED = "run.seed";
   static final String INTERLEAVING = "run.interleaving";
@@ -55,7 +58,8 @@ public final class SweepReport {
   /** The first cell of each metric that is not a number. It matters only if that metric is read. */
   private final Map<String, ConfigError> unreadable = new TreeMap<>();
 
-  private String version = "of an unknown version";
+  private final ModelCounts models = new ModelCounts();
+  private final Set<String> versions = new TreeSet<>();
   private int points;
   private int runsWithKill;
 
@@ -73,9 +77,10 @@ public final class SweepReport {
     combinations
         .computeIfAbsent(axes.stream().map(row::text).toList(), values -> new ArrayList<>())
         .add(stored(row));
-    if (!row.text(VERSION).isEmpty()) {
-      version = row.text(VERSION);
+    if (!row.text(ResultTable.VERSION).isEmpty()) {
+      versions.add(row.text(ResultTable.VERSION));
     }
+    models.add(model(row), 1);
     seeds.add(row.text(SEED));
     interleavings.add(row.text(INTERLEAVING));
     if (!row.text(ERROR).isEmpty()) {
@@ -100,12 +105,22 @@ public final class SweepReport {
     // A row has no kernel if its settings did not make an experiment.
     boolean refused =
         !error.isEmpty() && row.cells().isMapped(KERNEL) && row.text(KERNEL).isEmpty();
-    return new StoredRun(seed(row), row.text(INTERLEAVING).intern(), error, refused, figures);
+    return new StoredRun(
+        seed(row), row.text(INTERLEAVING).intern(), error, refused, model(row), figures);
   }
 
-  /** The version that ran the sweep. */
+  /** The number of the model that made a row; null if the row does not state it. */
+  public static @Nullable Integer model(CsvFile.Row row) {
+    return row.text(ResultTable.RESULTS).isEmpty() ? null : row.integer(ResultTable.RESULTS);
+  }
+
+  public List<ModelCounts.Model> models() {
+    return models.models();
+  }
+
+  /** The versions that ran the sweep. */
   String version() {
-    return version;
+    return versions.isEmpty() ? "of an unknown version" : String.join(" and ", versions);
   }
 
   static List<String> axesOf(CsvFile.Row row) {
@@ -117,7 +132,9 @@ public final class SweepReport {
     List<String> columns = row.cells().getParser().getHeaderNames();
     return columns.stream()
         .skip(columns.indexOf(ERROR) + 1L)
-        .filter(column -> !column.equals(ResultTable.FORMAT))
+        .filter(
+            column ->
+                !column.equals(ResultTable.FORMAT) && !column.equalsIgnoreCase(ResultTable.RESULTS))
         .toList();
   }
 
@@ -168,17 +185,7 @@ public final class SweepReport {
             ? Compared.of(runs, 0, chosen).metrics()
             : chosen.stream().map(metric -> along.metric(runs, metric)).toList();
     Map<String, String> baseline = along == null ? sides.get(0).settings() : along.baseline();
-    StringBuilder text = new StringBuilder();
-    text.append(points)
-        .append(" runs: ")
-        .append(combinations.size())
-        .append(combinations.size() == 1 ? " combination, " : " combinations, ")
-        .append(seeds.size())
-        .append(seeds.size() == 1 ? " seed, " : " seeds, ")
-        .append(interleavings.size())
-        .append(interleavings.size() == 1 ? " interleaving" : " interleavings")
-        .append('\n')
-        .append(ComparedTables.legend(true));
+    StringBuilder text = new StringBuilder(size()).append(ComparedTables.legend(true));
     if (combinations.size() > 1) {
       boolean paired =
           sides.stream()
@@ -208,13 +215,61 @@ public final class SweepReport {
       }
     }
     blocks.add(ComparedTables.outcomes(compared));
+    blocks.add(failures());
+    return new Document(blocks).and(stored.withSeeds(runs.seeds()).block());
+  }
+
+  /** The report on a mixture of models. Each model has its own means, and nothing is compared. */
+  public Document mixture(List<String> chosen) {
+    Map<String, Integer> columns = columns(chosen);
+    List<Block> blocks = new ArrayList<>();
+    blocks.add(Sentences.of(size() + String.join("\n", ModelCounts.mixture(models())) + "\n"));
+    for (String metric : chosen) {
+      Unit unit = Metrics.unit(metric);
+      TextTable table = new TextTable();
+      axes.forEach(table::left);
+      table.left("model").right("runs").right(unit.average());
+      for (ModelCounts.Model model : models()) {
+        combinations.forEach(
+            (values, all) -> {
+              List<StoredRun> runs =
+                  all.stream()
+                      .filter(run -> Objects.equals(run.results(), model.results()))
+                      .toList();
+              if (!runs.isEmpty()) {
+                double mean = side(Map.of(), runs, columns).sample(metric).average();
+                List<Object> cells = new ArrayList<>(values);
+                cells.add(ModelCounts.label(model.results()));
+                cells.add(runs.size());
+                cells.add(Double.isFinite(mean) ? unit.column(List.of(mean)).apply(mean) : "-");
+                table.row(cells.toArray());
+              }
+            });
+      }
+      blocks.add(Section.of(metric, table));
+    }
+    blocks.add(failures());
+    return new Document(blocks);
+  }
+
+  private String size() {
+    return "%d runs: %d %s, %d %s, %d %s\n"
+        .formatted(
+            points,
+            combinations.size(),
+            combinations.size() == 1 ? "combination" : "combinations",
+            seeds.size(),
+            seeds.size() == 1 ? "seed" : "seeds",
+            interleavings.size(),
+            interleavings.size() == 1 ? "interleaving" : "interleavings");
+  }
+
+  private Block failures() {
     TextTable failures = new TextTable().right("runs").left("error");
     errors.forEach((error, count) -> failures.row(count, error));
-    blocks.add(
-        Section.of(
-            "Failed runs. A seed with a failed run is excluded from that combination's mean.",
-            failures));
-    return new Document(blocks).and(stored.withSeeds(runs.seeds()).block());
+    return Section.of(
+        "Failed runs. A seed with a failed run is excluded from that combination's mean.",
+        failures);
   }
 
   private String baselines(@Nullable Along along) {

@@ -12,11 +12,11 @@ import io.faultline.study.output.Replacement;
 import io.faultline.study.output.ResultDirectory;
 import io.faultline.study.output.ResultFiles;
 import io.faultline.study.output.UnwritableOutput;
+import io.faultline.sweep.ModelCounts;
 import io.faultline.sweep.PointRun;
 import io.faultline.sweep.RowsPage;
 import io.faultline.sweep.SweepPlan;
 import io.faultline.sweep.SweepStatus;
-import io.faultline.sweep.SweepSystem;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.io.Writer;
@@ -24,10 +24,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Writes the rows of a complete sweep to its directory. */
 public final class SweepResults {
@@ -41,9 +45,17 @@ public final class SweepResults {
    *
    * @param outcome {@code recorded}, {@code failed} or {@code dropped}: it came when another result
    *     of the point had been recorded
+   * @param runVersion the version that made the run; the key {@code version} names the writer
    */
   private record RunLine(
-      int point, String outcome, int attempt, String worker, String endedAt, double wallMillis) {
+      int point,
+      String outcome,
+      int attempt,
+      String worker,
+      String endedAt,
+      double wallMillis,
+      @Nullable Integer results,
+      @Nullable String runVersion) {
 
     static RunLine of(RowsPage.Entry entry) {
       PointRun run = entry.run();
@@ -53,7 +65,9 @@ public final class SweepResults {
           run.attempt(),
           run.worker(),
           Instant.ofEpochMilli(run.endedAtMillis()).toString(),
-          Math.round(run.wallNanos() / 1e4) / 100.0);
+          Math.round(run.wallNanos() / 1e4) / 100.0,
+          run.results(),
+          run.version());
     }
   }
 
@@ -67,32 +81,21 @@ public final class SweepResults {
     void forEach(Sink sink) throws IOException;
   }
 
-  /** The runs in a coordinator's journal. */
-  public static Runs of(SweepSystem system, SweepPlan plan) {
-    return sink -> {
-      long next = 0;
-      RowsPage page;
-      do {
-        page = system.rows(plan.id(), next).toCompletableFuture().join();
-        if (!page.error().isEmpty()) {
-          throw new UnwritableOutput("cannot read the results: " + page.error());
-        }
-        for (RowsPage.Entry entry : page.entries()) {
-          sink.add(entry);
-        }
-        next = page.next();
-      } while (!page.last());
-    };
-  }
+  /**
+   * What the written rows add up to.
+   *
+   * @param failed how many points have an error and no figures
+   * @param nodes how many of the rows each node made
+   */
+  public record Totals(int failed, List<ModelCounts.Model> models, Map<String, Integer> nodes) {}
 
   /**
    * Writes all result files. The status is replaced last, so it shows that the others are in place.
    *
    * @param parts the checksum of the parts that hold the runs; empty for a whole sweep
-   * @return how many points have an error and no figures
    * @throws UnwritableOutput if they cannot be written
    */
-  public static int write(
+  public static Totals write(
       Runs runs,
       SweepPlan plan,
       SweepStatus status,
@@ -103,12 +106,15 @@ public final class SweepResults {
     try (Replacement results = Replacement.in(directory.path(), ResultFiles.SWEEP)) {
       directory.removeTemporaryFiles();
       Path csv = results.add(SweepDirectory.CSV);
-      int failed = writeRows(runs, plan, csv, results);
+      Totals totals = writeRows(runs, plan, csv, results);
       writeLongTable(spec, new CsvFile(csv), results, tell);
-      results.add(Map.of(SweepDirectory.STATUS, SweepEvidence.finished(status, spec, parts)));
+      results.add(
+          Map.of(
+              SweepDirectory.STATUS,
+              SweepEvidence.finished(status.withModels(totals.models()), spec, parts)));
       results.commit(tell);
       directory.markCurrent();
-      return failed;
+      return totals;
     } catch (UncheckedIOException e) {
       throw ResultDirectory.unwritable(directory.path(), Objects.requireNonNull(e.getCause()));
     } catch (IOException e) {
@@ -144,6 +150,8 @@ public final class SweepResults {
   private static final class Collector implements Sink {
     private final ResultTable table;
     private final Writer lines;
+    private final ModelCounts models = new ModelCounts();
+    private final Map<String, Integer> nodes = new TreeMap<>();
     private boolean begun;
     private int failed;
 
@@ -158,27 +166,29 @@ public final class SweepResults {
       lines.write(begun ? MAPPER.writeValueAsString(line) + "\n" : Json.firstLine(line));
       begun = true;
       if (!entry.dropped()) {
-        table.add(entry.row());
+        table.add(entry.row(), entry.run());
+        models.add(entry.run().results(), 1);
+        nodes.merge(entry.run().node(), 1, Integer::sum);
         failed += entry.row().failed() ? 1 : 0;
       }
     }
   }
 
-  private static int writeRows(Runs runs, SweepPlan plan, Path csv, Replacement results)
+  private static Totals writeRows(Runs runs, SweepPlan plan, Path csv, Replacement results)
       throws IOException {
-    int failed;
+    Totals totals;
     try (ResultTable table = ResultTable.in(results.directory(), plan)) {
       try (Writer lines = Files.newBufferedWriter(results.add(SweepDirectory.RUNS))) {
         Collector collector = new Collector(table, lines);
         runs.forEach(collector);
-        failed = collector.failed;
+        totals = new Totals(collector.failed, collector.models.models(), collector.nodes);
       }
       if (table.size() != plan.points()) {
         throw new UnwritableOutput(
             "the journal has only " + table.size() + " of " + plan.points() + " rows");
       }
       table.write(csv, results.add(SweepDirectory.PARQUET));
-      return failed;
+      return totals;
     }
   }
 
@@ -188,8 +198,9 @@ public final class SweepResults {
     String experiment = spec.asItIs().name();
     LongTable.addTo(
         results,
-        spec.axes().stream()
-            .map(SweepAxis::key)
+        Stream.concat(
+                spec.axes().stream().map(SweepAxis::key),
+                Stream.of(ResultTable.VERSION, ResultTable.RESULTS))
             .filter(key -> !key.equals(SweepSpec.EXPERIMENT))
             .toList(),
         table -> rows.forEach(SweepReport.COLUMNS, row -> add(row, experiment, table)),
@@ -200,6 +211,14 @@ public final class SweepResults {
     Map<String, String> settings = new LinkedHashMap<>();
     SweepReport.axesOf(row).forEach(axis -> settings.put(axis, row.text(axis)));
     String workload = Objects.requireNonNullElse(settings.remove(SweepSpec.EXPERIMENT), experiment);
-    table.add(workload, settings, SweepReport.reading(row, SweepReport.metricsOf(row)));
+    table.add(
+        workload,
+        settings,
+        SweepReport.reading(row, SweepReport.metricsOf(row)),
+        Map.of(
+            ResultTable.VERSION,
+            row.text(ResultTable.VERSION),
+            ResultTable.RESULTS,
+            row.text(ResultTable.RESULTS)));
   }
 }

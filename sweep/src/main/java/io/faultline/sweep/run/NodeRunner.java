@@ -1,16 +1,22 @@
 package io.faultline.sweep.run;
 
 import io.faultline.config.sweep.SweepSpec;
+import io.faultline.sweep.Maker;
 import io.faultline.sweep.PointRunner;
 import io.faultline.sweep.SweepPlan;
 import io.faultline.sweep.plan.SweepClasses;
 import io.faultline.sweep.plan.SweepTraces;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Optional;
 
 /** Runs points on a node of a cluster, which may lack the classes or the traces of a sweep. */
 public final class NodeRunner implements PointRunner {
 
   private final PointRunner emulation;
+  private final Map<String, Integer> finished = new LinkedHashMap<>();
+  private long finishedAt;
   private String fitFor = "";
 
   public NodeRunner(PointRunner emulation) {
@@ -19,7 +25,33 @@ public final class NodeRunner implements PointRunner {
 
   @Override
   public Outcome run(SweepPlan plan, int point) {
-    return emulation.run(plan, point);
+    Outcome outcome = emulation.run(plan, point);
+    synchronized (finished) {
+      finished.merge(plan.name(), 1, Integer::sum);
+      finishedAt = System.nanoTime();
+    }
+    return outcome;
+  }
+
+  /**
+   * The number of runs of each sweep since the last answer that was not empty.
+   *
+   * @param quiet the answer is empty unless the last run ended at least this long ago
+   */
+  public Map<String, Integer> takeFinished(Duration quiet) {
+    synchronized (finished) {
+      if (System.nanoTime() - finishedAt < quiet.toNanos()) {
+        return Map.of();
+      }
+      Map<String, Integer> taken = new LinkedHashMap<>(finished);
+      finished.clear();
+      return taken;
+    }
+  }
+
+  @Override
+  public Maker maker() {
+    return emulation.maker();
   }
 
   /** A node that passes is checked once for each sweep, because a trace can be large. */

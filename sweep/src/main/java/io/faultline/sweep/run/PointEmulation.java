@@ -10,8 +10,10 @@ import io.faultline.study.compare.Metrics;
 import io.faultline.study.compare.PressureMetrics;
 import io.faultline.study.compare.Reading;
 import io.faultline.study.output.Failures;
+import io.faultline.study.output.Version;
 import io.faultline.study.runs.RunResult;
 import io.faultline.study.runs.Runner;
+import io.faultline.sweep.Maker;
 import io.faultline.sweep.PointRow;
 import io.faultline.sweep.PointRunner;
 import io.faultline.sweep.SweepPlan;
@@ -45,6 +47,11 @@ public final class PointEmulation implements PointRunner, AutoCloseable {
     } finally {
       running.decrementAndGet();
     }
+  }
+
+  @Override
+  public Maker maker() {
+    return new Maker(Version.RESULTS, Version.number());
   }
 
   private Outcome emulated(SweepPlan plan, int number) {

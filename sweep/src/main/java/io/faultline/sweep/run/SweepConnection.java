@@ -3,21 +3,28 @@ package io.faultline.sweep.run;
 import akka.remote.RemoteTransportException;
 import io.faultline.config.ConfigError;
 import io.faultline.study.output.Failures;
+import io.faultline.study.output.ResultDirectory;
 import io.faultline.study.output.UnwritableOutput;
 import io.faultline.study.output.Version;
 import io.faultline.sweep.NodeSettings;
+import io.faultline.sweep.PointRun;
 import io.faultline.sweep.PointRunner;
+import io.faultline.sweep.RowsPage;
 import io.faultline.sweep.SubmitReply;
 import io.faultline.sweep.SweepJournal;
 import io.faultline.sweep.SweepPlan;
 import io.faultline.sweep.SweepStatus;
 import io.faultline.sweep.SweepSystem;
+import io.faultline.sweep.plan.SweepRequest;
 import io.faultline.sweep.results.SweepDirectory;
+import io.faultline.sweep.results.SweepResults;
+import java.io.EOFException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.sql.SQLException;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -82,12 +89,7 @@ public final class SweepConnection implements AutoCloseable {
       Files.createDirectories(directory.journal());
       journal.prepare();
     } catch (IOException | SQLException e) {
-      throw new UnwritableOutput(
-          "the journal in "
-              + directory.journal()
-              + " cannot be opened: "
-              + Failures.oneLine(e.getMessage()),
-          e);
+      throw unopened(journal, e);
     }
     PointEmulation emulation = new PointEmulation();
     return new SweepConnection(
@@ -98,6 +100,18 @@ public final class SweepConnection implements AutoCloseable {
         },
         false,
         directory.path().toString());
+  }
+
+  /** What to say if a journal could not be prepared. */
+  public static UnwritableOutput unopened(SweepJournal journal, Exception failure) {
+    // An early end of the file is damage, which more space does not repair.
+    return !journal.isShared()
+            && Failures.root(failure) instanceof IOException file
+            && !(file instanceof EOFException)
+        ? ResultDirectory.unwritable(journal.place(), file)
+        : new UnwritableOutput(
+            journal.place() + " cannot be opened: " + Failures.oneLine(failure.getMessage()),
+            failure);
   }
 
   /**
@@ -163,9 +177,39 @@ public final class SweepConnection implements AutoCloseable {
     return remote;
   }
 
-  /** Where rows come from. */
+  /** The actor system, which changes if a cluster is joined again. */
   public SweepSystem system() {
     return system;
+  }
+
+  /**
+   * The runs in the journal. Those of earlier releases get the model that the journal proves.
+   *
+   * @throws UnwritableOutput from {@code forEach}, if they cannot be read
+   */
+  public SweepResults.Runs runs(SweepPlan plan) {
+    int startedBy = SweepRequest.startedBy(plan);
+    return sink -> {
+      long next = 0;
+      long submittedAt = 0;
+      RowsPage page;
+      do {
+        page = answer(system.rows(plan.id(), next));
+        if (!page.error().isEmpty()) {
+          check(system.journalFailure());
+          throw new UnwritableOutput("cannot read the results: " + page.error());
+        }
+        submittedAt = Math.max(submittedAt, page.submittedAtMillis());
+        for (RowsPage.Entry entry : page.entries()) {
+          PointRun run = entry.run();
+          if (run.results() == null) {
+            run = run.inferred(startedBy, plan.version(), run.ofLocalProcessAt(submittedAt));
+          }
+          sink.add(new RowsPage.Entry(entry.row(), entry.columns(), run, entry.dropped()));
+        }
+        next = page.next();
+      } while (!page.last());
+    };
   }
 
   /**
@@ -178,8 +222,22 @@ public final class SweepConnection implements AutoCloseable {
   }
 
   private <T> T answer(CompletionStage<T> question) {
+    CompletableFuture<T> answer = question.toCompletableFuture();
     try {
-      return question.toCompletableFuture().join();
+      // A coordinator that has lost its journal never answers, but its status says why.
+      while (!isDoneSoon(answer)) {
+        check(system.journalFailure());
+        if (remote) {
+          check(
+              system
+                  .status()
+                  .thenApply(SweepStatus::failure)
+                  .exceptionally(silent -> "")
+                  .toCompletableFuture()
+                  .join());
+        }
+      }
+      return answer.join();
     } catch (CompletionException e) {
       throw new UnwritableOutput(
           remote
@@ -187,6 +245,32 @@ public final class SweepConnection implements AutoCloseable {
               : "the journal in " + place + " cannot be read",
           e);
     }
+  }
+
+  private static boolean isDoneSoon(CompletableFuture<?> answer) {
+    return answer
+        .handle((value, failure) -> true)
+        .completeOnTimeout(false, 1, TimeUnit.SECONDS)
+        .join();
+  }
+
+  private static void check(String journalFailure) {
+    if (!journalFailure.isEmpty()) {
+      throw new UnwritableOutput(journalFailure);
+    }
+  }
+
+  /**
+   * Discards the runs of other models from a submitted sweep, so that they are repeated.
+   *
+   * @throws ConfigError if it is refused
+   */
+  public SubmitReply.Accepted repeatOld(SweepPlan plan) {
+    SubmitReply reply = answer(system.repeatOld(plan, Version.RESULTS));
+    if (reply instanceof SubmitReply.Refused refused) {
+      throw new ConfigError(place + " " + refused.reason() + "\nuse --fresh to repeat all runs");
+    }
+    return (SubmitReply.Accepted) reply;
   }
 
   /**
@@ -226,10 +310,14 @@ public final class SweepConnection implements AutoCloseable {
     try {
       latest = system.status().toCompletableFuture().join();
     } catch (CompletionException e) {
+      check(system.journalFailure());
       reconnect();
       return Optional.empty(); // the coordinator is moving
     }
     answeredAt = System.nanoTime();
+    if (latest.phase() != SweepStatus.Phase.COMPLETE) {
+      check(latest.failure());
+    }
     if (remote && latest.phase() == SweepStatus.Phase.IDLE && hasLost(plan)) {
       throw new Lost("the coordinator was started with a journal that does not have this sweep");
     }

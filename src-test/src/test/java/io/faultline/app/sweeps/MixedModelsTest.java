@@ -1,0 +1,132 @@
+package io.faultline.app.sweeps;
+
+import static io.faultline.app.Typed.typed;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.faultline.app.Typed;
+import io.faultline.study.output.CsvFile;
+import io.faultline.study.output.Version;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Parts that an earlier release started. The axis of their sweep has no effect. */
+class MixedModelsTest {
+
+  private static final Path RELEASED = Path.of("src/test/resources/released/resumed");
+  private static final String CURRENT = String.valueOf(Version.RESULTS);
+
+  @TempDir private Path out;
+
+  private void stored(String name) throws IOException {
+    Files.copy(RELEASED.resolve(name), Files.createDirectories(out.resolve("parts")).resolve(name));
+  }
+
+  private Typed part(String part, String... further) {
+    Stream<String> words =
+        Stream.of(
+            "sweep",
+            RELEASED.resolve("resumed.conf").toString(),
+            "--out",
+            out.toString(),
+            "--part",
+            part);
+    Typed typed = typed(Stream.concat(words, Stream.of(further)).toArray(String[]::new));
+    assertThat(typed.exitCode()).as(typed.err()).isZero();
+    return typed;
+  }
+
+  private List<String> column(String file, String name) {
+    List<String> cells = new ArrayList<>();
+    new CsvFile(out.resolve(file)).forEach(List.of(name), row -> cells.add(row.text(name)));
+    return cells;
+  }
+
+  private void assertOneModelAndNoDifference() {
+    Typed report = typed("report", out.toString());
+    assertThat(report.out()).contains("baseline").doesNotContain("model", "--repeat-old");
+    assertThat(column("results.csv", "run.results")).hasSize(20).containsOnly(CURRENT);
+    List<String> times = column("results.csv", "slowest");
+    assertThat(times.subList(0, 10)).isEqualTo(times.subList(10, 20));
+    assertThat(out.resolve("status.json")).content().doesNotContain("mixture");
+  }
+
+  /** Commit 0fa7fcd7 made the first ten runs, which are all those of the baseline. */
+  @Test
+  void aResumedPartGetsNoVerdictUntilItsOldRunsAreRepeated() throws IOException {
+    stored("1-of-1.jsonl");
+    String mixture = "10 runs of an unknown earlier model, 10 runs of model " + CURRENT;
+
+    assertThat(part("1/1").out()).contains(mixture);
+
+    for (Typed report :
+        List.of(
+            typed("report", out.toString()),
+            typed("report", out.toString(), "--along", "dirty-ratio"))) {
+      assertThat(report.exitCode()).isZero();
+      assertThat(report.out()).contains(mixture, "--repeat-old", "742 us").doesNotContain("%", "*");
+    }
+    Typed mail = typed("report", out.toString(), "--format", "mail");
+    assertThat(mail.exitCode()).isEqualTo(2);
+    assertThat(mail.err()).contains(mixture);
+    assertThat(typed("sweep-status", out.toString()).out()).contains(mixture);
+    assertThat(out.resolve("status.json")).content().contains(mixture);
+    for (String table : List.of("results.csv", "long.csv")) {
+      assertThat(column(table, "run.results")).startsWith("").endsWith(CURRENT);
+      assertThat(column(table, "run.version")).startsWith("0.3.0").endsWith(Version.number());
+    }
+    assertThat(Files.readAllLines(out.resolve("runs.jsonl")).get(19))
+        .contains("\"results\":" + CURRENT);
+    List<String> newRuns = Files.readAllLines(out.resolve("parts/1-of-1.jsonl")).subList(12, 21);
+
+    assertThat(part("1/1", "--repeat-old").err())
+        .contains("repeating 10 old runs", "10 of 20 runs are already done");
+
+    assertThat(Files.readAllLines(out.resolve("parts/1-of-1.jsonl"))).containsAll(newRuns);
+    assertOneModelAndNoDifference();
+  }
+
+  /** Commit 50d9aec2 made the first part. */
+  @Test
+  void anOldPartThatANewPartHasJoinedIsRepeatedAlone() throws IOException {
+    stored("1-of-2.jsonl");
+    part("2/2");
+
+    JsonNode status = typed("sweep-status", out.toString(), "--format", "json").json();
+    assertThat(status.get("models").findValuesAsText("results")).containsExactly("5", CURRENT);
+    assertThat(typed("report", out.toString()).out())
+        .contains("10 runs of model 5")
+        .doesNotContain("%");
+
+    assertThat(part("2/2", "--repeat-old").err()).contains("no old runs");
+    assertThat(part("1/2", "--repeat-old").err()).contains("repeating 10 old runs");
+    assertOneModelAndNoDifference();
+  }
+
+  @Test
+  void anOldPartThatWasCopiedBesideANewOneIsRepeatedToo() throws IOException {
+    part("2/2");
+    stored("1-of-2.jsonl");
+
+    Typed refused = typed("report", out.toString());
+    assertThat(refused.exitCode()).isEqualTo(2);
+    assertThat(refused.err()).contains("--repeat-old");
+
+    part("1/2", "--repeat-old");
+    assertOneModelAndNoDifference();
+  }
+
+  @Test
+  void aTableWithoutModelsIsReportedWithAWarning() {
+    Typed report = typed("report", "src/test/resources/released/sweep");
+
+    assertThat(report.out()).contains("baseline");
+    assertThat(report.err()).contains("do not state their model", "--repeat-old");
+  }
+}

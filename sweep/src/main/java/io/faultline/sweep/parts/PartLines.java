@@ -1,0 +1,95 @@
+package io.faultline.sweep.parts;
+
+import static java.nio.charset.StandardCharsets.UTF_16;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The lines of a part, with any line ends and with or without a byte order mark. It reads through
+ * the caller's channel, because closing a second one would release the lock on the file.
+ */
+final class PartLines {
+
+  private final BufferedReader reader;
+  private final boolean appendable;
+  private @Nullable String ahead;
+  private int number;
+
+  /** Reads only what the file has now, because its writer may be in the middle of a line. */
+  PartLines(FileChannel channel) throws IOException {
+    long size = channel.size();
+    ByteBuffer first = ByteBuffer.allocate(2);
+    ByteBuffer last = ByteBuffer.allocate(1);
+    channel.read(first, 0);
+    channel.read(last, Math.max(0, size - 1));
+    boolean wide = first.getChar(0) == 0xFEFF || first.getChar(0) == 0xFFFE;
+    appendable = !wide && (last.get(0) == '\n' || last.get(0) == '\r');
+    reader =
+        new BufferedReader(new InputStreamReader(new Prefix(channel, size), wide ? UTF_16 : UTF_8));
+    String line = reader.readLine();
+    ahead = line != null && line.startsWith("\uFEFF") ? line.substring(1) : line;
+  }
+
+  /** The next line that is not blank; null at the end. */
+  @Nullable String next() throws IOException {
+    for (String line = ahead; line != null; line = ahead) {
+      ahead = reader.readLine();
+      number++;
+      if (!line.isBlank()) {
+        return line.strip();
+      }
+    }
+    return null;
+  }
+
+  /** The number of the line that was returned last, from 1. */
+  int number() {
+    return number;
+  }
+
+  /** Whether that line is the last one and has no line end. */
+  boolean mayBeCutOff() {
+    return ahead == null && !appendable;
+  }
+
+  /** Whether a line in UTF-8 may follow. */
+  boolean isAppendable() {
+    return appendable;
+  }
+
+  private static final class Prefix extends InputStream {
+    private final FileChannel channel;
+    private final long size;
+    private long position;
+
+    Prefix(FileChannel channel, long size) {
+      this.channel = channel;
+      this.size = size;
+    }
+
+    @Override
+    public int read() throws IOException {
+      byte[] one = new byte[1];
+      return read(one, 0, 1) < 0 ? -1 : Byte.toUnsignedInt(one[0]);
+    }
+
+    @Override
+    public int read(byte[] into, int first, int length) throws IOException {
+      if (position == size) {
+        return -1;
+      }
+      int read =
+          channel.read(
+              ByteBuffer.wrap(into, first, (int) Math.min(length, size - position)), position);
+      position += Math.max(0, read);
+      return read;
+    }
+  }
+}
