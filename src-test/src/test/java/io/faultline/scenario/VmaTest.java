@@ -3,6 +3,7 @@ package io.faultline.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.typed.ActorRef;
+import akka.actor.typed.javadsl.Behaviors;
 import io.faultline.actors.observe.LedgerRows;
 import io.faultline.actors.observe.VmstatItem;
 import io.faultline.actors.readahead.VirtualPages;
@@ -421,12 +422,39 @@ class VmaTest {
     age(vma, 0);
     age(vma, 2);
 
-    scene.tell(vma, new AgeAndUnmap(9, 0, new int[] {0, 1, 2}, new int[] {0, 1, 2}, 3, new int[3]));
+    tellWhenQuiet(
+        vma, new AgeAndUnmap(9, 0, new int[] {0, 1, 2}, new int[] {0, 1, 2}, 3, new int[3]));
 
     assertThat(memory.next(Aged.class).references())
         .containsExactly(Reference.UNMAPPED, Reference.YOUNG_WITH_SLOT, Reference.UNMAPPED);
     assertThat(swapCache.next(Evict.class).entries()).containsExactly(slot(0), slot(2));
     assertThat(state.table().swapped(2)).isTrue();
+  }
+
+  /** The end of {@code scene.tell} counts as an event of the same instant. */
+  private void tellWhenQuiet(ActorRef<VmaMessage> vma, VmaMessage message) {
+    ActorRef<VmaMessage> relay =
+        scene.spawn(
+            Behaviors.receiveMessage(
+                late -> {
+                  scene.clock().tellAfter(1, vma, late);
+                  return Behaviors.same();
+                }),
+            "relay");
+    scene.tell(relay, message);
+    scene.advance(2);
+  }
+
+  @Test
+  void cleanPagesAreOnlyAgedIfAnotherEventMayComeBetween() {
+    ActorRef<VmaMessage> vma = swappedOut();
+    mapped(vma, 0, 0);
+    age(vma, 0);
+
+    scene.tell(vma, new AgeAndUnmap(9, 0, new int[] {0}, new int[] {0}, 3, new int[1]));
+
+    assertThat(memory.next(Aged.class).references()).containsExactly(Reference.OLD_WITH_SLOT);
+    assertThat(state.table().present(0)).isTrue();
   }
 
   @Test
@@ -437,7 +465,7 @@ class VmaTest {
     age(vma, 1);
     scene.tell(vma, new VmaMessage.GiveUpSlot(0, 1, slot(1)));
 
-    scene.tell(vma, new AgeAndUnmap(9, 0, new int[] {0, 1}, new int[] {0, 1}, 3, new int[2]));
+    tellWhenQuiet(vma, new AgeAndUnmap(9, 0, new int[] {0, 1}, new int[] {0, 1}, 3, new int[2]));
 
     assertThat(memory.next(Aged.class).references())
         .containsExactly(Reference.OLD_WITH_SLOT, Reference.OLD_WITHOUT_SLOT);
