@@ -111,7 +111,7 @@ class SweepCommandTest {
         .hasSize(21)
         .last()
         .asString()
-        .endsWith(",1," + Version.RESULTS)
+        .endsWith("," + Version.RESULTS + ",1")
         .contains("," + Version.number() + ",", then.experiment(then.point(19)).sha256())
         .doesNotContain(today.experiment(today.point(19)).sha256());
   }
@@ -135,7 +135,7 @@ class SweepCommandTest {
     }
 
     assertThat(csv(directory).get(1)).startsWith("0,6.10,'=1+1,-1,").contains(",'@error,");
-    assertThat(csv(directory).get(2)).startsWith("1,6.10,''=1+1,-1,").endsWith(",-2.5,1,3");
+    assertThat(csv(directory).get(2)).startsWith("1,6.10,''=1+1,-1,").endsWith(",-2.5,3,1");
     assertThat(typed("report", directory.toString()).out())
         .contains("3 combinations", " =1+1 ", " '=1+1 ", " @error")
         .doesNotContain("''=");
@@ -362,7 +362,7 @@ class SweepCommandTest {
       }
     }
     assertThat(Files.readAllLines(directory.resolve("c.csv")).get(0))
-        .endsWith(String.join(",", metrics) + ",run.format,run.results");
+        .endsWith(String.join(",", metrics) + ",run.results,run.format");
   }
 
   @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.faultline.app.Typed;
+import io.faultline.study.output.Version;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -89,8 +90,8 @@ class PressureMetricsTest {
 
     assertThat(typed.exitCode()).as(typed.err()).isZero();
     List<String> rows = Files.readAllLines(Path.of(out, "results.csv"));
-    assertThat(rows.get(0)).endsWith("run.error,pressure,kills,slowest,run.format,run.results");
-    assertThat(rows.get(1)).endsWith(",1,,1");
+    assertThat(rows.get(0)).endsWith("run.error,pressure,kills,slowest,run.results,run.format");
+    assertThat(rows.get(1)).endsWith(",1,," + Version.RESULTS + ",1");
     assertThat(typed("report", out).out()).contains("A process was killed in 1 run.");
   }
 

@@ -44,14 +44,14 @@ class ResultTableTest {
             "run.error VARCHAR",
             "a DOUBLE",
             "b DOUBLE",
-            "run.format INTEGER",
-            "run.results INTEGER");
+            "run.results INTEGER",
+            "run.format INTEGER");
     assertThat(query("SELECT [a, b]::VARCHAR FROM FILE"))
         .containsExactly("[0.5, NULL]", "[NULL, NULL]", "[4.0, 1e-05]");
     assertThat(query("SELECT \"run.error\" FROM FILE")).containsExactly(null, error, null);
     assertThat(Files.readAllLines(directory.resolve("csv")).get(3))
         .startsWith("2,6.1,classic,3,")
-        .endsWith(",events,,4,1e-05,1,3");
+        .endsWith(",events,,4,1e-05,3,1");
     assertThat(directory).isDirectoryNotContaining("glob:**/.results*");
   }
 
@@ -61,7 +61,7 @@ class ResultTableTest {
         "metrics = [slowest, \"tasks.*\"]", PointRow.failed(0, "6.1", "hash", "out of memory"));
 
     assertThat(query("SELECT column_name || ' ' || column_type FROM (DESCRIBE FROM FILE)"))
-        .containsSequence("run.error VARCHAR", "slowest DOUBLE", "run.format INTEGER")
+        .containsSequence("run.error VARCHAR", "slowest DOUBLE", "run.results INTEGER")
         .contains("run.kernel VARCHAR");
     assertThat(query("SELECT slowest FROM FILE")).containsOnlyNulls().hasSize(1);
   }

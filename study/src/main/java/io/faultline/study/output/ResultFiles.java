@@ -71,9 +71,7 @@ public enum ResultFiles {
   /** Scripts are never replaced, because the undo script of an applied change is still needed. */
   ADVISE(new Kind(Pattern.compile("(try|persist|undo)\\.sh|advice\\.json"), file -> false)),
   SWEEP(
-      begins(
-          "results\\.csv",
-          "run\\.point,(?![^\n]*,run\\.format(?!,run\\.results\n)[^\n])"), // the last columns
+      begins("results\\.csv", "run\\.point,(?![^\n]*,run\\.format[^\n])"), // the last column
       beside("results\\.parquet", "status.json"),
       begins("runs\\.jsonl", "\\{\"point\":[0-9]"),
       begins("status\\.json", "\\{\\s+\"phase\" : ")),

@@ -33,10 +33,12 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ResultTable implements AutoCloseable {
 
+  /** The last column. */
   static final String FORMAT = "run.format";
+
   public static final String VERSION = "run.version";
 
-  /** The number of the model. It is the last column, and releases up to 0.3.0 lack it. */
+  /** The number of the model. Releases up to 0.3.0 lack this column. */
   public static final String RESULTS = "run.results";
 
   private static final CSVFormat CSV = CSVFormat.RFC4180.builder().setRecordSeparator('\n').get();
@@ -139,8 +141,8 @@ public final class ResultTable implements AutoCloseable {
     for (String metric : metrics()) {
       columns.put(metric, new Column(ColumnType.DOUBLE, true, run -> run.figures().get(metric)));
     }
-    columns.put(FORMAT, Column.of(ColumnType.INTEGER, run -> Stamp.FORMAT));
     columns.put(RESULTS, Column.of(ColumnType.INTEGER, run -> run.maker().results()));
+    columns.put(FORMAT, Column.of(ColumnType.INTEGER, run -> Stamp.FORMAT));
     return columns;
   }
 
