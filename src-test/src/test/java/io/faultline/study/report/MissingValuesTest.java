@@ -124,6 +124,7 @@ class MissingValuesTest {
 
     assertThat(text).startsWith("Too few runs have a value").doesNotContain("same results");
     assertThat(column(out.resolve("runs.csv"), "collapsed")).containsExactly("", "", "", "");
+    assertThat(column(out.resolve("long.csv"), "metric")).doesNotContain("collapsed");
   }
 
   @Test

@@ -110,6 +110,9 @@ public final class LongTable {
     run.figures()
         .forEach(
             (metric, value) -> {
+              if (value.isNaN()) {
+                return; // An empty cell would make pandas read the whole column as text.
+              }
               String unit = MetricCatalog.metric(metric).quantity().symbol();
               List<Object> cells =
                   new ArrayList<>(
@@ -119,7 +122,7 @@ public final class LongTable {
                           run.seed(),
                           metric,
                           unit,
-                          value.isNaN() ? "" : value,
+                          value,
                           run.interleaving()));
               cells.addAll(Stamp.cells());
               axes.forEach(
