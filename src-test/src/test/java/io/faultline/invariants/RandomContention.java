@@ -3,6 +3,7 @@ package io.faultline.invariants;
 import static io.faultline.invariants.Dice.all;
 import static io.faultline.invariants.Dice.block;
 
+import io.faultline.config.Experiment;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -93,9 +94,16 @@ record RandomContention(String setup, List<Task> tasks) {
     return setup + String.join("\n", tasks.stream().map(Task::line).toList()) + "\n";
   }
 
-  /** The experiment in which the other tasks read one page each, so that the layout stays. */
+  /**
+   * The experiment in which the other tasks keep their memory, but start after this one has ended.
+   */
   String alone(String name) {
-    StringBuilder text = new StringBuilder(text());
+    // The order depends on what the tasks do, and decides whose pages go to which swap area.
+    Experiment together = CheckedRun.read(text()).arranged();
+    List<String> order = new ArrayList<>();
+    together.processes().forEach(process -> order.add(process.name()));
+    together.objects().forEach(object -> order.add(object.name()));
+    StringBuilder text = new StringBuilder(text() + "order = " + order + "\n");
     for (Task other : tasks) {
       if (!other.name().equals(name)) {
         String path = "processes." + other.name().replace(".", ".tasks.");

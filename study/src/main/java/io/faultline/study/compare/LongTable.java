@@ -117,13 +117,7 @@ public final class LongTable {
               List<Object> cells =
                   new ArrayList<>(
                       List.of(
-                          workload,
-                          assigned,
-                          run.seed(),
-                          metric,
-                          unit,
-                          value,
-                          run.interleaving()));
+                          workload, assigned, run.seed(), metric, unit, value, run.interleaving()));
               cells.addAll(Stamp.cells());
               axes.forEach(
                   axis -> cells.add(settings.getOrDefault(axis, further.getOrDefault(axis, ""))));
