@@ -191,14 +191,17 @@
             <excludedGroups>${excluded.tests}</excludedGroups>
             <excludedEnvironmentVariables><variable>COLUMNS</variable></excludedEnvironmentVariables>
             <!-- Akka and Scala use Unsafe, which newer JDKs warn of; older ones do not know the option.
-                 Huge pages and a compiler that waits longer and inlines less are as in ./faultline, which says why. -->
+                 The tests run many different machines, so most assumptions of the optimizing compiler fail sooner or later.
+                 It therefore makes none (the trap limits), inlines little and leaves loops alone. -->
             <argLine>
               -XX:+UseSerialGC -Xms1g -XX:+IgnoreUnrecognizedVMOptions --sun-misc-unsafe-memory-access=allow
               -Xlog:disable -XX:+UseTransparentHugePages
-              -XX:Tier4InvocationThreshold=30000 -XX:Tier4MinInvocationThreshold=4000
-              -XX:Tier4CompileThreshold=90000 -XX:Tier4BackEdgeThreshold=240000
+              -XX:Tier4InvocationThreshold=15000 -XX:Tier4MinInvocationThreshold=4000
+              -XX:Tier4CompileThreshold=40000 -XX:Tier4BackEdgeThreshold=240000
               -XX:Tier2BackedgeNotifyFreqLog=21 -XX:Tier3BackedgeNotifyFreqLog=21
-              -XX:InlineSmallCode=1500 -XX:FreqInlineSize=200
+              -XX:PerMethodTrapLimit=0 -XX:PerBytecodeTrapLimit=0
+              -XX:InlineSmallCode=700 -XX:FreqInlineSize=100 -XX:MaxInlineLevel=6
+              -XX:LoopUnrollLimit=0 -XX:-UseSuperWord -XX:-LoopUnswitching -XX:-PartialPeelLoop
             </argLine>
           </configuration>
         </plugin>
