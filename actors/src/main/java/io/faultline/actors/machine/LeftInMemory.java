@@ -3,7 +3,6 @@ package io.faultline.actors.machine;
 import static io.faultline.actors.observe.Measured.Better.LOWER;
 import static io.faultline.actors.observe.Measured.Quantity.COUNT;
 
-import com.fasterxml.jackson.annotation.JsonValue;
 import io.faultline.actors.observe.Measured;
 import java.util.Locale;
 
@@ -23,8 +22,8 @@ public record LeftInMemory(
     REFUSED,
     UNKNOWN;
 
-    @JsonValue
-    public String word() {
+    @Override
+    public String toString() {
       return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
   }
