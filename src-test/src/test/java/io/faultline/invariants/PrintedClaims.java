@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the claims from what a run prints, and tests each with the run that would refute it. */
@@ -49,7 +50,7 @@ final class PrintedClaims {
   }
 
   private static final String OWN_STATE = "readahead.scope=task";
-  private static final String TASK = "([\\w-]+\\.[\\w-]+)";
+  private static final String TASK = "([\\w*-]+\\.[\\w*-]+)";
   private static final String EACH_VMA = "each VMA has its own hit counter";
   private static final int FRESH_SEEDS = 5;
 
@@ -169,7 +170,10 @@ final class PrintedClaims {
 
   private void crossTalk() {
     for (MatchResult claim :
-        sentences("(?m)^" + TASK + " \\(.* It spends hits that (.*) earned\\.")) {
+        sentences(
+            "(?m)^(?:\\d+ tasks )?"
+                + TASK
+                + " \\(.* (?:It spends|They spend) hits that (.*) earned\\.")) {
       for (MatchResult earner : Pattern.compile(TASK).matcher(claim.group(2)).results().toList()) {
         assertSpends(claim.group(1), earner.group());
       }
@@ -181,16 +185,25 @@ final class PrintedClaims {
   }
 
   private void assertSpends(String spender, String earner) {
-    List<String> names = run.ledger().names();
-    int from = names.indexOf(earner);
-    int to = names.indexOf(spender);
-    assertThat(run.ledger().spent(from, to))
+    assertThat(spent(run.ledger(), earner, spender))
         .as("hits of %s that %s spent", earner, spender)
         .isPositive();
     if (run.experiment().readahead().canBeMadePrivate()) {
-      assertThat(control(OWN_STATE).ledger().spent(from, to)).isZero();
+      assertThat(spent(control(OWN_STATE).ledger(), earner, spender)).isZero();
     }
     tested.add(Kind.CROSS_TALK);
+  }
+
+  private static long spent(LedgerReport ledger, String earner, String spender) {
+    return rows(ledger, earner)
+        .mapToLong(from -> rows(ledger, spender).mapToLong(to -> ledger.spent(from, to)).sum())
+        .sum();
+  }
+
+  /** In the name of several similar tasks, a star stands for a number. */
+  private static IntStream rows(LedgerReport ledger, String name) {
+    String regex = name.replace(".", "\\.").replace("*", "\\d+");
+    return IntStream.range(0, ledger.boot()).filter(row -> ledger.names().get(row).matches(regex));
   }
 
   private void stolenWindows() {
