@@ -1,6 +1,5 @@
 package io.faultline.architecture;
 
-
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.io.TempDir;
