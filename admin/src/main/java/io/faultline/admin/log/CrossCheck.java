@@ -5,6 +5,7 @@ import io.faultline.admin.diagnosis.Wording;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Compares the figures that a report prints more than once. They are not read at one instant, so
@@ -21,6 +22,9 @@ final class CrossCheck {
 
   /** A number that has lost a digit keeps less than this share of its value. */
   private static final double DAMAGED = 0.8;
+
+  /** A process may map the same shared page this often. ZGC maps its heap three times. */
+  private static final int MOST_VIEWS = 4;
 
   private static final List<String> LISTS =
       List.of("active_anon", "inactive_anon", "active_file", "inactive_file", "unevictable");
@@ -67,6 +71,25 @@ final class CrossCheck {
     }
   }
 
+  /** The zones are also an upper bound if other figures show that none of them is missing. */
+  private void ofAllZones(NamedNumbers bytes, ZoneDump zones) {
+    String[] lists = LISTS.toArray(String[]::new);
+    double managed = zones.sum("managed");
+    double total = sum(bytes, "total");
+    if (MachineDump.isAbout(zones.sum("free"), sum(bytes, "free"))
+        && MachineDump.isAbout(zones.inZones(lists), sum(bytes, lists))) {
+      within("the memory", total, "all zones", managed);
+    }
+    if (MachineDump.isAbout(managed, total)
+        && Stream.of(lists).allMatch(name -> zones.sum(name) >= 0)) {
+      within(
+          "the LRU lists",
+          sum(bytes, lists),
+          "the same counters in the lines of nodes and zones",
+          zones.printed(lists));
+    }
+  }
+
   /** A report may lack nodes and zones, so their sum is only a lower bound of each counter. */
   void ofMachine(NamedNumbers bytes, ZoneDump zones, List<Resident> processes) {
     double lists = sum(bytes, LISTS.toArray(String[]::new));
@@ -81,6 +104,8 @@ final class CrossCheck {
           "the same counters of the machine",
           sum(bytes, names));
     }
+    ofAllZones(bytes, zones);
+    double mapped = sum(bytes, "mapped");
     within(
         "one slab cache",
         sum(bytes, "largest slab"),
@@ -111,18 +136,21 @@ final class CrossCheck {
             one.anonymous(),
             "the LRU lists without shmem",
             Math.max(0, swapBacked + files - sum(bytes, "shmem?")));
-        if (Double.isNaN(one.anonymous())) {
+        if (Double.isNaN(one.anonymous())
+            && one.listed() > swapBacked + files + (MOST_VIEWS - 1) * mapped) {
           within(
               one.name(),
               one.listed(),
               "the LRU lists and all mapped pages",
-              swapBacked + files + sum(bytes, "mapped"));
+              swapBacked + files + mapped);
         }
       }
     }
     for (Resident one : processes) {
       within("the anonymous memory of " + one.name(), one.anonymous(), "the memory", total);
-      within("the file-rss of " + one.name(), one.file(), "the memory", total);
+      if (!(mapped <= total && one.file() <= MOST_VIEWS * mapped)) {
+        within("the file-rss of " + one.name(), one.file(), "the memory", total);
+      }
       within("the swap of " + one.name(), one.swap(), "the used swap", sum(bytes, "used swap"));
     }
   }

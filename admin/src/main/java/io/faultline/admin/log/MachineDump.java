@@ -280,7 +280,7 @@ final class MachineDump {
     return bytes;
   }
 
-  private static boolean isAbout(double size, double other) {
+  static boolean isAbout(double size, double other) {
     return Math.abs(size - other) < 0.1 * other;
   }
 }

@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.TreeMap;
-import java.util.function.ToDoubleFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -136,15 +135,21 @@ final class ZoneDump {
 
   /** The sum of some fields over the lines of nodes or of zones, as far as they have them. */
   double printed(String... names) {
-    ToDoubleFunction<Map<String, Double>> sum =
-        fields -> Stream.of(names).mapToDouble(name -> fields.getOrDefault(name, 0.0)).sum();
-    return Math.max(
-        nodes.values().stream().mapToDouble(sum).sum(),
-        zones.values().stream()
-            .flatMap(node -> node.values().stream())
-            .map(lines -> lines.fields)
-            .mapToDouble(sum)
-            .sum());
+    return Math.max(printed(nodes.values().stream(), names), inZones(names));
+  }
+
+  /** The sum of some fields over the lines of zones, as far as they have them. */
+  double inZones(String... names) {
+    return printed(
+        zones.values().stream().flatMap(node -> node.values().stream()).map(lines -> lines.fields),
+        names);
+  }
+
+  private static double printed(Stream<Map<String, Double>> lines, String... names) {
+    return lines
+        .flatMapToDouble(
+            fields -> Stream.of(names).mapToDouble(name -> fields.getOrDefault(name, 0.0)))
+        .sum();
   }
 
   private static double sum(Stream<Map<String, Double>> lines, String field) {

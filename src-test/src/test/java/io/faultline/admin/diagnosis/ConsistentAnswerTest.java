@@ -168,6 +168,8 @@ class ConsistentAnswerTest {
           NOTHING                | table of tasks            | 1995298>199529
           NOTHING                | table of tasks            | 1995157>199515
           Node 0                 | the page cache            | 8810 total>881000 total
+          NOTHING                | for all zones             | 2097022 pages>20970220 pages
+          NOTHING                | for the LRU lists         | inactive_anon:0 isolated>inactive_anon:900000 isolated
           NOTHING                | the used swap             | 16052224        0>16052224   900000
           NOTHING                | gives pages of 4 KiB      | 8810 total>Node 0 DMA: 1*16kB 0*32kB = 16kB;8810 total
           """)
@@ -201,6 +203,30 @@ class ConsistentAnswerTest {
     String log = changed(text("driver-memory-tail.log"), "4174296 pages>417429 pages");
 
     assertThat(EvidenceFiles.words(diagnose(log))).contains("contradict", "file-rss");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"Node 0 Normal", "Node 0 DMA", "Node 0 active"})
+  void aMissingZoneIsNoContradiction(String lost) throws IOException {
+    assertThat(diagnose(without(whole(), lost)).state()).isEqualTo(State.EXHAUSTED);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "1270759  1074110>9270759  9074110",
+        "1270759  1075110>9270759  9075110~5083036kB>37083036kB~file-rss:0kB, shmem-rss:3445804kB>file-rss:35445804kB",
+        "1270759  1075110>9270759  9075110~5083036kB>37083036kB~shmem-rss:3445804kB>shmem-rss:35445804kB"
+      })
+  void aProcessMayMapItsSharedMemoryThreeTimes(String change) throws IOException {
+    String log =
+        changed(
+            Files.readString(Path.of("src/test/resources/evidence/reports/shared-buffers.log")),
+            "mapped:900300 shmem:1127599>mapped:3000000 shmem:3000000");
+
+    assertThat(diagnose(changed(log, change)).state())
+        .isNotEqualTo(State.UNDECIDED)
+        .isEqualTo(diagnose(log).state());
   }
 
   @Test
