@@ -107,6 +107,24 @@ class MissingValuesTest {
   }
 
   @Test
+  void oneValueIsNeitherComparedNorCalledConstant() throws IOException {
+    String file =
+        Files.writeString(
+                out.resolve("killed.conf"),
+                """
+                groups.g {}
+                processes.p { group = g, vmas.v.pages = 128, tasks.t { vma = v, pattern = sequential } }
+                """)
+            .toString();
+    String limits = "groups.g.memory-max=256KiB,8MiB";
+
+    assertThat(typed("compare", file, "--vary", limits, "--seeds", "2").out())
+        .startsWith("Runs have failed, and too few are left to compare");
+    assertThat(typed("curve", file, "--x", limits, "--seeds", "2").out())
+        .startsWith("slowest has only one value: ");
+  }
+
+  @Test
   void aMetricThatNoRunHasKeepsItsColumn() throws IOException {
     String text =
         command(

@@ -58,16 +58,20 @@ final class ComparedFindings {
             .boxed()
             .toList();
     String baseline = named(compared.baseline(), Map.of());
+    if (metrics.stream()
+            .flatMap(metric -> metric.combinations().stream())
+            .allMatch(column -> column.difference() == null)
+        && !(compared.absent().isEmpty() && compared.failures().isEmpty())) {
+      return (compared.failures().isEmpty()
+              ? "Too few runs have a value to compare with "
+              : "Runs have failed, and too few are left to compare with ")
+          + baseline
+          + ".\n";
+    }
     if (differing.isEmpty() && !compared.failures().isEmpty()) {
       return "Runs have failed, and the others show no significant difference from "
           + baseline
           + ".\n";
-    }
-    if (metrics.stream()
-            .flatMap(metric -> metric.combinations().stream())
-            .allMatch(column -> column.difference() == null)
-        && !compared.absent().isEmpty()) {
-      return "Too few runs have a value to compare with " + baseline + ".\n";
     }
     if (differing.isEmpty() && !withinLockError().isEmpty()) {
       return "No metric differs from " + baseline + " by more than " + LockFindings.ERROR + ".\n";

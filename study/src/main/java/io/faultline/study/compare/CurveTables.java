@@ -155,6 +155,9 @@ final class CurveTables {
       return subject + " has no values.\n";
     }
     Curve.Point first = points.get(0);
+    if (points.size() == 1 && line.points().size() > 1) {
+      return subject + " has only one value: " + told(first, curve.x() + " ") + ".\n";
+    }
     Curve.Point last = points.get(points.size() - 1);
     Curve.Point least = Collections.min(points, Comparator.comparingDouble(CurveTables::average));
     Curve.Point most = Collections.max(points, Comparator.comparingDouble(CurveTables::average));
