@@ -16,7 +16,8 @@ final class TaskDump {
 
   private static final List<LineRule<TaskDump>> RULES =
       List.of(
-          new LineRule<>("^\\[ *+pid *+] ++(uid .*?)(?: ++(name)| ++>)?$", TaskDump::header),
+          new LineRule<>(
+              "^\\[ *+pid *+] ++(uid .*?)(?: ++(name)(?: .*)?| ++>)?$", TaskDump::header),
           new LineRule<>("^\\[ *+#] ++((?:-?\\d{1,13}(?: ++|$)){6,13}+)(.{0,64})$", TaskDump::row),
           new LineRule<>("^\\[ *+#] ++((?:\\d{1,13}(?: ++|$)){4,5}+)(>?)$", TaskDump::row));
 

@@ -358,6 +358,14 @@ class ConsistentAnswerTest {
   }
 
   @Test
+  void wordsAfterTheHeaderDoNotCutTheRows() throws IOException {
+    Diagnosis found =
+        diagnose(changed(whole(), "oom_score_adj name>oom_score_adj name (see below)"));
+
+    assertThat(found.culprit().map(Occupant::name)).hasValue("allocator");
+  }
+
+  @Test
   void aWholeRowMayHaveANumberAsItsName() throws IOException {
     assertThat(diagnose(changed(whole(), "1000 allocator>1000 6")).culprit().orElseThrow().name())
         .isEqualTo("6");
