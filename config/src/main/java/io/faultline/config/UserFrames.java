@@ -25,11 +25,15 @@ final class UserFrames {
         stack.stream().filter(frame -> !in(PLATFORM, frame) && !in(FAULTLINE, frame)).toList();
   }
 
-  /** Returns nothing if all frames belong to Faultline, Akka or the JDK. */
+  /**
+   * Returns nothing if all frames belong to Faultline, Akka or the JDK. The caller of a {@link
+   * Watchdog}, such as a test, does not count.
+   */
   static Optional<UserFrames> of(StackTraceElement[] stack) {
     UserFrames frames =
         new UserFrames(
             Arrays.stream(stack)
+                .takeWhile(each -> !each.getClassName().equals(Watchdog.class.getName()))
                 .filter(each -> !each.getClassName().contains("$$Lambda"))
                 .toList());
     return frames.ofUser.isEmpty() ? Optional.empty() : Optional.of(frames);

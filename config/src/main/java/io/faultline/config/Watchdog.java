@@ -7,8 +7,13 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -16,7 +21,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Finds a call of a user's class that does not return. The work runs on a thread of its own, and
  * the caller samples that thread's stack whenever the work has made no progress. Java cannot end a
- * thread, so a stuck one is left behind.
+ * thread, so a stuck one is left behind. Within {@link #keepingThread}, the roles are reversed, and
+ * a stuck call is interrupted.
  *
  * <p>It counts samples and CPU time, and reads no clock. A process that is stopped or gets little
  * CPU time therefore does not reach a limit sooner.
@@ -72,6 +78,12 @@ public final class Watchdog {
   private static final Set<String> LOOPED = new ConcurrentSkipListSet<>();
 
   private static final int SHARE_AFTER_A_LOOP = 20;
+  private static final int INTERRUPTS_BEFORE_A_REPORT = 20;
+
+  /** The number of calls of users' classes, on a thread that is being watched. */
+  private static final ThreadLocal<@Nullable AtomicLong> CALLS = new ThreadLocal<>();
+
+  private static final ThreadLocal<Boolean> KEEPS_THREAD = ThreadLocal.withInitial(() -> false);
 
   private final Limits limits;
   private final LongSupplier progress;
@@ -96,7 +108,7 @@ public final class Watchdog {
    * @throws ConfigError if a call does not return
    */
   public static <T> T creating(Supplier<T> work) {
-    if (Thread.currentThread() instanceof Worker<?>) {
+    if (CALLS.get() != null) {
       return work.get();
     }
     try {
@@ -108,49 +120,131 @@ public final class Watchdog {
 
   /** Notes that a new call begins. It is needed where one message can cause very many calls. */
   public static void nextCall() {
-    if (Thread.currentThread() instanceof Worker<?> worker) {
-      worker.calls.setOpaque(worker.calls.getPlain() + 1);
+    AtomicLong calls = CALLS.get();
+    if (calls != null) {
+      calls.setOpaque(calls.getPlain() + 1);
     }
   }
 
   /**
-   * Does the work, and returns or throws what it does. An interrupt is passed on to the work, and
-   * is kept for the caller.
+   * Lets users' classes see the calling thread and its thread-local variables during the action.
+   */
+  public static <T> T keepingThread(Supplier<T> action) {
+    boolean before = KEEPS_THREAD.get();
+    KEEPS_THREAD.set(true);
+    try {
+      return action.get();
+    } finally {
+      KEEPS_THREAD.set(before);
+    }
+  }
+
+  /**
+   * Does the work, and returns or throws what it does.
    *
    * @throws Stall if a call of a user's class does not return
    */
   public <T> T run(Supplier<T> work) {
-    boolean interrupted = Thread.interrupted();
-    Worker<T> worker = new Worker<>(work, interrupted);
+    return KEEPS_THREAD.get() ? runHere(work) : runApart(work);
+  }
+
+  /**
+   * Like {@link #run}, but always on a thread of its own. An interrupt is passed on to the work,
+   * and is kept for the caller.
+   */
+  public <T> T runApart(Supplier<T> work) {
+    AtomicBoolean interrupted = new AtomicBoolean(Thread.interrupted());
+    Worker<T> worker = new Worker<>(work, interrupted.get());
     worker.start();
     try {
-      List<Suspect> suspects = new ArrayList<>();
-      long before = -1;
-      while (true) {
-        try {
-          worker.join(limits.period().toMillis());
-        } catch (InterruptedException e) {
-          interrupted = true;
-          worker.interrupt();
-          continue;
-        }
-        if (!worker.isAlive()) {
-          return worker.outcome();
-        }
-        long now = progress.getAsLong() + worker.calls.getOpaque();
-        if (now != before) {
-          before = now;
-          suspects.clear();
-        } else if (suspects.isEmpty()) {
-          suspects.add(new Suspect(worker));
-          helpers.get().forEach(helper -> suspects.add(new Suspect(helper)));
-        }
-        suspects.forEach(Suspect::sample);
-      }
+      watch(
+          worker,
+          worker.calls,
+          () -> {
+            try {
+              worker.join(limits.period().toMillis());
+            } catch (InterruptedException e) {
+              interrupted.set(true);
+              worker.interrupt();
+            }
+            return !worker.isAlive();
+          });
+      return worker.outcome();
     } finally {
-      if (interrupted) {
+      if (interrupted.get()) {
         Thread.currentThread().interrupt();
       }
+    }
+  }
+
+  private <T> T runHere(Supplier<T> work) {
+    Thread caller = Thread.currentThread();
+    AtomicLong calls = new AtomicLong();
+    CountDownLatch ended = new CountDownLatch(1);
+    CompletableFuture<Optional<Stall>> found =
+        CompletableFuture.supplyAsync(
+            () -> interruptIfStuck(caller, calls, () -> endsInAPeriod(ended)),
+            task -> new Thread(task, caller.getName() + "-watchdog").start());
+    Runnable stopWatching =
+        () -> {
+          CALLS.remove();
+          ended.countDown();
+          Optional<Stall> stall = found.join();
+          if (stall.isPresent()) {
+            Thread.interrupted(); // The interrupt was the watchdog's.
+            throw stall.get();
+          }
+        };
+    CALLS.set(calls);
+    try {
+      return work.get();
+    } finally {
+      stopWatching.run();
+    }
+  }
+
+  private boolean endsInAPeriod(CountDownLatch ended) {
+    try {
+      return ended.await(limits.period().toMillis(), TimeUnit.MILLISECONDS);
+    } catch (InterruptedException e) {
+      return true;
+    }
+  }
+
+  /**
+   * A call that ignores the interrupts cannot be ended, so it is reported as an uncaught failure.
+   */
+  private Optional<Stall> interruptIfStuck(
+      Thread thread, AtomicLong calls, BooleanSupplier endsInAPeriod) {
+    try {
+      watch(thread, calls, endsInAPeriod);
+      return Optional.empty();
+    } catch (Stall stall) {
+      long periods = 0;
+      do {
+        thread.interrupt();
+        if (++periods == INTERRUPTS_BEFORE_A_REPORT) {
+          thread.getUncaughtExceptionHandler().uncaughtException(thread, stall);
+        }
+      } while (!endsInAPeriod.getAsBoolean());
+      return Optional.of(stall);
+    }
+  }
+
+  /** Samples the thread until its work ends, or throws a {@link Stall}. */
+  private void watch(Thread thread, AtomicLong calls, BooleanSupplier endsInAPeriod) {
+    List<Suspect> suspects = new ArrayList<>();
+    long before = -1;
+    while (!endsInAPeriod.getAsBoolean()) {
+      long now = progress.getAsLong() + calls.getOpaque();
+      if (now != before) {
+        before = now;
+        suspects.clear();
+      } else if (suspects.isEmpty()) {
+        suspects.add(new Suspect(thread));
+        helpers.get().forEach(helper -> suspects.add(new Suspect(helper)));
+      }
+      suspects.forEach(Suspect::sample);
     }
   }
 
@@ -237,6 +331,7 @@ public final class Watchdog {
 
     @Override
     public void run() {
+      CALLS.set(calls);
       if (startsInterrupted) {
         interrupt();
       }

@@ -22,6 +22,7 @@ import io.faultline.config.ExperimentReader;
 import io.faultline.config.Interleaving;
 import io.faultline.config.Order;
 import io.faultline.config.OwnClasses;
+import io.faultline.config.Watchdog;
 import io.faultline.device.DriveActor;
 import io.faultline.lab.input.Inputs;
 import java.nio.file.Path;
@@ -316,7 +317,8 @@ public final class Scenario {
   }
 
   private <T> T withClasses(Supplier<T> action) {
-    return compiled == null ? action.get() : OwnClasses.using(compiled, action);
+    return Watchdog.keepingThread(
+        compiled == null ? action : () -> OwnClasses.using(compiled, action));
   }
 
   private Machine machine(Experiment experiment) {

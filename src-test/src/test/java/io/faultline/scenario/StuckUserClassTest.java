@@ -235,6 +235,31 @@ class StuckUserClassTest {
     }
   }
 
+  @Test
+  void aPolicyOnTheThreadOfATestIsInterrupted() {
+    Watchdog.keepingThread(
+        () -> {
+          fails(machine(select("machine.slot-allocator", Polls.class)), ".*Polls.choose" + BLOCKED);
+          return true;
+        });
+
+    assertThat(Thread.currentThread().isInterrupted()).isFalse();
+  }
+
+  @Test
+  void aPolicyThatIgnoresInterruptsOnTheThreadOfATestIsStillReported() throws Exception {
+    CompletableFuture<Throwable> reported = new CompletableFuture<>();
+    Watchdog watchdog = new Watchdog(LIMITS, () -> 0, List::of);
+    Thread test =
+        new Thread(() -> Watchdog.keepingThread(() -> watchdog.run(() -> reported.join())));
+    test.setUncaughtExceptionHandler((thread, failure) -> reported.complete(failure));
+
+    test.start();
+    test.join();
+
+    assertThat(reported.get()).hasMessageMatching(".*" + BLOCKED);
+  }
+
   /** Faultline's own code waits in this way for a stepped test or the web UI. */
   @Test
   void aWaitOutsideUserClassesIsNotReported() {

@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
+import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
@@ -55,15 +55,17 @@ final class PushOutSurvey {
     List<LeftInMemory> all = new ArrayList<>();
     BitSet named = new BitSet();
     for (int task = 0; task < state.tasks.size(); task++) {
-      Map<Integer, BitSet> pages = pagesOf(state.tasks.get(task));
+      SortedMap<Integer, BitSet> pages = pagesOf(state.tasks.get(task));
       if (!pages.isEmpty()) {
         all.add(left(state.taskName(task), pages));
-        pages.keySet().forEach(named::set);
+        pages.forEach((vma, its) -> named.set(vma));
       }
     }
     for (int vma = 0; vma < inMemory.size(); vma++) {
       if (!named.get(vma) && !inMemory.get(vma).isEmpty()) {
-        all.add(left(state.vmas.get(vma).name(), Map.of(vma, inMemory.get(vma))));
+        SortedMap<Integer, BitSet> whole = new TreeMap<>();
+        whole.put(vma, inMemory.get(vma));
+        all.add(left(state.vmas.get(vma).name(), whole));
       }
     }
     all.sort(Comparator.comparing(LeftInMemory::name));
@@ -71,8 +73,8 @@ final class PushOutSurvey {
   }
 
   /** The pages in memory that a task works on, by VMA. */
-  private Map<Integer, BitSet> pagesOf(MachineState.TaskPlace task) {
-    Map<Integer, BitSet> byVma = new TreeMap<>();
+  private SortedMap<Integer, BitSet> pagesOf(MachineState.TaskPlace task) {
+    SortedMap<Integer, BitSet> byVma = new TreeMap<>();
     for (int phase = 0; phase < task.places().size(); phase++) {
       MachineState.Range place = task.places().get(phase);
       if (place.vma() < inMemory.size() && !inMemory.get(place.vma()).isEmpty()) {
@@ -89,12 +91,14 @@ final class PushOutSurvey {
     return byVma;
   }
 
-  private LeftInMemory left(String name, Map<Integer, BitSet> byVma) {
-    Map.Entry<Integer, BitSet> first = byVma.entrySet().iterator().next();
+  private LeftInMemory left(String name, SortedMap<Integer, BitSet> byVma) {
+    int first = byVma.firstKey();
+    long pages = 0;
+    for (BitSet each : byVma.values()) {
+      pages += each.cardinality();
+    }
     return new LeftInMemory(
-        name,
-        byVma.values().stream().mapToLong(BitSet::cardinality).sum(),
-        cause(state.vmas.get(first.getKey()), first.getValue().nextSetBit(0)));
+        name, pages, cause(state.vmas.get(first), byVma.values().iterator().next().nextSetBit(0)));
   }
 
   private Cause cause(VmaState vma, int page) {

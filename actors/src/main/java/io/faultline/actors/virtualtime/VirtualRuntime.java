@@ -187,10 +187,7 @@ public final class VirtualRuntime implements VirtualClock, AutoCloseable {
     }
   }
 
-  /**
-   * Makes a call of a user's class that does not return a {@link MachineFailure}. From now on, the
-   * carrier is another thread than the caller, which watches it.
-   */
+  /** Makes a call of a user's class that does not return a {@link MachineFailure}. */
   public void watch(Watchdog.Limits limits) {
     watchdog = new Watchdog(limits, foundation::deliveries, carriers::crew);
   }
@@ -208,7 +205,9 @@ public final class VirtualRuntime implements VirtualClock, AutoCloseable {
       return carriers.drive(first, horizon);
     }
     try {
-      return watchdog.run(() -> carriers.drive(first, horizon));
+      // An actor may not rely on its thread, and its waits often ignore an interrupt.
+      Supplier<Carriers.Rest> work = () -> carriers.drive(first, horizon);
+      return userActors.isEmpty() ? watchdog.run(work) : watchdog.runApart(work);
     } catch (Watchdog.Stall stall) {
       String line = describe(stall);
       stalled = new MachineFailure(line, new PolicyFailure(line, stall));

@@ -1,14 +1,23 @@
 package io.faultline.admin.diagnosis;
 
+import io.faultline.config.Occupant;
 import io.faultline.config.Reading;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** A diagnosis with the keys of its JSON form. What is not known has no key. */
 final class DiagnosisKeys {
+  private record Culprit(String name, long pid, long residentBytes, @Nullable Long swapBytes) {
+    static Culprit of(Occupant one) {
+      return new Culprit(
+          one.name(), one.pid(), one.residentBytes(), one.swapKnown() ? one.swapBytes() : null);
+    }
+  }
+
   private DiagnosisKeys() {}
 
   static Map<String, Object> of(Diagnosis diagnosis) {
@@ -26,7 +35,7 @@ final class DiagnosisKeys {
     }
     diagnosis.otherMoment().ifPresent(other -> keys.put("otherMoment", of(other)));
     diagnosis.kill().ifPresent(kill -> keys.put("kill", of(kill)));
-    diagnosis.culprit().ifPresent(culprit -> keys.put("culprit", culprit));
+    diagnosis.culprit().ifPresent(culprit -> keys.put("culprit", Culprit.of(culprit)));
     return keys;
   }
 

@@ -58,7 +58,8 @@ record Program(Occupant sum, int processes, boolean capped) {
             largest.name(),
             largest.pid(),
             largestFirst.stream().mapToLong(Occupant::residentBytes).sum(),
-            largestFirst.stream().mapToLong(Occupant::swapBytes).sum()),
+            largestFirst.stream().mapToLong(Occupant::swapBytes).sum(),
+            largestFirst.stream().allMatch(Occupant::swapKnown)),
         largestFirst.size(),
         false);
   }
@@ -76,7 +77,7 @@ record Program(Occupant sum, int processes, boolean capped) {
     long resident = atMost(sum.residentBytes(), room);
     long swapped = atMost(sum.swapBytes(), scope.get(processes > 1 ? SWAP_USED : SWAP_TOTAL));
     return new Program(
-        new Occupant(sum.name(), sum.pid(), resident, swapped),
+        new Occupant(sum.name(), sum.pid(), resident, swapped, sum.swapKnown()),
         processes,
         resident < sum.residentBytes());
   }

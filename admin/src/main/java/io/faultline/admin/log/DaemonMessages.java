@@ -359,7 +359,8 @@ final class DaemonMessages {
             line.group("name"),
             Long.parseLong(line.group("pid")),
             MIB * Long.parseLong(line.group("mib")),
-            0);
+            0,
+            false);
     kills.accept(
         new KillReport(
             By.EARLYOOM,
@@ -377,7 +378,13 @@ final class DaemonMessages {
     List<Occupant> victim =
         line.group("rss") == null
             ? List.of()
-            : List.of(new Occupant(name, pid, 1024 * Long.parseLong(line.group("rss")), swap));
+            : List.of(
+                new Occupant(
+                    name,
+                    pid,
+                    1024 * Long.parseLong(line.group("rss")),
+                    swap,
+                    line.group("swap") != null));
     String reason =
         line.group("reason") == null ? "" : "Its reason was \"" + line.group("reason") + "\".";
     kills.accept(

@@ -54,6 +54,11 @@ record Resident(
     double ofDriver = file > pageCache ? file - pageCache : 0;
     double bytes =
         Double.isNaN(listed) ? own() + ofDriver : split ? listed - file + ofDriver : listed;
-    return new Occupant(name, pid, (long) Math.max(0, bytes), Double.isNaN(swap) ? 0 : (long) swap);
+    return new Occupant(
+        name,
+        pid,
+        (long) Math.max(0, bytes),
+        Double.isNaN(swap) ? 0 : (long) swap,
+        !Double.isNaN(swap));
   }
 }

@@ -140,7 +140,7 @@ public final class Scaling {
         sentences.add("Drive %s seeks over shorter distances.".formatted(device.name()));
       } else if (device.figures() instanceof Flash flash && flash.burstNanos() > 0) {
         sentences.add(
-            "Drive %s keeps its whole burst of %s."
+            "The burst allowance of drive %s (%s) is not scaled."
                 .formatted(device.name(), Quantity.ofNanos(flash.burstNanos())));
       }
     }

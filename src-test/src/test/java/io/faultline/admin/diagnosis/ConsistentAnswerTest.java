@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.faultline.admin.advise.workload.ObservedUse;
 import io.faultline.admin.pasted.PastedEvidence;
 import io.faultline.admin.pasted.PastedSigns;
+import io.faultline.app.Typed;
 import io.faultline.config.Gauge;
 import io.faultline.config.Occupant;
 import java.io.IOException;
@@ -92,6 +93,19 @@ class ConsistentAnswerTest {
     String later = changed(FREE, "15Mi       3.6Gi       3.6Gi>11Gi        12Gi       1.0Gi");
 
     assertThat(diagnose(text("kill-lines.log"), later).state()).isEqualTo(State.EXHAUSTED);
+  }
+
+  @Test
+  void theSwapOfAProcessIsNullIfOnlyItsKillLineIsKnown() {
+    String log = "src/test/resources/consistency/kill-lines.log";
+    String free = "src/test/resources/consistency/free-later.txt";
+
+    assertThat(
+            Typed.typed("why", log, free, "--format", "json")
+                .json()
+                .at("/culprit/swapBytes")
+                .isNull())
+        .isTrue();
   }
 
   @Test

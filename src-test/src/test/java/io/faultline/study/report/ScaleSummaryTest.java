@@ -47,7 +47,7 @@ class ScaleSummaryTest {
 
   @ParameterizedTest
   @CsvSource({
-    "devices.d.model=cloud-disk, Drive d keeps its whole burst of 100ms.",
+    "devices.d.model=cloud-disk, The burst allowance of drive d (100ms) is not scaled.",
     "devices.d.model=hard-disk, Drive d seeks over shorter distances.",
     "groups.g.memory-max=32MiB, cgroup g keeps more than its share.",
     "machine.memory=32MiB, The machine keeps more than its share of memory.",

@@ -11,6 +11,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
@@ -196,7 +197,9 @@ class RecordCommandTest {
     assertThat(home.resolve("tmp")).isEmptyDirectory();
     if (Files.exists(home.resolve("pid"))) {
       long qemu = Long.parseLong(Files.readString(home.resolve("pid")).strip());
-      assertThat(ProcessHandle.of(qemu)).isEmpty();
+      // A killed orphan keeps its pid until init has reaped it.
+      ProcessHandle.of(qemu)
+          .ifPresent(guest -> assertThat(guest.onExit()).succeedsWithin(Duration.ofSeconds(10)));
     }
   }
 
