@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import org.h2.mvstore.DataUtils;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -172,6 +173,17 @@ class SweepDeskTest {
     server.failed(new IOException("Connection refused"), false);
 
     assertThat(server.failure()).isEqualTo("cannot write to the journal at s: Connection refused");
+  }
+
+  @Test
+  void aWriteThatFailsDuringTheRecoveryIsNotCalledARead() {
+    Exception full =
+        DataUtils.newMVStoreException(
+            DataUtils.ERROR_WRITING_FAILED, "Writing failed", new IOException("File too large"));
+
+    health.failed(new IllegalStateException(full), true);
+
+    assertThat(health.failure()).isEqualTo("cannot write to the journal in d: File too large");
   }
 
   @Test

@@ -2,6 +2,8 @@ package io.faultline.sweep;
 
 import java.io.IOException;
 import java.util.Objects;
+import org.h2.mvstore.DataUtils;
+import org.h2.mvstore.MVStoreException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -44,7 +46,11 @@ final class JournalHealth {
     if (!failure.isEmpty()) {
       return;
     }
-    String what = (reading ? "cannot read " : "cannot write to ") + place + ": " + reason(cause);
+    String what =
+        (reading && !isFailedWrite(cause) ? "cannot read " : "cannot write to ")
+            + place
+            + ": "
+            + reason(cause);
     failures++;
     if (failures >= (shared ? ATTEMPTS_WITH_SERVER : ATTEMPTS_WITH_FILES)
         || (!shared && root(cause) instanceof IOException)) {
@@ -52,6 +58,14 @@ final class JournalHealth {
     } else if (failures == 1 && shared) {
       LOG.warn("{}; trying again", what);
     }
+  }
+
+  /** Once a write has failed, H2 closes its file, and reads fail with that write as their cause. */
+  private static boolean isFailedWrite(Throwable failure) {
+    Throwable cause = failure.getCause();
+    return (failure instanceof MVStoreException store
+            && store.getErrorCode() == DataUtils.ERROR_WRITING_FAILED)
+        || (cause != null && isFailedWrite(cause));
   }
 
   private static String reason(Throwable failure) {
