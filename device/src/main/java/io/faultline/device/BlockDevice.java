@@ -14,11 +14,15 @@ import io.faultline.protocol.BlockDeviceMessage.Write;
 import io.faultline.protocol.MachineActor;
 import io.faultline.protocol.SwapCacheMessage.ReadCompleted;
 import io.faultline.protocol.SwapCacheMessage.WriteCompleted;
+import io.faultline.protocol.Tracepoints;
 import io.faultline.protocol.VirtualClock;
+import io.faultline.protocol.observation.DriveEvent;
+import io.faultline.protocol.observation.SwapPage;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 
 /** A block device: the one owner of its queue, of its head and of what its pages hold. */
 public final class BlockDevice extends MachineActor<BlockDeviceMessage> {
@@ -28,6 +32,7 @@ public final class BlockDevice extends MachineActor<BlockDeviceMessage> {
   private final DeviceQueue<BlockDeviceMessage> queue;
   private final ActorRef<BlockDeviceMessage> self;
   private final VirtualClock clock;
+  private final Tracepoints trace;
   private final DeviceQueue.ServiceTimer timer;
 
   /** Tags of requests that take no time: they are served in the turn that starts them. */
@@ -43,6 +48,7 @@ public final class BlockDevice extends MachineActor<BlockDeviceMessage> {
       VirtualClock clock,
       ActorRef<BlockDeviceMessage> self) {
     this.queue = queue;
+    this.trace = queue.trace();
     this.self = self;
     this.clock = clock;
     this.timer =
@@ -74,9 +80,11 @@ public final class BlockDevice extends MachineActor<BlockDeviceMessage> {
       served(served.tag());
       start();
     } else if (message instanceof Read read) {
+      trace(DriveEvent.Read::new, read.pages());
       queue.submit(read, read.pages(), null, clock.now());
       start();
     } else if (message instanceof Write write) {
+      trace(DriveEvent.Write::new, write.pages());
       queue.submit(write, write.pages(), write.contents(), write.writer(), clock.now());
       start();
       limitPlug();
@@ -139,9 +147,27 @@ public final class BlockDevice extends MachineActor<BlockDeviceMessage> {
   private void answer(DeviceRequest<BlockDeviceMessage> request) {
     int[] pages = request.pages();
     if (request.plug() instanceof Read read) {
+      trace(DriveEvent.ReadCompleted::new, pages);
       read.replyTo().tell(new ReadCompleted(read.requestId(), pages, queue.contents(pages)));
     } else if (request.plug() instanceof Write write) {
+      trace(DriveEvent.WriteCompleted::new, pages);
       write.replyTo().tell(new WriteCompleted(write.requestId(), pages));
     }
+  }
+
+  private void trace(Transfer kind, int[] addresses) {
+    if (trace.isOn()) {
+      trace.emit(
+          kind.of(
+              trace.now(),
+              trace.actor(),
+              IntStream.of(addresses).boxed().toList(),
+              trace.pagesAt(addresses)));
+    }
+  }
+
+  /** The constructor of a {@link DriveEvent}. */
+  private interface Transfer {
+    DriveEvent of(long nanos, String actor, List<Integer> addresses, List<SwapPage> pages);
   }
 }

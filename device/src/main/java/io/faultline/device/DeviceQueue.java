@@ -1,6 +1,9 @@
 package io.faultline.device;
 
 import io.faultline.protocol.MemoryMessage;
+import io.faultline.protocol.Span;
+import io.faultline.protocol.Tracepoints;
+import io.faultline.protocol.Tracepoints.Topic;
 import io.faultline.protocol.Writers;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -51,7 +54,7 @@ public final class DeviceQueue<P> {
 
   private int[] contents = new int[1024];
   private @Nullable WritebackThrottle<P> throttle;
-  private @Nullable RequestListener tracer;
+  private final Tracepoints trace = new Tracepoints();
   private @Nullable Server server;
 
   /** The request that the {@link #server} ended last, until it is served. */
@@ -105,9 +108,22 @@ public final class DeviceQueue<P> {
     lastReadMissesPlug = misses;
   }
 
-  /** Has every request told from now on, when its service begins. */
-  public void traceTo(RequestListener heard) {
-    tracer = heard;
+  public Tracepoints trace() {
+    return trace;
+  }
+
+  private void traceService(DeviceRequest<P> request, long from, long to) {
+    if (trace.isOn(Topic.SPANS)) {
+      trace.emit(
+          Topic.SPANS,
+          new Span.Request(
+              trace.time(from),
+              trace.time(to),
+              trace.actor(),
+              request.write(),
+              request.firstPage,
+              request.mergedPages));
+    }
   }
 
   /** Reports each writer to swap when it has to sleep, and when it may go on. */
@@ -332,9 +348,7 @@ public final class DeviceQueue<P> {
                   headPage,
                   headSince));
       statistics.started(now);
-      if (tracer != null) {
-        tracer.started(request.write(), request.firstPage, request.mergedPages, now, now + nanos);
-      }
+      traceService(request, now, now + nanos);
       if (last != null && lastNanos == nanos && mayShareTag(last, request)) {
         last.together = request;
       } else {
@@ -373,10 +387,7 @@ public final class DeviceQueue<P> {
    */
   public boolean ended(int tag, long now) {
     DeviceRequest<P> request = Objects.requireNonNull(inService[tag]);
-    if (tracer != null) {
-      tracer.started(
-          request.write(), request.firstPage, request.mergedPages, request.waitsSince, now);
-    }
+    traceService(request, request.waitsSince, now);
     DeviceRequest<P> before = lastEnded;
     lastEnded = request;
     if (before == null || !mayShareTag(before, request)) {

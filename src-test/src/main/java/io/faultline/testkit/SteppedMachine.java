@@ -10,6 +10,7 @@ import io.faultline.actors.observe.DecisionLog;
 import io.faultline.actors.observe.Vmstat;
 import io.faultline.config.ConfigError;
 import io.faultline.config.PreemptionPoint;
+import io.faultline.protocol.observation.Observation;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -18,6 +19,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.LongPredicate;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A whole machine that a test runs step by step. {@link Scenario#start} makes one. Virtual time
@@ -42,6 +44,7 @@ public final class SteppedMachine implements AutoCloseable {
   private final Map<String, Integer> held = new LinkedHashMap<>();
 
   private boolean closed;
+  private @Nullable Watch watch;
 
   SteppedMachine(Machine machine) {
     this.machine = machine.withDecisionLog(decisions);
@@ -95,6 +98,33 @@ public final class SteppedMachine implements AutoCloseable {
               + whyItStopped(thread));
     }
     return this;
+  }
+
+  /** Runs until an actor has made a record of a type, such as {@code ZswapEvent.Loaded.class}. */
+  public <T extends Observation> T runUntil(Class<T> type) {
+    return runUntil(type, any -> true);
+  }
+
+  /**
+   * Runs until an actor has made a record that passes a test, and returns it. The machine stops
+   * when it has nothing left to do in that instant, or in its next one if the record lies between
+   * two. A further call continues with the next record.
+   */
+  public <T extends Observation> T runUntil(Class<T> type, Predicate<? super T> wanted) {
+    Objects.requireNonNull(type, "type");
+    Objects.requireNonNull(wanted, "wanted");
+    Watch records = records();
+    records.lookFor(each -> type.isInstance(each) && wanted.test(type.cast(each)));
+    if (records.found() == null) {
+      lockstep.runUntil(arrival -> false, nothingElseCanRun().or(next -> records.found() != null));
+      throwIfFailed();
+    }
+    Observation found = records.found();
+    if (found == null) {
+      throw failure(
+          "no actor made such a record " + type.getSimpleName() + ", because " + whyItStopped(""));
+    }
+    return type.cast(found);
   }
 
   private String whyItStopped(String thread) {
@@ -203,6 +233,9 @@ public final class SteppedMachine implements AutoCloseable {
 
   private void run(Predicate<Arrival> atPoint, LongPredicate atRest) {
     requireOpen();
+    if (watch != null) {
+      watch.stopLooking();
+    }
     lockstep.runUntil(atPoint, atRest);
     throwIfFailed();
   }
@@ -282,6 +315,50 @@ public final class SteppedMachine implements AutoCloseable {
   public SteppedMachine sendEventsTo(ActorRef<? super Event> subscriber) {
     subscribers.add(Objects.requireNonNull(subscriber, "subscriber"));
     return this;
+  }
+
+  /**
+   * Sends a record of what an actor receives and answers from now on, for example to Akka's {@code
+   * TestProbe}. This changes nothing in the run.
+   *
+   * @param actor {@code process-NAME}, {@code vma-NAME}, {@code swap-cache}, {@code zswap}, {@code
+   *     readahead} or {@code device-NAME}
+   */
+  public SteppedMachine watch(String actor, ActorRef<? super Observation> subscriber) {
+    Names.place(actor, inspection.actors());
+    Objects.requireNonNull(subscriber, "subscriber");
+    records()
+        .subscribe(
+            each -> {
+              if (each.actor().equals(actor)) {
+                subscriber.tell(each);
+              }
+            });
+    return this;
+  }
+
+  /** Sends the records of a type from now on, whichever actor makes them. */
+  public <T extends Observation> SteppedMachine watch(
+      Class<T> type, ActorRef<? super T> subscriber) {
+    Objects.requireNonNull(type, "type");
+    Objects.requireNonNull(subscriber, "subscriber");
+    records()
+        .subscribe(
+            each -> {
+              if (type.isInstance(each)) {
+                subscriber.tell(type.cast(each));
+              }
+            });
+    return this;
+  }
+
+  private Watch records() {
+    requireOpen();
+    if (watch == null) {
+      watch = new Watch();
+      machine.watchedBy(watch);
+    }
+    return watch;
   }
 
   /**

@@ -106,7 +106,7 @@ class ArchitectureTest {
 
   @ParameterizedTest
   @CsvSource({
-    "study, chart output events perfetto report runs compare search bisect",
+    "study, chart output events perfetto report runs fault compare search bisect",
     "validation, record validate reproduce measure",
     "admin, host diagnosis log pasted snapshot advise"
   })
@@ -212,7 +212,7 @@ class ArchitectureTest {
                 .evaluate(PRODUCTION)
                 .getFailureReport()
                 .toString())
-        .contains("FaultTracer");
+        .contains("SlotPages");
   }
 
   private static ArchRule usedOnlyIn(Class<?> table, String... packages) {
@@ -222,6 +222,18 @@ class ArchitectureTest {
         .should()
         .onlyHaveDependentClassesThat()
         .resideInAnyPackage(packages);
+  }
+
+  @Test
+  void theProgramKnowsNoneOfTheMachinesMessages() {
+    noClasses()
+        .that()
+        .resideInAnyPackage("io.faultline.app..", "io.faultline.study.fault")
+        .should()
+        .dependOnClassesThat()
+        .haveNameMatching(
+            "io.faultline.protocol.(\\w+Message.*|Charged|Dispatched|ShrinkZsmalloc|SwapFault|Zapped)")
+        .check(PRODUCTION);
   }
 
   @Test

@@ -11,6 +11,7 @@ import io.faultline.protocol.ProcessMessage.Populate;
 import io.faultline.protocol.ProcessMessage.Run;
 import io.faultline.protocol.ProcessMessage.TaskFinished;
 import io.faultline.protocol.TaskMessage;
+import io.faultline.protocol.Tracepoints;
 import io.faultline.protocol.WorkloadMessage.ProcessFinished;
 import java.util.BitSet;
 import java.util.List;
@@ -30,7 +31,8 @@ class ProcessTest {
               new Process.Populated(List.of(), List.of(), tasks, 0),
               Process.Exit.NEVER,
               tasks,
-              new BitSet()));
+              new BitSet(),
+              new Tracepoints()));
 
   @Test
   void serialTasksPopulateOneAfterTheOther() {

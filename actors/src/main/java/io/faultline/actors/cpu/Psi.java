@@ -5,10 +5,12 @@ import static io.faultline.actors.cpu.PsiGroupCpu.ON_CPU;
 import static io.faultline.actors.cpu.PsiGroupCpu.RUNNABLE;
 import static io.faultline.actors.cpu.PsiGroupCpu.STALLED;
 
-import io.faultline.actors.observe.StallListener;
 import io.faultline.protocol.CpusMessage.Reason;
 import io.faultline.protocol.Pressure;
+import io.faultline.protocol.Span;
 import io.faultline.protocol.Stall;
+import io.faultline.protocol.Tracepoints;
+import io.faultline.protocol.Tracepoints.Topic;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -59,7 +61,7 @@ public final class Psi {
   private final ThreadState[] threads;
   private long sampleNanos = SHORTEST_SAMPLE_NANOS;
   private int samples;
-  private @Nullable StallListener tracer;
+  private final Tracepoints trace = new Tracepoints();
   private long sampleEnd = Long.MAX_VALUE;
   private long periodEnd = Long.MAX_VALUE;
 
@@ -95,19 +97,25 @@ public final class Psi {
     return threads[thread].stall;
   }
 
-  /** Has every stall told from now on. */
-  public void traceTo(StallListener heard) {
-    tracer = heard;
+  public Tracepoints trace() {
+    return trace;
   }
 
-  /** Tells the stalls that are under way as if they ended now, and no further ones. */
+  /** Emits the stalls that are under way as if they ended now. */
   public void endTrace(long now) {
     for (ThreadState state : threads) {
-      if (tracer != null && state.stall != null) {
-        tracer.stalled(state.thread, state.stall, state.stalledSince, now);
+      if (state.stall != null) {
+        traceStall(state.thread, state.stall, state.stalledSince, now);
       }
     }
-    tracer = null;
+  }
+
+  private void traceStall(int thread, Stall cause, long from, long to) {
+    if (trace.isOn(Topic.SPANS)) {
+      trace.emit(
+          Topic.SPANS,
+          new Span.Stalled(trace.time(from), trace.time(to), trace.actor(), thread, cause));
+    }
   }
 
   /** The measured phase begins. */
@@ -195,9 +203,7 @@ public final class Psi {
       return;
     }
     state.stallNanos += nanos;
-    if (tracer != null) {
-      tracer.stalled(thread, cause, now - nanos, now);
-    }
+    traceStall(thread, cause, now - nanos, now);
     for (int level = 0; level < state.groups.length; level++) {
       state.onCpu[level].ranStalled(nanos, now);
       state.groups[level].stallBegins(cause, now - nanos);
@@ -222,9 +228,7 @@ public final class Psi {
       state.stall = null;
       state.stallEndsOnCpu = false;
       state.stallNanos += now - state.stalledSince;
-      if (tracer != null) {
-        tracer.stalled(state.thread, cause, state.stalledSince, now);
-      }
+      traceStall(state.thread, cause, state.stalledSince, now);
       for (PsiGroup group : state.groups) {
         group.stallEnds(cause, now);
       }

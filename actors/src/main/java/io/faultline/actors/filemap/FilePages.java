@@ -1,9 +1,12 @@
 package io.faultline.actors.filemap;
 
-import io.faultline.actors.observe.FaultListener;
 import io.faultline.actors.observe.Vmstat;
 import io.faultline.config.FileSpec;
 import io.faultline.protocol.MemoryMessage;
+import io.faultline.protocol.Span;
+import io.faultline.protocol.TaskMessage.Served;
+import io.faultline.protocol.Tracepoints;
+import io.faultline.protocol.Tracepoints.Topic;
 import org.jspecify.annotations.Nullable;
 
 /** What is known of each page of a file ({@code i_pages}): its frame and flags, or its shadow. */
@@ -38,7 +41,7 @@ public final class FilePages {
   private int charges;
   private final FileSpec spec;
   private final Vmstat vmstat = new Vmstat();
-  private @Nullable FaultListener tracer;
+  private final Tracepoints trace = new Tracepoints();
 
   /** A file of which nothing is in memory. */
   public FilePages(FileSpec spec) {
@@ -116,12 +119,16 @@ public final class FilePages {
     return chunk;
   }
 
-  /** Has every fault told from now on. */
-  public void traceTo(FaultListener heard) {
-    tracer = heard;
+  public Tracepoints trace() {
+    return trace;
   }
 
-  @Nullable FaultListener tracer() {
-    return tracer;
+  void served(int task, int page, Served served, long from, long to) {
+    if (trace.isOn(Topic.SPANS)) {
+      trace.emit(
+          Topic.SPANS,
+          new Span.Fault(
+              trace.time(from), trace.time(to), trace.actor(), task, spec.name(), page, 1, served));
+    }
   }
 }

@@ -4,7 +4,6 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Behaviors;
 import io.faultline.actors.filemap.FileReadahead.Window;
-import io.faultline.actors.observe.FaultListener;
 import io.faultline.actors.observe.VmstatItem;
 import io.faultline.actors.vma.MmLocks;
 import io.faultline.actors.work.Work;
@@ -464,10 +463,7 @@ public final class PageCache extends MachineActor<VmaMessage> {
         readahead(run).faultHits(around.map(run.task(), access.page, true));
       }
     }
-    FaultListener tracer = pages.tracer();
-    if (tracer != null) {
-      tracer.served(run.task(), access.page, 1, served, access.since, now + owed);
-    }
+    pages.served(run.task(), access.page, served, access.since, now + owed);
     Touched result =
         new Touched(
             access.index + 1 - run.from(),

@@ -15,6 +15,7 @@ import io.faultline.protocol.CpusMessage;
 import io.faultline.protocol.ProcessMessage;
 import io.faultline.protocol.ReadaheadMessage;
 import io.faultline.protocol.TaskMessage;
+import io.faultline.protocol.Tracepoints;
 import io.faultline.protocol.VirtualClock;
 import io.faultline.protocol.VmaMessage;
 import java.util.ArrayList;
@@ -58,7 +59,8 @@ record BuildWiring(
                 List.of(all),
                 List.of(),
                 List.of(workers.get(job)),
-                Optional.empty()));
+                Optional.empty(),
+                new Tracepoints()));
       }
       int index = experiment.processes().size() + builds.size();
       builds.add(

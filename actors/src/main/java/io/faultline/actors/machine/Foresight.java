@@ -5,9 +5,7 @@ import io.faultline.actors.readahead.FaultContext;
 import io.faultline.actors.readahead.VirtualPages;
 import io.faultline.actors.swap.SlotTable;
 import io.faultline.actors.vma.PageTable;
-import io.faultline.actors.vma.VmaState;
 import io.faultline.protocol.SwapEntry;
-import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,14 +19,14 @@ final class Foresight {
   private final FaultDescriptions descriptions;
   private final UpcomingPages upcoming;
 
-  /** By area and slot: the VMA that was last unmapped to it, and in the lower half its page. */
-  private final long[][] owners = new long[SwapEntry.MAX_AREAS][0];
+  private final SlotPages owners;
 
   private @Nullable FaultContext lastFault;
 
   private Foresight(MachineState state) {
     this.state = state;
     slots = state.swapCache.slots();
+    owners = state.slotPages();
     descriptions = new FaultDescriptions(state);
     upcoming = new UpcomingPages(state);
   }
@@ -39,39 +37,19 @@ final class Foresight {
       return;
     }
     Foresight foresight = new Foresight(state);
-    state.vmas.forEach(foresight::followSlots);
     for (int scope = 0; scope < state.scopes.all.size(); scope++) {
       ((Clairvoyant) state.scopes.all.get(scope).heuristic())
           .foresee(state.scopes.byAddresses(scope) ? foresight::byAddress : foresight::bySlot);
     }
   }
 
-  private void followSlots(VmaState vma) {
-    vma.tellSlotsTo((entry, page) -> own(entry, vma.vma(), page));
-    for (int page = 0; page < vma.table().pages(); page++) {
-      if (vma.table().swapped(page)) { // A recorded layout has put it there.
-        own(vma.table().entry(page), vma.vma(), page);
-      }
-    }
-  }
-
-  private synchronized void own(long entry, int vma, int page) {
-    int area = SwapEntry.area(entry);
-    int slot = SwapEntry.slot(entry);
-    if (slot >= owners[area].length) {
-      owners[area] = Arrays.copyOf(owners[area], (int) Math.min(2L * slot, slots.areaPages(entry)));
-    }
-    owners[area][slot] = (long) vma << Integer.SIZE | page;
-  }
-
   private synchronized int bySlot(FaultContext fault, long position, int distance) {
     long slot = position + distance;
-    if (slot < 1 || slot >= owners[fault.area()].length) {
-      return 0;
-    }
-    long owner = owners[fault.area()][(int) slot];
-    return worth(
-        fault, SwapEntry.of(fault.area(), (int) slot), (int) (owner >> Integer.SIZE), (int) owner);
+    long owner = owners.of(fault.area(), slot);
+    return owner == 0
+        ? 0
+        : worth(
+            fault, SwapEntry.of(fault.area(), (int) slot), VirtualPages.vma(owner), (int) owner);
   }
 
   private synchronized int byAddress(FaultContext fault, long position, int distance) {

@@ -10,6 +10,7 @@ import io.faultline.config.ConfigError;
 import io.faultline.config.Schedule;
 import io.faultline.config.hocon.Section;
 import io.faultline.protocol.KernelThreads;
+import io.faultline.protocol.Tracepoints.Topic;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -80,6 +81,13 @@ public final class Inspection {
   /** The names of the tasks of all processes, in the order of their numbers. */
   public List<String> tasks() {
     return threads().subList(0, state.tasks.size());
+  }
+
+  /** The names of the actors that emit stable records. */
+  public List<String> actors() {
+    return state.observations.actors(Topic.ACTORS).keySet().stream()
+        .filter(name -> !name.matches("cpus|memory|(mm|file)-.*"))
+        .toList();
   }
 
   /** Whether a task has ended. */

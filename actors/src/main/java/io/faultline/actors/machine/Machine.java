@@ -33,6 +33,7 @@ import io.faultline.config.Schedule;
 import io.faultline.config.Watchdog;
 import io.faultline.protocol.CpusMessage;
 import io.faultline.protocol.SwapEntry;
+import io.faultline.protocol.Tracepoints.Topic;
 import io.faultline.protocol.WorkloadMessage;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -56,12 +57,8 @@ public final class Machine {
   private @Nullable DecisionLog decisions;
   private @Nullable EventHash eventHash;
   private @Nullable EventLog eventLog;
-  private @Nullable Spectator spectator;
-  private @Nullable Tracing tracing;
-  private @Nullable DeliveryListener follower;
   private @Nullable Director director;
   private @Nullable Holds holds;
-  private boolean measuring;
   private boolean checkAlways;
   private boolean stepByStep;
   private Delivery delivery = Delivery.FAST;
@@ -246,34 +243,14 @@ public final class Machine {
   /** Logs every delivery, every hit and every window decision. */
   public Machine withEventLog(EventLog log) {
     eventLog = log;
-    state.logTo(log::counter);
+    state.observations.subscribe(Topic.LEDGER, entry -> log.observe(entry, state.ledgerRows));
     return this;
   }
 
-  /** Lets somebody watch, which changes nothing of the run. Not together with an event log. */
-  public Machine watchedBy(Spectator somebody) {
-    spectator = somebody;
+  /** Adds an observer, before the run or while a {@link Director} is being called. */
+  public Machine watchedBy(MachineObserver observer) {
+    state.observations.add(observer);
     return this;
-  }
-
-  /** Has the measured phase traced, which changes nothing of the run. */
-  public Machine tracedBy(Tracer tracer) {
-    tracing = new Tracing(state, tracer);
-    return this;
-  }
-
-  /** What is needed to tell whose fault a message belongs to. */
-  FaultView faultView() {
-    return new FaultView(state);
-  }
-
-  /**
-   * Shows a listener every delivery. Each fault then takes its own messages, as with {@link
-   * #stepByStep}, which changes no counter and no time.
-   */
-  public Machine followedBy(DeliveryListener listener) {
-    follower = listener;
-    return stepByStep();
   }
 
   /**
@@ -377,6 +354,7 @@ public final class Machine {
     }
     runtime.whoWaits(() -> new WhoWaits(state).toString());
     state.clock(runtime::now);
+    state.observations.runsOn(runtime);
     Measurement measurement = new Measurement(state, mapSlots);
     userActors.check();
     LongConsumer atRest = now -> onQuiescent(runtime, measurement, now);
@@ -400,7 +378,7 @@ public final class Machine {
       userActors.checkAllAnswered();
       throw deadlock;
     }
-    if (holds != null && spectator == null && !holds.unreached().isEmpty()) {
+    if (holds != null && finished && !holds.unreached().isEmpty()) {
       Schedule.Hold hold = holds.unreached().get(0);
       throw new ConfigError(
           "the schedule has the hold "
@@ -432,9 +410,7 @@ public final class Machine {
     if (eventLog != null) {
       logs.add(eventLog);
     }
-    if (follower != null) {
-      logs.add(follower);
-    }
+
     if (DeliveryLog.enabled()) {
       logs.add(new DeliveryLog());
     }
@@ -451,10 +427,8 @@ public final class Machine {
         && runtime.deliveries() > mostMessages + periodicMessages.applyAsLong(now)) {
       runtime.fail(new IllegalStateException("no end after " + mostMessages + " messages"));
     }
-    if (tracing != null && measuring) {
-      tracing.atRest(now, finished);
-    }
-    boolean seenEnough = measuring && spectator != null && !spectator.atRest(now, finished);
+
+    boolean seenEnough = state.observations.areWatched() && !state.observations.atRest(finished);
     if (finished || seenEnough) {
       runtime.stop();
     } else if (holds != null) {
@@ -507,14 +481,8 @@ public final class Machine {
         if (!turns.isEmpty()) {
           cpus.tell(new CpusMessage.TakeTurns());
         }
-        measuring = true;
-        if (spectator != null) {
-          spectator.begins(runtime.now(), new MachineView(state, runtime.now()));
-          state.logTo(spectator::counter);
-        }
-        if (tracing != null) {
-          tracing.begin(runtime.now());
-        }
+        state.observations.begin();
+
         onMeasuring.run();
         if (holds != null) {
           holds.begin();

@@ -11,7 +11,6 @@ import io.faultline.actors.memory.Watermarks;
 import io.faultline.actors.memory.lru.Lrus;
 import io.faultline.actors.observe.DecisionLog;
 import io.faultline.actors.observe.HitLedger;
-import io.faultline.actors.observe.LedgerListener;
 import io.faultline.actors.observe.LedgerRows;
 import io.faultline.actors.observe.LedgerSums;
 import io.faultline.actors.observe.Vmstat;
@@ -62,7 +61,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
@@ -136,6 +134,8 @@ final class MachineState {
   final ReadaheadScopes scopes;
   final FolioSizes folios;
   final SwapDevices swapDevices;
+  final Observations observations = new Observations(this);
+  private @Nullable SlotPages slotPages;
 
   MachineState(Experiment stated) {
     this.stated = stated;
@@ -518,15 +518,11 @@ final class MachineState {
     return sums;
   }
 
-  /** Has every hit and every decision logged from now on, by the name of the actor that counts. */
-  void logTo(BiFunction<String, LedgerRows, LedgerListener> ofCounter) {
-    for (int scope = 0; scope < scopes.all.size(); scope++) {
-      scopes.all.get(scope).ledger().logTo(ofCounter.apply(scopes.name(scope), ledgerRows));
+  SlotPages slotPages() {
+    if (slotPages == null) {
+      slotPages = new SlotPages(vmas, swapCache.slots());
     }
-    if (vmasDecide()) {
-      vmas.subList(0, firstObject)
-          .forEach(vma -> vma.ledger().logTo(ofCounter.apply("vma-" + vma.name(), ledgerRows)));
-    }
+    return slotPages;
   }
 
   /** Has every window decision noted from now on. */
@@ -537,6 +533,7 @@ final class MachineState {
 
   /** Has ledgers count in time from now on. */
   void clock(LongSupplier now) {
+
     swapCache.use().clock(now);
     ledgers().forEach(ledger -> ledger.clock(now));
   }

@@ -2,20 +2,30 @@ package io.faultline.actors.machine;
 
 import io.faultline.actors.cpu.Activity;
 import io.faultline.actors.cpu.Shootdowns;
+import io.faultline.actors.observe.LedgerRows;
+import io.faultline.actors.readahead.VirtualPages;
 import io.faultline.actors.vma.PageTable;
 import io.faultline.actors.vma.VmaState;
 import io.faultline.actors.workload.OomKiller;
 import io.faultline.actors.workload.TaskRecord;
 import io.faultline.actors.zswap.ZswapEntries;
+import io.faultline.config.DeviceSpec;
 import io.faultline.config.LockClass;
 import io.faultline.protocol.KernelThreads;
 import io.faultline.protocol.SwapEntry;
+import io.faultline.protocol.observation.ReadaheadEvent;
+import io.faultline.protocol.observation.SwapPage;
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
-/** What a {@link Spectator} can see of a machine at rest. */
+/**
+ * What a {@link MachineObserver} can see of a machine. Times count from the start of the measured
+ * phase.
+ */
 public final class MachineView {
 
   /** Is told of pages. */
@@ -29,9 +39,33 @@ public final class MachineView {
     void page(int vma, boolean mapped, long entry, int zswapBytes);
   }
 
+  /**
+   * What a thread is called.
+   *
+   * @param process its process, build or swapoff; empty for a thread of the kernel or a daemon
+   */
+  public record ThreadName(String process, String name) {}
+
+  /**
+   * A readahead state.
+   *
+   * @param actor the actor that has it
+   * @param index which of the actor's states it is; a VMA has a further one for each fork
+   */
+  public record Counter(
+      String actor,
+      int index,
+      boolean byAddresses,
+      Supplier<Optional<ReadaheadEvent.State>> state) {
+    public boolean isSameAs(Counter other) {
+      return actor.equals(other.actor) && index == other.index;
+    }
+  }
+
   private final MachineState state;
   private final Shootdowns shootdownsBefore;
   private final List<VmaState> vmas;
+  private final Indexes vmaIndexes;
   private final long since;
   private final long busyBefore;
 
@@ -40,6 +74,7 @@ public final class MachineView {
     this.state = state;
     this.since = now;
     vmas = MachineWiring.those(ReportOrder.vmas(state), state.vmas);
+    vmaIndexes = new Indexes(state.vmas, VmaState::name);
     shootdownsBefore = state.tlb.shootdowns();
     busyBefore = state.cpuTime.busyNanos(now);
   }
@@ -57,6 +92,99 @@ public final class MachineView {
   /** The index in {@link #tasks} of a thread. */
   public int row(int thread) {
     return state.ledgerRows.of(thread);
+  }
+
+  public LedgerRows rows() {
+    return state.ledgerRows;
+  }
+
+  /** The name that observations have for a task, a swapoff or a worker. */
+  public String taskName(int thread) {
+    return state.taskName(thread);
+  }
+
+  /** All threads, by the numbers that stalls have. */
+  public List<ThreadName> threadNames() {
+    List<ThreadName> threads = new ArrayList<>();
+    state.tasks.forEach(task -> threads.add(new ThreadName(task.process(), task.spec().name())));
+    state.swapoffs.forEach(
+        swapoff -> threads.add(new ThreadName("swapoff", swapoff.spec().name())));
+    for (MachineState.WorkerPlace worker : state.workers) {
+      String build = state.experiment.builds().get(worker.build()).name();
+      String job = state.vmas.get(worker.vma()).name().substring(build.length() + 1);
+      threads.add(new ThreadName(build, job));
+    }
+    for (String name :
+        List.of(KernelThreads.kswapdName(0), "zswap shrink worker", "setup reclaim")) {
+      threads.add(new ThreadName("", name));
+    }
+    for (int i = 0; i < state.swapDevices.zramThreads(); i++) {
+      threads.add(new ThreadName("", "zram worker " + i));
+    }
+    for (int i = 0; i < state.memory.reclaimWriters().size(); i++) {
+      threads.add(new ThreadName("", "memory.reclaim writer " + i));
+    }
+    for (int i = 1; i < state.memory.kswapdThreads().size(); i++) {
+      threads.add(new ThreadName("", KernelThreads.kswapdName(i)));
+    }
+    return threads;
+  }
+
+  /** The names of the devices, by their numbers. */
+  public List<String> devices() {
+    return state.devices.stream().map(device -> device.spec().name()).toList();
+  }
+
+  /** The device of a swap area. */
+  public DeviceSpec deviceOf(int area) {
+    return state.devices.get(state.areas.get(area).device()).spec();
+  }
+
+  /** Whether a name is that of a tmpfs object. */
+  public boolean isObject(String vma) {
+    return state.vmas.get(vmaIndexes.of(vma)).object();
+  }
+
+  /** The readahead state for the fault that a thread is taking in a VMA or a tmpfs object. */
+  public Counter counter(int thread, String name) {
+    VmaState vma = state.vmas.get(vmaIndexes.of(name));
+    if (state.vmasDecide() && !vma.object()) {
+      int page = vma.pageInFault(thread);
+      return new Counter(
+          "vma-" + name,
+          page / vma.table().rowPages(),
+          true,
+          () -> Optional.of(vma.readahead(page)));
+    }
+    int scope = state.scopes.of(thread, vma.vma());
+    return new Counter(
+        state.scopes.name(scope),
+        0,
+        state.scopes.byAddresses(scope),
+        state.scopes.all.get(scope)::observed);
+  }
+
+  /** The position of a readahead state in words, such as {@code slot 5} or {@code page 5}. */
+  public String position(Counter counter, long position, String ownVma) {
+    int vma = VirtualPages.vma(position);
+    if (position == 0) {
+      return "none";
+    } else if (!counter.byAddresses()) {
+      return "slot " + position;
+    } else if (vma < 0 || vma >= state.vmas.size()) {
+      return String.valueOf(position);
+    }
+    VmaState owner = state.vmas.get(vma);
+    return "page "
+        + (int) position % owner.table().rowPages()
+        + (owner.name().equals(ownVma) ? "" : " of " + owner.name());
+  }
+
+  /** Whether a page that a thread has read ahead is still cached and unused. */
+  public boolean awaitsUse(SwapPage page, int reader) {
+    long entry = SwapEntry.of(page.area(), page.slot());
+    return state.swapCache.slots().cached(entry)
+        && state.swapCache.slots().readAheadInVain(entry) == reader;
   }
 
   public int kswapdThreads() {
@@ -85,12 +213,12 @@ public final class MachineView {
 
   /** The time so far in which some thread was stalled on memory. */
   public long someNanos(long now) {
-    return state.psi.totalNanos(false, now);
+    return state.psi.totalNanos(false, since + now);
   }
 
   /** The time so far in which all threads with work were stalled on memory. */
   public long fullNanos(long now) {
-    return state.psi.totalNanos(true, now);
+    return state.psi.totalNanos(true, since + now);
   }
 
   /** The time that all CPUs have spun on a class of locks, since the measured phase began. */
@@ -106,12 +234,12 @@ public final class MachineView {
   /** The locks and TLB shootdowns of the measured phase so far. This visits every lock. */
   public LockReport locks(long now) {
     return LockReport.of(
-        state, shootdowns(), state.cpuTime.busyNanos(now) - busyBefore, now - since);
+        state, shootdowns(), state.cpuTime.busyNanos(since + now) - busyBefore, now);
   }
 
   /** The processes that have been killed so far, also in the setup phase. */
   public List<OomKiller.Victim> victims() {
-    return List.copyOf(state.victims);
+    return state.victims.stream().map(victim -> victim.since(since)).toList();
   }
 
   /** Slots in use, in all swap areas. */

@@ -46,6 +46,7 @@ import io.faultline.protocol.ReadaheadMessage;
 import io.faultline.protocol.SwapAreasMessage;
 import io.faultline.protocol.SwapCacheMessage;
 import io.faultline.protocol.SwapoffMessage;
+import io.faultline.protocol.Tracepoints;
 import io.faultline.protocol.VmaMessage;
 import io.faultline.protocol.WorkloadMessage;
 import io.faultline.protocol.ZswapMessage;
@@ -304,11 +305,7 @@ record MachineWiring(
   private List<ActorRef<BlockDeviceMessage>> devices(ActorContext<?> context) {
     List<ActorRef<BlockDeviceMessage>> devices = new ArrayList<>();
     for (SwapDevices.DevicePlace device : state.devices) {
-      devices.add(
-          actor(
-              context,
-              BlockDevice.create(device.queue(), runtime),
-              "device-" + device.spec().name()));
+      devices.add(actor(context, BlockDevice.create(device.queue(), runtime), device.actor()));
       userActors.spawnDrive(runtime, context, device, devices.get(devices.size() - 1));
     }
     return devices;
@@ -370,7 +367,8 @@ record MachineWiring(
       all.add(
           actor(
               context,
-              Process.create(0, written, Process.Exit.NEVER, List.of(), new BitSet()),
+              Process.create(
+                  0, written, Process.Exit.NEVER, List.of(), new BitSet(), new Tracepoints()),
               "objects"));
     }
     List<OomKiller.Candidate> mortal = new ArrayList<>();

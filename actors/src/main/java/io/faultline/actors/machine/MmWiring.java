@@ -55,6 +55,7 @@ final class MmWiring {
                 experiment.kernel(),
                 state.newLocks(),
                 workAccounts.apply(experiment.order().identity("mm", index, process.name())),
+                state.observations.of("mm-" + process.name()),
                 cpus);
         ActorRef<MmMessage> mm =
             clock.shortcut(context.spawn(Mm.create(tasks, outside), "mm-" + process.name()));

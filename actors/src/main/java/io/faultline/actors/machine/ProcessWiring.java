@@ -16,6 +16,7 @@ import io.faultline.config.VmaSpec;
 import io.faultline.protocol.CpusMessage;
 import io.faultline.protocol.ProcessMessage;
 import io.faultline.protocol.TaskMessage;
+import io.faultline.protocol.Tracepoints;
 import io.faultline.protocol.VirtualClock;
 import io.faultline.protocol.VmaMessage;
 import java.util.ArrayList;
@@ -68,9 +69,10 @@ record ProcessWiring(
           spec.exits()
               ? new Process.Exit(mappings, turns.isEmpty() ? cpus : null)
               : Process.Exit.NEVER;
+      String name = "process-" + spec.name();
+      Tracepoints trace = state.observations.of(name);
       processes.add(
-          context.spawn(
-              Process.create(p, before, exit, own, background(p)), "process-" + spec.name()));
+          context.spawn(Process.create(p, before, exit, own, background(p), trace), name));
       // A fork and a recorded program do not exist for the whole run.
       boolean fromStart = spec.forkOf().isEmpty() && spec.trace().isEmpty();
       mortal.add(
@@ -81,7 +83,8 @@ record ProcessWiring(
               mappings,
               mappings(sharedRanges(p)),
               own,
-              fromStart ? Optional.of(processes.get(p)) : Optional.empty()));
+              fromStart ? Optional.of(processes.get(p)) : Optional.empty(),
+              trace));
     }
     return processes;
   }

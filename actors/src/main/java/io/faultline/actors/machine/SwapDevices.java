@@ -43,7 +43,11 @@ import org.jspecify.annotations.Nullable;
 final class SwapDevices {
 
   /** A device and what it is made of. */
-  record DevicePlace(DeviceSpec spec, DeviceQueue<BlockDeviceMessage> queue) {}
+  record DevicePlace(DeviceSpec spec, DeviceQueue<BlockDeviceMessage> queue) {
+    String actor() {
+      return "device-" + spec.name();
+    }
+  }
 
   /** An area and where it lies. */
   record AreaPlace(SwapAreaSpec spec, int device, int firstPage) {}

@@ -80,8 +80,7 @@ final class WindowSplit implements Split {
 
   private @Nullable ReadPart slotsToRead(Object message) {
     if (message instanceof ReadWindow read) {
-      return new ReadPart(
-          read.fault(), WindowPages.entries(read, state.swapCache.slots()), read.stolen());
+      return new ReadPart(read.fault(), state.swapCache.slots().entriesOf(read), read.stolen());
     } else if (message instanceof ReadEntries read) {
       return new ReadPart(read.fault(), read.entries(), read.stolen());
     }

@@ -12,6 +12,7 @@ import io.faultline.protocol.Charged;
 import io.faultline.protocol.CpusMessage.StallBegins;
 import io.faultline.protocol.CpusMessage.StallEnds;
 import io.faultline.protocol.CpusMessage.Throttle;
+import io.faultline.protocol.FaultStep;
 import io.faultline.protocol.MemoryMessage;
 import io.faultline.protocol.MemoryMessage.Charge;
 import io.faultline.protocol.MemoryMessage.ChargeFile;
@@ -386,6 +387,9 @@ final class Charges {
     }
     if (cause != null) {
       outside.cpus().tell(new StallBegins(charge.task, cause));
+      if (state.trace().isOn()) {
+        state.trace().step(charge.task, new FaultStep.Reclaims(cause));
+      }
     }
     charge.stall = cause;
   }

@@ -4,6 +4,7 @@ import io.faultline.actors.observe.Vmstat;
 import io.faultline.actors.swap.FolioCounters;
 import io.faultline.actors.swap.FolioStat;
 import io.faultline.protocol.KernelThreads;
+import io.faultline.protocol.Tracepoints;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -17,6 +18,7 @@ public final class MemoryState {
   private final Watermarks watermarks;
   private final LruKind lru;
   private final Vmstat vmstat = new Vmstat();
+  private final Tracepoints trace = new Tracepoints();
   private final UnwritablePages unwritable = new UnwritablePages();
   private final FolioCounters folios = new FolioCounters();
   private final DirtyFiles dirtyFiles = new DirtyFiles();
@@ -58,9 +60,8 @@ public final class MemoryState {
     reclaims = jobs;
   }
 
-  /** The task whose direct reclaim has a number; -1 if no direct reclaim has it. */
-  public int reclaimingTask(int job) {
-    return reclaims == null ? -1 : reclaims.taskOf(job);
+  public Tracepoints trace() {
+    return trace;
   }
 
   /** The task or kswapd that does a reclaim; {@code MemoryMessage.NO_TASK} for any other thread. */

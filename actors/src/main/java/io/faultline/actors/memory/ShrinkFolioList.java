@@ -12,6 +12,7 @@ import io.faultline.actors.swap.FolioStat;
 import io.faultline.actors.work.Work;
 import io.faultline.config.Kernel;
 import io.faultline.config.KernelRule;
+import io.faultline.protocol.FaultStep;
 import io.faultline.protocol.Heads;
 import io.faultline.protocol.MemoryMessage;
 import io.faultline.protocol.MemoryMessage.Aged;
@@ -31,6 +32,8 @@ import io.faultline.protocol.VmaMessage.Age;
 import io.faultline.protocol.VmaMessage.AgeAndUnmap;
 import io.faultline.protocol.VmaMessage.Unmap;
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
 import java.util.Objects;
 
 /**
@@ -500,6 +503,15 @@ final class ShrinkFolioList {
 
   /** Pages were freed, are being written, or were busy. */
   void evicted(ReclaimJob job, int[] evicted, Fate[] fates) {
+    if (state.trace().isOn() && job.requester instanceof PendingCharge charge) {
+      List<Fate> all = List.of(fates);
+      int freed = Collections.frequency(all, Fate.FREED) + Collections.frequency(all, Fate.WRITTEN);
+      state
+          .trace()
+          .step(
+              charge.task,
+              new FaultStep.Reclaimed(freed, Collections.frequency(all, Fate.WRITEBACK)));
+    }
     for (int i = 0; i < evicted.length; i++) {
       int frame = evicted[i];
       if (fates[i] == Fate.FREED) {

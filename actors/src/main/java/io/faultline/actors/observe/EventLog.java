@@ -13,6 +13,7 @@ import io.faultline.actors.virtualtime.UserActor;
 import io.faultline.protocol.SwapAreasMessage;
 import io.faultline.protocol.SwapEntry;
 import io.faultline.protocol.VmaMessage;
+import io.faultline.protocol.observation.Observation;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.io.Writer;
@@ -24,6 +25,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -65,6 +67,7 @@ public final class EventLog implements DeliveryListener {
   private final JsonGenerator json;
   private final String origin;
   private long sequence;
+  private volatile long measuredFrom;
 
   /**
    * A log that is empty so far.
@@ -100,6 +103,7 @@ public final class EventLog implements DeliveryListener {
 
   /** Marks the start of the measured phase, from which results count their times. */
   public void measuring(long nanos) {
+    measuredFrom = nanos;
     line(nanos, "machine", "measuring", () -> {});
   }
 
@@ -124,38 +128,32 @@ public final class EventLog implements DeliveryListener {
     }
   }
 
-  /** What hears of one counter. */
-  public LedgerListener counter(String actor, LedgerRows rows) {
-    return new LedgerListener() {
-      @Override
-      public void hit(long nanos, int earner, int provider, int left) {
-        line(
-            nanos,
-            actor,
-            "hit",
-            () -> {
-              json.writeStringField("earner", rows.name(earner));
-              json.writeStringField("provider", rows.name(provider));
-              json.writeNumberField("left", left);
-            });
-      }
-
-      @Override
-      public void decision(
-          long nanos, int spender, int window, int[] taken, int left, boolean stolen) {
-        line(
-            nanos,
-            actor,
-            "decision",
-            () -> {
-              json.writeStringField("task", rows.name(spender));
-              json.writeNumberField("window", window);
-              writeTaken(rows, taken);
-              json.writeNumberField("left", left);
-              json.writeBooleanField("stolen", stolen);
-            });
-      }
-    };
+  /** Writes a hit or a decision of the ledger. */
+  public void observe(Observation entry, LedgerRows rows) {
+    long nanos = measuredFrom + entry.nanos();
+    if (entry instanceof LedgerEntry.Earned hit) {
+      line(
+          nanos,
+          hit.actor(),
+          "hit",
+          () -> {
+            json.writeStringField("earner", rows.name(rows.of(hit.thread())));
+            json.writeStringField("provider", rows.name(rows.of(hit.provider())));
+            json.writeNumberField("left", hit.left());
+          });
+    } else if (entry instanceof LedgerEntry.Spent spent) {
+      line(
+          nanos,
+          spent.actor(),
+          "decision",
+          () -> {
+            json.writeStringField("task", rows.name(rows.of(spent.thread())));
+            json.writeNumberField("window", spent.window());
+            writeTaken(spent.byEarner(rows));
+            json.writeNumberField("left", spent.left());
+            json.writeBooleanField("stolen", spent.stolen());
+          });
+    }
   }
 
   private synchronized void line(long nanos, String actor, String event, Fields fields) {
@@ -188,12 +186,10 @@ public final class EventLog implements DeliveryListener {
     }
   }
 
-  private void writeTaken(LedgerRows rows, int[] taken) throws IOException {
+  private void writeTaken(Map<String, Integer> taken) throws IOException {
     json.writeObjectFieldStart("taken");
-    for (int earner = 0; earner < taken.length; earner++) {
-      if (taken[earner] > 0) {
-        json.writeNumberField(rows.name(earner), taken[earner]);
-      }
+    for (Map.Entry<String, Integer> earner : taken.entrySet()) {
+      json.writeNumberField(earner.getKey(), earner.getValue());
     }
     json.writeEndObject();
   }

@@ -1,6 +1,11 @@
 package io.faultline.actors.observe;
 
-import java.util.Arrays;
+import io.faultline.protocol.Tracepoints;
+import io.faultline.protocol.Tracepoints.Topic;
+import io.faultline.protocol.observation.Observation;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -74,11 +79,8 @@ public final class HitLedger {
   private long uncounted;
 
   private LongSupplier now = () -> 0;
-  private @Nullable LedgerListener listener;
-  private @Nullable HitQueueListener tracer;
 
-  /** What a decision took of each earner; only a listener wants to know. */
-  private int[] taken = {};
+  private final Tracepoints trace = new Tracepoints();
 
   /**
    * A ledger of empty counters.
@@ -103,17 +105,16 @@ public final class HitLedger {
     now = virtualNanos;
   }
 
-  /** Has every hit and every decision logged from now on. */
-  public void logTo(LedgerListener heard) {
-    listener = heard;
-    taken = new int[rows.count()];
+  /** The tracepoints of the actor that owns the counters. */
+  public Tracepoints trace() {
+    return trace;
   }
 
-  /** Has every change to the counters told from now on, starting with what they hold. */
-  public void traceTo(HitQueueListener heard) {
-    tracer = heard;
+  /** Tells a new observer what the counters hold. */
+  public void describeTo(Consumer<Observation> observer) {
     for (int counter = 0; counter < counters.length; counter++) {
-      heard.changed(now.getAsLong(), counter, pending(counter));
+      observer.accept(
+          new LedgerEntry.Changed(trace.now(), trace.actor(), counter, pending(counter)));
     }
   }
 
@@ -140,8 +141,11 @@ public final class HitLedger {
       earned.add(earner, 1);
       provided.add(from, 1);
       inTime.add(earner * LANES + Lane.EARNED.ordinal(), inTime.bucket(at), 1);
-      if (tracer != null) {
-        tracer.earned(at, counter, task, provider, more > 0);
+      if (trace.isOn(Topic.LEDGER)) {
+        trace.emit(
+            Topic.LEDGER,
+            new LedgerEntry.Earned(
+                trace.time(at), trace.actor(), counter, task, provider, more > 0, left));
       }
       if (more > 0) {
         queue.add(HitQueue.kind(earner, from), 1);
@@ -153,9 +157,6 @@ public final class HitLedger {
       }
     }
     settle(counter, more);
-    if (flagged && listener != null) {
-      listener.hit(at, rows.of(task), rows.of(provider), left);
-    }
   }
 
   /**
@@ -170,8 +171,8 @@ public final class HitLedger {
   public boolean decided(int counter, int task, int window, int left) {
     HitQueue queue = counters[counter];
     int spender = rows.of(task);
-    int lost = queue.hits() - left;
-    int take = lost;
+    int take = queue.hits() - left;
+    SortedMap<Integer, Integer> taken = trace.isOn(Topic.LEDGER) ? new TreeMap<>() : null;
     int own = 0;
     int others = 0;
     if (window > 0 && (take > 0 || window >= lastWindow[counter])) {
@@ -193,8 +194,8 @@ public final class HitLedger {
       if (window > 0 && earner != rows.boot()) {
         openedBy(counter, earner);
       }
-      if (listener != null) {
-        taken[earner] += hits;
+      if (taken != null) {
+        taken.merge(earner, hits, Integer::sum);
       }
     }
     settle(counter, -take);
@@ -203,12 +204,12 @@ public final class HitLedger {
     if (window > 0) {
       lastWindow[counter] = window;
     }
-    if (listener != null) {
-      listener.decision(now.getAsLong(), spender, window, taken, left, stolen);
-      Arrays.fill(taken, 0);
-    }
-    if (tracer != null) {
-      tracer.decided(now.getAsLong(), counter, task, window, Math.max(0, lost), stolen);
+
+    if (taken != null) {
+      trace.emit(
+          Topic.LEDGER,
+          new LedgerEntry.Spent(
+              trace.now(), trace.actor(), counter, task, window, taken, left, stolen));
     }
     return stolen;
   }
@@ -276,8 +277,8 @@ public final class HitLedger {
       return;
     }
     HitQueue queue = counters[counter];
-    if (tracer != null) {
-      tracer.changed(now.getAsLong(), counter, more);
+    if (trace.isOn(Topic.LEDGER)) {
+      trace.emit(Topic.LEDGER, new LedgerEntry.Changed(trace.now(), trace.actor(), counter, more));
     }
     if (more > 0) {
       int boot = rows.boot();

@@ -4,6 +4,7 @@ import io.faultline.actors.observe.Collapse;
 import io.faultline.actors.observe.HitLedger;
 import io.faultline.actors.readahead.AloneReplay.Outcome;
 import io.faultline.config.ConfigError;
+import io.faultline.protocol.FaultStep.Hop;
 import io.faultline.protocol.PolicyFailure;
 import io.faultline.protocol.SwapEntry;
 import java.util.Arrays;
@@ -131,7 +132,11 @@ public final class CollapseWatch {
                 && !isAdjacent(position, previous);
         Outcome alone = one.replay.missed(position, page, previous, window, stride, behind);
         // Until a second task comes, this one really is alone.
-        one.episodes.fault(ledger.now() - beganAt, false, isShared && alone == Outcome.HIT, hidden);
+        boolean lost = isShared && alone == Outcome.HIT;
+        one.episodes.fault(ledger.now() - beganAt, false, lost, hidden);
+        if (lost || hidden) {
+          ledger.trace().step(task, Hop.LOST, 0, hidden);
+        }
       }
       anyMiss = true;
       moved(one, previousAfter);

@@ -4,6 +4,8 @@ import io.faultline.actors.observe.HitLedger;
 import io.faultline.actors.observe.WindowHistogram;
 import io.faultline.protocol.ReadaheadMessage;
 import io.faultline.protocol.SwapFault;
+import io.faultline.protocol.observation.ReadaheadEvent;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** What the tasks of one scope share: a heuristic, what it remembers, and what it decided. */
@@ -47,6 +49,14 @@ public final class ReadaheadScope {
   /** What the heuristic remembers. */
   public ReadaheadState state() {
     return state;
+  }
+
+  /** The state as observers get it; empty if a user's actor keeps it. */
+  public Optional<ReadaheadEvent.State> observed() {
+    return heuristic instanceof RelayedWindows
+        ? Optional.empty()
+        : Optional.of(
+            new ReadaheadEvent.State(state.hits(), state.previousPosition(), state.lastWindow()));
   }
 
   /** Counts the decisions. */

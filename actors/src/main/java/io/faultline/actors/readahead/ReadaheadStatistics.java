@@ -29,6 +29,7 @@ public final class ReadaheadStatistics extends MachineActor<ReadaheadMessage> {
   private static final int LARGEST_ORDER = 30;
 
   private final ReadaheadScope scope;
+  private final ReadaheadTracepoints trace;
   private final ReadaheadHeuristic heuristic;
   private final int pageCluster;
   private final boolean byAddresses;
@@ -38,6 +39,7 @@ public final class ReadaheadStatistics extends MachineActor<ReadaheadMessage> {
   private ReadaheadStatistics(
       ReadaheadScope scope, int pageCluster, boolean byAddresses, @Nullable HitCounterLine line) {
     this.scope = scope;
+    this.trace = new ReadaheadTracepoints(scope.ledger().trace(), fault -> scope.observed());
     this.line = line;
     this.heuristic = scope.heuristic();
     this.state = scope.state();
@@ -64,6 +66,7 @@ public final class ReadaheadStatistics extends MachineActor<ReadaheadMessage> {
     state = scope.state(); // A restart replaces it.
     if (message instanceof Hit hit) {
       SwapFault fault = hit.fault();
+      trace.begin(fault);
       scope.handles(fault);
       heuristic.hit(state, position(fault), hit.flagged());
       if (line != null && hit.flagged()) {
@@ -71,7 +74,9 @@ public final class ReadaheadStatistics extends MachineActor<ReadaheadMessage> {
       }
       scope.ledger().found(0, fault.task(), hit.provider(), hit.flagged(), state.hits());
       watchHit(fault, fault.page(), fault.entry(), hit.flagged(), scope.ledger().now());
+      trace.hit(fault, hit.flagged());
     } else if (message instanceof ChooseWindow miss) {
+      trace.begin(miss.fault());
       if (miss.largest()) {
         chooseLargest(miss);
       } else {
@@ -80,7 +85,9 @@ public final class ReadaheadStatistics extends MachineActor<ReadaheadMessage> {
     } else if (message instanceof Hits hits) {
       count(hits);
     } else if (message instanceof ReadaheadMessage.Retried retried) {
+      trace.begin(retried.fault());
       state.set(state.hits(), position(retried.fault()), state.lastWindow());
+      trace.retried(retried.fault());
       CollapseWatch watch = scope.watch();
       if (watch != null) {
         watch.retried(state.previousPosition());
@@ -162,6 +169,7 @@ public final class ReadaheadStatistics extends MachineActor<ReadaheadMessage> {
       long where = byAddresses ? position(fault) : fault.entry();
       watch.missed(fault.task(), where, window, stride, behind, state.previousPosition());
     }
+    trace.chose(fault, window, stolen);
     if (byAddresses) {
       answer(
           fault, fault.replyTo(), new PlaceWindow(fault, window, previous, stride, behind, stolen));
@@ -220,6 +228,7 @@ public final class ReadaheadStatistics extends MachineActor<ReadaheadMessage> {
       scope.windows().count(fault.task(), fault.entry(), window, 0);
       scope.ledger().decided(0, fault.task(), window, state.hits());
     }
+    trace.chose(fault, window, false);
     if (byAddresses) {
       fault.replyTo().tell(new PlaceWindow(fault, window, state.previousPosition(), 0, 0, false));
     } else {

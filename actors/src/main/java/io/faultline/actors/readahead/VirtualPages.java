@@ -16,4 +16,9 @@ public final class VirtualPages {
   public static long of(int vma, int page) {
     return ((vma + 1L) << SPACING_SHIFT) + page;
   }
+
+  /** The index of the VMA that has a virtual page number; negative if none can have it. */
+  public static int vma(long virtualPage) {
+    return (int) (virtualPage >> SPACING_SHIFT) - 1;
+  }
 }

@@ -81,7 +81,7 @@ final class PageIo {
     if (postProcessed == null) {
       backing.device().tell(new Read(request, pages, self));
     } else {
-      postProcessed.read(new Read(request, pages, self));
+      postProcessed.read(new Read(request, pages, self), slots.reader(entries[0]));
     }
   }
 

@@ -5,6 +5,7 @@ import io.faultline.actors.swap.PageWaiters.Waiter;
 import io.faultline.actors.swap.SwapCache.Surroundings;
 import io.faultline.protocol.CpusMessage;
 import io.faultline.protocol.CpusMessage.Wake;
+import io.faultline.protocol.FaultStep.Hop;
 import io.faultline.protocol.SwapEntry;
 import io.faultline.protocol.SwapFault;
 import io.faultline.protocol.VirtualClock;
@@ -129,11 +130,16 @@ final class PageLock {
       if (waiter.runs()) {
         clock.tellAfter(0, ready.fault().replyTo(), ready);
       } else {
-        cpus.tell(new Wake(ready));
+        wake(ready);
       }
     }
     if (restoring) {
       slots.clearRestoring(entry);
     }
+  }
+
+  void wake(PageReady ready) {
+    slots.trace().step(ready.fault().task(), Hop.WAKE);
+    cpus.tell(new Wake(ready));
   }
 }

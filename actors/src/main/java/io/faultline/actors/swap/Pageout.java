@@ -20,10 +20,12 @@ import io.faultline.protocol.SwapCacheMessage.Drop;
 import io.faultline.protocol.SwapCacheMessage.Evict;
 import io.faultline.protocol.SwapCacheMessage.Stored;
 import io.faultline.protocol.SwapCacheMessage.WhoMaps;
+import io.faultline.protocol.Tracepoints;
 import io.faultline.protocol.VirtualClock;
 import io.faultline.protocol.ZswapMessage;
 import io.faultline.protocol.ZswapMessage.Invalidate;
 import io.faultline.protocol.ZswapMessage.Store;
+import io.faultline.protocol.observation.SwapCacheEvent;
 import java.util.Arrays;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +36,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Pageout {
 
+  private final Tracepoints trace;
   private final SlotTable slots;
   private final PlugTable plugs;
   private final SwapCharges charges;
@@ -67,6 +70,7 @@ final class Pageout {
       Surroundings outside,
       ActorRef<SwapCacheMessage> self) {
     this.slots = state.slots();
+    this.trace = slots.trace();
     this.plugs = state.plugs();
     this.charges = state.charges();
     this.locks = state.locks();
@@ -87,6 +91,10 @@ final class Pageout {
 
   /** Writes unmapped folios to swap; frees those that swap has already. */
   void evict(Evict evict) {
+    if (trace.isOn()) {
+      trace.emit(
+          new SwapCacheEvent.SwapOut(trace.now(), trace.actor(), trace.pages(evict.entries())));
+    }
     locks.runsOn(evict.cpu(), clock.now());
     int[] heads = Heads.distinct(evict.heads());
     Fate[] fates = new Fate[heads.length];

@@ -7,6 +7,7 @@ import io.faultline.protocol.CpusMessage;
 import io.faultline.protocol.CpusMessage.Decompressed;
 import io.faultline.protocol.CpusMessage.Reason;
 import io.faultline.protocol.CpusMessage.Sleep;
+import io.faultline.protocol.FaultStep.Hop;
 import io.faultline.protocol.SwapEntry;
 import io.faultline.protocol.SwapFault;
 import io.faultline.protocol.VirtualClock;
@@ -35,7 +36,9 @@ final class ReadStalls {
 
   /** The task of a fault sleeps until its page is unlocked. */
   void sleep(SwapFault fault) {
-    cpus.tell(new Sleep(fault.task(), stalls(fault.entry()) ? Reason.SWAP_REFAULT : Reason.IO));
+    boolean stalls = stalls(fault.entry());
+    slots.trace().step(fault.task(), Hop.SLEEP, 0, stalls);
+    cpus.tell(new Sleep(fault.task(), stalls ? Reason.SWAP_REFAULT : Reason.IO));
   }
 
   private boolean stalls(long entry) {
@@ -64,7 +67,9 @@ final class ReadStalls {
   /** A task has decompressed some pages, of which so many had the workingset mark. */
   void decompressed(int task, int pages, int restored) {
     if (restored > 0) {
-      cpus.tell(new Decompressed(task, (clock.now() - busySince[task]) * restored / pages));
+      long nanos = (clock.now() - busySince[task]) * restored / pages;
+      slots.trace().step(task, Hop.DECOMPRESSED, nanos, false);
+      cpus.tell(new Decompressed(task, nanos));
     }
   }
 }

@@ -10,16 +10,19 @@ import io.faultline.protocol.SwapAreasMessage.Free;
 import io.faultline.protocol.SwapEntry;
 import io.faultline.protocol.SwapFault;
 import io.faultline.protocol.SwapFault.Cause;
+import io.faultline.protocol.Tracepoints;
 import io.faultline.protocol.VirtualClock;
 import io.faultline.protocol.VmaMessage.Reused;
 import io.faultline.protocol.ZswapMessage;
 import io.faultline.protocol.ZswapMessage.Invalidate;
+import io.faultline.protocol.observation.SwapCacheEvent;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** References to slots, by ptes and by cached pages: the last one to go frees the slot. */
 final class SlotReferences {
 
+  private final Tracepoints trace;
   private final SlotTable slots;
   private final SwapCharges charges;
   private final SwapLocks locks;
@@ -39,6 +42,7 @@ final class SlotReferences {
 
   SlotReferences(SwapCacheState state, Surroundings outside) {
     this.slots = state.slots();
+    this.trace = slots.trace();
     this.charges = state.charges();
     this.locks = state.locks();
     this.clock = outside.clock();
@@ -68,15 +72,21 @@ final class SlotReferences {
     boolean mappedBefore = slots.mapped(entry); // by another process of its fork family
     slots.map(entry, fault.vma(), fault.page());
     locks.mapped(fault.cpu(), entry, 1);
-    if (triesToFree(fault)
-        && !mappedBefore
-        && (fault.unuse() || slots.folioPages(entry) == 1)
-        && slots.count(entry) == 0
-        && !slots.writeback(entry)) {
-      delete(entry, fault.cpu());
-      return false;
+    boolean frees =
+        triesToFree(fault)
+            && !mappedBefore
+            && (fault.unuse() || slots.folioPages(entry) == 1)
+            && slots.count(entry) == 0
+            && !slots.writeback(entry);
+    if (trace.isOn()) {
+      trace.emit(
+          new SwapCacheEvent.Delivered(
+              trace.now(), trace.actor(), trace.task(fault.task()), trace.page(entry), !frees));
     }
-    return true;
+    if (frees) {
+      delete(entry, fault.cpu());
+    }
+    return !frees;
   }
 
   /** {@code should_try_to_free_swap}. */
@@ -192,6 +202,9 @@ final class SlotReferences {
   }
 
   private void giveBack(long entry, int cpu) {
+    if (trace.isOn()) {
+      trace.emit(new SwapCacheEvent.SlotFreed(trace.now(), trace.actor(), trace.page(entry)));
+    }
     swapAreas.tell(new Free(cpu, entry));
     charges.free(entry, slots.group(entry));
     if (zswap != null) {

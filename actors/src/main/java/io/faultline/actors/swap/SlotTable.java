@@ -1,8 +1,13 @@
 package io.faultline.actors.swap;
 
 import io.faultline.actors.observe.ReadaheadUse;
+import io.faultline.actors.readahead.ClusterWindow;
+import io.faultline.actors.readahead.StridedWindow;
+import io.faultline.protocol.SwapCacheMessage;
 import io.faultline.protocol.SwapEntry;
+import io.faultline.protocol.Tracepoints;
 import java.util.function.IntPredicate;
+import java.util.stream.LongStream;
 
 /**
  * What the swap cache knows of every slot: the {@code swap_map} byte of {@code mm/swapfile.c}
@@ -68,6 +73,7 @@ public final class SlotTable {
   private final int[] bounds;
   private final SlotRows rows;
   private final ReadaheadUse use;
+  private final Tracepoints trace = new Tracepoints();
   private final CachedFrames frames = new CachedFrames();
   private int cachedPages;
 
@@ -531,5 +537,30 @@ public final class SlotTable {
     take(entry, NOBODY, 0);
     assign(entry, frame);
     unlock(entry, content);
+  }
+
+  /** The tracepoints of the swap cache. */
+  public Tracepoints trace() {
+    return trace;
+  }
+
+  /** The slots of a window, in the order in which they are read. */
+  public long[] entriesOf(SwapCacheMessage.ReadWindow read) {
+    long entry = read.fault().entry();
+    int slot = SwapEntry.slot(entry);
+    int size = areaPages(entry);
+    long stride = read.stride();
+    long step = Math.max(1, Math.abs(stride));
+    long first =
+        stride == 0
+            ? ClusterWindow.start(slot, read.window())
+            : StridedWindow.first(slot, read.window(), stride, read.behind(), 1);
+    long last =
+        stride == 0
+            ? ClusterWindow.end(slot, read.window(), size)
+            : StridedWindow.last(slot, read.window(), stride, read.behind(), size - 1L);
+    return LongStream.rangeClosed(0, (last - first) / step)
+        .map(i -> entry - slot + first + i * step)
+        .toArray();
   }
 }

@@ -13,6 +13,8 @@ import io.faultline.protocol.BlockDeviceMessage;
 import io.faultline.protocol.Charged;
 import io.faultline.protocol.CpusMessage;
 import io.faultline.protocol.Dispatched;
+import io.faultline.protocol.FaultStep;
+import io.faultline.protocol.FaultStep.Hop;
 import io.faultline.protocol.MachineActor;
 import io.faultline.protocol.MemoryMessage;
 import io.faultline.protocol.MemoryMessage.AddSwapCache;
@@ -60,6 +62,7 @@ import io.faultline.protocol.SwapCacheMessage.ZramWorked;
 import io.faultline.protocol.SwapFault;
 import io.faultline.protocol.SwapFault.Cause;
 import io.faultline.protocol.SwapoffMessage.NextSlot;
+import io.faultline.protocol.Tracepoints;
 import io.faultline.protocol.UnuseRules;
 import io.faultline.protocol.UnuseRules.Hits;
 import io.faultline.protocol.UnuseRules.Reads;
@@ -160,6 +163,8 @@ public final class SwapCache extends MachineActor<SwapCacheMessage> {
       Kernel kernel,
       @Nullable ActorRef<ZswapMessage> zswap) {}
 
+  private final Tracepoints trace;
+  private final LookupTracepoints received;
   private final SlotTable slots;
   private final PlugTable plugs;
   private final SwapCharges charges;
@@ -187,6 +192,8 @@ public final class SwapCache extends MachineActor<SwapCacheMessage> {
 
   private SwapCache(SwapCacheState state, Surroundings outside, ActorRef<SwapCacheMessage> self) {
     this.slots = state.slots();
+    this.trace = slots.trace();
+    this.received = new LookupTracepoints(slots, trace);
     this.plugs = state.plugs();
     this.charges = state.charges();
     this.locks = state.locks();
@@ -197,7 +204,7 @@ public final class SwapCache extends MachineActor<SwapCacheMessage> {
     this.self = self;
     references = new SlotReferences(state, outside);
     lock = new PageLock(slots, references, outside);
-    zram = new ZramPostProcessing(charges, outside, self);
+    zram = new ZramPostProcessing(charges, trace, outside, self);
     io = new PageIo(state, zram, outside, self);
     races = new SwapinRaces(state, outside, self);
     swapin = new Swapin(state, races, references, lock, io, outside, self);
@@ -228,8 +235,10 @@ public final class SwapCache extends MachineActor<SwapCacheMessage> {
   @Override
   protected void onMessage(SwapCacheMessage message) {
     if (message instanceof Lookup lookup) {
+      received.lookup(lookup.fault());
       lookup(lookup.fault());
     } else if (message instanceof ReadWindow read) {
+      received.window(read);
       swapin.readWindow(read);
     } else if (message instanceof Charged charged) {
       charged(charged);
@@ -242,8 +251,10 @@ public final class SwapCache extends MachineActor<SwapCacheMessage> {
     } else if (message instanceof LookupRun run) {
       lookup(run);
     } else if (message instanceof ReadEntries read) {
+      received.window(read.fault(), read.entries(), read.stolen());
       swapin.readEntries(read);
     } else if (message instanceof Unuse unuse) {
+      received.lookup(unuse.fault());
       unuse(unuse.fault(), unuse.rules());
     } else if (message instanceof Evict evict) {
       pageout.evict(evict);
@@ -291,6 +302,9 @@ public final class SwapCache extends MachineActor<SwapCacheMessage> {
     } else if (message instanceof SwapFull full) {
       references.swapFull(full.full());
     } else if (message instanceof LookupFolio lookup) {
+      trace.step(
+          lookup.fault().task(), Hop.FOLIO_WANTED, Integer.highestOneBit(lookup.sizes()), false);
+      received.lookup(lookup.fault());
       lookup(lookup);
     } else if (message instanceof MapFolio asked) {
       folios.map(asked);
@@ -325,6 +339,7 @@ public final class SwapCache extends MachineActor<SwapCacheMessage> {
     } else if (message instanceof SwapCacheMessage.DropWritten written) {
       writeback.drop(written.frame(), written.evictionAge());
     } else if (message instanceof SwapCacheMessage.ReadPart part) {
+      received.window(part.fault(), part.entries(), part.stolen());
       swapin.readPart(part);
     } else {
       throw unhandled(message);
@@ -467,6 +482,7 @@ public final class SwapCache extends MachineActor<SwapCacheMessage> {
     } else if (atOnce != null && atOnce.readsAlone()) {
       swapin.readAlone(fault);
     } else if (bypassed != null && (fault.cause() == Cause.LOAD || fault.cause() == Cause.STORE)) {
+      trace.step(fault.task(), Hop.IS_PRESENT);
       bypassed.tell(new ZswapMessage.IsPresent(fault, self));
     } else {
       readAhead(fault);
@@ -478,6 +494,7 @@ public final class SwapCache extends MachineActor<SwapCacheMessage> {
    * do_swap_page} calls it, so tmpfs and swapoff read ahead as before.
    */
   private void inZswap(InZswap answer) {
+    trace.step(answer.fault().task(), Hop.IN_ZSWAP, 0, answer.present());
     if (answer.present()) {
       swapin.readAlone(answer.fault());
     } else {
@@ -540,6 +557,10 @@ public final class SwapCache extends MachineActor<SwapCacheMessage> {
       return;
     }
     races.chargeEnds();
+    if (trace.isOn() && plug.fault() != null) {
+      trace.step(
+          plug.fault().task(), new FaultStep.Allocated(frames.length, charged.restored().length));
+    }
     if (frames.length == 0 && plug.folio() != null) {
       swapin.giveUp(plug, request);
       lookup(plug.folio().below(plug.entries().length));

@@ -53,12 +53,6 @@ public record SwapCacheState(
     return plugs.get(request).entries();
   }
 
-  /** The task whose miss a read request is for; -1 if it is for none. */
-  public int readerOf(int request) {
-    PlugInFlight plug = plugs.get(request);
-    return plug.fault() == null ? slots.reader(plug.entries()[0]) : plug.fault().task();
-  }
-
   /** The fault that a request reads for; null if there is none, or its task sleeps. */
   public @Nullable SwapFault runningFaultOf(int request) {
     PlugInFlight plug = plugs.get(request);

@@ -11,8 +11,8 @@ import io.faultline.actors.swap.SwapCache.Surroundings;
 import io.faultline.actors.work.Work;
 import io.faultline.actors.work.WorkAccount;
 import io.faultline.config.ReadaheadSpec.Marking;
-import io.faultline.protocol.CpusMessage;
-import io.faultline.protocol.CpusMessage.Wake;
+import io.faultline.protocol.FaultStep;
+import io.faultline.protocol.FaultStep.Hop;
 import io.faultline.protocol.MemoryMessage;
 import io.faultline.protocol.MemoryMessage.Charge;
 import io.faultline.protocol.MemoryMessage.ChargeFolio;
@@ -24,11 +24,13 @@ import io.faultline.protocol.SwapCacheMessage.ReadWindow;
 import io.faultline.protocol.SwapCacheMessage.Unplugged;
 import io.faultline.protocol.SwapEntry;
 import io.faultline.protocol.SwapFault;
+import io.faultline.protocol.Tracepoints;
 import io.faultline.protocol.VirtualClock;
 import io.faultline.protocol.VmaMessage.NoMemory;
 import io.faultline.protocol.VmaMessage.PageReady;
 import io.faultline.protocol.ZswapMessage;
 import io.faultline.protocol.ZswapMessage.Load;
+import io.faultline.protocol.observation.SwapCacheEvent;
 import java.util.Arrays;
 import java.util.Objects;
 import java.util.function.IntPredicate;
@@ -41,6 +43,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Swapin {
 
+  private final Tracepoints trace;
   private final SlotTable slots;
   private final SwapCharges charges;
   private final SwapLocks locks;
@@ -57,7 +60,6 @@ final class Swapin {
   private final Marking marking;
   private final WorkAccount work;
   private final ActorRef<MemoryMessage> memory;
-  private final ActorRef<CpusMessage> cpus;
   private final VirtualClock clock;
   private final @Nullable ActorRef<ZswapMessage> zswap;
   private final ActorRef<SwapCacheMessage> self;
@@ -74,6 +76,7 @@ final class Swapin {
       Surroundings outside,
       ActorRef<SwapCacheMessage> self) {
     this.slots = state.slots();
+    this.trace = slots.trace();
     this.charges = state.charges();
     this.locks = state.locks();
     this.plugs = state.plugs();
@@ -88,7 +91,6 @@ final class Swapin {
     this.marking = outside.readahead().marking();
     this.work = outside.work();
     this.memory = outside.memory();
-    this.cpus = outside.cpus();
     this.clock = outside.clock();
     this.zswap = outside.zswap();
     this.self = self;
@@ -205,6 +207,9 @@ final class Swapin {
     ChargeFolio charge =
         new ChargeFolio(open(PlugInFlight.ofFolio(entries, lookup), fault), lookup.reclaims());
     long lost = locks.settle();
+    if (trace.isOn()) {
+      traceCharge(fault, entries, lost, Hop.CHARGE_FOLIO, lookup.reclaims());
+    }
     if (lost > 0) {
       clock.tellAfter(lost, memory, charge);
     } else {
@@ -254,7 +259,19 @@ final class Swapin {
     }
     PlugInFlight plug = new PlugInFlight(Arrays.copyOf(window, count), fault, asleep, alone);
     claim(plug, fault);
-    clock.tellAfter(cpuNanos + locks.settle(), memory, open(plug, fault));
+    long delay = cpuNanos + locks.settle();
+    Charge charge = open(plug, fault);
+    if (trace.isOn()) {
+      traceCharge(fault, plug.entries(), delay, Hop.CHARGE, charge.pastCache());
+    }
+    clock.tellAfter(delay, memory, charge);
+  }
+
+  private void traceCharge(SwapFault fault, long[] entries, long delay, Hop hop, boolean flag) {
+    trace.emit(
+        new SwapCacheEvent.SwapIn(
+            trace.now(), trace.actor(), trace.task(fault.task()), trace.pages(entries)));
+    trace.stepAfter(delay, fault.task(), new FaultStep.Plain(hop, entries.length, flag));
   }
 
   /** Takes the locks for the slots of a plug. */
@@ -373,6 +390,7 @@ final class Swapin {
 
   /** A task that has its page by now does not sleep, and so keeps its processor. */
   void unplugged(SwapFault fault) {
+    trace.step(fault.task(), Hop.UNPLUGGED);
     waitForTarget(fault, 0, false);
   }
 
@@ -458,7 +476,7 @@ final class Swapin {
     if (fault.isOvertaken()) {
       PageReady nothing = new PageReady(fault, 0, true, slots.cached(entry), 0, 1);
       if (asleep) {
-        cpus.tell(new Wake(nothing));
+        lock.wake(nothing);
       } else {
         clock.tellAfter(cpuNanos, fault.replyTo(), nothing);
       }
@@ -475,7 +493,7 @@ final class Swapin {
         lock.stalls.sleep(fault);
       }
     } else if (asleep) {
-      cpus.tell(new Wake(lock.ready(fault, true)));
+      lock.wake(lock.ready(fault, true));
     } else {
       clock.tellAfter(cpuNanos, fault.replyTo(), lock.ready(fault, true));
     }

@@ -3,6 +3,7 @@ package io.faultline.actors.swap;
 import akka.actor.typed.ActorRef;
 import io.faultline.protocol.CpusMessage.Reason;
 import io.faultline.protocol.CpusMessage.Sleep;
+import io.faultline.protocol.FaultStep.Hop;
 import io.faultline.protocol.MemoryMessage.WhoIsAtLimit;
 import io.faultline.protocol.SwapCacheMessage;
 import io.faultline.protocol.SwapCacheMessage.AtLimit;
@@ -74,6 +75,7 @@ final class SwapinRaces {
     for (int i = 0; i < stalled.requests().length; i++) {
       for (long entry : read.entries()) {
         if (position(stalled, i, entry) == stalled.pagesCharged()[i]) {
+          slots.trace().step(read.fault().task(), Hop.RACE_SLEEP);
           outside.cpus().tell(new Sleep(read.fault().task(), Reason.IDLE));
           // The timer wheel rounds up, so a timeout of one jiffy ends at the second tick.
           outside

@@ -3,7 +3,9 @@ package io.faultline.actors.swap;
 import akka.actor.typed.ActorRef;
 import io.faultline.config.KernelRule;
 import io.faultline.protocol.BlockDeviceMessage.Read;
+import io.faultline.protocol.FaultStep;
 import io.faultline.protocol.SwapCacheMessage;
+import io.faultline.protocol.Tracepoints;
 import io.faultline.protocol.VirtualClock;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -25,14 +27,19 @@ final class ZramIo {
   /** A read that goes to the zram device when the drive has delivered so many blocks. */
   private static final class Held {
     final Read read;
+    final int task;
+    final int[] addresses;
     int blocks;
 
-    Held(Read read, int blocks) {
+    Held(Read read, int task, int[] addresses) {
+      this.task = task;
+      this.addresses = addresses;
       this.read = read;
-      this.blocks = blocks;
+      this.blocks = addresses.length;
     }
   }
 
+  private final Tracepoints trace;
   private final ZramDevice zram;
   private final ZramPool pool;
   private final VirtualClock clock;
@@ -43,8 +50,9 @@ final class ZramIo {
   /** {@code ac_time} by page. */
   private long[] accessedAt = new long[1024];
 
-  ZramIo(ZramDevice zram, VirtualClock clock, ActorRef<SwapCacheMessage> self) {
+  ZramIo(ZramDevice zram, Tracepoints trace, VirtualClock clock, ActorRef<SwapCacheMessage> self) {
     this.zram = zram;
+    this.trace = trace;
     this.pool = zram.pool();
     this.clock = clock;
     this.self = self;
@@ -74,7 +82,7 @@ final class ZramIo {
   }
 
   /** Submits a read. On a synchronous device, all its pages wait for those on the drive. */
-  void read(Read read) {
+  void read(Read read, int task) {
     accessed(read.pages());
     int[] onDrive = pagesOf(read, true);
     if (onDrive.length == 0) {
@@ -84,16 +92,17 @@ final class ZramIo {
     int[] addresses =
         IntStream.of(onDrive).map(page -> zram.firstBlock() + pool.block(page)).toArray();
     if (KernelRule.ZRAM_WITH_BACKING_DEV_IS_SYNCHRONOUS.in(zram.kernel())) {
-      hold(read, addresses);
+      hold(read, task, addresses);
     } else {
       for (int i = 0; i < onDrive.length; i++) {
-        hold(new Read(read.requestId(), new int[] {onDrive[i]}, self), addresses[i]);
+        hold(new Read(read.requestId(), new int[] {onDrive[i]}, self), task, addresses[i]);
       }
       if (onDrive.length < read.pages().length) {
         zram.device().tell(new Read(read.requestId(), pagesOf(read, false), self));
       }
     }
     pool.blocks().read(addresses.length);
+    traceDrive(task, addresses, false);
     zram.drive().tell(new Read(zram.thread(), addresses, self));
   }
 
@@ -103,8 +112,8 @@ final class ZramIo {
         .toArray();
   }
 
-  private void hold(Read read, int... addresses) {
-    Held held = new Held(read, addresses.length);
+  private void hold(Read read, int task, int... addresses) {
+    Held held = new Held(read, task, addresses);
     IntStream.of(addresses).forEach(address -> byAddress.put(address, held));
     IntStream.of(read.pages()).forEach(waiting::set);
   }
@@ -119,9 +128,19 @@ final class ZramIo {
     for (int address : addresses) {
       Held held = Objects.requireNonNull(byAddress.remove(address));
       if (--held.blocks == 0) {
+        traceDrive(held.task, held.addresses, true);
         IntStream.of(held.read.pages()).forEach(waiting::clear);
         zram.device().tell(held.read);
       }
+    }
+  }
+
+  private void traceDrive(int task, int[] addresses, boolean completed) {
+    if (trace.isOn()) {
+      trace.step(
+          task,
+          new FaultStep.Backing(
+              zram.drive().path().name(), IntStream.of(addresses).boxed().toList(), completed));
     }
   }
 }

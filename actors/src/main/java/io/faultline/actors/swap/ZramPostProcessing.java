@@ -8,6 +8,7 @@ import io.faultline.protocol.SwapCacheMessage.BeginZramRequests;
 import io.faultline.protocol.SwapCacheMessage.ReadCompleted;
 import io.faultline.protocol.SwapCacheMessage.WriteCompleted;
 import io.faultline.protocol.SwapCacheMessage.ZramRequestDue;
+import io.faultline.protocol.Tracepoints;
 import io.faultline.protocol.WorkloadMessage.ZramRequestsFinished;
 import java.util.Map;
 import java.util.Objects;
@@ -25,7 +26,11 @@ final class ZramPostProcessing {
   private final @Nullable ZramIo[] ioOfArea;
   private @Nullable ActorRef<? super ZramRequestsFinished> waiting;
 
-  ZramPostProcessing(SwapCharges charges, Surroundings outside, ActorRef<SwapCacheMessage> self) {
+  ZramPostProcessing(
+      SwapCharges charges,
+      Tracepoints trace,
+      Surroundings outside,
+      ActorRef<SwapCacheMessage> self) {
     this.charges = charges;
     this.ioOfArea = new ZramIo[outside.areas().size()];
     int area = 0;
@@ -33,7 +38,7 @@ final class ZramPostProcessing {
       ZramDevice zram = backing.postProcessed();
       if (zram != null) {
         if (!byThread.containsKey(zram.thread())) {
-          ZramIo io = new ZramIo(zram, outside.clock(), self);
+          ZramIo io = new ZramIo(zram, trace, outside.clock(), self);
           byThread.put(
               zram.thread(), new Parts(zram.pool(), io, new ZramRequests(zram, io, outside, self)));
         }

@@ -36,6 +36,7 @@ abstract sealed class Carriers permits SingleCarrier, ParallelCarriers {
   private long now;
 
   private @Nullable LongConsumer quiescence;
+  private @Nullable LongConsumer advance;
   private @Nullable MachineFailure failure;
   private volatile boolean closing;
 
@@ -49,6 +50,10 @@ abstract sealed class Carriers permits SingleCarrier, ParallelCarriers {
 
   final void onQuiescent(LongConsumer listener) {
     quiescence = listener;
+  }
+
+  final void onAdvance(LongConsumer listener) {
+    advance = listener;
   }
 
   /** Starts the order of turns afresh. Only at rest. */
@@ -126,6 +131,7 @@ abstract sealed class Carriers permits SingleCarrier, ParallelCarriers {
     now = 0;
     deliveries = 0;
     quiescence = null;
+    advance = null;
     closing = false;
   }
 
@@ -153,6 +159,9 @@ abstract sealed class Carriers permits SingleCarrier, ParallelCarriers {
   /** Moves the clock to the earliest timer and fires all that are due then. */
   final void moveTo(long instant) {
     now = instant;
+    if (advance != null) {
+      advance.accept(instant);
+    }
     do {
       Timer due = timers.poll();
       due.fire();

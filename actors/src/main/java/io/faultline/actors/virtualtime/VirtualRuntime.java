@@ -251,6 +251,11 @@ public final class VirtualRuntime implements VirtualClock, AutoCloseable {
     carriers.onQuiescent(listener);
   }
 
+  /** Sets who hears of each new instant, before its timers fire. */
+  public void onAdvance(LongConsumer listener) {
+    carriers.onAdvance(listener);
+  }
+
   /**
    * Creates actors while the clock stands.
    *

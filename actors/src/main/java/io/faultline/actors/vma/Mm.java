@@ -12,12 +12,14 @@ import io.faultline.config.KernelRule;
 import io.faultline.config.LockClass;
 import io.faultline.protocol.CpusMessage;
 import io.faultline.protocol.Dispatched;
+import io.faultline.protocol.FaultStep.Hop;
 import io.faultline.protocol.MachineActor;
 import io.faultline.protocol.MmMessage;
 import io.faultline.protocol.MmMessage.EndFault;
 import io.faultline.protocol.MmMessage.Lock;
 import io.faultline.protocol.MmMessage.Purpose;
 import io.faultline.protocol.TaskMessage.Touched;
+import io.faultline.protocol.Tracepoints;
 import io.faultline.protocol.VirtualClock;
 import io.faultline.protocol.VmaMessage;
 import java.util.ArrayList;
@@ -52,6 +54,7 @@ public final class Mm extends MachineActor<MmMessage> {
       Kernel kernel,
       LockAccount account,
       WorkAccount work,
+      Tracepoints trace,
       ActorRef<CpusMessage> cpus) {}
 
   private enum Mode {
@@ -117,8 +120,13 @@ public final class Mm extends MachineActor<MmMessage> {
     if (message instanceof Lock asked) {
       Holder holder = new Holder(asked);
       holders.put(asked.task(), holder);
+      outside.trace().step(asked.task(), Hop.MM_LOCK);
       holder.lock(
-          false, () -> asked.replyTo().tell(new VmaMessage.MmLocked(asked.task(), holder.woken)));
+          false,
+          () -> {
+            outside.trace().step(asked.task(), Hop.MM_LOCKED, 0, holder.woken != null);
+            asked.replyTo().tell(new VmaMessage.MmLocked(asked.task(), holder.woken));
+          });
     } else if (message instanceof MmMessage.TimeSpent spent) {
       holder(spent.task()).next.run();
     } else if (message instanceof EndFault end) {
@@ -244,14 +252,17 @@ public final class Mm extends MachineActor<MmMessage> {
     }
 
     void endFault(EndFault end) {
+      outside.trace().step(task, Hop.MM_END, 0, end.retried());
       long since = clock.now();
       Runnable mapPage =
           () -> {
-            Touched result = end.result().paid(clock.now() - since, woken);
+            long waited = clock.now() - since;
+            Touched result = end.result().paid(waited, woken);
             spend(
                 end.result().owedNanos(),
                 () -> {
                   unlock();
+                  outside.trace().step(task, Hop.TOUCHED, waited, false);
                   end.replyTo().tell(result);
                 });
           };

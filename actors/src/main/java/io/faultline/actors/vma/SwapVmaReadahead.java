@@ -1,8 +1,10 @@
 package io.faultline.actors.vma;
 
 import akka.actor.typed.ActorRef;
+import io.faultline.actors.readahead.ReadaheadTracepoints;
 import io.faultline.actors.readahead.StatisticsRoutes;
 import io.faultline.actors.readahead.VmaReadahead;
+import io.faultline.protocol.FaultStep.Hop;
 import io.faultline.protocol.ReadaheadMessage;
 import io.faultline.protocol.SwapCacheMessage;
 import io.faultline.protocol.SwapCacheMessage.ReadEntries;
@@ -10,12 +12,14 @@ import io.faultline.protocol.SwapFault;
 import io.faultline.protocol.VirtualClock;
 import io.faultline.protocol.VmaMessage.PlaceWindow;
 import java.util.Arrays;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Readahead around the address of a fault ({@code swap_vma_readahead}, mm/swap_state.c). */
 final class SwapVmaReadahead {
 
   private final VmaState state;
+  private final ReadaheadTracepoints trace;
   private final PageTable table;
   private final VirtualClock clock;
   private final int pageCluster;
@@ -26,6 +30,9 @@ final class SwapVmaReadahead {
 
   SwapVmaReadahead(VmaState state, Vma.Surroundings outside) {
     this.state = state;
+    this.trace =
+        new ReadaheadTracepoints(
+            state.trace(), fault -> Optional.of(state.readahead(fault.page())));
     this.table = state.table();
     this.clock = outside.clock();
     this.pageCluster = outside.pageCluster();
@@ -37,14 +44,18 @@ final class SwapVmaReadahead {
   /** Counts a fault that found its page in the swap cache, if the VMA decides its own windows. */
   void noteHit(SwapFault fault, boolean flagged, int provider) {
     if (decides && (!fault.unuse() || countsHit(state.fault(fault.task()).walk()))) {
+      trace.begin(fault);
       state.noteHit(fault.page(), fault.task(), provider, flagged, clock.now());
+      trace.hit(fault, flagged);
     }
   }
 
   /** The second lookup of a fault that slept makes its address the previous position again. */
   void lookedUpAgain(SwapFault fault) {
     if (decides) {
+      trace.begin(fault);
       state.noteRetry(fault.page());
+      trace.retried(fault);
     } else if (byAddresses != null) {
       byAddresses.of(fault).tell(new ReadaheadMessage.Retried(fault));
     }
@@ -56,6 +67,7 @@ final class SwapVmaReadahead {
 
   /** Decides the window of a miss from the VMA's own readahead word. */
   void missed(SwapFault fault) {
+    trace.begin(fault);
     long word = state.readaheadWord(fault.page());
     int hits = VmaReadahead.hits(VmaReadahead.fresh(word));
     readahead.decide(
@@ -70,12 +82,14 @@ final class SwapVmaReadahead {
       state.windows().count(fault.task(), fault.entry(), readahead.window(), hits);
       stolen = state.noteDecision(fault.page(), fault.task(), readahead.window());
     }
+    trace.chose(fault, readahead.window(), stolen);
     swapCache.tell(new ReadEntries(fault, windowEntries(fault), stolen));
   }
 
   /** Places a window whose size shared statistics decided. */
   void place(PlaceWindow place) {
     SwapFault fault = place.fault();
+    state.trace().step(fault.task(), Hop.PLACE_WINDOW, place.window(), false);
     readahead.place(
         place.window(),
         place.stride(),

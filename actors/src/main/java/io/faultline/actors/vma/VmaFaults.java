@@ -3,6 +3,7 @@ package io.faultline.actors.vma;
 import akka.actor.typed.ActorRef;
 import io.faultline.protocol.CpusMessage;
 import io.faultline.protocol.CpusMessage.Wake;
+import io.faultline.protocol.FaultStep.Hop;
 import io.faultline.protocol.SwapFault;
 import io.faultline.protocol.VmaMessage;
 import io.faultline.protocol.VmaMessage.PageReady;
@@ -54,6 +55,7 @@ record VmaFaults(VmaState state, ActorRef<VmaMessage> self, ActorRef<CpusMessage
     for (@Nullable FaultInProgress follower = fault.takeFollower();
         follower != null;
         follower = fault.takeFollower()) {
+      state.trace().step(follower.task(), Hop.WAKE);
       cpus.tell(new Wake(new PageReady(swapFault(follower), 0, true, false, 0, 1)));
     }
   }

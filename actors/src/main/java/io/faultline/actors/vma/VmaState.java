@@ -1,7 +1,6 @@
 package io.faultline.actors.vma;
 
 import io.faultline.actors.observe.Blocks;
-import io.faultline.actors.observe.FaultListener;
 import io.faultline.actors.observe.HitLedger;
 import io.faultline.actors.observe.LedgerRows;
 import io.faultline.actors.observe.Vmstat;
@@ -10,7 +9,12 @@ import io.faultline.actors.readahead.CollapseWatch;
 import io.faultline.actors.readahead.ReadaheadState;
 import io.faultline.actors.readahead.VmaReadahead;
 import io.faultline.protocol.MemoryMessage;
+import io.faultline.protocol.Span;
 import io.faultline.protocol.TaskMessage.Served;
+import io.faultline.protocol.Tracepoints;
+import io.faultline.protocol.Tracepoints.Topic;
+import io.faultline.protocol.observation.ReadaheadEvent;
+import io.faultline.protocol.observation.VmaEvent;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -39,7 +43,7 @@ public final class VmaState {
   private final Vmstat vmstat = new Vmstat();
   private final long[] readaheadWords;
   private final @Nullable CollapseWatch[] watches;
-  private @Nullable FaultListener tracer;
+
   private @Nullable ObjIntConsumer<Long> slotListener;
   private int mm;
   private long hitsLost;
@@ -132,16 +136,58 @@ public final class VmaState {
     ledger.restarted(word, hits(word));
   }
 
-  /** Has every fault told from now on. */
-  public void traceTo(FaultListener heard) {
-    tracer = heard;
+  public Tracepoints trace() {
+    return ledger.trace();
   }
 
-  /** Tells a tracer, if there is one, that the fault of a task ends at a virtual time. */
-  void served(FaultInProgress fault, int faults, Served served, long at) {
-    if (tracer != null) {
-      tracer.served(fault.task(), fault.page(), faults, served, fault.accessedAt(), at);
+  /** Tells observers that a task's access faults. */
+  void faulted(FaultInProgress fault) {
+    Tracepoints trace = trace();
+    if (trace.isOn()) {
+      trace.emit(
+          new VmaEvent.Fault(
+              trace.time(fault.accessedAt()),
+              trace.actor(),
+              trace.task(fault.task()),
+              name,
+              table.firstPte(fault.page()),
+              fault.write()));
     }
+  }
+
+  /** Tells observers that the fault of a task ends at a virtual time. */
+  void served(FaultInProgress fault, int faults, Served served, long at) {
+    Tracepoints trace = trace();
+    if (trace.isOn(Topic.SPANS)) {
+      trace.emit(
+          Topic.SPANS,
+          new Span.Fault(
+              trace.time(fault.accessedAt()),
+              trace.time(at),
+              trace.actor(),
+              fault.task(),
+              name,
+              fault.page(),
+              faults,
+              served));
+    }
+    if (trace.isOn()) {
+      trace.emit(
+          new VmaEvent.Served(
+              trace.time(at),
+              trace.actor(),
+              trace.task(fault.task()),
+              name,
+              table.firstPte(fault.page()),
+              served == Served.MAJOR));
+    }
+  }
+
+  /** The fields of the readahead word of the process that has a page. */
+  public ReadaheadEvent.State readahead(int page) {
+    long word = readaheadWord(page);
+    return new ReadaheadEvent.State(
+        hits(word(page)), word >>> PAGE_SHIFT, VmaReadahead.window(word));
   }
 
   /** Its page table. */
@@ -202,9 +248,8 @@ public final class VmaState {
 
   /** Watches some tasks for a collapse from now on, at the word of the process that has a page. */
   public CollapseWatch watch(int page, CollapseWatch.Rules rules, int[] tasks) {
-    long word = readaheadWord(page);
-    ReadaheadState start =
-        new ReadaheadState(hits(word(page)), word >>> PAGE_SHIFT, VmaReadahead.window(word));
+    ReadaheadEvent.State now = readahead(page);
+    ReadaheadState start = new ReadaheadState(now.hits(), now.position(), now.window());
     CollapseWatch watch = new CollapseWatch(rules, start, ledger, tasks);
     watches[word(page)] = watch;
     return watch;
@@ -264,11 +309,6 @@ public final class VmaState {
   /** Virtual time of the access that a task's fault is for. */
   public long accessedAt(int task) {
     return fault(task).accessedAt();
-  }
-
-  /** How many faults the task's run of accesses has had before the present one. */
-  public int earlierFaults(int task) {
-    return fault(task).earlierCount();
   }
 
   /** Whether any task waits for a page in a fault on this VMA. */
@@ -334,6 +374,10 @@ public final class VmaState {
   void wentToSlot(long entry, int page) {
     if (slotListener != null) {
       slotListener.accept(entry, page);
+    }
+    Tracepoints trace = trace();
+    if (trace.isOn()) {
+      trace.emit(new VmaEvent.Unmapped(trace.now(), trace.actor(), trace.page(entry)));
     }
     if (pagesBySlot != null) {
       pagesBySlot.put(entry, page);

@@ -27,9 +27,11 @@ import io.faultline.protocol.ProcessMessage;
 import io.faultline.protocol.ProcessMessage.Probe;
 import io.faultline.protocol.TaskMessage;
 import io.faultline.protocol.TaskMessage.Kill;
+import io.faultline.protocol.Tracepoints;
 import io.faultline.protocol.VirtualClock;
 import io.faultline.protocol.VmaMessage.CountPages;
 import io.faultline.protocol.VmaMessage.Reap;
+import io.faultline.protocol.observation.ProcessEvent;
 import java.util.ArrayDeque;
 import java.util.BitSet;
 import java.util.List;
@@ -64,7 +66,8 @@ public final class OomKiller extends MachineActor<OomMessage> {
       List<Process.Mapping> mappings,
       List<Process.Mapping> shared,
       List<ActorRef<TaskMessage>> tasks,
-      Optional<ActorRef<ProcessMessage>> process) {}
+      Optional<ActorRef<ProcessMessage>> process,
+      Tracepoints trace) {}
 
   /**
    * A process that was killed. The names of cgroups are empty for the root.
@@ -330,6 +333,10 @@ public final class OomKiller extends MachineActor<OomMessage> {
             chosen,
             victim.oomScoreAdj(),
             badness(process, request.group())));
+    Tracepoints trace = victim.trace();
+    if (trace.isOn()) {
+      trace.emit(new ProcessEvent.Killed(trace.now(), trace.actor(), "SIGKILL", request.why()));
+    }
     lastKillAt = clock.now();
     killed.set(process);
     dying[process] = victim.tasks().size();

@@ -15,10 +15,12 @@ import io.faultline.protocol.ProcessMessage.Stop;
 import io.faultline.protocol.ProcessMessage.TaskFinished;
 import io.faultline.protocol.ProcessMessage.VmaPopulated;
 import io.faultline.protocol.TaskMessage;
+import io.faultline.protocol.Tracepoints;
 import io.faultline.protocol.VmaMessage;
 import io.faultline.protocol.VmaMessage.Zap;
 import io.faultline.protocol.WorkloadMessage.ProcessFinished;
 import io.faultline.protocol.Zapped;
+import io.faultline.protocol.observation.ProcessEvent;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Objects;
@@ -61,6 +63,7 @@ public final class Process extends MachineActor<ProcessMessage> {
     public static final Exit NEVER = new Exit(List.of(), null);
   }
 
+  private final Tracepoints trace;
   private final int process;
   private final Populated populated;
   private final Exit exit;
@@ -81,8 +84,10 @@ public final class Process extends MachineActor<ProcessMessage> {
       Exit exit,
       List<ActorRef<TaskMessage>> tasks,
       BitSet background,
+      Tracepoints trace,
       ActorRef<ProcessMessage> self) {
     this.process = process;
+    this.trace = trace;
     this.populated = populated;
     this.exit = exit;
     this.tasks = tasks;
@@ -103,14 +108,20 @@ public final class Process extends MachineActor<ProcessMessage> {
       Populated populated,
       Exit exit,
       List<ActorRef<TaskMessage>> tasks,
-      BitSet background) {
+      BitSet background,
+      Tracepoints trace) {
     return Behaviors.setup(
-        context -> new Process(process, populated, exit, tasks, background, context.getSelf()));
+        context ->
+            new Process(process, populated, exit, tasks, background, trace, context.getSelf()));
   }
 
   @Override
   protected void onMessage(ProcessMessage message) {
     if (message instanceof TaskFinished finished) {
+      if (trace.isOn()) {
+        trace.emit(
+            new ProcessEvent.TaskEnded(trace.now(), trace.actor(), trace.task(finished.task())));
+      }
       if (exiting && exit.cpus() != null) {
         lastThread = finished.task();
       }
@@ -165,6 +176,9 @@ public final class Process extends MachineActor<ProcessMessage> {
   }
 
   private void run() {
+    if (trace.isOn()) {
+      trace.emit(new ProcessEvent.Started(trace.now(), trace.actor()));
+    }
     exiting = !exit.mappings().isEmpty();
     begin(tasks.size() - background.cardinality());
     for (ActorRef<TaskMessage> task : tasks) {
@@ -190,6 +204,9 @@ public final class Process extends MachineActor<ProcessMessage> {
     if (awaited == 0 && exiting) {
       exiting = false;
       exited = true;
+      if (trace.isOn()) {
+        trace.emit(new ProcessEvent.Exited(trace.now(), trace.actor()));
+      }
       awaited = 1;
       if (lastThread == Zap.NOBODY) {
         exitMmap(populated.cpu());

@@ -17,6 +17,7 @@ import io.faultline.protocol.ShrinkZsmalloc;
 import io.faultline.protocol.SwapCacheMessage.InZswap;
 import io.faultline.protocol.SwapCacheMessage.Loaded;
 import io.faultline.protocol.SwapCacheMessage.Stored;
+import io.faultline.protocol.Tracepoints;
 import io.faultline.protocol.VirtualClock;
 import io.faultline.protocol.VmaMessage;
 import io.faultline.protocol.Writers;
@@ -31,7 +32,10 @@ import io.faultline.protocol.ZswapMessage.ShrinkGoesOn;
 import io.faultline.protocol.ZswapMessage.Store;
 import io.faultline.protocol.ZswapMessage.WorkerGoesOn;
 import io.faultline.protocol.ZswapMessage.WrittenBack;
+import io.faultline.protocol.observation.SwapPage;
+import io.faultline.protocol.observation.ZswapEvent;
 import java.util.BitSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -57,6 +61,7 @@ public final class Zswap extends MachineActor<ZswapMessage> {
       @Nullable ActorRef<CpusMessage> cpus,
       boolean hasOtherCpus) {}
 
+  private final Tracepoints trace;
   private final ZswapPool pool;
   private final ZswapPool.Rules rules;
   private final LockAccount locks;
@@ -82,6 +87,7 @@ public final class Zswap extends MachineActor<ZswapMessage> {
 
   private Zswap(ZswapPool pool, Surroundings outside, ActorRef<ZswapMessage> self) {
     this.pool = pool;
+    this.trace = pool.trace();
     this.rules = pool.rules();
     this.locks = pool.locks().account();
     this.memory = outside.memory();
@@ -108,9 +114,16 @@ public final class Zswap extends MachineActor<ZswapMessage> {
     if (message instanceof Load load) {
       load(load);
     } else if (message instanceof Store store) {
+      if (trace.isOn()) {
+        trace.emit(new ZswapEvent.Store(trace.now(), trace.actor(), trace.pages(store.entries())));
+      }
       flushLimitedGroups(store.groups()[0]);
       goOn(new Storing(store));
     } else if (message instanceof Invalidate invalidate) {
+      if (trace.isOn()) {
+        trace.emit(
+            new ZswapEvent.Invalidate(trace.now(), trace.actor(), trace.page(invalidate.entry())));
+      }
       locks.runsOn(invalidate.cpu(), clock.now());
       pool.slotFreed(invalidate.entry());
     } else if (message instanceof ZswapMessage.TimeZap zap) {
@@ -203,6 +216,9 @@ public final class Zswap extends MachineActor<ZswapMessage> {
       stay[i] = !storing.stored[i] && !pool.usesDevice(asked.groups()[i]);
     }
     long cpuNanos = storing.cpuNanos() + locks.settle();
+    if (trace.isOn()) {
+      traceStores(asked.entries(), storing.stored);
+    }
     asked.replyTo().tell(new Stored(asked.requestId(), storing.stored, stay, cpuNanos));
   }
 
@@ -279,7 +295,11 @@ public final class Zswap extends MachineActor<ZswapMessage> {
     }
     boolean dirty = rules.spec().exclusiveLoads();
     Loaded loaded = new Loaded(load.requestId(), found, contents, dirty);
-    clock.tellAfter(cpuNanos + locks.settle(), load.replyTo(), loaded);
+    long delay = cpuNanos + locks.settle();
+    if (trace.isOn()) {
+      traceLoads(load.entries(), found, delay);
+    }
+    clock.tellAfter(delay, load.replyTo(), loaded);
   }
 
   /** {@code do_shrink_slab}. */
@@ -362,6 +382,10 @@ public final class Zswap extends MachineActor<ZswapMessage> {
       throw new IllegalStateException("an entry was written back that is gone");
     }
     writeback.walk().writtenBack();
+    if (trace.isOn()) {
+      trace.emit(
+          new ZswapEvent.WrittenBack(trace.now(), trace.actor(), trace.page(writeback.slot())));
+    }
     if (writeback.shrinking() != null) { // which takes its writeback when the time has passed
       clock.tellAfter(cpuNanos, self, new ShrinkGoesOn(number));
       return;
@@ -397,5 +421,28 @@ public final class Zswap extends MachineActor<ZswapMessage> {
     } else {
       worker.failed(cached);
     }
+  }
+
+  private void traceStores(long[] entries, boolean[] stored) {
+    List<SwapPage> taken = trace.pages(entries, i -> stored[i]);
+    if (!taken.isEmpty()) {
+      trace.emit(new ZswapEvent.Stored(trace.now(), trace.actor(), taken));
+    }
+    if (taken.size() < entries.length) {
+      trace.emit(
+          new ZswapEvent.Rejected(
+              trace.now(), trace.actor(), trace.pages(entries, i -> !stored[i])));
+    }
+  }
+
+  private void traceLoads(long[] entries, boolean[] found, long delay) {
+    trace.emit(new ZswapEvent.Load(trace.now(), trace.actor(), trace.pages(entries)));
+    List<SwapPage> loaded = trace.pages(entries, i -> found[i]);
+    List<SwapPage> missing = trace.pages(entries, i -> !found[i]);
+    long end = trace.now() + delay;
+    trace.emit(
+        loaded.isEmpty()
+            ? new ZswapEvent.Missed(end, trace.actor(), missing)
+            : new ZswapEvent.Loaded(end, trace.actor(), loaded, missing));
   }
 }

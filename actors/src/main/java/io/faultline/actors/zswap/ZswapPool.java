@@ -7,6 +7,7 @@ import io.faultline.config.KernelRule;
 import io.faultline.config.ZswapSpec;
 import io.faultline.config.ZswapSpec.WritebackBatch;
 import io.faultline.protocol.ShrinkZsmalloc;
+import io.faultline.protocol.Tracepoints;
 import java.util.Arrays;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -106,6 +107,7 @@ public final class ZswapPool {
   private final FlushedUsage[] flushed;
   private final ZswapCounters counters = new ZswapCounters();
   private final Vmstat vmstat = new Vmstat();
+  private final Tracepoints trace = new Tracepoints();
   private long sameFilled;
   private boolean shortOfFrames;
 
@@ -467,5 +469,9 @@ public final class ZswapPool {
         entries.size(),
         sameFilled,
         limit.timesFull());
+  }
+
+  public Tracepoints trace() {
+    return trace;
   }
 }

@@ -1,8 +1,8 @@
 package io.faultline.app.serve;
 
+import io.faultline.actors.machine.MachineObserver;
 import io.faultline.actors.machine.MachineView;
-import io.faultline.actors.machine.Spectator;
-import io.faultline.actors.observe.LedgerListener;
+import io.faultline.actors.observe.LedgerEntry;
 import io.faultline.actors.observe.LedgerRows;
 import io.faultline.actors.readahead.VmaReadahead;
 import io.faultline.actors.workload.TaskRecord;
@@ -11,6 +11,8 @@ import io.faultline.config.Experiment;
 import io.faultline.config.LockClass;
 import io.faultline.config.ReadaheadSpec;
 import io.faultline.config.SwapAreaSpec;
+import io.faultline.protocol.Tracepoints.Topic;
+import io.faultline.protocol.observation.Observation;
 import io.faultline.study.chart.Palette;
 import io.faultline.study.events.WindowStory;
 import io.faultline.study.report.Cast;
@@ -26,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * 256 frames: when they are used up, every second one goes. Counts are sums since the beginning, so
  * that nothing is lost by that.
  */
-final class Camera implements Spectator {
+final class Camera implements MachineObserver {
 
   /** A run so far. */
   record Film(
@@ -110,7 +112,6 @@ final class Camera implements Spectator {
   private @Nullable MachineView view;
   private @Nullable Census census;
   private @Nullable Lanes lanes;
-  private long beganAt;
   private long restedAt;
   private long apart;
   private long nextAt;
@@ -143,9 +144,7 @@ final class Camera implements Spectator {
   }
 
   @Override
-  public void begins(long nanos, MachineView seen) {
-    beganAt = nanos;
-    restedAt = nanos;
+  public void begins(MachineView seen) {
     view = seen;
     tasks = Cast.inOrder(seen.tasks());
     stories = new Stories(tasks.names());
@@ -155,30 +154,30 @@ final class Camera implements Spectator {
   }
 
   @Override
-  public LedgerListener counter(String name, LedgerRows rows) {
-    return new LedgerListener() {
-      @Override
-      public void hit(long nanos, int earner, int provider, int left) {
-        earned[tasks.part(earner)]++;
-      }
+  public List<Topic> topics() {
+    return List.of(Topic.LEDGER);
+  }
 
-      @Override
-      public void decision(
-          long nanos, int spender, int window, int[] taken, int left, boolean stolen) {
-        int task = tasks.part(spender);
-        calls[task] += window > 0 ? 1 : 0;
-        pages[task] += window;
-        if (window > 0) {
-          decided[task] = nanos - beganAt;
-        }
-        for (int earner = 0; earner < rows.boot(); earner++) {
-          spent[tasks.part(earner)][task] += taken[earner];
-        }
-        if (isWhole() && ++decisions <= MOST_TOLD) {
-          stories.decided(nanos - beganAt, name, rows, spender, window, taken);
-        }
+  @Override
+  public void observe(Observation entry) {
+    LedgerRows rows = Objects.requireNonNull(view).rows();
+    if (entry instanceof LedgerEntry.Earned hit) {
+      earned[tasks.part(rows.of(hit.thread()))]++;
+    } else if (entry instanceof LedgerEntry.Spent decision) {
+      int task = tasks.part(rows.of(decision.thread()));
+      if (decision.window() > 0) {
+        calls[task]++;
+        pages[task] += decision.window();
+        decided[task] = decision.nanos();
       }
-    };
+      decision
+          .taken()
+          .headMap(rows.boot())
+          .forEach((earner, hits) -> spent[tasks.part(earner)][task] += hits);
+      if (isWhole() && ++decisions <= MOST_TOLD) {
+        stories.decided(decision, rows);
+      }
+    }
   }
 
   @Override
@@ -187,12 +186,12 @@ final class Camera implements Spectator {
       held[devices.part(device)] += holds[device] * (nanos - restedAt);
       holds[device] = Objects.requireNonNull(view).requests(device);
     }
-    Objects.requireNonNull(lanes).atRest(nanos - beganAt, nanos - restedAt);
+    Objects.requireNonNull(lanes).atRest(nanos, nanos - restedAt);
     restedAt = nanos;
     instants++;
-    boolean ends = last || nanos - beganAt >= to;
-    if (ends || nanos - beganAt >= nextAt) {
-      take(nanos - beganAt, ends);
+    boolean ends = last || nanos >= to;
+    if (ends || nanos >= nextAt) {
+      take(nanos, ends);
     }
     return !ends;
   }
@@ -233,8 +232,8 @@ final class Camera implements Spectator {
             threads.busy(),
             threads.sums(TaskRecord::accesses),
             threads.sums(TaskRecord::majorFaults),
-            nanos == 0 ? 0 : seen.someNanos(beganAt + nanos),
-            nanos == 0 ? 0 : seen.fullNanos(beganAt + nanos),
+            nanos == 0 ? 0 : seen.someNanos(nanos),
+            nanos == 0 ? 0 : seen.fullNanos(nanos),
             Arrays.stream(LockClass.values())
                 .mapToLong(lock -> lock.sleeps() ? 0 : seen.lockWaitNanos(lock))
                 .toArray(),
@@ -250,7 +249,7 @@ final class Camera implements Spectator {
               experiment.swapAreas().stream().map(SwapAreaSpec::name).toList(),
               threads.all(),
               kills(),
-              Contention.of(seen.locks(beganAt + nanos)),
+              Contention.of(seen.locks(nanos)),
               largestWindow(),
               List.copyOf(frames)));
       shownAt = System.nanoTime();
@@ -274,10 +273,7 @@ final class Camera implements Spectator {
         .map(
             victim ->
                 new Kill(
-                    victim.atNanos() - beganAt,
-                    victim.process(),
-                    victim.killer().subject(),
-                    victim.why()))
+                    victim.atNanos(), victim.process(), victim.killer().subject(), victim.why()))
         .toList();
   }
 

@@ -1,10 +1,12 @@
 package io.faultline.app.serve;
 
+import io.faultline.actors.machine.MachineObserver;
 import io.faultline.actors.machine.MachineView;
-import io.faultline.actors.machine.Spectator;
-import io.faultline.actors.observe.LedgerListener;
+import io.faultline.actors.observe.LedgerEntry;
 import io.faultline.actors.observe.LedgerRows;
 import io.faultline.config.Experiment;
+import io.faultline.protocol.Tracepoints.Topic;
+import io.faultline.protocol.observation.Observation;
 import io.faultline.study.runs.SingleRun;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,7 +14,7 @@ import java.util.List;
 /**
  * The window decisions behind a moment, each with its reason; the run ends when there are enough.
  */
-final class Decisions implements Spectator {
+final class Decisions implements MachineObserver {
 
   record Decision(long nanos, String task, int window, boolean stolen, String why) {}
 
@@ -22,7 +24,7 @@ final class Decisions implements Spectator {
   private final String algorithm;
   private final List<Decision> found = new ArrayList<>();
   private Stories stories = new Stories(List.of());
-  private long beganAt;
+  private LedgerRows rows = new LedgerRows(List.of(), new int[0]);
 
   private Decisions(long afterNanos, String algorithm) {
     this.algorithm = algorithm;
@@ -31,33 +33,32 @@ final class Decisions implements Spectator {
 
   static List<Decision> after(long nanos, Experiment experiment) {
     Decisions decisions = new Decisions(nanos, experiment.readahead().algorithm());
-    new SingleRun(experiment).watchedBy(decisions).runForSpectator();
+    new SingleRun(experiment).watchedBy(decisions).runForObserver();
     return decisions.found;
   }
 
   @Override
-  public void begins(long nanos, MachineView view) {
-    beganAt = nanos;
+  public void begins(MachineView view) {
+    rows = view.rows();
     stories = new Stories(view.tasks());
     stories.decidedBy(algorithm);
   }
 
   @Override
-  public LedgerListener counter(String name, LedgerRows rows) {
-    return new LedgerListener() {
-      @Override
-      public void hit(long nanos, int earner, int provider, int left) {}
+  public List<Topic> topics() {
+    return List.of(Topic.LEDGER);
+  }
 
-      @Override
-      public void decision(
-          long nanos, int spender, int window, int[] taken, int left, boolean stolen) {
-        stories.decided(nanos, name, rows, spender, window, taken);
-        String why = stories.takeLast(spender);
-        if (window > 0 && nanos - beganAt > afterNanos) {
-          found.add(new Decision(nanos - beganAt, rows.name(spender), window, stolen, why));
-        }
+  @Override
+  public void observe(Observation entry) {
+    if (entry instanceof LedgerEntry.Spent spent) {
+      int row = rows.of(spent.thread());
+      stories.decided(spent, rows);
+      String why = stories.takeLast(row);
+      if (spent.window() > 0 && spent.nanos() > afterNanos) {
+        found.add(new Decision(spent.nanos(), rows.name(row), spent.window(), spent.stolen(), why));
       }
-    };
+    }
   }
 
   @Override

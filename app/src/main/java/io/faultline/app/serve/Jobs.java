@@ -9,6 +9,8 @@ import io.faultline.study.compare.Metrics;
 import io.faultline.study.compare.Sampling;
 import io.faultline.study.compare.WorkloadRuns;
 import io.faultline.study.events.WindowStory;
+import io.faultline.study.fault.FaultQuery;
+import io.faultline.study.fault.FaultSearch;
 import io.faultline.study.report.BottleneckSummary;
 import io.faultline.study.report.BottleneckText;
 import io.faultline.study.report.Findings;
@@ -109,7 +111,7 @@ final class Jobs {
       Experiment experiment = choice.experiment();
       new SingleRun(experiment)
           .watchedBy(new Camera(experiment, from, to, films::add))
-          .runForSpectator();
+          .runForObserver();
       return films.get(0);
     };
   }
@@ -190,5 +192,9 @@ final class Jobs {
       Thread.currentThread().interrupt();
       throw new IllegalStateException("the comparison was interrupted", e);
     }
+  }
+
+  static Job faults(Choice choice, FaultQuery query) {
+    return progress -> new FaultSearch(choice.experiment(), query, FaultSearch.AFTER).run();
   }
 }

@@ -100,7 +100,8 @@ record Routes(Gate gate, Folders folders, Limits limits, Catalogue catalogue, St
       case "/api/report" -> events(Jobs.report(choice(query, "")));
       case "/api/bottlenecks" -> events(Jobs.bottlenecks(choice(query, "")));
       case "/api/decisions" -> events(Jobs.decisions(choice(query, ""), nanos(query, "after")));
-      case "/api/faults" -> events(FaultSearch.job(choice(query, ""), FaultQuery.of(query::get)));
+      case "/api/faults" ->
+          events(Jobs.faults(choice(query, ""), FaultParameters.query(query::get)));
       case "/api/chance" -> events(Jobs.chance(choice(query, ""), choice(query, "b.")));
       default -> file(path);
     };

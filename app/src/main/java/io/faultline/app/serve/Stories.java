@@ -1,9 +1,9 @@
 package io.faultline.app.serve;
 
+import io.faultline.actors.observe.LedgerEntry;
 import io.faultline.actors.observe.LedgerRows;
 import io.faultline.study.events.WindowStory;
 import java.util.List;
-import java.util.Map;
 import java.util.TreeMap;
 
 /** The stories that {@code explain} tells, of all tasks at once. */
@@ -19,15 +19,14 @@ final class Stories {
     ofTask.forEach(story -> story.decidedBy(algorithm));
   }
 
-  void decided(long nanos, String counter, LedgerRows rows, int spender, int window, int[] taken) {
-    Map<String, Integer> hits = new TreeMap<>();
-    for (int earner = 0; earner < taken.length; earner++) {
-      if (taken[earner] > 0) {
-        hits.put(rows.name(earner), taken[earner]);
-      }
-    }
+  void decided(LedgerEntry.Spent spent, LedgerRows rows) {
     WindowStory.Decision decision =
-        new WindowStory.Decision(nanos, counter, rows.name(spender), window, hits);
+        new WindowStory.Decision(
+            spent.nanos(),
+            spent.actor(),
+            rows.name(rows.of(spent.thread())),
+            spent.window(),
+            new TreeMap<>(spent.byEarner(rows)));
     ofTask.forEach(story -> story.decided(decision));
   }
 

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.faultline.protocol.SwapEntry;
 import java.io.StringWriter;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -44,10 +46,10 @@ class EventLogTest {
   @Test
   void onlyQuotesBackslashesAndControlCharactersAreEscaped() {
     LedgerRows rows = new LedgerRows(List.of("\"\\/\n\t\033é😀", "idle"), new int[] {0, 1});
-    LedgerListener counter = log.counter("readahead", rows);
-
-    counter.hit(1, 0, rows.boot(), 1);
-    counter.decision(2, 1, 8, new int[] {1, 0, 4}, 0, true);
+    log.observe(new LedgerEntry.Earned(1, "readahead", 0, 0, LedgerRows.NOBODY, true, 1), rows);
+    log.observe(
+        new LedgerEntry.Spent(2, "readahead", 0, 1, 8, new TreeMap<>(Map.of(0, 1, 2, 4)), 0, true),
+        rows);
 
     assertThat(out.toString())
         .isEqualTo(

@@ -1,13 +1,15 @@
 package io.faultline.app.serve;
 
 import io.faultline.actors.hold.Director;
-import io.faultline.actors.machine.FaultTracer;
 import io.faultline.actors.machine.Machine;
 import io.faultline.actors.observe.EventLog;
 import io.faultline.config.Experiment;
 import io.faultline.determinism.StepByStep;
 import io.faultline.invariants.CheckedRun;
 import io.faultline.invariants.RandomExperiment;
+import io.faultline.study.fault.Fault;
+import io.faultline.study.fault.FaultQuery;
+import io.faultline.study.fault.FaultSearch;
 import io.faultline.study.perfetto.PerfettoFile;
 import java.io.Writer;
 import java.nio.file.Path;
@@ -44,7 +46,10 @@ class WatchersTest {
     StepByStep.assertSame(unwatched, StepByStep.results(logged::run));
 
     Machine filmed = new Machine(experiment).watchedBy(new Camera(experiment, film -> {}));
-    filmed.followedBy(new FaultTracer(filmed, fault -> {})).directedBy(new Director() {});
+    filmed
+        .watchedBy(
+            new FaultSearch(experiment, new FaultQuery(Fault.Kind.LOST, "", Long.MAX_VALUE, 0), 1))
+        .directedBy(new Director() {});
     StepByStep.assertSame(unwatched, StepByStep.results(filmed::run));
   }
 }

@@ -1,6 +1,6 @@
 package io.faultline.study.perfetto;
 
-import io.faultline.actors.observe.HitQueueListener;
+import io.faultline.actors.observe.LedgerEntry;
 import io.faultline.actors.observe.LedgerRows;
 import io.faultline.study.perfetto.TraceWriter.Counter;
 import io.faultline.study.perfetto.TraceWriter.Track;
@@ -23,42 +23,29 @@ final class HitFlows {
   private final TraceWriter trace;
   private final Track group;
   private final List<ThreadTracks> threads;
-  private final long beganAt;
+  private final Map<String, Pending> counters = new TreeMap<>();
   private long flows;
 
-  /** Flows whose times count from {@code beganAt}, with the counters in {@code group}. */
-  HitFlows(TraceWriter trace, Track group, List<ThreadTracks> threads, long beganAt) {
+  /** Flows with the counters in {@code group}. */
+  HitFlows(TraceWriter trace, Track group, List<ThreadTracks> threads) {
     this.trace = trace;
     this.group = group;
     this.threads = threads;
-    this.beganAt = beganAt;
   }
 
-  /** Listens to the counters of one owner. A VMA has a further counter for each fork. */
-  HitQueueListener of(String owner) {
-    Map<Integer, Pending> counters = new TreeMap<>();
-    return new HitQueueListener() {
-      @Override
-      public void earned(long nanos, int counter, int task, int provider, boolean kept) {
-        pending(counter).earn(nanos - beganAt, threads.get(task), provider, kept);
-      }
-
-      @Override
-      public void changed(long nanos, int counter, int hits) {
-        pending(counter).change(nanos - beganAt, hits);
-      }
-
-      @Override
-      public void decided(
-          long nanos, int counter, int task, int window, int spent, boolean stolen) {
-        pending(counter).spend(nanos - beganAt, threads.get(task), window, spent, stolen);
-      }
-
-      private Pending pending(int counter) {
-        return counters.computeIfAbsent(
-            counter, fork -> new Pending(fork == 0 ? owner : owner + " fork " + fork));
-      }
-    };
+  void observe(LedgerEntry entry) {
+    Pending pending =
+        counters.computeIfAbsent(
+            entry.counter() == 0 ? entry.actor() : entry.actor() + " fork " + entry.counter(),
+            name -> new Pending(name.replaceFirst("^vma-", "")));
+    if (entry instanceof LedgerEntry.Earned hit) {
+      pending.earn(hit.nanos(), threads.get(hit.thread()), hit.provider(), hit.kept());
+    } else if (entry instanceof LedgerEntry.Spent spent) {
+      pending.spend(
+          spent.nanos(), threads.get(spent.thread()), spent.window(), spent.hits(), spent.stolen());
+    } else if (entry instanceof LedgerEntry.Changed change) {
+      pending.change(change.nanos(), change.hits());
+    }
   }
 
   /** The hits that one counter holds, oldest first. */

@@ -1,16 +1,16 @@
 package io.faultline.study.perfetto;
 
 import io.faultline.actors.cpu.PressureReport;
+import io.faultline.actors.machine.MachineObserver;
 import io.faultline.actors.machine.MachineReport;
 import io.faultline.actors.machine.MachineView;
-import io.faultline.actors.machine.Tracer;
-import io.faultline.actors.observe.FaultListener;
-import io.faultline.actors.observe.HitQueueListener;
+import io.faultline.actors.observe.LedgerEntry;
 import io.faultline.actors.workload.OomKiller.Victim;
 import io.faultline.config.hocon.Quantity;
-import io.faultline.device.RequestListener;
-import io.faultline.protocol.Stall;
+import io.faultline.protocol.Span;
 import io.faultline.protocol.TaskMessage.Served;
+import io.faultline.protocol.Tracepoints.Topic;
+import io.faultline.protocol.observation.Observation;
 import io.faultline.study.output.ResultFiles;
 import io.faultline.study.output.Stamp;
 import io.faultline.study.output.Version;
@@ -18,6 +18,7 @@ import io.faultline.study.perfetto.TraceWriter.Counter;
 import io.faultline.study.perfetto.TraceWriter.Track;
 import io.faultline.study.perfetto.TraceWriter.Unit;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -25,7 +26,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Puts what happens in a machine on the tracks of a trace. Time 0 starts the measured phase. */
-final class MachineTracks implements Tracer {
+final class MachineTracks implements MachineObserver {
 
   private final TraceWriter trace;
   private final Track machine;
@@ -34,9 +35,9 @@ final class MachineTracks implements Tracer {
   private final Counter swap;
   private final LockTracks locks;
   private final List<ThreadTracks> threads = new ArrayList<>();
-  private final List<DeviceTracks> devices = new ArrayList<>();
+  private final Map<String, DeviceTracks> devices = new LinkedHashMap<>();
   private @Nullable HitFlows flows;
-  private long beganAt;
+  private @Nullable MachineView seen;
   private boolean compresses;
 
   MachineTracks(TraceWriter trace) {
@@ -50,10 +51,15 @@ final class MachineTracks implements Tracer {
   }
 
   @Override
-  public void begins(long nanos, List<ThreadName> names) {
-    beganAt = nanos;
+  public List<Topic> topics() {
+    return List.of(Topic.SPANS, Topic.LEDGER);
+  }
+
+  @Override
+  public void begins(MachineView view) {
+    seen = view;
     Map<String, Track> processes = new TreeMap<>();
-    for (ThreadName thread : names) {
+    for (MachineView.ThreadName thread : view.threadNames()) {
       if (thread.process().isEmpty()) {
         threads.add(new ThreadTracks(machine, thread.name(), false));
       } else {
@@ -61,55 +67,53 @@ final class MachineTracks implements Tracer {
         threads.add(new ThreadTracks(process, thread.process() + "." + thread.name(), true));
       }
     }
-    flows = new HitFlows(trace, machine, threads, nanos);
-  }
-
-  @Override
-  public FaultListener faults(String place) {
-    return (task, page, faults, served, from, to) -> {
-      if (served != Served.RESIDENT && trace.covers(time(from), time(to))) {
-        threads.get(task).fault(place, page, faults, served, time(from), time(to));
-      }
-    };
-  }
-
-  @Override
-  public HitQueueListener hits(String owner) {
-    return Objects.requireNonNull(flows).of(owner);
-  }
-
-  @Override
-  public RequestListener requests(String name) {
-    DeviceTracks device = new DeviceTracks(trace.group("device " + name), name);
-    devices.add(device);
-    return (write, firstPage, pages, from, to) -> {
-      if (trace.covers(time(from), time(to))) {
-        device.request(write, firstPage, pages, time(from), time(to));
-      }
-    };
-  }
-
-  @Override
-  public void stalled(int thread, Stall cause, long from, long to) {
-    if (time(to) > time(from)) {
-      threads.get(thread).stall(cause, time(from), time(to));
+    flows = new HitFlows(trace, machine, threads);
+    for (String name : view.devices()) {
+      devices.put("device-" + name, new DeviceTracks(trace.group("device " + name), name));
     }
   }
 
   @Override
-  public void atRest(long nanos, MachineView view, long swapPages) {
-    long now = time(nanos);
+  public void observe(Observation observation) {
+    if (observation instanceof LedgerEntry entry) {
+      Objects.requireNonNull(flows).observe(entry);
+    } else if (observation instanceof Span span) {
+      // A span may have begun in the setup phase.
+      draw(span, Math.max(0, span.nanos()), Math.max(0, span.endNanos()));
+    }
+  }
+
+  private void draw(Span span, long from, long to) {
+    if (span instanceof Span.Stalled stall && to > from) {
+      threads.get(stall.thread()).stall(stall.cause(), from, to);
+    } else if (span instanceof Span.Fault fault
+        && fault.served() != Served.RESIDENT
+        && trace.covers(from, to)) {
+      threads
+          .get(fault.thread())
+          .fault(fault.place(), fault.page(), fault.faults(), fault.served(), from, to);
+    } else if (span instanceof Span.Request request && trace.covers(from, to)) {
+      Objects.requireNonNull(devices.get(request.actor()))
+          .request(request.write(), request.firstPage(), request.size(), from, to);
+    }
+  }
+
+  @Override
+  public boolean atRest(long now, boolean last) {
+    MachineView view = Objects.requireNonNull(seen);
     memory.set(now, bytes(view.usedPages()));
-    swap.set(now, bytes(swapPages));
+    swap.set(now, bytes(view.usedSlots()));
     compresses |= view.compressedPages() > 0;
     if (compresses) {
       compressed.set(now, bytes(view.compressedPages()));
     }
-    for (int device = 0; device < devices.size(); device++) {
-      devices.get(device).queueDepth.set(now, view.requests(device));
+    int number = 0;
+    for (DeviceTracks device : devices.values()) {
+      device.queueDepth.set(now, view.requests(number++));
     }
     locks.atRest(now, view);
     trace.reached(now);
+    return true;
   }
 
   /** Adds what the report knows: the kills, the pressure, the locks, and which run this was. */
@@ -155,11 +159,6 @@ final class MachineTracks implements Tracer {
       some.set(from, 100.0 * samples.get(i).someNanos() / length);
       full.set(from, 100.0 * samples.get(i).fullNanos() / length);
     }
-  }
-
-  /** A stall may have begun in the setup phase. */
-  private long time(long nanos) {
-    return Math.max(0, nanos - beganAt);
   }
 
   private static double bytes(long pages) {

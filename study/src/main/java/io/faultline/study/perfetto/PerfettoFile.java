@@ -85,7 +85,7 @@ public final class PerfettoFile {
       OutputStream out = gzip ? new BufferedOutputStream(new GZIPOutputStream(plain)) : plain;
       TraceWriter trace = new TraceWriter(out, from, to, mostEvents);
       open = new Open(out, trace, new MachineTracks(trace));
-      machine.tracedBy(open.tracks());
+      machine.watchedBy(open.tracks());
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

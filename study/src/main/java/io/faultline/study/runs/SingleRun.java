@@ -1,11 +1,9 @@
 package io.faultline.study.runs;
 
-import io.faultline.actors.machine.FaultTrace;
-import io.faultline.actors.machine.FaultTracer;
 import io.faultline.actors.machine.HeapEstimate;
 import io.faultline.actors.machine.Machine;
+import io.faultline.actors.machine.MachineObserver;
 import io.faultline.actors.machine.MachineReport;
-import io.faultline.actors.machine.Spectator;
 import io.faultline.actors.virtualtime.Delivery;
 import io.faultline.config.Experiment;
 import io.faultline.config.Footprint;
@@ -21,7 +19,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -100,9 +97,9 @@ public final class SingleRun {
     return this;
   }
 
-  /** Lets a spectator follow the measured phase. */
-  public SingleRun watchedBy(Spectator spectator) {
-    machine().watchedBy(spectator);
+  /** Lets an observer follow the measured phase. */
+  public SingleRun watchedBy(MachineObserver observer) {
+    machine().watchedBy(observer);
     return this;
   }
 
@@ -118,15 +115,14 @@ public final class SingleRun {
     return this;
   }
 
-  /** Passes on the steps of each fault when it has ended. */
-  public FaultTracer traceFaults(Consumer<FaultTrace> ended) {
-    FaultTracer tracer = new FaultTracer(machine(), ended);
-    machine().followedBy(tracer);
-    return tracer;
+  /** Gives each fault its own messages, which changes no counter and no time. */
+  public SingleRun stepByStep() {
+    machine().stepByStep();
+    return this;
   }
 
-  /** Runs without a summary, for a spectator that may end the run early. */
-  public void runForSpectator() {
+  /** Runs without a summary, for an observer that may end the run early. */
+  public void runForObserver() {
     machine().deliveredBy(delivery).run();
   }
 

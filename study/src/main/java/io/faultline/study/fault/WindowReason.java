@@ -1,6 +1,6 @@
-package io.faultline.app.serve;
+package io.faultline.study.fault;
 
-import io.faultline.actors.machine.FaultTrace;
+import io.faultline.actors.observe.LedgerEntry;
 import io.faultline.actors.readahead.SwapinNrPages;
 import io.faultline.actors.readahead.VmaReadahead;
 import io.faultline.config.Experiment;
@@ -12,7 +12,8 @@ final class WindowReason {
   private WindowReason() {}
 
   /** Explains a decision; {@code byAddresses} says whether its window lies around an address. */
-  static String of(Experiment experiment, FaultTrace.Decision decision, boolean byAddresses) {
+  static String of(
+      Experiment experiment, LedgerEntry.Spent decision, int previous, boolean byAddresses) {
     int hits = decision.hits();
     int window = decision.window();
     int cluster = experiment.machine().pageCluster();
@@ -22,7 +23,7 @@ final class WindowReason {
     } else if (!algorithm.equals(ReadaheadSpec.HITS)) {
       return "The heuristic " + algorithm + " chose this size.";
     } else if (hits == 0) {
-      return withoutHits(decision, byAddresses ? "fault" : "miss without hits");
+      return withoutHits(decision, previous, byAddresses ? "fault" : "miss without hits");
     }
     int wanted = SwapinNrPages.pages(0, 0, hits, Integer.MAX_VALUE, 0);
     String sum = FaultSteps.count(hits, "hit") + " + 2, rounded up to a power of two, is " + wanted;
@@ -39,15 +40,15 @@ final class WindowReason {
         + ".";
   }
 
-  private static String withoutHits(FaultTrace.Decision decision, String before) {
+  private static String withoutHits(LedgerEntry.Spent decision, int previous, String before) {
     String adjacent = "next to that of the previous " + before;
     if (decision.window() == 1) {
       return "There were no hits, and the page is not " + adjacent + ".";
-    } else if (decision.window() > 2 || decision.previous() == 4) {
+    } else if (decision.window() > 2 || previous == 4) {
       return "There were no hits, so the window shrinks to half of the previous one."
           + (decision.stolen() ? " Hits of other tasks had opened that." : "");
     }
-    return decision.previous() > 0
+    return previous > 0
         ? "There were no hits, but the page is " + adjacent + "."
         : "There were no hits. The page is " + adjacent + ", or the previous window had 4 pages.";
   }

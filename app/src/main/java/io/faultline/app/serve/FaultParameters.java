@@ -1,35 +1,29 @@
 package io.faultline.app.serve;
 
-import io.faultline.actors.machine.FaultTrace;
+import io.faultline.study.fault.Fault;
+import io.faultline.study.fault.FaultQuery;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/**
- * Which faults a visitor asks for.
- *
- * @param task empty for any
- * @param nanos the wanted fault is the first at or after this time of the measured phase
- * @param number and it has at least this number
- */
-record FaultQuery(FaultTrace.Kind kind, String task, long nanos, long number) {
+/** The parameters of a request that choose faults. */
+final class FaultParameters {
+  private FaultParameters() {}
 
   /**
    * Reads the parameters of a request.
    *
    * @throws Refusal with what is wrong
    */
-  static FaultQuery of(Function<String, Optional<String>> parameters) {
-    List<String> kinds =
-        Arrays.stream(FaultTrace.Kind.values()).map(FaultTrace.Kind::word).toList();
-    int kind =
-        kinds.indexOf(parameters.apply("fault.kind").orElse(FaultTrace.Kind.DECISION.word()));
+  static FaultQuery query(Function<String, Optional<String>> parameters) {
+    List<String> kinds = Arrays.stream(Fault.Kind.values()).map(Fault.Kind::word).toList();
+    int kind = kinds.indexOf(parameters.apply("fault.kind").orElse(Fault.Kind.DECISION.word()));
     if (kind < 0) {
       throw new Refusal(Refusal.WRONG, "fault.kind must be one of " + String.join(", ", kinds));
     }
     return new FaultQuery(
-        FaultTrace.Kind.values()[kind],
+        Fault.Kind.values()[kind],
         parameters.apply("fault.task").orElse(""),
         whole(parameters, "fault.at"),
         whole(parameters, "fault.number"));

@@ -1,9 +1,7 @@
-package io.faultline.app.serve;
+package io.faultline.study.fault;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.faultline.actors.machine.FaultTrace;
-import io.faultline.actors.machine.FaultTrace.Kind;
 import io.faultline.actors.machine.Machine;
 import io.faultline.actors.machine.MachineReport;
 import io.faultline.actors.memory.OutOfMemory;
@@ -14,6 +12,7 @@ import io.faultline.config.ExperimentReader;
 import io.faultline.config.Interleaving;
 import io.faultline.config.Release;
 import io.faultline.invariants.RandomExperiment;
+import io.faultline.study.fault.Fault.Kind;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.LongStream;
@@ -81,7 +80,7 @@ class FaultSearchTest {
       assertThat(fault.kinds()).as("%s", fault).containsAnyOf("major", "hit", "wait");
       assertThat(fault.pages())
           .as("%s", fault)
-          .filteredOn(page -> page.part() == FaultTrace.Part.FAULT)
+          .filteredOn(page -> page.part() == Fault.Part.FAULT)
           .allMatch(page -> fault.vma().equals(page.vma()) && page.page() == fault.page());
     }
   }
@@ -119,12 +118,12 @@ class FaultSearchTest {
     assertThat(count(faults, Kind.MAJOR)).isEqualTo(report.vmstat().get(VmstatItem.PGMAJFAULT));
     assertThat(count(faults, Kind.DECISION))
         .isEqualTo(report.windows().values().stream().mapToLong(Long::longValue).sum());
-    List<FaultTrace.Page> pages = faults.stream().flatMap(fault -> fault.pages().stream()).toList();
-    assertThat(pages.stream().filter(page -> page.part() == FaultTrace.Part.AHEAD).count())
+    List<Fault.Page> pages = faults.stream().flatMap(fault -> fault.pages().stream()).toList();
+    assertThat(pages.stream().filter(page -> page.part() == Fault.Part.AHEAD).count())
         .isEqualTo(report.vmstat().get(VmstatItem.SWAP_RA));
-    assertThat(pages.stream().filter(page -> page.use() == FaultTrace.Use.USED).count())
+    assertThat(pages.stream().filter(page -> page.use() == Fault.Use.USED).count())
         .isEqualTo(report.vmstat().get(VmstatItem.SWAP_RA_HIT));
-    MachineReport followed = new Machine(experiment).followedBy(actor -> (now, any) -> {}).run();
+    MachineReport followed = new Machine(experiment).stepByStep().run();
     assertThat(followed.virtualNanos()).isEqualTo(report.virtualNanos());
   }
 

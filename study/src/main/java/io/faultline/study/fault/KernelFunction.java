@@ -1,4 +1,4 @@
-package io.faultline.app.serve;
+package io.faultline.study.fault;
 
 import io.faultline.config.Kernel;
 import io.faultline.config.Release;

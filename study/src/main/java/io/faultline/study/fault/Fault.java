@@ -1,7 +1,7 @@
-package io.faultline.app.serve;
+package io.faultline.study.fault;
 
-import io.faultline.actors.machine.FaultTrace;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -14,8 +14,9 @@ import org.jspecify.annotations.Nullable;
  * @param lanes the actors that take part, from left to right
  * @param decision null if no window was decided
  * @param pages the slots that the miss looked at; empty for a hit
+ * @param diagram the fault together with those of its rivals
  */
-record Fault(
+public record Fault(
     long number,
     long nanos,
     long latencyNanos,
@@ -26,7 +27,57 @@ record Fault(
     List<Lane> lanes,
     List<Step> steps,
     @Nullable Decision decision,
-    List<FaultTrace.Page> pages) {
+    List<Page> pages,
+    Diagram diagram) {
+
+  /** What happened in a fault. Several kinds can apply. */
+  public enum Kind {
+    ANY,
+    MAJOR,
+    DECISION,
+    READAHEAD,
+    STOLEN,
+    HIT,
+    WAIT,
+    RECLAIM,
+    ZSWAP,
+    ZRAM,
+    FOLIO,
+    /** The miss would be a hit, or would open a window, with a readahead state of its own. */
+    LOST;
+
+    /** The name in lower case. */
+    public String word() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+  }
+
+  /** What a miss did with a slot. */
+  public enum Part {
+    FAULT,
+    AHEAD,
+    FOLIO,
+    CACHED,
+    FREE
+  }
+
+  /** What became of a page that was read ahead. */
+  public enum Use {
+    USED,
+    DROPPED,
+    NEVER,
+    NOT_YET
+  }
+
+  /**
+   * A slot of a window.
+   *
+   * @param vma whose page it holds; null if it is free
+   * @param use null unless it was read ahead
+   * @param useNanos when it was used, or until when it was not
+   */
+  public record Page(
+      int slot, Part part, @Nullable String vma, int page, @Nullable Use use, long useNanos) {}
 
   /**
    * An actor.
@@ -34,7 +85,7 @@ record Fault(
    * @param actor its name in the event log
    * @param name which one of its role it is; empty if there is only one
    */
-  record Lane(String actor, String role, String name) {}
+  public record Lane(String actor, String role, String name) {}
 
   /**
    * A message, or several that are shown as one.
@@ -46,7 +97,7 @@ record Fault(
    * @param label the most important field, in a few words
    * @param function what the receiver's reaction mirrors in the emulated kernel version
    */
-  record Step(
+  public record Step(
       long nanos,
       int from,
       int to,
@@ -62,5 +113,5 @@ record Fault(
    *
    * @param hits those that it spent, by who earned them
    */
-  record Decision(int window, Map<String, Integer> hits, boolean stolen, String why) {}
+  public record Decision(int window, Map<String, Integer> hits, boolean stolen, String why) {}
 }

@@ -1,0 +1,103 @@
+package io.faultline.study.fault;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.faultline.actors.machine.Machine;
+import io.faultline.config.Experiment;
+import io.faultline.config.ExperimentReader;
+import io.faultline.invariants.CheckedRun;
+import java.util.Objects;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A diagram has a fault's rivals, and points to the message that took its readahead. */
+class DiagramTest {
+  private static final String TRAP =
+      """
+      machine.cpus = 2
+      devices.d.model = nvme
+      swap.s { device = d, size = 64MiB }
+      processes.p.vmas.v { pages = 4096, populate = true }
+      processes.p.tasks.scan { vma = v, pages = 256, pattern = sequential, start = 1ms, think = 200us }
+      processes.p.tasks.lookup { vma = v, first-page = 256, pattern = random, background = true }
+      """;
+
+  private static Fault first(Experiment experiment, Fault.Kind kind, String task, long nanos) {
+    FaultSearch.Batch batch =
+        new FaultSearch(experiment, new FaultQuery(kind, task, nanos, 0), 1).run();
+    return batch.faults().get(batch.wanted());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"cluster, ChooseWindow", "vma, Missed|OnCpu"})
+  void theStartOfACollapseBlamesTheMessageThatMovedThePosition(String readahead, String message) {
+    Experiment experiment = CheckedRun.read(TRAP, "readahead=" + readahead);
+    long start =
+        new Machine(experiment)
+            .run().tasks().stream()
+                .flatMap(task -> task.collapse().episodes().stream())
+                .findFirst()
+                .orElseThrow()
+                .fromNanos();
+    Fault fault = first(experiment, Fault.Kind.LOST, "p.scan", start);
+    Diagram diagram = fault.diagram();
+    Diagram.Cause cause = Objects.requireNonNull(diagram.cause());
+    Diagram.Row culprit = diagram.rows().get(cause.row());
+
+    assertThat(fault.nanos()).isEqualTo(start);
+    assertThat(diagram.tasks()).containsExactly("p.scan", "p.lookup");
+    assertThat(diagram.rows()).extracting(row -> row.step().nanos()).isSorted();
+    assertThat(diagram.rows()).allMatch(row -> Objects.requireNonNull(row.state()).shared());
+    assertThat(culprit.task()).isEqualTo("p.lookup");
+    assertThat(culprit.step().message()).matches(message);
+    assertThat(culprit.writes()).isTrue();
+    assertThat(cause.sentence())
+        .startsWith(
+            "p.lookup overwrote the position with "
+                + Objects.requireNonNull(culprit.state()).position());
+  }
+
+  @Test
+  void withAStateForEachTaskNobodyIsBlamed() {
+    Diagram diagram =
+        first(
+                CheckedRun.read(TRAP, "readahead.scope=task"),
+                Fault.Kind.DECISION,
+                "p.scan",
+                1_200_000)
+            .diagram();
+
+    assertThat(diagram.cause()).isNull();
+    assertThat(diagram.tasks()).hasSize(2);
+    assertThat(diagram.rows())
+        .allMatch(
+            row -> Objects.requireNonNull(row.state()).shared() == row.task().equals("p.scan"));
+  }
+
+  @Test
+  void aStolenWindowPointsToAHitOfItsEarnerAndTheEarnerToTheSpender() {
+    Experiment experiment = ExperimentReader.preset("shared-counter").read();
+    Fault stolen = first(experiment, Fault.Kind.STOLEN, "p2.rnd", 0);
+    Diagram.Row hit =
+        stolen.diagram().rows().get(Objects.requireNonNull(stolen.diagram().cause()).row());
+    Diagram victim = first(experiment, Fault.Kind.DECISION, "p1.seq", stolen.nanos()).diagram();
+
+    assertThat(hit.task() + " " + hit.step().message()).isEqualTo("p1.seq Hit");
+    assertThat(Objects.requireNonNull(victim.cause()).sentence())
+        .matches("p2.rnd spent \\d hits? that p1.seq had earned for this window.");
+  }
+
+  @Test
+  void manyRivalsAreCutAndCounted() {
+    Experiment crowd =
+        CheckedRun.read(
+            TRAP
+                + "processes.q { copies = 8, vmas.v.pages = 512, tasks.t { vma = v, pattern = random } }",
+            "readahead=cluster");
+    Diagram diagram = first(crowd, Fault.Kind.DECISION, "p.scan", 2_000_000).diagram();
+
+    assertThat(diagram.tasks()).hasSize(1 + Rivals.MOST);
+    assertThat(diagram.omitted()).isPositive();
+  }
+}

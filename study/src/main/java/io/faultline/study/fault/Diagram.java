@@ -1,0 +1,46 @@
+package io.faultline.study.fault;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The messages of a fault, of its task's previous fault and of its rivals, on one time axis.
+ *
+ * @param tasks those that have messages here, starting with that of the chosen fault
+ * @param lanes the actors, from left to right
+ * @param rows in the order of their times
+ * @param omitted the number of swap faults that began between the first and the last one shown, but
+ *     are left out
+ * @param cause null unless a message of another task explains the fault's readahead
+ */
+public record Diagram(
+    List<String> tasks,
+    List<Fault.Lane> lanes,
+    List<Row> rows,
+    long omitted,
+    @Nullable Cause cause) {
+  /**
+   * One message.
+   *
+   * @param fault the number of its fault
+   * @param state the readahead state of that fault after the message; null if it is unknown
+   * @param writes whether the message changed that state
+   */
+  public record Row(
+      String task, long fault, Fault.Step step, @Nullable State state, boolean writes) {}
+
+  /**
+   * A readahead state.
+   *
+   * @param shared whether it is the state that the chosen fault uses
+   * @param position in words, such as {@code slot 5}
+   */
+  public record State(boolean shared, int hits, String position, int window) {}
+
+  /**
+   * What another task did to the chosen fault.
+   *
+   * @param row the index of the message that did it
+   */
+  public record Cause(int row, String sentence) {}
+}

@@ -1,0 +1,71 @@
+package io.faultline.study.fault;
+
+import io.faultline.actors.machine.MachineView;
+import io.faultline.config.Experiment;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A fault and the faults that its diagram shows.
+ *
+ * @param shown includes the fault itself
+ * @param blame null unless a message of another task explains the fault's readahead
+ */
+record Rivalry(ObservedFault fault, List<ObservedFault> shown, @Nullable Blame blame) {
+  /** An observation of another task's fault, and what it did. */
+  record Blame(ObservedFault.Entry entry, Supplier<String> sentence) {}
+
+  /** Merges the messages of all faults. */
+  Diagram diagram(Experiment experiment, MachineView view) {
+    List<Message> messages =
+        shown.stream()
+            .flatMap(each -> new FaultSteps(experiment, view, each).messages().stream())
+            .sorted(
+                Comparator.comparingLong(Message::nanos)
+                    .thenComparingLong(message -> message.entry().order()))
+            .toList();
+    List<Fault.Lane> lanes = Message.lanes(messages, view);
+    List<Diagram.Row> rows = new ArrayList<>();
+    Diagram.Cause cause = null;
+    for (Message message : messages) {
+      ObservedFault of = message.entry().fault();
+      if (cause == null
+          && blame != null
+          && of.number == blame.entry().fault().number
+          && message.entry().order() >= blame.entry().order()) {
+        cause = new Diagram.Cause(rows.size(), blame.sentence().get());
+      }
+      Diagram.State state =
+          message
+              .entry()
+              .state()
+              .map(
+                  now ->
+                      new Diagram.State(
+                          of.counter.isSameAs(fault.counter),
+                          now.hits(),
+                          view.position(of.counter, now.position(), of.access.vma()),
+                          now.window()))
+              .orElse(null);
+      rows.add(
+          new Diagram.Row(
+              of.access.task(),
+              of.number,
+              message.step(lanes, experiment.kernel()),
+              state,
+              message.writes()));
+    }
+    LongSummaryStatistics numbers =
+        shown.stream().mapToLong(each -> each.number).summaryStatistics();
+    return new Diagram(
+        shown.stream().map(each -> each.access.task()).distinct().toList(),
+        lanes,
+        rows,
+        numbers.getMax() - numbers.getMin() + 1 - shown.size(),
+        cause);
+  }
+}
