@@ -63,7 +63,7 @@ public final class Presets {
   private static final List<String> NAMES =
       GROUPS.stream().flatMap(group -> group.names().stream()).toList();
 
-  /** Experiments that stand for what administrators ask; docs/tuning.md lists them. */
+  /** Experiments that stand for what administrators ask. */
   public static final List<String> QUESTIONS =
       List.of(
           "zram-page-cluster",

@@ -26,6 +26,10 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Runs random experiments that use every feature. {@code -Dfaultline.test.seeds} sets their number
  * and {@code -Dfaultline.test.first-seed} the first seed. {@code -Dfaultline.test.folios=true}
  * leaves out those without large folios.
+ *
+ * <p>Each run must end and keep its invariants. No process may be killed if {@code Room} finds
+ * enough room. A bound on the messages finds loops that make no progress. A sample of the seeds
+ * must give the same event hash through Akka's own mailboxes.
  */
 class RandomExperimentTest {
 

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Checks scaled advice against runs at full size, and prints the rows of validation.md. */
+/** Checks scaled advice against runs at full size. Needs {@code -Dfaultline.test.long=true}. */
 @EnabledIfSystemProperty(named = "faultline.test.long", matches = "true")
 class FullSizeTest {
 
