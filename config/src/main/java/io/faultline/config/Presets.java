@@ -15,7 +15,7 @@ public final class Presets {
       List.of(
           new Group(
               "Presets to start with",
-              List.of("shared-counter", "mixed", "mixed-vma", "metastable")),
+              List.of("trap", "shared-counter", "mixed", "mixed-vma", "metastable")),
           new Group(
               "More presets of readahead",
               List.of(
