@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.faultline.actors.readahead.Clairvoyant;
 import io.faultline.actors.readahead.FaultContext.Backing;
 import io.faultline.actors.readahead.ReadaheadState;
-import io.faultline.actors.workload.Itinerary;
 import io.faultline.actors.workload.Lookahead;
+import io.faultline.actors.workload.Program;
+import io.faultline.actors.workload.Step;
+import io.faultline.config.TaskLife;
 import java.util.Map;
 import java.util.PrimitiveIterator;
 import java.util.TreeMap;
@@ -48,17 +50,19 @@ class ClairvoyantTest {
   /** A negative step discards that page. */
   private Lookahead lookahead(IntStream steps) {
     PrimitiveIterator.OfInt next = steps.iterator();
-    Itinerary itinerary =
-        visitor -> {
-          int page = next.nextInt();
-          if (page < 0) {
-            visitor.discard(0, -page, -page + 1);
-          } else {
-            visitor.access(0, page);
+    Step.Manner read = new Step.Manner(false, false, false, 1, true);
+    int vma = -1; // Its virtual page numbers start at 0.
+    Program.Cursor cursor =
+        () -> {
+          if (!next.hasNext()) {
+            return Step.EXIT;
           }
-          return next.hasNext();
+          int page = next.nextInt();
+          return page < 0
+              ? new Step.Call(TaskLife.GiveBack.DONTNEED, vma, -page, -page + 1)
+              : new Step.Access(vma, new int[] {page}, 0, 1, read, null);
         };
-    return new Lookahead(itinerary, new long[] {0}, 100, users);
+    return new Lookahead(cursor, 100, users);
   }
 
   @Test

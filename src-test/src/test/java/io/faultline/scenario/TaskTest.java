@@ -3,7 +3,7 @@ package io.faultline.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.typed.ActorRef;
-import io.faultline.actors.workload.Process.Mapping;
+import io.faultline.actors.workload.PatternProgram;
 import io.faultline.actors.workload.Task;
 import io.faultline.actors.workload.TaskRecord;
 import io.faultline.config.TaskSpec;
@@ -31,6 +31,7 @@ import io.faultline.protocol.VmaMessage.Touch;
 import io.faultline.testkit.Probe;
 import io.faultline.testkit.Scene;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -58,19 +59,17 @@ class TaskTest {
   }
 
   private ActorRef<TaskMessage> task(TaskSpec spec) {
-    long[] noTurns = {};
     return scene.spawn(
         Task.create(
             3,
-            spec,
+            new PatternProgram(spec, List.of(new PatternProgram.Place(0, 0))),
+            new Task.Timing(Optional.empty(), 0, spec.background(), new long[0]),
             record,
             new Task.Surroundings(
                 scene.clock(),
                 QUANTUM,
-                0,
-                noTurns,
-                List.of(new Mapping(vma.ref(), 0, 0)),
-                name -> {
+                List.of(vma.ref()),
+                number -> {
                   throw new AssertionError("it waits for nobody");
                 },
                 cpus.ref())),

@@ -3,13 +3,19 @@ package io.faultline.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.typed.ActorRef;
+import io.faultline.actors.workload.PatternProgram;
+import io.faultline.actors.workload.Program;
+import io.faultline.actors.workload.Task;
 import io.faultline.actors.workload.TaskRecord;
-import io.faultline.actors.workload.TracedTask;
+import io.faultline.actors.workload.TracedProgram;
+import io.faultline.config.TaskSpec;
+import io.faultline.config.pattern.Sequential;
 import io.faultline.protocol.CpusMessage;
 import io.faultline.protocol.CpusMessage.Ready;
 import io.faultline.protocol.CpusMessage.Sleep;
 import io.faultline.protocol.CpusMessage.Yield;
 import io.faultline.protocol.Dispatched;
+import io.faultline.protocol.OomMessage;
 import io.faultline.protocol.ProcessMessage;
 import io.faultline.protocol.ProcessMessage.TaskFinished;
 import io.faultline.protocol.TaskMessage;
@@ -24,8 +30,9 @@ import io.faultline.protocol.VmaMessage.Replay;
 import io.faultline.protocol.Zapped;
 import io.faultline.testkit.Probe;
 import io.faultline.testkit.Scene;
-import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.IntFunction;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -50,21 +57,25 @@ class TracedTaskTest {
 
   /** A thread whose trace has two mappings: the heap, and a file. */
   private ActorRef<TaskMessage> running() {
-    TracedTask.Surroundings outside =
-        new TracedTask.Surroundings(
-            scene.clock(),
-            QUANTUM,
-            false,
-            Arrays.asList(heap.ref(), null),
-            mapping -> mapping == 1,
-            List.of(other.ref()),
-            cpus.ref());
+    return running(other.ref());
+  }
+
+  private ActorRef<TaskMessage> running(ActorRef<TaskMessage> awaited) {
+    List<TracedProgram.Mapping> mappings =
+        List.of(new TracedProgram.Mapping(0, false), new TracedProgram.Mapping(-1, true));
+    Program program =
+        new TracedProgram(() -> script, Long.MAX_VALUE, 1, QUANTUM, false, mappings, 0);
     ActorRef<TaskMessage> task =
-        scene.spawn(TracedTask.create(3, () -> script, Long.MAX_VALUE, 1, record, outside), "task");
+        scene.spawn(
+            Task.create(3, program, Task.Timing.AT_ONCE, record, outside(any -> awaited)), "task");
     scene.tell(task, new Run(process.ref()));
     assertThat(cpus.next(Ready.class)).isEqualTo(Ready.ofTask(3, task));
     scene.tell(task, new Dispatched(3, 1, SLICE_END));
     return task;
+  }
+
+  private Task.Surroundings outside(IntFunction<ActorRef<TaskMessage>> tasks) {
+    return new Task.Surroundings(scene.clock(), QUANTUM, List.of(heap.ref()), tasks, cpus.ref());
   }
 
   private static Touched touched(int accesses, long owedNanos, Served served) {
@@ -162,5 +173,50 @@ class TracedTaskTest {
     process.next(TaskFinished.class);
     assertThat(process.heardAt()).isEqualTo(700);
     assertThat(record.accesses()).isEqualTo(1);
+  }
+
+  private ActorRef<TaskMessage> generated(int number, Optional<ActorRef<TaskMessage>> after) {
+    TaskSpec spec = new TaskSpec("t", "v", 0, 8, new Sequential(), false, 8, 1, 0, 1, false);
+    return scene.spawn(
+        Task.create(
+            number,
+            new PatternProgram(spec, List.of(new PatternProgram.Place(0, 0))),
+            new Task.Timing(after.map(any -> 3), 0, false, new long[0]),
+            new TaskRecord(),
+            outside(any -> after.orElseThrow())),
+        "generated-" + number);
+  }
+
+  @Test
+  void aGeneratedTaskWakesATracedOneWhichWakesAGeneratedOne() {
+    script.waits(0, 5);
+    ActorRef<TaskMessage> first = generated(0, Optional.empty());
+    ActorRef<TaskMessage> traced = running(first);
+    ActorRef<TaskMessage> last = generated(1, Optional.of(traced));
+    scene.tell(last, new Run(process.ref()));
+    scene.tell(first, new Run(process.ref()));
+    scene.tell(first, new Dispatched(0, 1, SLICE_END));
+    cpus.forget();
+
+    scene.tell(first, touched(4, 0, Served.MAJOR));
+    assertThat(cpus.unread()).isEmpty();
+    scene.tell(first, touched(1, 0, Served.MAJOR));
+    assertThat(cpus.unread()).containsExactly(Ready.ofTask(3, traced));
+    scene.tell(traced, new Dispatched(3, 0, SLICE_END));
+    assertThat(cpus.unread()).endsWith(Ready.ofTask(1, last));
+  }
+
+  @Test
+  void itComputesBeforeItWaitsAndAKillEndsTheWait() {
+    script.load(700, 5).endOfAccesses(1);
+    script.waits(0, 50);
+    ActorRef<TaskMessage> task = running();
+    scene.runUntilIdle();
+    cpus.next(Sleep.class);
+    assertThat(cpus.heardAt()).isEqualTo(700);
+
+    Probe<OomMessage> killer = scene.probe("killer");
+    scene.tell(task, new TaskMessage.Kill(7, killer.ref()));
+    assertThat(killer.unread()).containsExactly(new OomMessage.Died(7));
   }
 }

@@ -4,9 +4,11 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.javadsl.ActorContext;
 import io.faultline.actors.vma.VmaState;
 import io.faultline.actors.workload.Build;
-import io.faultline.actors.workload.BuildWorker;
+import io.faultline.actors.workload.BuildUnit;
 import io.faultline.actors.workload.OomKiller;
 import io.faultline.actors.workload.Process;
+import io.faultline.actors.workload.Program;
+import io.faultline.actors.workload.Task;
 import io.faultline.config.BuildSpec;
 import io.faultline.config.Experiment;
 import io.faultline.config.ReadaheadSpec.Scope;
@@ -21,7 +23,6 @@ import io.faultline.protocol.VmaMessage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /** Makes the actors of builds. */
 record BuildWiring(
@@ -36,19 +37,34 @@ record BuildWiring(
   List<ActorRef<ProcessMessage>> spawn(ActorContext<?> context, List<OomKiller.Candidate> mortal) {
     List<ActorRef<ProcessMessage>> builds = new ArrayList<>();
     int worker = 0;
+    Task.Surroundings outside =
+        new Task.Surroundings(
+            clock,
+            experiment.machine().runQuantumNanos(),
+            vmas,
+            task -> {
+              throw new IllegalStateException("a build waits for no task");
+            },
+            cpus);
     for (BuildSpec build : experiment.builds()) {
       int firstTask = state.tasks.size() + state.swapoffs.size() + worker;
       List<ActorRef<TaskMessage>> workers = new ArrayList<>();
+      List<ActorRef<ReadaheadMessage>> histories = new ArrayList<>();
       int oomScoreAdj = experiment.oomScoreAdj(build);
       for (int job = 0; job < build.jobs(); job++) {
         MachineState.WorkerPlace place = state.workers.get(worker++);
         workers.add(
             context.spawn(
-                BuildWorker.create(
+                Task.create(
                     firstTask + job,
-                    surroundings(build, place.build(), firstTask + job, place.vma()),
-                    place.record()),
+                    program(build, place),
+                    Task.Timing.AT_ONCE,
+                    place.record(),
+                    outside),
                 "worker-" + state.vmas.get(place.vma()).name()));
+        if (experiment.readahead().scope() != Scope.GLOBAL && !state.vmasDecide()) {
+          histories.add(statistics.get(state.scopes.of(firstTask + job, place.vma())));
+        }
         VmaState vma = state.vmas.get(place.vma());
         Process.Mapping all = new Process.Mapping(vmas.get(place.vma()), 0, vma.table().pages());
         mortal.add(
@@ -70,6 +86,7 @@ record BuildWiring(
                   build.units(),
                   firstTask,
                   workers,
+                  histories,
                   state.buildRecords.get(builds.size()),
                   clock),
               "build-" + build.name()));
@@ -77,39 +94,22 @@ record BuildWiring(
     return builds;
   }
 
-  private BuildWorker.Surroundings surroundings(BuildSpec build, int index, int task, int vma) {
-    String identity = experiment.order().identity("build", index, build.name());
-    Optional<String> sources = build.sources().map(BuildSpec.Sources::object);
-    Optional<String> headers = build.headers().map(BuildSpec.Headers::object);
-    Optional<String> output = build.output().map(BuildSpec.Sources::object);
-    return new BuildWorker.Surroundings(
-        build,
-        unit -> Seeds.derive(experiment.seed(), identity + "/" + unit),
-        experiment.machine().cpu().costs().accessNanos(),
-        experiment.machine().runQuantumNanos(),
-        clock,
-        vmas.get(vma),
-        object(sources),
-        pages(sources),
-        object(headers),
-        pages(headers),
-        object(output),
-        pages(output),
-        history(task, vma),
-        cpus);
+  private Program program(BuildSpec build, MachineState.WorkerPlace worker) {
+    String identity = experiment.order().identity("build", worker.build(), build.name());
+    BuildUnit.Places places =
+        new BuildUnit.Places(
+            worker.vma(),
+            object(build.sources().map(BuildSpec.Sources::object)),
+            object(build.headers().map(BuildSpec.Headers::object)),
+            object(build.output().map(BuildSpec.Sources::object)));
+    return unit ->
+        new BuildUnit(
+            build, places, (int) unit, Seeds.derive(experiment.seed(), identity + "/" + unit));
   }
 
-  private @Nullable ActorRef<VmaMessage> object(Optional<String> name) {
-    return name.isPresent() ? vmas.get(state.object(name.get())) : null;
-  }
-
-  private int pages(Optional<String> name) {
-    return name.map(it -> state.vmas.get(state.object(it)).table().pages()).orElse(0);
-  }
-
-  /** Statistics that look at this address space alone. */
-  private @Nullable ActorRef<ReadaheadMessage> history(int task, int vma) {
-    boolean shared = experiment.readahead().scope() == Scope.GLOBAL;
-    return shared || state.vmasDecide() ? null : statistics.get(state.scopes.of(task, vma));
+  private BuildUnit.Shared object(Optional<String> name) {
+    return name.map(state::object)
+        .map(vma -> new BuildUnit.Shared(vma, state.vmas.get(vma).table().pages()))
+        .orElse(new BuildUnit.Shared(-1, 0));
   }
 }

@@ -245,11 +245,14 @@ public record MachineReport(
    * @param record how it went
    * @param workers what the processes of each of its jobs experienced
    */
-  public record BuildReport(BuildSpec spec, BuildRecord record, List<TaskRecord> workers) {
+  public record BuildReport(
+      BuildSpec spec, BuildRecord record, List<TaskRecord> workers, long accessNanos) {
 
     /** CPU time that its processes took for themselves, in nanoseconds. */
     public long userNanos() {
-      return workers.stream().mapToLong(TaskRecord::userNanos).sum();
+      return workers.stream()
+          .mapToLong(worker -> worker.userNanos() + worker.accesses() * accessNanos)
+          .sum();
     }
   }
 

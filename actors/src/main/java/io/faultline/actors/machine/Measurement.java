@@ -248,7 +248,10 @@ final class Measurement {
               .toList();
       builds.add(
           new MachineReport.BuildReport(
-              experiment.builds().get(b), state.buildRecords.get(b), workers));
+              experiment.builds().get(b),
+              state.buildRecords.get(b),
+              workers,
+              state.experiment.machine().cpu().costs().accessNanos()));
     }
     return builds;
   }

@@ -5,8 +5,11 @@ import akka.actor.typed.javadsl.ActorContext;
 import io.faultline.actors.cpu.Turn;
 import io.faultline.actors.cpu.Turns;
 import io.faultline.actors.workload.OomKiller;
+import io.faultline.actors.workload.PatternProgram;
 import io.faultline.actors.workload.Process;
+import io.faultline.actors.workload.Program;
 import io.faultline.actors.workload.Task;
+import io.faultline.actors.workload.TracedProgram;
 import io.faultline.config.Experiment;
 import io.faultline.config.ProcessSpec;
 import io.faultline.config.StartDelays;
@@ -19,12 +22,14 @@ import io.faultline.protocol.TaskMessage;
 import io.faultline.protocol.Tracepoints;
 import io.faultline.protocol.VirtualClock;
 import io.faultline.protocol.VmaMessage;
+import io.faultline.trace.TraceMapping;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
 /** Makes the actors of processes and of their tasks. */
@@ -41,16 +46,26 @@ record ProcessWiring(
     List<ActorRef<TaskMessage>> tasks = new ArrayList<>();
     Indexes names = new Indexes(state.tasks, task -> task.process() + "." + task.spec().name());
     long[] delays = StartDelays.of(experiment);
-    TraceWiring traces = new TraceWiring(experiment, state, clock, vmas, cpus);
+    Task.Surroundings outside =
+        new Task.Surroundings(
+            clock, experiment.machine().runQuantumNanos(), vmas, tasks::get, cpus);
     for (int p = 0; p < experiment.processes().size(); p++) {
       Optional<TraceSpec> trace = experiment.processes().get(p).trace();
-      if (trace.isPresent()) {
-        tasks.addAll(traces.spawn(context, p, trace.get()));
-      } else {
-        state
-            .tasksOf(p)
-            .forEach(
-                t -> tasks.add(task(context, t, delays[t], name -> tasks.get(names.of(name)))));
+      IntFunction<Program> programs = trace.isPresent() ? traced(p, trace.get()) : this::generated;
+      for (int t : state.tasksOf(p)) {
+        TaskSpec spec = state.tasks.get(t).spec();
+        Task.Timing timing =
+            trace.isPresent()
+                ? Task.Timing.AT_ONCE
+                : new Task.Timing(
+                    spec.life().after().map(names::of),
+                    spec.life().startNanos() + delays[t],
+                    spec.background(),
+                    Turns.ends(turns, t));
+        tasks.add(
+            context.spawn(
+                Task.create(t, programs.apply(t), timing, state.tasks.get(t).record(), outside),
+                "task-" + state.taskName(t)));
       }
     }
     List<ActorRef<ProcessMessage>> processes = new ArrayList<>();
@@ -89,26 +104,37 @@ record ProcessWiring(
     return processes;
   }
 
-  private ActorRef<TaskMessage> task(
-      ActorContext<?> context,
-      int index,
-      long delayNanos,
-      Function<String, ActorRef<TaskMessage>> byName) {
+  private Program generated(int index) {
     MachineState.TaskPlace task = state.tasks.get(index);
-    return context.spawn(
-        Task.create(
-            index,
-            task.spec(),
-            task.record(),
-            new Task.Surroundings(
-                clock,
-                experiment.machine().runQuantumNanos(),
-                delayNanos,
-                Turns.ends(turns, index),
-                mappings(task.places()),
-                byName,
-                cpus)),
-        "task-" + state.taskName(index));
+    return new PatternProgram(
+        task.spec(),
+        task.places().stream()
+            .map(range -> new PatternProgram.Place(range.vma(), range.first()))
+            .toList());
+  }
+
+  /** The programs of a recorded process, by the numbers of its tasks. */
+  private IntFunction<Program> traced(int process, TraceSpec recorded) {
+    Iterator<MachineState.Range> anonymous = state.rangesOfProcess.get(process).iterator();
+    Iterator<MachineState.Range> files = state.tracedFiles(process).iterator();
+    List<TracedProgram.Mapping> mappings = new ArrayList<>();
+    for (TraceMapping mapping : recorded.trace().mappings()) {
+      int vma =
+          !mapping.file()
+              ? anonymous.next().vma()
+              : mapping.charged() && files.hasNext() ? files.next().vma() : -1 - mappings.size();
+      mappings.add(new TracedProgram.Mapping(vma, mapping.file()));
+    }
+    int first = state.tasksOf(process).get(0);
+    return task ->
+        new TracedProgram(
+            () -> recorded.trace().cursor(task - first),
+            recorded.accesses(),
+            recorded.slowdown(),
+            experiment.machine().runQuantumNanos(),
+            experiment.machine().cpu().emulated(),
+            mappings,
+            first);
   }
 
   private List<Process.Mapping> mappings(List<MachineState.Range> ranges) {

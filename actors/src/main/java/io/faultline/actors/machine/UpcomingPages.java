@@ -2,7 +2,6 @@ package io.faultline.actors.machine;
 
 import io.faultline.actors.memory.Group;
 import io.faultline.actors.readahead.VirtualPages;
-import io.faultline.actors.workload.BuildUnit;
 import io.faultline.actors.workload.Lookahead;
 import io.faultline.actors.workload.TaskRecord;
 import io.faultline.config.BuildSpec;
@@ -10,7 +9,6 @@ import io.faultline.config.ProcessSpec;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -40,11 +38,11 @@ final class UpcomingPages {
     running = new int[state.memory.groups().size()];
     for (MachineState.TaskPlace task : state.tasks) {
       ProcessSpec process = state.experiment.processes().get(task.processIndex());
-      followers.add(new Follower(task.record(), process.group(), places(task, process)));
+      followers.add(new Follower(task.record(), process.group()));
     }
     for (MachineState.WorkerPlace worker : state.workers) {
       BuildSpec build = state.experiment.builds().get(worker.build());
-      followers.add(new Follower(worker.record(), build.group(), places(worker, build)));
+      followers.add(new Follower(worker.record(), build.group()));
     }
   }
 
@@ -59,36 +57,6 @@ final class UpcomingPages {
     return users.containsKey(VirtualPages.of(vma, page));
   }
 
-  private long[] places(MachineState.TaskPlace task, ProcessSpec process) {
-    if (process.trace().isEmpty()) {
-      return task.places().stream().mapToLong(this::place).toArray();
-    }
-    Iterator<MachineState.Range> own = state.rangesOfProcess.get(task.processIndex()).iterator();
-    return process.trace().get().trace().mappings().stream()
-        .mapToLong(mapping -> mapping.file() ? Lookahead.FILE : place(own.next()))
-        .toArray();
-  }
-
-  private long[] places(MachineState.WorkerPlace worker, BuildSpec build) {
-    return Arrays.stream(BuildUnit.Target.values())
-        .map(
-            target ->
-                switch (target) {
-                  case NONE, PRIVATE -> Optional.<String>empty();
-                  case SOURCES -> build.sources().map(BuildSpec.Sources::object);
-                  case HEADERS -> build.headers().map(BuildSpec.Headers::object);
-                  case OUTPUT -> build.output().map(BuildSpec.Sources::object);
-                })
-        .mapToLong(object -> VirtualPages.of(object.map(state::object).orElse(worker.vma()), 0))
-        .toArray();
-  }
-
-  private long place(MachineState.Range range) {
-    return range.vma() < state.vmas.size()
-        ? VirtualPages.of(range.vma(), range.first())
-        : Lookahead.FILE;
-  }
-
   private long limit(Group group) {
     return group.isRoot()
         ? state.memory.frames().total()
@@ -100,14 +68,13 @@ final class UpcomingPages {
   private final class Follower {
     private final TaskRecord record;
     private final Group group;
-    private final long[] places;
+
     private TaskRecord.@Nullable Plan plan;
     private @Nullable Lookahead lookahead;
 
-    Follower(TaskRecord record, Optional<String> group, long[] places) {
+    Follower(TaskRecord record, Optional<String> group) {
       this.record = record;
       this.group = state.memory.groups().get(state.group(group));
-      this.places = places;
     }
 
     void followPlan() {
@@ -118,8 +85,7 @@ final class UpcomingPages {
         }
         plan = present;
         int most = MOST_ACCESSES / followers.size();
-        lookahead =
-            present == null ? null : new Lookahead(present.itinerary().get(), places, most, users);
+        lookahead = present == null ? null : new Lookahead(present.steps().get(), most, users);
       }
       for (Group at = group; present != null && at != null; at = at.parent()) {
         running[at.index()]++;

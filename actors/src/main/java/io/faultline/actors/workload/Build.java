@@ -9,6 +9,7 @@ import io.faultline.protocol.ProcessMessage.Populate;
 import io.faultline.protocol.ProcessMessage.Run;
 import io.faultline.protocol.ProcessMessage.Stop;
 import io.faultline.protocol.ProcessMessage.TaskFinished;
+import io.faultline.protocol.ReadaheadMessage;
 import io.faultline.protocol.TaskMessage;
 import io.faultline.protocol.TaskMessage.RunUnit;
 import io.faultline.protocol.VirtualClock;
@@ -23,6 +24,7 @@ public final class Build extends MachineActor<ProcessMessage> {
   private final int units;
   private final int firstTask;
   private final List<ActorRef<TaskMessage>> workers;
+  private final List<ActorRef<ReadaheadMessage>> histories;
   private final BuildRecord record;
   private final VirtualClock clock;
   private final ActorRef<ProcessMessage> self;
@@ -35,6 +37,7 @@ public final class Build extends MachineActor<ProcessMessage> {
       int units,
       int firstTask,
       List<ActorRef<TaskMessage>> workers,
+      List<ActorRef<ReadaheadMessage>> histories,
       BuildRecord record,
       VirtualClock clock,
       ActorRef<ProcessMessage> self) {
@@ -42,6 +45,7 @@ public final class Build extends MachineActor<ProcessMessage> {
     this.units = units;
     this.firstTask = firstTask;
     this.workers = List.copyOf(workers);
+    this.histories = List.copyOf(histories);
     this.record = record;
     this.clock = clock;
     this.self = self;
@@ -54,6 +58,8 @@ public final class Build extends MachineActor<ProcessMessage> {
    * @param units processes in all, at least 1
    * @param firstTask index of its first worker in the machine
    * @param workers actors that run its processes, each one at a time
+   * @param histories the readahead statistics of each worker, which end with its process; empty if
+   *     they are shared
    * @param record filled with its results; owned by this actor from now on
    */
   public static Behavior<ProcessMessage> create(
@@ -61,10 +67,13 @@ public final class Build extends MachineActor<ProcessMessage> {
       int units,
       int firstTask,
       List<ActorRef<TaskMessage>> workers,
+      List<ActorRef<ReadaheadMessage>> histories,
       BuildRecord record,
       VirtualClock clock) {
     return Behaviors.setup(
-        context -> new Build(index, units, firstTask, workers, record, clock, context.getSelf()));
+        context ->
+            new Build(
+                index, units, firstTask, workers, histories, record, clock, context.getSelf()));
   }
 
   @Override
@@ -96,6 +105,9 @@ public final class Build extends MachineActor<ProcessMessage> {
 
   /** After a process was killed, make waits for those that run and starts no other. */
   private void exited(int worker, boolean killed) {
+    if (!histories.isEmpty()) {
+      histories.get(worker).tell(new ReadaheadMessage.Forget());
+    }
     if (killed) {
       failed++;
     } else {

@@ -5,29 +5,21 @@ import io.faultline.config.pattern.AccessPattern;
 import io.faultline.config.pattern.SplitMix64;
 import io.faultline.config.pattern.Zipf;
 import java.util.Arrays;
+import java.util.Optional;
 
 /**
  * One process of a build: what it does next, step by step. Its size is drawn from its number alone,
  * so that it is the same whoever runs it when.
  */
-public final class BuildUnit {
-
-  /** What a step accesses. */
-  public enum Target {
-    /** Nothing: it computes. */
-    NONE,
-    /** Its own memory. */
-    PRIVATE,
-    /** The object with the sources. */
-    SOURCES,
-    /** The object that all read. */
-    HEADERS,
-    /** The object that all write to. */
-    OUTPUT
-  }
+public final class BuildUnit implements Program.Cursor {
+  /**
+   * First stores that ask for their frames together. A compiler makes millions of them, and nothing
+   * else looks at its memory between two of them.
+   */
+  private static final int FIRST_STORES_TOGETHER = 16;
 
   private final BuildSpec spec;
-  private final Sizes sizes;
+  private final Places places;
   private final SplitMix64 random;
   private final int unit;
   private final int pages;
@@ -41,11 +33,7 @@ public final class BuildUnit {
   private int used;
   private int revisited;
   private int headersRead;
-
-  private Target target = Target.NONE;
-  private boolean write;
-  private long cpuNanos;
-  private int[] accesses = new int[0];
+  private boolean exited;
 
   /** The parts of a burst. */
   private enum Part {
@@ -58,14 +46,11 @@ public final class BuildUnit {
     WRITE_OUTPUT
   }
 
-  /**
-   * How large the objects are, in pages; 0 for none.
-   *
-   * @param sources the sources
-   * @param headers the headers
-   * @param output the output
-   */
-  record Sizes(int sources, int headers, int output) {}
+  /** A tmpfs object and its size. */
+  public record Shared(int vma, int pages) {}
+
+  /** The address space of the process, and the objects. One that the build lacks has no pages. */
+  public record Places(int own, Shared sources, Shared headers, Shared output) {}
 
   /**
    * A process that has done nothing.
@@ -73,9 +58,9 @@ public final class BuildUnit {
    * @param unit its number, from 0
    * @param seed the seed of this process
    */
-  BuildUnit(BuildSpec spec, Sizes sizes, int unit, long seed) {
+  public BuildUnit(BuildSpec spec, Places places, int unit, long seed) {
     this.spec = spec;
-    this.sizes = sizes;
+    this.places = places;
     this.unit = unit;
     this.random = new SplitMix64(seed);
     double size = size(spec.spread(), random);
@@ -86,7 +71,7 @@ public final class BuildUnit {
     this.popularity =
         spec.headers().isPresent()
             ? new Zipf(spec.headers().get().exponent())
-                .walk(sizes.headers(), new SplitMix64(random.next()))
+                .walk(places.headers().pages(), new SplitMix64(random.next()))
             : () -> 0;
   }
 
@@ -106,36 +91,40 @@ public final class BuildUnit {
     return Math.min(BuildSpec.LARGEST_SIZE, size);
   }
 
-  /** Goes on to the next step; false if there is none. */
-  boolean next() {
-    do {
+  @Override
+  public Step next() {
+    while (!exited) {
       part++;
       if (part >= Part.values().length) {
         part = 0;
         burst++;
       }
-      if (burst == bursts) {
-        return false;
+      Step step = burst == bursts ? abort() : prepare(Part.values()[part]);
+      if (!(step instanceof Step.Access access) || access.to() > 0) {
+        return step;
       }
-    } while (!prepare(Part.values()[part]));
-    return true;
+    }
+    return Step.EXIT;
   }
 
-  private boolean prepare(Part next) {
-    switch (next) {
-      case COMPUTE -> {
-        target = Target.NONE;
-        accesses = new int[0];
-        cpuNanos = ofItsSize(spec.cpuNanos()) / bursts;
-      }
-      case READ_SOURCES -> partOf(Target.SOURCES, spec.sources().orElse(null), burst == 0);
+  @Override
+  public Step abort() {
+    exited = true;
+    return new Step.ExitMmap(places.own(), Math.max(1, used));
+  }
+
+  private Step prepare(Part next) {
+    return switch (next) {
+      case COMPUTE -> new Step.Compute(ofItsSize(spec.cpuNanos()) / bursts, false);
+      case READ_SOURCES ->
+          partOf(places.sources(), spec.sources().filter(any -> burst == 0), false);
       case READ_HEADERS -> headers();
       case GROW -> grow();
       case LOAD_AGAIN -> again(false);
       case STORE_AGAIN -> again(true);
-      case WRITE_OUTPUT -> partOf(Target.OUTPUT, spec.output().orElse(null), burst == bursts - 1);
-    }
-    return next == Part.COMPUTE || accesses.length > 0;
+      case WRITE_OUTPUT ->
+          partOf(places.output(), spec.output().filter(any -> burst == bursts - 1), true);
+    };
   }
 
   /** What a process of mean size takes, for one of this size; the product may be beyond a long. */
@@ -143,37 +132,31 @@ public final class BuildUnit {
     return nanos / spec.pages() * pages + nanos % spec.pages() * pages / spec.pages();
   }
 
-  private void access(Target what, boolean stores, int[] which) {
-    target = what;
-    write = stores;
-    accesses = which;
+  private Step access(int vma, boolean stores, int[] which) {
+    boolean own = vma == places.own();
+    Step.Manner manner =
+        new Step.Manner(stores, false, !own, own ? FIRST_STORES_TOGETHER : 1, false);
+    return new Step.Access(vma, which, 0, which.length, manner, null);
   }
 
   /** All of the process's own part of an object, at once. */
-  private void partOf(
-      Target what, BuildSpec.@org.jspecify.annotations.Nullable Sources from, boolean now) {
-    if (from == null || !now) {
-      accesses = new int[0];
-      return;
-    }
-    int size = what == Target.SOURCES ? sizes.sources() : sizes.output();
-    int[] which = new int[Math.min(size, from.pages())];
-    for (int i = 0; i < which.length; i++) {
-      which[i] = (int) (((long) unit * from.pages() + i) % size);
-    }
-    access(what, what == Target.OUTPUT, which);
+  private Step partOf(Shared object, Optional<BuildSpec.Sources> due, boolean stores) {
+    int share = due.map(BuildSpec.Sources::pages).orElse(0);
+    int[] which = new int[Math.min(object.pages(), share)];
+    Arrays.setAll(which, i -> (int) (((long) unit * share + i) % object.pages()));
+    return access(object.vma(), stores, which);
   }
 
   /** Headers are read in the first half. */
-  private void headers() {
+  private Step headers() {
     int half = (bursts + 1) / 2;
     int due = (int) ((long) headerReads * Math.min(burst + 1, half) / half);
     int[] which = new int[due - headersRead];
     for (int i = 0; i < which.length; i++) {
-      which[i] = shuffled(popularity.next(), sizes.headers());
+      which[i] = shuffled(popularity.next(), places.headers().pages());
     }
     headersRead = due;
-    access(Target.HEADERS, false, which);
+    return access(places.headers().vma(), false, which);
   }
 
   /** Spreads ranks over an object by a multiplication that keeps them apart. */
@@ -181,20 +164,19 @@ public final class BuildUnit {
     return (int) ((rank * 2_654_435_761L + 12_345) % pages);
   }
 
-  private void grow() {
+  private Step grow() {
     int due = (int) ((long) pages * (burst + 1) / bursts);
     int[] which = new int[due - used];
     for (int i = 0; i < which.length; i++) {
       which[i] = used + i;
     }
     used = due;
-    access(Target.PRIVATE, true, which);
+    return access(places.own(), true, which);
   }
 
-  private void again(boolean stores) {
+  private Step again(boolean stores) {
     if (used == 0) { // it has more bursts than pages, and goes back later
-      accesses = new int[0];
-      return;
+      return access(places.own(), stores, new int[0]);
     }
     double share = stores ? spec.writes() : 1 - spec.writes();
     int due = (int) ((long) revisits * (burst + 1) / bursts);
@@ -213,31 +195,6 @@ public final class BuildUnit {
         which[count++] = page;
       }
     }
-    access(Target.PRIVATE, stores, Arrays.copyOf(which, count));
-  }
-
-  /** What the present step accesses. */
-  Target target() {
-    return target;
-  }
-
-  /** Whether it stores. */
-  boolean write() {
-    return write;
-  }
-
-  /** The pages that it accesses, in this order. */
-  int[] accesses() {
-    return accesses;
-  }
-
-  /** CPU time that it takes where it accesses nothing. */
-  long cpuNanos() {
-    return cpuNanos;
-  }
-
-  /** Pages, from the first on, that the process has so far. */
-  int used() {
-    return used;
+    return access(places.own(), stores, Arrays.copyOf(which, count));
   }
 }

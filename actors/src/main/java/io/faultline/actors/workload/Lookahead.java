@@ -1,14 +1,13 @@
 package io.faultline.actors.workload;
 
+import io.faultline.actors.readahead.VirtualPages;
+import io.faultline.config.TaskLife;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.Map;
 
-/** The next distinct pages that one task will access. They slide along its {@link Itinerary}. */
+/** The next distinct pages that one task will access. A second cursor of its program finds them. */
 public final class Lookahead {
-
-  /** A place whose pages never go to swap. */
-  public static final long FILE = -1;
 
   /** Each new page is compared with the pending discards, so the lookahead ends at this many. */
   private static final int MOST_DISCARDS = 256;
@@ -26,28 +25,26 @@ public final class Lookahead {
 
   private record Discard(long afterAccesses, long first, long end) {}
 
-  private final Itinerary itinerary;
-  private final long[] places;
+  private final Program.Cursor cursor;
   private final int mostAccesses;
   private final Map<Long, Integer> users;
   private final Map<Long, Page> pages = new HashMap<>();
   private final ArrayDeque<Page> accesses = new ArrayDeque<>();
   private final ArrayDeque<Discard> discards = new ArrayDeque<>();
-  private final Steps steps = new Steps();
+  private Step step = Step.LOOP_END;
+  private int next;
   private long made;
   private long seen;
-  private boolean ended;
 
   /**
-   * Starts at the beginning of an itinerary.
+   * Starts at the beginning of a program.
    *
-   * @param places the number of the first page of each place, or {@link #FILE}
    * @param mostAccesses how far to look at most, which bounds the memory
-   * @param users counts, by page number, the lookaheads that need the present content of a page
+   * @param users counts, by virtual page number, the lookaheads that need the present content of a
+   *     page
    */
-  public Lookahead(Itinerary itinerary, long[] places, int mostAccesses, Map<Long, Integer> users) {
-    this.itinerary = itinerary;
-    this.places = places.clone();
+  public Lookahead(Program.Cursor cursor, int mostAccesses, Map<Long, Integer> users) {
+    this.cursor = cursor;
     this.mostAccesses = mostAccesses;
     this.users = users;
   }
@@ -61,15 +58,23 @@ public final class Lookahead {
     while (!discards.isEmpty() && discards.getFirst().afterAccesses() < made) {
       discards.removeFirst();
     }
-    while (!ended
+    int idle = 0; // An endless program may have no accesses.
+    while (!(step instanceof Step.Exit)
+        && idle < MOST_DISCARDS
         && pages.size() < distinctPages
         && accesses.size() < mostAccesses
         && discards.size() < MOST_DISCARDS) {
-      ended = !itinerary.advance(steps);
+      if (step instanceof Step.Access access && next < access.to()) {
+        access(VirtualPages.of(access.vma(), access.pages()[next++]));
+        idle = 0;
+      } else {
+        advance();
+        idle++;
+      }
     }
   }
 
-  /** Withdraws all pages, because the task no longer follows this itinerary. */
+  /** Withdraws all pages, because the task no longer follows this program. */
   public void abandon() {
     while (!accesses.isEmpty()) {
       dropFirst();
@@ -88,33 +93,33 @@ public final class Lookahead {
 
   private Page enter(long number) {
     boolean needsContent =
-        number >= 0 && discards.stream().noneMatch(it -> it.first() <= number && number < it.end());
+        discards.stream().noneMatch(it -> it.first() <= number && number < it.end());
     if (needsContent) {
       users.merge(number, 1, Integer::sum);
     }
     return new Page(number, needsContent);
   }
 
-  /** The pages of files take memory too. They get negative numbers. */
-  private long number(int place, int page) {
-    return (places[place] == FILE ? (-1L - place) << Integer.SIZE : places[place]) + page;
+  private void access(long number) {
+    if (seen++ >= made) {
+      Page page = pages.computeIfAbsent(number, this::enter);
+      page.accesses++;
+      accesses.addLast(page);
+    }
   }
 
-  private final class Steps implements Itinerary.Visitor {
-    @Override
-    public void access(int place, int page) {
-      if (seen++ >= made) {
-        Page next = pages.computeIfAbsent(number(place, page), Lookahead.this::enter);
-        next.accesses++;
-        accesses.addLast(next);
-      }
-    }
-
-    @Override
-    public void discard(int place, int first, int end) {
-      if (seen >= made) {
-        discards.addLast(new Discard(seen, number(place, first), number(place, end)));
-      }
+  private void advance() {
+    step = cursor.next();
+    if (step instanceof Step.Access access) {
+      next = access.from();
+    } else if (step instanceof Step.Call call
+        && call.kind() != TaskLife.GiveBack.PAGEOUT
+        && seen >= made) {
+      discards.addLast(
+          new Discard(
+              seen,
+              VirtualPages.of(call.vma(), call.first()),
+              VirtualPages.of(call.vma(), call.end())));
     }
   }
 }

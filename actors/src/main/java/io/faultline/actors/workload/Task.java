@@ -3,20 +3,10 @@ package io.faultline.actors.workload;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Behaviors;
-import io.faultline.config.TaskLife;
-import io.faultline.config.TaskLife.Phase;
-import io.faultline.config.TaskSpec;
-import io.faultline.config.pattern.AccessPattern;
-import io.faultline.config.pattern.Sequential;
-import io.faultline.config.pattern.SplitMix64;
 import io.faultline.protocol.CpusMessage;
-import io.faultline.protocol.CpusMessage.LastOfTurn;
-import io.faultline.protocol.CpusMessage.Ready;
-import io.faultline.protocol.CpusMessage.Reason;
-import io.faultline.protocol.CpusMessage.Sleep;
-import io.faultline.protocol.CpusMessage.Yield;
 import io.faultline.protocol.Dispatched;
 import io.faultline.protocol.MachineActor;
+import io.faultline.protocol.OomMessage;
 import io.faultline.protocol.ProcessMessage.TaskFinished;
 import io.faultline.protocol.TaskMessage;
 import io.faultline.protocol.TaskMessage.Await;
@@ -27,522 +17,549 @@ import io.faultline.protocol.TaskMessage.Populate;
 import io.faultline.protocol.TaskMessage.Preempted;
 import io.faultline.protocol.TaskMessage.Resume;
 import io.faultline.protocol.TaskMessage.Run;
+import io.faultline.protocol.TaskMessage.RunUnit;
+import io.faultline.protocol.TaskMessage.Served;
 import io.faultline.protocol.TaskMessage.Shootdown;
 import io.faultline.protocol.TaskMessage.Slept;
 import io.faultline.protocol.TaskMessage.Stop;
 import io.faultline.protocol.TaskMessage.Touched;
+import io.faultline.protocol.TaskMessage.WarmUp;
 import io.faultline.protocol.VirtualClock;
 import io.faultline.protocol.VmaMessage;
-import io.faultline.protocol.VmaMessage.EndRun;
 import io.faultline.protocol.VmaMessage.Touch;
 import io.faultline.protocol.VmaMessage.Zap;
 import io.faultline.protocol.Zapped;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.function.IntFunction;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A thread: its phases, each an access pattern and a position in it. It has a VMA or a file make
- * runs of accesses, asks for CPU time, and keeps its own virtual time: a run reports how much CPU
- * time it owes.
+ * A thread, which executes the {@link Step}s of its {@link Program}. In each {@link State}, it
+ * waits for one kind of message.
+ *
+ * <p>A VMA makes a run of accesses at once, and answers with the CPU time that the task
+ * <em>owes</em> for them. That time passes before any other kind of step, and whenever it has grown
+ * to a quantum.
  */
 public final class Task extends MachineActor<TaskMessage> {
-
-  /** Accesses drawn from the pattern at a time; a run never crosses two such blocks. */
-  private static final int BLOCK = 64;
-
   /**
-   * What a task is made of and talks to.
+   * The actors that a task talks to.
    *
-   * @param runQuantumNanos how far the accesses of a run may lie before the clock, in virtual
-   *     nanoseconds
-   * @param delayNanos how long after it is due the task starts
-   * @param turnEnds numbers of the accesses that end its turns, ascending, from 0; empty if tasks
-   *     take no turns
-   * @param places what each phase works on, of which its region is a part
-   * @param tasks gives a task of the machine by its name, once they run
+   * @param runQuantumNanos how far its accesses may run ahead of the clock
+   * @param vmas the VMAs, tmpfs objects and files of the machine
+   * @param tasks gives a task of the machine by its number, once they run
    */
   public record Surroundings(
       VirtualClock clock,
       long runQuantumNanos,
-      long delayNanos,
-      long[] turnEnds,
-      List<Process.Mapping> places,
-      Function<String, ActorRef<TaskMessage>> tasks,
+      List<ActorRef<VmaMessage>> vmas,
+      IntFunction<ActorRef<TaskMessage>> tasks,
       ActorRef<CpusMessage> cpus) {}
 
-  /** What comes next in a phase. */
-  private enum Step {
-    ACCESS,
-    GIVE_BACK,
-    NEXT_PHASE
+  /**
+   * When a task runs in the measured phase.
+   *
+   * @param after the task whose end it waits for
+   * @param delayNanos how long it waits then
+   * @param background whether it runs until it is stopped
+   * @param turnEnds the numbers of the accesses that end its prescribed turns, ascending
+   */
+  public record Timing(
+      Optional<Integer> after, long delayNanos, boolean background, long[] turnEnds) {
+    public static final Timing AT_ONCE = new Timing(Optional.empty(), 0, false, new long[0]);
+  }
+
+  private enum State {
+    /**
+     * It has no job. {@link Populate}, {@link WarmUp}, {@link Run} or {@link RunUnit} gives it one.
+     */
+    IDLE,
+    /** It has not started yet. {@link Slept} starts it, after any {@link CameSoFar}. */
+    DELAYED,
+    /** It waits for a CPU, until {@link Dispatched} or {@link EndTurn}. */
+    RUNNABLE,
+    /** It runs in user space, until {@link Resume} or {@link Preempted}. */
+    COMPUTING,
+    /** A VMA makes its accesses and serves its faults, until {@link Touched}. */
+    ACCESSING,
+    /** A VMA serves its system call, until {@link Zapped}. */
+    IN_SYSCALL,
+    /** It frees its address space, until {@link Zapped}. */
+    EXITING,
+    /** It sleeps until {@link Slept} or {@link CameSoFar}, or until it is stopped or killed. */
+    SLEEPING
+  }
+
+  private enum Job {
+    POPULATE,
+    WARM_UP,
+    RUN,
+    RUN_UNIT
   }
 
   private final int task;
-  private final TaskSpec spec;
+  private final Program program;
+  private final Timing timing;
   private final TaskRecord record;
   private final Surroundings outside;
   private final VirtualClock clock;
-  private final long[] turnEnds;
-  private final ActorRef<TaskMessage> self;
   private final ActorRef<CpusMessage> cpus;
-  private final List<Phase> phases;
-  private final List<AccessPattern> patterns;
-  private final @Nullable AccessPattern[] chunkOrders;
-  private final Mortality mortality;
-  private final Computation computation;
+  private final ActorRef<TaskMessage> self;
+  private final TimeSlice slice;
   private final List<Await> waiters = new ArrayList<>();
-  private @Nullable ActorRef<? super TaskFinished> employer;
 
-  private Phase phase;
-  private Process.Mapping place;
-  private AccessPattern pattern;
-  private Step step = Step.ACCESS;
-  private long phasesBegun;
-  private long chunksLeft;
-  private int chunkStart;
-  private boolean measured;
-  private boolean sleeps;
-  private boolean stopped;
-  private boolean awaitsStop;
-  private boolean write;
-  private long thinkNanos;
-  private long accesses;
-  private long done;
-  private long drawn;
-  private int[] block = new int[0];
+  private State state = State.IDLE;
+  private Job job = Job.POPULATE;
+  private @Nullable ActorRef<? super TaskFinished> employer;
+  private Program.Cursor cursor = () -> Step.EXIT;
+  private Step step = Step.EXIT;
+
+  /** The index of the next page of an {@link Step.Access}. */
   private int next;
-  private int cpu;
-  private long sliceEnd;
-  private long revokedSliceEnd = -1;
-  private boolean inRun;
-  private boolean throttled;
-  private boolean sliceIsEmpty;
+
+  /** The accesses of the present job. */
+  private long made;
+
+  private long warmedUp;
   private long owedNanos;
   private long interruptedNanos;
-  private int burstLeft;
-  private int turn;
-  private boolean turnIsOver;
-  private boolean endsTurn;
+
+  /** When its computation ends, or when its accesses or its system call began. */
+  private long mark;
+
+  private boolean stopped;
+  private boolean killed;
+  private @Nullable Kill unanswered;
 
   private Task(
       int task,
-      TaskSpec spec,
+      Program program,
+      Timing timing,
       TaskRecord record,
       Surroundings outside,
       ActorRef<TaskMessage> self) {
     this.task = task;
-    this.spec = spec;
+    this.program = program;
+    this.timing = timing;
     this.record = record;
     this.outside = outside;
     this.clock = outside.clock();
-    this.turnEnds = outside.turnEnds();
-    this.self = self;
     this.cpus = outside.cpus();
-    phases = spec.phases();
-    patterns = phases.stream().map(Phase::startPattern).toList();
-    chunkOrders = new AccessPattern[phases.size()];
-    computation = new Computation(clock, self);
-    mortality = new Mortality(task, record, cpus);
-    phase = phases.get(0);
-    place = outside.places().get(0);
-    pattern = patterns.get(0);
+    this.self = self;
+    slice = new TimeSlice(clock, outside.runQuantumNanos(), timing.turnEnds());
   }
 
   /**
-   * A task that waits to be told what to do.
+   * An idle task.
    *
-   * @param task index of the task in the machine
+   * @param task its number in the machine
    * @param record filled with what the task experiences; owned by this actor from now on
    */
   public static Behavior<TaskMessage> create(
-      int task, TaskSpec spec, TaskRecord record, Surroundings outside) {
+      int task, Program program, Timing timing, TaskRecord record, Surroundings outside) {
     return Behaviors.setup(
         context ->
-            new Task(task, spec, record, outside, outside.clock().shortcut(context.getSelf())));
+            new Task(
+                task,
+                program,
+                timing,
+                record,
+                outside,
+                outside.clock().shortcut(context.getSelf())));
   }
 
   @Override
   protected void onMessage(TaskMessage message) {
-    if (message instanceof Touched touched) {
-      touched(touched);
-    } else if (message instanceof Resume) {
-      if (computation.ends()) {
-        resume();
-      }
-    } else if (message instanceof Dispatched dispatched) {
+    if (state == State.ACCESSING && message instanceof Touched touched) {
+      touched((Step.Access) step, touched);
+    } else if (state == State.COMPUTING && message instanceof Resume && clock.now() >= mark) {
+      yieldOrExecute();
+    } else if (state == State.RUNNABLE && message instanceof Dispatched dispatched) {
       dispatched(dispatched);
-    } else if (message instanceof EndTurn) {
-      endsTurn = true;
-      access();
+    } else if (state == State.RUNNABLE && message instanceof EndTurn) {
+      touch((Step.Access) step, 1);
+    } else if (state == State.IN_SYSCALL && message instanceof Zapped zapped) {
+      returned(zapped);
+    } else if (state == State.EXITING && message instanceof Zapped) {
+      finish();
+    } else if (state == State.DELAYED && message instanceof CameSoFar) {
+      clock.tellAfter(timing.delayNanos(), self, new Slept());
+    } else if (isAsleep() && (message instanceof Slept || message instanceof CameSoFar)) {
+      wakeUp();
+    } else if (state == State.IDLE && message instanceof Populate populate) {
+      accept(Job.POPULATE, populate.replyTo());
+      start(program::populate);
+    } else if (state == State.IDLE && message instanceof WarmUp warmUp) {
+      accept(Job.WARM_UP, warmUp.replyTo());
+      start(program::warmUp);
+    } else if (state == State.IDLE && message instanceof Run run) {
+      accept(Job.RUN, run.replyTo());
+      delay();
+    } else if (state == State.IDLE && message instanceof RunUnit run) {
+      accept(Job.RUN_UNIT, run.replyTo());
+      cpus.tell(new CpusMessage.Exec(task));
+      start(() -> program.run(run.unit()));
+    } else {
+      inAnyState(message);
+    }
+  }
+
+  private void inAnyState(TaskMessage message) {
+    if (message instanceof Preempted preempted) {
+      preempted(preempted);
     } else if (message instanceof Shootdown shootdown) {
       interruptedNanos += shootdown.nanos();
-    } else if (message instanceof Preempted preempted) {
-      throttled |= preempted.throttled();
-      preempted(preempted.sliceEnd());
-    } else if (message instanceof Slept) {
-      wakeUp();
-    } else if (message instanceof Zapped zapped) {
-      zapped(zapped);
-    } else if (message instanceof Run run) {
-      employer = run.replyTo();
-      run();
-    } else if (message instanceof CameSoFar) {
-      clock.tellAfter(startNanos(), self, new Slept());
     } else if (message instanceof Await await) {
       waiters.add(await);
       tellWaiters();
-    } else if (message instanceof Stop && !measured) {
-      endWarmUp();
     } else if (message instanceof Stop) {
       stop();
     } else if (message instanceof Kill kill) {
-      mortality.kill(kill);
-      wakeUp();
-    } else if (message instanceof Populate populate) {
-      employer = populate.replyTo();
-      populate();
-    } else if (message instanceof TaskMessage.WarmUp warmUp) {
-      employer = warmUp.replyTo();
-      awaitsStop = spec.background();
-      drawn = 0;
-      record.plans(() -> new PatternItinerary(spec, 0, spec.life().warmUp()));
-      begin(patterns.get(0), spec.life().warmUp(), spec.write(), spec.thinkNanos());
-      wantCpu();
+      kill(kill);
+    } else if (message instanceof Resume
+        || message instanceof Slept
+        || message instanceof CameSoFar) {
+      // It belongs to a computation or a sleep that was interrupted.
     } else {
       throw unhandled(message);
     }
   }
 
-  /** Stores to all pages that the task works on. */
-  private void populate() {
-    begin(new Sequential().walk(spec.pages(), new SplitMix64(0)), spec.pages(), true, 0);
-    wantCpu();
+  private void accept(Job given, ActorRef<? super TaskFinished> replyTo) {
+    warmedUp = job == Job.WARM_UP ? made : 0;
+    job = given;
+    employer = replyTo;
+    stopped = false;
+    made = 0;
+    owedNanos = 0;
   }
 
-  /** The measured phase begins; the task may have to wait for its start. */
-  private void run() {
-    measured = true;
-    sleeps = true;
-    Optional<String> after = spec.life().after();
-    if (mortality.killed()) {
-      wakeUp();
-    } else if (after.isPresent()) {
-      outside.tasks().apply(after.get()).tell(new Await(Long.MAX_VALUE, self));
-    } else if (startNanos() > 0) {
-      clock.tellAfter(startNanos(), self, new Slept());
+  private void delay() {
+    state = State.DELAYED;
+    if (!killed && timing.after().isPresent()) {
+      outside.tasks().apply(timing.after().get()).tell(new Await(Long.MAX_VALUE, self));
+    } else if (!killed && timing.delayNanos() > 0) {
+      clock.tellAfter(timing.delayNanos(), self, new Slept());
     } else {
       wakeUp();
     }
-  }
-
-  private long startNanos() {
-    return spec.life().startNanos() + outside.delayNanos();
   }
 
   private void wakeUp() {
-    if (sleeps) {
-      sleeps = false;
-      if (phasesBegun == 0) {
-        record.started(clock.now());
-        long inWarmUp = record.plan() == null ? 0 : drawn;
-        record.plans(() -> new PatternItinerary(spec, inWarmUp, 0));
-        beginPhase();
-      }
-      wantCpu();
-    }
-  }
-
-  private void wantCpu() {
-    mortality.runs();
-    cpus.tell(Ready.ofTask(task, self));
-  }
-
-  private void leaveCpu() {
-    cpus.tell(new Sleep(task, Reason.IDLE));
-    mortality.rests();
-  }
-
-  private void beginPhase() {
-    int index = (int) (phasesBegun++ % phases.size());
-    phase = phases.get(index);
-    place = outside.places().get(index);
-    TaskSpec work = phase.work();
-    boolean endless = spec.background() && spec.life().phases().isEmpty();
-    begin(
-        patterns.get(index),
-        endless ? Long.MAX_VALUE : work.accesses(),
-        work.write(),
-        work.thinkNanos());
-    chunkStart = 0;
-    if (phase.chunks().isPresent()) {
-      chunksLeft = phase.chunks().get().count();
-      accesses = 0; // until the task runs and draws its first chunk
-    }
-  }
-
-  /** A burst goes on from one chunk to the next. */
-  private void beginChunk() {
-    TaskLife.Chunks chunks = phase.chunks().orElseThrow();
-    int index = (int) ((phasesBegun - 1) % phases.size());
-    AccessPattern order = chunkOrders[index];
-    if (order == null) {
-      order = phase.startChunks();
-      chunkOrders[index] = order;
-    }
-    chunksLeft--;
-    chunkStart = order.next();
-    accesses += phase.accessesPerChunk();
-    if (chunks.discard()) {
-      int first = firstPage() + chunkStart;
-      place
-          .vma()
-          .tell(new VmaMessage.GiveBack(new Zap(task, cpu, first, first + chunks.pages(), self)));
+    if (state == State.DELAYED) {
+      record.started(clock.now());
+      start(() -> program.run(warmedUp));
     } else {
-      resume();
+      askForCpu();
     }
   }
 
-  private void begin(AccessPattern pattern, long accesses, boolean write, long thinkNanos) {
-    this.pattern = pattern;
-    this.accesses = accesses;
-    this.write = write;
-    this.thinkNanos = thinkNanos;
-    step = Step.ACCESS;
-    done = 0;
-    block = new int[0];
-    next = 0;
-    owedNanos = 0;
-    burstLeft = phase.work().burst();
+  private void start(Supplier<Program.Cursor> steps) {
+    if (job != Job.POPULATE) {
+      record.plans(steps);
+    }
+    cursor = steps.get();
+    advance();
+    askForCpu();
   }
 
-  private boolean isThrough() {
-    return done >= accesses || stopped || mortality.killed();
+  /** Moves to the next step that is no computation, and returns whether it has passed one. */
+  private boolean advance() {
+    boolean computes = false;
+    for (step = cursor.next(); step instanceof Step.Compute compute; step = cursor.next()) {
+      computes |= compute.nanos() > 0;
+      owedNanos += compute.nanos();
+      if (isMeasured()) {
+        record.computed(compute);
+      }
+    }
+    next = step instanceof Step.Access access ? access.from() : 0;
+    return computes;
+  }
+
+  private void askForCpu() {
+    state = State.RUNNABLE;
+    cpus.tell(CpusMessage.Ready.ofTask(task, self));
   }
 
   private void dispatched(Dispatched dispatched) {
     record.runs(clock.now());
-    cpu = dispatched.cpu();
-    sliceEnd = dispatched.sliceEnd();
-    throttled = false;
-    revokedSliceEnd = -1;
-    sliceIsEmpty = sliceEnd <= clock.now();
-    if (owesTime()) {
+    slice.begins(dispatched);
+    computeOrExecute();
+  }
+
+  private void computeOrExecute() {
+    if (owedNanos > 0 && !isSignalled()) {
       compute();
-    } else if (isThrough()) {
-      endPhase();
     } else {
+      execute();
+    }
+  }
+
+  private void compute() {
+    long nanos = slice.shareOf(owedNanos);
+    state = State.COMPUTING;
+    owedNanos -= nanos;
+    mark = clock.now() + nanos;
+    clock.tellAfter(nanos, self, new Resume());
+  }
+
+  /** A preempted task yields even after its last access: it may have to sleep for memory.high. */
+  private void yieldOrExecute() {
+    boolean due = accessesNext() ? slice.isOverAfter(0) : slice.isPreempted();
+    if (!isSignalled() && (due || (state == State.COMPUTING && owedNanos > 0))) {
+      yieldCpu();
+    } else {
+      computeOrExecute();
+    }
+  }
+
+  private void yieldCpu() {
+    state = State.RUNNABLE;
+    slice.yields();
+    cpus.tell(new CpusMessage.Yield(task, self));
+  }
+
+  private void preempted(Preempted preempted) {
+    boolean interrupts = slice.revoke(preempted.sliceEnd(), preempted.throttled());
+    if (state == State.ACCESSING) {
+      vma(((Step.Access) step).vma()).tell(new VmaMessage.EndRun(task, preempted.sliceEnd()));
+    } else if (state == State.COMPUTING && interrupts) {
+      owedNanos += mark - clock.now();
+      yieldOrExecute();
+    }
+  }
+
+  /** Executes the present step. The task has a CPU. */
+  private void execute() {
+    if (stopped || killed) {
+      step = cursor.abort();
+    }
+    if (step instanceof Step.Access) {
       access();
+    } else if (step instanceof Step.LoopEnd) {
+      advance();
+      yieldOrExecute();
+    } else if (step instanceof Step.Sleep sleep) {
+      record.slept(sleep.nanos());
+      leaveCpu(State.SLEEPING);
+      clock.tellAfter(sleep.nanos(), self, new Slept());
+      advance();
+    } else if (step instanceof Step.Await await) {
+      outside.tasks().apply(await.task()).tell(new Await(await.accesses(), self));
+      leaveCpu(State.SLEEPING);
+      advance();
+    } else if (step instanceof Step.Call call) {
+      call(call);
+    } else if (step instanceof Step.ExitMmap exit) {
+      state = State.EXITING;
+      record.endsPlan();
+      vma(exit.vma()).tell(new Zap(task, slice.cpu(), 0, exit.pages(), self));
+    } else {
+      finish();
     }
   }
 
   private void access() {
-    if (next == block.length) {
-      block = draw();
-      next = 0;
-    }
-    int to = thinkNanos > 0 ? (int) Math.min((long) next + burstLeft, block.length) : block.length;
-    if (turn < turnEnds.length && measured) {
-      long before = turnEnds[turn] - done;
-      if (before == 0 && !endsTurn) {
-        cpus.tell(new LastOfTurn(task, self));
+    // A file that is always in memory has no actor, and its accesses only take time.
+    while (step instanceof Step.Access access && access.vma() < 0) {
+      int count = access.to() - next;
+      long nanos = recordedNanos(access, count);
+      owedNanos += nanos;
+      record.computed(nanos);
+      record.touched(count, Served.RESIDENT, 0);
+      if (!goesOnAfter(access, count)) {
+        compute();
         return;
       }
-      endsTurn = false;
-      to = (int) Math.min(to, next + Math.max(1, before));
     }
-    boolean file = phase.work().target().byCalls();
-    boolean pastFaults = !spec.background(); // which may be stopped at any time
-    inRun = true;
-    place
-        .vma()
-        .tell(
-            new Touch(
-                task, cpu, sliceEnd, block, next, to, write, file, 1, pastFaults, owedNanos, self));
+    long most = isMeasured() ? slice.beforeLastOfTurn(made) : Long.MAX_VALUE;
+    if (most == 0) {
+      state = State.RUNNABLE;
+      cpus.tell(new CpusMessage.LastOfTurn(task, self));
+    } else {
+      touch((Step.Access) step, Math.max(1, most));
+    }
+  }
+
+  private void touch(Step.Access access, long most) {
+    Step.Manner how = access.manner();
+    int to = next + (int) Math.min(access.to() - next, most);
+    Touch run =
+        new Touch(
+            task,
+            slice.cpu(),
+            slice.end(),
+            access.pages(),
+            next,
+            to,
+            how.write(),
+            how.byCalls(),
+            how.together(),
+            how.pastFaults(),
+            owedNanos,
+            self);
+    long[] costs = access.costs();
+    state = State.ACCESSING;
+    mark = clock.now() + owedNanos;
     owedNanos = 0;
+    vma(access.vma()).tell(costs == null ? run : new VmaMessage.Replay(run, costs));
   }
 
-  private int firstPage() {
-    return place.first() + phase.work().firstPage();
-  }
-
-  private int[] draw() {
-    int[] pages = new int[(int) Math.min(BLOCK, accesses - done)];
-    int first = firstPage() + chunkStart;
-    for (int i = 0; i < pages.length; i++) {
-      pages[i] = first + pattern.next();
-    }
-    drawn += pages.length;
-    return pages;
-  }
-
-  private void touched(Touched touched) {
-    inRun = false;
-    next += touched.accesses();
-    done += touched.accesses();
-    cpu = touched.cpu();
-    sliceEnd = touched.sliceEnd();
+  private void touched(Step.Access access, Touched touched) {
+    slice.continues(touched.cpu(), touched.sliceEnd());
     owedNanos = touched.owedNanos() + interruptedNanos;
     interruptedNanos = 0;
-    burstLeft -= touched.accesses();
-    if (turn < turnEnds.length && done > turnEnds[turn]) {
-      turn++;
-      turnIsOver = true;
+    record.touched(touched, isMeasured());
+    if (access.costs() != null) {
+      record.replayed(
+          touched,
+          clock.now() + touched.owedNanos() - mark,
+          recordedNanos(access, touched.accesses()),
+          access.manner().inFile());
     }
-    boolean thinks = burstLeft <= 0 && thinkNanos > 0;
-    if (burstLeft <= 0) {
-      burstLeft = phase.work().burst();
-      owedNanos += thinkNanos;
-      record.thought(measured ? thinkNanos : 0);
-    }
-    if (measured) {
-      for (int fault = 0; fault < touched.earlierFaults().length; fault++) {
-        record.touched(0, touched.served(fault), touched.latencyNanos(fault));
-      }
-      record.touched(touched.accesses(), touched.served(), touched.latencyNanos());
+    if (goesOnAfter(access, touched.accesses())) {
+      access();
     } else {
-      record.touchedUnmeasured(touched.accesses());
-    }
-    if (isThrough() || owedNanos >= outside.runQuantumNanos() || thinks || sliceIsOver(owedNanos)) {
       compute();
+    }
+  }
+
+  private long recordedNanos(Step.Access access, int count) {
+    long[] costs = Objects.requireNonNull(access.costs());
+    long sum = 0;
+    for (int i = next; i < next + count; i++) {
+      sum += costs[i] >> 1;
+    }
+    return sum;
+  }
+
+  /** Counts accesses, and returns whether more follow before the owed time has to pass. */
+  private boolean goesOnAfter(Step.Access access, int count) {
+    next += count;
+    made += count;
+    slice.hasMade(made);
+    if (!waiters.isEmpty()) {
+      tellWaiters();
+    }
+    boolean computes = next == access.to() && advance();
+    return !computes && accessesNext() && slice.mayOwe(owedNanos);
+  }
+
+  private void call(Step.Call call) {
+    Zap range = new Zap(task, slice.cpu(), call.first(), call.end(), self);
+    state = State.IN_SYSCALL;
+    mark = clock.now();
+    vma(call.vma())
+        .tell(
+            switch (call.kind()) {
+              case MUNMAP -> new VmaMessage.Munmap(range);
+              case PAGEOUT -> new VmaMessage.PageOut(range);
+              case DONTNEED -> new VmaMessage.GiveBack(range);
+              case NOTHING -> throw new IllegalStateException("a step has no system call");
+            });
+  }
+
+  /** A program may consist of system calls, so each return checks the time slice. */
+  private void returned(Zapped zapped) {
+    record.inMinorFaults(clock.now() - mark);
+    slice.continues(zapped.cpu(), zapped.waited() ? zapped.sliceEnd() : slice.end());
+    advance();
+    if (clock.now() >= slice.end() && !(step instanceof Step.Exit) && !isSignalled()) {
+      yieldCpu();
     } else {
-      access();
+      yieldOrExecute();
     }
   }
 
-  /**
-   * Lets the owed time pass. What goes far beyond the time slice is left for the next one. A task
-   * that runs in another's turn has an empty slice, and would never finish that way.
-   */
-  private void compute() {
-    long left = sliceEnd == revokedSliceEnd ? 0 : sliceEnd - clock.now();
-    long passes = owedNanos - left > outside.runQuantumNanos() ? Math.max(0, left) : owedNanos;
-    passes = turnIsOver || sliceIsEmpty ? owedNanos : passes;
-    owedNanos -= passes;
-    computation.begin(passes);
-  }
-
-  private void preempted(long endOfSlice) {
-    revokedSliceEnd = endOfSlice;
-    if (inRun) {
-      place.vma().tell(new EndRun(task, endOfSlice));
-    } else if (computation.underWay() && sliceEnd == endOfSlice && !turnIsOver) {
-      owedNanos += computation.interrupt();
-      resume();
-    }
-  }
-
-  /** A phase may have no accesses, so the time slice also has to be checked after a system call. */
-  private void zapped(Zapped zapped) {
-    cpu = zapped.cpu();
-    sliceEnd = zapped.waited() ? zapped.sliceEnd() : sliceEnd;
-    if (accesses == 0 && clock.now() >= sliceEnd) {
-      cpus.tell(new Yield(task, self));
-    } else {
-      resume();
-    }
-  }
-
-  private boolean owesTime() {
-    return owedNanos > 0 && !stopped && !mortality.killed();
-  }
-
-  /** A preempted task yields even after its last access: it may have to sleep for memory.high. */
-  private void resume() {
-    boolean preempted =
-        (throttled || sliceEnd == revokedSliceEnd) && !stopped && !mortality.killed();
-    if (isThrough() && !owesTime() && !preempted) {
-      endPhase();
-    } else if (sliceIsOver(0) || owesTime() || isThrough()) {
-      turnIsOver = false;
-      cpus.tell(new Yield(task, self));
-    } else {
-      access();
-    }
-  }
-
-  private boolean sliceIsOver(long afterNanos) {
-    return turnIsOver || clock.now() + afterNanos >= sliceEnd || sliceEnd == revokedSliceEnd;
-  }
-
-  /**
-   * The accesses of a phase are made: the task sleeps, gives its region back, and goes on or ends.
-   */
-  private void endPhase() {
-    if (!measured || stopped || mortality.killed()) {
-      finish();
-    } else if (chunksLeft > 0) {
-      beginChunk();
-    } else if (step == Step.ACCESS && phase.sleepNanos() > 0) {
-      step = Step.GIVE_BACK;
-      sleeps = true;
-      leaveCpu();
-      clock.tellAfter(phase.sleepNanos(), self, new Slept());
-    } else if (step != Step.NEXT_PHASE && phase.giveBack() != TaskLife.GiveBack.NOTHING) {
-      step = Step.NEXT_PHASE;
-      Zap zap = new Zap(task, cpu, firstPage(), firstPage() + phase.work().pages(), self);
-      if (phase.giveBack() == TaskLife.GiveBack.MUNMAP) {
-        place.vma().tell(new VmaMessage.Munmap(zap));
-      } else if (phase.giveBack() == TaskLife.GiveBack.PAGEOUT) {
-        place.vma().tell(new VmaMessage.PageOut(zap));
-      } else {
-        place.vma().tell(new VmaMessage.GiveBack(zap));
-      }
-    } else if (spec.background() || phasesBegun < spec.life().repeat() * phases.size()) {
-      beginPhase();
-      resume();
-    } else {
-      finish();
-    }
-  }
-
-  /**
-   * A background task that was killed reports only now: its process does not wait for it before.
-   */
+  /** A background task reports only when it has been stopped, even if it has ended before. */
   private void stop() {
     stopped = true;
-    if (record.done()) {
+    if (state == State.IDLE) {
       report();
+    } else if (isAsleep()) {
+      wakeUp();
     }
-    wakeUp();
   }
 
-  /**
-   * A background task reports its warm-up when that has ended and the task has been told to stop.
-   */
-  private void endWarmUp() {
-    if (awaitsStop) {
-      awaitsStop = false;
-      accesses = done;
-    } else {
-      report();
+  /** A killed task completes the access that it is in, and makes no other. */
+  private void kill(Kill kill) {
+    killed = true;
+    unanswered = kill;
+    if (!record.done()) {
+      record.kill();
     }
+    if (state == State.IDLE) {
+      answerKill();
+    } else if (isAsleep()) {
+      answerKill();
+      wakeUp();
+    } else {
+      cpus.tell(new CpusMessage.Killed(task));
+    }
+  }
+
+  private void answerKill() {
+    if (unanswered != null) {
+      unanswered.replyTo().tell(new OomMessage.Died(unanswered.process()));
+      unanswered = null;
+    }
+  }
+
+  private void leaveCpu(State then) {
+    state = then;
+    cpus.tell(new CpusMessage.Sleep(task, CpusMessage.Reason.IDLE));
+    answerKill();
   }
 
   private void finish() {
-    if (measured) {
+    if (job == Job.RUN) {
       record.finished(clock.now());
       tellWaiters();
     }
-    leaveCpu();
-    if (awaitsStop) {
-      awaitsStop = false;
-    } else if (!measured || stopped || !spec.background()) {
+    leaveCpu(State.IDLE);
+    if (stopped || !timing.background() || job == Job.POPULATE) {
       report();
     }
   }
 
   private void report() {
-    Objects.requireNonNull(employer).tell(new TaskFinished(task));
+    Objects.requireNonNull(employer).tell(new TaskFinished(task, killed && job == Job.RUN_UNIT));
   }
 
   private void tellWaiters() {
-    if (record.done()) {
-      waiters.forEach(waiter -> waiter.replyTo().tell(new CameSoFar()));
-      waiters.clear();
+    for (Iterator<Await> each = waiters.iterator(); each.hasNext(); ) {
+      Await waiter = each.next();
+      if (record.done() || record.accesses() >= waiter.accesses()) {
+        waiter.replyTo().tell(new CameSoFar());
+        each.remove();
+      }
     }
+  }
+
+  private boolean isAsleep() {
+    return state == State.SLEEPING || state == State.DELAYED;
+  }
+
+  private boolean isMeasured() {
+    return job == Job.RUN || job == Job.RUN_UNIT;
+  }
+
+  /** Whether it ends without the rest of its computation. The end of a warm-up is no signal. */
+  private boolean isSignalled() {
+    return killed || (stopped && isMeasured());
+  }
+
+  private boolean accessesNext() {
+    return step instanceof Step.Access && !stopped && !killed;
+  }
+
+  private ActorRef<VmaMessage> vma(int number) {
+    return outside.vmas().get(number);
   }
 }

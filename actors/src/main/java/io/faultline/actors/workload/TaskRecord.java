@@ -1,6 +1,7 @@
 package io.faultline.actors.workload;
 
 import io.faultline.protocol.TaskMessage.Served;
+import io.faultline.protocol.TaskMessage.Touched;
 import java.util.Arrays;
 import java.util.function.Supplier;
 import org.HdrHistogram.Histogram;
@@ -47,13 +48,13 @@ public final class TaskRecord {
   /**
    * What a task has set out to do.
    *
-   * @param itinerary starts a new pass through its accesses
+   * @param steps makes a new cursor at the start
    * @param accessesBefore the accesses that it had made by then, measured or not
    */
-  public record Plan(Supplier<Itinerary> itinerary, long accessesBefore) {}
+  public record Plan(Supplier<Program.Cursor> steps, long accessesBefore) {}
 
-  void plans(Supplier<Itinerary> itinerary) {
-    plan = new Plan(itinerary, accesses + unmeasuredAccesses);
+  void plans(Supplier<Program.Cursor> steps) {
+    plan = new Plan(steps, accesses + unmeasuredAccesses);
   }
 
   void endsPlan() {
@@ -70,8 +71,15 @@ public final class TaskRecord {
     return accesses + unmeasuredAccesses - begun.accessesBefore();
   }
 
-  void touchedUnmeasured(int count) {
-    unmeasuredAccesses += count;
+  void touched(Touched run, boolean measured) {
+    if (!measured) {
+      unmeasuredAccesses += run.accesses();
+      return;
+    }
+    for (int fault = 0; fault < run.earlierFaults().length; fault++) {
+      touched(0, run.served(fault), run.latencyNanos(fault));
+    }
+    touched(run.accesses(), run.served(), run.latencyNanos());
   }
 
   /** The measured phase begins. */
@@ -138,8 +146,12 @@ public final class TaskRecord {
     }
   }
 
-  void thought(long nanos) {
-    thinkNanos += nanos;
+  void computed(Step.Compute step) {
+    if (step.thinks()) {
+      thinkNanos += step.nanos();
+    } else {
+      userNanos += step.nanos();
+    }
   }
 
   /** CPU time in nanoseconds that a task with a pattern burnt between its accesses. */
@@ -151,7 +163,7 @@ public final class TaskRecord {
     sleptNanos += nanos;
   }
 
-  /** Time in nanoseconds that a recorded thread slept because its trace says so. */
+  /** Time in nanoseconds that the task slept because its program says so. */
   public long sleptNanos() {
     return sleptNanos;
   }
@@ -166,13 +178,22 @@ public final class TaskRecord {
     minorNanos += nanos;
   }
 
-  /** A recorded thread has spent time in the page cache, in a run that {@link #touched} counts. */
-  void inFile(long nanos, Served served, long latencyNanos) {
-    fileNanos += nanos;
-    if (served == Served.MAJOR) {
+  /** Divides the time of a recorded run into computation, minor faults and the page cache. */
+  void replayed(Touched run, long nanos, long computedNanos, boolean inFile) {
+    userNanos += computedNanos;
+    long rest = nanos - computedNanos;
+    for (int fault = 0; fault < run.earlierFaults().length; fault++) {
+      rest -= run.latencyNanos(fault);
+    }
+    if (!inFile) {
+      minorNanos += rest - run.latencyNanos();
+      return;
+    }
+    fileNanos += rest;
+    if (run.served() == Served.MAJOR) {
       fileMajorFaults++;
-      fileMajorNanos += latencyNanos;
-    } else if (served == Served.FILE) {
+      fileMajorNanos += run.latencyNanos();
+    } else if (run.served() == Served.FILE) {
       fileWaits++;
     }
   }
@@ -226,11 +247,6 @@ public final class TaskRecord {
    */
   public long memoryNanos() {
     return newPageMemoryNanos + swapinMemoryNanos;
-  }
-
-  /** The part of {@link #memoryNanos} that was for new pages. */
-  public long newPageMemoryNanos() {
-    return newPageMemoryNanos;
   }
 
   /**

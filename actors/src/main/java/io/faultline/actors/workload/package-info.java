@@ -1,7 +1,7 @@
 /**
  * The programs that run on the machine, and the OOM killer. Start with {@link Process} and its
- * {@link Task}, which follows an access pattern. {@link TracedTask} replays a trace, {@link Build}
- * models a parallel build, and {@link OomKiller} chooses the process to kill.
+ * {@link Task}, which executes the steps of a {@link Program}. Patterns, traces and builds supply
+ * those steps. {@link OomKiller} chooses the process to kill.
  */
 @NullMarked
 package io.faultline.actors.workload;

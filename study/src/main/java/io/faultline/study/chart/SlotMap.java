@@ -38,11 +38,6 @@ public final class SlotMap {
     this.slotsPerCell = Math.max(1, -Math.floorDiv(-owners.length, columns * rows));
   }
 
-  /** Slots that one cell stands for. */
-  public int slotsPerCell() {
-    return slotsPerCell;
-  }
-
   /** The chart. */
   public JFreeChart chart() {
     XYIntervalSeriesCollection series = new XYIntervalSeriesCollection();
