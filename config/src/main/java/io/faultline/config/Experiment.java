@@ -8,7 +8,6 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 
@@ -239,32 +238,8 @@ public record Experiment(
 
   /** This with so much memory in the machine and in each of its groups, and low watermarks. */
   Experiment withMemory(long pages) {
-    MachineSpec larger =
-        new MachineSpec(
-            machine.cpus(),
-            pages,
-            machine.pageCluster(),
-            machine.swappiness(),
-            1,
-            0,
-            OptionalLong.empty(),
-            machine.hugePages(),
-            machine.folios(),
-            machine.dirty(),
-            machine.compressionRatio(),
-            machine.vmaRaEnabled(),
-            machine.recursiveProtection(),
-            machine.waitsForSwapWrites(),
-            machine.statsFlushNanos(),
-            machine.lru(),
-            0,
-            machine.slotAllocator(),
-            machine.initialReadahead(),
-            machine.cpu(),
-            machine.runQuantumNanos(),
-            machine.tasksPerInstant());
     return with(
-        larger,
+        machine.withAmpleMemory(pages),
         groups.stream()
             .map(
                 group ->

@@ -116,6 +116,89 @@ public record MachineSpec(
         section.whole("tasks-per-instant", 1, Long.MAX_VALUE));
   }
 
+  /** This with so much memory, low watermarks and no {@code min_ttl_ms}. */
+  MachineSpec withAmpleMemory(long pages) {
+    return with(
+        pages,
+        1,
+        0,
+        OptionalLong.empty(),
+        compressionRatio,
+        waitsForSwapWrites,
+        statsFlushNanos,
+        0,
+        cpu);
+  }
+
+  /** This with other contents, and another period of the memcg statistics. */
+  public MachineSpec withRatioAndFlush(double ratio, long flushNanos) {
+    return with(
+        memoryPages,
+        watermarkScaleFactor,
+        watermarkGap,
+        minFreeKib,
+        ratio,
+        waitsForSwapWrites,
+        flushNanos,
+        minTtlMillis,
+        cpu);
+  }
+
+  /** This with the values that depend on the scale. */
+  public MachineSpec scaled(
+      long pages,
+      OptionalLong minFree,
+      boolean waits,
+      long flushNanos,
+      int ttlMillis,
+      CpuSpec scaledCpu) {
+    return with(
+        pages,
+        watermarkScaleFactor,
+        watermarkGap,
+        minFree,
+        compressionRatio,
+        waits,
+        flushNanos,
+        ttlMillis,
+        scaledCpu);
+  }
+
+  private MachineSpec with(
+      long pages,
+      int scaleFactor,
+      int gap,
+      OptionalLong minFree,
+      double ratio,
+      boolean waits,
+      long flushNanos,
+      int ttlMillis,
+      CpuSpec otherCpu) {
+    return new MachineSpec(
+        cpus,
+        pages,
+        pageCluster,
+        swappiness,
+        scaleFactor,
+        gap,
+        minFree,
+        hugePages,
+        folios,
+        dirty,
+        ratio,
+        vmaRaEnabled,
+        recursiveProtection,
+        waits,
+        flushNanos,
+        lru,
+        ttlMillis,
+        slotAllocator,
+        initialReadahead,
+        otherCpu,
+        runQuantumNanos,
+        tasksPerInstant);
+  }
+
   void print(Node node) {
     node.whole("cpus", cpus);
     node.pages("memory", memoryPages);

@@ -73,41 +73,14 @@ public final class Overload {
   public static Experiment incompressible(Experiment stated) {
     return joined(
         stated,
-        changed(stated.machine(), NO_COMPRESSION, stated.machine().statsFlushNanos()),
+        stated.machine().withRatioAndFlush(NO_COMPRESSION, stated.machine().statsFlushNanos()),
         stated,
         stated.processes().stream().map(Overload::incompressible).toList(),
         stated.builds().stream().map(Overload::incompressible).toList());
   }
 
   private static MachineSpec flushingEvery(long nanos, MachineSpec machine) {
-    return changed(machine, machine.compressionRatio(), nanos);
-  }
-
-  private static MachineSpec changed(
-      MachineSpec machine, double compressionRatio, long flushNanos) {
-    return new MachineSpec(
-        machine.cpus(),
-        machine.memoryPages(),
-        machine.pageCluster(),
-        machine.swappiness(),
-        machine.watermarkScaleFactor(),
-        machine.watermarkGap(),
-        machine.minFreeKib(),
-        machine.hugePages(),
-        machine.folios(),
-        machine.dirty(),
-        compressionRatio,
-        machine.vmaRaEnabled(),
-        machine.recursiveProtection(),
-        machine.waitsForSwapWrites(),
-        flushNanos,
-        machine.lru(),
-        machine.minTtlMillis(),
-        machine.slotAllocator(),
-        machine.initialReadahead(),
-        machine.cpu(),
-        machine.runQuantumNanos(),
-        machine.tasksPerInstant());
+    return machine.withRatioAndFlush(machine.compressionRatio(), nanos);
   }
 
   /** Only the content {@code program} follows the machine's ratio. */

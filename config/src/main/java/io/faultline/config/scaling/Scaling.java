@@ -191,29 +191,13 @@ public final class Scaling {
         factor.value() < 1 || machine.minFreeKib().isPresent()
             ? OptionalLong.of(factor.of(MinFree.of(machine, kernel), MinFree.FLOOR_KIB, 2 * pages))
             : OptionalLong.empty();
-    return new MachineSpec(
-        machine.cpus(),
+    return machine.scaled(
         pages,
-        machine.pageCluster(),
-        machine.swappiness(),
-        machine.watermarkScaleFactor(),
-        machine.watermarkGap(),
         minFree,
-        machine.hugePages(),
-        machine.folios(),
-        machine.dirty(),
-        machine.compressionRatio(),
-        machine.vmaRaEnabled(),
-        machine.recursiveProtection(),
         machine.waitsForSwapWrites() || factor.value() < 1,
         factor.value() < 1 ? factor.nanos(machine.statsFlushNanos()) : machine.statsFlushNanos(),
-        machine.lru(),
         (int) factor.of(machine.minTtlMillis(), 1, MOST_TTL_MILLIS),
-        machine.slotAllocator(),
-        machine.initialReadahead(),
-        machine.cpu().scaled(factor.value()),
-        machine.runQuantumNanos(),
-        machine.tasksPerInstant());
+        machine.cpu().scaled(factor.value()));
   }
 
   private long limit(long pages) {
