@@ -3,6 +3,7 @@ package io.faultline.actors.machine;
 import io.faultline.actors.observe.HitLedger;
 import io.faultline.actors.observe.LedgerSums;
 import io.faultline.actors.observe.ReadaheadUse;
+import io.faultline.actors.observe.Vmstat;
 import io.faultline.actors.observe.VmstatItem;
 import io.faultline.actors.observe.WindowHistogram;
 import io.faultline.actors.readahead.ReadaheadScope;
@@ -31,8 +32,10 @@ record HitsBalance(MachineState machine, Consumer<String> violations) {
           ReadaheadSpec.DICKINS_2012_11);
 
   void check() {
-    long earned = machine.vmstat().get(VmstatItem.SWAP_RA_HIT);
-    long spent = machine.windows().hitsSpent();
+    Vmstat vmstat = machine.vmstat();
+    WindowHistogram windows = machine.windows();
+    long earned = vmstat.get(VmstatItem.SWAP_RA_HIT);
+    long spent = windows.hitsSpent();
     long start = 0;
     long pending = 0;
     if (machine.vmasDecide()) {
@@ -51,8 +54,8 @@ record HitsBalance(MachineState machine, Consumer<String> violations) {
       }
       checkHits(start, earned, spent, pending);
     } // what other heuristics do with a hit is their own affair, but the ledger follows them
-    checkLedger(earned);
-    checkReadahead();
+    checkLedger(earned, windows);
+    checkReadahead(vmstat.get(VmstatItem.SWAP_RA));
   }
 
   /**
@@ -66,7 +69,7 @@ record HitsBalance(MachineState machine, Consumer<String> violations) {
             || !spec.algorithm().equals(ReadaheadSpec.HITS));
   }
 
-  private void checkLedger(long earned) {
+  private void checkLedger(long earned, WindowHistogram windows) {
     LedgerSums sums = machine.ledgerSums();
     if (!sums.imbalance().isEmpty()) {
       violations.accept(sums.imbalance());
@@ -89,7 +92,7 @@ record HitsBalance(MachineState machine, Consumer<String> violations) {
       }
     }
     if (COUNTERS_OF_HITS.contains(machine.experiment.readahead().algorithm())) {
-      checkSpenders(sums);
+      checkSpenders(sums, windows);
     }
   }
 
@@ -100,8 +103,7 @@ record HitsBalance(MachineState machine, Consumer<String> violations) {
     }
   }
 
-  private void checkSpenders(LedgerSums sums) {
-    WindowHistogram windows = machine.windows();
+  private void checkSpenders(LedgerSums sums, WindowHistogram windows) {
     long[] taken = new long[machine.ledgerRows.names().size()];
     for (int task = 0; task < windows.tasks(); task++) {
       taken[machine.ledgerRows.of(task)] += windows.hitsSpent(task);
@@ -122,14 +124,15 @@ record HitsBalance(MachineState machine, Consumer<String> violations) {
   }
 
   /** {@code swap_ra} is what was read ahead: touched, dropped, or still untouched. */
-  private void checkReadahead() {
+  private void checkReadahead(long counted) {
     ReadaheadUse use = machine.swapCache.use();
     long[] untouched = new long[machine.runnables()];
     SlotTable slots = machine.swapCache.slots();
     for (int area = 0; area < machine.areas.size(); area++) {
+      long header = SwapEntry.of(area, 0);
       int max = slots.bound(area);
       for (int slot = 1; slot < max; slot++) {
-        int task = slots.readAheadInVain(SwapEntry.of(area, slot));
+        int task = slots.readAheadInVain(header + slot);
         if (task >= 0) {
           untouched[task]++;
         }
@@ -148,12 +151,9 @@ record HitsBalance(MachineState machine, Consumer<String> violations) {
                 + " are there");
       }
     }
-    if (readAhead != machine.vmstat().get(VmstatItem.SWAP_RA)) {
+    if (readAhead != counted) {
       violations.accept(
-          "the ledger has "
-              + readAhead
-              + " pages read ahead, and swap_ra is "
-              + machine.vmstat().get(VmstatItem.SWAP_RA));
+          "the ledger has " + readAhead + " pages read ahead, and swap_ra is " + counted);
     }
   }
 

@@ -7,6 +7,7 @@ import io.faultline.actors.memory.Group;
 import io.faultline.actors.swap.AreaSlots;
 import io.faultline.actors.swap.CachedFrames;
 import io.faultline.actors.swap.SlotTable;
+import io.faultline.actors.swap.SwapCharges;
 import io.faultline.actors.vma.PageTable;
 import io.faultline.actors.vma.VmaState;
 import io.faultline.actors.vma.WrongContent;
@@ -203,18 +204,8 @@ final class Invariants {
       inFault[area] = new int[references[area].length];
     }
     for (VmaState vma : machine.vmas) {
-      for (int page = 0; page < vma.table().pages(); page++) {
-        if (vma.table().swapped(page)) {
-          long entry = vma.table().entry(page);
-          if (SwapEntry.slot(entry) >= references[SwapEntry.area(entry)].length) {
-            violated(entry, " was never used, but a pte refers to it");
-            return;
-          }
-          references[SwapEntry.area(entry)][SwapEntry.slot(entry)]++;
-          if (vma.table().inFault(page)) {
-            inFault[SwapEntry.area(entry)][SwapEntry.slot(entry)]++;
-          }
-        }
+      if (!countReferences(vma.table(), references, inFault)) {
+        return;
       }
     }
     long[] ofGroups = new long[tree.size()];
@@ -223,24 +214,75 @@ final class Invariants {
     machine.slots.forEachCached(e -> withCpu[SwapEntry.area(e)].set(SwapEntry.slot(e)));
     machine.slots.forEachReturning(e -> withCpu[SwapEntry.area(e)].set(SwapEntry.slot(e)));
     for (int area = 0; area < references.length; area++) {
-      AreaSlots allocator = machine.slots.areas().slots(area);
       if (withCpu[area].length() > references[area].length) {
         violated(
             SwapEntry.of(area, withCpu[area].length() - 1), " is with a CPU but not allocated");
       }
-      for (int slot = 1; slot < references[area].length; slot++) {
-        long entry = SwapEntry.of(area, slot);
-        int settled = references[area][slot] - inFault[area][slot];
-        checkSlot(
-            table, entry, settled, references[area][slot], withCpu[area].get(slot), allocator);
-        if (table.count(entry) > 0 || table.cached(entry)) {
-          for (int at = table.group(entry); at != GroupTree.ROOT; at = tree.parent(at)) {
-            ofGroups[at]++;
-          }
+      checkArea(area, references[area], inFault[area], withCpu[area], ofGroups);
+    }
+    long[] ofSubtrees = new long[ofGroups.length];
+    for (int group = 0; group < ofGroups.length; group++) {
+      for (int at = group; at != GroupTree.ROOT; at = tree.parent(at)) {
+        ofSubtrees[at] += ofGroups[group];
+      }
+    }
+    checkSwapCharges(ofSubtrees);
+  }
+
+  /** Counts the ptes that refer to each slot. Returns false if one refers to an unknown slot. */
+  private boolean countReferences(PageTable table, int[][] references, int[][] inFault) {
+    for (int page = 0, pages = table.pages(); page < pages; page++) {
+      if (table.swapped(page)) {
+        long entry = table.entry(page);
+        int area = SwapEntry.area(entry);
+        int slot = SwapEntry.slot(entry);
+        if (slot >= references[area].length) {
+          violated(entry, " was never used, but a pte refers to it");
+          return false;
+        }
+        references[area][slot]++;
+        if (table.inFault(page)) {
+          inFault[area][slot]++;
         }
       }
     }
-    checkSwapCharges(ofGroups);
+    return true;
+  }
+
+  /**
+   * Checks every slot of an area, and counts those in use by cgroup. Most slots are either free or
+   * only on swap, and the loop accepts these two states without a call.
+   */
+  private void checkArea(
+      int area, int[] references, int[] inFault, BitSet withCpu, long[] ofGroups) {
+    SlotTable table = machine.swapCache.slots();
+    AreaSlots allocator = machine.slots.areas().slots(area);
+    SwapCharges charges = machine.swapCache.charges();
+    long header = SwapEntry.of(area, 0);
+    int nextWithCpu = withCpu.nextSetBit(1);
+    for (int slot = 1; slot < references.length; slot++) {
+      long entry = header + slot;
+      boolean isWithCpu = slot == nextWithCpu;
+      boolean allocated = allocator.isAllocated(slot);
+      boolean plain;
+      if (table.free(entry)) {
+        plain = references[slot] == 0 && allocated == isWithCpu && !charges.inZram(entry);
+      } else {
+        plain =
+            table.count(entry) == references[slot]
+                && !table.cached(entry)
+                && allocated
+                && !isWithCpu;
+        ofGroups[table.group(entry)]++;
+      }
+      if (!plain) {
+        checkSlot(
+            table, entry, references[slot] - inFault[slot], references[slot], isWithCpu, allocator);
+      }
+      if (isWithCpu) {
+        nextWithCpu = withCpu.nextSetBit(slot + 1);
+      }
+    }
   }
 
   /**
@@ -254,13 +296,14 @@ final class Invariants {
       int references,
       boolean withCpu,
       AreaSlots allocator) {
-    if (table.count(entry) < settled || table.count(entry) > references) {
-      violated(
-          entry, " counts " + table.count(entry) + " ptes, but " + references + " refer to it");
+    int count = table.count(entry);
+    boolean cached = table.cached(entry);
+    if (count < settled || count > references) {
+      violated(entry, " counts " + count + " ptes, but " + references + " refer to it");
     }
-    boolean inUse = table.count(entry) > 0 || table.cached(entry);
+    boolean inUse = count > 0 || cached;
     int frame = table.frame(entry);
-    if (table.cached(entry)
+    if (cached
         && frame >= 0
         && !(machine.memory.frames().inUse(frame) && table.frames().entry(frame) == entry)) {
       violated(entry, " is cached in frame " + frame + ", which is not its own");
