@@ -25,6 +25,8 @@ public final class Schema {
   /** This version's reference.conf. */
   public static final Config CURRENT = parsed(text());
 
+  private static final Config DEFAULTS = CURRENT.withoutPath(TEMPLATES);
+
   private final String source;
   private final Config reference;
 
@@ -86,7 +88,7 @@ public final class Schema {
 
   /** What an experiment starts from in this version. */
   public static Config defaults() {
-    return CURRENT.withoutPath(TEMPLATES);
+    return DEFAULTS;
   }
 
   /** An experiment with defaults for what it does not state. */

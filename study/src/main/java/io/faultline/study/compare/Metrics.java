@@ -121,7 +121,7 @@ public final class Metrics {
             name + THROUGHPUT,
             task.record().accesses() * NANOS_PER_SECOND / task.record().virtualNanos());
       }
-      if (task.record().faultLatency().getTotalCount() > 0 && wanted.test(name + FAULT_LATENCY)) {
+      if (task.record().swapFaults() > 0 && wanted.test(name + FAULT_LATENCY)) {
         figures.put(name + FAULT_LATENCY, task.record().faultLatency().getMean());
       }
     }

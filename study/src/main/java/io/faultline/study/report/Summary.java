@@ -424,7 +424,7 @@ public record Summary(
     lacks.put("tasks.*.virtualNanos", tasks.stream().anyMatch(task -> !task.ran()));
     lacks.put(
         "tasks.*.faultLatencyNanos.*",
-        tasks.stream().anyMatch(task -> task.record().faultLatency().getTotalCount() == 0));
+        tasks.stream().anyMatch(task -> task.record().swapFaults() == 0));
     lacks.put(
         "tasks.*.collapse.misses",
         tasks.stream().anyMatch(task -> task.collapse().replay() != Collapse.Replay.MADE));
