@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.faultline.app.Program;
+import io.faultline.app.Typed;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,9 +26,6 @@ record SmallSweep(int pages, int seeds) {
   private static final ObjectMapper MAPPER = new ObjectMapper();
 
   private static final List<String> RESULTS = List.of("results.csv", "results.parquet");
-
-  /** From this many points on, a sweep repays the second compiler. */
-  private static final int LONG = 800;
 
   /** The bytes of {@link #RESULTS} of each sweep that has run undisturbed. */
   private static final Map<SmallSweep, List<byte[]>> UNDISTURBED = new ConcurrentHashMap<>();
@@ -65,21 +62,16 @@ record SmallSweep(int pages, int seeds) {
     }
   }
 
-  /** The results of this sweep in one process, which is run once for all tests. */
-  private List<byte[]> undisturbed(Path directory) throws IOException, InterruptedException {
+  /**
+   * The results of this sweep in one process. It runs once, in the JVM of the tests, where the
+   * emulator is already compiled.
+   */
+  private List<byte[]> undisturbed(Path directory) throws IOException {
     List<byte[]> results = UNDISTURBED.get(this);
     if (results == null) {
       Path out = directory.resolve("reference");
-      try (Program whole =
-          Program.start(
-              directory.resolve("reference.log"),
-              points() >= LONG ? Program.OPTIMIZING : List.of(),
-              "sweep",
-              file(directory).toString(),
-              "--out",
-              out.toString())) {
-        assertThat(whole.exitCode()).as(whole.said()).isZero();
-      }
+      Typed whole = Typed.typed("sweep", file(directory).toString(), "--out", out.toString());
+      assertThat(whole.exitCode()).as(whole.err()).isZero();
       results = new ArrayList<>();
       for (String name : RESULTS) {
         results.add(Files.readAllBytes(out.resolve(name)));
@@ -90,7 +82,7 @@ record SmallSweep(int pages, int seeds) {
   }
 
   /** Every point is there once, and the results are those of an undisturbed run, byte for byte. */
-  void assertUndisturbedResults(Path out) throws IOException, InterruptedException {
+  void assertUndisturbedResults(Path out) throws IOException {
     List<byte[]> expected = undisturbed(out.resolveSibling("."));
     for (int i = 0; i < RESULTS.size(); i++) {
       assertThat(out.resolve(RESULTS.get(i))).hasBinaryContent(expected.get(i));
