@@ -110,7 +110,16 @@ public final class CompressionTimes {
     if (bytes == ContentSpec.SAME_FILLED && detectsSameFilled) {
       return withoutCompressor(SAME_FILLED_STORE_NANOS + extraStoreNanos, settings.compressNanos());
     }
-    double around = STORE_NANOS + extraStoreNanos + STORE_NANOS_PER_BYTE * bytes;
+    return withCompressor(
+        kind, bytes, STORE_NANOS + extraStoreNanos + STORE_NANOS_PER_BYTE * bytes);
+  }
+
+  /** The time for a page that zswap rejects after compression. No object is allocated or filled. */
+  public long rejectNanos(Kind kind, int bytes) {
+    return withCompressor(kind, bytes, (double) extraStoreNanos);
+  }
+
+  private long withCompressor(Kind kind, int bytes, double around) {
     double nanos = measured(kind, bytes, Sample::compress);
     nanos += (later.compress() - 1) * (nanos - (double) sameFilled.compress());
     nanos += extraStoreNanos > 0 ? (double) later.zswapNanos() : 0;

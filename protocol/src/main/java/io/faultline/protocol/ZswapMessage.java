@@ -106,7 +106,10 @@ public sealed interface ZswapMessage {
    */
   record WritebackResumes(SwapCacheMessage.WriteBack asked) implements ZswapMessage {}
 
-  /** Zswap's own timer for the CPU time of one writeback. The shrinker then continues its walk. */
+  /**
+   * Zswap's own timer for a writeback of the shrinker: after its submission, and after its CPU
+   * time.
+   */
   record ShrinkGoesOn(int writeback) implements ZswapMessage {}
 
   /**

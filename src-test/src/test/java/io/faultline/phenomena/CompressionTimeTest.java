@@ -111,6 +111,14 @@ class CompressionTimeTest {
   }
 
   @Test
+  void aPageThatZswapRejectsIsCompressedButNotCopied() {
+    String noise = STORES + "processes.p.vmas.v.incompressible = 1, zswap.compressor = lz4\n";
+    double compression = Double.parseDouble(rows("guest,lz4,incompressible").get(0)[4]);
+
+    assertThat(nanos("zswap", noise)).isCloseTo(compression + 400, within(20.0));
+  }
+
+  @Test
   void aFixedTimeAppliesToEveryPageThatIsCompressed() {
     String fixed = STORES + "devices.z { compress = 30us, decompress = 10us }\n";
     assertThat(nanos("devices.z", fixed + "processes.p.vmas.v.content = index"))

@@ -589,6 +589,10 @@ class ZswapTest {
 
     for (int written = 1; written <= 128; written++) {
       scene.tell(asked, new Shrink(4, 0, 0, false, memory.ref()));
+      if (written > 1) { // The CPU time between two submissions does not pass during the sleep.
+        assertThat(memory.unread()).noneMatch(ChargeWriteback.class::isInstance);
+        scene.advance(DECOMPRESS);
+      }
       int request = last(ChargeWriteback.class).requestId();
       scene.tell(swapCache, new Charged(request, new int[] {1000 + written}));
       scene.advance(DECOMPRESS);
@@ -597,6 +601,7 @@ class ZswapTest {
           .noneMatch(ChargeWriteback.class::isInstance);
     }
     scene.tell(asked, new Shrink(4, 0, 0, false, memory.ref()));
+    scene.advance(DECOMPRESS);
 
     assertThat(all(Shrunk.class)).containsExactly(new Shrunk(4, 128));
   }

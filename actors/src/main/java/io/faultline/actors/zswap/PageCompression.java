@@ -21,6 +21,10 @@ public record PageCompression(
     return times.storeNanos(kinds.apply(content), bytes(content), detectsSameFilled);
   }
 
+  long rejectNanos(int content) {
+    return times.rejectNanos(kinds.apply(content), bytes(content));
+  }
+
   /** See {@link CompressionTimes#loadNanos}. */
   public long loadNanos(int content, boolean compressed) {
     return times.loadNanos(kinds.apply(content), bytes(content), compressed);

@@ -11,8 +11,23 @@ final class Shrinking {
   @Nullable LruWalk walk;
   long toScan;
 
+  /** The number of its last writeback. */
+  int writeback;
+
+  /** The CPU time of that writeback. */
+  long cpuNanos;
+
+  /** Whether that time has begun to pass. */
+  boolean paid;
+
   Shrinking(Shrink asked, ShrinkerDriver driver) {
     this.asked = asked;
     this.driver = driver;
+  }
+
+  void submits(int number, long nanos) {
+    writeback = number;
+    cpuNanos = nanos;
+    paid = false;
   }
 }

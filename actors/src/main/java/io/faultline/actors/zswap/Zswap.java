@@ -129,9 +129,7 @@ public final class Zswap extends MachineActor<ZswapMessage> {
     } else if (message instanceof Dispatched) {
       worker.runs();
     } else if (message instanceof ShrinkGoesOn next) {
-      Writeback writeback = writebacks.get(next.writeback());
-      writebacks.end(next.writeback());
-      submitted(Objects.requireNonNull(writeback.shrinking()));
+      submitted(Objects.requireNonNull(writebacks.get(next.writeback()).shrinking()));
     } else if (message instanceof ZswapMessage.Congested drives) {
       congested(drives);
     } else if (message instanceof ZswapMessage.StatsFlushed flushed) {
@@ -286,7 +284,7 @@ public final class Zswap extends MachineActor<ZswapMessage> {
   private void shrink(Shrink shrink) {
     Shrinking woken = blocked.remove(shrink.job());
     if (woken != null) {
-      goOn(woken);
+      finishWriteback(woken);
       return;
     }
     int group = shrink.group();
@@ -311,12 +309,22 @@ public final class Zswap extends MachineActor<ZswapMessage> {
   }
 
   private void submitted(Shrinking shrinking) {
-    if (heldBack.contains(shrinking.asked.plugged() ? shrinking.asked.job() : Writers.ZSWAP)) {
+    if (shrinking.paid) {
+      writebacks.end(shrinking.writeback);
+      goOn(shrinking);
+    } else if (heldBack.contains(
+        shrinking.asked.plugged() ? shrinking.asked.job() : Writers.ZSWAP)) {
       blocked.put(shrinking.asked.job(), shrinking);
       shrinking.asked.replyTo().tell(new MemoryMessage.ShrinkerBlocked(shrinking.asked.job()));
     } else {
-      goOn(shrinking);
+      finishWriteback(shrinking);
     }
+  }
+
+  /** The CPU time of an entry lies between two submissions, so it cannot overlap a sleep in one. */
+  private void finishWriteback(Shrinking shrinking) {
+    shrinking.paid = true;
+    clock.tellAfter(shrinking.cpuNanos, self, new ShrinkGoesOn(shrinking.writeback));
   }
 
   /** Scans until the shrinker stops ({@code SHRINK_STOP}) or has scanned everything. */
@@ -363,7 +371,9 @@ public final class Zswap extends MachineActor<ZswapMessage> {
     }
     writeback.walk().writtenBack();
     if (writeback.shrinking() != null) { // which takes its writeback when the time has passed
-      clock.tellAfter(cpuNanos, self, new ShrinkGoesOn(number));
+      writeback.shrinking().submits(number, Math.max(0, cpuNanos - 1));
+      // In the next instant, the drive has said whether it holds the write back.
+      clock.tellAfter(1, self, new ShrinkGoesOn(number));
       return;
     }
     writebacks.end(number);

@@ -305,16 +305,17 @@ public final class ZswapPool {
       return false;
     }
     int bytes = Math.min(PAGE, rules.compression().bytes(content));
-    storeNanos += rules.compression().storeNanos(content, rules.spec().sameFilled());
     int handle = 0;
     boolean isSameFilled = bytes == 0 && rules.spec().sameFilled();
     if (!isSameFilled) {
       handle = mayKeep(bytes, group) ? zpool.allocate(Math.max(1, bytes)) : Zpool.TOO_LARGE;
       if (handle == Zpool.TOO_LARGE) {
         counters.rejectCompressPoor++;
+        storeNanos += rules.compression().rejectNanos(content);
         return false;
       }
     }
+    storeNanos += rules.compression().storeNanos(content, rules.spec().sameFilled());
     int entry = entries.add(slot, content, group, isSameFilled ? 0 : Math.max(1, bytes), handle);
     locks.stored(slot, group, sizeClass(entry));
     groupStored[group]++;

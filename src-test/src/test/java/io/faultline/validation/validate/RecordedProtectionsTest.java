@@ -51,6 +51,18 @@ class RecordedProtectionsTest {
    */
   private static final String WRITEBACK = "zswap.writeback=1600ns";
 
+  /**
+   * Between two calls of {@code shrink_slab}, the small kernel takes 0.20us for each young page,
+   * 0.32us for each written page that it frees, and 0.56us for each clean page that it also unmaps.
+   */
+  private static ExperimentReader onSmallKernel(ExperimentReader reader) {
+    return reader
+        .set(WRITEBACK)
+        .set("machine.cpu.costs.reclaim-scan=200ns")
+        .set("machine.cpu.costs.reclaim-page=120ns")
+        .set("machine.cpu.costs.unmap=240ns");
+  }
+
   private record Side(String workload, String scheme) {
 
     private TimedRecording recording() {
@@ -65,7 +77,7 @@ class RecordedProtectionsTest {
       }
       TimedRecording recording = recording();
       return recording.runs().stream()
-          .map(run -> recording.reader(run).set(WRITEBACK).read())
+          .map(run -> onSmallKernel(recording.reader(run)).read())
           .toList();
     }
 
