@@ -88,7 +88,8 @@ class TestKitTest {
     "1, DoublingTest.java",
     "2, StolenHitsTest.java",
     "3, ZswapWritebackTest.java",
-    "4, ReverseOrderTest.java"
+    "4, PageJourneyTest.java",
+    "5, ReverseOrderTest.java"
   })
   void theTestInTheDocsIsThatOfTheSample(int block, String sample) throws IOException {
     String page = Files.readString(Path.of("../docs/java-tests.md"));
