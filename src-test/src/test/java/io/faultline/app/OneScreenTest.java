@@ -43,6 +43,13 @@ class OneScreenTest {
   }
 
   @Test
+  void aCollapseLeadsWithItsRivalAndItsCost() {
+    assertThat(screen("run", "trap").replaceAll("\\s+", " "))
+        .startsWith("The readahead of report.scan")
+        .contains("because backend.lookup", "state of its own");
+  }
+
+  @Test
   void aKillComesFirst() {
     assertThat(screen("run", TWO, "--set", "groups.g.swap-max=0", "--set", "order=[a]"))
         .startsWith("The OOM killer killed a");

@@ -11,6 +11,7 @@ import io.faultline.actors.virtualtime.SpareRuntimes;
 import io.faultline.config.Experiment;
 import io.faultline.config.ExperimentReader;
 import io.faultline.study.compare.BottleneckStudy;
+import io.faultline.study.output.Figures;
 import io.faultline.study.output.Json;
 import io.faultline.study.report.BottleneckSummary;
 import io.faultline.study.report.BottleneckText;
@@ -28,6 +29,7 @@ import java.util.TreeMap;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the claims from what a run prints, and tests each with the run that would refute it. */
@@ -39,6 +41,8 @@ final class PrintedClaims {
     COLLAPSE_ALONE,
     CULPRIT_POSITION,
     CULPRIT_HITS,
+    RIVALS,
+    CONTROL_TIMES,
     CONTROL_FIGURES,
     CROSS_TALK,
     STOLEN_WINDOWS,
@@ -128,7 +132,7 @@ final class PrintedClaims {
 
   private void collapse() {
     for (MatchResult claim :
-        sentences("The readahead of " + TASK + " collapsed for .*? because ([^.;]*)")) {
+        sentences("The readahead of " + TASK + " collapsed for .*? because (.*?)(?:;|\\.\\s)")) {
       String name = claim.group(1);
       assertFewerFaults(Kind.COLLAPSE, name, control(OWN_STATE));
       if (contention != null) {
@@ -136,6 +140,22 @@ final class PrintedClaims {
             Kind.COLLAPSE_ALONE, name, emulate(CheckedRun.read(contention.alone(name))));
       }
       culprit(name, claim.group(2));
+      rivals(name, claim.group(2));
+    }
+    for (MatchResult claim :
+        sentences(
+            TASK
+                + " took (\\S+ \\w+)( per access)?, and takes (\\S+ \\w+) with a readahead state")) {
+      assertThat(
+              Stream.of(run, control(OWN_STATE))
+                  .map(report -> task(report, claim.group(1)).record())
+                  .map(
+                      task ->
+                          Figures.duration(
+                              (double) task.virtualNanos()
+                                  / (claim.group(3) == null ? 1 : task.accesses()))))
+          .containsExactly(claim.group(2), claim.group(4));
+      tested.add(Kind.CONTROL_TIMES);
     }
     for (MatchResult claim : sentences("; " + TASK + " collapsed too")) {
       assertFewerFaults(Kind.COLLAPSE, claim.group(1), control(OWN_STATE));
@@ -150,6 +170,32 @@ final class PrintedClaims {
               task(control(claim.group(3)), claim.group(1)).record().majorFaults());
       tested.add(Kind.CONTROL_FIGURES);
     }
+  }
+
+  /**
+   * The named tasks must be necessary or sufficient for a loss. Another task can take the place of
+   * one that is removed, so they need not be both.
+   */
+  private void rivals(String name, String cause) {
+    List<String> named =
+        Pattern.compile(TASK).matcher(cause).results().map(MatchResult::group).toList();
+    assertThat(named).doesNotContain(name);
+    if (contention == null) {
+      return;
+    }
+    assertThat(named).as(cause).isNotEmpty();
+    if (faultRateOf(name, contention.without(named::contains)) >= faultRate(task(run, name))) {
+      assertThat(
+              faultRateOf(
+                  name, contention.without(other -> !other.equals(name) && !named.contains(other))))
+          .as("major faults per access of %s with only %s", name, named)
+          .isGreaterThan(faultRateOf(name, contention.alone(name)));
+    }
+    tested.add(Kind.RIVALS);
+  }
+
+  private double faultRateOf(String name, String experiment) {
+    return faultRate(task(emulate(CheckedRun.read(experiment)), name));
   }
 
   /** Protects only the part of the state that the sentence blames. */

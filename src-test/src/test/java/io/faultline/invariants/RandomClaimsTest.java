@@ -30,7 +30,8 @@ class RandomClaimsTest {
 
   @Test
   void noControlRefutesAClaimOfAFewExperiments() throws InterruptedException {
-    assertThat(claims(2, QUICK_SEEDS)).containsKeys(Kind.COLLAPSE, Kind.CROSS_TALK);
+    assertThat(claims(2, QUICK_SEEDS))
+        .containsKeys(Kind.COLLAPSE, Kind.RIVALS, Kind.CONTROL_TIMES, Kind.CROSS_TALK);
   }
 
   @Tag("campaign")

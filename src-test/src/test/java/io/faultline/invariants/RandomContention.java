@@ -6,6 +6,7 @@ import static io.faultline.invariants.Dice.block;
 import io.faultline.config.Experiment;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 
 /**
  * Draws a few tasks that read their pages back from swap at the same time. Unlike those of {@link
@@ -98,6 +99,11 @@ record RandomContention(String setup, List<Task> tasks) {
    * The experiment in which the other tasks keep their memory, but start after this one has ended.
    */
   String alone(String name) {
+    return without(other -> !other.equals(name));
+  }
+
+  /** The experiment in which some tasks start after all others have ended. */
+  String without(Predicate<String> absent) {
     // The order depends on what the tasks do, and decides whose pages go to which swap area.
     Experiment together = CheckedRun.read(text()).arranged();
     List<String> order = new ArrayList<>();
@@ -105,7 +111,7 @@ record RandomContention(String setup, List<Task> tasks) {
     together.objects().forEach(object -> order.add(object.name()));
     StringBuilder text = new StringBuilder(text() + "order = " + order + "\n");
     for (Task other : tasks) {
-      if (!other.name().equals(name)) {
+      if (absent.test(other.name())) {
         String path = "processes." + other.name().replace(".", ".tasks.");
         text.append(block(path, "start = 100s", "accesses = 1")).append('\n');
       }

@@ -16,19 +16,23 @@ import java.util.stream.Stream;
  * @param hiddenAdjacentMisses misses next to its previous one that read a single page, because
  *     another task had overwritten the previous position
  * @param episodes in the order of time, without overlap
+ * @param rivals the tasks that interfered most often, for each cause
  */
 public record Collapse(
     long misses,
     long missesAlone,
     long hiddenAdjacentMisses,
     List<Episode> episodes,
+    List<Rival> rivals,
     Replay replay) {
 
   /** The result for a task that shares no state. */
-  public static final Collapse NONE = new Collapse(0, 0, 0, List.of(), Replay.NOT_NEEDED);
+  public static final Collapse NONE =
+      new Collapse(0, 0, 0, List.of(), List.of(), Replay.NOT_NEEDED);
 
   /** The result for a task that could not be replayed. Its numbers mean nothing. */
-  public static final Collapse UNKNOWN = new Collapse(0, 0, 0, List.of(), Replay.IMPOSSIBLE);
+  public static final Collapse UNKNOWN =
+      new Collapse(0, 0, 0, List.of(), List.of(), Replay.IMPOSSIBLE);
 
   /** Whether the task's faults were replayed on a state of its own. */
   public enum Replay {
@@ -39,8 +43,12 @@ public record Collapse(
 
   /** The result of a replay. */
   public Collapse(
-      long misses, long missesAlone, long hiddenAdjacentMisses, List<Episode> episodes) {
-    this(misses, missesAlone, hiddenAdjacentMisses, episodes, Replay.MADE);
+      long misses,
+      long missesAlone,
+      long hiddenAdjacentMisses,
+      List<Episode> episodes,
+      List<Rival> rivals) {
+    this(misses, missesAlone, hiddenAdjacentMisses, episodes, rivals, Replay.MADE);
   }
 
   /** Whether it is known if the task collapsed. */
@@ -72,12 +80,12 @@ public record Collapse(
       return valueOf(word.toUpperCase(Locale.ROOT).replace('-', '_'));
     }
 
-    /** The clause that follows "because". */
-    public String clause() {
+    /** What the rivals did, as the predicate of a sentence. */
+    public String predicate() {
       return switch (this) {
-        case HITS_SPENT -> "other tasks spent its hits";
-        case POSITION_OVERWRITTEN -> "other tasks overwrote the previous position";
-        case STATE_CHANGED -> "other tasks changed the heuristic's state";
+        case HITS_SPENT -> "spent its hits";
+        case POSITION_OVERWRITTEN -> "overwrote the previous position";
+        case STATE_CHANGED -> "changed the heuristic's state";
       };
     }
   }
@@ -112,6 +120,44 @@ public record Collapse(
           hitsSpentByOthers + later.hitsSpentByOthers,
           hiddenAdjacentMisses + later.hiddenAdjacentMisses);
     }
+  }
+
+  /**
+   * A task that interfered with this one.
+   *
+   * @param misses the misses of this task that followed the interference
+   */
+  public record Rival(String name, Cause cause, long misses) {}
+
+  /** The rivals behind {@link #cause}. The one with the most misses comes first. */
+  public List<Rival> culprits() {
+    Cause main = cause();
+    List<Rival> all = rivals.stream().filter(rival -> rival.cause == main).toList();
+    return all.stream()
+        .map(Rival::name)
+        .distinct()
+        .map(
+            name ->
+                new Rival(
+                    name,
+                    main,
+                    all.stream()
+                        .filter(rival -> rival.name.equals(name))
+                        .mapToLong(Rival::misses)
+                        .sum()))
+        .sorted(Comparator.comparingLong(Rival::misses).reversed())
+        .toList();
+  }
+
+  /** Names up to three rivals as the subject of a sentence. */
+  public static String subject(List<String> names) {
+    int last = names.size() - 1;
+    return switch (names.size()) {
+      case 0 -> "other tasks";
+      case 1 -> names.get(0);
+      case 2, 3 -> String.join(", ", names.subList(0, last)) + " and " + names.get(last);
+      default -> names.get(0) + ", " + names.get(1) + " and other tasks";
+    };
   }
 
   /** Whether the task counts as collapsed. A brief episode in a long run is not enough. */
@@ -157,6 +203,7 @@ public record Collapse(
         misses + other.misses,
         missesAlone + other.missesAlone,
         hiddenAdjacentMisses + other.hiddenAdjacentMisses,
-        List.copyOf(joined));
+        List.copyOf(joined),
+        Stream.concat(rivals.stream(), other.rivals.stream()).toList());
   }
 }

@@ -124,6 +124,8 @@ public final class EventLog implements DeliveryListener {
             writeComponents(collapse);
             json.writeFieldName("episodes");
             write(collapse.episodes().toArray());
+            json.writeFieldName("rivals");
+            write(collapse.culprits().toArray());
           });
     }
   }

@@ -63,6 +63,9 @@ public final class HitLedger {
   private final SparseCounts spentByOthers = new SparseCounts();
   private final TimeBuckets inTime = new TimeBuckets();
 
+  /** For each row, one more than the other row that last spent its hits. */
+  private final SparseCounts lastSpender = new SparseCounts();
+
   /** The last window of each counter, 0 before the first. */
   private final int[] lastWindow;
 
@@ -190,6 +193,7 @@ public final class HitLedger {
       } else if (earner != rows.boot()) {
         others += hits;
         spentByOthers.add(earner, hits);
+        lastSpender.set(earner, spender + 1L);
       }
       if (window > 0 && earner != rows.boot()) {
         openedBy(counter, earner);
@@ -309,6 +313,16 @@ public final class HitLedger {
   /** How many of the hits that a task earned were spent by other tasks. */
   public long spentByOthers(int task) {
     return spentByOthers.get(rows.of(task));
+  }
+
+  /** The row of the other task that last spent a task's hits, or {@link LedgerRows#NOBODY}. */
+  public int lastSpender(int task) {
+    return (int) lastSpender.get(rows.of(task)) - 1;
+  }
+
+  /** The tasks that earn and spend. */
+  public LedgerRows rows() {
+    return rows;
   }
 
   /** The virtual time. */

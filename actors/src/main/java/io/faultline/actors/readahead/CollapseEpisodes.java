@@ -120,11 +120,11 @@ final class CollapseEpisodes {
   }
 
   /** Ends the last block, and returns the result. */
-  Collapse finish() {
+  Collapse finish(List<Collapse.Rival> rivals) {
     endBlock();
     if (10 * (allFaults - allMissesAlone) < allFaults) {
       episodes.clear(); // Alone, it would get no more than a lucky streak of hits.
     }
-    return new Collapse(allMisses, allMissesAlone, allHidden, List.copyOf(episodes));
+    return new Collapse(allMisses, allMissesAlone, allHidden, List.copyOf(episodes), rivals);
   }
 }

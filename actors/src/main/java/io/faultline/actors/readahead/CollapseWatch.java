@@ -1,7 +1,10 @@
 package io.faultline.actors.readahead;
 
 import io.faultline.actors.observe.Collapse;
+import io.faultline.actors.observe.Collapse.Cause;
 import io.faultline.actors.observe.HitLedger;
+import io.faultline.actors.observe.LedgerRows;
+import io.faultline.actors.observe.RivalCounts;
 import io.faultline.actors.readahead.AloneReplay.Outcome;
 import io.faultline.config.ConfigError;
 import io.faultline.protocol.FaultStep.Hop;
@@ -39,13 +42,15 @@ public final class CollapseWatch {
   private static final class Watched {
     final AloneReplay replay;
     final CollapseEpisodes episodes;
+    final RivalCounts rivals;
 
     /** The previous position as this task last set it. */
     long ownPrevious = Long.MIN_VALUE;
 
-    Watched(AloneReplay replay, CollapseEpisodes episodes) {
+    Watched(AloneReplay replay, CollapseEpisodes episodes, RivalCounts rivals) {
       this.replay = replay;
       this.episodes = episodes;
+      this.rivals = rivals;
     }
   }
 
@@ -57,9 +62,11 @@ public final class CollapseWatch {
   private final long beganAt;
   private final int[] tasks;
   private final @Nullable Watched[] watched;
+  private final RivalCounts.Recent users = new RivalCounts.Recent();
+  private final RivalCounts.Recent positionWriters = new RivalCounts.Recent();
   private boolean rewardsHits;
   private boolean rewardsAdjacency;
-  private boolean anyMiss;
+  private int spenderOfInitialHits = LedgerRows.NOBODY;
   private int firstUser = -1;
   private boolean isShared;
   private boolean failed;
@@ -113,7 +120,7 @@ public final class CollapseWatch {
           one.episodes.fault(nanos - beganAt, true, !isShared || alone == Outcome.HIT, false);
         }
       }
-      moved(one, previousAfter);
+      moved(task, one, previousAfter);
     } catch (PolicyFailure | ConfigError e) {
       fail(e);
     }
@@ -134,12 +141,23 @@ public final class CollapseWatch {
         // Until a second task comes, this one really is alone.
         boolean lost = isShared && alone == Outcome.HIT;
         one.episodes.fault(ledger.now() - beganAt, false, lost, hidden);
+        if (hidden) {
+          one.rivals.add(Cause.POSITION_OVERWRITTEN, positionWriters);
+        }
+        if (lost) {
+          int spender = ledger.lastSpender(task);
+          one.rivals.add(
+              Cause.HITS_SPENT, spender == LedgerRows.NOBODY ? spenderOfInitialHits : spender);
+          one.rivals.add(Cause.STATE_CHANGED, users);
+        }
         if (lost || hidden) {
           ledger.trace().step(task, Hop.LOST, 0, hidden);
         }
       }
-      anyMiss = true;
-      moved(one, previousAfter);
+      if (spenderOfInitialHits == LedgerRows.NOBODY && start.hits() > 0) {
+        spenderOfInitialHits = ledger.rows().of(task);
+      }
+      moved(task, one, previousAfter);
     } catch (PolicyFailure | ConfigError e) {
       fail(e);
     }
@@ -151,7 +169,8 @@ public final class CollapseWatch {
   }
 
   /** Notes that the second lookup of a fault has set the previous position. */
-  public void retried(long position) {
+  public void retried(int task, long position) {
+    positionWriters.add(ledger.rows().of(task));
     previous = position;
   }
 
@@ -167,7 +186,12 @@ public final class CollapseWatch {
         cause.getMessage());
   }
 
-  private void moved(@Nullable Watched by, long previousAfter) {
+  private void moved(int task, @Nullable Watched by, long previousAfter) {
+    int row = ledger.rows().of(task);
+    users.add(row);
+    if (previousAfter != previous) {
+      positionWriters.add(row);
+    }
     if (by != null && previousAfter != previous) {
       by.ownPrevious = previousAfter;
     }
@@ -196,7 +220,8 @@ public final class CollapseWatch {
               new AloneReplay(rules, start),
               new CollapseEpisodes(
                   () -> rewardsHits ? ledger.spentByOthers(task) : 0,
-                  rewardsHits && anyMiss && start.hits() > 0));
+                  rewardsHits && spenderOfInitialHits != LedgerRows.NOBODY),
+              new RivalCounts(ledger.rows().of(task)));
       watched[index] = one;
     }
     one.replay.swappedOut(swappedOut);
@@ -213,7 +238,8 @@ public final class CollapseWatch {
       if (failed) {
         byTask[tasks[index]] = Collapse.UNKNOWN;
       } else if (one != null) {
-        byTask[tasks[index]] = byTask[tasks[index]].plus(one.episodes.finish());
+        byTask[tasks[index]] =
+            byTask[tasks[index]].plus(one.episodes.finish(one.rivals.mostFrequent(ledger.rows())));
       }
     }
   }

@@ -90,7 +90,7 @@ public final class ReadaheadStatistics extends MachineActor<ReadaheadMessage> {
       trace.retried(retried.fault());
       CollapseWatch watch = scope.watch();
       if (watch != null) {
-        watch.retried(state.previousPosition());
+        watch.retried(retried.fault().task(), state.previousPosition());
       }
     } else if (message instanceof SwappedOut out) {
       heuristic.swappedOut(state, out.pages());

@@ -54,7 +54,7 @@ final class SwapVmaReadahead {
   void lookedUpAgain(SwapFault fault) {
     if (decides) {
       trace.begin(fault);
-      state.noteRetry(fault.page());
+      state.noteRetry(fault.page(), fault.task());
       trace.retried(fault);
     } else if (byAddresses != null) {
       byAddresses.of(fault).tell(new ReadaheadMessage.Retried(fault));

@@ -280,10 +280,10 @@ public final class VmaState {
   }
 
   /** Stores the address of a retried fault in the word. The hits and the window stay. */
-  void noteRetry(int page) {
+  void noteRetry(int page, int task) {
     CollapseWatch watch = watches[word(page)];
     if (watch != null) {
-      watch.retried(virtualPage(page));
+      watch.retried(task, virtualPage(page));
     }
     int word = word(page);
     readaheadWords[word] =

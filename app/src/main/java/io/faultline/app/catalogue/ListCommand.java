@@ -87,7 +87,7 @@ public final class ListCommand implements Callable<Integer> {
             ? Document.of(
                 new Sentences(kinds.stream().map(Kind::named).toList()),
                 Sentences.of(
-                    "Start with 'faultline run shared-counter'. Use --all to see what each entry is."))
+                    "Start with 'faultline run trap'. Use --all to see what each entry is."))
             : new Document(kinds.stream().map(Kind::described).toList());
     Objects.requireNonNull(spec).commandLine().getOut().print(Terminal.here().render(document));
     return CommandLine.ExitCode.OK;

@@ -49,8 +49,8 @@ import picocli.CommandLine.Spec;
     sortOptions = false,
     footerHeading = "%nExamples:%n",
     footer = {
-      "  faultline run mixed",
-      "  faultline run mixed --bottlenecks",
+      "  faultline run trap",
+      "  faultline run trap --bottlenecks",
       "  faultline run mixed --set vm.page-cluster=0 --out results",
       "  faultline run sort.trace --memory 75%%"
     })

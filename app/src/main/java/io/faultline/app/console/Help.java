@@ -32,7 +32,7 @@ public final class Help {
         .commandListHeading("")
         .footerHeading("%nExamples:%n")
         .footer(
-            "  faultline run shared-counter",
+            "  faultline run trap",
             "  faultline compare mixed --vary readahead=cluster,vma",
             "  faultline sweep page-cluster-sweep --out results",
             "  faultline help run",

@@ -14,8 +14,11 @@ import io.faultline.study.runs.RunResult;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What the commands say about a collapse, and about a heuristic that keeps its own hits. */
 public final class CollapseOutputTest {
@@ -41,13 +44,16 @@ public final class CollapseOutputTest {
   @Test
   void runAndExplainBeginWithTheCollapse() throws IOException {
     String first =
-        "^The readahead of p.scan collapsed for [0-9.]+ ms .*because other tasks overwrote the previous position";
+        "^The readahead of p.scan collapsed for [0-9.]+ ms .*because p.lookup-[12] and p.lookup-[12] overwrote the previous position";
 
     assertThat(run(COLD))
         .containsPattern(first)
         .contains("Hidden adjacent misses: ")
         .doesNotContain("Cross-talk: 0.0 %");
     assertThat(explain()).containsPattern(first).containsPattern("hid 2[0-9]{2} of its adjacent");
+
+    Files.writeString(events(), Files.readString(events()).replaceAll(",\"rivals\":\\[.*?]", ""));
+    assertThat(explain()).contains("because other tasks overwrote");
 
     // The logs of earlier releases have no such event.
     Files.write(
@@ -59,7 +65,43 @@ public final class CollapseOutputTest {
   }
 
   @Test
-  void aCollapseIsAMetricOfTheRunAndOfEachTask() {
+  void theTrapBeginsWithTheRivalAndBothTimes() throws IOException {
+    Path out = directory.resolve("out");
+    List<String> first =
+        typed("run", "trap", "--out", out.toString()).out().lines().limit(2).toList();
+
+    assertThat(first.get(0)).contains("because backend.lookup overwrote");
+    assertThat(first.get(1))
+        .containsPattern("report.scan took 9[0-9.]+ ms, and takes 1[0-9.]+ ms with");
+    assertThat(out.resolve("report.html")).content().contains(first);
+    assertThat(
+            new ObjectMapper()
+                .readTree(out.resolve("summary.json").toFile())
+                .at("/control/tasks/0/rivals")
+                .toString())
+        .isEqualTo("[{\"name\":\"backend.lookup\",\"misses\":1023}]");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          processes.backend.tasks.lookup.copies=12 | because backend.lookup-[0-9]+, backend.lookup-[0-9]+ and other tasks overwrote
+          processes.early.tasks.t={object=index,access=map,pattern=random,accesses=3} | because backend.lookup overwrote
+          processes.anon={vmas.v.pages=512,tasks.t={vma=v,pattern=random}} | because backend.lookup overwrote
+          processes.report.tasks.scan={pattern=strided,stride=2} | because backend.lookup spent the hits that the counter began with
+          """)
+  void onlyTasksThatInterferedAreNamed(String setting, String cause) {
+    assertThat(typed("run", "trap", "--set", "objects.table.pages=256", "--set", setting).out())
+        .containsPattern(cause);
+  }
+
+  @Test void theRivalsOfAnotherHeuristicAreNamedToo() throws IOException {
+assertThat(run("readahead.algorithm=leap")).containsPattern("because p.lookup-[12] and p.lookup-[12] changed the heuristic's state");
+}
+
+@Test void aCollapseIsAMetricOfTheRunAndOfEachTask() {
     MachineReport report = CollapseTest.run(COLD);
     JsonNode json = new ObjectMapper().valueToTree(Summary.of(report, 0));
 

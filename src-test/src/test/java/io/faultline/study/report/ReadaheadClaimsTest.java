@@ -95,6 +95,10 @@ class ReadaheadClaimsTest {
         .allSatisfy(
             summary ->
                 assertThat(new RunTables(summary, 1, false, true).document().text())
-                    .doesNotContain("because other tasks", "Readahead collapsed"));
+                    .doesNotContain(
+                        "because other tasks",
+                        "because p.",
+                        "state of its own",
+                        "Readahead collapsed"));
   }
 }

@@ -227,7 +227,7 @@ class TraceAnswerTest {
     assertThat(typed.exitCode()).as(typed.err()).isZero();
     assertThat(typed.out())
         .startsWith("loop needs ")
-        .contains("\nloop: time and major faults over memory\n");
+        .contains("\nloop: time and major faults by memory\n");
     assertThat(typed.out()).contains("  10 %  ", " 100 %  ");
     assertThat(out.resolve("curve.txt")).hasContent(typed.out());
     assertThat(Files.readAllLines(out.resolve("curve.csv"))).hasSize(1 + 2 * 19);
@@ -257,6 +257,7 @@ class TraceAnswerTest {
             "2");
 
     assertThat(typed.exitCode()).as(typed.err()).isZero();
-    assertThat(typed.out()).contains("pgmajfault over page-cluster\npgmajfault, mean of 2 seeds");
+    assertThat(typed.out())
+        .contains("major faults by machine.page-cluster\npgmajfault, mean of 2 seeds");
   }
 }

@@ -46,14 +46,14 @@ class ReadmeTest {
     Typed run;
     System.setProperty(Terminal.SCREEN, "true");
     try {
-      run = typed("run", "shared-counter");
+      run = typed("run", "trap");
     } finally {
       System.clearProperty(Terminal.SCREEN);
     }
 
     assertThat(run.exitCode()).isZero();
     assertThat(run.out().lines().map(String::stripTrailing))
-        .as("what ./faultline run shared-counter prints; README.md shows what it printed once")
+        .as("what ./faultline run trap prints; README.md shows what it printed once")
         .containsSubsequence(lines(shown));
   }
 

@@ -19,17 +19,29 @@ import org.jfree.chart.renderer.xy.XYBarRenderer;
 import org.jfree.chart.renderer.xy.XYBlockRenderer;
 import org.jfree.chart.renderer.xy.XYItemRenderer;
 import org.jfree.chart.text.TextUtils;
+import org.jfree.chart.title.TextTitle;
 
 /**
  * Turns a chart into SVG: a document of its own, or an element that a page can hold among others.
  */
 public final class SvgChart {
 
+  /** The note on a chart that has no measured values. */
+  public static final String EMULATED = "Emulated by Faultline.";
+
   private static final Pattern CLIP = Pattern.compile("clip-?\\d+");
   private static final Pattern LONG_FRACTION = Pattern.compile("(\\d+\\.\\d\\d)\\d+");
   private static final Pattern FAMILY = Pattern.compile("font-family:[^;\"]*;");
 
   private SvgChart() {}
+
+  /** Says above the plot where its values come from, so that a copy of the picture says it too. */
+  public static JFreeChart noted(JFreeChart chart, String origin) {
+    TextTitle note = new TextTitle(origin, ChartFrame.FONT);
+    note.setPaint(Palette.INK);
+    chart.addSubtitle(note);
+    return chart;
+  }
 
   /**
    * A document of its own, the same text for the same chart; empty where the system has no fonts to

@@ -194,4 +194,16 @@ public record Axis(String name, String unit, boolean logarithmic, List<Point> po
   private static ConfigError wrong(String option, String typed, String what) {
     return new ConfigError(option + " " + Variation.printable(typed) + ": " + what);
   }
+
+  /** Describes the axis for a reader. A name that is only the end of a key is completed. */
+  String words() {
+    return points.get(0).values().keySet().stream()
+        .findFirst()
+        .filter(key -> name(key).equals(name))
+        .map(
+            key ->
+                key.replaceFirst(
+                    "^processes\\.([^.]+)(?:\\.tasks(\\.[^.]+))?\\.([^.]+)$", "$3 of $1$2"))
+        .orElse(name);
+  }
 }

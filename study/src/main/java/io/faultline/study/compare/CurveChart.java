@@ -19,7 +19,6 @@ import org.jfree.chart.plot.PlotOrientation;
 import org.jfree.chart.plot.XYPlot;
 import org.jfree.chart.renderer.xy.DeviationRenderer;
 import org.jfree.chart.renderer.xy.XYLineAndShapeRenderer;
-import org.jfree.chart.title.TextTitle;
 import org.jfree.chart.ui.TextAnchor;
 import org.jfree.data.xy.XYSeries;
 import org.jfree.data.xy.XYSeriesCollection;
@@ -51,18 +50,18 @@ final class CurveChart {
    * The chart as SVG, the same bytes for the same curve; empty where the system has no fonts to
    * measure the texts with.
    */
-  static Optional<String> svg(Curve curve) {
-    return SvgChart.document(() -> chart(curve), WIDTH, HEIGHT);
+  static Optional<String> svg(Curve curve, Axis x) {
+    return SvgChart.document(() -> chart(curve, x), WIDTH, HEIGHT);
   }
 
-  private static JFreeChart chart(Curve curve) {
+  private static JFreeChart chart(Curve curve, Axis x) {
     double most =
         curve.lines().stream()
             .flatMap(line -> line.points().stream())
             .mapToDouble(point -> point.average() == null ? 0 : point.average())
             .max()
             .orElse(0);
-    Scale scale = Scale.of(curve.unit(), most);
+    MetricAxis scale = MetricAxis.of(curve.metric(), most);
     YIntervalSeriesCollection lines = new YIntervalSeriesCollection();
     List<XYPointerAnnotation> kills = new ArrayList<>();
     for (Curve.Line line : curve.lines()) {
@@ -83,15 +82,17 @@ final class CurveChart {
       }
       lines.addSeries(series);
     }
-    String values =
-        curve.metric()
-            + ", "
-            + curve.average()
-            + (scale.name().isEmpty() ? "" : ", " + scale.name());
-    String across = curve.x() + (curve.xUnit().isEmpty() ? "" : ", " + curve.xUnit());
+    String across = x.words() + (x.unit().isEmpty() ? "" : " (" + x.unit() + ")");
     JFreeChart chart =
         ChartFactory.createXYLineChart(
-            curve.title(), across, values, lines, PlotOrientation.VERTICAL, true, false, false);
+            curve.title(),
+            across,
+            scale.label(),
+            lines,
+            PlotOrientation.VERTICAL,
+            true,
+            false,
+            false);
     XYPlot plot = chart.getXYPlot();
     plot.setBackgroundPaint(Color.WHITE);
     plot.setRangeGridlinePaint(Color.LIGHT_GRAY);
@@ -111,10 +112,16 @@ final class CurveChart {
     } else if (plot.getDomainAxis() instanceof NumberAxis axis) {
       axis.setAutoRangeIncludesZero(false);
       axis.setAutoRangeStickyZero(false); // leaves room for the dots at 0
+      if (x.points().stream().allMatch(point -> point.x() == Math.rint(point.x()))) {
+        axis.setStandardTickUnits(NumberAxis.createIntegerTickUnits());
+      }
 
       axis.setNumberFormatOverride(figures());
     }
     if (plot.getRangeAxis() instanceof NumberAxis axis) {
+      if (scale.isCount() && most >= 1) {
+        axis.setStandardTickUnits(NumberAxis.createIntegerTickUnits());
+      }
       axis.setNumberFormatOverride(figures());
     }
     DeviationRenderer renderer = new DeviationRenderer(true, true);
@@ -128,19 +135,18 @@ final class CurveChart {
       knee(curve, i, scale, most).ifPresent(plot::addAnnotation);
     }
     plot.setRenderer(renderer);
+    String key = SvgChart.EMULATED;
     if (curve.seeds() > 1) {
       addRuns(plot, curve, scale);
-      TextTitle key =
-          new TextTitle(
-              "Small dots are single runs. A band is the 95 % confidence interval of the mean.",
-              chart.getLegend().getItemFont());
-      chart.addSubtitle(key);
+      key +=
+          " Small dots are single runs. A line is the %s of %s seeds, and its band is the 95 %% confidence interval."
+              .formatted(curve.average(), curve.seeds());
     }
-    return chart;
+    return SvgChart.noted(chart, key);
   }
 
   /** The dots of each line are moved sideways a little, so that equal values stay visible. */
-  private static void addRuns(XYPlot plot, Curve curve, Scale scale) {
+  private static void addRuns(XYPlot plot, Curve curve, MetricAxis scale) {
     XYSeriesCollection runs = new XYSeriesCollection();
     XYLineAndShapeRenderer dots = new XYLineAndShapeRenderer(false, true);
     dots.setDefaultSeriesVisibleInLegend(false);
@@ -166,7 +172,7 @@ final class CurveChart {
    * another length of arrow, because knees are often close together.
    */
   private static Optional<XYPointerAnnotation> knee(
-      Curve curve, int index, Scale scale, double most) {
+      Curve curve, int index, MetricAxis scale, double most) {
     Curve.Line line = curve.lines().get(index);
     Curve.Point knee = line.knee();
     if (knee == null || knee.average() == null || knee.limit() == null) {
@@ -192,23 +198,5 @@ final class CurveChart {
   /** The same on every machine, whatever its language. */
   private static DecimalFormat figures() {
     return new DecimalFormat("#,##0.####", DecimalFormatSymbols.getInstance(Locale.ROOT));
-  }
-
-  /** In what a chart counts, so that its figures are short. */
-  private record Scale(double divisor, String name) {
-
-    static Scale of(Unit unit, double most) {
-      return switch (unit) {
-        case TIME ->
-            most >= 1e9
-                ? new Scale(1e9, "s")
-                : most >= 1e6
-                    ? new Scale(1e6, "ms")
-                    : most >= 1e3 ? new Scale(1e3, "us") : new Scale(1, "ns");
-        case RATE -> new Scale(1, "per second");
-        case SHARE -> new Scale(0.01, "%");
-        case COUNT -> new Scale(1, "");
-      };
-    }
   }
 }

@@ -51,7 +51,9 @@ final class CurvePlot {
     text.append(" ".repeat(margin + 2)).append(first);
     text.append(" ".repeat(Math.max(1, width - first.length() - last.length()))).append(last);
     return text
-        + "\nx axis: "
+        + "\ny axis: "
+        + MetricAxis.words(curve.metric())
+        + " (emulated)\nx axis: "
         + curve.x()
         + (curve.xLogarithmic() ? " (logarithmic)\n" : "\n")
         + String.join("; ", key)

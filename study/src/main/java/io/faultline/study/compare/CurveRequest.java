@@ -85,7 +85,7 @@ public record CurveRequest(
             : policies;
     String experiment = written.map(CurvePlan::experiment).orElse(inputs.typed());
     String title =
-        written.map(CurvePlan::title).orElse(title(program, what) + " over " + axis.name());
+        written.map(CurvePlan::title).orElse(title(program, what) + " by " + axis.words());
     return new CurvePlan(
         title, experiment, logarithmic ? axis.withLogarithmic(true) : axis, drawn, what, wanted);
   }
@@ -93,7 +93,7 @@ public record CurveRequest(
   private String title(Optional<ProcessSpec> program, String what) {
     boolean both = lines.isEmpty() && metric == null;
     return program.map(process -> process.name() + ": ").orElse("")
-        + (program.isPresent() && both ? "time and major faults" : what);
+        + (program.isPresent() && both ? "time and major faults" : MetricAxis.words(what));
   }
 
   Optional<CurvePlan> written() {

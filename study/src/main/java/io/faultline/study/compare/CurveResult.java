@@ -85,9 +85,9 @@ public final class CurveResult {
         memory == null || faults == null
             ? CurveTables.csv(curve)
             : CurveTables.csv(memory.time(), faults));
-    Optional<String> chart = CurveChart.svg(memory == null ? curve : memory.time());
+    Optional<String> chart = CurveChart.svg(memory == null ? curve : memory.time(), plan.axis());
     if (faults != null) {
-      CurveChart.svg(faults).ifPresent(svg -> files.put(FAULTS_CHART, svg));
+      CurveChart.svg(faults, plan.axis()).ifPresent(svg -> files.put(FAULTS_CHART, svg));
     }
     chart.ifPresent(svg -> files.put(CHART, svg));
     return files;

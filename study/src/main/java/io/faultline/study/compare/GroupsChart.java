@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.jfree.chart.JFreeChart;
+import org.jfree.chart.axis.NumberAxis;
 
 /** A distribution as bars. */
 public final class GroupsChart {
@@ -28,16 +29,25 @@ public final class GroupsChart {
   }
 
   private static JFreeChart chart(String title, String metric, Groups groups) {
+    double span = groups.counts().length * groups.width();
+    MetricAxis axis = MetricAxis.of(metric, groups.first() + span);
     List<Histogram.Bar> bars = new ArrayList<>();
     for (int bin = 0; bin < groups.counts().length; bin++) {
       double from = groups.first() + bin * groups.width();
-      bars.add(new Histogram.Bar(from, from + groups.width(), groups.counts()[bin]));
+      bars.add(
+          new Histogram.Bar(
+              from / axis.divisor(),
+              (from + groups.width()) / axis.divisor(),
+              groups.counts()[bin]));
     }
-    JFreeChart chart = Histogram.of(bars, metric, "runs");
+    JFreeChart chart = Histogram.of(bars, axis.label(), "runs");
+    if (axis.isCount() && span >= 1) {
+      chart.getXYPlot().getDomainAxis().setStandardTickUnits(NumberAxis.createIntegerTickUnits());
+    }
     chart.setTitle(title);
     chart.setBackgroundPaint(Color.WHITE);
     chart.getXYPlot().setRangeGridlinePaint(Color.LIGHT_GRAY);
     chart.getXYPlot().getRenderer().setSeriesPaint(0, BARS);
-    return chart;
+    return SvgChart.noted(chart, SvgChart.EMULATED);
   }
 }

@@ -40,12 +40,21 @@ final class LoggedCollapse {
               one.path("hitsSpentByOthers").asLong(),
               one.path("hiddenAdjacentMisses").asLong()));
     }
+    List<Collapse.Rival> rivals = new ArrayList<>();
+    for (JsonNode one : event.path("rivals")) {
+      rivals.add(
+          new Collapse.Rival(
+              one.path("name").asText(),
+              Collapse.Cause.of(one.path("cause").asText()),
+              one.path("misses").asLong()));
+    }
     collapse =
         new Collapse(
             event.path("misses").asLong(),
             event.path("missesAlone").asLong(),
             event.path("hiddenAdjacentMisses").asLong(),
-            episodes);
+            episodes,
+            rivals);
   }
 
   /** The verdict, and all episodes or the first few. It ends with an empty line. */
@@ -53,9 +62,14 @@ final class LoggedCollapse {
     StringBuilder text =
         new StringBuilder(
             (collapse.collapsed()
-                    ? "The readahead of %s collapsed for %s because %s.\n"
-                    : "%s lost its readahead for %s because %s.\n")
-                .formatted(task, Figures.duration(collapse.nanos()), collapse.cause().clause()));
+                    ? "The readahead of %s collapsed for %s because %s %s.\n"
+                    : "%s lost its readahead for %s because %s %s.\n")
+                .formatted(
+                    task,
+                    Figures.duration(collapse.nanos()),
+                    Collapse.subject(
+                        collapse.culprits().stream().map(Collapse.Rival::name).toList()),
+                    collapse.cause().predicate()));
     List<Collapse.Episode> episodes = collapse.episodes();
     int shown = Math.min(MOST_EPISODES, episodes.size());
     for (Collapse.Episode one : episodes.subList(0, shown)) {

@@ -45,24 +45,41 @@ final class CollapseText {
     return requireNonNull(task.collapse().nanos());
   }
 
-  /** Says which task collapsed, for how long and why; empty unless the control confirms it. */
+  /**
+   * Says which task collapsed, who caused it and what it cost; empty unless the control confirms
+   * it.
+   */
   String sentence() {
     long others = affected.stream().filter(this::isConfirmed).count() - 1;
     if (others < 0) {
       return "";
     }
     Summary.Task worst = affected.get(0);
-    return "The readahead of %s collapsed for %s (%s of its time) because %s%s."
+    ControlSummary.Task control = requireNonNull(controls.get(worst.fullName()));
+    return "The readahead of %s collapsed for %s (%s of its time) because %s%s.\n%s"
         .formatted(
             worst.fullName(),
             Figures.duration(nanos(worst)),
             Figures.wholePercent(worst.collapse().share()),
-            why(worst),
+            why(worst, control.rivals().stream().map(ControlSummary.Rival::name).toList()),
             others == 0
                 ? ""
                 : "; "
                     + (others == 1 ? affected.get(1).fullName() : others + " more tasks")
-                    + " collapsed too");
+                    + " collapsed too",
+            cost(worst, control));
+  }
+
+  /** A background task makes a different number of accesses in each run. */
+  private static String cost(Summary.Task task, ControlSummary.Task control) {
+    boolean sameWork = control.accesses() == task.accesses();
+    return "%s took %s%s, and takes %s with a readahead state of its own."
+        .formatted(
+            task.fullName(),
+            Figures.duration((double) task.nanos() / (sameWork ? 1 : task.accesses())),
+            sameWork ? "" : " per access",
+            Figures.duration(
+                (double) control.virtualNanos() / (sameWork ? 1 : control.accesses())));
   }
 
   /** The evidence about the task that was hit hardest, or why there can be none. */
@@ -101,14 +118,22 @@ final class CollapseText {
         : compared + " This does not confirm the collapse that the replay estimates.";
   }
 
-  private String why(Summary.Task task) {
+  private String why(Summary.Task task, List<String> rivals) {
     Collapse.Cause cause = Collapse.Cause.of(requireNonNull(task.collapse().cause()));
-    boolean lostOwnHits =
+    if (cause != Collapse.Cause.HITS_SPENT) {
+      return Collapse.subject(rivals) + " " + cause.predicate();
+    }
+    List<String> spenders =
         summary.ledger().crossTalkByDirection().stream()
-            .anyMatch(flow -> flow.earner().equals(task.fullName()) && flow.hits() > 0);
-    return cause == Collapse.Cause.HITS_SPENT && !lostOwnHits
-        ? "other tasks spent the hits that the counter began with"
-        : cause.clause();
+            .filter(flow -> flow.earner().equals(task.fullName()) && flow.hits() > 0)
+            .map(LedgerSummary.Direction::spender)
+            .toList();
+    return Collapse.subject(rivals)
+        + (spenders.isEmpty()
+            ? " spent the hits that the counter began with"
+            : spenders.containsAll(rivals)
+                ? " " + cause.predicate()
+                : " spent its hits or those that the counter began with");
   }
 
   /** A row for each of some tasks that has an episode. */

@@ -25,13 +25,17 @@ public record ControlSummary(String set, List<Task> tasks) {
   /** A collapse is confirmed if the control saves this share of the major faults per access. */
   private static final double LEAST_SAVING = 0.1;
 
-  /** A task in the control run. */
+  /** A task in the control run, and the rivals that it had in the original run. */
   record Task(
       String name,
       @Measured(COUNT) long accesses,
       @Measured(COUNT) long pgmajfault,
       @Measured(NANOS) long virtualNanos,
-      boolean confirmed) {}
+      boolean confirmed,
+      List<Rival> rivals) {}
+
+  /** A task that interfered before so many misses of the collapsed task. */
+  record Rival(String name, @Measured(COUNT) long misses) {}
 
   /** The control of a run; empty if no task collapsed, or a kill cut the run short. */
   public static Optional<Experiment> askedForBy(MachineReport run) {
@@ -58,7 +62,10 @@ public record ControlSummary(String set, List<Task> tasks) {
                 own.accesses(),
                 own.majorFaults(),
                 own.virtualNanos(),
-                faultRate(own) < (1 - LEAST_SAVING) * faultRate(task.record())));
+                faultRate(own) < (1 - LEAST_SAVING) * faultRate(task.record()),
+                task.collapse().culprits().stream()
+                    .map(rival -> new Rival(rival.name(), rival.misses()))
+                    .toList()));
       }
     }
     return Optional.of(new ControlSummary(SET, List.copyOf(tasks)));

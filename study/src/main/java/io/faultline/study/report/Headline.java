@@ -27,6 +27,7 @@ public record Headline(
     return new Headline(
         (summary.contention() + " " + sentenceOf(summary) + " " + summary.startNote())
             .strip()
+            .replace('\n', ' ')
             .replaceAll("(?<= [0-9.]{1,5}) us\\b", " µs"),
         summary.virtualNanos(),
         summary.counter(VmstatItem.PGMAJFAULT),

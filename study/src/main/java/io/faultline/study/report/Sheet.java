@@ -9,6 +9,7 @@ final class Sheet {
 
   private static final int WIDE = 920;
   private static final int NARROW = 350;
+  private static final int NOTE_HEIGHT = 16;
 
   private Sheet() {}
 
@@ -32,8 +33,16 @@ final class Sheet {
       String id, String caption, int wide, int narrow, Charting chart) {
     return new Figure.Drawing(
         caption,
-        SvgChart.element(chart.of(false), WIDE, wide, id + "-wide"),
-        SvgChart.element(chart.of(true), NARROW, narrow, id + "-narrow"));
+        SvgChart.element(
+            SvgChart.noted(chart.of(false), SvgChart.EMULATED),
+            WIDE,
+            wide + NOTE_HEIGHT,
+            id + "-wide"),
+        SvgChart.element(
+            SvgChart.noted(chart.of(true), SvgChart.EMULATED),
+            NARROW,
+            narrow + NOTE_HEIGHT,
+            id + "-narrow"));
   }
 
   /** Makes a chart. */

@@ -86,12 +86,16 @@ public final class ReproductionChart {
         }
       }
     }
+    String label =
+        style.values().equals("value")
+            ? "value, in the published unit of each metric"
+            : style.values();
     JFreeChart chart =
         style.lines()
             ? ChartFactory.createLineChart(
                 style.title(),
                 style.rows(),
-                style.values(),
+                label,
                 values,
                 PlotOrientation.VERTICAL,
                 true,
@@ -100,7 +104,7 @@ public final class ReproductionChart {
             : ChartFactory.createBarChart(
                 style.title(),
                 style.rows(),
-                style.values(),
+                label,
                 values,
                 PlotOrientation.VERTICAL,
                 true,
@@ -111,7 +115,7 @@ public final class ReproductionChart {
     plot.setRangeGridlinePaint(Color.LIGHT_GRAY);
     plot.setOutlineVisible(false);
     if (style.logarithmic()) {
-      LogAxis axis = new LogAxis(style.values());
+      LogAxis axis = new LogAxis(label);
       axis.setSmallestValue(0.5); // a count of 1 has a bar
       axis.setTickUnit(new NumberTickUnit(1)); // in powers of ten
       plot.setRangeAxis(axis);
@@ -125,7 +129,9 @@ public final class ReproductionChart {
       plot.getDomainAxis().setCategoryLabelPositions(CategoryLabelPositions.UP_45);
     }
     colour(plot, columns.size());
-    return chart;
+    return SvgChart.noted(
+        chart,
+        "Dark series were measured on real kernels. Light series are emulated by Faultline.");
   }
 
   /** The same on every machine, whatever its language. */
