@@ -168,7 +168,7 @@ class CompareCommandTest {
         .contains("each in 2 interleavings", "between seeds", "between interleavings")
         .contains("distribution of slowest, 2", "distribution of slowest, 3");
     String chart = Files.readString(directory.resolve("twice/distribution-2.svg"));
-    assertThat(chart).contains("<svg ", ">slowest</text>", ">runs</text>");
+    assertThat(chart).contains("<svg ", ">time of the slowest task (ms)</text>", ">runs</text>");
     assertThat(compare(question).out()).isEqualTo(once.out());
     assertThat(directory.resolve("twice/distribution-2.svg")).hasContent(chart);
   }

@@ -54,7 +54,8 @@ class CurveCommandTest {
     assertThat(Files.readAllLines(out.resolve("curve.csv")).get(6))
         .startsWith("4,4,none,128,128,128,3,");
     String chart = Files.readString(out.resolve("curve.svg"));
-    assertThat(chart).contains("<svg ", ">hits</text>", ">none</text>", ">page-cluster</text>");
+    assertThat(chart)
+        .contains("<svg ", ">hits</text>", ">none</text>", ">machine.page-cluster</text>");
     assertThat(curve(question).out()).isEqualTo(typed.out());
     assertThat(Files.readString(out.resolve("curve.svg"))).isEqualTo(chart);
   }

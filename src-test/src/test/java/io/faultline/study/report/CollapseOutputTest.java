@@ -97,11 +97,14 @@ public final class CollapseOutputTest {
         .containsPattern(cause);
   }
 
-  @Test void theRivalsOfAnotherHeuristicAreNamedToo() throws IOException {
-assertThat(run("readahead.algorithm=leap")).containsPattern("because p.lookup-[12] and p.lookup-[12] changed the heuristic's state");
-}
+  @Test
+  void theRivalsOfAnotherHeuristicAreNamedToo() throws IOException {
+    assertThat(run("readahead.algorithm=leap"))
+        .containsPattern("because p.lookup-[12] and p.lookup-[12] changed the heuristic's state");
+  }
 
-@Test void aCollapseIsAMetricOfTheRunAndOfEachTask() {
+  @Test
+  void aCollapseIsAMetricOfTheRunAndOfEachTask() {
     MachineReport report = CollapseTest.run(COLD);
     JsonNode json = new ObjectMapper().valueToTree(Summary.of(report, 0));
 

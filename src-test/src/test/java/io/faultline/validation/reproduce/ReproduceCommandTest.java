@@ -47,6 +47,7 @@ class ReproduceCommandTest {
         .isCloseTo((predicted.get(5) + predicted.get(6)) / 2, within(1e-9));
     assertThat(json.get("wallNanos").asLong()).isPositive();
     String chart = Files.readString(directory.resolve("reproduce.svg"));
+    assertThat(chart).contains("Light series are emulated");
     assertThat(chart).contains("<svg ", ">fixed published</text>", ">fixed emulated</text>");
   }
 
