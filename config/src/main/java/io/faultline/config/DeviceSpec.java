@@ -32,7 +32,8 @@ public record DeviceSpec(
     IoScheduler scheduler,
     QueueSpec queue,
     PostProcessingSpec postProcessing,
-    Optional<String> actor) {
+    Optional<String> actor,
+    ErrorRates errors) {
 
   private static final String ACTOR = "actor";
   private static final String BUILT_IN = "built-in";
@@ -52,7 +53,8 @@ public record DeviceSpec(
         scheduler,
         QueueSpec.DEFAULT,
         PostProcessingSpec.NONE,
-        Optional.empty());
+        Optional.empty(),
+        ErrorRates.NONE);
   }
 
   /** Whether it compresses its pages into the machine's memory: zram, unless that is ideal. */
@@ -61,7 +63,8 @@ public record DeviceSpec(
   }
 
   DeviceSpec with(PostProcessingSpec stated) {
-    return new DeviceSpec(name, rotational, model, figures, scheduler, queue, stated, actor);
+    return new DeviceSpec(
+        name, rotational, model, figures, scheduler, queue, stated, actor, errors);
   }
 
   /** A device of which only the model is stated; it has the model's name. */
@@ -97,7 +100,8 @@ public record DeviceSpec(
             : IoScheduler.NONE,
         model.queued() ? QueueSpec.read(device) : QueueSpec.DEFAULT,
         PostProcessingSpec.NONE,
-        model.queued() ? readActor(device) : Optional.empty());
+        model.queued() ? readActor(device) : Optional.empty(),
+        model.queued() ? ErrorRates.of(device) : ErrorRates.NONE);
   }
 
   private static Optional<String> readActor(Section device) {
@@ -119,6 +123,7 @@ public record DeviceSpec(
     }
     figures.print(new FiguresOfDevice.Printer(node));
     queue.print(node);
+    errors.print(node);
     actor.ifPresent(className -> node.put(ACTOR, Node.quoted(className)));
     postProcessing.print(node, kernel);
   }

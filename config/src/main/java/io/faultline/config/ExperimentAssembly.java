@@ -94,6 +94,7 @@ final class ExperimentAssembly {
             JitterSpec.readForDevices(root.section("jitter")),
             List.of());
     PeriodicWork.check(root, experiment);
+    ErrorRates.check(root, experiment);
     return experiment.withTaskSeeds(tasks::statesSeed);
   }
 }

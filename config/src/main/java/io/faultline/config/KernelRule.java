@@ -743,6 +743,16 @@ public final class KernelRule<V> {
           .since(7, 4, false, "is under the plug")
           .from("swap_vma_readahead 7.3.8, patch for 7.4 [V]");
 
+  public static final KernelRule<Boolean> READ_ERROR_POISONS =
+      rule("read-error-poisons", "failed read for tmpfs or swapoff", false, "poisons no entry")
+          .since(5, 19, true, "poisons the entry")
+          .from("unuse_pte, shmem_swapin_folio 6.12, 7.3 [V]");
+
+  public static final KernelRule<Boolean> PSWPIN_COUNTS_ERRORS =
+      rule("pswpin-counts-errors", "pswpin counts failed reads", true, "yes")
+          .since(7, 3, false, "no")
+          .from("mm/page_io.c 6.12, 7.3 [V]");
+
   public static final KernelRule<Integer> MIN_FREE_CAP_KIB =
       rule("min-free-cap-kib", "largest min_free_kbytes at boot", 65_536)
           .since(5, 8, 262_144)

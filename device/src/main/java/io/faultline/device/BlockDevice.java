@@ -12,6 +12,7 @@ import io.faultline.protocol.BlockDeviceMessage.Unplug;
 import io.faultline.protocol.BlockDeviceMessage.WatchCongestion;
 import io.faultline.protocol.BlockDeviceMessage.Write;
 import io.faultline.protocol.MachineActor;
+import io.faultline.protocol.SwapCacheMessage;
 import io.faultline.protocol.SwapCacheMessage.ReadCompleted;
 import io.faultline.protocol.SwapCacheMessage.WriteCompleted;
 import io.faultline.protocol.Tracepoints;
@@ -137,11 +138,30 @@ public final class BlockDevice extends MachineActor<BlockDeviceMessage> {
   }
 
   private void served(int tag) {
-    for (DeviceRequest<BlockDeviceMessage> part = queue.served(tag, clock.now());
-        part != null;
-        part = part.merged()) {
-      answer(part);
+    DeviceRequest<BlockDeviceMessage> first = queue.served(tag, clock.now());
+    for (DeviceRequest<BlockDeviceMessage> part = first; part != null; part = part.merged()) {
+      if (first.failed) {
+        answerWithError(part);
+      } else {
+        answer(part);
+      }
     }
+  }
+
+  private void answerWithError(DeviceRequest<BlockDeviceMessage> request) {
+    int[] pages = request.pages();
+    if (request.plug() instanceof Read read) {
+      trace(DriveEvent.ReadFailed::new, pages);
+      tellSwapCache(read.replyTo(), new SwapCacheMessage.ReadFailed(read.requestId(), pages));
+    } else if (request.plug() instanceof Write write) {
+      trace(DriveEvent.WriteFailed::new, pages);
+      tellSwapCache(write.replyTo(), new SwapCacheMessage.WriteFailed(write.requestId(), pages));
+    }
+  }
+
+  /** Only requests to a swap area can fail, and the swap cache sends all of those. */
+  private static void tellSwapCache(ActorRef<?> sender, SwapCacheMessage error) {
+    sender.<SwapCacheMessage>unsafeUpcast().tell(error);
   }
 
   private void answer(DeviceRequest<BlockDeviceMessage> request) {

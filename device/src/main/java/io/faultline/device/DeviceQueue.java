@@ -45,6 +45,13 @@ public final class DeviceQueue<P> {
     void serve(int tag, boolean write, int firstPage, int pages);
   }
 
+  /** Decides which requests end with an I/O error. */
+  @FunctionalInterface
+  public interface Errors {
+    /** Is asked once for each request, when it starts. */
+    boolean fails(boolean write);
+  }
+
   private final ServiceTimeModel model;
   private final LongBinaryOperator jitter;
   private final PlugMerging merging;
@@ -56,6 +63,7 @@ public final class DeviceQueue<P> {
   private @Nullable WritebackThrottle<P> throttle;
   private final Tracepoints trace = new Tracepoints();
   private @Nullable Server server;
+  private @Nullable Errors errors;
 
   /** The request that the {@link #server} ended last, until it is served. */
   private @Nullable DeviceRequest<P> lastEnded;
@@ -360,7 +368,20 @@ public final class DeviceQueue<P> {
   }
 
   private boolean mayShareTag(DeviceRequest<P> one, DeviceRequest<P> next) {
-    return one.plug == next.plug && one.merged == null && next.merged == null;
+    return one.plug == next.plug
+        && one.merged == null
+        && next.merged == null
+        && one.failed == next.failed;
+  }
+
+  /** Injects errors into the requests that start from now on. */
+  public void inject(Errors injected) {
+    errors = injected;
+  }
+
+  /** The server is about to end a request with an I/O error. */
+  public void fail(int tag) {
+    Objects.requireNonNull(inService[tag]).failed = true;
   }
 
   /**
@@ -422,6 +443,10 @@ public final class DeviceQueue<P> {
       }
       headPage = each.firstPage + each.mergedPages;
       headSince = now;
+      if (each.failed) {
+        statistics.failed(each.write());
+        continue;
+      }
       for (DeviceRequest<P> part = each; part != null; part = part.merged) {
         if (part.contents != null && !isBlankBehindAll(part.firstPage, part.contents)) {
           ensureContents(headPage);
@@ -477,6 +502,7 @@ public final class DeviceQueue<P> {
     waiting[waitingHead] = null;
     waitingHead = (waitingHead + 1) & mask;
     waitingCount--;
+    request.failed = errors != null && errors.fails(request.write());
     return request;
   }
 

@@ -28,6 +28,9 @@ public final class DeviceRequest<P> {
   /** Of the first of joined requests: the pages of all. */
   int mergedPages;
 
+  /** Whether it ends with an I/O error, which also applies to the requests merged into it. */
+  boolean failed;
+
   /** The next request of the same plug that started and ends in the same instants as this one. */
   @Nullable DeviceRequest<P> together;
 

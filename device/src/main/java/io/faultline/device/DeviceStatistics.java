@@ -17,6 +17,8 @@ public final class DeviceStatistics {
   private long waitingSince;
   private long waitedNanos;
   private long startedRequests;
+  private long readErrors;
+  private long writeErrors;
 
   int inService;
   private long busyNanos;
@@ -42,6 +44,14 @@ public final class DeviceStatistics {
     startedRequests++;
     if (inService++ == 0) {
       busySince = now;
+    }
+  }
+
+  void failed(boolean write) {
+    if (write) {
+      writeErrors++;
+    } else {
+      readErrors++;
     }
   }
 
@@ -89,7 +99,9 @@ public final class DeviceStatistics {
       int waiting,
       long busyNanos,
       long elapsedNanos,
-      int maxInFlight) {
+      int maxInFlight,
+      long readErrors,
+      long writeErrors) {
 
     /** Mean length of a request in pages; 0 if there was none. */
     public double pagesPerRequest() {
@@ -121,7 +133,9 @@ public final class DeviceStatistics {
         waiting,
         busyNanos(now),
         now,
-        maxInFlight);
+        maxInFlight,
+        readErrors,
+        writeErrors);
   }
 
   /**
@@ -141,6 +155,8 @@ public final class DeviceStatistics {
         all.waiting,
         all.busyNanos - earlier.busyNanos,
         all.elapsedNanos - earlier.elapsedNanos,
-        all.maxInFlight);
+        all.maxInFlight,
+        all.readErrors - earlier.readErrors,
+        all.writeErrors - earlier.writeErrors);
   }
 }

@@ -32,7 +32,7 @@ public interface DriveActor {
    * @param firstPage the address, in pages from the start of the drive
    * @param pages the length, at least 1
    * @param nanos the time of its arrival, since the measured phase began
-   * @param replyTo receives {@link #done}
+   * @param replyTo receives {@link #done} or {@link #failed}
    */
   record Request(
       long id, boolean write, int firstPage, int pages, long nanos, ActorRef<Done> replyTo) {
@@ -40,6 +40,14 @@ public interface DriveActor {
     /** Returns the reply that completes this request. */
     public Done done() {
       return new Done(id);
+    }
+
+    /**
+     * Returns the reply that ends this request with an I/O error. The drive must hold only swap
+     * areas.
+     */
+    public Done failed() {
+      return new Done(-id);
     }
 
     @Override
@@ -61,7 +69,7 @@ public interface DriveActor {
   /**
    * Completes a request at the virtual time at which it is sent.
    *
-   * @param id that of the request
+   * @param id that of the request, which is negated for an I/O error
    */
   record Done(long id) {}
 }

@@ -303,6 +303,14 @@ public sealed interface MemoryMessage {
    */
   record WritebackEnded(int[] frames, boolean[] mapped) implements MemoryMessage {}
 
+  /**
+   * The swap cache reports the head frames of folios whose write has failed. They are dirty again.
+   */
+  record WritebackFailed(int[] frames) implements MemoryMessage {}
+
+  /** A VMA asks memory to forward a signal to the actor that kills processes. */
+  record ForceSignal(OomMessage.BusError signal) implements MemoryMessage {}
+
   /** Memory's own timer for the CPU time of one batch of reclaim. */
   record BatchEnded(int job) implements MemoryMessage {}
 

@@ -17,7 +17,9 @@ public sealed interface OomMessage {
     /** The kernel, because kswapd found nothing older than MGLRU's {@code min_ttl_ms}. */
     MIN_TTL("kernel-min-ttl"),
     SYSTEMD_OOMD("systemd-oomd"),
-    KUBELET("kubelet");
+    KUBELET("kubelet"),
+    /** A fault on a page that could not be read. This is not an OOM kill. */
+    SIGBUS("SIGBUS");
 
     private final String word;
 
@@ -100,4 +102,18 @@ public sealed interface OomMessage {
 
   /** Answers {@link TaskMessage.Kill} once the task has stopped making accesses. */
   record Died(int process) implements OomMessage {}
+
+  /** A fault has ended with {@code VM_FAULT_SIGBUS}, which kills the process of its task. */
+  record BusError(int task, String why, ActorRef<? super VmaMessage.Signaled> replyTo)
+      implements Request {
+    @Override
+    public int group() {
+      return 0;
+    }
+
+    @Override
+    public Killer killer() {
+      return Killer.SIGBUS;
+    }
+  }
 }

@@ -30,6 +30,10 @@ public sealed interface SwapCacheMessage
         SwapCacheMessage.ReadPart,
         SwapCacheMessage.ReadCompleted,
         SwapCacheMessage.WriteCompleted,
+        SwapCacheMessage.ReadFailed,
+        SwapCacheMessage.WriteFailed,
+        SwapCacheMessage.Abandoned,
+        SwapCacheMessage.LacksMapping,
         SwapCacheMessage.Evict,
         SwapCacheMessage.WhoMaps,
         SwapCacheMessage.Drop,
@@ -429,4 +433,19 @@ public sealed interface SwapCacheMessage
    */
   record TimeZap(int task, int cpu, ActorRef<? super VmaMessage.ZapTook> replyTo)
       implements SwapCacheMessage {}
+
+  /** Replaces {@link ReadCompleted} after an I/O error. */
+  record ReadFailed(long requestId, int[] pages) implements SwapCacheMessage {}
+
+  /** Replaces {@link WriteCompleted} after an I/O error. */
+  record WriteFailed(long requestId, int[] pages) implements SwapCacheMessage {}
+
+  /**
+   * A fault on a slot that forks share has failed, and no fork maps the page. A fork that has read
+   * the page since may have left its {@link Unmapped} to that fault.
+   */
+  record Abandoned(int cpu, long entry) implements SwapCacheMessage {}
+
+  /** Memory reports that a page whose write has failed belongs to no anonymous mapping. */
+  record LacksMapping(int frame) implements SwapCacheMessage {}
 }

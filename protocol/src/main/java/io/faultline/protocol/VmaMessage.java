@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 public sealed interface VmaMessage
     permits VmaMessage.Populate,
         VmaMessage.PopulateOn,
+        VmaMessage.Signaled,
         VmaMessage.Scheduled,
         VmaMessage.Touch,
         VmaMessage.Replay,
@@ -517,4 +518,13 @@ public sealed interface VmaMessage
    *     short
    */
   record Sync(boolean expired) implements VmaMessage {}
+
+  /** Answers {@link OomMessage.BusError}. The task has its signal, so its fault can end. */
+  record Signaled(int task) implements VmaMessage {}
+
+  /**
+   * The frame in {@link Found} or {@link PageReady} if the read has failed. The PTE still refers to
+   * its slot.
+   */
+  int UNREADABLE = -2;
 }

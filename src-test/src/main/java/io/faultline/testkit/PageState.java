@@ -4,7 +4,7 @@ import io.faultline.actors.machine.Inspection;
 
 /** The state of a page, as {@link SteppedMachine#page} returns it. */
 public enum PageState {
-  /** The page table entry is empty, so the page is neither in memory nor in swap. */
+  /** The page table entry is empty or poisoned, so the page is neither in memory nor in swap. */
   UNTOUCHED,
   /** The page is in memory, and its page table entry maps it. */
   MAPPED,
@@ -12,7 +12,10 @@ public enum PageState {
   LOCKED,
   /** It is in the swap cache, and is being written to its slot. */
   WRITEBACK,
-  /** It is in the swap cache and up to date, so a fault on it reads nothing. */
+  /**
+   * It is in the swap cache, so a fault on it reads nothing. It is up to date unless its read has
+   * failed.
+   */
   SWAP_CACHE,
   /** Only zswap has it. */
   ZSWAP,

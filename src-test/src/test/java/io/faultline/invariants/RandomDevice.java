@@ -4,7 +4,11 @@ import static java.util.Map.entry;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import io.faultline.config.DeviceSpec;
+import io.faultline.config.ErrorRates;
+import io.faultline.config.Experiment;
 import io.faultline.config.ExperimentReader;
+import io.faultline.config.Seeds;
 import io.faultline.device.DeviceModel;
 import java.util.ArrayList;
 import java.util.List;
@@ -71,5 +75,22 @@ final class RandomDevice {
       settings.add(dice.maybe(25, "compressor-slowdown", "0 0.5 3"));
     }
     return Dice.block("devices." + name, settings.toArray(String[]::new));
+  }
+
+  /** Draws error rates for the drives of an experiment that can have them, with dice of its own. */
+  static String errors(long seed, String text) {
+    Dice dice = new Dice(Seeds.derive(seed, "errors"));
+    Experiment experiment = CheckedRun.read(text);
+    StringBuilder lines = new StringBuilder();
+    for (DeviceSpec device : experiment.devices()) {
+      for (boolean write : List.of(false, true)) {
+        if (device.model().queued()
+            && ErrorRates.whyNotModeled(experiment, device.name(), write).isEmpty()) {
+          String key = "devices." + device.name() + (write ? ".write" : ".read") + "-error-rate";
+          lines.append(dice.set(key, "0 0.01 0.1 0.5 1")).append('\n');
+        }
+      }
+    }
+    return lines.toString();
   }
 }

@@ -80,7 +80,11 @@ public final class RandomExperiment {
 
   /** The experiment of a seed, as a user would write it. */
   public static String text(long seed) {
-    return new RandomExperiment(seed).draw();
+    String text = new RandomExperiment(seed).draw();
+    // Other tests change the kernel, and an old one refuses read errors in a swapoff.
+    return seed % 10 == 9 && !text.contains("swapoff.")
+        ? text + RandomDevice.errors(seed, text)
+        : text;
   }
 
   private String draw() {

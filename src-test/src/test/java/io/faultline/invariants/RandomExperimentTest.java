@@ -103,7 +103,7 @@ class RandomExperimentTest {
     }
   }
 
-  private static void checkSeed(long seed, String text, boolean thoroughly) {
+  static void checkSeed(long seed, String text, boolean thoroughly) {
     try {
       check(CheckedRun.read(text), thoroughly);
     } catch (RuntimeException | AssertionError e) {

@@ -51,6 +51,8 @@ final class Room {
           return false; // A page that zram rejects is not offered to the next area.
         }
         zram += area.pages();
+      } else if (experiment.device(area.device()).errors().chance(true) > 0) {
+        return false; // A page keeps its slot on the failing drive.
       } else if (KernelRule.KILLS_DESPITE_SWAP_WRITES.in(experiment.kernel())
           && !experiment.machine().waitsForSwapWrites()) {
         return false; // All pages can be in the queue of the drive.

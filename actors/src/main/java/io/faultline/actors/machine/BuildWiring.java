@@ -59,6 +59,7 @@ record BuildWiring(
                 List.of(all),
                 List.of(),
                 List.of(workers.get(job)),
+                List.of(firstTask + job),
                 Optional.empty(),
                 new Tracepoints()));
       }

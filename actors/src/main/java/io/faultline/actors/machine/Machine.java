@@ -26,6 +26,7 @@ import io.faultline.config.ConfigError;
 import io.faultline.config.Experiment;
 import io.faultline.config.Init;
 import io.faultline.config.Interleaving;
+import io.faultline.config.KernelRule;
 import io.faultline.config.Lru;
 import io.faultline.config.ObjectSpec;
 import io.faultline.config.ReadaheadSpec;
@@ -467,6 +468,10 @@ public final class Machine {
       public void measuring() {
         state.scopes.measuring();
         userActors.start();
+        state.swapDevices.injectErrors();
+        state.vmas.forEach(
+            vma ->
+                vma.poisons(vma.object() && KernelRule.READ_ERROR_POISONS.in(experiment.kernel())));
         if (decisions != null) {
           state.noteDecisions(decisions);
         }

@@ -83,6 +83,7 @@ record ProcessWiring(
               mappings,
               mappings(sharedRanges(p)),
               own,
+              state.tasksOf(p),
               fromStart ? Optional.of(processes.get(p)) : Optional.empty(),
               trace));
     }

@@ -18,8 +18,10 @@ import io.faultline.config.JitterSource;
 import io.faultline.config.KernelRule;
 import io.faultline.config.PostProcessingSpec;
 import io.faultline.config.PostProcessingSpec.BackingDev;
+import io.faultline.config.Seeds;
 import io.faultline.config.SwapAreaSpec;
 import io.faultline.config.TracedFiles;
+import io.faultline.config.pattern.SplitMix64;
 import io.faultline.device.DeviceQueue;
 import io.faultline.device.PlugRules;
 import io.faultline.device.RamDisk;
@@ -113,6 +115,19 @@ final class SwapDevices {
               ? zramReadTimes(i)
               : spec.figures().serviceTimes(Math.max(1, used[i]));
       devices.add(new DevicePlace(spec, queue(spec, model, jitter)));
+    }
+  }
+
+  /** From now on, requests fail at the rates of their drives. */
+  void injectErrors() {
+    for (int i = 0; i < devices.size(); i++) {
+      DeviceSpec spec = devices.get(i).spec();
+      if (spec.errors().any()) {
+        String identity = experiment.order().identity("device", i, spec.name());
+        SplitMix64 random =
+            new SplitMix64(Seeds.derive(experiment.seed(), "errors of " + identity));
+        devices.get(i).queue().inject(write -> random.nextDouble() < spec.errors().chance(write));
+      }
     }
   }
 

@@ -13,6 +13,7 @@ import io.faultline.actors.virtualtime.UserActor;
 import io.faultline.actors.virtualtime.VirtualRuntime;
 import io.faultline.config.ConfigError;
 import io.faultline.config.DeviceSpec;
+import io.faultline.config.ErrorRates;
 import io.faultline.config.Experiment;
 import io.faultline.config.Interleaving;
 import io.faultline.config.UserClasses;
@@ -23,6 +24,7 @@ import io.faultline.protocol.ReadaheadMessage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
@@ -107,13 +109,21 @@ public final class UserActors {
             device.path().name(),
             title(className, DriveActor.class, "the drive " + name),
             drive(name, className)::create,
-            DriveActor.Done::id);
+            done -> Math.abs(done.id()));
     DeviceQueue.Server server =
         (tag, write, firstPage, pages) ->
             user.request(
                 (id, replyTo) ->
                     new DriveActor.Request(id, write, firstPage, pages, user.now(), replyTo),
                 done -> {
+                  if (done.id() < 0) {
+                    Optional<String> reason = ErrorRates.whyNotModeled(experiment, name, write);
+                    if (reason.isPresent()) {
+                      user.refuse(-done.id(), "with an error, but " + reason.get());
+                      return;
+                    }
+                    place.queue().fail(tag);
+                  }
                   if (place.queue().ended(tag, runtime.now())) {
                     device.tell(new BlockDeviceMessage.Served(tag));
                   }

@@ -46,6 +46,13 @@ final class Charges {
    */
   private static final int MOST_STALLS_IN_VAIN = 4096;
 
+  /**
+   * After so many reclaims with failed writes, a charge no longer waits for writes or other
+   * reclaims. It also ignores progress, because pages can circle between zswap and a failing drive.
+   * Linux has no such bound.
+   */
+  private static final int MOST_RECLAIMS_AFTER_FAILURE = 32;
+
   private final MemoryState state;
   private final Frames frames;
   private final List<Group> groups;
@@ -562,8 +569,11 @@ final class Charges {
   /** The direct reclaim of a charge is over. */
   void reclaimed(ReclaimJob job, PendingCharge charge) {
     jobs.end(job);
+    charge.noteFailedWrites(state.failedWrites().completions());
+    boolean patient = charge.reclaimsAfterFailure < MOST_RECLAIMS_AFTER_FAILURE;
+    boolean progress = patient && job.reclaimed() > 0;
     if (charge.aboveHigh) {
-      charge.reclaimedHigh |= job.reclaimed() > 0;
+      charge.reclaimedHigh |= progress;
       reclaimHigh(charge, job.target().high().nextAbove(), job.cpu);
       return;
     }
@@ -571,7 +581,7 @@ final class Charges {
     if (charge.isFolio) {
       charge.reclaimsLeft--;
       serve(charge);
-    } else if (job.reclaimed() > 0 || hasRoom(charge) || charge.retries(retries(job))) {
+    } else if (progress || hasRoom(charge) || charge.retries(retries(job))) {
       serve(charge);
     } else if (isRefusedElsewhere(job, charge)) {
       charge.tryAfresh();
@@ -580,8 +590,7 @@ final class Charges {
       charge.drainsAll = true;
       charge.tryAfresh();
       serve(charge);
-    } else if (waitsForWrites(job)
-        || othersReclaim()
+    } else if ((patient && (waitsForWrites(job) || othersReclaim()))
         || shortage.isHandled()
         || writeback.willEnd(job)) {
       stalled.add(charge);
@@ -598,7 +607,8 @@ final class Charges {
       swapoffsGiveUp();
     } else {
       stalled.add(charge);
-      if (stallsInVain >= MOST_STALLS_IN_VAIN
+      if (!patient
+          || stallsInVain >= MOST_STALLS_IN_VAIN
           || !shortage.awaitsReads(job, charge, lastAnswerAt + 1)) {
         shortage.declare(job, charge);
         if (!job.isGlobal()) {

@@ -19,6 +19,7 @@ public final class MemoryState {
   private final LruKind lru;
   private final Vmstat vmstat = new Vmstat();
   private final Tracepoints trace = new Tracepoints();
+  private final FailedWrites failedWrites = new FailedWrites();
   private final UnwritablePages unwritable = new UnwritablePages();
   private final FolioCounters folios = new FolioCounters();
   private final DirtyFiles dirtyFiles = new DirtyFiles();
@@ -236,5 +237,9 @@ public final class MemoryState {
 
   public UnwritablePages unwritable() {
     return unwritable;
+  }
+
+  FailedWrites failedWrites() {
+    return failedWrites;
   }
 }

@@ -60,6 +60,12 @@ final class PendingCharge implements Requester {
   /** Whether the swap cache has said so, since the last frame or kill. */
   boolean nothingIsRead;
 
+  /** Its reclaims since its last frame that followed a failed write to swap. */
+  int reclaimsAfterFailure;
+
+  private long failuresSeen = -1;
+  private int mostAllocated;
+
   /** The task whose memory stall its reclaim is, or {@link MemoryMessage#NO_TASK}. */
   int task;
 
@@ -248,5 +254,20 @@ final class PendingCharge implements Requester {
   boolean retries(int most) {
     lastAttempt = ++fruitlessReclaims >= most;
     return fruitlessReclaims <= most;
+  }
+
+  /** Notes {@link FailedWrites#completions} at the end of a reclaim. */
+  void noteFailedWrites(long failures) {
+    if (allocated() > mostAllocated) {
+      mostAllocated = allocated();
+      reclaimsAfterFailure = 0;
+    } else if (failuresSeen >= 0 && failures > failuresSeen) {
+      reclaimsAfterFailure++;
+    }
+    failuresSeen = failures;
+  }
+
+  boolean sawFailedWrites() {
+    return reclaimsAfterFailure > 0;
   }
 }

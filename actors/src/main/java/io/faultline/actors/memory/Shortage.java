@@ -10,6 +10,7 @@ import io.faultline.protocol.SwapCacheMessage.AwaitReads;
 import java.util.BitSet;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** A reclaim has found nothing: says why, and calls for the OOM killer, once at a time. */
@@ -35,6 +36,10 @@ final class Shortage {
 
   void killer(ActorRef<OomMessage> added) {
     killer = added;
+  }
+
+  void forward(OomMessage.BusError signal) {
+    Objects.requireNonNull(killer).tell(signal);
   }
 
   /** Whether the killer is at work. */
@@ -82,7 +87,7 @@ final class Shortage {
                     + Sizes.inWords(state.frames().total())
                     + " of the machine's memory was in use")
             + ", and "
-            + cause(job, atLimit);
+            + (charge.sawFailedWrites() ? "writes to swap failed" : cause(job, atLimit));
     if (killer == null || charge.forced) {
       throw fatal();
     }
@@ -127,6 +132,9 @@ final class Shortage {
       return "reclaim used up its retries while the pages were still being written to swap";
     } else if (job.refused) {
       return "zram or zswap was at its limit";
+    } else if (state.failedWrites().completions() > 0
+        && state.unwritable().fill(job, state.frames())) {
+      return "reclaim could not write pages from tmpfs or zswap after writes to swap had failed";
     } else if (state.unwritable().fill(job, state.frames())) {
       return "although swap had room, reclaim could not free the unused pages that were read ahead from zswap";
     } else if (job.missedActive) {

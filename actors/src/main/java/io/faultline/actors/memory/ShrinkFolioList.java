@@ -257,6 +257,7 @@ final class ShrinkFolioList {
         && !judgesEveryPage
         && neighbours.zswap() == null
         && !anyRefused
+        && state.failedWrites().completions() == 0
         && clock.quietNanos() > 0;
   }
 
@@ -530,6 +531,10 @@ final class ShrinkFolioList {
 
   /** What comes of a page that had to be written. */
   private Outcome written(ReclaimJob job, int frame, Fate fate) {
+    if (fate == Fate.WRITEBACK && !job.scan.ofFiles) {
+      int vma = frames.vma(frame);
+      state.failedWrites().writing(frame, vma < 0 || !neighbours.vma(vma).object());
+    }
     if (fate == Fate.STILL_WRITEBACK) {
       if (job.scan.ofFiles) {
         noteUnderWriteback(job, state.dirtyFiles().isUnqueued(frame) ? 0 : 1);

@@ -9,6 +9,7 @@ import io.faultline.protocol.FaultStep.Hop;
 import io.faultline.protocol.SwapEntry;
 import io.faultline.protocol.SwapFault;
 import io.faultline.protocol.VirtualClock;
+import io.faultline.protocol.VmaMessage;
 import io.faultline.protocol.VmaMessage.PageReady;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -69,6 +70,10 @@ final class PageLock {
   }
 
   private PageReady ready(SwapFault fault, boolean major, boolean looksUpAgain, int requestPages) {
+    if (slots.unreadable(fault.entry())) {
+      return new PageReady(
+          fault, VmaMessage.UNREADABLE, true, major, 0, 1, looksUpAgain, requestPages);
+    }
     int frame = slots.frame(fault.entry());
     int content = slots.content(fault.entry());
     boolean kept = references.map(fault);

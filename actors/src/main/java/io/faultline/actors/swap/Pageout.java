@@ -28,6 +28,8 @@ import io.faultline.protocol.ZswapMessage.Store;
 import io.faultline.protocol.observation.SwapCacheEvent;
 import java.util.Arrays;
 import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -422,6 +424,19 @@ final class Pageout {
     return wanted ? Fate.WRITEBACK : Fate.WRITTEN;
   }
 
+  /** {@code end_swap_bio_write} with an error: each folio is dirty again, and keeps its slots. */
+  void writeFailed(int request, int[] pages) {
+    long offset = io.entryOffset(plugs.get(request));
+    for (int page : pages) {
+      if (!slots.dirty(offset + page)) {
+        int size = slots.folioPages(offset + page);
+        long first = (offset + page) & -size;
+        LongStream.range(first, first + size).forEach(slots::setDirty);
+      }
+    }
+    writeCompleted(request, pages);
+  }
+
   /** Pages have been written. */
   void writeCompleted(int request, int[] pages) {
     PlugInFlight plug = plugs.get(request);
@@ -442,7 +457,11 @@ final class Pageout {
   }
 
   private void endWriteback(long first, int pages, Written written) {
-    written.add(slots.frame(first), slots.mapped(first));
+    if (slots.dirty(first)) {
+      written.addFailed(slots.frame(first));
+    } else {
+      written.add(slots.frame(first), slots.mapped(first));
+    }
     for (long entry = first; entry < first + pages; entry++) {
       if (slots.endWriteback(entry)) {
         references.deleteWritten(entry);
@@ -456,6 +475,7 @@ final class Pageout {
   private static final class Written {
     private final int[] heads;
     private final boolean[] mapped;
+    private IntStream.@Nullable Builder failed;
     private int count;
 
     Written(int most) {
@@ -468,7 +488,14 @@ final class Pageout {
       mapped[count++] = isMapped;
     }
 
+    void addFailed(int head) {
+      failed = (failed == null ? IntStream.builder() : failed).add(head);
+    }
+
     void tell(ActorRef<MemoryMessage> memory) {
+      if (failed != null) {
+        memory.tell(new MemoryMessage.WritebackFailed(failed.build().toArray()));
+      }
       if (count > 0) {
         memory.tell(
             new WritebackEnded(

@@ -6,6 +6,7 @@ import io.faultline.actors.readahead.StridedWindow;
 import io.faultline.protocol.SwapCacheMessage;
 import io.faultline.protocol.SwapEntry;
 import io.faultline.protocol.Tracepoints;
+import java.util.BitSet;
 import java.util.function.IntPredicate;
 import java.util.stream.LongStream;
 
@@ -76,6 +77,15 @@ public final class SlotTable {
   private final Tracepoints trace = new Tracepoints();
   private final CachedFrames frames = new CachedFrames();
   private int cachedPages;
+
+  /** The frames whose read has failed, so that they lack {@code PG_uptodate}. */
+  private final BitSet unreadable = new BitSet();
+
+  /** The frames whose write has failed, and that belong to no anonymous mapping. */
+  private final BitSet withoutMapping = new BitSet();
+
+  /** Lets a run without I/O errors skip both sets. */
+  private boolean anyError;
 
   /**
    * Free slots.
@@ -176,14 +186,40 @@ public final class SlotTable {
     clear(entry, STORING);
   }
 
-  /** Whether the slot holds nothing, though the page is in the swap cache: zswap gave it up. */
+  /**
+   * Whether the slot holds nothing, though the page is in the swap cache: zswap gave it up, or its
+   * write failed.
+   */
   public boolean dirty(long entry) {
     return flag(entry, DIRTY);
   }
 
   /** A page that is read ahead from zswap is dirty, and gets its mapping only with a fault. */
   boolean isDirtyWithoutMapping(long entry) {
-    return dirty(entry) && flag(entry, UNTOUCHED) && count(entry) > 0;
+    return dirty(entry)
+        && (flag(entry, UNTOUCHED) || withoutMapping.get(frame(entry)))
+        && count(entry) > 0;
+  }
+
+  /** The same holds for a page of tmpfs or from zswap whose write has failed. */
+  void lacksMapping(int frame) {
+    long entry = frames.entry(frame);
+    if (entry != SwapEntry.NONE && dirty(entry) && !mapped(entry)) {
+      anyError = true;
+      withoutMapping.set(frame);
+    }
+  }
+
+  /** The page is unlocked without its content, and stays in the swap cache. */
+  void readFailed(long entry) {
+    anyError = true;
+    unreadable.set(frame(entry));
+    clear(entry, LOCKED);
+  }
+
+  /** Whether the read of a cached, unlocked page has failed. */
+  boolean unreadable(long entry) {
+    return anyError && unreadable.get(frame(entry));
   }
 
   /** Whether a cached page is single, clean and of no use to anybody at present. */
@@ -328,7 +364,8 @@ public final class SlotTable {
   boolean awaitsHit(long entry, int provider) {
     int flags = rows.get(entry, FLAGS);
     return (flags & (READAHEAD | LOCKED | STORING | ORDER)) == READAHEAD
-        && readerIn(flags) == provider;
+        && readerIn(flags) == provider
+        && !unreadable(entry);
   }
 
   /** Clears the readahead flag and says whether it was set. */
@@ -346,6 +383,9 @@ public final class SlotTable {
     int row = SlotRows.row(entry);
     frames.mapped(~part[row + FRAME_OR_AGE], vma, page);
     part[row + MAP] -= 1;
+    if (anyError) {
+      withoutMapping.clear(frame(entry));
+    }
     int flags = part[row + FLAGS];
     part[row + FLAGS] = (flags & ~UNTOUCHED) | MAPPED;
     if ((flags & UNTOUCHED) != 0) {
@@ -506,6 +546,10 @@ public final class SlotTable {
     int frame = ~part[row + FRAME_OR_AGE];
     part[row + FRAME_OR_AGE] = evictionAge;
     frames.slotGone(frame);
+    if (anyError) {
+      unreadable.clear(frame);
+      withoutMapping.clear(frame);
+    }
     cachedPages--;
   }
 

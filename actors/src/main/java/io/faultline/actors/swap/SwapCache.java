@@ -342,9 +342,25 @@ public final class SwapCache extends MachineActor<SwapCacheMessage> {
       received.window(part.fault(), part.entries(), part.stolen());
       swapin.readPart(part);
     } else {
-      throw unhandled(message);
+      onError(message);
     }
     charges.tell(memory);
+  }
+
+  private void onError(SwapCacheMessage message) {
+    if (message instanceof SwapCacheMessage.ReadFailed read) {
+      swapin.readFailed((int) read.requestId(), read.pages());
+    } else if (message instanceof SwapCacheMessage.WriteFailed write) {
+      pageout.writeFailed((int) write.requestId(), write.pages());
+    } else if (message instanceof SwapCacheMessage.LacksMapping page) {
+      slots.lacksMapping(page.frame());
+    } else if (message instanceof SwapCacheMessage.Abandoned page) {
+      if (slots.mapped(page.entry())) {
+        letGo.unmapped(page.cpu(), new long[] {page.entry()});
+      }
+    } else {
+      throw unhandled(message);
+    }
   }
 
   /** {@code swap_cache_get_folio} for a fault. */
@@ -456,6 +472,10 @@ public final class SwapCache extends MachineActor<SwapCacheMessage> {
       if (vmaDecides(fault) && slots.folioPages(entry) == 1) {
         fault.replyTo().tell(new Locked(fault, flagged, slots.reader(entry)));
       }
+    } else if (slots.unreadable(entry)) {
+      fault
+          .replyTo()
+          .tell(new Found(fault, VmaMessage.UNREADABLE, true, flagged, slots.reader(entry), 0, 1));
     } else {
       int frame = slots.frame(entry);
       int content = slots.content(entry);

@@ -10,6 +10,7 @@ import io.faultline.actors.swap.PageWaiters.Waiter;
 import io.faultline.actors.swap.SwapCache.Surroundings;
 import io.faultline.actors.work.Work;
 import io.faultline.actors.work.WorkAccount;
+import io.faultline.config.KernelRule;
 import io.faultline.config.ReadaheadSpec.Marking;
 import io.faultline.protocol.FaultStep;
 import io.faultline.protocol.FaultStep.Hop;
@@ -58,6 +59,7 @@ final class Swapin {
   private final FolioCounters folios;
   private final FoliosInFlight reading = new FoliosInFlight();
   private final Marking marking;
+  private final boolean countsErrors;
   private final WorkAccount work;
   private final ActorRef<MemoryMessage> memory;
   private final VirtualClock clock;
@@ -87,6 +89,7 @@ final class Swapin {
     this.lock = lock;
     this.io = io;
     this.races = races;
+    this.countsErrors = KernelRule.PSWPIN_COUNTS_ERRORS.in(outside.kernel());
     this.folios = state.folios();
     this.marking = outside.readahead().marking();
     this.work = outside.work();
@@ -523,6 +526,19 @@ final class Swapin {
           lock.wakeWaiters(page, pages.length);
         }
       }
+    }
+    plugs.completed(request, pages.length);
+  }
+
+  /** {@code end_swap_bio_read} with an error. No large folio is read from a drive. */
+  void readFailed(int request, int[] pages) {
+    long offset = io.entryOffset(plugs.get(request));
+    for (int page : pages) {
+      slots.readFailed(offset + page);
+      lock.wakeWaiters(offset + page, pages.length);
+    }
+    if (!countsErrors) {
+      vmstat.count(VmstatItem.PSWPIN, -pages.length);
     }
     plugs.completed(request, pages.length);
   }

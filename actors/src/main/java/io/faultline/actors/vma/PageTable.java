@@ -25,6 +25,9 @@ public final class PageTable {
   private static final byte WRITABLE = 8;
   private static final byte IN_FAULT = 16;
 
+  /** Only a present pte can be dirty, so the others use that bit for a poisoned entry. */
+  private static final byte POISONED = DIRTY;
+
   /** The pte maps the zero page. It is not present, but a load does not fault. */
   private static final byte ZERO_PAGE = 32;
 
@@ -146,7 +149,28 @@ public final class PageTable {
 
   /** Whether the page was never touched and is in no fault. */
   boolean empty(int page) {
-    return (flags[page] & (PRESENT | IN_FAULT)) == 0 && entry(page) == SwapEntry.NONE;
+    return (flags[page] & (PRESENT | IN_FAULT | POISONED)) == 0 && entry(page) == SwapEntry.NONE;
+  }
+
+  /** Whether a failed read has lost the page ({@code PTE_MARKER_POISONED}). */
+  boolean poisoned(int page) {
+    return (flags[page] & (PRESENT | POISONED)) == POISONED;
+  }
+
+  /** Replaces a swap entry with a poisoned one. */
+  void poison(int page) {
+    clear(page);
+    flags[page] = POISONED;
+  }
+
+  /** Whether any row maps the page of a swapped pte, or is in a fault on it. */
+  boolean slotInUse(int page) {
+    for (int other = firstPte(page); other < flags.length; other += rowPages) {
+      if (entry(other) == entry(page) && (flags[other] & (PRESENT | IN_FAULT)) != 0) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** {@code pte_none}: whether it is empty and does not map the zero page. */

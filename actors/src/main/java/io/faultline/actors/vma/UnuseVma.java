@@ -113,6 +113,12 @@ final class UnuseVma {
     unuseNext(fault, walk, owedNanos);
   }
 
+  /** Continues the walk after a page that could not be read. */
+  void skip(FaultInProgress fault, UnuseWalk walk) {
+    fault.end();
+    unuseNext(fault, walk, 0);
+  }
+
   /** {@code unuse_pte}. */
   private void unusePte(FaultInProgress fault, UnuseWalk walk, SwappedIn swappedIn) {
     int page = fault.page();

@@ -52,11 +52,16 @@ record VmaFaults(VmaState state, ActorRef<VmaMessage> self, ActorRef<CpusMessage
 
   /** Wakes the tasks that waited for a fault; each checks again what its page needs. */
   void wakeFollowers(FaultInProgress fault) {
+    wakeFollowers(fault, 0);
+  }
+
+  /** With the frame {@link VmaMessage#UNREADABLE}, their faults fail too. */
+  void wakeFollowers(FaultInProgress fault, int frame) {
     for (@Nullable FaultInProgress follower = fault.takeFollower();
         follower != null;
         follower = fault.takeFollower()) {
       state.trace().step(follower.task(), Hop.WAKE);
-      cpus.tell(new Wake(new PageReady(swapFault(follower), 0, true, false, 0, 1)));
+      cpus.tell(new Wake(new PageReady(swapFault(follower), frame, true, false, 0, 1)));
     }
   }
 }

@@ -48,6 +48,7 @@ public final class VmaState {
   private int mm;
   private long hitsLost;
   private boolean beingCharged;
+  private boolean poisons;
   private @Nullable PagesBySlot pagesBySlot;
 
   /**
@@ -414,5 +415,14 @@ public final class VmaState {
       }
     }
     throw new IllegalStateException("no fault in progress on page " + page + " of " + name);
+  }
+
+  /** Sets whether a failed read poisons the entry, as it does in tmpfs since Linux 5.19. */
+  public void poisons(boolean onError) {
+    poisons = onError;
+  }
+
+  boolean poisons() {
+    return poisons;
   }
 }

@@ -138,7 +138,7 @@ final class ZapPteRange {
       } else if (table.swapped(page)) {
         addFreed(table.entry(page));
         table.clear(page);
-      } else if (table.mapsZeroPage(page)) {
+      } else if (table.mapsZeroPage(page) || table.poisoned(page)) {
         table.clear(page);
       }
     }

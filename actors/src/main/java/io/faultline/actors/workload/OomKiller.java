@@ -29,6 +29,7 @@ import io.faultline.protocol.TaskMessage;
 import io.faultline.protocol.TaskMessage.Kill;
 import io.faultline.protocol.Tracepoints;
 import io.faultline.protocol.VirtualClock;
+import io.faultline.protocol.VmaMessage;
 import io.faultline.protocol.VmaMessage.CountPages;
 import io.faultline.protocol.VmaMessage.Reap;
 import io.faultline.protocol.observation.ProcessEvent;
@@ -45,7 +46,7 @@ import java.util.stream.Stream;
 /**
  * The OOM killer (mm/oom_kill.c). Of the processes in a cgroup and its descendants, or of all, it
  * kills the one with the highest badness and frees its memory at once. It also delivers the kills
- * of daemons.
+ * of daemons, and SIGBUS.
  */
 public final class OomKiller extends MachineActor<OomMessage> {
 
@@ -57,6 +58,7 @@ public final class OomKiller extends MachineActor<OomMessage> {
    *
    * @param mappings its anonymous memory
    * @param shared the parts of tmpfs objects and files that it maps
+   * @param threads the indexes of its tasks in the machine
    * @param process tells whether it is alive; if empty, it is alive while it has anonymous memory
    */
   public record Candidate(
@@ -66,6 +68,7 @@ public final class OomKiller extends MachineActor<OomMessage> {
       List<Process.Mapping> mappings,
       List<Process.Mapping> shared,
       List<ActorRef<TaskMessage>> tasks,
+      List<Integer> threads,
       Optional<ActorRef<ProcessMessage>> process,
       Tracepoints trace) {}
 
@@ -207,7 +210,11 @@ public final class OomKiller extends MachineActor<OomMessage> {
 
   /** Asks for the state of each process that the first request can kill. */
   private void survey() {
-    inReach = members(requests.element().group());
+    Request request = requests.element();
+    inReach =
+        request instanceof OomMessage.BusError error
+            ? List.of(processOf(error.task()))
+            : members(request.group());
     for (int process : inReach) {
       footprints[process] = Footprint.NONE;
       if (!killed.get(process)) {
@@ -235,6 +242,13 @@ public final class OomKiller extends MachineActor<OomMessage> {
         .toList();
   }
 
+  private int processOf(int task) {
+    return IntStream.range(0, candidates.size())
+        .filter(each -> candidates.get(each).threads().contains(task))
+        .findFirst()
+        .orElseThrow();
+  }
+
   private void count(int process, Process.Mapping mapping) {
     awaited++;
     mapping.vma().tell(new CountPages(process, mapping.first(), mapping.end(), self));
@@ -252,6 +266,11 @@ public final class OomKiller extends MachineActor<OomMessage> {
     Request request = requests.remove();
     if (request instanceof Invoke) {
       clock.tellAfter(TICK_NANOS, memory, new OomHandled(outOfMemory(request)));
+    } else if (request instanceof OomMessage.BusError error) {
+      if (!killed.get(inReach.get(0))) {
+        kill(inReach.get(0), request, 0, false);
+      }
+      error.replyTo().tell(new VmaMessage.Signaled(error.task()));
     } else if (request instanceof ListPopulated list) {
       IntStream groups =
           inReach.stream().filter(this::lives).mapToInt(each -> candidates.get(each).group());
@@ -335,7 +354,8 @@ public final class OomKiller extends MachineActor<OomMessage> {
             badness(process, request.group())));
     Tracepoints trace = victim.trace();
     if (trace.isOn()) {
-      trace.emit(new ProcessEvent.Killed(trace.now(), trace.actor(), "SIGKILL", request.why()));
+      String signal = request.killer() == Killer.SIGBUS ? "SIGBUS" : "SIGKILL";
+      trace.emit(new ProcessEvent.Killed(trace.now(), trace.actor(), signal, request.why()));
     }
     lastKillAt = clock.now();
     killed.set(process);

@@ -268,7 +268,8 @@ public final class Scaling {
             later.backing().map(this::backing),
             later.secondary(),
             later.requests().stream().map(daemons::request).toList()),
-        device.actor());
+        device.actor(),
+        device.errors());
   }
 
   private BackingDev backing(BackingDev backing) {

@@ -24,4 +24,12 @@ public interface DriveEvent extends Observation {
   /** The device has written adjacent pages. */
   record WriteCompleted(long nanos, String actor, List<Integer> addresses, List<SwapPage> pages)
       implements DriveEvent {}
+
+  /** A read has ended with an I/O error. */
+  record ReadFailed(long nanos, String actor, List<Integer> addresses, List<SwapPage> pages)
+      implements DriveEvent {}
+
+  /** A write has ended with an I/O error, and the device keeps its old content. */
+  record WriteFailed(long nanos, String actor, List<Integer> addresses, List<SwapPage> pages)
+      implements DriveEvent {}
 }

@@ -37,4 +37,17 @@ public interface VmaEvent extends Observation {
       return List.of(page);
     }
   }
+
+  /**
+   * The page could not be read from swap. {@link Served} follows, although nothing is mapped.
+   *
+   * @param error {@code SIGBUS} for a fault, and {@code EIO} for a system call
+   */
+  record Failed(long nanos, String actor, String task, String vma, int index, String error)
+      implements VmaEvent {
+    @Override
+    public boolean concerns(String otherVma, int otherIndex) {
+      return vma.equals(otherVma) && index == otherIndex;
+    }
+  }
 }

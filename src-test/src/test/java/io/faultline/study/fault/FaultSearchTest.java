@@ -202,4 +202,20 @@ class FaultSearchTest {
       assertThat(failure).hasCauseInstanceOf(OutOfMemory.class);
     }
   }
+
+  @Test
+  void aFailedReadEndsWithSigbusAndMapsNothing() {
+    List<Fault> faults =
+        all(
+            with(
+                "devices.d.read-error-rate = 1; processes.p.tasks.twin { vma = v, pattern = sequential }"));
+    assertCoherent(faults);
+    assertThat(faults.get(0).steps())
+        .extracting(Fault.Step::label)
+        .contains("I/O error")
+        .endsWith("SIGBUS");
+    assertThat(faults)
+        .flatExtracting(Fault::steps)
+        .noneMatch(step -> step.sentence().matches(".*(is mapped|maps the page).*"));
+  }
 }

@@ -18,11 +18,17 @@ public final class FailedRuns {
             .filter(run -> run.failure() != null || ElapsedTime.swapoffGaveUp(run.figures()))
             .count();
     if (failed > 0) {
+      boolean sigbus =
+          workloads.stream()
+              .flatMap(workload -> workload.sides().stream())
+              .anyMatch(WorkloadRuns.Side::mayHaveSigbus);
       err.println(
           "faultline: "
               + failed
               + (failed == 1 ? " run" : " runs")
-              + " failed or had an OOM kill; see the table");
+              + " failed or had "
+              + (sigbus ? "a kill" : "an OOM kill")
+              + "; see the table");
       err.flush();
     }
     return failed > 0;

@@ -20,6 +20,7 @@ final class PatchEffect {
   static final String OOM_KILL = "OOM kill";
   static final String KILL_AVOIDED = "avoids OOM kill";
   static final String KILL_IN_BOTH = "OOM kill in both";
+  static final String KILL = "kill";
   static final String NO_VALUE = "no value";
 
   private final String workload;
@@ -78,8 +79,10 @@ final class PatchEffect {
           NO_VALUE,
           "not every run has the metric " + metric + ", because " + Absence.of(metric).reason());
     }
+    String result =
+        base.kills() == 0 ? OOM_KILL : patched.kills() == 0 ? KILL_AVOIDED : KILL_IN_BOTH;
     return new Obstacle(
-        base.kills() == 0 ? OOM_KILL : patched.kills() == 0 ? KILL_AVOIDED : KILL_IN_BOTH,
+        base.mayHaveSigbus() || patched.mayHaveSigbus() ? result.replace(OOM_KILL, KILL) : result,
         "a process was killed in %d of %d base runs and %d of %d patched runs%s"
             .formatted(
                 base.kills(),
@@ -138,7 +141,7 @@ final class PatchEffect {
         effect.isSignificant(),
         effect.isDeterministic(),
         result,
-        result.equals(OOM_KILL) || (counts && direction.isLoss(change)),
+        result.equals(OOM_KILL) || result.equals(KILL) || (counts && direction.isLoss(change)),
         obstacle.map(Obstacle::note).orElse(""),
         Double.isFinite(before) ? TwoOutcomes.of(base.sample(metric)) : null,
         Double.isFinite(after) ? TwoOutcomes.of(patched.sample(metric)) : null,

@@ -164,6 +164,8 @@ final class PatchText {
   }
 
   private static String result(Row row) {
-    return !row.regression() ? row.result() : row.note().isEmpty() ? "REGRESSION" : "OOM KILL";
+    return !row.regression()
+        ? row.result()
+        : row.note().isEmpty() ? "REGRESSION" : row.result().toUpperCase(Locale.ROOT);
   }
 }

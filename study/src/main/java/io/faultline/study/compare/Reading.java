@@ -57,7 +57,7 @@ public record Reading(
   public static Reading stored(
       long seed, String interleaving, Map<String, Double> figures, @Nullable String failure) {
     boolean killed =
-        (failure != null && failure.startsWith("out of memory"))
+        (failure != null && (failure.startsWith("out of memory") || failure.startsWith("SIGBUS")))
             || figures.getOrDefault(PressureMetrics.KILLS, 0.0) > 0;
     List<String> left = new ArrayList<>();
     figures.forEach(

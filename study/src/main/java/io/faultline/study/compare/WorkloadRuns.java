@@ -45,6 +45,21 @@ public record WorkloadRuns(String name, List<Side> sides) {
       return runs.stream().filter(Reading::killed).count();
     }
 
+    /**
+     * Whether a kill may be due to a failed read. A run that counts as a result does not name its
+     * killer.
+     */
+    boolean mayHaveSigbus() {
+      boolean readsMayFail =
+          experiment != null
+              && experiment.devices().stream()
+                  .anyMatch(each -> each.errors().chance(false) > 0 || each.actor().isPresent());
+      return runs.stream()
+          .filter(Reading::killed)
+          .map(Reading::failure)
+          .anyMatch(failure -> failure == null ? readsMayFail : failure.startsWith("SIGBUS"));
+    }
+
     /** The runs that had a kill and count as results. */
     long resultsWithKill() {
       return runs.stream().filter(run -> run.killed() && run.failure() == null).count();

@@ -7,6 +7,7 @@ import io.faultline.device.DeviceModel;
 import io.faultline.protocol.FaultStep;
 import io.faultline.protocol.FaultStep.Hop;
 import io.faultline.protocol.Stall;
+import io.faultline.protocol.VmaMessage;
 import io.faultline.protocol.observation.DriveEvent;
 import io.faultline.protocol.observation.Observation;
 import io.faultline.protocol.observation.ReadaheadEvent;
@@ -95,6 +96,8 @@ final class FaultSteps {
       return read(read);
     } else if (what instanceof DriveEvent.ReadCompleted done) {
       return completed(done);
+    } else if (what instanceof DriveEvent.ReadFailed failed) {
+      return failed(failed);
     } else if (what instanceof SwapCacheEvent.SlotFreed freed) {
       return following
           ? null
@@ -102,7 +105,9 @@ final class FaultSteps {
               .tells(AREAS, "Free", KernelFunction.FREE_SLOT)
               .says(
                   "slot " + freed.page().slot(),
-                  "The page gives up its slot, so it must be written again when it is evicted.");
+                  fault.error != null
+                      ? "The page is lost, and its slot is freed."
+                      : "The page gives up its slot, so it must be written again when it is evicted.");
     }
     throw new IllegalStateException(what + " has no description");
   }
@@ -119,6 +124,14 @@ final class FaultSteps {
   }
 
   private Words resumption() {
+    if (fault.error != null) {
+      return vma.tells(task, "Touched", KernelFunction.FAULT)
+          .says(
+              fault.error,
+              "The page could not be read, so %s gets %s."
+                  .formatted(name(fault.thread), fault.error))
+          .with("latencyNanos", fault.endNanos() - fault.access.nanos());
+    }
     String kind =
         fault.kinds.contains(Fault.Kind.MAJOR)
             ? "major, because it read the page"
@@ -270,6 +283,18 @@ final class FaultSteps {
         .with("pages", addresses(done.addresses()));
   }
 
+  private Words failed(DriveEvent.ReadFailed failed) {
+    return Actor.named(Role.DEVICE, failed.actor())
+        .tells(CACHE, "ReadFailed", KernelFunction.READ_END)
+        .says(
+            "I/O error",
+            "The device has failed to read %s, %s the faulting one."
+                .formatted(
+                    count(failed.addresses().size(), "page"),
+                    fault.isFor(failed.pages()) ? "including" : "but not"))
+        .with("pages", addresses(failed.addresses()));
+  }
+
   private @Nullable Words step(FaultStep step, ObservedFault.Entry entry) {
     FaultStep.Detail detail = step.detail();
     if (detail instanceof FaultStep.Plain plain) {
@@ -304,6 +329,11 @@ final class FaultSteps {
           .with("frames", got.frames())
           .with("of the working set", got.restored());
     } else if (detail instanceof FaultStep.Found found) {
+      if (found.frame() == VmaMessage.UNREADABLE) {
+        return CACHE
+            .tells(vma, "Found", swapIn)
+            .says("The page is not up to date, because an earlier read has failed.");
+      }
       String why =
           found.readahead() ? readAheadBy(found.provider()) : "The page is still in memory.";
       return CACHE
@@ -374,6 +404,9 @@ final class FaultSteps {
             ? "The task runs again, on " + cpu + "."
             : "The page is ready, and the task has kept its CPU.";
     Words words = woken ? CPUS.tells(vma, "OnCpu", swapIn) : CACHE.tells(vma, "PageReady", swapIn);
+    if (ready.frame() == VmaMessage.UNREADABLE) {
+      return words.says(cpu, "The task finds that the page is not up to date.");
+    }
     if (following) {
       following = false;
       return words.says(cpu, runs + " It checks the page table entry again.");

@@ -71,6 +71,9 @@ final class ObservedFault {
   /** Whether another task has hidden that this miss is adjacent to the previous one. */
   boolean hidden;
 
+  /** SIGBUS or EIO if the page could not be read. */
+  @Nullable String error;
+
   ObservedFault(VmaEvent.Fault access, int thread, Accesses accesses, MachineView.Counter counter) {
     this.access = access;
     this.thread = thread;

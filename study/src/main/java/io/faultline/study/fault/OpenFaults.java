@@ -51,6 +51,8 @@ final class OpenFaults {
       step(step);
     } else if (what instanceof VmaEvent.Fault access) {
       begin(access);
+    } else if (what instanceof VmaEvent.Failed failed) {
+      of(failed.task(), fault -> fault.error = failed.error());
     } else if (what instanceof VmaEvent.Served served) {
       of(served.task(), fault -> end(fault, served));
     } else if (what instanceof SwapCacheEvent.Lookup lookup) {
@@ -66,7 +68,9 @@ final class OpenFaults {
         || what instanceof ZswapEvent.Load
         || what instanceof ZswapEvent.Missed) {
       giveTo(fault -> fault.readsAny(what.pages()), what);
-    } else if (what instanceof DriveEvent.ReadCompleted || what instanceof ZswapEvent.Loaded) {
+    } else if (what instanceof DriveEvent.ReadCompleted
+        || what instanceof DriveEvent.ReadFailed
+        || what instanceof ZswapEvent.Loaded) {
       giveTo(fault -> fault.readsAny(what.pages()) || fault.isFor(what.pages()), what);
     } else if (what instanceof SwapCacheEvent.SlotFreed || what instanceof ZswapEvent.Invalidate) {
       giveTo(fault -> fault.isFor(what.pages()), what);

@@ -81,6 +81,18 @@ public final class Findings {
 
   private List<String> memoryAndReadahead() {
     List<String> sentences = summary.memory().sentences(summary.counter(VmstatItem.PAGEOUTRUN) > 0);
+    for (Summary.Device device : summary.devices()) {
+      if (device.readErrors() != null) {
+        sentences.add(
+            "On drive %s, %s of %s read requests and %s of %s write requests failed."
+                .formatted(
+                    device.name(),
+                    device.readErrors(),
+                    device.readRequests(),
+                    device.writeErrors(),
+                    device.writeRequests()));
+      }
+    }
     summary.kernelBugs().forEach(bug -> sentences.add(bug.sentences(summary)));
     Release.of(summary.kernel())
         .map(release -> KernelKeys.changed(release, summary.evidence().kernelOverrides()))

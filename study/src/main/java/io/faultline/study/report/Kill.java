@@ -31,6 +31,7 @@ record Kill(List<Victim> victims) {
 
   private static boolean diesWith(Victim victim, Victim first) {
     return !victim.chosen()
+        && victim.killer() != Killer.SIGBUS
         && victim.atNanos() == first.atNanos()
         && victim.killer() == first.killer()
         && victim.killedGroup().equals(first.killedGroup());
@@ -49,6 +50,9 @@ record Kill(List<Victim> victims) {
   String sentences() {
     Victim first = first();
     String subject = subject(first.killer());
+    if (first.killer() == Killer.SIGBUS) {
+      return "%s killed %s because %s.".formatted(subject, first.process(), first.why());
+    }
     if (!first.chosen()) {
       return "%s killed cgroup %s (%s) because %s."
           .formatted(subject, first.killedGroup(), names(victims), first.why());

@@ -10,6 +10,7 @@ import io.faultline.actors.swap.ZramPool;
 import io.faultline.actors.workload.OomKiller;
 import io.faultline.config.Kernel;
 import io.faultline.config.KernelRule;
+import io.faultline.protocol.OomMessage.Killer;
 import io.faultline.study.output.Figures;
 import io.faultline.study.output.TextTable;
 import java.util.ArrayList;
@@ -82,7 +83,11 @@ public record MemorySummary(
     return report.killed().stream()
         .findFirst()
         .map(
-            victim -> "out of memory: " + victim.process() + " was killed because " + victim.why());
+            victim ->
+                (victim.killer() == Killer.SIGBUS ? "SIGBUS: " : "out of memory: ")
+                    + victim.process()
+                    + " was killed because "
+                    + victim.why());
   }
 
   /** Who was slowed down, and how much is free if kswapd had to work. */

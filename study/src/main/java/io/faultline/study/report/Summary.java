@@ -21,6 +21,7 @@ import io.faultline.actors.observe.VmstatItem;
 import io.faultline.actors.vma.UnusedPages;
 import io.faultline.actors.workload.TaskRecord;
 import io.faultline.actors.zswap.ZswapCounters;
+import io.faultline.config.ErrorRates;
 import io.faultline.config.Experiment;
 import io.faultline.config.ReadaheadSpec;
 import io.faultline.config.SwapAreaSpec;
@@ -279,6 +280,8 @@ public record Summary(
    * @param utilisation share of the time during which it was busy, 0 to 1
    * @param meanQueueNanos mean wait of a request for its service; NaN without one
    * @param maxInFlight most requests it held at once since the start of the run
+   * @param readErrors failed read requests; null, like writeErrors, without an error or an error
+   *     rate
    */
   record Device(
       String name,
@@ -291,7 +294,13 @@ public record Summary(
       @Measured(COUNT) double pagesPerRequest,
       @Measured(SHARE) double utilisation,
       @Measured(value = NANOS, better = LOWER) double meanQueueNanos,
-      @Measured(COUNT) int maxInFlight) {}
+      @Measured(COUNT) int maxInFlight,
+      @JsonInclude(JsonInclude.Include.NON_NULL)
+          @Measured(value = COUNT, better = LOWER, validAfterKill = true, columnGroup = 9)
+          @Nullable Long readErrors,
+      @JsonInclude(JsonInclude.Include.NON_NULL)
+          @Measured(value = COUNT, better = LOWER, validAfterKill = true, columnGroup = 9)
+          @Nullable Long writeErrors) {}
 
   /**
    * A swap area at the end.
@@ -576,6 +585,9 @@ public record Summary(
 
   private static Device device(MachineReport.DeviceReport device) {
     DeviceStatistics.Summary statistics = device.statistics();
+    boolean countsErrors =
+        statistics.readErrors() + statistics.writeErrors() > 0
+            || !device.spec().errors().equals(ErrorRates.NONE);
     return new Device(
         device.spec().name(),
         device.spec().model().word(),
@@ -587,7 +599,9 @@ public record Summary(
         isIdle(statistics) ? Double.NaN : statistics.pagesPerRequest(),
         statistics.elapsedNanos() == 0 ? Double.NaN : statistics.utilisation(),
         isIdle(statistics) ? Double.NaN : statistics.meanQueueNanos(),
-        statistics.maxInFlight());
+        statistics.maxInFlight(),
+        countsErrors ? statistics.readErrors() : null,
+        countsErrors ? statistics.writeErrors() : null);
   }
 
   private static Swap swap(MachineReport.AreaReport area, List<SwapAreaSpec> specs) {

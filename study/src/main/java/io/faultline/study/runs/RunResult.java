@@ -97,7 +97,7 @@ public sealed interface RunResult {
   }
 
   /**
-   * A process was killed for lack of memory.
+   * A process was killed for lack of memory, or by SIGBUS.
    *
    * @param report empty if the machine stopped because no process was left to kill
    */

@@ -57,6 +57,10 @@ final class Enactable {
         experiment.devices().stream().anyMatch(device -> device.figures() instanceof RamDisk),
         "RAM disks");
     add(reasons, !experiment.builds().isEmpty(), "builds");
+    add(
+        reasons,
+        experiment.devices().stream().anyMatch(device -> device.errors().any()),
+        "I/O errors (read-error-rate and write-error-rate)");
     add(reasons, processes.stream().anyMatch(ProcessSpec::warmsUp), "the key warm-up of a task");
     add(reasons, !experiment.swapoffs().isEmpty(), "swapoff");
     add(reasons, experiment.hibernation().isPresent(), "hibernation");
