@@ -56,8 +56,8 @@ public record WorkloadRuns(String name, List<Side> sides) {
                   .anyMatch(each -> each.errors().chance(false) > 0 || each.actor().isPresent());
       return runs.stream()
           .filter(Reading::killed)
-          .map(Reading::failure)
-          .anyMatch(failure -> failure == null ? readsMayFail : failure.startsWith("SIGBUS"));
+          .anyMatch(
+              run -> run.failure() == null ? readsMayFail : run.failure().startsWith("SIGBUS"));
     }
 
     /** The runs that had a kill and count as results. */
