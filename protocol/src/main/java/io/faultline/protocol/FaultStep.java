@@ -11,6 +11,9 @@ import java.util.OptionalInt;
  */
 public record FaultStep(long nanos, String actor, String task, Detail detail)
     implements Observation {
+  /** The frame in {@link Found} or {@link Ready} if the read has failed. */
+  public static final int UNREADABLE = VmaMessage.UNREADABLE;
+
   /** What happened. */
   public sealed interface Detail {}
 

@@ -7,7 +7,6 @@ import io.faultline.device.DeviceModel;
 import io.faultline.protocol.FaultStep;
 import io.faultline.protocol.FaultStep.Hop;
 import io.faultline.protocol.Stall;
-import io.faultline.protocol.VmaMessage;
 import io.faultline.protocol.observation.DriveEvent;
 import io.faultline.protocol.observation.Observation;
 import io.faultline.protocol.observation.ReadaheadEvent;
@@ -329,7 +328,7 @@ final class FaultSteps {
           .with("frames", got.frames())
           .with("of the working set", got.restored());
     } else if (detail instanceof FaultStep.Found found) {
-      if (found.frame() == VmaMessage.UNREADABLE) {
+      if (found.frame() == FaultStep.UNREADABLE) {
         return CACHE
             .tells(vma, "Found", swapIn)
             .says("The page is not up to date, because an earlier read has failed.");
@@ -404,7 +403,7 @@ final class FaultSteps {
             ? "The task runs again, on " + cpu + "."
             : "The page is ready, and the task has kept its CPU.";
     Words words = woken ? CPUS.tells(vma, "OnCpu", swapIn) : CACHE.tells(vma, "PageReady", swapIn);
-    if (ready.frame() == VmaMessage.UNREADABLE) {
+    if (ready.frame() == FaultStep.UNREADABLE) {
       return words.says(cpu, "The task finds that the page is not up to date.");
     }
     if (following) {
