@@ -98,6 +98,11 @@ public final class OomKiller extends MachineActor<OomMessage> {
       @Measured(COUNT) int oomScoreAdj,
       @Measured(COUNT) long badness) {
 
+    /** Who killed it, as the subject of a sentence. */
+    public String killedBy() {
+      return killer.subject();
+    }
+
     /** The same with its time counted from another. */
     public Victim since(long nanos) {
       return new Victim(

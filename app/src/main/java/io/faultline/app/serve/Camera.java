@@ -271,9 +271,7 @@ final class Camera implements MachineObserver {
   private List<Kill> kills() {
     return Objects.requireNonNull(view).victims().stream()
         .map(
-            victim ->
-                new Kill(
-                    victim.atNanos(), victim.process(), victim.killer().subject(), victim.why()))
+            victim -> new Kill(victim.atNanos(), victim.process(), victim.killedBy(), victim.why()))
         .toList();
   }
 
