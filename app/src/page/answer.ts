@@ -5,6 +5,7 @@ import { count, elapsed, percent, signed } from "./figures";
 import type { Runner } from "./run";
 import { labelOf } from "./settings";
 import { term } from "./terms";
+import { SHOW_START, type ShowStart, worstCollapse } from "./timeline/collapse";
 
 /** A setting that differs from the experiment's, or from that of run A. */
 export type Difference = { setting: Setting; before: string; undo: () => void };
@@ -89,6 +90,8 @@ export class Answer {
   );
   private shown: unknown[] = [];
 
+  constructor(private readonly showStart: ShowStart) {}
+
   show(runs: Runner[], differences: Difference[], tested: Tested): void {
     const inputs = [differences, tested, ...runs.flatMap((run) => [run.finished, run.failure, run.parameters])];
     if (inputs.length === this.shown.length && inputs.every((input, i) => input === this.shown[i])) return;
@@ -100,7 +103,9 @@ export class Answer {
     const idle = differences.flatMap(({ setting }) => (setting.idle ? h("p", { class: "idle" }, setting.idle) : []));
     this.failure.say(failed?.failure ?? "", failed !== undefined);
     this.numbers.hidden = failed !== undefined;
-    this.changes.replaceChildren(...differences.map(chip), ...idle, ...(b ? [this.basis.element] : []));
+    const collapse = a && !b && worstCollapse(a);
+    const start = collapse ? [button(SHOW_START, () => this.showStart(a, collapse), { class: "primary" })] : [];
+    this.changes.replaceChildren(...start, ...differences.map(chip), ...idle, ...(b ? [this.basis.element] : []));
     for (const part of [this.sentence, this.numbers]) part.classList.toggle("stale", !failed && !first);
     const [sentence, basis] =
       a && b && first && second

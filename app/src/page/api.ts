@@ -90,6 +90,7 @@ export type Summary = WithEvidence & {
     hiddenAdjacentMisses: number | null;
     timeline: CollapseEpisode[];
   };
+  control?: { tasks: { name: string; confirmed: boolean }[] } | null;
   ledger: {
     crossTalk: number | null;
     bypassed?: boolean;

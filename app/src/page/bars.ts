@@ -23,6 +23,8 @@ export type Bar = {
 export type BarStyle = {
   /** Labels the ticks of the scale. */
   format: (value: number) => string;
+  /** Whether the values are counts, or means of counts. */
+  counts?: boolean;
   /** The heads of the labels, of the marks and of each of the cells. */
   heads: Child[];
   /** Where a dashed line crosses all rows. */
@@ -50,13 +52,14 @@ function thinned(runs: number[] = []): number[] {
 }
 
 /** At most five round values that span zero and all the values. */
-function ticks(values: number[]): number[] {
+export function ticks(values: number[], counts = false): number[] {
   const least = values.reduce((a, b) => Math.min(a, b), 0);
   const most = values.reduce((a, b) => Math.max(a, b), 0);
   if (least === most) return [0];
   const power = 10 ** Math.floor(Math.log10((most - least) / 4));
   const steps = (step: number) => Math.ceil(most / step) - Math.floor(least / step);
-  const step = [1, 2, 2.5, 5, 10, 20].map((factor) => factor * power).find((each) => steps(each) <= 4) ?? most - least;
+  const fits = (step: number) => steps(step) <= 4 && (most - least < 1 || !counts || Number.isInteger(step));
+  const step = [1, 2, 2.5, 5, 10, 20].map((factor) => factor * power).find(fits) ?? most - least;
   return Array.from({ length: steps(step) + 1 }, (_, i) => (Math.floor(least / step) + i) * step);
 }
 
@@ -76,7 +79,7 @@ function ratioTicks(changes: number[]): number[] {
 export function bars(
   name: string,
   rows: Bar[],
-  { format, heads, reference, band, dots, ratios }: BarStyle,
+  { format, heads, reference, band, dots, ratios, counts }: BarStyle,
 ): HTMLElement {
   const scale = (ratios ? ratioTicks : ticks)(
     [
@@ -84,6 +87,7 @@ export function bars(
       ...(band ?? []),
       ...rows.flatMap((row) => [row.value, row.low, row.high, row.beside, ...thinned(row.runs)]),
     ].filter(known),
+    counts,
   );
   const [first = 0, last = 0] = [scale[0], scale.at(-1)];
   // a change of -100 % has no logarithm, and is drawn at the left edge

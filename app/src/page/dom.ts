@@ -92,3 +92,10 @@ export class Status {
 /** What a variable of the style sheet is now, for a canvas. */
 export const colour = (name: string) => getComputedStyle(document.documentElement).getPropertyValue(name);
 export const series = (index: number) => `--series-${index % 8}`;
+
+/** Offers a text as a download. */
+export function save(name: string, text: string): void {
+  const href = URL.createObjectURL(new Blob([text], { type: "application/octet-stream" }));
+  h("a", { href, download: name }).click();
+  URL.revokeObjectURL(href);
+}

@@ -4,6 +4,7 @@ import { h } from "./dom";
 const HEADINGS: Record<string, string> = {
   question: "Scenarios",
   preset: "Presets",
+  row: "Rows of suites",
   experiment: "Experiments",
   trace: "Traces",
 };

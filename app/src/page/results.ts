@@ -1,7 +1,7 @@
 /** What came of a run, and the way back to the command line. */
 
 import { type Entry, type Finished, get, job, Latest, type Summary } from "./api";
-import { button, h, Status, table } from "./dom";
+import { button, h, Status, save, table } from "./dom";
 import { duration, percent } from "./figures";
 import type { Run } from "./run";
 import type { Pane } from "./tabs";
@@ -80,12 +80,6 @@ export class ResultsPane implements Pane {
       });
     return all.some(Boolean);
   }
-}
-
-function save(name: string, text: string): void {
-  const href = URL.createObjectURL(new Blob([text], { type: "application/octet-stream" }));
-  h("a", { href, download: name }).click();
-  URL.revokeObjectURL(href);
 }
 
 /** The way back to the command line. */

@@ -9,6 +9,7 @@ import { ReproducePane, ResultsPane } from "./results";
 import { Runner } from "./run";
 import { labelOf, SettingsPanel } from "./settings";
 import { Tabs } from "./tabs";
+import type { ShowStart } from "./timeline/collapse";
 import { hitsPane, swapPane } from "./timeline/panes";
 import { Timeline } from "./timeline/timeline";
 import { type Stage, Tour } from "./tour/tour";
@@ -22,7 +23,11 @@ export class RunView implements Stage {
   private readonly b = new Runner("B", () => this.show());
   private readonly source = h("div", { class: "source" });
   private readonly panel = new SettingsPanel((setting, value) => this.set(this.edited, setting, value));
-  private readonly answer = new Answer();
+  private readonly showStart: ShowStart = (run, episode) => {
+    this.faults.followCollapse(run, episode);
+    this.tabs.open(this.faults.name);
+  };
+  private readonly answer = new Answer(this.showStart);
   private readonly versus = new Versus(() => this.show());
   private readonly rest = h("div", { class: "rest" });
   private readonly faults = new FaultPane(this.clock);
@@ -44,11 +49,15 @@ export class RunView implements Stage {
     toured: boolean,
   ) {
     const { clock, faults } = this;
-    this.timeline = new Timeline(clock, (run, nanos, task) => {
-      faults.follow(run, nanos, task);
-      this.tabs.open(faults.name);
-      this.tabs.element.scrollIntoView({ block: "nearest", behavior: "smooth" });
-    });
+    this.timeline = new Timeline(
+      clock,
+      (run, nanos, task) => {
+        faults.follow(run, nanos, task);
+        this.tabs.open(faults.name);
+        this.tabs.element.scrollIntoView({ block: "nearest", behavior: "smooth" });
+      },
+      this.showStart,
+    );
     this.tabs = new Tabs([
       faults,
       hitsPane(clock),
@@ -72,7 +81,7 @@ export class RunView implements Stage {
     if (!this.a.isOpen) {
       const [a, b] = [this.a.link.all(), this.b.link.all()];
       this.edited = b.source ? this.b : this.a;
-      this.run({ ...a, source: a.source || "shared-counter" }, b.source ? b : {});
+      this.run({ ...a, source: a.source || "trap" }, b.source ? b : {});
     }
   }
 

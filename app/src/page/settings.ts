@@ -73,12 +73,15 @@ function arrange(parent: HTMLElement, children: HTMLElement[]): void {
     if (parent.children[i] !== child) parent.insertBefore(child, parent.children[i] ?? null);
 }
 
+/** These groups are long, so they start folded and get their rows when they are opened. */
+const FOLDED = ["Kernel patches", "Kernel rules"];
+
 /** The side panel. On a narrow screen it is folded, so that the answer comes first. */
 export class SettingsPanel {
   private readonly summary = h("summary", {}, "Settings");
   readonly element = h("details", { class: "settings" }, this.summary);
   private readonly rows = new Map<string, Row>();
-  private readonly groups = new Map<string, { element: HTMLElement; rows: HTMLElement }>();
+  private readonly groups = new Map<string, { element: HTMLDetailsElement; rows: HTMLElement }>();
 
   constructor(private readonly chosen: (setting: Setting, value: string) => void) {
     const wide = matchMedia("not (max-width: 56rem)");
@@ -92,10 +95,17 @@ export class SettingsPanel {
     const names = [...new Set(settings.map((setting) => setting.group))];
     for (const name of names) {
       const own = settings.filter((setting) => setting.group === name);
-      arrange(
-        this.group(name).rows,
-        own.map((setting) => this.row(setting, changed.includes(setting.key))),
-      );
+      const { element, rows } = this.group(name);
+      const fill = () => {
+        if (element.open)
+          arrange(
+            rows,
+            own.map((setting) => this.row(setting, changed.includes(setting.key))),
+          );
+      };
+      if (!rows.firstChild) element.open = !FOLDED.includes(name) || own.some(({ key }) => changed.includes(key));
+      element.ontoggle = fill;
+      fill();
     }
     arrange(this.element, [this.summary, ...names.map((name) => this.group(name).element)]);
     this.element.hidden = settings.length === 0;
@@ -103,7 +113,7 @@ export class SettingsPanel {
 
   private group(name: string) {
     const rows = h("div");
-    const group = this.groups.get(name) ?? { element: h("details", { open: "" }, h("summary", {}, name), rows), rows };
+    const group = this.groups.get(name) ?? { element: h("details", {}, h("summary", {}, name), rows), rows };
     this.groups.set(name, group);
     return group;
   }

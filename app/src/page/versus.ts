@@ -1,7 +1,7 @@
 import type { Tested } from "./answer";
-import { type Change, type Finished, job, Latest, type Metric } from "./api";
+import { type Change, type Finished, job, Latest, type Metric, type Parameters } from "./api";
 import { WHOLE_RUN } from "./contrast";
-import { h, table } from "./dom";
+import { button, h, Status, save, table } from "./dom";
 import { figure, signed } from "./figures";
 import type { Run } from "./run";
 import type { Pane } from "./tabs";
@@ -54,6 +54,8 @@ export class Versus implements Pane {
   readonly name = "A against B";
   readonly element = h("div", { class: "pair versus" });
   private readonly seeds = new Latest((why) => this.tell({ failure: why }));
+  private readonly status = new Status();
+  private readonly saving = new Latest((why) => this.status.say(why, true));
   private shown: (Finished | undefined)[] = [];
 
   /** The result for the runs that were shown last. */
@@ -70,6 +72,8 @@ export class Versus implements Pane {
     if (this.shown[0] !== a?.finished || this.shown[1] !== b?.finished) {
       this.shown = [a?.finished, b?.finished];
       this.seeds.stop();
+      this.saving.stop();
+      this.status.say("");
       this.tested = {};
       this.element.replaceChildren();
       const settings = a?.finished && b?.finished ? differences(a.finished, b.finished) : [];
@@ -84,7 +88,8 @@ export class Versus implements Pane {
     if ([a, b].some((run) => run.finished?.headline.kills)) return;
     this.seeds.begin(async (signal) => {
       const other = Object.entries(b.parameters).map(([key, value]) => [`b.${key}`, value]);
-      const metrics = await job<Metric[]>("chance", { ...a.parameters, ...Object.fromEntries(other) }, signal);
+      const both = { ...a.parameters, ...Object.fromEntries(other) };
+      const metrics = await job<Metric[]>("chance", both, signal);
       const ofTasks = metrics.filter(({ name }) => name.startsWith("tasks."));
       const listed = metrics.filter((metric) => ofTasks.length <= MOST_TASKS || !metric.name.startsWith("tasks."));
       const rows = listed.map(({ name, unit, combinations }) => [
@@ -93,7 +98,23 @@ export class Versus implements Pane {
         ...changeCells(combinations[1]?.difference),
       ]);
       this.element.prepend(table("Means of five seeds", ["mean of five seeds", "A", "B", ...changeHeads()], rows));
+      this.element.prepend(
+        h(
+          "div",
+          { class: "row saving" },
+          button("Save comparison.html", () => this.save(both)),
+          this.status.element,
+        ),
+      );
       this.tell({ metrics });
+    });
+  }
+
+  private save(both: Parameters): void {
+    this.saving.begin(async (signal) => {
+      this.status.say("Creating the file ...");
+      save("comparison.html", await job<string>("comparison", both, signal));
+      this.status.say("");
     });
   }
 }

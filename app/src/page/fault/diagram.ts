@@ -1,11 +1,11 @@
-/** The sequence diagram of a fault: an ordered list of its messages, drawn as arrows between lifelines. */
+/** The sequence diagram of a fault and its rivals: a list of their messages, drawn as arrows between lifelines. */
 
 import { h } from "../dom";
-import { duration } from "../figures";
-import type { Fault, Step } from "./faults";
+import { count, duration } from "../figures";
+import { colored, type Fault, type Row, type Step } from "./faults";
 
-/** Steps between which an actor works for the fault, or the task sleeps. */
-type Span = { lane: number; first: number; last: number; kind: "busy" | "asleep" };
+/** Rows between which a fault lasts, an actor works for it, or its task sleeps. */
+type Span = { lane: number; first: number; last: number; task: string; kind: "faulting" | "busy" | "asleep" };
 
 /** A pause gets room of its own from this share of the fault's latency on. */
 const LONG = 0.1;
@@ -27,14 +27,22 @@ const PAUSES: Record<string, string> = {
   OnCpu: "waiting for a CPU",
 };
 
-function spans({ steps }: Fault): Span[] {
-  return steps.flatMap((step, first): Span[] => {
-    const next = (wanted: (other: Step) => boolean) => steps.findIndex((other, i) => i > first && wanted(other));
-    if (step.message.startsWith("Sleep"))
-      return [{ lane: 0, first, last: next(({ message }) => message === "OnCpu"), kind: "asleep" }];
-    const answers = (other: Step) => other.message === ANSWERS[step.message] && other.from === step.to;
-    const last = step.message === "Read" ? steps.map(answers).lastIndexOf(true) : next(answers);
-    return last > first ? [{ lane: step.to, first, last, kind: "busy" }] : [];
+const STATE = ["hits", "position", "window"] as const;
+
+/** With more lanes, their names are written vertically. */
+const MOST_WIDE_LANES = 7;
+
+function spans({ diagram: { rows, lanes } }: Fault): Span[] {
+  return rows.flatMap(({ step, task, fault }, first): Span[] => {
+    const later = (wanted: (other: Step) => boolean) =>
+      rows.flatMap((other, i) => (i > first && other.fault === fault && wanted(other.step) ? i : []));
+    const until = (end: string) => later(({ message }) => message === end)[0] ?? rows.length;
+    const lane = lanes.findIndex(({ role, name }) => role === "Task" && name === task);
+    if (step.message === "Touch") return [{ lane, task, first, last: until("Touched"), kind: "faulting" }];
+    if (step.message.startsWith("Sleep")) return [{ lane, task, first, last: until("OnCpu"), kind: "asleep" }];
+    const answers = later((other) => other.message === ANSWERS[step.message] && other.from === step.to);
+    const last = answers.at(step.message === "Read" ? -1 : 0);
+    return last === undefined ? [] : [{ lane: step.to, task, first, last, kind: "busy" }];
   });
 }
 
@@ -44,74 +52,142 @@ function placed(classes: string, lanes: Record<string, number>, ...children: (No
   return element;
 }
 
-function arrow(fault: Fault, step: Step): HTMLElement[] {
-  const [left, right] = [Math.min(step.from, step.to), Math.max(step.from, step.to)];
+function arrow(lanes: number[], step: Step): HTMLElement[] {
+  const [left, right] = [lanes.indexOf(Math.min(step.from, step.to)), lanes.indexOf(Math.max(step.from, step.to))];
   const way = left === right ? "loop" : step.to > step.from ? "right" : "left";
   // A name that is longer than its arrow extends toward the middle of the diagram, and away from a busy actor.
   const busy = right > 2 && left < right && Object.entries(ANSWERS).flat().includes(step.message);
-  const side = left + right < fault.lanes.length && !busy ? "from-left" : "from-right";
+  const side = left + right < lanes.length && !busy ? "from-left" : "from-right";
   return [
     placed(`arrow ${way}${step.batched ? " batched" : ""}`, { left, right }),
     placed(`said ${side} ${way}`, { left, right }, h("b", {}, step.message), step.label && ` ${step.label}`),
   ];
 }
 
-function row(fault: Fault, step: Step, index: number, all: Span[]): HTMLElement {
-  const began = fault.steps[0]?.nanos ?? 0;
-  const pause = step.nanos - (fault.steps[index - 1]?.nanos ?? began);
-  const time = index === 0 ? "0" : `+${duration(step.nanos - began)}`;
-  const bars = all
-    .filter(({ first, last }) => first <= index && index <= last)
-    .map(({ lane, first, last, kind }) =>
-      placed(`bar ${kind}${first === index ? " first" : ""}${last === index ? " last" : ""}`, { left: lane }),
-    );
-  const track = h("span", { class: "track", "aria-hidden": "true" }, ...bars, ...arrow(fault, step));
-  const share = pause / fault.latencyNanos;
-  const doing = fault.steps[index - 1]?.message === "Direct reclaim" ? "in direct reclaim" : PAUSES[step.message];
-  const waits = share >= LONG && doing ? `${duration(pause)} ${doing}` : "";
-  const [from, to] = [fault.lanes[step.from]?.role, fault.lanes[step.to]?.role];
-  const element = h(
-    "button",
-    { type: "button", tabindex: "-1" },
-    waits && h("span", { class: "pause" }, h("span", {}, waits)),
-    h("span", { class: index > 0 && pause === 0 ? "time same" : "time" }, h("span", {}, time)),
-    track,
-    h("span", { class: "spoken" }, ` ${step.message} from ${from} to ${to}. `),
-    h("span", { class: "told" }, step.sentence, " ", h("code", {}, `${step.function}()`)),
+function stateOf({ state, changed }: Row): HTMLElement {
+  const cells = STATE.flatMap((name) =>
+    state ? h(changed.includes(name) ? "mark" : "span", { "data-name": name }, `${state[name]}`) : [],
   );
-  if (waits) element.style.setProperty("--pause", `${Math.round(Math.max(26, share * TALLEST_PAUSE))}px`);
-  return element;
+  return h("span", { class: state?.shared === false ? "state separate" : "state", "aria-hidden": "true" }, ...cells);
+}
+
+function notes({ diagram: { rows, omitted } }: Fault): string {
+  return [
+    rows.some(({ state }) => state)
+      ? "The state is that after each message, and changes are marked."
+      : "The readahead state is unknown.",
+    rows.some(({ state }) => state?.shared === false) ? "This fault does not use the states in italics." : "",
+    omitted > 0
+      ? `The diagram leaves out ${count(omitted)} other ${omitted === 1 ? "fault" : "faults"} in this period.`
+      : "",
+  ].join(" ");
 }
 
 export class Diagram {
   readonly element: HTMLElement;
-  private readonly rows: HTMLElement[];
 
-  constructor(fault: Fault, chosen: (step: number) => void) {
-    const all = spans(fault);
-    this.rows = fault.steps.map((step, index) => row(fault, step, index, all));
-    this.rows.forEach((each, index) => {
-      each.addEventListener("click", () => chosen(index));
-    });
-    const heads = fault.lanes.map(({ role, name }) =>
-      h("span", { title: `${role} ${name}` }, h("b", {}, role), name && h("small", {}, name)),
-    );
-    this.element = h(
+  /** The indexes of the rows that are drawn, and of the lanes that they use. */
+  readonly shown: number[];
+  private readonly lanes: number[];
+  private readonly spans: Span[];
+  private readonly buttons: HTMLElement[];
+
+  constructor(
+    private readonly fault: Fault,
+    private readonly tasks: string[],
+    all: boolean,
+    chosen: (position: number) => void,
+  ) {
+    const { rows, lanes } = fault.diagram;
+    const drawn = rows.filter(({ essential }) => all || essential);
+    this.shown = drawn.map((row) => rows.indexOf(row));
+    this.lanes = [...lanes.keys()].filter((lane) => drawn.some(({ step }) => step.from === lane || step.to === lane));
+    this.spans = spans(fault).filter(({ lane }) => this.lanes.includes(lane));
+    this.buttons = drawn.map((row, i) => this.row(row, drawn[i - 1]));
+    for (const [i, each] of this.buttons.entries()) each.addEventListener("click", () => chosen(i));
+    const heads = lanes
+      .filter((_, i) => this.lanes.includes(i))
+      .map(({ role, name }) => {
+        const parts = name.split(/(?<=\.)/).flatMap((part) => [part, h("wbr")]);
+        const attributes = { title: `${role} ${name}`, class: role === "Task" ? "task" : "" };
+        return colored(h("span", attributes, h("b", {}, role), name && h("small", {}, ...parts)), tasks, name);
+      });
+    const state = h(
       "div",
-      { class: "sequence" },
-      h("div", { class: "heads", "aria-hidden": "true" }, ...heads),
-      h("ol", { "aria-label": "Messages of the fault" }, ...this.rows.map((each) => h("li", {}, each))),
+      { class: "state" },
+      h("b", {}, "Readahead state"),
+      ...STATE.map((name) => h("span", {}, name)),
     );
-    this.element.style.setProperty("--lanes", `${fault.lanes.length}`);
+    const sequence = h(
+      "div",
+      { class: heads.length > MOST_WIDE_LANES ? "sequence crowded" : "sequence" },
+      h("div", { class: "heads", "aria-hidden": "true" }, ...heads, state),
+      h("ol", { "aria-label": "Messages of the fault" }, ...this.buttons.map((each) => h("li", {}, each))),
+    );
+    sequence.style.setProperty("--lanes", `${heads.length}`);
+    this.element = h("div", { class: "diagram" }, sequence, h("p", { class: "hint" }, notes(fault)));
   }
 
-  /** Highlights a step. The focus follows if it is in the diagram. */
-  select(step: number): void {
+  /** Highlights one of the drawn rows. The focus follows if it is in the diagram. */
+  select(position: number): void {
     const focused = this.element.contains(document.activeElement);
-    this.rows.forEach((each, index) => {
-      each.ariaCurrent = index === step ? "step" : null;
-      each.tabIndex = index === step ? 0 : -1;
+    this.buttons.forEach((each, index) => {
+      each.ariaCurrent = index === position ? "step" : null;
+      each.tabIndex = index === position ? 0 : -1;
     });
-    if (focused) this.rows[step]?.focus();
+    if (focused) this.buttons[position]?.focus();
+  }
+
+  private bars(index: number): HTMLElement[] {
+    return this.spans
+      .filter(({ first, last }) => first <= index && index <= last)
+      .map(({ lane, task, first, last, kind }) => {
+        const classes = `bar ${kind}${first === index ? " first" : ""}${last === index ? " last" : ""}`;
+        return colored(placed(classes, { left: this.lanes.indexOf(lane) }), this.tasks, task);
+      });
+  }
+
+  private row(row: Row, above?: Row): HTMLElement {
+    const { fault } = this;
+    const { rows, lanes, cause } = fault.diagram;
+    const { step, task, state } = row;
+    const index = rows.indexOf(row);
+    const time = above ? `+${duration(step.nanos - (rows[0]?.step.nanos ?? 0))}` : "0";
+    // A wait began with the previous message of the same fault, whatever the rivals did since.
+    const before =
+      rows
+        .slice(0, index)
+        .filter((other) => other.fault === row.fault)
+        .at(-1)?.step ?? step;
+    const share = Math.min(1, (step.nanos - (above?.step ?? step).nanos) / fault.latencyNanos);
+    const doing = before.message === "Direct reclaim" ? "in direct reclaim" : PAUSES[step.message];
+    const waits =
+      share >= LONG && doing && above === rows[index - 1] ? `${duration(step.nanos - before.nanos)} ${doing}` : "";
+    const blame = cause?.row === index ? cause.sentence : "";
+    const changes = STATE.filter((name) => row.changed.includes(name)).map(
+      (name) => `It sets the ${name} to ${state?.[name]}. `,
+    );
+    const element = h(
+      "button",
+      {
+        type: "button",
+        tabindex: "-1",
+        class: `message${row.fault === fault.number ? " own" : ""}${blame && " culprit"}`,
+      },
+      waits && h("span", { class: "pause" }, h("span", {}, waits)),
+      h("span", { class: above?.step.nanos === step.nanos ? "time same" : "time" }, h("span", {}, time)),
+      h("span", { class: "track", "aria-hidden": "true" }, ...this.bars(index), ...arrow(this.lanes, step)),
+      stateOf(row),
+      h(
+        "span",
+        { class: "spoken" },
+        ` ${task}: ${step.message} from ${lanes[step.from]?.role} to ${lanes[step.to]?.role}. `,
+        ...changes,
+      ),
+      blame && h("span", { class: "cause" }, blame),
+      h("span", { class: "told" }, step.sentence, " ", h("code", {}, `${step.function}()`)),
+    );
+    if (waits) element.style.setProperty("--pause", `${Math.round(Math.max(26, share * TALLEST_PAUSE))}px`);
+    return colored(element, this.tasks, task);
   }
 }

@@ -1,12 +1,13 @@
-import { job, Latest } from "../api";
+import { type CollapseEpisode, job, Latest } from "../api";
 import type { Clock } from "../clock";
 import { button, h, Status } from "../dom";
 import { duration, sum } from "../figures";
 import { Link } from "../link";
 import type { Run } from "../run";
 import type { Pane } from "../tabs";
+import { worstCollapse } from "../timeline/collapse";
 import { Diagram } from "./diagram";
-import { type Batch, colored, type Fault, KINDS, type Step } from "./faults";
+import { type Batch, colored, type Fault, KINDS, type Row } from "./faults";
 import { fieldsOf } from "./fields";
 import { windowOf } from "./window";
 
@@ -14,7 +15,10 @@ import { windowOf } from "./window";
  * The first fault at or after `at` whose number is at least `number`, and `shift` faults on from it.
  * Each of `kinds` is tried until one has a fault.
  */
-type Wanted = { kinds: string[]; at?: number; number?: number; shift?: number; step?: number };
+type Wanted = { kinds: string[]; at?: number; number?: number; shift?: number; scroll?: boolean } & Place;
+
+/** A message of the fault itself, or any row of its diagram. Both count from 1, as in a link. */
+type Place = { step?: number; row?: number };
 
 /** These say less than the other kinds of the same fault. */
 const UNLABELED = ["any", "decision", "readahead"];
@@ -26,6 +30,9 @@ const steals = (run: Run) => (run.finished?.summary.ledger.crossTalk ?? 0) > 0;
 const swapsIn = (run: Run) => ["pswpin", "zswpin", "swpin_zero", "swap_ra_hit"].some((each) => count(run, each) > 0);
 const hasFaults = (task: string) => !task.startsWith("swapoff ");
 const whole = (text?: string) => (/^\d{1,15}$/.test(text ?? "") ? Number(text) : undefined);
+
+const startOf = ({ fromNanos }: CollapseEpisode): Wanted => ({ kinds: ["lost", "decision"], at: fromNanos });
+const ownRows = ({ diagram, number }: Fault) => diagram.rows.flatMap((row, i) => (row.fault === number ? i : []));
 
 /** The most telling kinds that a run may have, best first. */
 const telling = (run: Run) => [
@@ -62,6 +69,8 @@ export class FaultPane implements Pane {
   private readonly announced = h("p", { class: "spoken", "aria-live": "polite" });
   private readonly heading = h("div");
   private readonly drawn = h("div");
+  private readonly window = h("div");
+  private readonly all = h("input", { type: "checkbox" });
   private readonly body: HTMLElement;
 
   private runs: Run[] = [];
@@ -89,11 +98,13 @@ export class FaultPane implements Pane {
   private diagram?: Diagram;
 
   constructor(private readonly clock: Clock) {
-    const { run, task, kind, number, step } = this.link.all();
+    const { run, task, kind, number, step, row, all } = this.link.all();
+    this.all.checked = all === "on";
+    this.all.addEventListener("change", () => this.redraw());
     if (kind !== undefined && KINDS.has(kind)) {
       this.runName = run;
       this.task = task ?? "";
-      this.wanted = { kinds: [kind], number: whole(number), step: (whole(step) ?? 1) - 1 };
+      this.wanted = { kinds: [kind], number: whole(number), step: whole(step), row: whole(row) };
       this.chosen = true;
     }
     this.kindMenu.append(...[...KINDS].map(([value, label]) => new Option(label, value)));
@@ -101,7 +112,7 @@ export class FaultPane implements Pane {
     const stepper = h("div", { class: "row" }, this.back, this.forward, this.position);
     const stage = h("div", { class: "stage" }, h("div", { class: "current" }, stepper, this.detail), this.drawn);
     stage.addEventListener("keydown", (event) => this.key(event));
-    this.body = h("div", { class: "shown", hidden: "" }, this.heading, stage);
+    this.body = h("div", { class: "shown", hidden: "" }, this.heading, stage, this.window);
     this.element = h(
       "div",
       { class: "fault" },
@@ -141,6 +152,14 @@ export class FaultPane implements Pane {
     this.choose({ kinds: ["decision", "any"], at: Math.max(0, Math.floor(nanos)) });
   }
 
+  /** Shows the miss with which a collapse began. */
+  followCollapse(run: Run, episode: CollapseEpisode): void {
+    this.runName = run.name;
+    this.task = episode.task;
+    this.all.checked = false;
+    this.choose({ ...startOf(episode), scroll: true });
+  }
+
   /** The replay must not take the server's time from a run. */
   private get settled(): boolean {
     return this.runs.every((run) => run.finished || run.failure);
@@ -148,11 +167,21 @@ export class FaultPane implements Pane {
 
   private get run(): Run | undefined {
     const done = this.runs.filter((run) => run.finished);
-    return done.find(({ name }) => name === this.runName) ?? done.find(steals) ?? done.find(swapsIn);
+    return (
+      done.find(({ name }) => name === this.runName) ??
+      done.find(worstCollapse) ??
+      done.find(steals) ??
+      done.find(swapsIn)
+    );
   }
 
   private get fault(): Fault | undefined {
     return this.batch?.faults[this.index];
+  }
+
+  /** The index of the selected message among all rows of the diagram. */
+  private get row(): number {
+    return this.diagram?.shown[this.step] ?? 0;
   }
 
   /** After a change of the settings, a visitor who has chosen a fault stays at the cursor of the timeline. */
@@ -196,6 +225,11 @@ export class FaultPane implements Pane {
     }
     if (this.hadTask && !run.film?.tasks.includes(this.task)) this.task = "";
     this.hadTask = false;
+    const collapse = this.wanted === "telling" ? worstCollapse(run) : undefined;
+    if (collapse) {
+      this.task = collapse.task;
+      this.wanted = startOf(collapse);
+    }
     const { task } = this;
     const wanted: Wanted = this.wanted === "telling" ? { kinds: telling(run) } : this.wanted;
     this.wanted = undefined;
@@ -211,7 +245,8 @@ export class FaultPane implements Pane {
         if (this.batch.faults.length === 0) continue;
         this.status.say("");
         const index = Math.max(0, this.batch.wanted + (wanted.shift ?? 0));
-        this.open(this.chosen ? index : mostTelling(this.batch), wanted.step);
+        this.open(this.chosen || collapse ? index : mostTelling(this.batch), wanted);
+        if (wanted.scroll) this.scroll();
         return;
       }
       this.fail(`This run has no such fault${task && ` of ${task}`}.`);
@@ -243,12 +278,15 @@ export class FaultPane implements Pane {
     return !!batch && !!this.fault && (!!batch.faults[this.index + by] || (by > 0 ? batch.later : batch.earlier));
   }
 
-  private open(index: number, step = 0): void {
+  private open(index: number, { step, row }: Place = {}): void {
     this.index = index;
     const { fault, batch } = this;
     if (!fault || !batch) return;
-    this.diagram = new Diagram(fault, (chosen) => this.stepTo(chosen));
-    this.drawn.replaceChildren(this.diagram.element);
+    const { rows, cause } = fault.diagram;
+    const own = ownRows(fault);
+    const linked = row ? row - 1 : step ? own[Math.min(step, own.length) - 1] : undefined;
+    const selected = linked ?? cause?.row ?? own[0] ?? 0;
+    if (rows[selected]?.essential === false) this.all.checked = true;
     const title = `${fault.task} faults on page ${fault.page} of ${fault.vma}`;
     const when = `at ${duration(fault.nanos, 6)}, for ${duration(fault.latencyNanos)}`;
     const kinds = fault.kinds.filter((kind) => !UNLABELED.includes(kind));
@@ -259,15 +297,38 @@ export class FaultPane implements Pane {
         h("h3", {}, title),
         h("span", { class: "hint" }, when),
         ...kinds.map((kind) => h("span", { class: `chip ${kind}` }, KINDS.get(kind) ?? kind)),
+        rows.every(({ essential }) => essential)
+          ? ""
+          : h("label", { class: "all" }, this.all, `All ${rows.length} messages`),
       ),
-      windowOf(fault, batch.tasks),
     );
+    this.window.replaceChildren(windowOf(fault, batch.tasks));
     colored(this.body, batch.tasks, fault.task);
     this.body.hidden = false;
     this.body.inert = false;
     this.showControls();
-    this.select(step);
+    this.draw(selected);
     if (this.chosen) this.announced.textContent = `${title}, ${when}.`;
+  }
+
+  /** Draws the diagram, and selects a row or the last one that is drawn before it. */
+  private draw(row: number): void {
+    const { fault, batch } = this;
+    if (!fault || !batch) return;
+    this.diagram = new Diagram(fault, batch.tasks, this.all.checked, (chosen) => this.stepTo(chosen));
+    this.drawn.replaceChildren(this.diagram.element);
+    this.select(this.diagram.shown.filter((each) => each <= row).length - 1);
+  }
+
+  /** Brings the diagram into view, and gives its selected message the focus. */
+  private scroll(): void {
+    this.element.scrollIntoView();
+    this.drawn.querySelector<HTMLElement>("[aria-current]")?.focus();
+  }
+
+  private redraw(): void {
+    this.chosen = true;
+    this.draw(this.row);
   }
 
   private showControls(): void {
@@ -308,27 +369,30 @@ export class FaultPane implements Pane {
     this.chosen = true;
     this.select(step);
     const inDiagram = this.drawn.contains(document.activeElement);
-    this.announced.textContent = inDiagram ? "" : (this.fault?.steps[this.step]?.sentence ?? "");
+    this.announced.textContent = inDiagram ? "" : (this.fault?.diagram.rows[this.row]?.step.sentence ?? "");
   }
 
   private select(wanted: number): void {
     const { fault } = this;
-    const last = (fault?.steps.length ?? 0) - 1;
+    const last = (this.diagram?.shown.length ?? 0) - 1;
     this.step = Math.max(0, Math.min(last, wanted));
-    const step = fault?.steps[this.step];
-    if (!fault || !step) return;
+    const row = fault?.diagram.rows[this.row];
+    if (!fault || !row) return;
     this.diagram?.select(this.step);
     this.position.textContent = `Step ${this.step + 1} of ${last + 1}`;
     this.back.ariaDisabled = `${this.step === 0}`;
     this.forward.ariaDisabled = `${this.step === last}`;
-    this.detail.replaceChildren(...this.described(fault, step));
-    if (this.chosen) this.clock.reveal(step.nanos);
+    this.detail.replaceChildren(...this.described(fault, row));
+    // The cursor stays within the chosen fault, so that the timeline leads back to it.
+    if (this.chosen) this.clock.reveal(row.fault === fault.number ? row.step.nanos : fault.nanos);
     this.remember();
   }
 
-  private described(fault: Fault, step: Step): HTMLElement[] {
-    const [from, to] = [fault.lanes[step.from]?.role, fault.lanes[step.to]?.role];
-    const fields = fieldsOf(step).map(([name, value]) => h("div", {}, h("dt", {}, name), h("dd", {}, value)));
+  private described({ diagram }: Fault, { step, task }: Row): HTMLElement[] {
+    const [from, to] = [diagram.lanes[step.from]?.role, diagram.lanes[step.to]?.role];
+    const fields = [["task", task] as const, ...fieldsOf(step)].map(([name, value]) =>
+      h("div", {}, h("dt", {}, name), h("dd", {}, value)),
+    );
     return [
       h("h4", {}, step.message, " ", h("span", { class: "hint" }, from === to ? `${to}` : `${from} → ${to}`)),
       h("p", {}, step.sentence),
@@ -346,11 +410,13 @@ export class FaultPane implements Pane {
   private remember(): void {
     if (!this.chosen) return;
     const { fault } = this;
+    const step = fault ? ownRows(fault).indexOf(this.row) + 1 : 0;
     this.link.replace({
       ...(this.runs.length > 1 && { run: this.runName ?? "A" }),
       ...(this.task && { task: this.task }),
       kind: this.kind,
-      ...(fault && { number: `${fault.number}`, step: `${this.step + 1}` }),
+      ...(fault && { number: `${fault.number}`, [step ? "step" : "row"]: `${step || this.row + 1}` }),
+      ...(this.all.checked && { all: "on" }),
     });
   }
 }

@@ -23,6 +23,14 @@ export type Page = {
   use: "USED" | "DROPPED" | "NEVER" | "NOT_YET" | null;
   useNanos: number;
 };
+export type Row = {
+  task: string;
+  fault: number;
+  step: Step;
+  state: { shared: boolean; hits: number; position: string; window: number } | null;
+  changed: string[];
+  essential: boolean;
+};
 export type Fault = {
   number: number;
   nanos: number;
@@ -35,6 +43,7 @@ export type Fault = {
   steps: Step[];
   decision: Decision | null;
   pages: Page[];
+  diagram: { lanes: Lane[]; rows: Row[]; omitted: number; cause: { row: number; sentence: string } | null };
 };
 export type Batch = {
   kernel: string;
@@ -50,6 +59,7 @@ export const KINDS = new Map([
   ["major", "Major fault"],
   ["decision", "Readahead decision"],
   ["readahead", "Reads ahead"],
+  ["lost", "Lost readahead"],
   ["stolen", "Stolen window"],
   ["hit", "Swap cache hit"],
   ["wait", "Waits for an earlier read"],

@@ -16,6 +16,8 @@ export type Axis = { name: string; logarithmic?: boolean | undefined; points: { 
 export type Mark = { x: number; from?: number; to?: number; label?: string };
 
 const FONT = "11px Inter, system-ui, sans-serif";
+const QUANTITIES = { COUNT: "number", TIME: "time", RATE: "rate per second", SHARE: "share" };
+const WHOLE_STEPS = Array.from({ length: 16 }, (_, power) => [1, 2, 5].map((step) => step * 10 ** power)).flat();
 
 /** Pixels that the longest of some labels needs. */
 const room = (labels: string[]) => 6.5 * labels.reduce((most, label) => Math.max(most, label.length), 0);
@@ -124,6 +126,10 @@ export function lineChart(name: string, axis: Axis, lines: Line[], unit: Unit, m
         {
           ...plain,
           space: 44,
+          ...(unit === "COUNT" &&
+            lines.some(({ values }) => values.some((value) => (value ?? 0) >= 1)) && { incrs: WHOLE_STEPS }),
+          label: `${QUANTITIES[unit]}, emulated`,
+          labelSize: 18,
           values: (_, ticks) => ticks.map(tick(unit)),
           size: (_, ticks) => Math.max(48, 14 + room(ticks ?? [])),
         },

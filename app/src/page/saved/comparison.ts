@@ -118,7 +118,7 @@ export function comparison({ experiment, seeds, baseline, metrics, failures }: C
     return panel(
       term(name),
       caption,
-      bars(name, rows, { format: tick(unit), heads, reference: base(metric)?.average }),
+      bars(name, rows, { format: tick(unit), counts: unit === "COUNT", heads, reference: base(metric)?.average }),
       behind(
         `${name} in full`,
         [keys, "mean", "95 % CI", "change", "95 % CI of the change", "adjusted p"],

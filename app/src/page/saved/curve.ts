@@ -151,7 +151,11 @@ export function curve({
         title,
         legend([isVersion(x) ? "interval" : "band", `95 % confidence interval of ${metric}`], ["run", "single run"]),
         isVersion(x)
-          ? bars(title, rows, { format: tick(unit), heads: [x, "mean with its 95 % confidence interval", "mean"] })
+          ? bars(title, rows, {
+              format: tick(unit),
+              counts: unit === "COUNT",
+              heads: [x, "mean with its 95 % confidence interval", "mean"],
+            })
           : lineChart(title, axis, lines, unit, marks),
       ),
     ),

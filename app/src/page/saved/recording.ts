@@ -58,7 +58,7 @@ const time = (nanos: number | null, kills: number) => (nanos !== null ? duration
 function pairs(title: string, head: string, rows: Bar[], format: (value: number) => string) {
   const heads = [head, "recorded beside emulated", "recorded", "emulated", "error"];
   const marks = legend(["beside", "recorded"], ["plain", "emulated"]);
-  return rows.length ? [panel(title, marks, bars(title, rows, { format, heads }))] : [];
+  return rows.length ? [panel(title, marks, bars(title, rows, { format, heads, counts: head === "counter" }))] : [];
 }
 
 function times(settings: Setting[], label: (setting: Setting) => string): HTMLElement[] {

@@ -122,7 +122,7 @@ export function sweep({ axes: names, metrics, units, rows }: Sweep, link: Link):
     if (!scale) {
       const marks = along(at).map((each) => ({ ...each, cells: cells(each) }));
       const heads = [name, "mean and range", "mean", "min", "max"];
-      return panel(title, caption, bars(title, marks, { format: tick(unit), heads }));
+      return panel(title, caption, bars(title, marks, { format: tick(unit), counts: unit === "COUNT", heads }));
     }
     const lines = split?.values.map((value) => ({ name: value, points: along(at.with(split.index, value)) })) ?? [
       { name: "mean", points: along(at) },

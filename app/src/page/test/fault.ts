@@ -4,7 +4,8 @@ import assert from "node:assert/strict";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import { finished, folder, inspect, link, page, press, read, typed, visit } from "./harness";
+import { pathToFileURL } from "node:url";
+import { finished, folder, HOSTILE, inspect, link, page, press, read, tab, typed, visit } from "./harness";
 
 const READERS = `
 kernel = "6.1"
@@ -24,7 +25,7 @@ const experiment = (name: string, more = "") => {
 
 const pane = page.locator(".fault");
 const title = pane.getByRole("heading", { level: 3 });
-const messages = () => pane.locator(".said b").allTextContents();
+const messages = () => pane.locator(".own .said b").allTextContents();
 const inLink = (key: string) => new URLSearchParams(new URL(page.url()).hash.slice(1)).get(key);
 const shows = (kind: string) => pane.locator(".title .chip", { hasText: kind }).waitFor();
 
@@ -53,6 +54,7 @@ test("a stolen window is shown first, with the messages of the event log, and ca
     logged[lookup + 2].window,
   );
 
+  await pane.locator(".own").first().click();
   await press("Next step");
   await page.keyboard.press("ArrowRight");
   assert.match(await pane.locator(".detail").innerText(), /ChooseWindow.*spends \d+ hit.*swapin_nr_pages\(\)/s);
@@ -63,6 +65,7 @@ test("a stolen window is shown first, with the messages of the event log, and ca
   await page.waitForURL(/f.kind=decision/);
   assert.equal(inLink("f.number"), stolen);
 
+  await pane.getByLabel(/^All \d+ messages$/).check();
   await pane.locator("[aria-current=step]").focus();
   await page.keyboard.press("End");
   assert.match(await pane.locator(":focus").innerText(), /Touched/);
@@ -73,7 +76,7 @@ test("a stolen window is shown first, with the messages of the event log, and ca
   await press("Next step");
   const shown = await pane.locator(".shown").innerText();
   await visit(page.url());
-  await pane.getByText("Step 2 of").waitFor();
+  await title.waitFor();
   assert.equal(await pane.locator(".shown").innerText(), shown);
 });
 
@@ -122,4 +125,72 @@ test("a run without swap faults has no such tab", async () => {
   await link({ "a.source": experiment("roomy", "groups.g.memory-max = 32MiB\npush-out = false") });
   await finished();
   assert.equal(await page.getByRole("tab", { name: "Follow a fault" }).count(), 0);
+});
+
+test("the page opens on the trap, and one click leads to the message that started the collapse", async () => {
+  await link({ "tab.name": "Results" });
+  await press("Show the miss that started it");
+  const culprit = pane.locator(".culprit:focus");
+  assert.match(await culprit.locator(".cause").innerText(), /^backend.lookup overwrote the position with slot/);
+  assert.ok((await culprit.locator(".cause").innerText()).includes(await culprit.locator("mark").innerText()));
+  const box = await culprit.boundingBox();
+  assert.ok(box && box.y >= 0 && box.y + box.height <= 800);
+  const colors = await pane
+    .locator(".arrow")
+    .evaluateAll((all) => all.map((each) => getComputedStyle(each).borderBottomColor));
+  assert.equal(new Set(colors).size, 2);
+  await inspect("rivals");
+
+  const start = inLink("f.number");
+  await pane.getByLabel(/^All \d+ messages$/).check();
+  assert.ok((await pane.locator(".message").count()) > 2 * colors.length);
+  await press("Next fault");
+  assert.notEqual(inLink("f.number"), start);
+  await page.locator(".collapses button").first().click();
+  await culprit.waitFor();
+  assert.deepEqual([inLink("f.kind"), inLink("f.number")], ["lost", start]);
+
+  // No experiment can give a task such a name, so it is put into the server's answer.
+  await page.route(
+    /api\/faults/,
+    async (route) => {
+      const response = await route.fetch();
+      await route.fulfill({ response, body: (await response.text()).replaceAll("backend.lookup", HOSTILE) });
+    },
+    { times: 1 },
+  );
+  await press("Show the miss that started it");
+  await pane.locator(".cause", { hasText: HOSTILE }).waitFor();
+  assert.equal(await page.locator("img").count(), 0);
+
+  await page.getByText("Kernel rules", { exact: true }).click();
+  await page.getByRole("switch", { name: "fault-around", exact: true }).uncheck();
+  assert.equal(inLink("a.rules.fault-around"), "off");
+});
+
+test("a comparison is saved as one file that makes no request, and a name in it stays text", async () => {
+  const source = `work/${HOSTILE}-trap.conf`;
+  writeFileSync(
+    join(folder, source),
+    'include classpath("io/faultline/config/presets/trap.conf")\nobjects { table.pages = 128, index.pages = 2048 }',
+  );
+  await link({ "a.source": source, "b.source": source, "b.counter": "task" });
+  await tab("A against B");
+  const [download] = await Promise.all([page.waitForEvent("download"), press("Save comparison.html")]);
+  const file = join(folder, download.suggestedFilename());
+  await download.saveAs(file);
+  await page.goto("about:blank");
+  const requests: string[] = [];
+  const note = (request: { url(): string }) => requests.push(request.url());
+  page.on("request", note);
+  await page.goto(pathToFileURL(file).href);
+  assert.match(await page.locator("h1").innerText(), /^Emulated comparison/);
+  assert.ok((await page.locator("header").innerText()).includes(HOSTILE));
+  assert.equal(await page.locator("img, script").count(), 0);
+  assert.equal(await page.locator(".sequence:visible").count(), 2);
+  assert.equal(await page.getByText(/^At .*, report.scan faults on/).count(), 2);
+  assert.match(await page.locator(".cause:visible").innerText(), /^backend.lookup overwrote the position/);
+  await inspect("comparison-file");
+  page.off("request", note);
+  assert.deepEqual(requests, [page.url()]);
 });

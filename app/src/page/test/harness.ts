@@ -50,7 +50,8 @@ const troubles: string[] = [];
 page.setDefaultTimeout(40_000);
 page.on("pageerror", (error) => troubles.push(error.message));
 page.on("console", (message) => /Content Security/.test(message.text()) && troubles.push(message.text()));
-page.on("request", (request) => request.url().includes(`${address}`) || troubles.push(request.url()));
+const isOwn = (url: string) => url.includes(`${address}`) || url.startsWith(`file://${folder}/`);
+page.on("request", (request) => isOwn(request.url()) || troubles.push(request.url()));
 afterEach(() => assert.deepEqual(troubles.splice(0), []));
 after(async () => {
   await browser.close();

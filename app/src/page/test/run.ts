@@ -6,6 +6,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import type { Locator } from "playwright-core";
 import type { Summary } from "../api";
+import { ticks } from "../bars";
 import { count, elapsed } from "../figures";
 import {
   cells,
@@ -162,6 +163,17 @@ test("a switch without an effect says why, and zram gets a neutral name", async 
   assert.equal(await page.getByText("has no effect").count(), 0);
   await change(choice("Compression").selectOption("zram with lz4"));
   assert.match(await copied("command"), /devices\.added-zram=/);
+});
+
+test("a scale of counts has whole ticks", () => {
+  assert.deepEqual(
+    [ticks([1], true), ticks([9], true), ticks([2])],
+    [
+      [0, 1],
+      [0, 5, 10],
+      [0, 0.5, 1, 1.5, 2],
+    ],
+  );
 });
 
 test("a time is rounded as on the command line", () => {

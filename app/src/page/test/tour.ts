@@ -5,16 +5,28 @@ import { mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import type { Finished, Parameters } from "../api";
-import { count } from "../figures";
-import { CONCLUSION, type Details, facts, reading, STEPS } from "../tour/steps";
+import type { Batch } from "../fault/faults";
+import { count, sum } from "../figures";
+import { CONCLUSION, type Details, facts, STEPS } from "../tour/steps";
+import * as trap from "../tour/trap";
 import { address, finished, folder, inspect, link, page, press } from "./harness";
 
 const SEEDS = 30;
+const TRAP_SEEDS = 10;
 const tour = page.getByRole("region", { name: "Guided tour" });
 
-async function run(parameters: Parameters = {}): Promise<Finished> {
-  const events = await (await fetch(`${address}api/run?${new URLSearchParams(parameters)}`)).text();
+async function run<T = Finished>(parameters: Parameters = {}, job = "run"): Promise<T> {
+  const events = await (await fetch(`${address}api/${job}?${new URLSearchParams(parameters)}`)).text();
   return JSON.parse(/^event: done\ndata: (.*)$/m.exec(events)?.[1] ?? events);
+}
+
+/** Checks two seeds at a time, because a run uses only one CPU. */
+async function eachSeed(seeds: number, check: (seed: number) => Promise<void>): Promise<void> {
+  await Promise.all(
+    [1, 2].map(async (first) => {
+      for (let seed = first; seed <= seeds; seed += 2) await check(seed);
+    }),
+  );
 }
 
 /** What the claims are about, for one of the tour's runs with another seed. */
@@ -38,7 +50,7 @@ async function measure(parameters: Parameters, seed: number) {
 test(`each claim of the tour holds for each of ${SEEDS} seeds`, async () => {
   mkdirSync(join(folder, "work/seeds"));
   const hashes = new Set();
-  for (let seed = 1; seed <= SEEDS; seed++) {
+  await eachSeed(SEEDS, async (seed) => {
     const known = new Map<Parameters, Awaited<ReturnType<typeof measure>>>();
     for (const own of new Set(STEPS.flatMap(({ a, b }) => (b ? [a, b] : [a]))))
       known.set(own, await measure(own, seed));
@@ -90,7 +102,7 @@ test(`each claim of the tour holds for each of ${SEEDS} seeds`, async () => {
       holds("unused readahead falls", b.wasted < a.wasted / 3);
       holds("the reader is faster", b.readerTime < 0.95 * a.readerTime);
     }
-  }
+  });
   assert.equal(hashes.size, SEEDS, "each seed gives another run");
   rmSync(join(folder, "work/seeds"), { recursive: true });
 });
@@ -104,7 +116,7 @@ test("each comparison of the tour has a significant headline, and what a step po
     /^In run B \(Swap layout: Interleaved\), p1\.seq takes [\d.]+\s% more time than in run A/,
     /^In run B \(Placement: Addresses\), p1\.seq takes [\d.]+\s% less time than in run A/,
   ];
-  await link({ view: "tour" });
+  await link({ view: "tour", "tour.name": "2012" });
   for (const [i, { pane, title }] of STEPS.entries()) {
     await tour.getByRole("heading", { name: title }).waitFor();
     await page.locator(".answer h2:not(.stale)", { hasText: headlines[i] }).waitFor();
@@ -128,7 +140,7 @@ test("the tour opens at the step of a link, keeps its text when a setting change
   await finished();
   const step = STEPS[3];
   const [a, b] = [await run(step?.a), await run(step?.b)];
-  const story = step?.tell(reading(a), reading(b));
+  const story = step?.tell(a, b);
   assert.equal(await tour.locator(".story").textContent(), story);
   assert.ok(story?.includes(count(facts(a.summary as unknown as Details).wasted)));
 
@@ -151,4 +163,53 @@ test("the tour opens at the step of a link, keeps its text when a setting change
   await finished();
   assert.match(page.url(), /a\.source=shared-counter&a\.random=0/);
   assert.doesNotMatch(page.url(), /tour/);
+});
+
+test(`each claim about the trap holds for each of ${TRAP_SEEDS} seeds`, () =>
+  eachSeed(TRAP_SEEDS, async (seed) => {
+    const [first, cause, cure, limit] = trap.STEPS;
+    const holds = (claim: string, fact: boolean) => assert.ok(fact, `seed ${seed}: ${claim}`);
+    const measured = async (parameters?: Parameters) => {
+      const result = await run({ ...parameters, seed: `${seed}` });
+      const { summary } = result;
+      const task = trap.foreground(result);
+      assert.ok(task?.virtualNanos);
+      const { tasks, ledger } = summary as unknown as Details;
+      const windows = tasks[summary.tasks.indexOf(task)]?.windows ?? {};
+      return {
+        time: task.virtualNanos,
+        share: (pages: number) => (windows[pages] ?? 0) / sum(Object.values(windows)),
+        collapses: summary.collapse?.timeline ?? [],
+        wasted: ledger.rows.find(({ name }) => name === `${task.process}.${task.name}`)?.wastedReadahead ?? 0,
+      };
+    };
+    const trapped = await measured(first?.a);
+    holds("the window stays at 1 page", trapped.share(1) > 0.95);
+    for (const freed of [await measured(first?.b), await measured(cure?.b)]) {
+      holds("the scan is several times faster", trapped.time > 3 * freed.time);
+      holds("its window opens without a collapse", freed.share(8) > 0.9 && freed.collapses.length === 0);
+    }
+    const start = { "fault.kind": "lost", "fault.at": `${trapped.collapses[0]?.fromNanos}` };
+    const { faults, wanted } = await run<Batch>({ ...cause?.a, seed: `${seed}`, ...start }, "faults");
+    assert.match(`${faults[wanted]?.diagram.cause?.sentence}`, /^backend.lookup overwrote the position/);
+    const [base, patched] = [await measured(limit?.a), await measured(limit?.b)];
+    holds("the short lookup is slower", patched.time > 1.05 * base.time);
+    holds("it borrows wide windows in vain", patched.share(1) < 0.5 && patched.wasted > base.wasted);
+  }));
+
+test("the tour goes from the trap to its cause, its cure and the limits of the cure", async () => {
+  const headlines = [
+    /Per thread.* less time/,
+    /report\.scan/,
+    /proposed-readahead: on.* less time/,
+    /proposed-readahead: on.* more time/,
+  ];
+  await link({ view: "tour" });
+  for (const [i, { title, pane }] of trap.STEPS.entries()) {
+    await tour.getByRole("heading", { name: title }).waitFor();
+    await page.locator(".answer h2:not(.stale)", { hasText: headlines[i] }).waitFor();
+    if (pane) await page.locator(".shown:not([inert]) .culprit").waitFor();
+    await press(i < trap.STEPS.length - 1 ? "Next" : "Finish");
+  }
+  await tour.getByRole("link", { name: "Follow the argument of 2012" }).waitFor();
 });

@@ -12,6 +12,17 @@ const CAUSES = {
 
 export const collapsesOf = (run: Run) => run.finished?.summary.collapse?.timeline ?? [];
 
+export const SHOW_START = "Show the miss that started it";
+export type ShowStart = (run: Run, episode: CollapseEpisode) => void;
+
+/** The longest episode among the tasks whose collapse the control run confirms. */
+export function worstCollapse(run: Run): CollapseEpisode | undefined {
+  const controls = run.finished?.summary.control?.tasks ?? [];
+  return collapsesOf(run)
+    .filter(({ task }) => controls.some(({ name, confirmed }) => confirmed && name === task))
+    .sort((a, b) => b.toNanos - b.fromNanos - (a.toNanos - a.fromNanos))[0];
+}
+
 export function described(episode: CollapseEpisode): string {
   return [
     `A replay estimates that the readahead of ${episode.task} was collapsed from ${duration(episode.fromNanos)} to ${duration(episode.toNanos)}, after other tasks ${CAUSES[episode.cause]}.`,

@@ -5,7 +5,7 @@ import type { Clock } from "../clock";
 import { button, type Child, h } from "../dom";
 import { count, duration, number } from "../figures";
 import type { Run } from "../run";
-import { collapsesOf, described } from "./collapse";
+import { collapsesOf, described, SHOW_START, type ShowStart } from "./collapse";
 import { type Colours, union } from "./colours";
 import { named, type Plan, type Row, row, tag } from "./row";
 
@@ -47,7 +47,7 @@ export function phases(runs: Run[], colours: Colours, clock: Clock): Plan[] {
 const MOST_COLLAPSE_ROWS = 8;
 
 /** A row for each of the first tasks whose readahead collapsed. */
-export function collapses(runs: Run[], clock: Clock): Plan[] {
+export function collapses(runs: Run[], clock: Clock, showStart: ShowStart): Plan[] {
   return runs.flatMap((run) =>
     union([collapsesOf(run).map(({ task }) => task)])
       .slice(0, MOST_COLLAPSE_ROWS)
@@ -60,9 +60,12 @@ export function collapses(runs: Run[], clock: Clock): Plan[] {
               from: episode.fromNanos,
               to: episode.toNanos,
               kind: "collapsed",
-              text: "collapsed",
-              told: `${runs.length > 1 ? `Run ${run.name}: ` : ""}${described(episode)}`,
-              chosen: () => clock.select(episode.fromNanos, episode.toNanos),
+              text: `Collapsed. ${SHOW_START}`,
+              told: `${runs.length > 1 ? `Run ${run.name}: ` : ""}${described(episode)} ${SHOW_START}.`,
+              chosen() {
+                clock.select(episode.fromNanos, episode.toNanos);
+                showStart(run, episode);
+              },
             }));
           return new Marks("collapses", [tag(run, runs), named(`Collapse of ${task}`)], marks, clock);
         },

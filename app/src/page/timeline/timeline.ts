@@ -2,6 +2,7 @@ import type { Clock } from "../clock";
 import { button, h, Status } from "../dom";
 import type { Run } from "../run";
 import { term } from "../terms";
+import type { ShowStart } from "./collapse";
 import { coloursOf } from "./colours";
 import { counter } from "./counter";
 import { Refiner } from "./films";
@@ -51,6 +52,7 @@ export class Timeline {
   constructor(
     private readonly clock: Clock,
     private readonly followed: (run: Run, nanos: number, task?: string) => void,
+    private readonly showStart: ShowStart,
   ) {
     this.player = new Player(
       clock,
@@ -117,7 +119,12 @@ export class Timeline {
     const windows = counter(WINDOWS, runs, colours, clock);
     this.player.next.hidden = windows.length === 0;
     const counters = (...tracks: Track[]) => tracks.flatMap((track) => counter(track, runs, colours, clock));
-    const readahead = [...windows, ...collapses(runs, clock), ...phases(runs, colours, clock), ...counters(HITS)];
+    const readahead = [
+      ...windows,
+      ...collapses(runs, clock, this.showStart),
+      ...phases(runs, colours, clock),
+      ...counters(HITS),
+    ];
     const memory = counters(...MEMORY);
     const short = runs.some(({ film }) => film && isShortOfMemory(film));
     this.arrange([

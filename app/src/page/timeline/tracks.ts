@@ -112,9 +112,9 @@ export const MEMORY: Track[] = [
       [
         ...film.owners.map((name) => ({ name, colour: colours.owner(name) })),
         { name: "page cache", colour: "--several" },
-        { name: "compressed", colour: "--series-6" },
-        { name: "swap cache", colour: "--series-7" },
-        { name: "page tables", colour: "--series-5" },
+        { name: "compressed", colour: "--compressed" },
+        { name: "swap cache", colour: "--swap-cache" },
+        { name: "page tables", colour: "--page-tables" },
       ].map((each, i) => ({ ...each, value: ({ where }) => PAGE_BYTES * (where.memory[i] ?? 0) })),
   },
   {

@@ -33,7 +33,7 @@ export function facts({ vmstat, ledger, tasks }: Details) {
 /** Writes a number of a run, or a placeholder until the run has finished. */
 type Reading = (fact: keyof ReturnType<typeof facts>) => string;
 
-export const reading =
+const reading =
   (finished?: Finished): Reading =>
   (fact) => {
     if (!finished) return "…";
@@ -47,7 +47,7 @@ export type Step = {
   b?: Parameters;
   pane?: string;
   cursor?: number;
-  tell(a: Reading, b: Reading): string;
+  tell(a?: Finished, b?: Finished): string;
   look: string;
 };
 
@@ -56,7 +56,7 @@ const ALONE = { ...SHARED, random: "0" };
 const PER_VMA = { ...SHARED, counter: "vma", placement: "slots" };
 const INTERLEAVED = { ...PER_VMA, layout: "parallel" };
 
-export const STEPS: Step[] = [
+const TOLD: (Omit<Step, "tell"> & { tell(a: Reading, b: Reading): string })[] = [
   {
     title: "A sequential reader alone",
     a: ALONE,
@@ -120,6 +120,8 @@ export const STEPS: Step[] = [
   },
 ];
 
+export const STEPS: Step[] = TOLD.map((step) => ({ ...step, tell: (a, b) => step.tell(reading(a), reading(b)) }));
+
 /** What the tour says after its last step. */
 export const CONCLUSION = {
   title: "What you have seen",
@@ -127,4 +129,6 @@ export const CONCLUSION = {
     "A shared hit counter lets a random task spend a reader's hits. A counter per VMA prevents that, and reading by " +
     "address also copes with a mixed layout. Linux does both unless swap is on a rotational drive or vma_ra_enabled " +
     "is off, as it is on this machine.",
+  source: "shared-counter",
+  other: { name: "trap", label: "Take the tour of the trap" },
 };

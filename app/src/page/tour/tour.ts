@@ -3,7 +3,9 @@ import { type Finished, job, Latest, type Parameters } from "../api";
 import { button, h } from "../dom";
 import { Link } from "../link";
 import type { Run } from "../run";
-import { CONCLUSION, reading, STEPS, type Step } from "./steps";
+import type { Step } from "./steps";
+import * as argument from "./steps";
+import * as trap from "./trap";
 
 /** What the tour directs. */
 export interface Stage {
@@ -22,15 +24,20 @@ function write(element: HTMLElement, text: string): void {
   if (element.textContent !== text) element.textContent = text;
 }
 
+/** A link with a step but without a name is one to the argument of 2012. */
+const nameIn = ({ name, step }: Parameters) => (name === "2012" || (!name && step) ? "2012" : "trap");
+
 function leave(): void {
   const state = new URLSearchParams(location.hash.slice(1));
-  for (const key of ["view", "tour.step"]) state.delete(key);
+  for (const key of ["view", "tour.name", "tour.step"]) state.delete(key);
   location.hash = `${state}`;
 }
 
 export class Tour {
   readonly element: HTMLElement;
   private readonly link = new Link("tour.");
+  private readonly name = nameIn(this.link.all());
+  private readonly route = this.name === "trap" ? trap : argument;
   private readonly title = h("h2");
   private readonly story = h("p", { class: "story" });
   private readonly look = h("p", { class: "look" });
@@ -38,7 +45,16 @@ export class Tour {
   private readonly onward = h(
     "p",
     { class: "row onward" },
-    h("a", { class: "button primary", href: "#a.source=shared-counter" }, "Change this machine yourself"),
+    h(
+      "a",
+      { class: "button primary", href: `#a.source=${this.route.CONCLUSION.source}` },
+      "Change this machine yourself",
+    ),
+    h(
+      "a",
+      { class: "button", href: `#view=tour&tour.name=${this.route.CONCLUSION.other.name}` },
+      this.route.CONCLUSION.other.label,
+    ),
     h("a", { class: "button", href: "#view=advise" }, "Ask a tuning question"),
   );
   private readonly text = h(
@@ -52,12 +68,15 @@ export class Tour {
   private readonly back = button("Back", () => this.go(this.ended ? this.at : this.at - 1));
   private readonly next = button("Next", () => (this.isLast ? this.end() : this.go(this.at + 1)), { class: "primary" });
   private readonly restore = button("Restore this step", () => this.go(this.at), { class: "restore", hidden: "" });
-  private readonly marks = STEPS.map(({ title }, i) =>
-    button(`${i + 1}`, () => this.go(i), { title, "aria-label": `Step ${i + 1} of ${STEPS.length}: ${title}` }),
+  private readonly marks = this.route.STEPS.map(({ title }, i) =>
+    button(`${i + 1}`, () => this.go(i), {
+      title,
+      "aria-label": `Step ${i + 1} of ${this.route.STEPS.length}: ${title}`,
+    }),
   );
   private at = Math.max(
     0,
-    STEPS.findIndex((_, i) => `${i + 1}` === this.link.all().step),
+    this.route.STEPS.findIndex((_, i) => `${i + 1}` === this.link.all().step),
   );
 
   private ended = false;
@@ -88,11 +107,11 @@ export class Tour {
   }
 
   private get step(): Step {
-    return STEPS[this.at] as Step;
+    return this.route.STEPS[this.at] as Step;
   }
 
   private get isLast(): boolean {
-    return this.at === STEPS.length - 1;
+    return this.at === this.route.STEPS.length - 1;
   }
 
   private go(to: number): void {
@@ -101,7 +120,7 @@ export class Tour {
     this.ended = false;
     this.fetching.stop();
     this.fetched = undefined;
-    this.link.set("step", `${to + 1}`);
+    this.link.replace({ name: this.name, step: `${to + 1}` });
     this.stage.open(this.step.a, this.step.b, this.step.pane, this.step.cursor);
     if (focused === this.restore || (focused === this.back && to === 0)) this.next.focus();
   }
@@ -135,10 +154,10 @@ export class Tour {
     }
     const intact = ended || (same(a?.parameters, step.a) && same(b?.parameters, step.b));
     if (!intact) this.complete(step);
-    write(this.title, ended ? CONCLUSION.title : step.title);
+    write(this.title, ended ? this.route.CONCLUSION.title : step.title);
     write(
       this.story,
-      ended ? CONCLUSION.story : step.tell(reading(results.get(step.a)), reading(step.b && results.get(step.b))),
+      ended ? this.route.CONCLUSION.story : step.tell(results.get(step.a), step.b && results.get(step.b)),
     );
     write(this.look, ended ? "" : step.look);
     write(this.changed, intact ? "" : CHANGED);

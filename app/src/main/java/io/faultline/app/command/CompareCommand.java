@@ -11,6 +11,7 @@ import io.faultline.study.compare.Claims;
 import io.faultline.study.compare.ClaimsText;
 import io.faultline.study.compare.Compared;
 import io.faultline.study.compare.ComparedTables;
+import io.faultline.study.compare.ComparisonPage;
 import io.faultline.study.compare.ComparisonPlan;
 import io.faultline.study.compare.ComparisonRequest;
 import io.faultline.study.compare.ComparisonResult;
@@ -45,7 +46,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -154,6 +157,7 @@ public final class CompareCommand implements Callable<Integer> {
         "A table of base against patched is saved in every format as table.*, with " + RUNS + ".",
         "Histograms are saved as distribution.svg, numbered if there are several.",
         LongTable.FILE + " has one row per run and metric.",
+        ComparisonPage.FILE + " has the tables and a diagram of each side.",
         "Earlier Faultline results in DIR are replaced. Other files are never overwritten."
       })
   private @Nullable String out;
@@ -232,11 +236,26 @@ public final class CompareCommand implements Callable<Integer> {
         files.put(each.file(), each.render(table, Terminal.UNBOUNDED));
       }
       files.put(RUNS, PatchCsv.runs(result));
-      LongTable.writeWith(files, directory, result, Progress.listener(commandLine.getErr())::tell);
+      save(files, () -> ComparisonPage.of(result, table), directory, result, commandLine);
     }
     return FailedRuns.told(result.workloads(), commandLine.getErr())
         ? CommandLine.ExitCode.SOFTWARE
         : CommandLine.ExitCode.OK;
+  }
+
+  private static void save(
+      Map<String, String> files,
+      Supplier<String> page,
+      ResultDirectory directory,
+      ComparisonResult result,
+      CommandLine commandLine) {
+    Consumer<String> tell = Progress.listener(commandLine.getErr())::tell;
+    if (directory.hasForeign(ComparisonPage.FILE)) {
+      tell.accept("the page was not saved, because Faultline did not write " + ComparisonPage.FILE);
+    } else {
+      files.put(ComparisonPage.FILE, page.get());
+    }
+    LongTable.writeWith(files, directory, result, tell);
   }
 
   private static void print(CommandLine commandLine, String text) {
@@ -268,7 +287,8 @@ public final class CompareCommand implements Callable<Integer> {
         String name = shown.size() == 1 ? "distribution.svg" : "distribution-" + (i + 1) + ".svg";
         shown.get(i).svg().ifPresent(svg -> files.put(name, svg));
       }
-      LongTable.writeWith(files, directory, result, Progress.listener(commandLine.getErr())::tell);
+      Document page = document.and(new Block.Command(Invocation.words(commandLine)));
+      save(files, () -> ComparisonPage.of(result, page), directory, result, commandLine);
     }
     return FailedRuns.told(measurement, commandLine.getErr())
         ? CommandLine.ExitCode.SOFTWARE

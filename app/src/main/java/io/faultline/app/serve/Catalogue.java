@@ -61,6 +61,16 @@ final class Catalogue implements AutoCloseable {
           new Entry(kind, name, Presets.description(name)),
           reader.submit(() -> limits.check(Presets.read(name))));
     }
+    SuiteRows.all()
+        .forEach(
+            (source, row) ->
+                bundled.put(
+                    new Entry(
+                        "row",
+                        source,
+                        "'faultline show %s' describes this workload."
+                            .formatted(source.substring(0, source.indexOf('/')))),
+                    reader.submit(() -> limits.check(row.read()))));
   }
 
   List<Entry> entries() throws InterruptedException {

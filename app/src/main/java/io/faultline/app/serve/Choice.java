@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -54,7 +55,7 @@ record Choice(ExperimentReader reader, Experiment experiment, String command) {
 
   /** The directory of a run stands for its experiment. */
   static String source(String named, Folders folders) {
-    if (!named.contains("/")) {
+    if (!named.contains("/") || SuiteRows.has(named, folders)) {
       return named;
     }
     Path path = folders.path(named);
@@ -66,6 +67,9 @@ record Choice(ExperimentReader reader, Experiment experiment, String command) {
   static ExperimentReader reader(String source, Folders folders) {
     if (!source.contains("/")) {
       return preset(source);
+    }
+    if (SuiteRows.has(source, folders)) {
+      return Objects.requireNonNull(SuiteRows.all().get(source));
     }
     return TraceExperiment.isTrace(source)
         ? ExperimentReader.of(source)

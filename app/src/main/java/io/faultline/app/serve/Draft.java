@@ -21,17 +21,20 @@ record Draft(ExperimentReader reader, Experiment experiment, List<String> assign
   /** This with more assignments; empty if they make it invalid or take it past the limits. */
   Optional<Draft> with(List<String> more, Limits limits) {
     try {
-      ExperimentReader changed = reader;
-      for (String assignment : more) {
-        changed = changed.set(assignment);
-      }
-      Experiment read = changed.read();
-      return limits.allow(read) || !limits.allow(experiment)
-          ? Optional.of(
-              new Draft(changed, read, Stream.concat(assignments.stream(), more.stream()).toList()))
-          : Optional.empty();
+      return Optional.of(with(more))
+          .filter(changed -> limits.allow(changed.experiment) || !limits.allow(experiment));
     } catch (ConfigError ruledOut) {
       return Optional.empty();
     }
+  }
+
+  /** The same without limits. It throws a {@link ConfigError} if the result is invalid. */
+  Draft with(List<String> more) {
+    ExperimentReader changed = reader;
+    for (String assignment : more) {
+      changed = changed.set(assignment);
+    }
+    return new Draft(
+        changed, changed.read(), Stream.concat(assignments.stream(), more.stream()).toList());
   }
 }

@@ -1,5 +1,7 @@
 package io.faultline.app.serve;
 
+import static org.assertj.core.api.Assertions.within;
+
 import io.faultline.config.ConfigError;
 import io.faultline.study.output.Failures;
 import io.faultline.trace.Traces;
@@ -107,7 +109,7 @@ final class Folders {
     return !path.toString().equals("-") && boundary.contains(path);
   }
 
-  private boolean isInside(Path path) {
+  boolean isInside(Path path) {
     return isWithinBoundary(path) && (Files.isRegularFile(path) || Files.isDirectory(path));
   }
 

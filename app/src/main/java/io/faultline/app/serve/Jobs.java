@@ -5,12 +5,17 @@ import io.faultline.config.Experiment;
 import io.faultline.study.compare.BottleneckStudy;
 import io.faultline.study.compare.Combination;
 import io.faultline.study.compare.Compared;
+import io.faultline.study.compare.ComparedTables;
+import io.faultline.study.compare.ComparisonPage;
+import io.faultline.study.compare.ComparisonResult;
 import io.faultline.study.compare.Metrics;
 import io.faultline.study.compare.Sampling;
 import io.faultline.study.compare.WorkloadRuns;
 import io.faultline.study.events.WindowStory;
 import io.faultline.study.fault.FaultQuery;
 import io.faultline.study.fault.FaultSearch;
+import io.faultline.study.output.Block;
+import io.faultline.study.output.Document;
 import io.faultline.study.report.BottleneckSummary;
 import io.faultline.study.report.BottleneckText;
 import io.faultline.study.report.Findings;
@@ -161,33 +166,47 @@ final class Jobs {
    * of the tasks that both have.
    */
   static Job chance(Choice one, Choice other) {
+    return progress -> compared(measure(one, other)).metrics();
+  }
+
+  /** The same comparison as {@code comparison.html}. */
+  static Job comparison(Choice one, Choice other) {
     return progress -> {
-      List<Combination> both =
-          List.of(
-              new Combination(Map.of("run", "A"), one.experiment()),
-              new Combination(Map.of("run", "B"), other.experiment()));
-      WorkloadRuns runs = measure(both);
-      Set<String> ofOther = runs.side(1).runs().get(0).figures().keySet();
-      List<String> metrics = new ArrayList<>(COMPARED);
-      runs.side(0).runs().get(0).figures().keySet().stream()
-          .filter(TASK_TIME.and(ofOther::contains))
-          .sorted()
-          .forEach(metrics::add);
-      Compared compared = Compared.of(runs, 0, metrics);
-      if (!compared.failures().isEmpty()) {
-        throw new IllegalStateException(compared.failures().get(0).message());
-      }
-      return compared.metrics();
+      WorkloadRuns runs = measure(one, other);
+      List<Block> blocks =
+          new ArrayList<>(new ComparedTables(compared(runs), false, true).document().blocks());
+      Block commands = new Block.Listing("A: " + one.command() + "\nB: " + other.command(), true);
+      blocks.set(0, Block.Section.of(commands, blocks.get(0)));
+      return ComparisonPage.of(
+          new ComparisonResult(List.of(runs), 0, List.of()), new Document(blocks));
     };
   }
 
-  private static WorkloadRuns measure(List<Combination> combinations) {
+  private static Compared compared(WorkloadRuns runs) {
+    Set<String> ofOther = runs.side(1).runs().get(0).figures().keySet();
+    List<String> metrics = new ArrayList<>(COMPARED);
+    runs.side(0).runs().get(0).figures().keySet().stream()
+        .filter(TASK_TIME.and(ofOther::contains))
+        .sorted()
+        .forEach(metrics::add);
+    Compared compared = Compared.of(runs, 0, metrics);
+    if (!compared.failures().isEmpty()) {
+      throw new IllegalStateException(compared.failures().get(0).message());
+    }
+    return compared;
+  }
+
+  private static WorkloadRuns measure(Choice one, Choice other) {
+    List<Combination> combinations =
+        List.of(
+            new Combination(Map.of("run", "A"), one.experiment()),
+            new Combination(Map.of("run", "B"), other.experiment()));
     try {
       return WorkloadRuns.measure(
           combinations,
           new Sampling(SEEDS, 1),
           Runner.within(1, experiment -> {}),
-          run -> Metrics.reading(run, TASK_TIME.or(COMPARED::contains)));
+          run -> Metrics.reading(run, TASK_TIME.or(COMPARED::contains).or(ComparisonPage::needs)));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IllegalStateException("the comparison was interrupted", e);

@@ -32,9 +32,8 @@ final class ReadaheadSettings {
   static Setting counter(Experiment experiment) {
     ReadaheadSpec own = experiment.readahead();
     boolean isOffered =
-        own.algorithm().equals(ReadaheadSpec.HITS)
-            && own.scope() != ReadaheadSpec.Scope.ANON_VMA
-            && own.scope() != ReadaheadSpec.Scope.TASK;
+        statedAlgorithm(own).equals(ReadaheadSpec.HITS)
+            && own.scope() != ReadaheadSpec.Scope.ANON_VMA;
     return new Setting(
         "counter",
         Group.READAHEAD.caption(
@@ -42,22 +41,33 @@ final class ReadaheadSettings {
             "Which tasks share the hit counter that sizes a window. Cluster readahead has one"
                 + " global counter, and VMA readahead has one per VMA. A choice here overrides"
                 + " the kernel's. Per VMA selects VMA readahead, so it also sets Placement to addresses."
-                + " Faults on tmpfs use the global counter with each of these choices, and a miss that"
+                + " Faults on tmpfs use the global counter unless each thread has its own, and a miss that"
                 + " skips readahead, as on zram, uses none."),
         Control.MENU,
         isOffered ? own.scope().word() : Setting.OWN,
-        List.of("global", "process", "vma"),
+        List.of("global", "process", "vma", "task"),
         scope ->
             switch (scope) {
               case "global" -> "Global";
+              case "task" -> "Per thread";
               case "process" -> besideTmpfs("Per process", experiment);
               case "vma" -> besideTmpfs("Per VMA", experiment);
               default -> own.algorithm() + " (" + own.scope().word() + ")";
             },
         scope ->
-            scope.equals("process")
-                ? List.of("readahead=cluster", "readahead.scope=process")
-                : List.of(scope.equals("vma") ? "readahead=vma" : "readahead=cluster"));
+            switch (scope) {
+              case "global" -> List.of("readahead=cluster");
+              case "vma" -> List.of("readahead=vma");
+              default ->
+                  scope.equals("task") && own.canBeMadePrivate()
+                      ? List.of("readahead.scope=task")
+                      : List.of("readahead=cluster", "readahead.scope=" + scope);
+            });
+  }
+
+  /** The proposed patch has its own switch, and is no choice of algorithm. */
+  private static String statedAlgorithm(ReadaheadSpec readahead) {
+    return readahead.proposed() ? ReadaheadSpec.HITS : readahead.algorithm();
   }
 
   /** Faults on tmpfs use the global counter, although VMAs or processes have their own. */
@@ -82,7 +92,7 @@ final class ReadaheadSettings {
             "The heuristic that sizes a window. Linux has used hits since 3.14. The menu includes"
                 + " the heuristics in the .java files that serve was given with --class-path."),
         Control.MENU,
-        experiment.readahead().algorithm(),
+        statedAlgorithm(experiment.readahead()),
         names,
         name -> name,
         name -> List.of("readahead.algorithm=" + name),

@@ -103,6 +103,7 @@ record Routes(Gate gate, Folders folders, Limits limits, Catalogue catalogue, St
       case "/api/faults" ->
           events(Jobs.faults(choice(query, ""), FaultParameters.query(query::get)));
       case "/api/chance" -> events(Jobs.chance(choice(query, ""), choice(query, "b.")));
+      case "/api/comparison" -> events(Jobs.comparison(choice(query, ""), choice(query, "b.")));
       default -> file(path);
     };
   }

@@ -93,7 +93,7 @@ public final class ServeCommand implements Callable<Integer> {
 
   /** While the browser starts, so that the first change meets compiled code. */
   private static void warmUp() {
-    for (String preset : List.of("shared-counter", "mixed", "mixed-vma")) {
+    for (String preset : List.of("trap", "mixed", "mixed-vma")) {
       Streams.json(Jobs.run(new Choice(ExperimentReader.preset(preset), "")).run(Streams::json));
     }
   }

@@ -57,7 +57,9 @@ record Setting(
     RECLAIM("Reclaim"),
     OOMD("systemd-oomd"),
     KUBELET("Kubelet"),
-    CGROUP("Cgroup");
+    CGROUP("Cgroup"),
+    PATCHES("Kernel patches"),
+    RULES("Kernel rules");
 
     private final String title;
 

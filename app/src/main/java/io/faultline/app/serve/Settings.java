@@ -2,6 +2,7 @@ package io.faultline.app.serve;
 
 import io.faultline.admin.advise.Tuning;
 import io.faultline.app.serve.Setting.Doubt;
+import io.faultline.config.ConfigError;
 import io.faultline.config.DeviceSpec;
 import io.faultline.config.Experiment;
 import io.faultline.config.ExperimentReader;
@@ -49,6 +50,10 @@ final class Settings {
   private final Function<String, Optional<String>> asked;
   private final Limits limits;
   private final List<Applied> applied = new ArrayList<>();
+
+  /** By key: why a change of the kernel was ignored. */
+  private final Map<String, String> ignored = new LinkedHashMap<>();
+
   private Draft draft;
 
   Settings(ExperimentReader reader, Function<String, Optional<String>> asked, Limits limits) {
@@ -56,6 +61,8 @@ final class Settings {
     this.limits = limits;
     draft = Draft.of(reader);
     apply(MachineSettings.kernel(draft.experiment()));
+    applyTogether(KernelSettings.rules(draft.experiment().kernel()));
+    applyTogether(KernelSettings.patches(draft.experiment().kernel()));
     for (DeviceSpec drive : MachineSettings.drives(draft.experiment())) {
       apply(MachineSettings.drive(drive, draft.experiment()));
     }
@@ -63,6 +70,7 @@ final class Settings {
     Tuning.ofUserSpace(draft.experiment()).forEach(this::apply);
     apply(MachineSettings.memory(draft.experiment()));
     apply(WorkloadSettings.randomTasks(draft));
+    WorkloadSettings.randomAccesses(draft).ifPresent(this::apply);
     apply(WorkloadSettings.thinkTime(draft));
     WorkloadSettings.layout(draft.experiment()).ifPresent(this::apply);
     Tuning.ofKernel(draft.experiment()).forEach(this::apply);
@@ -85,6 +93,26 @@ final class Settings {
             : Optional.empty();
     applied.add(new Applied(setting, draft, changed.isPresent() ? value : setting.stated()));
     draft = changed.orElse(draft);
+  }
+
+  /** One rule may need another, so all of these changes are applied or none. */
+  private void applyTogether(List<Setting> settings) {
+    List<String> keys = new ArrayList<>();
+    List<String> assignments = new ArrayList<>();
+    for (Setting setting : settings) {
+      String value =
+          asked.apply(setting.key()).filter(setting.values()::contains).orElse(setting.stated());
+      applied.add(new Applied(setting, draft, value));
+      if (!value.equals(setting.stated())) {
+        keys.add(setting.key());
+        assignments.addAll(setting.assignments().apply(value));
+      }
+    }
+    try {
+      draft = keys.isEmpty() ? draft : draft.with(assignments);
+    } catch (ConfigError ruledOut) {
+      keys.forEach(key -> ignored.put(key, key + " is ignored: " + ruledOut.getMessage()));
+    }
   }
 
   /** The parameters that turn one experiment into exactly another; empty if there are none. */
@@ -167,7 +195,7 @@ final class Settings {
 
   private String idle(Applied each) {
     if (!each.setting.key().equals(ReadaheadSettings.VMA_SWITCH)) {
-      return "";
+      return ignored.getOrDefault(each.setting.key(), "");
     }
     Experiment now = draft.experiment();
     return draft

@@ -26,6 +26,7 @@ final class WorkloadSettings {
   private static final int MOST_ADDED_PAGES = 16_384;
   private static final int MOST_COPIES = 6;
   private static final int SEEDS = 20;
+  private static final List<String> RANDOM = List.of("random", "zipf");
 
   private WorkloadSettings() {}
 
@@ -39,7 +40,7 @@ final class WorkloadSettings {
         "random",
         Group.WORKLOAD.caption(
             "Random tasks",
-            "The number of tasks that access their pages at random. The experiment's random"
+            "The number of tasks with the pattern random or zipf. The experiment's random"
                 + " processes or threads are copied. If it has none, new processes are added."),
         Control.SLIDER,
         String.valueOf(stated),
@@ -105,6 +106,33 @@ final class WorkloadSettings {
             count,
             leaf.map(group -> "group = " + group.name() + ", ").orElse(""),
             Math.min(MOST_ADDED_PAGES, room / 2 + 1)));
+  }
+
+  /** It applies if the random tasks in the foreground all make the same number of accesses. */
+  static Optional<Setting> randomAccesses(Draft draft) {
+    Map<String, String> byKey = new LinkedHashMap<>();
+    for (ProcessSpec process : draft.experiment().processes()) {
+      random(process).stream()
+          .filter(task -> !task.background())
+          .forEach(
+              task ->
+                  byKey.put(draft.reader().keyOf(process, task), String.valueOf(task.accesses())));
+    }
+    List<String> stated = byKey.values().stream().distinct().toList();
+    return stated.size() != 1
+        ? Optional.empty()
+        : Optional.of(
+            new Setting(
+                "accesses",
+                Group.WORKLOAD.caption(
+                    "Random accesses",
+                    "The number of accesses of each random task that does not run in the background."),
+                Control.SLIDER,
+                stated.get(0),
+                List.of("128", "512", "2048", "8192"),
+                count -> count,
+                count -> byKey.keySet().stream().map(task -> task + ".accesses=" + count).toList(),
+                Doubt.ENDS));
   }
 
   static Setting thinkTime(Draft draft) {
@@ -175,7 +203,7 @@ final class WorkloadSettings {
 
   private static List<TaskSpec> random(ProcessSpec process) {
     return process.tasks().stream()
-        .filter(task -> task.life().phases().isEmpty() && task.pattern().word().equals("random"))
+        .filter(task -> task.life().phases().isEmpty() && RANDOM.contains(task.pattern().word()))
         .toList();
   }
 

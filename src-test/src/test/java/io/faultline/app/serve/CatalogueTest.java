@@ -29,7 +29,7 @@ class CatalogueTest {
       List<Entry> entries = catalogue.entries();
       assertThat(entries)
           .extracting(Entry::source)
-          .contains("mixed", "pod-with-swap")
+          .contains("mixed", "pod-with-swap", "contention/late-scan")
           .doesNotContain("tebibyte", "mixed-large");
       assertThat(ownDescriptions(entries)).containsExactly("My laptop");
 

@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.faultline.app.serve.Settings.Shown;
 import io.faultline.config.Experiment;
 import io.faultline.config.ExperimentReader;
+import io.faultline.config.KernelRule;
 import io.faultline.config.Presets;
+import io.faultline.config.sweep.SuiteReader;
 import io.faultline.phenomena.CollapseTest;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +16,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -56,6 +59,9 @@ class SettingsTest {
 
   @ParameterizedTest
   @CsvSource({
+    "trap&counter=task, counter, Per thread",
+    "trap&patches.proposed-readahead=on, algorithm, hits",
+    "contention/waste, accesses, 1024",
     "mixed, memory, 64 MiB",
     "mixed&memory=50%, memory, 32 MiB",
     "mixed&counter=as stated&think=as stated, counter, Global",
@@ -182,5 +188,42 @@ class SettingsTest {
             .isEqualTo(value.equals(setting.stated()));
       }
     }
+  }
+
+  @Test
+  void aRowOfASuiteTakesRulesAndPatches() {
+    assertThat(choice("contention/late-scan").experiment())
+        .isEqualTo(SuiteReader.row("contention/late-scan").orElseThrow().read());
+    assertThat(
+            choice("contention/late-scan&patches.proposed-readahead=on&rules.fault-around=off")
+                .command())
+        .isEqualTo(
+            "faultline run contention/late-scan --set rules.fault-around=false --set patches.proposed-readahead=true");
+    assertThat(shown("trap"))
+        .extracting(Shown::key)
+        .containsAll(KernelRule.all().stream().map(KernelRule::key).toList());
+  }
+
+  @Test
+  void rulesThatContradictEachOtherAreIgnoredWithTheReason() {
+    String query =
+        "trap"
+            + shown("trap").stream()
+                .filter(
+                    setting ->
+                        setting.key().startsWith("rules.") && setting.key().length() % 2 == 0)
+                .map(setting -> "&" + setting.key() + "=" + setting.values().get(0))
+                .collect(Collectors.joining());
+    assertThat(choice(query).command()).isEqualTo("faultline run trap");
+    assertThat(shown(query))
+        .filteredOn(setting -> !setting.value().equals(setting.stated()))
+        .isNotEmpty()
+        .allMatch(setting -> setting.idle().contains(" is ignored: "));
+  }
+
+  @Test
+  void zipfTasksAreRandomTasks() {
+    Draft database = Draft.of(ExperimentReader.of("src/test/resources/cases/claims/db.conf"));
+    assertThat(WorkloadSettings.randomTasks(database).stated()).isEqualTo("4");
   }
 }

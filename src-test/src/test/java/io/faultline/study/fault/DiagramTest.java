@@ -52,6 +52,11 @@ class DiagramTest {
     assertThat(culprit.task()).isEqualTo("p.lookup");
     assertThat(culprit.step().message()).matches(message);
     assertThat(culprit.writes()).isTrue();
+    assertThat(culprit.changed()).containsExactly("position");
+    assertThat(diagram.rows())
+        .filteredOn(Diagram.Row::essential)
+        .contains(culprit)
+        .hasSizeLessThan(diagram.rows().size() / 2);
     assertThat(cause.sentence())
         .startsWith(
             "p.lookup overwrote the position with "
@@ -99,5 +104,13 @@ class DiagramTest {
 
     assertThat(diagram.tasks()).hasSize(1 + Rivals.MOST);
     assertThat(diagram.omitted()).isPositive();
+  }
+
+  @Test
+  void aBoundedSearchEndsBeforeALateFault() {
+    Experiment experiment = CheckedRun.read(TRAP, "readahead=cluster");
+    FaultQuery query = new FaultQuery(Fault.Kind.ANY, "p.scan", 0, 0);
+    assertThat(FaultSearch.first(10, experiment, query)).isEmpty();
+    assertThat(FaultSearch.first(10_000, experiment, query)).isPresent();
   }
 }

@@ -1,6 +1,8 @@
 package io.faultline.study.fault;
 
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,9 +27,17 @@ public record Diagram(
    * @param fault the number of its fault
    * @param state the readahead state of that fault after the message; null if it is unknown
    * @param writes whether the message changed that state
+   * @param changed the components of the state that it changed
+   * @param essential whether the short form of the diagram has it
    */
   public record Row(
-      String task, long fault, Fault.Step step, @Nullable State state, boolean writes) {}
+      String task,
+      long fault,
+      Fault.Step step,
+      @Nullable State state,
+      boolean writes,
+      List<String> changed,
+      boolean essential) {}
 
   /**
    * A readahead state.
@@ -35,7 +45,22 @@ public record Diagram(
    * @param shared whether it is the state that the chosen fault uses
    * @param position in words, such as {@code slot 5}
    */
-  public record State(boolean shared, int hits, String position, int window) {}
+  public record State(boolean shared, int hits, String position, int window) {
+    /** The values by the names of their components. */
+    Map<String, String> cells() {
+      Map<String, String> cells = new LinkedHashMap<>();
+      cells.put("hits", String.valueOf(hits));
+      cells.put("position", position);
+      cells.put("window", String.valueOf(window));
+      return cells;
+    }
+
+    List<String> changedSince(State before) {
+      Map<String, String> changed = cells();
+      before.cells().forEach(changed::remove);
+      return List.copyOf(changed.keySet());
+    }
+  }
 
   /**
    * What another task did to the chosen fault.

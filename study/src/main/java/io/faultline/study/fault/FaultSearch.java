@@ -9,6 +9,7 @@ import io.faultline.protocol.observation.Observation;
 import io.faultline.study.runs.SingleRun;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +39,9 @@ public final class FaultSearch implements MachineObserver {
   /** The replay goes on for so many observations to see whether the pages read ahead are used. */
   private static final long LOOK_AHEAD = 150_000;
 
+  /** So many observations let the faults of the rivals end. */
+  private static final long RIVALS_LOOK_AHEAD = 2000;
+
   private final Experiment experiment;
   private final FaultQuery query;
   private final int most;
@@ -51,12 +55,28 @@ public final class FaultSearch implements MachineObserver {
   private boolean over;
   private long restedAt;
   private long stopsAt = Long.MAX_VALUE;
+  private long lookAhead = LOOK_AHEAD;
+  private long budget = Long.MAX_VALUE;
 
   /** A search for at most so many faults from the wanted one on. */
   public FaultSearch(Experiment experiment, FaultQuery query, int most) {
     this.experiment = experiment;
     this.query = query;
     this.most = most;
+  }
+
+  /**
+   * Finds one fault for its diagram, without waiting to see whether its pages are used. If the
+   * wanted fault is not among so many observations, the result is the last earlier one of its kind.
+   */
+  public static Optional<Fault> first(long observations, Experiment experiment, FaultQuery query) {
+    FaultSearch search = new FaultSearch(experiment, query, 1);
+    search.lookAhead = RIVALS_LOOK_AHEAD;
+    search.budget = observations;
+    Batch batch = search.run();
+    return batch.faults().isEmpty()
+        ? Optional.empty()
+        : Optional.of(batch.faults().get(batch.wanted()));
   }
 
   /** Replays the run. To be called once. */
@@ -97,9 +117,9 @@ public final class FaultSearch implements MachineObserver {
     restedAt = nanos;
     over = last;
     if (stopsAt == Long.MAX_VALUE && after.size() == most && !faults().anyBefore(after.lastKey())) {
-      stopsAt = faults().observations() + LOOK_AHEAD;
+      stopsAt = faults().observations() + lookAhead;
     }
-    return possible && faults().observations() < stopsAt;
+    return possible && faults().observations() < Math.min(stopsAt, budget);
   }
 
   private void ended(Rivalry rivalry) {

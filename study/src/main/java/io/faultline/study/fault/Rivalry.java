@@ -4,8 +4,11 @@ import io.faultline.actors.machine.MachineView;
 import io.faultline.config.Experiment;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.LongSummaryStatistics;
+import java.util.Map;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -16,6 +19,18 @@ import org.jspecify.annotations.Nullable;
  * @param blame null unless a message of another task explains the fault's readahead
  */
 record Rivalry(ObservedFault fault, List<ObservedFault> shown, @Nullable Blame blame) {
+  /** The messages that lead from an access to its window, or to its hit. */
+  private static final Set<String> OF_READAHEAD =
+      Set.of(
+          "Touch",
+          "Lookup",
+          "LookupFolio",
+          "Missed",
+          "ChooseWindow",
+          "ReadWindow",
+          "ReadEntries",
+          "Hit");
+
   /** An observation of another task's fault, and what it did. */
   record Blame(ObservedFault.Entry entry, Supplier<String> sentence) {}
 
@@ -31,6 +46,9 @@ record Rivalry(ObservedFault fault, List<ObservedFault> shown, @Nullable Blame b
     List<Fault.Lane> lanes = Message.lanes(messages, view);
     List<Diagram.Row> rows = new ArrayList<>();
     Diagram.Cause cause = null;
+    Map<String, Diagram.State> states = new HashMap<>();
+    boolean isShortened =
+        shown.size() > 1 && (fault.decision != null || fault.kinds.contains(Fault.Kind.HIT));
     for (Message message : messages) {
       ObservedFault of = message.entry().fault();
       if (cause == null
@@ -51,13 +69,22 @@ record Rivalry(ObservedFault fault, List<ObservedFault> shown, @Nullable Blame b
                           view.position(of.counter, now.position(), of.access.vma()),
                           now.window()))
               .orElse(null);
+      List<String> changed = List.of();
+      if (state != null) {
+        Diagram.State before = states.put(of.counter.actor() + "/" + of.counter.index(), state);
+        if (before != null && message.writes()) {
+          changed = state.changedSince(before);
+        }
+      }
+      Fault.Step step = message.step(lanes, experiment.kernel());
+      boolean essential =
+          !isShortened
+              || message.writes()
+              || OF_READAHEAD.contains(step.message())
+              || (cause != null && cause.row() == rows.size());
       rows.add(
           new Diagram.Row(
-              of.access.task(),
-              of.number,
-              message.step(lanes, experiment.kernel()),
-              state,
-              message.writes()));
+              of.access.task(), of.number, step, state, message.writes(), changed, essential));
     }
     LongSummaryStatistics numbers =
         shown.stream().mapToLong(each -> each.number).summaryStatistics();

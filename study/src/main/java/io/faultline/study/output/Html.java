@@ -6,8 +6,13 @@ import io.faultline.study.output.Block.Section;
 import io.faultline.study.output.Block.Sentences;
 import io.faultline.study.output.TextTable.Column;
 import io.faultline.study.output.TextTable.Kind;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -20,6 +25,15 @@ public record Html(String title, String style) implements Renderer {
 
   /** The kernel's names are not capitalized. */
   private static final Set<String> NAMES = Set.of("vmstat", "zswap");
+
+  /** Reads a style sheet from the resources of a class. */
+  public static String styleSheet(Class<?> owner, String file) {
+    try (InputStream style = Objects.requireNonNull(owner.getResourceAsStream(file), file)) {
+      return new String(style.readAllBytes(), StandardCharsets.UTF_8);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
 
   @Override
   public String render(Document document) {

@@ -65,8 +65,8 @@ public final class ResultDirectory {
                 + ", which is an input of this command. Choose another directory.");
       }
       ResultFiles.Origin origin = kind.origin(file);
-      // A foreign long table stops nothing, because the command then leaves out its own.
-      boolean skipped = origin == ResultFiles.Origin.FOREIGN && kind.addsLongTable(file);
+      // A foreign long table or page stops nothing, because the command then leaves out its own.
+      boolean skipped = origin == ResultFiles.Origin.FOREIGN && kind.adds(file);
       if (!origin.mayReplace() && !skipped) {
         throw new ConfigError(
             "--out "
@@ -83,7 +83,7 @@ public final class ResultDirectory {
       return List.of();
     }
     try (Stream<Path> all = Files.list(directory)) {
-      return all.filter(file -> files.names(file) || files.addsLongTable(file)).sorted().toList();
+      return all.filter(file -> files.names(file) || files.adds(file)).sorted().toList();
     } catch (IOException e) {
       throw unwritable(directory, e);
     }
@@ -144,6 +144,13 @@ public final class ResultDirectory {
     } catch (InvalidPathException e) {
       throw new ConfigError(name + " is not a valid file name", e);
     }
+  }
+
+  /** Whether the directory has a file of this name that Faultline did not write. */
+  public boolean hasForeign(String name) {
+    Path file = directory.resolve(name);
+    return Files.exists(file, LinkOption.NOFOLLOW_LINKS)
+        && (kind == null || kind.origin(file) == ResultFiles.Origin.FOREIGN);
   }
 
   /** Begins new results, for a caller that streams some of them. */

@@ -57,6 +57,12 @@ public enum ResultFiles {
       begins(
           "long\\.csv",
           "workload,settings,seed,metric,unit,value,interleaving,version,format[,\n]")),
+  /** The page that both kinds of comparison write. */
+  PAGE(
+      begins(
+          "comparison\\.html",
+          "<!DOCTYPE html>\n<html lang=\"en\"(?s:.*)<title>Emulated comparison: ")),
+
   REPRODUCE(
       begins("reproduce\\.json", "\\{\\s+\"name\" : \"[^\n]*\",\\s+\"scale\" : [0-9]"),
       beside("reproduce\\.txt", "reproduce.json"),
@@ -197,9 +203,10 @@ public enum ResultFiles {
     return kinds.stream().anyMatch(kind -> kind.name().matcher(name(file)).matches());
   }
 
-  /** Whether a file is the long table, and this command writes one. */
-  boolean addsLongTable(Path file) {
-    return EnumSet.of(COMPARE, TABLE, CURVE, SWEEP).contains(this) && LONG.names(file);
+  /** Whether this command adds a file to its results unless the user has one of that name. */
+  boolean adds(Path file) {
+    return (EnumSet.of(COMPARE, TABLE, CURVE, SWEEP).contains(this) && LONG.names(file))
+        || (EnumSet.of(COMPARE, TABLE).contains(this) && PAGE.names(file));
   }
 
   Checksums checksums(Path file) {
@@ -210,8 +217,8 @@ public enum ResultFiles {
 
   /** Judges an existing file by its content. An unreadable file is foreign. */
   public Origin origin(Path file) {
-    if (addsLongTable(file)) {
-      return LONG.origin(file);
+    if (adds(file)) {
+      return (LONG.names(file) ? LONG : PAGE).origin(file);
     }
     try {
       if (!Files.isRegularFile(file)) {

@@ -14,10 +14,6 @@ import io.faultline.study.output.Figure;
 import io.faultline.study.output.Figures;
 import io.faultline.study.output.Html;
 import io.faultline.study.output.TextTable;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -66,8 +62,7 @@ public final class ReportPage {
 
   /** The page alone. */
   public String html() {
-    return new Html(summary.experiment(), style("palette.css") + style("report.css"))
-        .render(document());
+    return new Html(summary.experiment(), style()).render(document());
   }
 
   private Document document() {
@@ -147,14 +142,9 @@ public final class ReportPage {
     return figures.stream().anyMatch(figure -> figure.title().equalsIgnoreCase(section.title()));
   }
 
-  private static String style(String file) {
-    try (InputStream style = ReportPage.class.getResourceAsStream(file)) {
-      if (style == null) {
-        throw new IllegalStateException(file + " is missing");
-      }
-      return new String(style.readAllBytes(), StandardCharsets.UTF_8);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+  /** The style sheet of all saved pages. */
+  public static String style() {
+    return Html.styleSheet(ReportPage.class, "palette.css")
+        + Html.styleSheet(ReportPage.class, "report.css");
   }
 }

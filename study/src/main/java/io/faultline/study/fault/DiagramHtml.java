@@ -1,0 +1,148 @@
+package io.faultline.study.fault;
+
+import io.faultline.study.output.Block;
+import io.faultline.study.output.Figures;
+import io.faultline.study.output.Html;
+import io.faultline.study.output.Markup;
+import io.faultline.study.output.Renderer;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * A diagram for an HTML page without scripts. It shares its style sheet with the web UI.
+ *
+ * @param tasks all tasks of the page, in the order of their colors
+ */
+public record DiagramHtml(Diagram diagram, List<String> tasks) implements Block {
+  private static final int LAST_COLOR = 7;
+
+  /** With more lanes, their names are written vertically. */
+  private static final int MOST_WIDE_LANES = 7;
+
+  /** The style sheet that the page needs. */
+  public static String style() {
+    return Html.styleSheet(DiagramHtml.class, "sequence.css");
+  }
+
+  @Override
+  public boolean isEmpty() {
+    return diagram.rows().isEmpty();
+  }
+
+  @Override
+  public String in(Renderer renderer) {
+    Markup page = new Markup().open("div", "class", "diagram");
+    List<Diagram.Row> essential = diagram.rows().stream().filter(Diagram.Row::essential).toList();
+    draw(page, essential);
+    if (diagram.omitted() > 0) {
+      page.element(
+          "p",
+          "The diagram leaves out %s in this period."
+              .formatted(FaultSteps.count(Math.toIntExact(diagram.omitted()), "other fault")),
+          "class",
+          "data");
+    }
+    if (essential.size() < diagram.rows().size()) {
+      page.open("details").element("summary", "All " + diagram.rows().size() + " messages");
+      draw(page, diagram.rows());
+      page.close();
+    }
+    return page.close().line().render();
+  }
+
+  private void draw(Markup page, List<Diagram.Row> rows) {
+    List<Integer> lanes =
+        rows.stream()
+            .flatMap(row -> Stream.of(row.step().from(), row.step().to()))
+            .distinct()
+            .sorted()
+            .toList();
+    page.open(
+        "div",
+        "class",
+        lanes.size() > MOST_WIDE_LANES ? "sequence crowded" : "sequence",
+        "style",
+        "--lanes:" + lanes.size());
+    page.open("div", "class", "heads", "aria-hidden", "true");
+    for (int index : lanes) {
+      Fault.Lane lane = diagram.lanes().get(index);
+      if (lane.role().equals("Task")) {
+        page.open("span", "class", "task", "style", color(lane.name()));
+      } else {
+        page.open("span");
+      }
+      page.element("b", lane.role()).element("small", lane.name()).close();
+    }
+    page.open("div", "class", "state").element("b", "Readahead state");
+    Stream.of("hits", "position", "window").forEach(name -> page.element("span", name));
+    page.close().close().open("ol").line();
+    long began = rows.get(0).step().nanos();
+    long previous = -1;
+    for (Diagram.Row row : rows) {
+      Diagram.Cause cause = diagram.cause();
+      String blame =
+          cause != null && diagram.rows().get(cause.row()).equals(row) ? cause.sentence() : "";
+      long nanos = row.step().nanos() - began;
+      page.open(
+          "li",
+          "class",
+          blame.isEmpty() ? "message" : "message culprit",
+          "style",
+          color(row.task()),
+          "title",
+          row.step().sentence());
+      page.element(
+          "span",
+          nanos == previous ? "" : nanos == 0 ? "0" : "+" + Figures.duration(nanos),
+          "class",
+          "time");
+      arrow(page, row.step(), lanes);
+      page.element("span", row.task() + ": " + row.step().sentence(), "class", "told");
+      state(page, row);
+      if (!blame.isEmpty()) {
+        page.element("span", blame, "class", "cause");
+      }
+      page.close().line();
+      previous = nanos;
+    }
+    page.close().close().line();
+  }
+
+  private static void arrow(Markup page, Fault.Step step, List<Integer> lanes) {
+    int from = lanes.indexOf(step.from());
+    int to = lanes.indexOf(step.to());
+    String way = from == to ? "loop" : to > from ? "right" : "left";
+    page.open(
+        "span",
+        "class",
+        "track",
+        "aria-hidden",
+        "true",
+        "style",
+        "--left:%s;--right:%s".formatted(Math.min(from, to), Math.max(from, to)));
+    page.element("span", "", "class", "arrow " + way + (step.batched() ? " batched" : ""));
+    page.open(
+        "span", "class", "said " + way + (from + to < lanes.size() ? " from-left" : " from-right"));
+    page.element("b", step.message()).text(" " + step.label()).close().close();
+  }
+
+  private static void state(Markup page, Diagram.Row row) {
+    Diagram.State state = row.state();
+    if (state != null) {
+      page.open("span", "class", state.shared() ? "state" : "state separate");
+      state
+          .cells()
+          .forEach(
+              (name, value) ->
+                  page.element(
+                      row.changed().contains(name) ? "mark" : "span", value, "data-name", name));
+      page.close();
+    }
+  }
+
+  private String color(String task) {
+    int index = tasks.indexOf(task);
+    return "--task:var(--series-%s)"
+        .formatted(index < 0 ? LAST_COLOR : Math.min(index, LAST_COLOR));
+  }
+}
