@@ -123,7 +123,10 @@ export async function inspect(view: string): Promise<void> {
         });
       }
     }
-    const found = await page.evaluate<axe.AxeResults>("axe.run({ runOnly: ['wcag2a', 'wcag2aa', 'wcag21aa'] })");
+    // All rules run, but the many elements that pass are neither described nor transferred.
+    const found = await page.evaluate<axe.AxeResults>(
+      "axe.run({ runOnly: ['wcag2a', 'wcag2aa', 'wcag21aa'], resultTypes: ['violations'] })",
+    );
     assert.deepEqual(
       found.violations.map((each) => `${each.id}: ${each.nodes[0]?.html}`),
       [],
