@@ -75,7 +75,7 @@ final class ComparedFaults {
         "Each diagram shows one swap fault of the first seed, with nearby faults of other tasks."
             + " An arrow is a message between two actors, in the color of its task."
             + " Next to it is the readahead state after the message. Changes are marked, and a state"
-            + " that the fault does not use is in italics.");
+            + " that the fault does not use is in italics. Faults that are not drawn can change a state too.");
     if (sides.size() < workload.sides().size()) {
       lines.add(
           "Only %s of the %s settings are drawn.".formatted(sides.size(), workload.sides().size()));

@@ -37,7 +37,7 @@ public record DiagramHtml(Diagram diagram, List<String> tasks) implements Block 
     if (diagram.omitted() > 0) {
       page.element(
           "p",
-          "The diagram leaves out %s in this period."
+          "The diagram leaves out %s between these."
               .formatted(FaultSteps.count(Math.toIntExact(diagram.omitted()), "other fault")),
           "class",
           "data");
