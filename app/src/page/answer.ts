@@ -51,7 +51,7 @@ const NUMBERS = [
     label: "Kills",
     format: count,
     change: (a: number, b: number) => `${b > a ? "+" : ""}${b - a}`,
-    meaning: "Processes that the OOM killer or a daemon killed.",
+    meaning: "Processes that the OOM killer, a daemon or SIGBUS killed.",
   },
 ] as const;
 

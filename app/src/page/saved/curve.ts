@@ -141,7 +141,7 @@ export function curve({
     experiment,
     counted(seeds, "seed"),
     saved.failedRuns && `${counted(saved.failedRuns, "run")} failed`,
-    kills && `${counted(kills, "run")} with an OOM kill`,
+    kills && `${counted(kills, "run")} with a kill`,
   ];
   const [headline = sentence(), ...more] = [...crossings, ...leads];
   return [

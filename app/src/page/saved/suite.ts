@@ -44,7 +44,7 @@ export type Suite = { seeds: number; base: Record<string, string>; variants: Rec
 
 function tone({ regression, result }: Row): Tone {
   if (regression) return "worse";
-  if (["faster", "better", "avoids OOM kill"].includes(result)) return "better";
+  if (["faster", "better", "avoids OOM kill", "avoids kill"].includes(result)) return "better";
   return ["higher", "lower"].includes(result) ? "plain" : "unsure";
 }
 
