@@ -73,8 +73,7 @@ void make_pages(enum compressor with, long mean_bytes) {
 }
 
 /* Writes a page for the first time. Unless it is one repeated word, it begins with its number plus one. */
-int fill(const struct region *region, long page) {
-  char *at = region->address + page * PAGE;
+static inline __attribute__((always_inline)) int fill_at(const struct region *region, long page, char *at) {
   uint64_t state = (uint64_t)region->seed + page, hash = draw(&state);
   const unsigned char *ordinary = pool + hash % KINDS * PAGE, *noise = ordinary + KINDS * PAGE;
   double share = (hash >> 32) * 0x1p-32;
@@ -92,6 +91,18 @@ int fill(const struct region *region, long page) {
     for (long offset = PAGE / 4; offset < PAGE; offset += 64) memcpy(at + offset, noise, 64);
   }
   return FILLED;
+}
+
+int fill(const struct region *region, long page) { return fill_at(region, page, region->address + page * PAGE); }
+
+/* Stores to a page without changing how it compresses. Its second word shows other processes that it is filled. */
+void store_to_object(const struct object *object, long page, char *at) {
+  volatile long *words = (long *)at;
+  words[0] = page + 1;
+  if (words[1] == FILLED) return;
+  struct region like = {.seed = object->seed, .content = object->content, .zero = object->zero, .same = object->same,
+                        .incompressible = object->incompressible};
+  if (fill_at(&like, page, at) == FILLED) words[1] = FILLED;
 }
 
 void fill_buffer(char *buffer, uint64_t seed, long first, long pages) {

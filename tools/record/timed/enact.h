@@ -18,6 +18,7 @@
 
 enum content { PROGRAM, QUARTER_RANDOM, INDEX };
 enum give_back { NOTHING, MUNMAP, DONTNEED, PAGEOUT };
+enum prefetch { NO_PREFETCH, WILLNEED, POPULATE_READ };
 enum advice { NO_ADVICE, HUGEPAGE, NOHUGEPAGE };
 enum killer { NOBODY, MACHINE_OOM, CGROUP_OOM, MIN_TTL, SYSTEMD_OOMD, KUBELET };
 enum agent_kind { WRITER, OOMD_PRESSURE, OOMD_SWAP, EVICTION, SENPAI };
@@ -53,6 +54,8 @@ struct process {
 struct object {
   char *file, *group;
   long pages, populate, seed;
+  long stated, content; /* "stated" is 0 for the default contents */
+  double zero, same, incompressible;
 };
 
 /* A VMA or an open file of a process. */
@@ -60,6 +63,7 @@ struct region {
   long process, pages, content, seed, advice, map, writable, tmpfs, fd;
   double zero, same, incompressible;
   char *file, *address;
+  const struct object *stated; /* its tmpfs object, if that has stated contents */
   unsigned char *filled; /* for each anonymous page, what fill() returned; 0 if it is empty */
 };
 
@@ -73,7 +77,7 @@ struct order {
 /* It makes its accesses once for each chunk. Without chunks, it makes them once in all its pages. */
 struct phase {
   long region, first, pages, accesses, write, think, burst, sleep, give_back;
-  long chunks, chunk_pages, discard;
+  long chunks, chunk_pages, discard, prefetch, cold;
   long alone; /* whether it unmaps pages that no other thread uses */
   long chunk; /* the first page of the current one, counted from "first" */
   struct order order, chunk_order;
@@ -159,6 +163,7 @@ enum compressor { LZO, LZO_RLE, LZ4, ZSTD, COMPRESSORS };
 void make_pages(enum compressor with, long mean_bytes);
 int fill(const struct region *region, long page);
 /* Gives a buffer the content of a program's pages, from page number "first" on. */
+void store_to_object(const struct object *object, long page, char *at);
 void fill_buffer(char *buffer, uint64_t seed, long first, long pages);
 
 /* objects.c */

@@ -63,6 +63,11 @@ static int set(const char *kind, const char *key, const char *value) {
     NUMBER(LAST(objects), pages);
     NUMBER(LAST(objects), seed);
     NUMBER(LAST(objects), populate);
+    NUMBER(LAST(objects), stated);
+    NUMBER(LAST(objects), content);
+    SHARE(LAST(objects), zero);
+    SHARE(LAST(objects), same);
+    SHARE(LAST(objects), incompressible);
   } else if (!strcmp(kind, "process")) {
     TEXT(LAST(processes), group);
     NUMBER(LAST(processes), exits);
@@ -99,6 +104,8 @@ static int set(const char *kind, const char *key, const char *value) {
     NUMBER(LAST(phases), chunks);
     NUMBER(LAST(phases), chunk_pages);
     NUMBER(LAST(phases), discard);
+    NUMBER(LAST(phases), prefetch);
+    NUMBER(LAST(phases), cold);
     if (!strcmp(key, "order_file")) return LAST(phases).order.file = strdup(value), 1;
     if (!strcmp(key, "chunk_file")) return LAST(phases).chunk_order.file = strdup(value), 1;
   } else if (!strcmp(kind, "agent")) {

@@ -23,7 +23,8 @@ static _Noreturn void populate(const struct object *object) {
   int fd = open(object->file, O_WRONLY);
   if (!try_put(0, CGROUPS "%s/cgroup.procs", object->group)) die(object->group);
   for (long page = 0; page < object->pages; page++) {
-    fill_buffer(buffer, object->seed, page, 1);
+    if (object->stated) store_to_object(object, page, memset(buffer, 0, PAGE));
+    else fill_buffer(buffer, object->seed, page, 1);
     if (write(fd, buffer, PAGE) != PAGE) die(object->file);
   }
   _exit(0);

@@ -1,6 +1,7 @@
 /* A process of the experiment, with a thread for each task. */
 #include "enact.h"
 #include "host/think.h"
+#include <errno.h>
 #include <fcntl.h>
 #include <pthread.h>
 #include <sys/mman.h>
@@ -60,8 +61,9 @@ INLINE void touch(struct task *task, struct phase *phase, const struct region *r
   long page = next_page(phase);
   volatile long *at = (long *)(region->address + page * PAGE);
   if (region->file) {
-    if (phase->write) *at = page + 1;
-    else (void)*at;
+    if (!phase->write) (void)*at;
+    else if (region->stated) store_to_object(region->stated, page, region->address + page * PAGE);
+    else *at = page + 1;
   } else if (region->filled[page] == FILLED) {
     if (phase->write) at[1] = task->accesses;
     long number = *at; /* 0 if another thread has just freed the page */
@@ -107,14 +109,27 @@ INLINE long make_accesses(struct task *task, struct phase *phase, long in_burst,
   return in_burst;
 }
 
+/* Advises the kernel about a chunk, or without chunks about all pages of a phase. */
+static void advise(const struct phase *phase, long chunk, int advice) {
+  char *from = regions[phase->region].address + (phase->first + chunk) * PAGE;
+  if (madvise(from, (phase->chunks ? phase->chunk_pages : phase->pages) * PAGE, advice) && errno == EINVAL) die("madvise");
+}
+
+static void prefetch_next(const struct phase *phase) {
+  advise(phase, upcoming(&phase->chunk_order), phase->prefetch == WILLNEED ? MADV_WILLNEED : MADV_POPULATE_READ);
+}
+
 static void run_phase(struct task *task, struct phase *phase) {
   const struct region *region = &regions[phase->region];
   long in_burst = phase->think ? phase->burst : INT64_MAX;
+  if (phase->prefetch && !task->stopped) prefetch_next(phase);
   for (long left = phase->chunks ? phase->chunks : 1; left > 0 && !task->stopped; left--) {
     phase->chunk = take(&phase->chunk_order);
     if (phase->discard) give_back(DONTNEED, region, phase->first + phase->chunk, phase->chunk_pages);
+    if (phase->prefetch && left > 1) prefetch_next(phase);
     if (job.trace_events && !task->setup) in_burst = make_accesses(task, phase, in_burst, 1);
     else in_burst = make_accesses(task, phase, in_burst, 0);
+    if (phase->cold && !task->stopped) advise(phase, phase->chunk, MADV_COLD);
   }
   if (!task->stopped && phase->sleep) doze(task, now(), phase->sleep);
   if (task->stopped || !phase->give_back) return;
@@ -171,6 +186,7 @@ static void *run_task(void *argument) {
 
 static void open_region(struct region *region) {
   long bytes = region->pages * PAGE;
+  EACH(object, objects) if (region->tmpfs && object->stated && !strcmp(object->file, region->file)) region->stated = object;
   if (!region->file) {
     map_anonymous(region, 0, region->pages);
   } else if ((region->fd = open(region->file, O_RDWR | O_CREAT, 0600)) < 0) {

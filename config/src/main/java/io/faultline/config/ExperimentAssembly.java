@@ -59,7 +59,7 @@ final class ExperimentAssembly {
           .forEach((key, build) -> builds.add(BuildSpec.read(key, build, groupNames, objects)));
     }
     List<FileSpec> files = FileSpec.read(root, kernel, machine, devices, areas);
-    TaskReader tasks = new TaskReader(objects, files);
+    TaskReader tasks = new TaskReader(objects, files, machine);
     List<ProcessSpec> processes = new ProcessReader(root, groupNames, tasks).read(builds);
     processes.forEach(process -> nesting.requireLeaf("processes", process.name(), process.group()));
     builds.forEach(build -> nesting.requireLeaf("builds", build.name(), build.group()));

@@ -14,7 +14,7 @@ import java.util.Set;
  * @param populate whether every page is written once before the measured phase, and before anything
  *     else is
  */
-public record ObjectSpec(String name, Optional<String> group, int pages, boolean populate) {
+public record ObjectSpec(String name, Optional<String> group, int pages, boolean populate, ContentSpec content) {
 
   static ObjectSpec read(String name, Section stated, Set<String> groups) {
     Section section = stated.overTemplate("object");
@@ -24,12 +24,13 @@ public record ObjectSpec(String name, Optional<String> group, int pages, boolean
             ? Optional.of(section.reference("group", "cgroup", groups))
             : Optional.empty(),
         section.count("pages", 1, VmaSpec.MOST_PAGES),
-        section.flag("populate"));
+        section.flag("populate"), ContentSpec.read(section));
   }
 
   void print(Node node) {
     group.ifPresent(cgroup -> node.text("group", cgroup));
     node.whole("pages", pages);
     node.flag("populate", populate);
+content.print(node);
   }
 }

@@ -1,5 +1,6 @@
 package io.faultline.config;
 
+import io.faultline.config.pattern.Sequential;
 import io.faultline.config.pattern.AccessPattern;
 import io.faultline.config.pattern.SplitMix64;
 import java.util.ArrayList;
@@ -47,7 +48,7 @@ public record TaskLife(
    *     back
    * @param chunks empty if the pattern walks through the whole region
    */
-  public record Phase(TaskSpec work, long sleepNanos, GiveBack giveBack, Optional<Chunks> chunks) {
+  public record Phase(TaskSpec work, long sleepNanos, GiveBack giveBack, Optional<Chunks> chunks, PhaseAdvice advice) {
 
     /** A fresh walk through a chunk, or without chunks through the region. */
     public AccessPattern startPattern() {
@@ -59,6 +60,7 @@ public record TaskLife(
     /** A fresh sequence of the chunks' first pages, which count from the start of the region. */
     public AccessPattern startChunks() {
       int size = chunks.orElseThrow().pages();
+if (chunks.get().all()) { AccessPattern ascending = new Sequential().walk(work.pages() / size, new SplitMix64(0)); return () -> size * ascending.next(); }
       SplitMix64 random = new SplitMix64(Seeds.derive(work.seed(), "chunks"));
       return () -> size * random.nextBelow(work.pages() / size);
     }
@@ -70,13 +72,20 @@ public record TaskLife(
   }
 
   /**
-   * The parts of a region that a phase works on in turn, each drawn at random.
+   * The parts of a region that a phase works on in turn.
    *
    * @param count at least 1
    * @param pages the size and alignment of a chunk, at most the size of the region
    * @param discard whether {@code MADV_DONTNEED} empties a chunk before its accesses
-   */
-  public record Chunks(long count, int pages, boolean discard) {}
+   * @param all whether it visits all whole chunks in ascending order, instead of drawing them
+ */
+public record Chunks(long count, int pages, boolean discard, boolean all) {
+/** Chunks that are drawn at random. */
+public Chunks(long count, int pages, boolean discard) { this(count, pages, discard, false); }
+
+/** These chunks in a region of so many pages, which decides their count if all are visited. */
+public Chunks in(int regionPages) { return all ? new Chunks(regionPages / pages, pages, discard, true) : this; }
+}
 
   /** Copies the list. */
   public TaskLife {
@@ -101,7 +110,7 @@ public record TaskLife(
               phase.work().reseeded(seed(ofTask, others.size())),
               phase.sleepNanos(),
               phase.giveBack(),
-              phase.chunks()));
+              phase.chunks(), phase.advice()));
     }
     return new TaskLife(startNanos, after, others, repeat, warmUp);
   }

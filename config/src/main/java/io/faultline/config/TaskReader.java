@@ -30,7 +30,8 @@ final class TaskReader {
   private final Map<String, Integer> files = new TreeMap<>();
   private final Map<String, Section> waiting = new TreeMap<>();
   private final Set<String> seeded = new TreeSet<>();
-  private long allPhases;
+  private final MachineSpec machine;
+private long allPhases;
 
   /**
    * Which copy of a task is read.
@@ -51,7 +52,7 @@ final class TaskReader {
   private record Region(int firstPage, int pages) {}
 
   /** A reader for an experiment with these objects and files. */
-  TaskReader(List<ObjectSpec> objects, List<FileSpec> files) {
+  TaskReader(List<ObjectSpec> objects, List<FileSpec> files, MachineSpec machine) { this.machine = machine;
     objects.forEach(object -> this.objects.put(object.name(), object.pages()));
     files.forEach(file -> this.files.put(file.name(), file.pages()));
   }
@@ -84,7 +85,8 @@ final class TaskReader {
       Optional<Chunks> chunks = chunks(phase);
       long seedOfPhase = TaskLife.seed(ownSeed, phases.size());
       TaskSpec work = work(name, phase, vmas, seedOfPhase, task.flag("background"), chunks, copy);
-      phases.add(new Phase(work, phase.nanos("sleep", 0), giveBack(phase, work), chunks));
+      PhaseAdvice advice = PhaseAdvice.read(phase, work.target(), machine);
+phases.add(new Phase(work, phase.nanos("sleep", 0), giveBack(phase, work, advice), chunks.map(it -> it.in(work.pages())), advice));
       if (work.accesses() > (MOST_ACCESSES - accesses) / repeat) {
         throw task.error("makes more than " + MOST_ACCESSES + " accesses");
       }
@@ -107,7 +109,7 @@ final class TaskReader {
     long warmUp = task.whole("warm-up", 0, MOST_ACCESSES);
     if (warmUp > 0 && !plain) {
       throw task.error(
-          "warm-up", "applies only to a task without phases, repeat, chunks, sleep or give-back");
+          "warm-up", "applies only to a task without phases, repeat, chunks, sleep, prefetch, cold or give-back");
     }
     return first.living(
         new TaskLife(task.nanos("start", 0), after, plain ? List.of() : phases, repeat, warmUp),
@@ -160,13 +162,13 @@ final class TaskReader {
     return circular;
   }
 
-  private static GiveBack giveBack(Section phase, TaskSpec work) {
+  private static GiveBack giveBack(Section phase, TaskSpec work, PhaseAdvice advice) {
     GiveBack how = phase.choice("give-back", GiveBack::word, List.of(GiveBack.values()));
     if (how != GiveBack.NOTHING && work.target() != Target.VMA) {
       throw phase.error("give-back", "applies only to a task with vma = ...");
     }
-    if (how == GiveBack.NOTHING && work.accesses() == 0) {
-      throw phase.error("accesses", "may be 0 only with give-back = dontneed, munmap or pageout");
+    if (how == GiveBack.NOTHING && work.accesses() == 0 && !advice.any()) {
+      throw phase.error("accesses", "may be 0 only with give-back = dontneed, munmap or pageout, or with prefetch or cold");
     }
     return how;
   }
@@ -174,11 +176,10 @@ final class TaskReader {
   private static Optional<Chunks> chunks(Section phase) {
     boolean discard = phase.flag("discard");
     if (phase.has("chunks")) {
+boolean all = phase.text("chunks", "a number or all").equals("all");
       return Optional.of(
           new Chunks(
-              phase.whole("chunks", 1, MOST_PASSES),
-              phase.count("chunk-pages", 1, MOST_PAGES),
-              discard));
+              all ? 1 : phase.whole("chunks", 1, MOST_PASSES), phase.count("chunk-pages", 1, MOST_PAGES), discard, all));
     }
     if (discard || phase.has("chunk-pages")) {
       throw phase.error(
@@ -243,7 +244,7 @@ final class TaskReader {
     Region region = section.flag("split") ? part(section, whole, chunks, copy) : whole;
     int walked = chunks.map(Chunks::pages).orElse(region.pages());
     long accesses = accesses(section, walked, chunks.isPresent() ? 1 : 0);
-    long times = chunks.map(Chunks::count).orElse(1L);
+    long times = chunks.map(each -> each.in(region.pages()).count()).orElse(1L);
     if (accesses > MOST_ACCESSES / times) {
       throw section.error("makes more than " + MOST_ACCESSES + " accesses");
     }

@@ -16,7 +16,7 @@ import java.util.Optional;
  * @param pages size of its region, at least 1 and inside the VMA
  * @param pattern the order in which it visits the region
  * @param write whether an access stores
- * @param accesses number of accesses; 0 only if it gives memory back
+ * @param accesses number of accesses; 0 only if it makes a system call
  * @param seed start of its generator
  * @param thinkNanos CPU time it burns after each burst of accesses, 0 to one hour
  * @param burst accesses that it makes without a pause, at least 1
@@ -100,7 +100,7 @@ public record TaskSpec(
   /** What it does one after the other: at least one thing. */
   public List<TaskLife.Phase> phases() {
     return life.phases().isEmpty()
-        ? List.of(new TaskLife.Phase(this, 0, TaskLife.GiveBack.NOTHING, Optional.empty()))
+        ? List.of(new TaskLife.Phase(this, 0, TaskLife.GiveBack.NOTHING, Optional.empty(), PhaseAdvice.NONE))
         : life.phases();
   }
 
@@ -173,11 +173,12 @@ public record TaskSpec(
     if (phase.chunks().isPresent()) {
       TaskLife.Chunks chunks = phase.chunks().get();
       node.whole("accesses", phase.accessesPerChunk());
-      node.whole("chunks", chunks.count());
+      node.put("chunks", chunks.all() ? "all" : Long.toString(chunks.count()));
       node.whole("chunk-pages", chunks.pages());
       node.flag("discard", chunks.discard());
     }
-    return node.inLine();
+    phase.advice().print(node);
+return node.inLine();
   }
 
   private void printWork(Node node) {

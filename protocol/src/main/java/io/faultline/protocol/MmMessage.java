@@ -23,6 +23,7 @@ public sealed interface MmMessage {
     TMPFS_FAULT,
     DONTNEED,
     PAGEOUT,
+WILLNEED, COLD,
     MUNMAP,
     /** An {@code mmap} that merges with the rest of its VMA. */
     MMAP,

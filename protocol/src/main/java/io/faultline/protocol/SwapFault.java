@@ -41,8 +41,13 @@ public record SwapFault(
      * Like {@link #OVERTAKEN}, for a fault that was held before its lookup. It looks up the entry
      * that it had read, because {@code pte_unmap_same} compares nothing on x86-64.
      */
-    STALE
-  }
+    STALE,
+/** {@code MADV_WILLNEED} reads the page, and neither waits for it nor maps it. */
+WILLNEED }
+
+/** Whether {@code MADV_WILLNEED} wants the page. */
+public boolean prefetches() { return cause == Cause.WILLNEED; }
+
 
   /** Whether the page's slot will be freed, which requires that the page is not under writeback. */
   public boolean givesSlotUp() {

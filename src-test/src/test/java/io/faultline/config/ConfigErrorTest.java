@@ -83,10 +83,10 @@ class ConfigErrorTest {
           processes.p.tasks.s.vma=heap         | processes.p.tasks.s.vma names the VMA heap, but the choices are v
           processes.p.tasks.s.first-page=1024  | processes.p.tasks.s.first-page is outside its VMA of 1024 pages: 1024
           processes.p.tasks.s.pages=1025       | processes.p.tasks.s.pages must be at most 1024 (the rest of its VMA from first-page), not 1025
-          processes.p.tasks.s.pattern=seq      | processes.p.tasks.s.pattern must be sequential, reverse, strided, random, zipf, hot-cold or partly-random, not seq; did you mean sequential?
+          processes.p.tasks.s.pattern=seq      | processes.p.tasks.s.pattern must be sequential, reverse, strided, random, shuffled, zipf, hot-cold or partly-random, not seq; did you mean sequential?
           processes.p.tasks.s.pattern=strided  | processes.p.tasks.s.stride is missing; it must be a whole number from 1 to 2147483647
           processes.p.tasks.s.stride=2         | processes.p.tasks.s.stride applies only to pattern = strided, but the pattern is sequential
-          processes.p.tasks.s.accesses=0       | processes.p.tasks.s.accesses may be 0 only with give-back = dontneed, munmap or pageout
+          processes.p.tasks.s.accesses=0       | processes.p.tasks.s.accesses may be 0 only with give-back = dontneed, munmap or pageout, or with prefetch or cold
           processes.p.tasks.s.passes=0         | processes.p.tasks.s.passes must be a whole number from 1 to 100000000, not 0
           processes.p.tasks.s.seed=1.5         | processes.p.tasks.s.seed must be a whole number from -9223372036854775808 to 9223372036854775807, not 1.5
           processes.p.tasks.s.think=1m         | processes.p.tasks.s.think must be a duration from 0us to 3600s such as 50us, not 1m

@@ -80,7 +80,7 @@ public final class RandomExperiment {
 
   /** The experiment of a seed, as a user would write it. */
   public static String text(long seed) {
-    return new RandomExperiment(seed).draw();
+    return RandomAdvice.addedTo(new RandomExperiment(seed).draw(), seed, hasFolios(seed));
   }
 
   private String draw() {

@@ -221,7 +221,7 @@ final class Arrivals {
 
   /** Points of a stale fault would change the numbers by which stored schedules name later ones. */
   static boolean hasPoints(SwapFault fault) {
-    return !fault.givesSlotUp() && fault.cause() != SwapFault.Cause.STALE;
+    return !fault.givesSlotUp() && !fault.prefetches() && fault.cause() != SwapFault.Cause.STALE;
   }
 
   private Page page(SwapFault fault) {

@@ -371,7 +371,7 @@ final class MachineState {
     for (ObjectSpec object : experiment.objects()) {
       int group = group(object.group());
       addVma(
-          object.name(), group, PageTable.ofObject(nextTags(ContentSpec.PROGRAM), object.pages()));
+          object.name(), group, PageTable.ofObject(nextTags(object.content()), object.pages()));
     }
   }
 

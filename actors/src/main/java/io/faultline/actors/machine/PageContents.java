@@ -19,7 +19,8 @@ record PageContents(Experiment experiment) {
 
   boolean anyZero() {
     return experiment.builds().stream().anyMatch(build -> build.zeroFilled() > 0)
-        || experiment.processes().stream()
+        || experiment.objects().stream().anyMatch(object -> object.content().zeroFilled() > 0)
+|| experiment.processes().stream()
             .flatMap(process -> process.vmas().stream())
             .anyMatch(vma -> vma.content().zeroFilled() > 0);
   }

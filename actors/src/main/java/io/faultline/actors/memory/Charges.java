@@ -245,7 +245,8 @@ final class Charges {
   /** Serves a new charge, after a reclaim or a sleep if a cgroup is above a high limit. */
   void begin(PendingCharge charge) {
     MemoryHigh high = groups.get(charge.nextGroup()).high();
-    charge.debt = charge.request.mayFail() ? 0 : high.debt(charge.frames.length, chargeBatch);
+    boolean exempt = charge.request.mayFail() && charge.request.task() == MemoryMessage.NO_TASK;
+charge.debt = exempt ? 0 : high.debt(charge.frames.length, chargeBatch);
     charge.aboveHigh = charge.debt > 0;
     if (charge.aboveHigh && charge.isFolio) {
       charge.debt = Math.max(charge.debt, charge.frames.length);

@@ -41,7 +41,7 @@ final class ReadStalls {
     cpus.tell(new Sleep(fault.task(), stalls ? Reason.SWAP_REFAULT : Reason.IO));
   }
 
-  private boolean stalls(long entry) {
+  boolean stalls(long entry) {
     if (!slots.restoring(entry)) {
       return false;
     }

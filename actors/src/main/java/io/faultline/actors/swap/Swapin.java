@@ -55,6 +55,7 @@ final class Swapin {
   private final PageLock lock;
   private final PageIo io;
   private final SwapinRaces races;
+private final Prefetches prefetches;
   private final FolioCounters folios;
   private final FoliosInFlight reading = new FoliosInFlight();
   private final Marking marking;
@@ -87,6 +88,7 @@ final class Swapin {
     this.lock = lock;
     this.io = io;
     this.races = races;
+this.prefetches = new Prefetches(slots, io, lock.stalls);
     this.folios = state.folios();
     this.marking = outside.readahead().marking();
     this.work = outside.work();
@@ -178,7 +180,14 @@ final class Swapin {
     readTaken(fault, count, nanos, false, false);
   }
 
-  /** Reads the page of a fault, without a window. */
+  /** Reads a batch of {@code MADV_WILLNEED}, which is no larger than {@link #window}. */
+void prefetch(SwapCacheMessage.Prefetch asked) {
+long[] entries = prefetches.take(asked);
+System.arraycopy(entries, 0, window, 0, entries.length);
+readTaken(asked.caller(), entries.length, 0, false, false);
+}
+
+/** Reads the page of a fault, without a window. */
   void readAlone(SwapFault fault) {
     use.skipped();
     readTaken(fault, getOrTake(fault.entry(), fault, 0), 1);
@@ -298,7 +307,7 @@ final class Swapin {
     }
     int request = plugs.open(plug, count);
     boolean mayFail = fault.unuse() && !asleep; // a sleeping task cannot give up
-    use.asksForMemory(fault.task());
+    if (!fault.prefetches()) { use.asksForMemory(fault.task()); }
     races.chargeBegins();
     boolean pastCache =
         plug.alone() && (slots.pastCache(entries[0]) || references.isAlone(entries[0]));
@@ -306,8 +315,7 @@ final class Swapin {
         request,
         groups,
         evictionAges,
-        fault.cpu(),
-        mayFail,
+        fault.cpu(), mayFail || fault.prefetches(),
         pastCache,
         true,
         fault.cause() == SwapFault.Cause.STORE && !pastCache,
@@ -322,8 +330,7 @@ final class Swapin {
       chargeFailed(plug, request);
       return;
     }
-    if (plug.fault() != null) {
-      use.hasMemory(plug.fault().task());
+    if (plug.fault() != null && !plug.fault().prefetches()) { use.hasMemory(plug.fault().task());
     }
     for (int i = 0; i < entries.length; i++) {
       slots.assign(entries[i], frames[i]);
@@ -432,9 +439,8 @@ final class Swapin {
    */
   private void chargeFailed(PlugInFlight plug, int request) {
     SwapFault fault = Objects.requireNonNull(plug.fault());
-    vmstat.count(
-        VmstatItem.SWAP_RA,
-        -LongStream.of(plug.entries()).filter(entry -> entry != fault.entry()).count());
+    if (fault.prefetches()) { giveUp(plug, request); prefetches.answer(fault, false); return; }
+vmstat.count( VmstatItem.SWAP_RA, -LongStream.of(plug.entries()).filter(entry -> entry != fault.entry()).count());
     giveUp(plug, request);
     if (plug.asleep()) {
       waitForTarget(fault, 0, true);
@@ -448,7 +454,7 @@ final class Swapin {
   /** Leaves the slots of a plug that has got no frames. */
   void giveUp(PlugInFlight plug, int request) {
     SwapFault fault = Objects.requireNonNull(plug.fault());
-    use.hasMemory(fault.task());
+    if (!fault.prefetches()) { use.hasMemory(fault.task()); }
     plugs.completed(request, plug.entries().length);
     for (long entry : plug.entries()) {
       slots.untake(entry);
@@ -473,7 +479,7 @@ final class Swapin {
   /** The end of a miss: the target is being read, or another task has read it. */
   private void waitForTarget(SwapFault fault, long cpuNanos, boolean asleep) {
     long entry = fault.entry();
-    if (fault.isOvertaken()) {
+    if (fault.prefetches()) { prefetches.submitted(fault); } else if (fault.isOvertaken()) {
       PageReady nothing = new PageReady(fault, 0, true, slots.cached(entry), 0, 1);
       if (asleep) {
         lock.wake(nothing);
@@ -525,6 +531,7 @@ final class Swapin {
       }
     }
     plugs.completed(request, pages.length);
+prefetches.readCompleted();
   }
 
   /** Who pays for each page. A page that is read alone mostly has the payer of the one before. */

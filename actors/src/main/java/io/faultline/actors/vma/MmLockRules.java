@@ -26,7 +26,7 @@ public final class MmLockRules {
             case SWAP_FAULT -> KernelRule.SWAP_FAULT_LOCKS_VMA.in(kernel);
             case FILE_FAULT, TMPFS_FAULT -> KernelRule.FILE_FAULT_LOCKS_VMA.in(kernel);
             case DONTNEED -> KernelRule.DONTNEED_LOCKS_VMA.in(kernel);
-            case PAGEOUT, MUNMAP, MMAP, MMAP_NEW -> false;
+            case PAGEOUT, WILLNEED, COLD, MUNMAP, MMAP, MMAP_NEW -> false;
           };
       if (locksVma) {
         underVmaLock.add(purpose);

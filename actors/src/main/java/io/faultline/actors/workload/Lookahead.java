@@ -111,7 +111,7 @@ public final class Lookahead {
   private void advance() {
     step = cursor.next();
     if (step instanceof Step.Access access) {
-      next = access.from();
+      next = access.manner().populates() ? access.to() : access.from();
     } else if (step instanceof Step.Call call
         && call.kind() != TaskLife.GiveBack.PAGEOUT
         && seen >= made) {

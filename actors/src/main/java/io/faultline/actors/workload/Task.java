@@ -356,6 +356,8 @@ public final class Task extends MachineActor<TaskMessage> {
       advance();
     } else if (step instanceof Step.Call call) {
       call(call);
+} else if (step instanceof Step.WillNeed advice) { vma(advice.vma()).tell(new VmaMessage.WillNeed(enterCall(advice.first(), advice.end())));
+} else if (step instanceof Step.Cold advice) { vma(advice.vma()).tell(new VmaMessage.Cold(enterCall(advice.first(), advice.end())));
     } else if (step instanceof Step.ExitMmap exit) {
       state = State.EXITING;
       record.endsPlan();
@@ -378,7 +380,8 @@ public final class Task extends MachineActor<TaskMessage> {
         return;
       }
     }
-    long most = isMeasured() ? slice.beforeLastOfTurn(made) : Long.MAX_VALUE;
+    boolean counts = isMeasured() && !((Step.Access) step).manner().populates();
+long most = counts ? slice.beforeLastOfTurn(made) : Long.MAX_VALUE;
     if (most == 0) {
       state = State.RUNNABLE;
       cpus.tell(new CpusMessage.LastOfTurn(task, self));
@@ -408,14 +411,14 @@ public final class Task extends MachineActor<TaskMessage> {
     state = State.ACCESSING;
     mark = clock.now() + owedNanos;
     owedNanos = 0;
-    vma(access.vma()).tell(costs == null ? run : new VmaMessage.Replay(run, costs));
+    if (how.populates()) { vma(access.vma()).tell(new VmaMessage.PopulateRead(run)); } else {vma(access.vma()).tell(costs == null ? run : new VmaMessage.Replay(run, costs));}
   }
 
   private void touched(Step.Access access, Touched touched) {
     slice.continues(touched.cpu(), touched.sliceEnd());
     owedNanos = touched.owedNanos() + interruptedNanos;
     interruptedNanos = 0;
-    record.touched(touched, isMeasured());
+    if (access.manner().populates()) { record.faulted(touched); } else { record.touched(touched, isMeasured()); }
     if (access.costs() != null) {
       record.replayed(
           touched,
@@ -442,7 +445,7 @@ public final class Task extends MachineActor<TaskMessage> {
   /** Counts accesses, and returns whether more follow before the owed time has to pass. */
   private boolean goesOnAfter(Step.Access access, int count) {
     next += count;
-    made += count;
+    made += access.manner().populates() ? 0 : count;
     slice.hasMade(made);
     if (!waiters.isEmpty()) {
       tellWaiters();
@@ -451,10 +454,9 @@ public final class Task extends MachineActor<TaskMessage> {
     return !computes && accessesNext() && slice.mayOwe(owedNanos);
   }
 
-  private void call(Step.Call call) {
-    Zap range = new Zap(task, slice.cpu(), call.first(), call.end(), self);
-    state = State.IN_SYSCALL;
-    mark = clock.now();
+  private Zap enterCall(int first, int end) { state = State.IN_SYSCALL; mark = clock.now(); return new Zap(task, slice.cpu(), first, end, self); }
+
+private void call(Step.Call call) { Zap range = enterCall(call.first(), call.end());
     vma(call.vma())
         .tell(
             switch (call.kind()) {

@@ -82,7 +82,10 @@ public final class TaskRecord {
     touched(run.accesses(), run.served(), run.latencyNanos());
   }
 
-  /** The measured phase begins. */
+  /** Counts the fault that has ended a run of {@code MADV_POPULATE_READ}, if any has. */
+void faulted(Touched run) { touched(0, run.served(), run.latencyNanos()); }
+
+/** The measured phase begins. */
   void started(long now) {
     startedAt = now;
     firstRanAt = -1;

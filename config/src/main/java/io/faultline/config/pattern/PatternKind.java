@@ -11,7 +11,8 @@ public enum PatternKind {
   REVERSE(Reverse.WORD, (task, pages) -> new Reverse()),
   STRIDED(Strided.WORD, Strided::read, "stride"),
   RANDOM(UniformRandom.WORD, (task, pages) -> new UniformRandom()),
-  ZIPF(Zipf.WORD, Zipf::read, "exponent"),
+  SHUFFLED(Shuffled.WORD, (task, pages) -> new Shuffled()),
+ZIPF(Zipf.WORD, Zipf::read, "exponent"),
   HOT_COLD(HotCold.WORD, HotCold::read, "hot-share", "hot-accesses"),
   PARTLY_RANDOM(PartlyRandom.WORD, PartlyRandom::read, "random-share");
 

@@ -1,5 +1,8 @@
 package io.faultline.validation.record;
 
+import io.faultline.config.ContentSpec;
+import io.faultline.config.TaskLife;
+import io.faultline.config.ObjectSpec;
 import io.faultline.config.ConfigError;
 import io.faultline.config.CpuModel;
 import io.faultline.config.DeviceSpec;
@@ -58,7 +61,10 @@ final class Enactable {
         "RAM disks");
     add(reasons, !experiment.builds().isEmpty(), "builds");
     add(reasons, processes.stream().anyMatch(ProcessSpec::warmsUp), "the key warm-up of a task");
-    add(reasons, !experiment.swapoffs().isEmpty(), "swapoff");
+    for (ObjectSpec object : experiment.objects()) {
+add(reasons, !object.content().equals(ContentSpec.PROGRAM) && tasks(experiment).stream().flatMap(task -> task.phases().stream()).map(TaskLife.Phase::work)
+.anyMatch(work -> work.write() && work.target() == TaskSpec.Target.OBJECT && work.vma().equals(object.name())), "write() to an object with stated contents (use access = map)"); }
+add(reasons, !experiment.swapoffs().isEmpty(), "swapoff");
     add(reasons, experiment.hibernation().isPresent(), "hibernation");
     add(
         reasons,

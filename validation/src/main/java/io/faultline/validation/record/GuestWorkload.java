@@ -125,10 +125,16 @@ final class GuestWorkload {
             "group=" + object.group().map(groups::path).orElse(GuestGroups.NO_GROUP),
             "pages=" + object.pages(),
             seedOf(object),
-            "populate=" + bit(object.populate() && experiment.init() != Init.NONE)));
-  }
+            "populate=" + bit(object.populate() && experiment.init() != Init.NONE)) + statedContent(object)); }
 
-  private void process(ProcessSpec process) {
+private static String statedContent(ObjectSpec object) { return object.content().equals(ContentSpec.PROGRAM) ? "" : " stated=1 " + content(object.content()); }
+
+private static String content(ContentSpec content) { return words("content=" + content.kind().ordinal(),
+              "zero=" + content.zeroFilled(),
+              "same=" + content.sameFilled(),
+              "incompressible=" + content.incompressible()); }
+
+private void process(ProcessSpec process) {
     lines.add(
         words(
             "process group=" + process.group().map(groups::path).orElse(GuestGroups.NO_GROUP),
@@ -136,15 +142,12 @@ final class GuestWorkload {
             "oom_score_adj=" + process.oomScoreAdj()));
     Map<String, Integer> places = new HashMap<>();
     for (VmaSpec vma : process.vmas()) {
-      ContentSpec content = vma.content();
+      
       places.put(vma.name(), addRegion(process.name() + "." + vma.name()));
       lines.add(
           words(
               "region pages=" + vma.pages(),
-              "content=" + content.kind().ordinal(),
-              "zero=" + content.zeroFilled(),
-              "same=" + content.sameFilled(),
-              "incompressible=" + content.incompressible(),
+              content(vma.content()),
               "seed=" + experiment.contentSeed(nextVma++),
               "advice=" + vma.advice().ordinal()));
       if (vma.populate()) {
@@ -192,6 +195,7 @@ final class GuestWorkload {
                   "burst=" + work.burst(),
                   "sleep=" + phase.sleepNanos(),
                   "give_back=" + phase.giveBack().ordinal())
++ (phase.advice().any() ? " prefetch=" + phase.advice().prefetch().ordinal() + " cold=" + bit(phase.advice().cold()) : "")
               + (work.pattern() instanceof Sequential || work.accesses() == 0
                   ? ""
                   : " order_file=" + orders.add(task, phase))

@@ -1,0 +1,44 @@
+package io.faultline.config;
+
+import io.faultline.config.hocon.Section;
+import io.faultline.config.hocon.Node;
+import java.util.List;
+import java.util.Locale;
+/**
+ * The {@code madvise} calls around the accesses of a phase. They apply to each chunk, or without
+ * chunks to the region.
+ *
+ * @param cold whether {@code MADV_COLD} follows the accesses
+ */
+public record PhaseAdvice(Prefetch prefetch, boolean cold) {
+  public static final PhaseAdvice NONE = new PhaseAdvice(Prefetch.NOTHING, false);
+
+  /** The call that precedes the accesses. tools/record/timed/enact.h has the same order. */
+  public enum Prefetch {
+    NOTHING, WILLNEED, POPULATE_READ;
+
+    String word() { return name().toLowerCase(Locale.ROOT).replace('_', '-'); }
+  }
+
+  /** Whether the phase makes any of these calls. */
+  public boolean any() { return !equals(NONE); }
+
+  static PhaseAdvice read(Section phase, TaskSpec.Target target, MachineSpec machine) {
+    PhaseAdvice advice = new PhaseAdvice(phase.choice("prefetch", Prefetch::word, List.of(Prefetch.values())), phase.flag("cold"));
+    if (advice.any() && target != TaskSpec.Target.VMA && target != TaskSpec.Target.MAPPED_OBJECT) {
+      throw phase.error(advice.cold ? "cold" : "prefetch", "applies only to a VMA, or to an object with access = map");
+    }
+    if (advice.cold && machine.lru() != Lru.CLASSIC && machine.lru() != Lru.MULTI_GENERATION) {
+      throw phase.error("cold", "is emulated only with machine.lru = classic or mglru");
+    }
+    if (advice.cold && target == TaskSpec.Target.VMA && machine.folios().anySizes() != 0) {
+      throw phase.error("cold", "is not emulated with large folios; turn off machine.hugepages");
+    }
+    return advice;
+  }
+
+  void print(Node node) {
+    if (prefetch != Prefetch.NOTHING) { node.put("prefetch", prefetch.word()); }
+    if (cold) { node.flag("cold", true); }
+  }
+}
