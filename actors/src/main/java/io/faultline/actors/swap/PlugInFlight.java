@@ -37,7 +37,9 @@ record PlugInFlight(
     return new PlugInFlight(new long[] {asked.entry()}, null, false, false, asked, false, null);
   }
 
-  boolean writesBack() {
+  boolean prefetches() { return fault != null && fault.prefetches(); }
+
+boolean writesBack() {
     return writeback != null;
   }
 

@@ -59,8 +59,8 @@ public final class PlugTable {
         .flatMapToLong(plug -> plug == null ? LongStream.empty() : Arrays.stream(plug.entries()));
   }
 
-  /** Whether a page that zswap writes back waits for its frame. */
+  /** Whether a page that zswap writes back, or that a task prefetches, may wait for its frame. */
   public boolean awaitsFrame() {
-    return Arrays.stream(plugs).anyMatch(plug -> plug != null && plug.writesBack());
+    return Arrays.stream(plugs).anyMatch(plug -> plug != null && (plug.writesBack() || plug.prefetches()));
   }
 }

@@ -1,5 +1,6 @@
 package io.faultline.actors.vma;
 
+import io.faultline.protocol.TaskMessage;
 import java.util.stream.IntStream;
 import io.faultline.actors.observe.VmstatItem;
 import java.util.Arrays;
@@ -50,6 +51,7 @@ record AdviceWalks(VmaState state, Vma.Surroundings outside) {
       int page = run.pages()[next];
       if (!state.object() && table.none(page)) {
         state.vmstat().count(VmstatItem.PGFAULT);
+state.fault(run.task()).note(TaskMessage.Served.MINOR, 0);
         outside.work().add(Work.FAULT_ENTRY);
       } else if (!table.present(page) && !table.mapsZeroPage(page)) { break; }
     }

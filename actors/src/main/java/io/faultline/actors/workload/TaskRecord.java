@@ -74,16 +74,19 @@ public final class TaskRecord {
   void touched(Touched run, boolean measured) {
     if (!measured) {
       unmeasuredAccesses += run.accesses();
-      return;
+      return; }
+accesses += run.accesses();
+faulted(run);
+}
+
+/** Counts the faults of a run, but not its accesses. */
+void faulted(Touched run) {
+for (int fault = 0; fault < run.earlierFaults().length; fault++) { touched(0, run.served(fault), run.latencyNanos(fault));
     }
-    for (int fault = 0; fault < run.earlierFaults().length; fault++) {
-      touched(0, run.served(fault), run.latencyNanos(fault));
-    }
-    touched(run.accesses(), run.served(), run.latencyNanos());
+    touched(0, run.served(), run.latencyNanos());
   }
 
-  /** Counts the fault that has ended a run of {@code MADV_POPULATE_READ}, if any has. */
-void faulted(Touched run) { touched(0, run.served(), run.latencyNanos()); }
+
 
 /** The measured phase begins. */
   void started(long now) {

@@ -1,5 +1,6 @@
 package io.faultline.config.scaling;
 
+import io.faultline.config.ObjectSpec;
 import io.faultline.config.BuildSpec;
 import io.faultline.config.ContentSpec;
 import io.faultline.config.Experiment;
@@ -76,7 +77,7 @@ public final class Overload {
         changed(stated.machine(), NO_COMPRESSION, stated.machine().statsFlushNanos()),
         stated,
         stated.processes().stream().map(Overload::incompressible).toList(),
-        stated.builds().stream().map(Overload::incompressible).toList());
+        stated.builds().stream().map(Overload::incompressible).toList(), stated.objects().stream().map(each -> new ObjectSpec(each.name(), each.group(), each.pages(), each.populate(), ContentSpec.PROGRAM)).toList());
   }
 
   private static MachineSpec flushingEvery(long nanos, MachineSpec machine) {
@@ -156,8 +157,9 @@ public final class Overload {
       MachineSpec machine,
       Experiment work,
       List<ProcessSpec> processes,
-      List<BuildSpec> builds) {
-    return new Experiment(
+      List<BuildSpec> builds) { return joined(host, machine, work, processes, builds, work.objects()); }
+
+private static Experiment joined(Experiment host, MachineSpec machine, Experiment work, List<ProcessSpec> processes, List<BuildSpec> builds, List<ObjectSpec> objects) { return new Experiment(
         host.name(),
         host.kernel(),
         machine,
@@ -165,8 +167,7 @@ public final class Overload {
         host.devices(),
         host.swapAreas(),
         processes,
-        work.objects(),
-        work.files(),
+        objects, work.files(),
         builds,
         host.readahead(),
         work.swapoffs(),
