@@ -23,7 +23,8 @@ public record CpuModel(
   public enum Kind {
     GUEST,
     DESKTOP,
-    SERVER, ARM64;
+    SERVER,
+    ARM64;
 
     public String word() {
       return name().toLowerCase(Locale.ROOT);
@@ -36,7 +37,8 @@ public record CpuModel(
       case GUEST -> new CpuModel(kind, 1, 0, 0, 0);
       case DESKTOP -> new CpuModel(kind, 1.5, 35, 2_000, 800);
       case SERVER -> new CpuModel(kind, 2, 197, 3_700, 2_900);
-case ARM64 -> new CpuModel(kind, of(Kind.SERVER).slowdown, of(Kind.SERVER).lineTransferNanos, 0, 0);
+      case ARM64 ->
+          new CpuModel(kind, of(Kind.SERVER).slowdown, of(Kind.SERVER).lineTransferNanos, 0, 0);
     };
   }
 

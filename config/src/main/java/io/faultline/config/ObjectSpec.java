@@ -14,7 +14,8 @@ import java.util.Set;
  * @param populate whether every page is written once before the measured phase, and before anything
  *     else is
  */
-public record ObjectSpec(String name, Optional<String> group, int pages, boolean populate, ContentSpec content) {
+public record ObjectSpec(
+    String name, Optional<String> group, int pages, boolean populate, ContentSpec content) {
 
   static ObjectSpec read(String name, Section stated, Set<String> groups) {
     Section section = stated.overTemplate("object");
@@ -24,13 +25,14 @@ public record ObjectSpec(String name, Optional<String> group, int pages, boolean
             ? Optional.of(section.reference("group", "cgroup", groups))
             : Optional.empty(),
         section.count("pages", 1, VmaSpec.MOST_PAGES),
-        section.flag("populate"), ContentSpec.read(section));
+        section.flag("populate"),
+        ContentSpec.read(section));
   }
 
   void print(Node node) {
     group.ifPresent(cgroup -> node.text("group", cgroup));
     node.whole("pages", pages);
     node.flag("populate", populate);
-content.print(node);
+    content.print(node);
   }
 }

@@ -1,9 +1,10 @@
 package io.faultline.config;
 
-import io.faultline.config.hocon.Section;
 import io.faultline.config.hocon.Node;
+import io.faultline.config.hocon.Section;
 import java.util.List;
 import java.util.Locale;
+
 /**
  * The {@code madvise} calls around the accesses of a phase. They apply to each chunk, or without
  * chunks to the region.
@@ -15,18 +16,29 @@ public record PhaseAdvice(Prefetch prefetch, boolean cold) {
 
   /** The call that precedes the accesses. tools/record/timed/enact.h has the same order. */
   public enum Prefetch {
-    NOTHING, WILLNEED, POPULATE_READ;
+    NOTHING,
+    WILLNEED,
+    POPULATE_READ;
 
-    String word() { return name().toLowerCase(Locale.ROOT).replace('_', '-'); }
+    String word() {
+      return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
   }
 
   /** Whether the phase makes any of these calls. */
-  public boolean any() { return !equals(NONE); }
+  public boolean any() {
+    return !equals(NONE);
+  }
 
   static PhaseAdvice read(Section phase, TaskSpec.Target target, MachineSpec machine) {
-    PhaseAdvice advice = new PhaseAdvice(phase.choice("prefetch", Prefetch::word, List.of(Prefetch.values())), phase.flag("cold"));
+    PhaseAdvice advice =
+        new PhaseAdvice(
+            phase.choice("prefetch", Prefetch::word, List.of(Prefetch.values())),
+            phase.flag("cold"));
     if (advice.any() && target != TaskSpec.Target.VMA && target != TaskSpec.Target.MAPPED_OBJECT) {
-      throw phase.error(advice.cold ? "cold" : "prefetch", "applies only to a VMA, or to an object with access = map");
+      throw phase.error(
+          advice.cold ? "cold" : "prefetch",
+          "applies only to a VMA, or to an object with access = map");
     }
     if (advice.cold && machine.lru() != Lru.CLASSIC && machine.lru() != Lru.MULTI_GENERATION) {
       throw phase.error("cold", "is emulated only with machine.lru = classic or mglru");
@@ -38,7 +50,11 @@ public record PhaseAdvice(Prefetch prefetch, boolean cold) {
   }
 
   void print(Node node) {
-    if (prefetch != Prefetch.NOTHING) { node.put("prefetch", prefetch.word()); }
-    if (cold) { node.flag("cold", true); }
+    if (prefetch != Prefetch.NOTHING) {
+      node.put("prefetch", prefetch.word());
+    }
+    if (cold) {
+      node.flag("cold", true);
+    }
   }
 }

@@ -1,7 +1,7 @@
 package io.faultline.config;
 
-import io.faultline.config.pattern.Sequential;
 import io.faultline.config.pattern.AccessPattern;
+import io.faultline.config.pattern.Sequential;
 import io.faultline.config.pattern.SplitMix64;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,7 +48,12 @@ public record TaskLife(
    *     back
    * @param chunks empty if the pattern walks through the whole region
    */
-  public record Phase(TaskSpec work, long sleepNanos, GiveBack giveBack, Optional<Chunks> chunks, PhaseAdvice advice) {
+  public record Phase(
+      TaskSpec work,
+      long sleepNanos,
+      GiveBack giveBack,
+      Optional<Chunks> chunks,
+      PhaseAdvice advice) {
 
     /** A fresh walk through a chunk, or without chunks through the region. */
     public AccessPattern startPattern() {
@@ -60,7 +65,10 @@ public record TaskLife(
     /** A fresh sequence of the chunks' first pages, which count from the start of the region. */
     public AccessPattern startChunks() {
       int size = chunks.orElseThrow().pages();
-if (chunks.get().all()) { AccessPattern ascending = new Sequential().walk(work.pages() / size, new SplitMix64(0)); return () -> size * ascending.next(); }
+      if (chunks.get().all()) {
+        AccessPattern ascending = new Sequential().walk(work.pages() / size, new SplitMix64(0));
+        return () -> size * ascending.next();
+      }
       SplitMix64 random = new SplitMix64(Seeds.derive(work.seed(), "chunks"));
       return () -> size * random.nextBelow(work.pages() / size);
     }
@@ -78,14 +86,18 @@ if (chunks.get().all()) { AccessPattern ascending = new Sequential().walk(work.p
    * @param pages the size and alignment of a chunk, at most the size of the region
    * @param discard whether {@code MADV_DONTNEED} empties a chunk before its accesses
    * @param all whether it visits all whole chunks in ascending order, instead of drawing them
- */
-public record Chunks(long count, int pages, boolean discard, boolean all) {
-/** Chunks that are drawn at random. */
-public Chunks(long count, int pages, boolean discard) { this(count, pages, discard, false); }
+   */
+  public record Chunks(long count, int pages, boolean discard, boolean all) {
+    /** Chunks that are drawn at random. */
+    public Chunks(long count, int pages, boolean discard) {
+      this(count, pages, discard, false);
+    }
 
-/** These chunks in a region of so many pages, which decides their count if all are visited. */
-public Chunks in(int regionPages) { return all ? new Chunks(regionPages / pages, pages, discard, true) : this; }
-}
+    /** These chunks in a region of so many pages, which decides their count if all are visited. */
+    public Chunks in(int regionPages) {
+      return all ? new Chunks(regionPages / pages, pages, discard, true) : this;
+    }
+  }
 
   /** Copies the list. */
   public TaskLife {
@@ -110,7 +122,8 @@ public Chunks in(int regionPages) { return all ? new Chunks(regionPages / pages,
               phase.work().reseeded(seed(ofTask, others.size())),
               phase.sleepNanos(),
               phase.giveBack(),
-              phase.chunks(), phase.advice()));
+              phase.chunks(),
+              phase.advice()));
     }
     return new TaskLife(startNanos, after, others, repeat, warmUp);
   }

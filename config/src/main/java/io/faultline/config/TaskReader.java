@@ -31,7 +31,7 @@ final class TaskReader {
   private final Map<String, Section> waiting = new TreeMap<>();
   private final Set<String> seeded = new TreeSet<>();
   private final MachineSpec machine;
-private long allPhases;
+  private long allPhases;
 
   /**
    * Which copy of a task is read.
@@ -52,7 +52,8 @@ private long allPhases;
   private record Region(int firstPage, int pages) {}
 
   /** A reader for an experiment with these objects and files. */
-  TaskReader(List<ObjectSpec> objects, List<FileSpec> files, MachineSpec machine) { this.machine = machine;
+  TaskReader(List<ObjectSpec> objects, List<FileSpec> files, MachineSpec machine) {
+    this.machine = machine;
     objects.forEach(object -> this.objects.put(object.name(), object.pages()));
     files.forEach(file -> this.files.put(file.name(), file.pages()));
   }
@@ -86,7 +87,13 @@ private long allPhases;
       long seedOfPhase = TaskLife.seed(ownSeed, phases.size());
       TaskSpec work = work(name, phase, vmas, seedOfPhase, task.flag("background"), chunks, copy);
       PhaseAdvice advice = PhaseAdvice.read(phase, work.target(), machine);
-phases.add(new Phase(work, phase.nanos("sleep", 0), giveBack(phase, work, advice), chunks.map(it -> it.in(work.pages())), advice));
+      phases.add(
+          new Phase(
+              work,
+              phase.nanos("sleep", 0),
+              giveBack(phase, work, advice),
+              chunks.map(it -> it.in(work.pages())),
+              advice));
       if (work.accesses() > (MOST_ACCESSES - accesses) / repeat) {
         throw task.error("makes more than " + MOST_ACCESSES + " accesses");
       }
@@ -109,7 +116,8 @@ phases.add(new Phase(work, phase.nanos("sleep", 0), giveBack(phase, work, advice
     long warmUp = task.whole("warm-up", 0, MOST_ACCESSES);
     if (warmUp > 0 && !plain) {
       throw task.error(
-          "warm-up", "applies only to a task without phases, repeat, chunks, sleep, prefetch, cold or give-back");
+          "warm-up",
+          "applies only to a task without phases, repeat, chunks, sleep, prefetch, cold or give-back");
     }
     return first.living(
         new TaskLife(task.nanos("start", 0), after, plain ? List.of() : phases, repeat, warmUp),
@@ -168,7 +176,9 @@ phases.add(new Phase(work, phase.nanos("sleep", 0), giveBack(phase, work, advice
       throw phase.error("give-back", "applies only to a task with vma = ...");
     }
     if (how == GiveBack.NOTHING && work.accesses() == 0 && !advice.any()) {
-      throw phase.error("accesses", "may be 0 only with give-back = dontneed, munmap or pageout, or with prefetch or cold");
+      throw phase.error(
+          "accesses",
+          "may be 0 only with give-back = dontneed, munmap or pageout, or with prefetch or cold");
     }
     return how;
   }
@@ -176,10 +186,13 @@ phases.add(new Phase(work, phase.nanos("sleep", 0), giveBack(phase, work, advice
   private static Optional<Chunks> chunks(Section phase) {
     boolean discard = phase.flag("discard");
     if (phase.has("chunks")) {
-boolean all = phase.text("chunks", "a number or all").equals("all");
+      boolean all = phase.text("chunks", "a number or all").equals("all");
       return Optional.of(
           new Chunks(
-              all ? 1 : phase.whole("chunks", 1, MOST_PASSES), phase.count("chunk-pages", 1, MOST_PAGES), discard, all));
+              all ? 1 : phase.whole("chunks", 1, MOST_PASSES),
+              phase.count("chunk-pages", 1, MOST_PAGES),
+              discard,
+              all));
     }
     if (discard || phase.has("chunk-pages")) {
       throw phase.error(

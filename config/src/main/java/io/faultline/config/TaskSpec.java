@@ -100,7 +100,9 @@ public record TaskSpec(
   /** What it does one after the other: at least one thing. */
   public List<TaskLife.Phase> phases() {
     return life.phases().isEmpty()
-        ? List.of(new TaskLife.Phase(this, 0, TaskLife.GiveBack.NOTHING, Optional.empty(), PhaseAdvice.NONE))
+        ? List.of(
+            new TaskLife.Phase(
+                this, 0, TaskLife.GiveBack.NOTHING, Optional.empty(), PhaseAdvice.NONE))
         : life.phases();
   }
 
@@ -178,7 +180,7 @@ public record TaskSpec(
       node.flag("discard", chunks.discard());
     }
     phase.advice().print(node);
-return node.inLine();
+    return node.inLine();
   }
 
   private void printWork(Node node) {

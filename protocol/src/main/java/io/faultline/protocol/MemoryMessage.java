@@ -147,11 +147,11 @@ public sealed interface MemoryMessage {
    */
   record Accessed(int[] frames) implements MemoryMessage {}
 
-/** A VMA reports the pages that {@code MADV_POPULATE_READ} has passed ({@code FOLL_TOUCH}). */
-record Followed(int[] frames) implements MemoryMessage {}
+  /** A VMA reports the pages that {@code MADV_POPULATE_READ} has passed ({@code FOLL_TOUCH}). */
+  record Followed(int[] frames) implements MemoryMessage {}
 
-/** A VMA reports the pages that {@code MADV_COLD} has found in one page table. */
-record Deactivate(int cpu, int[] frames, boolean[] inSwapCache) implements MemoryMessage {}
+  /** A VMA reports the pages that {@code MADV_COLD} has found in one page table. */
+  record Deactivate(int cpu, int[] frames, boolean[] inSwapCache) implements MemoryMessage {}
 
   /**
    * A VMA asks memory to charge a swapped-in page that a fault is about to map. A frame that is

@@ -23,7 +23,8 @@ public sealed interface MmMessage {
     TMPFS_FAULT,
     DONTNEED,
     PAGEOUT,
-WILLNEED, COLD,
+    WILLNEED,
+    COLD,
     MUNMAP,
     /** An {@code mmap} that merges with the rest of its VMA. */
     MMAP,

@@ -28,7 +28,7 @@ public sealed interface SwapCacheMessage
         SwapCacheMessage.ReadWindow,
         SwapCacheMessage.ReadEntries,
         SwapCacheMessage.ReadPart,
-SwapCacheMessage.Prefetch,
+        SwapCacheMessage.Prefetch,
         SwapCacheMessage.ReadCompleted,
         SwapCacheMessage.WriteCompleted,
         SwapCacheMessage.Evict,
@@ -211,8 +211,11 @@ SwapCacheMessage.Prefetch,
   /** Like {@link ReadEntries}, for the slots of a window before or after a hold. */
   record ReadPart(SwapFault fault, long[] entries, boolean stolen) implements SwapCacheMessage {}
 
-/** A VMA lists entries to read for {@code MADV_WILLNEED}. The reply is {@link VmaMessage.Prefetched}. */
-record Prefetch(SwapFault caller, long[] entries) implements SwapCacheMessage {}
+  /**
+   * A VMA lists entries to read for {@code MADV_WILLNEED}. The reply is {@link
+   * VmaMessage.Prefetched}.
+   */
+  record Prefetch(SwapFault caller, long[] entries) implements SwapCacheMessage {}
 
   /**
    * A block device reports that it has read some or all pages of one {@link

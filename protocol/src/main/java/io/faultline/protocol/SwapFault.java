@@ -42,12 +42,14 @@ public record SwapFault(
      * that it had read, because {@code pte_unmap_same} compares nothing on x86-64.
      */
     STALE,
-/** {@code MADV_WILLNEED} reads the page, and neither waits for it nor maps it. */
-WILLNEED }
+    /** {@code MADV_WILLNEED} reads the page, and neither waits for it nor maps it. */
+    WILLNEED
+  }
 
-/** Whether {@code MADV_WILLNEED} wants the page. */
-public boolean prefetches() { return cause == Cause.WILLNEED; }
-
+  /** Whether {@code MADV_WILLNEED} wants the page. */
+  public boolean prefetches() {
+    return cause == Cause.WILLNEED;
+  }
 
   /** Whether the page's slot will be freed, which requires that the page is not under writeback. */
   public boolean givesSlotUp() {

@@ -41,7 +41,10 @@ public sealed interface VmaMessage
         VmaMessage.CallGoesOn,
         VmaMessage.GiveBack,
         VmaMessage.PageOut,
-VmaMessage.WillNeed, VmaMessage.Prefetched, VmaMessage.PopulateRead, VmaMessage.Cold,
+        VmaMessage.WillNeed,
+        VmaMessage.Prefetched,
+        VmaMessage.PopulateRead,
+        VmaMessage.Cold,
         VmaMessage.Remap,
         VmaMessage.GiveUpSlot,
         VmaMessage.ChargedAhead,
@@ -402,17 +405,23 @@ VmaMessage.WillNeed, VmaMessage.Prefetched, VmaMessage.PopulateRead, VmaMessage.
    */
   record PageOut(Zap range) implements VmaMessage {}
 
-/** A task starts to read a range into the swap cache ({@code MADV_WILLNEED}). The reply is {@link Zapped}. */
-record WillNeed(Zap range) implements VmaMessage {}
+  /**
+   * A task starts to read a range into the swap cache ({@code MADV_WILLNEED}). The reply is {@link
+   * Zapped}.
+   */
+  record WillNeed(Zap range) implements VmaMessage {}
 
-/** Answers {@link SwapCacheMessage.Prefetch} when the task has done its part of the reads. */
-record Prefetched(int task, boolean hadMemory) implements VmaMessage {}
+  /** Answers {@link SwapCacheMessage.Prefetch} when the task has done its part of the reads. */
+  record Prefetched(int task, boolean hadMemory) implements VmaMessage {}
 
-/** A task faults pages in without accessing them ({@code MADV_POPULATE_READ}). The run must end at its first fault. The reply is {@link TaskMessage.Touched}. */
-record PopulateRead(Touch run) implements VmaMessage {}
+  /**
+   * A task faults pages in without accessing them ({@code MADV_POPULATE_READ}). The run must end at
+   * its first fault. The reply is {@link TaskMessage.Touched}.
+   */
+  record PopulateRead(Touch run) implements VmaMessage {}
 
-/** A task deactivates the pages of a range ({@code MADV_COLD}). The reply is {@link Zapped}. */
-record Cold(Zap range) implements VmaMessage {}
+  /** A task deactivates the pages of a range ({@code MADV_COLD}). The reply is {@link Zapped}. */
+  record Cold(Zap range) implements VmaMessage {}
 
   /**
    * Memory reports that it has split a folio. The VMA replaces the pages that hold only zeros with

@@ -194,7 +194,10 @@ class RandomExperimentTest {
         .filter(phase -> phase.sleepNanos() > 0)
         .mapToLong(
             phase ->
-                now / phase.sleepNanos() * (phase.work().accesses() + RandomAdvice.prefetchedPages(phase)) * MESSAGES_PER_PAGE_OF_A_WINDOW)
+                now
+                    / phase.sleepNanos()
+                    * (phase.work().accesses() + RandomAdvice.prefetchedPages(phase))
+                    * MESSAGES_PER_PAGE_OF_A_WINDOW)
         .sum();
   }
 
@@ -206,8 +209,15 @@ class RandomExperimentTest {
             experiment.files().stream().mapToLong(FileSpec::readAheadPages).max().orElse(0));
     int targets = experiment.machine().cpus() - 1;
     long flush = targets == 0 ? 0 : MESSAGES_PER_FLUSH + targets;
-    long prefetched = experiment.processes().stream().flatMap(process -> process.tasks().stream()).mapToLong(task -> task.life().repeat() * task.phases().stream().mapToLong(RandomAdvice::prefetchedPages).sum()).sum();
-return (experiment.totalAccesses() + prefetched + Room.pages(experiment))
+    long prefetched =
+        experiment.processes().stream()
+            .flatMap(process -> process.tasks().stream())
+            .mapToLong(
+                task ->
+                    task.life().repeat()
+                        * task.phases().stream().mapToLong(RandomAdvice::prefetchedPages).sum())
+            .sum();
+    return (experiment.totalAccesses() + prefetched + Room.pages(experiment))
         * (MESSAGES_PER_PAGE + (MESSAGES_PER_PAGE_OF_A_WINDOW + flush) * window);
   }
 }

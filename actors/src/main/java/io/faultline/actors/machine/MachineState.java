@@ -370,8 +370,7 @@ final class MachineState {
     firstObject = vmas.size();
     for (ObjectSpec object : experiment.objects()) {
       int group = group(object.group());
-      addVma(
-          object.name(), group, PageTable.ofObject(nextTags(object.content()), object.pages()));
+      addVma(object.name(), group, PageTable.ofObject(nextTags(object.content()), object.pages()));
     }
   }
 

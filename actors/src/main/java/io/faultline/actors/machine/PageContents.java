@@ -20,7 +20,7 @@ record PageContents(Experiment experiment) {
   boolean anyZero() {
     return experiment.builds().stream().anyMatch(build -> build.zeroFilled() > 0)
         || experiment.objects().stream().anyMatch(object -> object.content().zeroFilled() > 0)
-|| experiment.processes().stream()
+        || experiment.processes().stream()
             .flatMap(process -> process.vmas().stream())
             .anyMatch(vma -> vma.content().zeroFilled() > 0);
   }

@@ -246,7 +246,7 @@ final class Charges {
   void begin(PendingCharge charge) {
     MemoryHigh high = groups.get(charge.nextGroup()).high();
     boolean exempt = charge.request.mayFail() && charge.request.task() == MemoryMessage.NO_TASK;
-charge.debt = exempt ? 0 : high.debt(charge.frames.length, chargeBatch);
+    charge.debt = exempt ? 0 : high.debt(charge.frames.length, chargeBatch);
     charge.aboveHigh = charge.debt > 0;
     if (charge.aboveHigh && charge.isFolio) {
       charge.debt = Math.max(charge.debt, charge.frames.length);

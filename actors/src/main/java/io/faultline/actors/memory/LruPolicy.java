@@ -60,11 +60,18 @@ public interface LruPolicy {
   /** A page has been read or written through a file ({@code mark_page_accessed}). */
   void accessed(Group group, int frame);
 
-/** {@code follow_page_pte} marks a mapped page as accessed, without setting its young bit. */
-default void followed(Group group, int frame) { accessed(group, frame); }
+  /** {@code follow_page_pte} marks a mapped page as accessed, without setting its young bit. */
+  default void followed(Group group, int frame) {
+    accessed(group, frame);
+  }
 
-/** Applies {@code MADV_COLD} to a listed page, and returns whether it has moved ({@code folio_deactivate}, 6.12 and 7.3). */
-default boolean deactivate(Group group, int frame, boolean inSwapCache) { throw new IllegalStateException("only the kernel's LRUs support MADV_COLD"); }
+  /**
+   * Applies {@code MADV_COLD} to a listed page, and returns whether it has moved ({@code
+   * folio_deactivate}, 6.12 and 7.3).
+   */
+  default boolean deactivate(Group group, int frame, boolean inSwapCache) {
+    throw new IllegalStateException("only the kernel's LRUs support MADV_COLD");
+  }
 
   /** The task that missed a page of a {@link FileSet} reads it, after {@link #fileRead}. */
   default void accessedAfterMiss(Group group, int frame) {

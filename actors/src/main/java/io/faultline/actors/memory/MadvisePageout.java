@@ -56,14 +56,18 @@ record MadvisePageout(
     neighbours.vma(asked.vma()).replyTo().tell(asked.rest());
   }
 
-/** {@code MADV_COLD} shares the kernel's walk, but leaves its pages on the LRU lists. */
-void deactivate(MemoryMessage.Deactivate cold) {
-batches.drain(cold.cpu());
-adds.drain();
-for (int i = 0; i < cold.frames().length; i++) {
-int frame = cold.frames()[i];
-if (state.frames().onList(frame)) {
-state.frames().clearReferenced(frame);
-if (lru.deactivate(state.group(frame), frame, cold.inSwapCache()[i])) { state.vmstat().count(VmstatItem.PGDEACTIVATE); }
-} } }
+  /** {@code MADV_COLD} shares the kernel's walk, but leaves its pages on the LRU lists. */
+  void deactivate(MemoryMessage.Deactivate cold) {
+    batches.drain(cold.cpu());
+    adds.drain();
+    for (int i = 0; i < cold.frames().length; i++) {
+      int frame = cold.frames()[i];
+      if (state.frames().onList(frame)) {
+        state.frames().clearReferenced(frame);
+        if (lru.deactivate(state.group(frame), frame, cold.inSwapCache()[i])) {
+          state.vmstat().count(VmstatItem.PGDEACTIVATE);
+        }
+      }
+    }
+  }
 }

@@ -37,9 +37,11 @@ record PlugInFlight(
     return new PlugInFlight(new long[] {asked.entry()}, null, false, false, asked, false, null);
   }
 
-  boolean prefetches() { return fault != null && fault.prefetches(); }
+  boolean prefetches() {
+    return fault != null && fault.prefetches();
+  }
 
-boolean writesBack() {
+  boolean writesBack() {
     return writeback != null;
   }
 

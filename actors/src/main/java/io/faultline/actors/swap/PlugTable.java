@@ -61,6 +61,7 @@ public final class PlugTable {
 
   /** Whether a page that zswap writes back, or that a task prefetches, may wait for its frame. */
   public boolean awaitsFrame() {
-    return Arrays.stream(plugs).anyMatch(plug -> plug != null && (plug.writesBack() || plug.prefetches()));
+    return Arrays.stream(plugs)
+        .anyMatch(plug -> plug != null && (plug.writesBack() || plug.prefetches()));
   }
 }

@@ -341,7 +341,8 @@ public final class SwapCache extends MachineActor<SwapCacheMessage> {
     } else if (message instanceof SwapCacheMessage.ReadPart part) {
       received.window(part.fault(), part.entries(), part.stolen());
       swapin.readPart(part);
-} else if (message instanceof SwapCacheMessage.Prefetch asked) { swapin.prefetch(asked);
+    } else if (message instanceof SwapCacheMessage.Prefetch asked) {
+      swapin.prefetch(asked);
     } else {
       throw unhandled(message);
     }

@@ -55,7 +55,7 @@ final class Swapin {
   private final PageLock lock;
   private final PageIo io;
   private final SwapinRaces races;
-private final Prefetches prefetches;
+  private final Prefetches prefetches;
   private final FolioCounters folios;
   private final FoliosInFlight reading = new FoliosInFlight();
   private final Marking marking;
@@ -88,7 +88,7 @@ private final Prefetches prefetches;
     this.lock = lock;
     this.io = io;
     this.races = races;
-this.prefetches = new Prefetches(slots, io, lock.stalls);
+    this.prefetches = new Prefetches(slots, io, lock.stalls);
     this.folios = state.folios();
     this.marking = outside.readahead().marking();
     this.work = outside.work();
@@ -181,13 +181,13 @@ this.prefetches = new Prefetches(slots, io, lock.stalls);
   }
 
   /** Reads a batch of {@code MADV_WILLNEED}, which is no larger than {@link #window}. */
-void prefetch(SwapCacheMessage.Prefetch asked) {
-long[] entries = prefetches.take(asked);
-System.arraycopy(entries, 0, window, 0, entries.length);
-readTaken(asked.caller(), entries.length, 0, false, false);
-}
+  void prefetch(SwapCacheMessage.Prefetch asked) {
+    long[] entries = prefetches.take(asked);
+    System.arraycopy(entries, 0, window, 0, entries.length);
+    readTaken(asked.caller(), entries.length, 0, false, false);
+  }
 
-/** Reads the page of a fault, without a window. */
+  /** Reads the page of a fault, without a window. */
   void readAlone(SwapFault fault) {
     use.skipped();
     readTaken(fault, getOrTake(fault.entry(), fault, 0), 1);
@@ -307,7 +307,9 @@ readTaken(asked.caller(), entries.length, 0, false, false);
     }
     int request = plugs.open(plug, count);
     boolean mayFail = fault.unuse() && !asleep; // a sleeping task cannot give up
-    if (!fault.prefetches()) { use.asksForMemory(fault.task()); }
+    if (!fault.prefetches()) {
+      use.asksForMemory(fault.task());
+    }
     races.chargeBegins();
     boolean pastCache =
         plug.alone() && (slots.pastCache(entries[0]) || references.isAlone(entries[0]));
@@ -315,7 +317,8 @@ readTaken(asked.caller(), entries.length, 0, false, false);
         request,
         groups,
         evictionAges,
-        fault.cpu(), mayFail || fault.prefetches(),
+        fault.cpu(),
+        mayFail || fault.prefetches(),
         pastCache,
         true,
         fault.cause() == SwapFault.Cause.STORE && !pastCache,
@@ -330,7 +333,8 @@ readTaken(asked.caller(), entries.length, 0, false, false);
       chargeFailed(plug, request);
       return;
     }
-    if (plug.fault() != null && !plug.fault().prefetches()) { use.hasMemory(plug.fault().task());
+    if (plug.fault() != null && !plug.fault().prefetches()) {
+      use.hasMemory(plug.fault().task());
     }
     for (int i = 0; i < entries.length; i++) {
       slots.assign(entries[i], frames[i]);
@@ -439,8 +443,14 @@ readTaken(asked.caller(), entries.length, 0, false, false);
    */
   private void chargeFailed(PlugInFlight plug, int request) {
     SwapFault fault = Objects.requireNonNull(plug.fault());
-    if (fault.prefetches()) { giveUp(plug, request); prefetches.answer(fault, false); return; }
-vmstat.count( VmstatItem.SWAP_RA, -LongStream.of(plug.entries()).filter(entry -> entry != fault.entry()).count());
+    if (fault.prefetches()) {
+      giveUp(plug, request);
+      prefetches.answer(fault, false);
+      return;
+    }
+    vmstat.count(
+        VmstatItem.SWAP_RA,
+        -LongStream.of(plug.entries()).filter(entry -> entry != fault.entry()).count());
     giveUp(plug, request);
     if (plug.asleep()) {
       waitForTarget(fault, 0, true);
@@ -454,7 +464,9 @@ vmstat.count( VmstatItem.SWAP_RA, -LongStream.of(plug.entries()).filter(entry ->
   /** Leaves the slots of a plug that has got no frames. */
   void giveUp(PlugInFlight plug, int request) {
     SwapFault fault = Objects.requireNonNull(plug.fault());
-    if (!fault.prefetches()) { use.hasMemory(fault.task()); }
+    if (!fault.prefetches()) {
+      use.hasMemory(fault.task());
+    }
     plugs.completed(request, plug.entries().length);
     for (long entry : plug.entries()) {
       slots.untake(entry);
@@ -479,7 +491,9 @@ vmstat.count( VmstatItem.SWAP_RA, -LongStream.of(plug.entries()).filter(entry ->
   /** The end of a miss: the target is being read, or another task has read it. */
   private void waitForTarget(SwapFault fault, long cpuNanos, boolean asleep) {
     long entry = fault.entry();
-    if (fault.prefetches()) { prefetches.submitted(fault); } else if (fault.isOvertaken()) {
+    if (fault.prefetches()) {
+      prefetches.submitted(fault);
+    } else if (fault.isOvertaken()) {
       PageReady nothing = new PageReady(fault, 0, true, slots.cached(entry), 0, 1);
       if (asleep) {
         lock.wake(nothing);
@@ -531,7 +545,7 @@ vmstat.count( VmstatItem.SWAP_RA, -LongStream.of(plug.entries()).filter(entry ->
       }
     }
     plugs.completed(request, pages.length);
-prefetches.readCompleted();
+    prefetches.readCompleted();
   }
 
   /** Who pays for each page. A page that is read alone mostly has the payer of the one before. */

@@ -1,7 +1,5 @@
 package io.faultline.actors.vma;
 
-import io.faultline.protocol.SwapFault;
-import java.util.stream.IntStream;
 import akka.actor.typed.ActorRef;
 import io.faultline.actors.work.Work;
 import io.faultline.actors.work.WorkAccount;
@@ -10,6 +8,7 @@ import io.faultline.protocol.Dispatched;
 import io.faultline.protocol.MemoryMessage;
 import io.faultline.protocol.MmMessage.Purpose;
 import io.faultline.protocol.SwapCacheMessage;
+import io.faultline.protocol.SwapFault;
 import io.faultline.protocol.VmaMessage;
 import io.faultline.protocol.VmaMessage.Zap;
 import io.faultline.protocol.Zapped;
@@ -18,11 +17,12 @@ import java.util.Collections;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The system calls on a range of a VMA's pages, with their locks and their CPU time: {@code munmap},
- * {@code madvise} and exit. {@link ZapPteRange} clears the PTEs, one page table at a time.
+ * The system calls on a range of a VMA's pages, with their locks and their CPU time: {@code
+ * munmap}, {@code madvise} and exit. {@link ZapPteRange} clears the PTEs, one page table at a time.
  *
  * <p>Source: mm/vma.c, mm/madvise.c and {@code exit_mmap}, 6.12 and 7.3 [V].
  */
@@ -100,23 +100,34 @@ final class UnmapCalls {
   }
 
   void willNeed(Zap range) {
-Call call = begin(range, false);
-call.run(() -> call.spend(work.add(Work.FAULT_ENTRY)), () -> call.lock(Purpose.WILLNEED), call::willNeed, call::unlock);
-}
+    Call call = begin(range, false);
+    call.run(
+        () -> call.spend(work.add(Work.FAULT_ENTRY)),
+        () -> call.lock(Purpose.WILLNEED),
+        call::willNeed,
+        call::unlock);
+  }
 
-/** The call ends early if reclaim finds no memory for a batch. */
-void prefetched(VmaMessage.Prefetched answer) {
-Call call = call(answer.task());
-if (answer.hadMemory()) { call.steps.push(call::willNeed); }
-call.condResched();
-}
+  /** The call ends early if reclaim finds no memory for a batch. */
+  void prefetched(VmaMessage.Prefetched answer) {
+    Call call = call(answer.task());
+    if (answer.hadMemory()) {
+      call.steps.push(call::willNeed);
+    }
+    call.condResched();
+  }
 
-void cold(Zap range) {
-Call call = begin(range, false);
-call.run(() -> call.spend(work.add(Work.FAULT_ENTRY)), () -> call.lock(Purpose.COLD), call::cold, call::flushTlb, call::unlock);
-}
+  void cold(Zap range) {
+    Call call = begin(range, false);
+    call.run(
+        () -> call.spend(work.add(Work.FAULT_ENTRY)),
+        () -> call.lock(Purpose.COLD),
+        call::cold,
+        call::flushTlb,
+        call::unlock);
+  }
 
-boolean isUnderWay(int task) {
+  boolean isUnderWay(int task) {
     return calls.containsKey(task);
   }
 
@@ -157,7 +168,7 @@ boolean isUnderWay(int task) {
     private int page;
     private boolean excludesReaders;
     private boolean freedTables;
-private boolean clearedYoung;
+    private boolean clearedYoung;
     private int present;
     private int tablesHeld;
     private boolean sleeps;
@@ -290,29 +301,46 @@ private boolean clearedYoung;
     }
 
     void willNeed() {
-int[] pages = new AdviceWalks(state, outside).willNeed(page, range.end());
-if (pages.length > 0) { page = pages[pages.length - 1] + 1; steps.push(() -> prefetch(pages)); }
-spend(work);
-}
+      int[] pages = new AdviceWalks(state, outside).willNeed(page, range.end());
+      if (pages.length > 0) {
+        page = pages[pages.length - 1] + 1;
+        steps.push(() -> prefetch(pages));
+      }
+      spend(work);
+    }
 
-/** Other threads may have faulted on the pages while the time of the walk passed. */
-private void prefetch(int[] pages) {
-PageTable table = state.table();
-long[] entries = IntStream.of(pages).filter(each -> table.swapped(each) && !table.inFault(each)).mapToLong(table::entry).toArray();
-if (entries.length == 0) { willNeed(); return; }
-SwapFault caller = new SwapFault(task, cpu, state.vma(), pages[0], entries[0], SwapFault.Cause.WILLNEED, self);
-outside.swapCache().tell(new SwapCacheMessage.Prefetch(caller, entries));
-}
+    /** Other threads may have faulted on the pages while the time of the walk passed. */
+    private void prefetch(int[] pages) {
+      PageTable table = state.table();
+      long[] entries =
+          IntStream.of(pages)
+              .filter(each -> table.swapped(each) && !table.inFault(each))
+              .mapToLong(table::entry)
+              .toArray();
+      if (entries.length == 0) {
+        willNeed();
+        return;
+      }
+      SwapFault caller =
+          new SwapFault(
+              task, cpu, state.vma(), pages[0], entries[0], SwapFault.Cause.WILLNEED, self);
+      outside.swapCache().tell(new SwapCacheMessage.Prefetch(caller, entries));
+    }
 
-void cold() {
-int end = Math.min(range.end(), state.table().firstOfFolio(page, PmdEntries.PTES) + PmdEntries.PTES);
-clearedYoung |= new AdviceWalks(state, outside).cold(page, end, cpu) > 0;
-page = end;
-if (page < range.end()) { steps.push(this::cold); steps.push(this::condResched); }
-spend(work);
-}
+    void cold() {
+      int end =
+          Math.min(
+              range.end(), state.table().firstOfFolio(page, PmdEntries.PTES) + PmdEntries.PTES);
+      clearedYoung |= new AdviceWalks(state, outside).cold(page, end, cpu) > 0;
+      page = end;
+      if (page < range.end()) {
+        steps.push(this::cold);
+        steps.push(this::condResched);
+      }
+      spend(work);
+    }
 
-private void condResched() {
+    private void condResched() {
       reschedules = true;
       outside.cpus().tell(new CpusMessage.CondResched(task, self));
     }

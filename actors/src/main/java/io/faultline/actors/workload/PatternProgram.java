@@ -1,9 +1,5 @@
 package io.faultline.actors.workload;
 
-import java.util.Iterator;
-import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
-import java.util.Collections;
 import io.faultline.config.TaskLife;
 import io.faultline.config.TaskLife.GiveBack;
 import io.faultline.config.TaskLife.Phase;
@@ -12,7 +8,11 @@ import io.faultline.config.pattern.AccessPattern;
 import io.faultline.config.pattern.Sequential;
 import io.faultline.config.pattern.SplitMix64;
 import java.util.ArrayDeque;
+import java.util.Collections;
+import java.util.Iterator;
 import java.util.List;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The steps of a task that follows access patterns.
@@ -118,12 +118,12 @@ public record PatternProgram(TaskSpec spec, List<Place> places) implements Progr
             .toList();
     private final ArrayDeque<Step> afterwards = new ArrayDeque<>(2);
     private Iterator<Step> prefetching = Collections.emptyIterator();
-private Loop loop;
+    private Loop loop;
     private long begun;
     private int index;
     private long chunksLeft;
-private int nextChunk;
-private @Nullable Step cold;
+    private int nextChunk;
+    private @Nullable Step cold;
 
     /** The first pattern continues after the pages that the warm-up has drawn. */
     Phases(long drawn) {
@@ -135,9 +135,14 @@ private @Nullable Step cold;
 
     @Override
     public Step next() {
-      if (prefetching.hasNext()) { return prefetching.next();
-} else if (loop.hasNext()) { return loop.next();
-} else if (cold != null) { Step step = cold; cold = null; return step;
+      if (prefetching.hasNext()) {
+        return prefetching.next();
+      } else if (loop.hasNext()) {
+        return loop.next();
+      } else if (cold != null) {
+        Step step = cold;
+        cold = null;
+        return step;
       } else if (chunksLeft > 0) {
         return beginChunk();
       } else if (!afterwards.isEmpty()) {
@@ -163,35 +168,59 @@ private @Nullable Step cold;
                 phase.giveBack(), accesses.vma, accesses.region, accesses.region + work.pages()));
       }
       chunksLeft = phase.chunks().map(TaskLife.Chunks::count).orElse(0L);
-      if (chunksLeft > 0) { drawChunk(accesses); } else { prefetch(accesses.vma, accesses.region, work.pages()); markCold(accesses.vma, accesses.region, work.pages()); }
-boolean endless = spec.background() && spec.life().phases().isEmpty();
+      if (chunksLeft > 0) {
+        drawChunk(accesses);
+      } else {
+        prefetch(accesses.vma, accesses.region, work.pages());
+        markCold(accesses.vma, accesses.region, work.pages());
+      }
+      boolean endless = spec.background() && spec.life().phases().isEmpty();
       return chunksLeft > 0
           ? accesses
           : accesses.over(0, endless ? Long.MAX_VALUE : work.accesses());
     }
 
     /** Each chunk is drawn and prefetched before the work on the previous one begins. */
-private void drawChunk(Loop accesses) {
-nextChunk = chunkOrders.get(index).next();
-prefetch(accesses.vma, accesses.region + nextChunk, phases.get(index).chunks().orElseThrow().pages());
-}
+    private void drawChunk(Loop accesses) {
+      nextChunk = chunkOrders.get(index).next();
+      prefetch(
+          accesses.vma,
+          accesses.region + nextChunk,
+          phases.get(index).chunks().orElseThrow().pages());
+    }
 
-private void prefetch(int vma, int first, int pages) {
-prefetching = switch (phases.get(index).advice().prefetch()) { case NOTHING -> Collections.emptyIterator();
-case WILLNEED -> List.<Step>of(new Step.WillNeed(vma, first, first + pages)).iterator();
-case POPULATE_READ -> IntStream.iterate(0, done -> done < pages, done -> done + BLOCK)
- .mapToObj(done -> IntStream.range(first + done, first + Math.min(pages, done + BLOCK)).toArray())
- .<Step>map(block -> new Step.Access(vma, block, 0, block.length, Step.Manner.POPULATE_READ, null)).iterator(); }; }
+    private void prefetch(int vma, int first, int pages) {
+      prefetching =
+          switch (phases.get(index).advice().prefetch()) {
+            case NOTHING -> Collections.emptyIterator();
+            case WILLNEED -> List.<Step>of(new Step.WillNeed(vma, first, first + pages)).iterator();
+            case POPULATE_READ ->
+                IntStream.iterate(0, done -> done < pages, done -> done + BLOCK)
+                    .mapToObj(
+                        done ->
+                            IntStream.range(first + done, first + Math.min(pages, done + BLOCK))
+                                .toArray())
+                    .<Step>map(
+                        block ->
+                            new Step.Access(
+                                vma, block, 0, block.length, Step.Manner.POPULATE_READ, null))
+                    .iterator();
+          };
+    }
 
-private void markCold(int vma, int first, int pages) { cold = phases.get(index).advice().cold() ? new Step.Cold(vma, first, first + pages) : null; }
+    private void markCold(int vma, int first, int pages) {
+      cold = phases.get(index).advice().cold() ? new Step.Cold(vma, first, first + pages) : null;
+    }
 
-private Step beginChunk() {
+    private Step beginChunk() {
       Phase phase = phases.get(index);
       TaskLife.Chunks chunks = phase.chunks().orElseThrow();
       chunksLeft--;
       loop.over(nextChunk, phase.accessesPerChunk());
-markCold(loop.vma, loop.first, chunks.pages());
-if (chunksLeft > 0) { drawChunk(loop); }
+      markCold(loop.vma, loop.first, chunks.pages());
+      if (chunksLeft > 0) {
+        drawChunk(loop);
+      }
       return chunks.discard()
           ? new Step.Call(GiveBack.DONTNEED, loop.vma, loop.first, loop.first + chunks.pages())
           : Step.LOOP_END;

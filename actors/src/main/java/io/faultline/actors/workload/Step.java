@@ -18,15 +18,26 @@ public sealed interface Step {
   record Access(int vma, int[] pages, int from, int to, Manner manner, long @Nullable [] costs)
       implements Step {}
 
-  /** How accesses are made. {@link VmaMessage.Touch} explains {@code together} and {@code pastFaults}.
- *
- * @param populates whether {@code MADV_POPULATE_READ} visits the pages, which counts as no access
- */
-  record Manner(boolean write, boolean inFile, boolean byCalls, int together, boolean pastFaults, boolean populates) {
-static final Manner POPULATE_READ = new Manner(false, false, false, 1, false, true);
+  /**
+   * How accesses are made. {@link VmaMessage.Touch} explains {@code together} and {@code
+   * pastFaults}.
+   *
+   * @param populates whether {@code MADV_POPULATE_READ} visits the pages, which counts as no access
+   */
+  record Manner(
+      boolean write,
+      boolean inFile,
+      boolean byCalls,
+      int together,
+      boolean pastFaults,
+      boolean populates) {
+    static final Manner POPULATE_READ = new Manner(false, false, false, 1, false, true);
 
-public Manner(boolean write, boolean inFile, boolean byCalls, int together, boolean pastFaults) { this(write, inFile, byCalls, together, pastFaults, false); }
-}
+    public Manner(
+        boolean write, boolean inFile, boolean byCalls, int together, boolean pastFaults) {
+      this(write, inFile, byCalls, together, pastFaults, false);
+    }
+  }
 
   /** It runs in user space. A pattern's think time has an account of its own. */
   record Compute(long nanos, boolean thinks) implements Step {}
@@ -43,12 +54,12 @@ public Manner(boolean write, boolean inFile, boolean byCalls, int together, bool
   record Call(GiveBack kind, int vma, int first, int end) implements Step {}
 
   /** It calls {@code MADV_WILLNEED} on such a range. */
-record WillNeed(int vma, int first, int end) implements Step {}
+  record WillNeed(int vma, int first, int end) implements Step {}
 
-/** It calls {@code MADV_COLD} on such a range. */
-record Cold(int vma, int first, int end) implements Step {}
+  /** It calls {@code MADV_COLD} on such a range. */
+  record Cold(int vma, int first, int end) implements Step {}
 
-/** It frees its address space, of which so many pages are in use. */
+  /** It frees its address space, of which so many pages are in use. */
   record ExitMmap(int vma, int pages) implements Step {}
 
   /** A loop of accesses ends, so their time passes before the next loop begins. */

@@ -356,8 +356,10 @@ public final class Task extends MachineActor<TaskMessage> {
       advance();
     } else if (step instanceof Step.Call call) {
       call(call);
-} else if (step instanceof Step.WillNeed advice) { vma(advice.vma()).tell(new VmaMessage.WillNeed(enterCall(advice.first(), advice.end())));
-} else if (step instanceof Step.Cold advice) { vma(advice.vma()).tell(new VmaMessage.Cold(enterCall(advice.first(), advice.end())));
+    } else if (step instanceof Step.WillNeed advice) {
+      vma(advice.vma()).tell(new VmaMessage.WillNeed(enterCall(advice.first(), advice.end())));
+    } else if (step instanceof Step.Cold advice) {
+      vma(advice.vma()).tell(new VmaMessage.Cold(enterCall(advice.first(), advice.end())));
     } else if (step instanceof Step.ExitMmap exit) {
       state = State.EXITING;
       record.endsPlan();
@@ -381,7 +383,7 @@ public final class Task extends MachineActor<TaskMessage> {
       }
     }
     boolean counts = isMeasured() && !((Step.Access) step).manner().populates();
-long most = counts ? slice.beforeLastOfTurn(made) : Long.MAX_VALUE;
+    long most = counts ? slice.beforeLastOfTurn(made) : Long.MAX_VALUE;
     if (most == 0) {
       state = State.RUNNABLE;
       cpus.tell(new CpusMessage.LastOfTurn(task, self));
@@ -411,14 +413,22 @@ long most = counts ? slice.beforeLastOfTurn(made) : Long.MAX_VALUE;
     state = State.ACCESSING;
     mark = clock.now() + owedNanos;
     owedNanos = 0;
-    if (how.populates()) { vma(access.vma()).tell(new VmaMessage.PopulateRead(run)); } else {vma(access.vma()).tell(costs == null ? run : new VmaMessage.Replay(run, costs));}
+    if (how.populates()) {
+      vma(access.vma()).tell(new VmaMessage.PopulateRead(run));
+    } else {
+      vma(access.vma()).tell(costs == null ? run : new VmaMessage.Replay(run, costs));
+    }
   }
 
   private void touched(Step.Access access, Touched touched) {
     slice.continues(touched.cpu(), touched.sliceEnd());
     owedNanos = touched.owedNanos() + interruptedNanos;
     interruptedNanos = 0;
-    if (access.manner().populates()) { record.faulted(touched); } else { record.touched(touched, isMeasured()); }
+    if (access.manner().populates()) {
+      record.faulted(touched);
+    } else {
+      record.touched(touched, isMeasured());
+    }
     if (access.costs() != null) {
       record.replayed(
           touched,
@@ -454,9 +464,14 @@ long most = counts ? slice.beforeLastOfTurn(made) : Long.MAX_VALUE;
     return !computes && accessesNext() && slice.mayOwe(owedNanos);
   }
 
-  private Zap enterCall(int first, int end) { state = State.IN_SYSCALL; mark = clock.now(); return new Zap(task, slice.cpu(), first, end, self); }
+  private Zap enterCall(int first, int end) {
+    state = State.IN_SYSCALL;
+    mark = clock.now();
+    return new Zap(task, slice.cpu(), first, end, self);
+  }
 
-private void call(Step.Call call) { Zap range = enterCall(call.first(), call.end());
+  private void call(Step.Call call) {
+    Zap range = enterCall(call.first(), call.end());
     vma(call.vma())
         .tell(
             switch (call.kind()) {

@@ -74,21 +74,21 @@ public final class TaskRecord {
   void touched(Touched run, boolean measured) {
     if (!measured) {
       unmeasuredAccesses += run.accesses();
-      return; }
-accesses += run.accesses();
-faulted(run);
-}
+      return;
+    }
+    accesses += run.accesses();
+    faulted(run);
+  }
 
-/** Counts the faults of a run, but not its accesses. */
-void faulted(Touched run) {
-for (int fault = 0; fault < run.earlierFaults().length; fault++) { touched(0, run.served(fault), run.latencyNanos(fault));
+  /** Counts the faults of a run, but not its accesses. */
+  void faulted(Touched run) {
+    for (int fault = 0; fault < run.earlierFaults().length; fault++) {
+      touched(0, run.served(fault), run.latencyNanos(fault));
     }
     touched(0, run.served(), run.latencyNanos());
   }
 
-
-
-/** The measured phase begins. */
+  /** The measured phase begins. */
   void started(long now) {
     startedAt = now;
     firstRanAt = -1;

@@ -256,7 +256,7 @@ final class Trials {
     boolean compresses = !MachineKnob.COMPRESSION.in(usual).equals(MachineKnob.NONE);
     boolean zeros =
         usual.builds().stream().anyMatch(build -> build.zeroFilled() > 0)
-|| usual.objects().stream().anyMatch(object -> object.content().zeroFilled() > 0)
+            || usual.objects().stream().anyMatch(object -> object.content().zeroFilled() > 0)
             || usual.processes().stream()
                 .flatMap(process -> process.vmas().stream())
                 .anyMatch(vma -> vma.content().zeroFilled() > 0);

@@ -12,7 +12,7 @@ public enum PatternKind {
   STRIDED(Strided.WORD, Strided::read, "stride"),
   RANDOM(UniformRandom.WORD, (task, pages) -> new UniformRandom()),
   SHUFFLED(Shuffled.WORD, (task, pages) -> new Shuffled()),
-ZIPF(Zipf.WORD, Zipf::read, "exponent"),
+  ZIPF(Zipf.WORD, Zipf::read, "exponent"),
   HOT_COLD(HotCold.WORD, HotCold::read, "hot-share", "hot-accesses"),
   PARTLY_RANDOM(PartlyRandom.WORD, PartlyRandom::read, "random-share");
 

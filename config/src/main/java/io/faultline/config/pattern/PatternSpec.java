@@ -25,6 +25,9 @@ public interface PatternSpec {
 
   /** Whether one access of the pattern with this word says nothing about the next. */
   static boolean isScattered(String word) {
-    return word.equals(UniformRandom.WORD) || word.equals(Shuffled.WORD) || word.equals(Zipf.WORD) || word.equals(HotCold.WORD);
+    return word.equals(UniformRandom.WORD)
+        || word.equals(Shuffled.WORD)
+        || word.equals(Zipf.WORD)
+        || word.equals(HotCold.WORD);
   }
 }

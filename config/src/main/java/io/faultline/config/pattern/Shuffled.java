@@ -8,20 +8,31 @@ record Shuffled() implements PatternSpec {
   static final String WORD = "shuffled";
   private static final int ROUNDS = 6;
 
-  @Override public String word() { return WORD; }
+  @Override
+  public String word() {
+    return WORD;
+  }
 
-  @Override public AccessPattern walk(int pages, SplitMix64 random) {
+  @Override
+  public AccessPattern walk(int pages, SplitMix64 random) {
     int halfBits = (Integer.SIZE - Integer.numberOfLeadingZeros(pages - 1) + 1) / 2;
     return new AccessPattern() {
       private long key;
       private long index;
       private int left;
 
-      @Override public int next() {
-        if (left == 0) { key = random.next(); index = 0; left = pages; }
+      @Override
+      public int next() {
+        if (left == 0) {
+          key = random.next();
+          index = 0;
+          left = pages;
+        }
         left--;
         long page;
-        do { page = permute(index++, halfBits, key); } while (page >= pages);
+        do {
+          page = permute(index++, halfBits, key);
+        } while (page >= pages);
         return (int) page;
       }
     };

@@ -1,10 +1,10 @@
 package io.faultline.config.scaling;
 
-import io.faultline.config.ObjectSpec;
 import io.faultline.config.BuildSpec;
 import io.faultline.config.ContentSpec;
 import io.faultline.config.Experiment;
 import io.faultline.config.MachineSpec;
+import io.faultline.config.ObjectSpec;
 import io.faultline.config.ProcessSpec;
 import io.faultline.config.TaskLife;
 import io.faultline.config.TaskSpec;
@@ -77,7 +77,17 @@ public final class Overload {
         changed(stated.machine(), NO_COMPRESSION, stated.machine().statsFlushNanos()),
         stated,
         stated.processes().stream().map(Overload::incompressible).toList(),
-        stated.builds().stream().map(Overload::incompressible).toList(), stated.objects().stream().map(each -> new ObjectSpec(each.name(), each.group(), each.pages(), each.populate(), ContentSpec.PROGRAM)).toList());
+        stated.builds().stream().map(Overload::incompressible).toList(),
+        stated.objects().stream()
+            .map(
+                each ->
+                    new ObjectSpec(
+                        each.name(),
+                        each.group(),
+                        each.pages(),
+                        each.populate(),
+                        ContentSpec.PROGRAM))
+            .toList());
   }
 
   private static MachineSpec flushingEvery(long nanos, MachineSpec machine) {
@@ -157,9 +167,18 @@ public final class Overload {
       MachineSpec machine,
       Experiment work,
       List<ProcessSpec> processes,
-      List<BuildSpec> builds) { return joined(host, machine, work, processes, builds, work.objects()); }
+      List<BuildSpec> builds) {
+    return joined(host, machine, work, processes, builds, work.objects());
+  }
 
-private static Experiment joined(Experiment host, MachineSpec machine, Experiment work, List<ProcessSpec> processes, List<BuildSpec> builds, List<ObjectSpec> objects) { return new Experiment(
+  private static Experiment joined(
+      Experiment host,
+      MachineSpec machine,
+      Experiment work,
+      List<ProcessSpec> processes,
+      List<BuildSpec> builds,
+      List<ObjectSpec> objects) {
+    return new Experiment(
         host.name(),
         host.kernel(),
         machine,
@@ -167,7 +186,8 @@ private static Experiment joined(Experiment host, MachineSpec machine, Experimen
         host.devices(),
         host.swapAreas(),
         processes,
-        objects, work.files(),
+        objects,
+        work.files(),
         builds,
         host.readahead(),
         work.swapoffs(),

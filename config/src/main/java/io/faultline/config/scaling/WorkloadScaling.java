@@ -48,7 +48,8 @@ record WorkloadScaling(Factor factor, Experiment full) {
   }
 
   ObjectSpec object(ObjectSpec object) {
-    return new ObjectSpec(object.name(), object.group(), size(object.pages()), object.populate(), object.content());
+    return new ObjectSpec(
+        object.name(), object.group(), size(object.pages()), object.populate(), object.content());
   }
 
   FileSpec file(FileSpec file) {
@@ -127,7 +128,7 @@ record WorkloadScaling(Factor factor, Experiment full) {
 
   private boolean isShort(Phase phase) {
     return phase.giveBack() == GiveBack.NOTHING
-&& !phase.chunks().map(Chunks::all).orElse(phase.advice().any())
+        && !phase.chunks().map(Chunks::all).orElse(phase.advice().any())
         && phase.work().accesses() < Math.min(phase.work().pages(), size(phase.work().pages()));
   }
 
@@ -157,14 +158,18 @@ record WorkloadScaling(Factor factor, Experiment full) {
     if (phase.chunks().isPresent()) {
       Chunks chunks = phase.chunks().get();
       long count = rest.of(chunks.count(), 1, MOST_REPEATS);
-Chunks scaled = new Chunks(count, walked, chunks.discard(), chunks.all()).in(pages);
-long each = chunks.all() ? new Factor((double) walked / walkedBefore).of(phase.accessesPerChunk()) : phase.accessesPerChunk();
+      Chunks scaled = new Chunks(count, walked, chunks.discard(), chunks.all()).in(pages);
+      long each =
+          chunks.all()
+              ? new Factor((double) walked / walkedBefore).of(phase.accessesPerChunk())
+              : phase.accessesPerChunk();
       first = Math.min(first, room - pages) / walked * walked;
       return new Phase(
           moved(work, first, pages, pattern, scaled.count() * each),
           sleep,
           phase.giveBack(),
-          Optional.of(scaled), phase.advice());
+          Optional.of(scaled),
+          phase.advice());
     }
     // Whole passes stay whole passes, however the region was rounded.
     boolean passes = work.accesses() % work.pages() == 0;
@@ -175,7 +180,9 @@ long each = chunks.all() ? new Factor((double) walked / walkedBefore).of(phase.a
     return new Phase(
         moved(work, Math.min(first, room - walked), walked, pattern, accesses),
         sleep,
-        phase.giveBack(), Optional.empty(), phase.advice());
+        phase.giveBack(),
+        Optional.empty(),
+        phase.advice());
   }
 
   private static TaskSpec moved(

@@ -140,8 +140,10 @@ public record Evidence(
     } else if (!unrecordedReleases.isEmpty()) {
       gaps.add("Linux " + String.join(" and ", unrecordedReleases));
     }
-    if (uses(CpuModel.Kind.ARM64)) { gaps.add("CPU model arm64"); }
-if (!kernelOverrides.isEmpty()) {
+    if (uses(CpuModel.Kind.ARM64)) {
+      gaps.add("CPU model arm64");
+    }
+    if (!kernelOverrides.isEmpty()) {
       gaps.add("changed kernel");
     }
     return "Evidence: %s, %s %s%s%s."

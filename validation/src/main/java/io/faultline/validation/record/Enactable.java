@@ -1,9 +1,7 @@
 package io.faultline.validation.record;
 
-import io.faultline.config.ContentSpec;
-import io.faultline.config.TaskLife;
-import io.faultline.config.ObjectSpec;
 import io.faultline.config.ConfigError;
+import io.faultline.config.ContentSpec;
 import io.faultline.config.CpuModel;
 import io.faultline.config.DeviceSpec;
 import io.faultline.config.Experiment;
@@ -12,9 +10,11 @@ import io.faultline.config.JitterSpec;
 import io.faultline.config.KernelRule;
 import io.faultline.config.Lru;
 import io.faultline.config.MachineSpec;
+import io.faultline.config.ObjectSpec;
 import io.faultline.config.ProcessSpec;
 import io.faultline.config.ReadaheadSpec;
 import io.faultline.config.SwapAreaSpec;
+import io.faultline.config.TaskLife;
 import io.faultline.config.TaskSpec;
 import io.faultline.config.ZramRequestSpec;
 import io.faultline.device.RamDisk;
@@ -62,9 +62,20 @@ final class Enactable {
     add(reasons, !experiment.builds().isEmpty(), "builds");
     add(reasons, processes.stream().anyMatch(ProcessSpec::warmsUp), "the key warm-up of a task");
     for (ObjectSpec object : experiment.objects()) {
-add(reasons, !object.content().equals(ContentSpec.PROGRAM) && tasks(experiment).stream().flatMap(task -> task.phases().stream()).map(TaskLife.Phase::work)
-.anyMatch(work -> work.write() && work.target() == TaskSpec.Target.OBJECT && work.vma().equals(object.name())), "write() to an object with stated contents (use access = map)"); }
-add(reasons, !experiment.swapoffs().isEmpty(), "swapoff");
+      add(
+          reasons,
+          !object.content().equals(ContentSpec.PROGRAM)
+              && tasks(experiment).stream()
+                  .flatMap(task -> task.phases().stream())
+                  .map(TaskLife.Phase::work)
+                  .anyMatch(
+                      work ->
+                          work.write()
+                              && work.target() == TaskSpec.Target.OBJECT
+                              && work.vma().equals(object.name())),
+          "write() to an object with stated contents (use access = map)");
+    }
+    add(reasons, !experiment.swapoffs().isEmpty(), "swapoff");
     add(reasons, experiment.hibernation().isPresent(), "hibernation");
     add(
         reasons,

@@ -121,20 +121,29 @@ final class GuestWorkload {
   private void object(ObjectSpec object) {
     lines.add(
         words(
-            "object file=" + TMPFS + object.name(),
-            "group=" + object.group().map(groups::path).orElse(GuestGroups.NO_GROUP),
-            "pages=" + object.pages(),
-            seedOf(object),
-            "populate=" + bit(object.populate() && experiment.init() != Init.NONE)) + statedContent(object)); }
+                "object file=" + TMPFS + object.name(),
+                "group=" + object.group().map(groups::path).orElse(GuestGroups.NO_GROUP),
+                "pages=" + object.pages(),
+                seedOf(object),
+                "populate=" + bit(object.populate() && experiment.init() != Init.NONE))
+            + statedContent(object));
+  }
 
-private static String statedContent(ObjectSpec object) { return object.content().equals(ContentSpec.PROGRAM) ? "" : " stated=1 " + content(object.content()); }
+  private static String statedContent(ObjectSpec object) {
+    return object.content().equals(ContentSpec.PROGRAM)
+        ? ""
+        : " stated=1 " + content(object.content());
+  }
 
-private static String content(ContentSpec content) { return words("content=" + content.kind().ordinal(),
-              "zero=" + content.zeroFilled(),
-              "same=" + content.sameFilled(),
-              "incompressible=" + content.incompressible()); }
+  private static String content(ContentSpec content) {
+    return words(
+        "content=" + content.kind().ordinal(),
+        "zero=" + content.zeroFilled(),
+        "same=" + content.sameFilled(),
+        "incompressible=" + content.incompressible());
+  }
 
-private void process(ProcessSpec process) {
+  private void process(ProcessSpec process) {
     lines.add(
         words(
             "process group=" + process.group().map(groups::path).orElse(GuestGroups.NO_GROUP),
@@ -142,7 +151,7 @@ private void process(ProcessSpec process) {
             "oom_score_adj=" + process.oomScoreAdj()));
     Map<String, Integer> places = new HashMap<>();
     for (VmaSpec vma : process.vmas()) {
-      
+
       places.put(vma.name(), addRegion(process.name() + "." + vma.name()));
       lines.add(
           words(
@@ -195,7 +204,12 @@ private void process(ProcessSpec process) {
                   "burst=" + work.burst(),
                   "sleep=" + phase.sleepNanos(),
                   "give_back=" + phase.giveBack().ordinal())
-+ (phase.advice().any() ? " prefetch=" + phase.advice().prefetch().ordinal() + " cold=" + bit(phase.advice().cold()) : "")
+              + (phase.advice().any()
+                  ? " prefetch="
+                      + phase.advice().prefetch().ordinal()
+                      + " cold="
+                      + bit(phase.advice().cold())
+                  : "")
               + (work.pattern() instanceof Sequential || work.accesses() == 0
                   ? ""
                   : " order_file=" + orders.add(task, phase))

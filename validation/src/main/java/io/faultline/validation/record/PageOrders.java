@@ -48,7 +48,11 @@ final class PageOrders {
     TaskSpec work = phase.work();
     TaskLife.Chunks chunks = phase.chunks().orElseThrow();
     return file(
-        new Key(chunks, work.pages(), work.seed(), chunks.all() ? (int) chunks.count() : draws(task, chunks.count())),
+        new Key(
+            chunks,
+            work.pages(),
+            work.seed(),
+            chunks.all() ? (int) chunks.count() : draws(task, chunks.count())),
         phase::startChunks);
   }
 

@@ -169,13 +169,19 @@ final class ClassicLru implements LruPolicy {
     }
   }
 
-  @Override public boolean deactivate(Group group, int frame, boolean inSwapCache) {
-ListPair pair = lists(group, frame);
-boolean active = frames.list(frame) == pair.active();
-if (active) { frames.mark(frame, Mark.WORKINGSET, true); pair.active().remove(frame); pair.inactive().addHead(frame); }
-return active; }
+  @Override
+  public boolean deactivate(Group group, int frame, boolean inSwapCache) {
+    ListPair pair = lists(group, frame);
+    boolean active = frames.list(frame) == pair.active();
+    if (active) {
+      frames.mark(frame, Mark.WORKINGSET, true);
+      pair.active().remove(frame);
+      pair.inactive().addHead(frame);
+    }
+    return active;
+  }
 
-private boolean activate(Group group, int frame) {
+  private boolean activate(Group group, int frame) {
     ListPair pair = lists(group, frame);
     boolean inactive = frames.onList(frame) && frames.list(frame) == pair.inactive();
     if (inactive) {

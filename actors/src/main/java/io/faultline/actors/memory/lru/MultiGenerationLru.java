@@ -209,22 +209,29 @@ final class MultiGenerationLru implements LruPolicy {
     }
   }
 
-  @Override public void followed(Group group, int frame) { sightings.byRead(frame); }
+  @Override
+  public void followed(Group group, int frame) {
+    sightings.byRead(frame);
+  }
 
-/** A page without a slot goes to the second youngest generation, even from an older one. */
-@Override public boolean deactivate(Group group, int frame, boolean inSwapCache) {
-Generations generations = of(frame);
-frames.mark(frame, Mark.SEEN, false);
-if (countsSightings) { // lru_gen_clear_refs
-sightings.forget(frame);
-frames.mark(frame, Mark.WORKINGSET, false);
-if (generations.below(frame) == generations.count() - 1) { return false; }
-}
-generations.remove(frame);
-generations.addHead(frame, inSwapCache ? cold(generations) : generations.maxSeq() - 1);
-return true; }
+  /** A page without a slot goes to the second youngest generation, even from an older one. */
+  @Override
+  public boolean deactivate(Group group, int frame, boolean inSwapCache) {
+    Generations generations = of(frame);
+    frames.mark(frame, Mark.SEEN, false);
+    if (countsSightings) { // lru_gen_clear_refs
+      sightings.forget(frame);
+      frames.mark(frame, Mark.WORKINGSET, false);
+      if (generations.below(frame) == generations.count() - 1) {
+        return false;
+      }
+    }
+    generations.remove(frame);
+    generations.addHead(frame, inSwapCache ? cold(generations) : generations.maxSeq() - 1);
+    return true;
+  }
 
-private Generations of(int frame) {
+  private Generations of(int frame) {
     return generations(groups.get(frames.group(frame)), frames.file(frame));
   }
 
