@@ -6,10 +6,12 @@ import io.faultline.config.FolioSpec;
 import io.faultline.config.FolioSpec.Setting;
 import io.faultline.config.Footprint;
 import io.faultline.config.KernelRule;
+import io.faultline.config.TaskLife;
 import io.faultline.study.compare.Scales;
 import io.faultline.study.output.Figures;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Whether large folios of one size are enabled. */
 public record FolioKnob(int pages) implements Knob {
@@ -29,6 +31,7 @@ public record FolioKnob(int pages) implements Knob {
     boolean sampled = !scales.isFull() && new Footprint(stated).tracedPages() > 0;
     if (KernelRule.SWAPS_IN_LARGE_FOLIOS.in(stated.kernel())
         && !sampled
+        && !marksCold(stated)
         && !inventsNeighbors(stated)) {
       int sizes = stated.machine().folios().anySizes() | RECORDED.pages;
       for (int pages = FolioSpec.SMALLEST; pages < FolioSpec.LARGEST; pages *= 2) {
@@ -40,12 +43,21 @@ public record FolioKnob(int pages) implements Knob {
     return knobs;
   }
 
+  /** {@code MADV_COLD} is not emulated with large folios. */
+  private static boolean marksCold(Experiment stated) {
+    return phases(stated).anyMatch(phase -> phase.advice().cold());
+  }
+
+  private static Stream<TaskLife.Phase> phases(Experiment stated) {
+    return stated.processes().stream()
+        .flatMap(process -> process.tasks().stream())
+        .flatMap(task -> task.phases().stream());
+  }
+
   /** These workloads put all hot pages side by side, which flatters large folios. */
   private static boolean inventsNeighbors(Experiment stated) {
     return !stated.builds().isEmpty()
-        || stated.processes().stream()
-            .flatMap(process -> process.tasks().stream())
-            .flatMap(task -> task.phases().stream())
+        || phases(stated)
             .map(phase -> phase.work().pattern().word())
             .anyMatch(List.of("hot-cold", "zipf")::contains);
   }
