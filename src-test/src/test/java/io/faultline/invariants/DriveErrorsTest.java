@@ -232,4 +232,15 @@ class DriveErrorsTest {
     assertThatThrownBy(() -> run("devices.d.model=zram", "devices.d.read-error-rate=1"))
         .hasMessageContaining("read-error-rate");
   }
+
+  @Test
+  void aPrefetchThatFailsSendsNoSignalBeforeThePageIsUsed() {
+    String workload = PARENT.formatted(1) + touch("p", "vma = v, prefetch = populate-read", 0, 0);
+    try (SteppedMachine machine =
+        Scenario.text(MACHINE + workload).withDrive("d", RECOVERING).start()) {
+      assertThat(machine.runUntil(VmaEvent.Failed.class).error()).isEqualTo("EFAULT");
+      assertThat(machine.runUntil(VmaEvent.Failed.class).error()).isEqualTo("SIGBUS");
+      machine.finish().keepsInvariants();
+    }
+  }
 }

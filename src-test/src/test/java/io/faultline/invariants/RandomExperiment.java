@@ -80,7 +80,7 @@ public final class RandomExperiment {
 
   /** The experiment of a seed, as a user would write it. */
   public static String text(long seed) {
-    String text = new RandomExperiment(seed).draw();
+    String text = RandomAdvice.addedTo(new RandomExperiment(seed).draw(), seed, hasFolios(seed));
     // Other tests change the kernel, and an old one refuses read errors in a swapoff.
     return seed % 10 == 9 && !text.contains("swapoff.")
         ? text + RandomDevice.errors(seed, text)

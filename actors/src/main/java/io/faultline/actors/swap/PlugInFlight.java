@@ -37,6 +37,10 @@ record PlugInFlight(
     return new PlugInFlight(new long[] {asked.entry()}, null, false, false, asked, false, null);
   }
 
+  boolean prefetches() {
+    return fault != null && fault.prefetches();
+  }
+
   boolean writesBack() {
     return writeback != null;
   }

@@ -56,6 +56,7 @@ final class Swapin {
   private final PageLock lock;
   private final PageIo io;
   private final SwapinRaces races;
+  private final Prefetches prefetches;
   private final FolioCounters folios;
   private final FoliosInFlight reading = new FoliosInFlight();
   private final Marking marking;
@@ -90,6 +91,7 @@ final class Swapin {
     this.io = io;
     this.races = races;
     this.countsErrors = KernelRule.PSWPIN_COUNTS_ERRORS.in(outside.kernel());
+    this.prefetches = new Prefetches(slots, io, lock.stalls);
     this.folios = state.folios();
     this.marking = outside.readahead().marking();
     this.work = outside.work();
@@ -179,6 +181,13 @@ final class Swapin {
     countWindow(part.stolen(), fault);
     long nanos = work.add(Work.WINDOW_SLOT, part.entries().length).settleExactly();
     readTaken(fault, count, nanos, false, false);
+  }
+
+  /** Reads a batch of {@code MADV_WILLNEED}, which is no larger than {@link #window}. */
+  void prefetch(SwapCacheMessage.Prefetch asked) {
+    long[] entries = prefetches.take(asked);
+    System.arraycopy(entries, 0, window, 0, entries.length);
+    readTaken(asked.caller(), entries.length, 0, false, false);
   }
 
   /** Reads the page of a fault, without a window. */
@@ -301,7 +310,9 @@ final class Swapin {
     }
     int request = plugs.open(plug, count);
     boolean mayFail = fault.unuse() && !asleep; // a sleeping task cannot give up
-    use.asksForMemory(fault.task());
+    if (!fault.prefetches()) {
+      use.asksForMemory(fault.task());
+    }
     races.chargeBegins();
     boolean pastCache =
         plug.alone() && (slots.pastCache(entries[0]) || references.isAlone(entries[0]));
@@ -310,7 +321,7 @@ final class Swapin {
         groups,
         evictionAges,
         fault.cpu(),
-        mayFail,
+        mayFail || fault.prefetches(),
         pastCache,
         true,
         fault.cause() == SwapFault.Cause.STORE && !pastCache,
@@ -325,7 +336,7 @@ final class Swapin {
       chargeFailed(plug, request);
       return;
     }
-    if (plug.fault() != null) {
+    if (plug.fault() != null && !plug.fault().prefetches()) {
       use.hasMemory(plug.fault().task());
     }
     for (int i = 0; i < entries.length; i++) {
@@ -435,6 +446,11 @@ final class Swapin {
    */
   private void chargeFailed(PlugInFlight plug, int request) {
     SwapFault fault = Objects.requireNonNull(plug.fault());
+    if (fault.prefetches()) {
+      giveUp(plug, request);
+      prefetches.answer(fault, false);
+      return;
+    }
     vmstat.count(
         VmstatItem.SWAP_RA,
         -LongStream.of(plug.entries()).filter(entry -> entry != fault.entry()).count());
@@ -451,7 +467,9 @@ final class Swapin {
   /** Leaves the slots of a plug that has got no frames. */
   void giveUp(PlugInFlight plug, int request) {
     SwapFault fault = Objects.requireNonNull(plug.fault());
-    use.hasMemory(fault.task());
+    if (!fault.prefetches()) {
+      use.hasMemory(fault.task());
+    }
     plugs.completed(request, plug.entries().length);
     for (long entry : plug.entries()) {
       slots.untake(entry);
@@ -476,7 +494,9 @@ final class Swapin {
   /** The end of a miss: the target is being read, or another task has read it. */
   private void waitForTarget(SwapFault fault, long cpuNanos, boolean asleep) {
     long entry = fault.entry();
-    if (fault.isOvertaken()) {
+    if (fault.prefetches()) {
+      prefetches.submitted(fault);
+    } else if (fault.isOvertaken()) {
       PageReady nothing = new PageReady(fault, 0, true, slots.cached(entry), 0, 1);
       if (asleep) {
         lock.wake(nothing);
@@ -528,6 +548,7 @@ final class Swapin {
       }
     }
     plugs.completed(request, pages.length);
+    prefetches.readCompleted();
   }
 
   /** {@code end_swap_bio_read} with an error. No large folio is read from a drive. */

@@ -76,10 +76,16 @@ public final class TaskRecord {
       unmeasuredAccesses += run.accesses();
       return;
     }
+    accesses += run.accesses();
+    faulted(run);
+  }
+
+  /** Counts the faults of a run, but not its accesses. */
+  void faulted(Touched run) {
     for (int fault = 0; fault < run.earlierFaults().length; fault++) {
       touched(0, run.served(fault), run.latencyNanos(fault));
     }
-    touched(run.accesses(), run.served(), run.latencyNanos());
+    touched(0, run.served(), run.latencyNanos());
   }
 
   /** The measured phase begins. */

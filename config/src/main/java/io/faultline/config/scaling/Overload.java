@@ -4,6 +4,7 @@ import io.faultline.config.BuildSpec;
 import io.faultline.config.ContentSpec;
 import io.faultline.config.Experiment;
 import io.faultline.config.MachineSpec;
+import io.faultline.config.ObjectSpec;
 import io.faultline.config.ProcessSpec;
 import io.faultline.config.TaskLife;
 import io.faultline.config.TaskSpec;
@@ -76,7 +77,17 @@ public final class Overload {
         stated.machine().withRatioAndFlush(NO_COMPRESSION, stated.machine().statsFlushNanos()),
         stated,
         stated.processes().stream().map(Overload::incompressible).toList(),
-        stated.builds().stream().map(Overload::incompressible).toList());
+        stated.builds().stream().map(Overload::incompressible).toList(),
+        stated.objects().stream()
+            .map(
+                each ->
+                    new ObjectSpec(
+                        each.name(),
+                        each.group(),
+                        each.pages(),
+                        each.populate(),
+                        ContentSpec.PROGRAM))
+            .toList());
   }
 
   private static MachineSpec flushingEvery(long nanos, MachineSpec machine) {
@@ -130,6 +141,16 @@ public final class Overload {
       Experiment work,
       List<ProcessSpec> processes,
       List<BuildSpec> builds) {
+    return joined(host, machine, work, processes, builds, work.objects());
+  }
+
+  private static Experiment joined(
+      Experiment host,
+      MachineSpec machine,
+      Experiment work,
+      List<ProcessSpec> processes,
+      List<BuildSpec> builds,
+      List<ObjectSpec> objects) {
     return new Experiment(
         host.name(),
         host.kernel(),
@@ -138,7 +159,7 @@ public final class Overload {
         host.devices(),
         host.swapAreas(),
         processes,
-        work.objects(),
+        objects,
         work.files(),
         builds,
         host.readahead(),

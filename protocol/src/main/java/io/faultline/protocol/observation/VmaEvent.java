@@ -41,7 +41,7 @@ public interface VmaEvent extends Observation {
   /**
    * The page could not be read from swap. {@link Served} follows, although nothing is mapped.
    *
-   * @param error {@code SIGBUS} for a fault, and {@code EIO} for a system call
+   * @param error {@code SIGBUS} for a fault, and {@code EIO} or {@code EFAULT} for a system call
    */
   record Failed(long nanos, String actor, String task, String vma, int index, String error)
       implements VmaEvent {
