@@ -1,7 +1,5 @@
 package io.faultline.app.serve;
 
-import static org.assertj.core.api.Assertions.within;
-
 import io.faultline.config.ConfigError;
 import io.faultline.study.output.Failures;
 import io.faultline.trace.Traces;
