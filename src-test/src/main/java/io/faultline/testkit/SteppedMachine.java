@@ -118,6 +118,7 @@ public final class SteppedMachine implements AutoCloseable {
     if (records.found() == null) {
       lockstep.runUntil(arrival -> false, nothingElseCanRun().or(next -> records.found() != null));
       throwIfFailed();
+      records.rethrow();
     }
     Observation found = records.found();
     if (found == null) {
@@ -136,7 +137,8 @@ public final class SteppedMachine implements AutoCloseable {
     } else if (held.isEmpty()) {
       return "all threads wait for unanswered requests";
     }
-    return "it cannot get there within 1 s of virtual time while these are held: "
+    return (thread.isEmpty() ? "the machine" : "it")
+        + " cannot get there within 1 s of virtual time while these are held: "
         + String.join(", ", held.keySet());
   }
 

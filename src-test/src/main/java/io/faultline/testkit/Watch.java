@@ -20,6 +20,7 @@ final class Watch implements MachineObserver {
 
   private @Nullable Predicate<Observation> wanted;
   private @Nullable Observation found;
+  private @Nullable Throwable thrown;
 
   @Override
   public List<Topic> topics() {
@@ -34,8 +35,27 @@ final class Watch implements MachineObserver {
     subscribers.forEach(subscriber -> subscriber.accept(observation));
     if (found != null) {
       unread.add(observation);
-    } else if (wanted != null && wanted.test(observation)) {
+    } else if (wanted != null && stopsAt(wanted, observation)) {
       found = observation;
+    }
+  }
+
+  /** An exception of the test's predicate ends the search. It must not fail the actor. */
+  private boolean stopsAt(Predicate<Observation> test, Observation observation) {
+    try {
+      return test.test(observation);
+    } catch (RuntimeException | AssertionError e) {
+      thrown = e;
+      return true;
+    }
+  }
+
+  /** Throws on the test's thread what its predicate has thrown on the machine's. */
+  void rethrow() {
+    if (thrown instanceof RuntimeException exception) {
+      throw exception;
+    } else if (thrown instanceof AssertionError error) {
+      throw error;
     }
   }
 
@@ -46,6 +66,7 @@ final class Watch implements MachineObserver {
   /** Looks for the next record that passes a test, starting with the unread ones. */
   void lookFor(Predicate<Observation> test) {
     wanted = test;
+    thrown = null;
     found = null;
     while (found == null && !unread.isEmpty()) {
       Observation next = unread.remove();

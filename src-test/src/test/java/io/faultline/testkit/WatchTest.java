@@ -154,4 +154,22 @@ class WatchTest {
               "there is no zwsap; the choices are device-d, process-p, readahead, swap-cache, vma-p.v, zswap");
     }
   }
+
+  @Test
+  void anExceptionOfAPredicateReachesTheTestAndLeavesTheMachineIntact() {
+    RuntimeException own = new IllegalStateException("of the test");
+    try (SteppedMachine machine = SCENARIO.start()) {
+      assertThatThrownBy(
+              () ->
+                  machine.runUntil(
+                      VmaEvent.Fault.class,
+                      each -> {
+                        throw own;
+                      }))
+          .isSameAs(own);
+
+      assertThat(machine.runUntil(VmaEvent.Served.class).task()).isEqualTo("p.t");
+      machine.finish();
+    }
+  }
 }
