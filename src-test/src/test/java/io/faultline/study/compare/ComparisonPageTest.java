@@ -8,6 +8,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The file comparison.html of {@code compare --out}. */
 class ComparisonPageTest {
@@ -68,5 +70,23 @@ class ComparisonPageTest {
     assertThat(typed.err()).contains("the page was not saved");
     assertThat(own).hasContent("mine");
     assertThat(out.resolve("compare.json")).exists();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          --patched devices.nvme0.read-error-rate=0.1 --metric kills | because a process was killed
+          --vary push-out=false,true --vary vm.page-cluster=0,1,2,3 | faults on page
+          --vary vm.page-cluster=0,3 --set objects.table.zero-filled=1 --set objects.index.zero-filled=1 | faults on page
+          """)
+  void thePageDoesNotDenyThatARunSwappedIn(String arguments, String expected, @TempDir Path out) {
+    compare("trap " + arguments, out);
+
+    assertThat(out.resolve(ComparisonPage.FILE))
+        .content()
+        .contains(expected)
+        .doesNotContain("swapped nothing in");
   }
 }

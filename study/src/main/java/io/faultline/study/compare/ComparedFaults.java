@@ -32,7 +32,7 @@ final class ComparedFaults {
   private static final long MOST_ACCESSES = 20_000_000;
 
   private static final Pattern COLLAPSE = Pattern.compile("tasks\\.(.*)\\.collapse\\.nanos");
-  private static final List<String> SWAP_INS = List.of("pswpin", "zswpin");
+  private static final List<String> SWAP_INS = List.of("pswpin", "zswpin", "swpin_zero");
 
   /** The metrics by which a fault is chosen. */
   static final Predicate<String> METRICS =
@@ -40,6 +40,7 @@ final class ComparedFaults {
           List.of(
               "pswpin",
               "zswpin",
+              "swpin_zero",
               "collapsed",
               "ledger.crossTalk",
               "tasks.*.collapse.nanos",
@@ -60,8 +61,8 @@ final class ComparedFaults {
         .orElseGet(
             () ->
                 Document.of(
-                    Sentences.of(
-                        "There is no diagram, because no completed run of the first seed swapped in.")));
+                    missing(
+                        "each run of the first seed failed, had a kill or swapped nothing in")));
   }
 
   private Document document(WorkloadRuns workload, boolean isOneOfSeveral) {
@@ -109,6 +110,8 @@ final class ComparedFaults {
       return missing("these settings were refused");
     } else if (side.runs().get(0).failure() != null) {
       return missing("the run failed");
+    } else if (side.runs().get(0).killed()) {
+      return missing("a process was killed");
     } else if (!swapsIn(side)) {
       return missing("the run swapped nothing in");
     } else if (stated.totalAccesses() > MOST_ACCESSES) {
@@ -180,8 +183,16 @@ final class ComparedFaults {
     return Sentences.of("There is no diagram, because " + reason + ".");
   }
 
+  /** The sides in their order. If there are too many, those that swap in are preferred. */
   private static List<Side> drawn(WorkloadRuns workload) {
-    return workload.sides().stream().limit(MOST_SIDES).toList();
+    List<Side> sides = workload.sides();
+    return IntStream.range(0, sides.size())
+        .boxed()
+        .sorted(Comparator.comparing((Integer i) -> !swapsIn(sides.get(i))))
+        .limit(MOST_SIDES)
+        .sorted()
+        .map(sides::get)
+        .toList();
   }
 
   private static boolean swapsIn(Side side) {
