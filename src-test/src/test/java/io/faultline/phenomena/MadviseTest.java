@@ -8,6 +8,7 @@ import io.faultline.actors.observe.VmstatItem;
 import io.faultline.actors.workload.PatternProgram;
 import io.faultline.actors.workload.Program;
 import io.faultline.actors.workload.Step;
+import io.faultline.app.Typed;
 import io.faultline.config.Experiment;
 import io.faultline.config.TaskSpec;
 import io.faultline.config.pattern.AccessPattern;
@@ -159,5 +160,14 @@ class MadviseTest {
     Experiment experiment = read(CHUNKS, "machine.cpu.model=arm64");
     assertThat(experiment.machine().cpu().model().senderNanos(63)).isZero();
     assertThat(Evidence.of(experiment).line()).contains("not validated: CPU model arm64");
+  }
+
+  @Test
+  void theControlRunConfirmsTheCollapseOfATaskThatOnlyPopulates() {
+    String scan = "--set=processes.report.tasks.scan.";
+
+    Typed typed = Typed.typed("run", "trap", scan + "prefetch=populate-read", scan + "accesses=0");
+
+    assertThat(typed.out()).startsWith("The readahead of report.scan collapsed");
   }
 }

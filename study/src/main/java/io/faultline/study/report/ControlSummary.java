@@ -62,7 +62,7 @@ public record ControlSummary(String set, List<Task> tasks) {
                 own.accesses(),
                 own.majorFaults(),
                 own.virtualNanos(),
-                faultRate(own) < (1 - LEAST_SAVING) * faultRate(task.record()),
+                faults(task, own) < (1 - LEAST_SAVING) * faults(task, task.record()),
                 task.collapse().culprits().stream()
                     .map(rival -> new Rival(rival.name(), rival.misses()))
                     .toList()));
@@ -71,8 +71,8 @@ public record ControlSummary(String set, List<Task> tasks) {
     return Optional.of(new ControlSummary(SET, List.copyOf(tasks)));
   }
 
-  /** A background task makes a different number of accesses in each run. */
-  private static double faultRate(TaskRecord task) {
-    return (double) task.majorFaults() / (double) task.accesses();
+  /** Major faults, per access for a background task, whose work differs from run to run. */
+  private static double faults(MachineReport.TaskReport task, TaskRecord run) {
+    return run.majorFaults() / (task.spec().background() ? (double) run.accesses() : 1.0);
   }
 }
