@@ -103,7 +103,11 @@ final class TaskReader {
         && (repeat > 1 || task.flag("background"))
         && phases.stream()
             .allMatch(phase -> phase.sleepNanos() == 0 && phase.giveBack() != GiveBack.MUNMAP)) {
-      throw task.error("repeats without taking any time; give it accesses or a sleep");
+      throw task.error(
+          (phases.stream().anyMatch(phase -> phase.advice().any())
+                  ? "repeats only madvise calls"
+                  : "repeats without taking any time")
+              + "; give it accesses or a sleep");
     }
     Optional<String> after = Optional.empty();
     if (task.has("after")) {
@@ -186,10 +190,11 @@ final class TaskReader {
   private static Optional<Chunks> chunks(Section phase) {
     boolean discard = phase.flag("discard");
     if (phase.has("chunks")) {
-      boolean all = phase.text("chunks", "a number or all").equals("all");
+      String what = "all or a whole number from 1 to " + MOST_PASSES;
+      boolean all = phase.text("chunks", what).equals("all");
       return Optional.of(
           new Chunks(
-              all ? 1 : phase.whole("chunks", 1, MOST_PASSES),
+              all ? 1 : phase.whole("chunks", what, 1, MOST_PASSES),
               phase.count("chunk-pages", 1, MOST_PAGES),
               discard,
               all));

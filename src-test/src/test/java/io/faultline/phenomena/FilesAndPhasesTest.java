@@ -175,6 +175,8 @@ class FilesAndPhasesTest {
           file = f, give-back = pageout                        | give-back applies only to a task with vma
           vma = v, chunks = 20, chunk-pages = 4, accesses = 1000000000000000000 | makes more than
           vma = v, accesses = 0, give-back = pageout, background = true | repeats without taking any time
+          vma = v, accesses = 0, prefetch = willneed, repeat = 2 | repeats only madvise calls
+          vma = v, chunks = every, chunk-pages = 4             | chunks must be all or a whole number
           """)
   void aPhaseThatMakesNoSenseIsRefused(String keys, String problem) {
     assertThatThrownBy(() -> run("t { pattern = random, " + keys + " }"))

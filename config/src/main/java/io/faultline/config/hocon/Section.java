@@ -234,7 +234,11 @@ public final class Section {
   }
 
   public long whole(String key, long min, long max) {
-    String what = "a whole number from " + min + " to " + max;
+    return whole(key, "a whole number from " + min + " to " + max, min, max);
+  }
+
+  /** A whole number, with the description that an error gives of the valid values. */
+  public long whole(String key, String what, long min, long max) {
     return inBounds(key, what, Quantity.whole(scalar(key, what)), min, max);
   }
 
