@@ -123,7 +123,7 @@ final class LedgerTable {
             .limit(MOST_NAMED)
             .toList();
     StringBuilder text = new StringBuilder();
-    if (collapsed) {
+    if (collapsed && !Double.isNaN(ledger.crossTalk())) {
       text.append(
           "Readahead collapsed, which leaves few hits to spend. Cross-talk understates this contention.\n");
     }
