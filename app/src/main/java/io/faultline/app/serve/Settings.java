@@ -146,7 +146,9 @@ final class Settings {
     for (Applied each : applied) {
       Setting setting = each.setting;
       String value = asked.apply(setting.key()).orElse(Setting.OWN);
+      // Removing the random tasks may leave none that thinks.
       if (INDEPENDENT.contains(setting.key())
+          && setting.values().size() > 1
           && !value.equals(Setting.OWN)
           && !setting.values().contains(value)) {
         throw new Refusal(

@@ -38,7 +38,7 @@ public record DiagramHtml(Diagram diagram, List<String> tasks) implements Block 
       page.element(
           "p",
           "The diagram leaves out %s between these."
-              .formatted(FaultSteps.count(Math.toIntExact(diagram.omitted()), "other fault")),
+              .formatted(FaultSteps.count(diagram.omitted(), "other fault")),
           "class",
           "data");
     }
