@@ -6,6 +6,8 @@ import akka.actor.typed.ActorRef;
 import io.faultline.actors.workload.PatternProgram;
 import io.faultline.actors.workload.Task;
 import io.faultline.actors.workload.TaskRecord;
+import io.faultline.config.Experiment;
+import io.faultline.config.ExperimentReader;
 import io.faultline.config.TaskSpec;
 import io.faultline.config.pattern.PatternSpec;
 import io.faultline.config.pattern.Sequential;
@@ -274,5 +276,24 @@ class TaskTest {
     cpus.next(Ready.class);
     scene.tell(task, new Dispatched(3, 1, SLICE_END));
     return task;
+  }
+
+  @Test
+  void aTaskWhoseStrideFitsOnlyItsChunksPassesTheWarmUpOfItsProcess() {
+    Experiment experiment =
+        ExperimentReader.text(
+                "chunks",
+                """
+    devices.d.model = nvme
+    swap.s { device = d, size = 4MiB }
+    processes.p.vmas.v.pages = 107
+    processes.p.tasks.t { vma = v, pattern = strided, stride = 4, chunks = 2, chunk-pages = 8 }
+    """)
+            .read();
+    ActorRef<TaskMessage> task = task(experiment.process("p").tasks().get(0));
+    scene.tell(task, new TaskMessage.WarmUp(process.ref()));
+    scene.tell(task, new Dispatched(3, 0, SLICE_END));
+
+    assertThat(process.unread()).containsExactly(new TaskFinished(3));
   }
 }

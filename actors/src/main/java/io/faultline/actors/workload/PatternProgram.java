@@ -34,7 +34,7 @@ public record PatternProgram(TaskSpec spec, List<Place> places) implements Progr
 
   @Override
   public Cursor warmUp() {
-    return new Loop(0, spec.startPattern(), spec.write(), spec.thinkNanos())
+    return new Loop(0, spec.phases().get(0).startPattern(), spec.write(), spec.thinkNanos())
         .over(0, spec.life().warmUp());
   }
 
