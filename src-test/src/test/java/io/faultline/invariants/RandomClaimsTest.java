@@ -34,6 +34,11 @@ class RandomClaimsTest {
         .containsKeys(Kind.COLLAPSE, Kind.RIVALS, Kind.CONTROL_TIMES, Kind.CROSS_TALK);
   }
 
+  @Test
+  void aRivalThatEndedBeforeTheTaskBeganIsNamed() throws InterruptedException {
+    assertThat(claims(493, 1)).containsKey(Kind.RIVALS);
+  }
+
   @Tag("campaign")
   @Test
   void noControlRefutesAClaimAndEveryKindOfClaimOccurs() throws InterruptedException {

@@ -222,6 +222,8 @@ public final class CollapseWatch {
                   () -> rewardsHits ? ledger.spentByOthers(task) : 0,
                   rewardsHits && spenderOfInitialHits != LedgerRows.NOBODY),
               new RivalCounts(ledger.rows().of(task)));
+      // Tasks that have ended by now may have left a state from which this one never recovers.
+      one.rivals.add(Cause.STATE_CHANGED, users);
       watched[index] = one;
     }
     one.replay.swappedOut(swappedOut);
