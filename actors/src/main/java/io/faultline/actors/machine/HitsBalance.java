@@ -130,9 +130,11 @@ record HitsBalance(MachineState machine, Consumer<String> violations) {
     SlotTable slots = machine.swapCache.slots();
     for (int area = 0; area < machine.areas.size(); area++) {
       long header = SwapEntry.of(area, 0);
-      int max = slots.bound(area);
-      for (int slot = 1; slot < max; slot++) {
-        int task = slots.readAheadInVain(header + slot);
+      long end = header + slots.bound(area);
+      for (long entry = slots.nextUntouched(header + 1, end);
+          entry < end;
+          entry = slots.nextUntouched(entry + 1, end)) {
+        int task = slots.readAheadInVain(entry);
         if (task >= 0) {
           untouched[task]++;
         }

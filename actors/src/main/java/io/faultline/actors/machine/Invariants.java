@@ -31,6 +31,11 @@ final class Invariants {
 
   private static final int NOWHERE = -1;
 
+  /** Free slots are checked in blocks of this many. */
+  private static final int BLOCK = 64;
+
+  private static final int[] NO_REFERENCES = new int[BLOCK];
+
   private final MachineState machine;
   private final GroupTree tree;
   private String violation = "";
@@ -262,6 +267,13 @@ final class Invariants {
     int nextWithCpu = withCpu.nextSetBit(1);
     for (int slot = 1; slot < references.length; slot++) {
       long entry = header + slot;
+      if (slot % BLOCK == 0
+          && slot <= references.length - BLOCK
+          && (nextWithCpu < 0 || nextWithCpu >= slot + BLOCK)
+          && isUnused(entry, references, allocator)) {
+        slot += BLOCK - 1;
+        continue;
+      }
       boolean isWithCpu = slot == nextWithCpu;
       boolean allocated = allocator.isAllocated(slot);
       boolean plain;
@@ -283,6 +295,15 @@ final class Invariants {
         nextWithCpu = withCpu.nextSetBit(slot + 1);
       }
     }
+  }
+
+  /** Whether every table agrees that a block of slots is free. */
+  private boolean isUnused(long first, int[] references, AreaSlots allocator) {
+    int slot = SwapEntry.slot(first);
+    return allocator.lastUsed(slot, slot + BLOCK - 1) < slot
+        && machine.swapCache.slots().nextInUse(first, first + BLOCK) == first + BLOCK
+        && Arrays.equals(references, slot, slot + BLOCK, NO_REFERENCES, 0, BLOCK)
+        && !machine.swapCache.charges().anyInZram(first, BLOCK);
   }
 
   /**

@@ -53,4 +53,23 @@ final class SlotRows {
   void set(long entry, int field, int value) {
     part(entry)[row(entry) + field] = value;
   }
+
+  /**
+   * The first slot from {@code entry} to before {@code end} with any of some bits; else {@code
+   * end}.
+   */
+  long nextWith(long entry, long end, int field, int bits) {
+    for (long next = entry; next < end; ) {
+      int[] part = part(next);
+      int from = row(next);
+      int to = (int) Math.min(part.length, from + (end - next) * ROW);
+      for (int at = from + field; at < to; at += ROW) {
+        if ((part[at] & bits) != 0) {
+          return next + (at - from) / ROW;
+        }
+      }
+      next += (to - from) / ROW;
+    }
+    return end;
+  }
 }

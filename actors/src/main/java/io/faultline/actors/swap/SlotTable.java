@@ -315,10 +315,7 @@ public final class SlotTable {
   long nextInUse(long after) {
 
     long end = after - SwapEntry.slot(after) + bound(SwapEntry.area(after));
-    long next = after + 1;
-    while (next < end && free(next)) {
-      next++;
-    }
+    long next = nextInUse(after + 1, end);
     return next < end ? next : SwapEntry.NONE;
   }
 
@@ -606,5 +603,15 @@ public final class SlotTable {
     return LongStream.rangeClosed(0, (last - first) / step)
         .map(i -> entry - slot + first + i * step)
         .toArray();
+  }
+
+  /** The first slot of a range that is not free, or else its end. */
+  public long nextInUse(long from, long end) {
+    return rows.nextWith(from, end, MAP, MAP_MASK);
+  }
+
+  /** The first slot of a range whose page was read ahead and not touched, or else its end. */
+  public long nextUntouched(long from, long end) {
+    return rows.nextWith(from, end, FLAGS, UNTOUCHED);
   }
 }

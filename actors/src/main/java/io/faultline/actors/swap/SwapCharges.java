@@ -99,6 +99,17 @@ public final class SwapCharges {
     return pool != null && pool.holds(onDevice(entry));
   }
 
+  /** Whether zram has any of some adjacent slots. */
+  public boolean anyInZram(long first, int count) {
+    ZramPool pool = zramOfArea[SwapEntry.area(first)];
+    for (int i = 0; pool != null && i < count; i++) {
+      if (pool.holds(onDevice(first) + i)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
   /** The size class of a slot's object in zram; -1 if it has none. */
   int sizeClass(long entry) {
     ZramPool pool = zramOfArea[SwapEntry.area(entry)];
