@@ -1,6 +1,5 @@
 package io.faultline.study.fault;
 
-
 /**
  * Which faults to find.
  *
