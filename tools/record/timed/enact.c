@@ -2,7 +2,8 @@
  *
  *   enact run FILE                          does one run (job.c describes the file) and prints its results
  *   enact partition DEVICE N FIRST PAGES    adds partition N
- *   enact swapon DEVICE PRIORITY            with -1 the kernel chooses the priority
+ *   enact swapon DEVICE PRIORITY DISCARD    with -1 the kernel chooses the priority; none, once, pages or both
+ *   enact history FILE PAGES                leaves the swap areas used (history.c describes the file)
  *   enact fill FILE PAGES                   writes a file, bypassing the page cache */
 #include "enact.h"
 #include <errno.h>
@@ -214,8 +215,13 @@ static void partition(const char *device, int number, long first, long pages) {
   if (ioctl(open(device, O_RDWR), BLKPG, &add)) die(device);
 }
 
-static void swap_on(const char *device, int priority) {
-  if (swapon(device, priority < 0 ? 0 : SWAP_FLAG_PREFER | priority)) die(device);
+static void swap_on(const char *device, int priority, const char *discard) {
+  enum { ONLY_ONCE = 0x20000, ONLY_PAGES = 0x40000 }; /* the C library lacks these flags */
+  int flags = priority < 0 ? 0 : SWAP_FLAG_PREFER | priority;
+  if (strcmp(discard, "none")) flags |= SWAP_FLAG_DISCARD;
+  if (!strcmp(discard, "once")) flags |= ONLY_ONCE;
+  if (!strcmp(discard, "pages")) flags |= ONLY_PAGES;
+  if (swapon(device, flags)) die(device);
 }
 
 static void fill_file(const char *path, long pages) {
@@ -232,7 +238,8 @@ int main(int argc, char **argv) {
   if (argc == 3 && !strcmp(argv[1], "run")) run(argv[2]);
   else if (argc == 6 && !strcmp(argv[1], "partition")) partition(argv[2], atoi(argv[3]), atol(argv[4]), atol(argv[5]));
   else if (argc == 4 && !strcmp(argv[1], "fill")) fill_file(argv[2], atol(argv[3]));
-  else if (argc == 4 && !strcmp(argv[1], "swapon")) swap_on(argv[2], atoi(argv[3]));
+  else if (argc == 5 && !strcmp(argv[1], "swapon")) swap_on(argv[2], atoi(argv[3]), argv[4]);
+  else if (argc == 4 && !strcmp(argv[1], "history")) play_history(argv[2], atol(argv[3]));
   else die("arguments");
   return 0;
 }

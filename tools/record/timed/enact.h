@@ -171,6 +171,9 @@ void create_objects(void);
 void populate_objects(void);
 void remove_objects(void);
 
+/* history.c */
+void play_history(const char *path, long pages);
+
 /* task.c */
 _Noreturn void live(struct process *process);
 

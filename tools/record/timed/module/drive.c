@@ -138,7 +138,8 @@ static blk_status_t queue_rq(struct blk_mq_hw_ctx *hctx, const struct blk_mq_que
 	c->write = op_is_write(req_op(rq));
 	c->cpu = raw_smp_processor_id();
 	blk_mq_start_request(rq);
-	if (req_op(rq) == REQ_OP_FLUSH) { /* the write cache is only reported, so it is always empty */
+	/* The write cache is only reported, so it is always empty. A discard takes no time either. */
+	if (req_op(rq) == REQ_OP_FLUSH || req_op(rq) == REQ_OP_DISCARD) {
 		struct request_queue *q = rq->q;
 
 		put_budget(q, 0);
@@ -176,9 +177,10 @@ static const struct block_device_operations disk_ops = { .owner = THIS_MODULE };
 
 static struct gendisk *allocate_disk(struct drive *d)
 {
+	unsigned int discard_sectors = d->rotates ? 0 : UINT_MAX >> SECTOR_SHIFT;
 #if LINUX_VERSION_CODE >= KERNEL_VERSION(6, 9, 0)
 	struct queue_limits limits = { .logical_block_size = PAGE_SIZE, .max_hw_sectors = d->request_pages << PAGE_SECTORS_SHIFT,
-				       .max_segments = d->request_pages };
+				       .max_segments = d->request_pages, .max_hw_discard_sectors = discard_sectors };
 	struct gendisk *disk;
 
 #if LINUX_VERSION_CODE >= KERNEL_VERSION(6, 11, 0)
@@ -193,6 +195,8 @@ static struct gendisk *allocate_disk(struct drive *d)
 		blk_queue_logical_block_size(disk->queue, PAGE_SIZE);
 		blk_queue_max_hw_sectors(disk->queue, d->request_pages << PAGE_SECTORS_SHIFT);
 		blk_queue_max_segments(disk->queue, d->request_pages);
+		blk_queue_max_discard_sectors(disk->queue, discard_sectors);
+		disk->queue->limits.discard_granularity = PAGE_SIZE;
 	}
 #endif
 #if LINUX_VERSION_CODE < KERNEL_VERSION(6, 11, 0)

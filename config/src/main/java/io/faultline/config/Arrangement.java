@@ -1,5 +1,6 @@
 package io.faultline.config;
 
+import static org.assertj.core.api.Assertions.within;
 import io.faultline.config.PartRanks.Kind;
 import java.util.Comparator;
 import java.util.List;
@@ -47,6 +48,7 @@ final class Arrangement {
         stated.init(),
         stated.pushOut(),
         stated.hibernation(),
+stated.usedSwap(),
         stated.zswap(),
         stated.seed(),
         order,

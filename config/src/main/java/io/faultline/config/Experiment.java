@@ -35,6 +35,7 @@ import java.util.function.Predicate;
  * @param pushOut whether everything is reclaimed before the measured phase
  * @param hibernation the hibernation before the measured phase, in place of the push-out; empty for
  *     none
+ * @param usedSwap what earlier swapping has left on the areas; empty if they are fresh
  * @param zswap the compressed cache in front of swap; empty where it is off
  * @param seed what every generator of the machine is derived from
  * @param order what decides the order of threads and cgroups; see {@link #arranged}
@@ -64,6 +65,7 @@ public record Experiment(
     Init init,
     boolean pushOut,
     Optional<HibernationSpec> hibernation,
+Optional<UsedSwapSpec> usedSwap,
     Optional<ZswapSpec> zswap,
     long seed,
     Order order,
@@ -220,7 +222,15 @@ public record Experiment(
     return SplitMix64.after(Seeds.derive(seed, "contents"), vma).next();
   }
 
-  /** This with another order of actors within an instant. */
+  /** This with the owner of the pages of {@code used-swap} as its last tmpfs object. */
+public Experiment withOwnerOfUsedSwap() {
+ if (usedSwap.isEmpty()) { return this; }
+ List<ObjectSpec> all = new ArrayList<>(objects);
+ all.add(usedSwap.get().owner());
+ return new Experiment(name, kernel, machine, groups, devices, swapAreas, processes, all, files, builds, readahead, swapoffs, memoryReclaims, senpais, oomd, kubelet, init, pushOut, hibernation, usedSwap, zswap, seed, order, interleaving, schedule, jitter, deviceJitter, parameters);
+}
+
+/** This with another order of actors within an instant. */
   public Experiment interleaved(Interleaving order) {
     return with(processes, seed, order);
   }
@@ -328,8 +338,8 @@ public record Experiment(
         oomd,
         kubelet,
         init,
-        pushOut,
-        hibernation,
+        pushOut, hibernation,
+usedSwap,
         zswap,
         otherSeed,
         order,

@@ -85,6 +85,7 @@ final class ExperimentAssembly {
             Init.read(root, processes, objects),
             root.flag("push-out"),
             HibernationSpec.read(root, machine),
+UsedSwapSpec.read(root, areas),
             ZswapSpec.read(root, kernel),
             seed,
             Order.read(root, processes),

@@ -1,5 +1,6 @@
 package io.faultline.config;
 
+import java.util.Locale;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigObject;
 import io.faultline.config.hocon.Node;
@@ -21,7 +22,19 @@ import java.util.TreeMap;
  * @param isFile whether it is a swap file rather than a block device
  */
 public record SwapAreaSpec(
-    String name, String device, long pages, OptionalInt priority, boolean isFile) {
+    String name, String device, long pages, OptionalInt priority, boolean isFile, Discard discard) {
+
+/** The policy of {@code swapon --discard}. */
+public enum Discard {
+ NONE, ONCE, PAGES, BOTH;
+
+ /** The word in an experiment. */
+ public String word() { return name().toLowerCase(Locale.ROOT); }
+
+ /** Whether each cluster is discarded when it becomes free ({@code SWP_PAGE_DISCARD}). */
+ public boolean ofFreedClusters() { return this == PAGES || this == BOTH; }
+}
+
 
   /** Pages of the largest swap area, 4 TiB. */
   private static final long MOST_AREA_PAGES = 1 << 30;
@@ -42,7 +55,8 @@ public record SwapAreaSpec(
               area.has("priority")
                   ? swaponPriority(area.count("priority", -1, 32_767))
                   : OptionalInt.empty(),
-              area.has("type") && area.choice("type", SwapAreaSpec::type, List.of(false, true))));
+              area.has("type") && area.choice("type", SwapAreaSpec::type, List.of(false, true)),
+area.has("discard") ? area.choice("discard", Discard::word, List.of(Discard.values())) : Discard.NONE));
       if (area.has("enabled") && !area.flag("enabled")) {
         areas.remove(areas.size() - 1);
       }
@@ -96,7 +110,7 @@ public record SwapAreaSpec(
     node.pages("size", pages);
     priority.ifPresent(stated -> node.whole("priority", stated));
     if (isFile) {
-      node.text("type", type(isFile));
-    }
+      node.text("type", type(isFile)); }
+if (discard != Discard.NONE) { node.text("discard", discard.word()); }
   }
 }

@@ -58,7 +58,8 @@ public record HeapEstimate(long leastBytes, long enoughBytes, boolean fitsArrays
   public static final long RESERVE = 48L << 20;
 
   /** Estimates one run of an experiment. */
-  public static HeapEstimate of(Experiment experiment) {
+  public static HeapEstimate of(Experiment stated) {
+Experiment experiment = stated.withOwnerOfUsedSwap();
     long ptes = 0;
     long tasks = 0;
     long touched = new Footprint(experiment).pages();

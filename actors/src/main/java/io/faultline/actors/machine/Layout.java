@@ -1,5 +1,6 @@
 package io.faultline.actors.machine;
 
+import io.faultline.config.ConfigError;
 import io.faultline.actors.swap.HddSlots;
 import io.faultline.actors.vma.PageTable;
 import io.faultline.actors.vma.VmaState;
@@ -29,16 +30,16 @@ public record Layout(List<long[]> entriesByVma, long[] stillCached) {
 
   /** Puts all pages of a machine where this has them. */
   void putOnSwap(MachineState state) {
-    if (entriesByVma.size() != state.vmas.size()) {
+    if (state.experiment.usedSwap().isPresent()) { throw new ConfigError("used-swap cannot be combined with a recorded swap layout"); }
+if (entriesByVma.size() != state.vmas.size()) {
       throw new IllegalArgumentException("a layout has entries for every VMA of its experiment");
     }
     int[] last = new int[state.areas.size()];
     for (int v = 0; v < state.vmas.size(); v++) {
-      PageTable table = state.vmas.get(v).table();
       long[] entries = entriesByVma.get(v);
       for (int page = 0; page < entries.length; page++) {
         if (entries[page] != SwapEntry.NONE) {
-          layOut(state, state.vmas.get(v), table, page, entries[page]);
+          layOut(state, state.vmas.get(v), page, entries[page]);
           int area = SwapEntry.area(entries[page]);
           last[area] = Math.max(last[area], SwapEntry.slot(entries[page]));
         }
@@ -52,9 +53,15 @@ public record Layout(List<long[]> entriesByVma, long[] stillCached) {
   }
 
   private static void layOut(
-      MachineState state, VmaState vma, PageTable table, int page, long entry) {
-    table.layOut(page, entry);
+      MachineState state, VmaState vma, int page, long entry) {
     state.slots.areas().take(entry);
+store(state, vma, page, entry);
+}
+
+/** Puts a page into a slot that is allocated already. */
+static void store(MachineState state, VmaState vma, int page, long entry) {
+PageTable table = vma.table();
+table.layOut(page, entry);
     state.swapCache.charges().charge(vma.group(), 1);
     state
         .swapCache

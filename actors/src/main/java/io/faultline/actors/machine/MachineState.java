@@ -139,7 +139,7 @@ final class MachineState {
 
   MachineState(Experiment stated) {
     this.stated = stated;
-    this.experiment = stated.arranged();
+    this.experiment = stated.arranged().withOwnerOfUsedSwap();
     this.ledgerRows = ledgerRows(stated, experiment);
     groupIndexes = new Indexes(experiment.groups(), GroupSpec::name);
     objectIndexes = new Indexes(experiment.objects(), ObjectSpec::name);
@@ -201,7 +201,11 @@ final class MachineState {
       zswap.locks(new ZswapLocks(newLocks(), kernel, lockScale, areaPages));
     }
     tlb = new Tlb(new PageTableUsers(this), machine.cpus(), kernel, machine.cpu().model());
-  }
+if (experiment.usedSwap().isPresent()) { UsedSwap.putOnSwap(this); }
+}
+
+/** The number of VMAs and objects without the owner of {@code used-swap}, which comes last. */
+int vmasOfWorkload() { return vmas.size() - (experiment.usedSwap().isPresent() ? 1 : 0); }
 
   LockAccount newLocks() {
     LockAccount account = LockAccount.of(experiment);

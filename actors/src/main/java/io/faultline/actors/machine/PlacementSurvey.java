@@ -16,6 +16,7 @@ final class PlacementSurvey {
   private static final int NO_PAGE = 0;
 
   private final List<VmaState> vmas;
+private final int ofWorkload;
 
   /**
    * Number of each VMA's first page; a page's follow it, and between two VMAs one is left out. So
@@ -31,6 +32,7 @@ final class PlacementSurvey {
   /** A survey of a machine, which has not looked yet. */
   PlacementSurvey(MachineState machine) {
     vmas = machine.vmas;
+ofWorkload = machine.vmasOfWorkload();
     firstNumber = new int[vmas.size()];
     pages = new long[vmas.size()];
     runs = new long[vmas.size()];
@@ -96,8 +98,9 @@ final class PlacementSurvey {
     return before;
   }
 
-  /** Of all VMAs, as they are now. */
-  Placement whole() {
+  /** Of all VMAs, as they are now. A page of {@code used-swap} counts only as their neighbor. */
+Placement whole() {
+int firstEarlier = ofWorkload < vmas.size() ? firstNumber[ofWorkload] : Integer.MAX_VALUE;
     look();
     long pairs = 0;
     long adjacent = 0;
@@ -106,8 +109,7 @@ final class PlacementSurvey {
       int before = NO_PAGE;
       for (int slot = 1; slot < slotsMet[area]; slot++) {
         int here = numbers[slot];
-        if (before != NO_PAGE && here != NO_PAGE) {
-          pairs++;
+        if (before != NO_PAGE && here != NO_PAGE && Math.min(before, here) < firstEarlier) { pairs++;
           int apart = here - before;
           if (apart == 1 || apart == -1) {
             adjacent++;
@@ -116,7 +118,7 @@ final class PlacementSurvey {
         before = here;
       }
     }
-    return placement(Arrays.stream(pages).sum(), Arrays.stream(runs).sum(), adjacent, pairs);
+    return placement(Arrays.stream(pages, 0, ofWorkload).sum(), Arrays.stream(runs, 0, ofWorkload).sum(), adjacent, pairs);
   }
 
   /** Of each VMA, as it is now. */

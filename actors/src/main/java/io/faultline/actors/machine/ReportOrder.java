@@ -1,5 +1,6 @@
 package io.faultline.actors.machine;
 
+import java.util.stream.IntStream;
 import io.faultline.actors.cpu.PressureReport;
 import io.faultline.actors.vma.VmaState;
 import io.faultline.config.BuildSpec;
@@ -54,6 +55,7 @@ final class ReportOrder {
       }
     }
     state.stated.objects().forEach(object -> ordered.add(state.object(object.name())));
+IntStream.range(state.vmasOfWorkload(), state.vmas.size()).forEach(ordered::add);
     return ordered;
   }
 }

@@ -35,8 +35,9 @@ final class SlotAllocators {
     } else if (rotational
         ? KernelRule.ROTATIONAL_AREAS_HAVE_CLUSTER_LISTS.in(kernel)
         : KernelRule.CLUSTER_LISTS.in(kernel)) {
-      return new ClusterLists(
-          search(kernel, synchronous),
+      // swapon ignores the option on a device without discard, such as a hard disk.
+boolean discards = area.discard().ofFreedClusters() && !rotational;
+return new ClusterLists(search(kernel, synchronous, discards),
           ClusterLists.CLUSTER,
           KernelRule.FREE_CLUSTERS_IN_COLUMNS.in(kernel));
     } else if (rotational) {
@@ -52,9 +53,10 @@ final class SlotAllocators {
     return HddSlots.withoutSeeks(firstSlot(kernel, experiment, area));
   }
 
-  private static ClusterLists.Search search(Kernel kernel, boolean synchronous) {
+  /** Source: {@code cluster_alloc_swap_entry} in mm/swapfile.c, 6.12 and 7.3 [V]. */
+private static ClusterLists.Search search(Kernel kernel, boolean synchronous, boolean discards) {
     if (KernelRule.CLUSTERS_WITH_ROOM_FIRST.in(kernel)) {
-      return !synchronous && KernelRule.DRIVES_TAKE_FREE_CLUSTERS.in(kernel)
+      return discards || (!synchronous && KernelRule.DRIVES_TAKE_FREE_CLUSTERS.in(kernel))
           ? ClusterLists.Search.DRIVES_SINCE_7_4
           : ClusterLists.Search.SINCE_6_18;
     }

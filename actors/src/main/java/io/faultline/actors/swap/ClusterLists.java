@@ -27,7 +27,7 @@ public final class ClusterLists implements SlotAllocator {
     SINCE_6_14,
     /** One with room, else a free one, else a fragmented one; only the oldest of those is tried. */
     SINCE_6_18,
-    /** The same, but a free one comes first. */
+    /** The same, but a free one comes first. Since 6.18, {@code discard=pages} has this effect. */
     DRIVES_SINCE_7_4
   }
 

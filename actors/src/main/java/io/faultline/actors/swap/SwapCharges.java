@@ -148,7 +148,7 @@ public final class SwapCharges {
   }
 
   /** A page is written; false if that may fail, and zram has no room. */
-  boolean write(long entry, int content, boolean mayFail) {
+  public boolean write(long entry, int content, boolean mayFail) {
     ZramPool pool = zramOfArea[SwapEntry.area(entry)];
     if (pool == null) {
       return true;

@@ -1,5 +1,6 @@
 package io.faultline.config.scaling;
 
+import io.faultline.config.UsedSwapSpec;
 import io.faultline.config.ConfigError;
 import io.faultline.config.DeviceSpec;
 import io.faultline.config.Experiment;
@@ -110,7 +111,8 @@ public final class Scaling {
         full.pushOut(),
         full.hibernation()
             .map(each -> new HibernationSpec(factor.pages(each.imagePages()), each.cpus())),
-        full.zswap(),
+        full.usedSwap().map(used -> usedSwap(used, full)),
+full.zswap(),
         full.seed(),
         full.order(),
         full.interleaving(),
@@ -227,13 +229,17 @@ public final class Scaling {
         group.oomGroup());
   }
 
-  private SwapAreaSpec area(SwapAreaSpec area) {
+  private UsedSwapSpec usedSwap(UsedSwapSpec used, Experiment full) {
+return UsedSwapSpec.fitted(factor.of(used.pages(), 1, MOST_AREA_PAGES), factor.of(used.freedPages(), 0, MOST_AREA_PAGES), full.swapAreas().stream().map(this::area).toList());
+}
+
+private SwapAreaSpec area(SwapAreaSpec area) {
     return new SwapAreaSpec(
         area.name(),
         area.device(),
         factor.of(area.pages(), 2, MOST_AREA_PAGES),
         area.priority(),
-        area.isFile());
+        area.isFile(), area.discard());
   }
 
   private DeviceSpec device(DeviceSpec device) {

@@ -103,6 +103,6 @@ public class ContentionSuiteTest {
   void theBaseWithOtherSeedsGetsNoVerdict() {
     JsonNode rows = json("compare contention --patched seed=1000 --seeds 3").get("rows");
 
-    assertThat(rows.findValuesAsText("result")).hasSize(18).doesNotContain("faster", "slower");
+    assertThat(rows.findValuesAsText("result")).hasSize(22).doesNotContain("faster", "slower");
   }
 }

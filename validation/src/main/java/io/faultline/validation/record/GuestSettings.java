@@ -112,8 +112,9 @@ final class GuestSettings {
         postProcessing("/sys/block/" + name, device, drives);
         script.add(words("zram", name, zram.compressor(), area.pages(), zram.limitPages()));
       }
-      script.add(words("swap", name, area.priority().orElse(-1)));
-    }
+      String discard = area.discard() == SwapAreaSpec.Discard.NONE ? "" : " " + area.discard().word();
+script.add(words("swap", name, area.priority().orElse(-1)) + discard); }
+experiment.usedSwap().ifPresent(used -> script.add(words("used_swap", "/" + GuestHistory.file(experiment), used.peakPages())));
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.faultline.validation.record;
 
+import io.faultline.config.UsedSwapSpec;
 import static io.faultline.validation.record.GuestDrives.words;
 
 import io.faultline.actors.memory.Watermarks;
@@ -308,6 +309,6 @@ final class GuestWorkload {
     return 100L * (experiment.processes().size() + agents)
         + 20L * (tasks + experiment.groups().size())
         + mapped / 4096
-        + swap / 128;
+        + swap / 128 + experiment.usedSwap().map(UsedSwapSpec::peakPages).orElse(0) / 128;
   }
 }
