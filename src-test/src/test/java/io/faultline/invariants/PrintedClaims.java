@@ -44,6 +44,7 @@ final class PrintedClaims {
     RIVALS,
     CONTROL_TIMES,
     CONTROL_FIGURES,
+SCATTERED, HOLES_FIRST,
     CROSS_TALK,
     STOLEN_WINDOWS,
     GLOBAL_COUNTER,
@@ -91,6 +92,7 @@ final class PrintedClaims {
   /** Tests all claims about readahead, and returns their kinds. */
   List<Kind> ofReadahead() {
     collapse();
+scattered();
     crossTalk();
     stolenWindows();
     counters();
@@ -127,7 +129,7 @@ final class PrintedClaims {
   }
 
   private static double faultRate(TaskReport task) {
-    return (double) task.record().majorFaults() / (double) task.record().accesses();
+    return (double) task.misses() / (double) task.record().accesses();
   }
 
   private void collapse() {
@@ -214,7 +216,27 @@ final class PrintedClaims {
     }
   }
 
-  private void crossTalk() {
+  /** Neither a state of its own nor the absence of all rivals cures a scattered reader. */
+private void scattered() {
+for (MatchResult claim : sentences(TASK + " is scattered: .*? and misses (\\d+ %) with")) {
+String name = claim.group(1);
+TaskReport own = task(run.experiment().readahead().canBeMadePrivate() ? control(OWN_STATE) : run, name);
+assertThat(Figures.wholePercent(own.slotOrder().missShare())).isEqualTo(claim.group(2));
+assertThat(decisions(own)).as(claim.group()).isGreaterThan(own.slotOrder().sequential() / 4);
+if (contention != null) {
+TaskReport alone = task(emulate(CheckedRun.read(contention.alone(name))), name);
+assertThat(decisions(alone)).as("misses of %s alone", name).isGreaterThan(alone.record().accesses() / 5);
+}
+tested.add(Kind.SCATTERED);
+}
+for (MatchResult claim : sentences("With --set (\\S+), " + TASK + " takes (\\S+ \\w+) instead")) {
+MachineReport cured = control(claim.group(1));
+assertThat(Figures.duration(task(cured, claim.group(2)).record().virtualNanos())).isEqualTo(claim.group(3));
+assertFewerFaults(Kind.HOLES_FIRST, claim.group(2), cured);
+}
+}
+
+private void crossTalk() {
     for (MatchResult claim :
         sentences(
             "(?m)^(?:\\d+ tasks )?"

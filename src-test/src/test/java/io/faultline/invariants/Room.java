@@ -1,5 +1,6 @@
 package io.faultline.invariants;
 
+import io.faultline.config.UsedSwapSpec;
 import io.faultline.actors.memory.Watermarks;
 import io.faultline.config.Experiment;
 import io.faultline.config.Footprint;
@@ -35,7 +36,7 @@ final class Room {
             .flatMap(process -> process.vmas().stream())
             .mapToLong(VmaSpec::pages)
             .sum()
-        + experiment.objects().stream().mapToLong(ObjectSpec::pages).sum()
+        + experiment.usedSwap().map(UsedSwapSpec::pages).orElse(0) + experiment.objects().stream().mapToLong(ObjectSpec::pages).sum()
         + experiment.builds().stream().mapToLong(b -> (long) b.jobs() * b.mostPages()).sum();
   }
 

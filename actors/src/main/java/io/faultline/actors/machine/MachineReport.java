@@ -1,5 +1,7 @@
 package io.faultline.actors.machine;
 
+import io.faultline.study.compare.Reading;
+import io.faultline.actors.observe.SlotOrder;
 import static io.faultline.actors.observe.Measured.Better.LOWER;
 import static io.faultline.actors.observe.Measured.Quantity.COUNT;
 import static io.faultline.actors.observe.Measured.Quantity.NANOS;
@@ -171,7 +173,13 @@ public record MachineReport(
       TaskRecord record,
       SortedMap<Integer, Long> windows,
       long hitsSpent,
-      Collapse collapse) {
+      Collapse collapse, SlotOrder.Counts slotOrder) {
+
+/** Its misses in the swap cache. Those of a read() on tmpfs are no major faults. */
+public long misses() {
+return Math.max(record.majorFaults(), windows.values().stream().mapToLong(Long::longValue).sum());
+}
+
 
     /** False if it was killed, or the run ended, before it began. It then has no elapsed time. */
     public boolean ran() {

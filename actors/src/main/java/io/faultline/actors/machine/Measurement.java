@@ -1,5 +1,7 @@
 package io.faultline.actors.machine;
 
+import io.faultline.config.ReadaheadSpec;
+import io.faultline.study.compare.Reading;
 import static io.faultline.actors.machine.ReportOrder.byName;
 
 import io.faultline.actors.cpu.Shootdowns;
@@ -102,6 +104,8 @@ final class Measurement {
     placements.begin(runtime);
     ledgerBefore = state.ledgerSums();
     watches.begin();
+boolean bySlots = experiment.readahead().placement() == ReadaheadSpec.Placement.SLOTS;
+state.swapCache.use().slotOrder().begin(state.tasks.size(), bySlots ? 0 : state.firstObject());
     zswapBefore = state.zswap == null ? null : state.zswap.reading();
   }
 
@@ -141,7 +145,7 @@ final class Measurement {
               task.record(),
               windows.calls(t),
               windows.hitsSpent(t),
-              collapses.get(t)));
+              collapses.get(t), state.swapCache.use().slotOrder().of(t)));
     }
     List<MachineReport.SwapoffReport> swapoffs = new ArrayList<>();
     for (int s = 0; s < state.swapoffs.size(); s++) {

@@ -1,5 +1,7 @@
 package io.faultline.study.report;
 
+import org.jspecify.annotations.Nullable;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import static io.faultline.actors.observe.Measured.Quantity.COUNT;
 import static io.faultline.actors.observe.Measured.Quantity.NANOS;
 
@@ -24,7 +26,11 @@ public record BugSummary(
     String remedy,
     String set,
     @Measured(COUNT) int kills,
-    @Measured(NANOS) long virtualNanos) {
+    @Measured(NANOS) long virtualNanos, @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Task task) {
+
+/** The reader that the bug scatters, with its time in the control run. */
+record Task(String name, @Measured(NANOS) long virtualNanos) {}
+
 
   /** Any change of reclaim moves the time of a single run, so a smaller factor proves nothing. */
   private static final double LEAST_FACTOR = 1.2;
@@ -33,8 +39,9 @@ public record BugSummary(
   public static Optional<BugSummary> of(KnownBug bug, MachineReport run, MachineReport control) {
     int kills = control.killed().size();
     double factor = (double) run.virtualNanos() / (double) control.virtualNanos();
-    boolean decides =
-        kills < run.killed().size() || (kills == 0 && Math.max(factor, 1 / factor) >= LEAST_FACTOR);
+    boolean scatters = bug == KnownBug.NONFULL_CLUSTERS_FIRST;
+Task task = scatters && kills == 0 ? curedReader(run, control).orElse(null) : null;
+boolean decides = scatters ? task != null : kills < run.killed().size() || (kills == 0 && Math.max(factor, 1 / factor) >= LEAST_FACTOR);
     String name = bug.name().toLowerCase(Locale.ROOT).replace('_', '-');
     return decides
         ? Optional.of(
@@ -44,14 +51,28 @@ public record BugSummary(
                 bug.description,
                 bug.remedy,
                 bug.setting(),
-                kills,
-                control.virtualNanos()))
+                kills, control.virtualNanos(), task))
         : Optional.empty();
   }
 
-  String sentences(Summary run) {
-    String outcome;
-    if (run.memory().killed().isEmpty()) {
+  /** A reader that the control no longer scatters, and that is clearly faster there. */
+private static Optional<Task> curedReader(MachineReport run, MachineReport control) {
+for (int index : ScatteredReader.suspects(run).toArray()) {
+MachineReport.TaskReport task = run.tasks().get(index);
+long nanos = control.tasks().get(index).record().virtualNanos();
+if (!task.spec().background() && !ScatteredReader.looksScattered(control, index) && (double) task.record().virtualNanos() >= LEAST_FACTOR * (double) nanos) {
+return Optional.of(new Task(task.process() + "." + task.spec().name(), nanos));
+}
+}
+return Optional.empty();
+}
+
+String sentences(Summary run) { String outcome;
+if (task != null) {
+String reader = task.name();
+long before = run.tasks().stream().filter(each -> each.fullName().equals(reader)).mapToLong(Summary.Task::nanos).sum();
+outcome = "%s takes %s instead of %s".formatted(reader, Figures.duration(task.virtualNanos()), Figures.duration(before));
+} else if (run.memory().killed().isEmpty()) {
       outcome =
           "it takes %s instead of %s"
               .formatted(Figures.duration(virtualNanos), Figures.duration(run.virtualNanos()));

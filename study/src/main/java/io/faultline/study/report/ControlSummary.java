@@ -22,7 +22,7 @@ public record ControlSummary(String set, List<Task> tasks) {
 
   static final String SET = "readahead.scope=task";
 
-  /** A collapse is confirmed if the control saves this share of the major faults per access. */
+  /** A collapse is confirmed if the control saves this share of the misses per access. */
   private static final double LEAST_SAVING = 0.1;
 
   /** A task in the control run, and the rivals that it had in the original run. */
@@ -62,7 +62,7 @@ public record ControlSummary(String set, List<Task> tasks) {
                 own.accesses(),
                 own.majorFaults(),
                 own.virtualNanos(),
-                faults(task, own) < (1 - LEAST_SAVING) * faults(task, task.record()),
+                misses(control.tasks().get(i)) < (1 - LEAST_SAVING) * misses(task),
                 task.collapse().culprits().stream()
                     .map(rival -> new Rival(rival.name(), rival.misses()))
                     .toList()));
@@ -71,8 +71,8 @@ public record ControlSummary(String set, List<Task> tasks) {
     return Optional.of(new ControlSummary(SET, List.copyOf(tasks)));
   }
 
-  /** Major faults, per access for a background task, whose work differs from run to run. */
-  private static double faults(MachineReport.TaskReport task, TaskRecord run) {
-    return run.majorFaults() / (task.spec().background() ? (double) run.accesses() : 1.0);
-  }
+/** Per access for a background task, whose work differs from run to run. */
+private static double misses(MachineReport.TaskReport task) {
+return task.misses() / (task.spec().background() ? (double) task.record().accesses() : 1.0);
+}
 }

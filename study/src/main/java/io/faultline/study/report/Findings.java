@@ -93,7 +93,7 @@ public final class Findings {
                     device.writeRequests()));
       }
     }
-    summary.kernelBugs().forEach(bug -> sentences.add(bug.sentences(summary)));
+    sentences.addAll(summary.verdicts());
     Release.of(summary.kernel())
         .map(release -> KernelKeys.changed(release, summary.evidence().kernelOverrides()))
         .flatMap(summary.memory()::orderOfSiblings)

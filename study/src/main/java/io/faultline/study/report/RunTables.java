@@ -108,8 +108,8 @@ public final class RunTables {
       AnswerText answer = new AnswerText(summary.answer());
       screen.always(Sentences.of(answer.sentence())).ifRoom(answer.bars());
     }
-    List<String> bugs = summary.kernelBugs().stream().map(bug -> bug.sentences(summary)).toList();
-    bugs.forEach(bug -> screen.always(Sentences.of(bug)));
+    List<String> verdicts = summary.verdicts();
+verdicts.forEach(verdict -> screen.always(Sentences.of(verdict)));
     screen.always(invariants()).gap().always(numbers());
     screen.gap().ifRoom(Sentences.of(TextTrace.inWords(summary.traces())));
     if (summary.answer() != null) {
@@ -118,7 +118,7 @@ public final class RunTables {
     screen.gap().ifRoom(Section.of(Timeline.TITLE, Timeline.table(summary.timeline())));
     screen
         .gap()
-        .ifRoom(new Notes(findings().stream().filter(line -> !bugs.contains(line)).toList()));
+        .ifRoom(new Notes(findings().stream().filter(line -> !verdicts.contains(line)).toList()));
     screen.gap().ifRoom(Section.of(tasksTitle(), tasks()));
     screen.gap().ifRoom(Section.of("builds", builds()));
     screen

@@ -1,5 +1,6 @@
 package io.faultline.study.report;
 
+import java.util.stream.Stream;
 import static io.faultline.actors.observe.Measured.Better.LOWER;
 import static io.faultline.actors.observe.Measured.Quantity.BYTES;
 import static io.faultline.actors.observe.Measured.Quantity.COUNT;
@@ -131,6 +132,7 @@ public record Summary(
     ReadaheadInUse readaheadInUse,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable ControlSummary control,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<BugSummary> kernelBugs,
+@JsonInclude(JsonInclude.Include.NON_EMPTY) List<ScatteredReader> scattered,
     Map<String, String> absent) {
 
   /** Node counters of {@code /proc/vmstat}, which come before the events; levels aside. */
@@ -353,7 +355,7 @@ public record Summary(
    * @param wallNanos real duration of the measured phase
    */
   public static Summary of(MachineReport report, long wallNanos) {
-    return of(report, wallNanos, null, null, null, List.of());
+    return of(report, wallNanos, null, null, null, List.of(), List.of());
   }
 
   /**
@@ -367,7 +369,7 @@ public record Summary(
       @Nullable Answer answer,
       @Nullable ScaleSummary scale,
       @Nullable ControlSummary control,
-      List<BugSummary> kernelBugs) {
+      List<BugSummary> kernelBugs, List<ScatteredReader> scattered) {
     Experiment experiment = report.experiment();
     boolean hasFolios = !report.folios().isEmpty();
     return new Summary(
@@ -413,8 +415,7 @@ public record Summary(
         answer,
         report.readaheadInUse(),
         control,
-        kernelBugs,
-        absent(report));
+        kernelBugs, scattered, absent(report));
   }
 
   private static Map<String, String> absent(MachineReport report) {
@@ -464,7 +465,12 @@ public record Summary(
         : "";
   }
 
-  /** The sentences about long waits for locks and shootdowns. */
+  /** The sentences on scattered readers and known bugs. */
+List<String> verdicts() {
+return Stream.concat(ScatteredReader.sentences(scattered).stream(), kernelBugs.stream().map(bug -> bug.sentences(this))).toList();
+}
+
+/** The sentences about long waits for locks and shootdowns. */
   String lockWaits() {
     return virtualNanos == 0 ? "" : locks.sentence(threadNanos());
   }

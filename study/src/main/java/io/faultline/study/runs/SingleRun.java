@@ -1,5 +1,6 @@
 package io.faultline.study.runs;
 
+import io.faultline.study.report.ScatteredReader;
 import io.faultline.actors.machine.HeapEstimate;
 import io.faultline.actors.machine.Machine;
 import io.faultline.actors.machine.MachineObserver;
@@ -150,7 +151,7 @@ public final class SingleRun {
 
   /**
    * Runs the experiment. A recorded program may also run with enough memory, on another thread. A
-   * run with a collapse is followed by its {@link ControlSummary control}, and one with signs of a
+   * run with a collapse or a {@link ScatteredReader} is followed by its {@link ControlSummary control}, and one with signs of a
    * {@link KnownBug} by a run without it.
    *
    * @throws io.faultline.config.ConfigError if the experiment is refused
@@ -180,18 +181,18 @@ public final class SingleRun {
     }
     long wallNanos = System.nanoTime() - startedAt;
     Answer answer = Answer.of(report, enough.map(Supplier::get)).orElse(null);
-    ControlSummary control = control(report).orElse(null);
+    Optional<Experiment> forCollapse = ControlSummary.askedForBy(report);
+Optional<MachineReport> withOwnStates = report.experiment().readahead().canBeMadePrivate()
+ ? forCollapse.or(() -> ScatteredReader.askedForBy(report)).flatMap(this::runControl) : Optional.of(report);
+ControlSummary control = withOwnStates.filter(any -> forCollapse.isPresent()).flatMap(own -> ControlSummary.of(report, own)).orElse(null);
+List<ScatteredReader> scattered = withOwnStates.map(own -> ScatteredReader.of(report, own)).orElse(List.of());
     return new Finished(
         report,
-        Summary.of(report, measuringUntil - measuringSince, answer, scale, control, bugs(report)),
+        Summary.of(report, measuringUntil - measuringSince, answer, scale, control, bugs(report), scattered),
         wallNanos);
   }
 
-  private Optional<ControlSummary> control(MachineReport report) {
-    return ControlSummary.askedForBy(report)
-        .flatMap(this::runControl)
-        .flatMap(control -> ControlSummary.of(report, control));
-  }
+
 
   private List<BugSummary> bugs(MachineReport report) {
     List<BugSummary> bugs = new ArrayList<>();

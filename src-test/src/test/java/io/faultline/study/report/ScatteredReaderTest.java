@@ -1,0 +1,76 @@
+package io.faultline.study.report;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import io.faultline.actors.observe.VmstatItem;
+import org.junit.jupiter.params.ParameterizedTest;
+import com.fasterxml.jackson.databind.JsonNode;
+import org.junit.jupiter.params.provider.CsvSource;
+import io.faultline.invariants.CheckedRun;
+import org.junit.jupiter.api.Test;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.faultline.study.runs.SingleRun;
+import org.junit.jupiter.params.provider.ValueSource;
+/** A sequential reader is healthy, trapped or scattered. */
+class ScatteredReaderTest {
+  private static final String FRESH = "used-swap.size=0";
+  private static final String LOOKUPS = "processes.lookup.tasks.t={copies=3,object=index,pattern=random,background=true}";
+
+  private static Summary run(String... settings) {
+    String text = """
+        kernel = "7.3"
+        machine { cpus = 4, memory = 32MiB }
+        devices.d.model = nvme
+        swap.s { device = d, size = 64MiB }
+        used-swap { size = 15MiB, freed = 5MiB }
+        order = [file]
+        objects { file.pages = 256, index.pages = 2048 }
+        processes.scan.tasks.t { object = file, pattern = sequential, start = 1ms }
+        """;
+    return new SingleRun(CheckedRun.read(text, settings)).run().summary();
+  }
+
+  @Test
+  void aReaderInTheHolesIsScatteredAndTheBugIsNamed() {
+    Summary summary = run();
+    assertThat(summary.contention()).isEmpty();
+    assertThat(String.join(" ", Findings.of(summary))).contains("scan.t is scattered", "9a42aed48421", "rules.nonfull-clusters-first=false, scan.t takes");
+    JsonNode json = new ObjectMapper().valueToTree(summary);
+    assertThat(json.at("/scattered/0/privateMissShare").asDouble()).isGreaterThan(0.5);
+    assertThat(json.at("/kernelBugs/0/task/name").asText()).isEqualTo("scan.t");
+    assertThat(json.has("control")).isFalse();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {FRESH, "swap.s.discard=pages", "swap.s.discard=both", "kernel=7.4", "kernel=6.17", "devices.d.model=zram", "vm.page-cluster=0"})
+  void nobodyIsScatteredInFreeClustersOrWithoutReadahead(String setting) {
+    assertThat(run(setting).verdicts()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"once, nvme", "pages, hard-disk"})
+  void aDiscardThatSparesFreedClustersIsNoRemedy(String discard, String drive) {
+    assertThat(run("swap.s.discard=" + discard, "devices.d.model=" + drive).scattered()).hasSize(1);
+  }
+
+  @Test
+  void theBugIsNotNamedWhereNoClusterIsFree() {
+    Summary summary = run("swap.s.size=20484KiB", "objects.index.pages=1");
+    assertThat(summary.scattered()).hasSize(1);
+    assertThat(summary.kernelBugs()).isEmpty();
+  }
+
+  @Test
+  void aTrappedReaderIsNotScatteredAndIsFoundWithoutMajorFaults() {
+    Summary summary = run(FRESH, LOOKUPS);
+    assertThat(summary.counter(VmstatItem.PGMAJFAULT)).isZero();
+    assertThat(summary.contention()).startsWith("The readahead of scan.t collapsed");
+    assertThat(summary.verdicts()).isEmpty();
+  }
+
+  @Test
+  void lookupsAreNeitherBlamedNorCalledScattered() {
+    Summary summary = run(LOOKUPS);
+    assertThat(summary.contention()).isEmpty();
+    assertThat(summary.scattered()).map(ScatteredReader::name).containsExactly("scan.t");
+  }
+}
