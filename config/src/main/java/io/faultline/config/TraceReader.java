@@ -66,7 +66,7 @@ public final class TraceReader {
     if (trace.mappings().stream().allMatch(TraceMapping::file)) {
       throw section.error(KEY, "has no anonymous memory, so nothing can be swapped");
     }
-    if (anonymousPages(trace) > VmaSpec.MOST_PAGES) {
+    if (swapBackedPages(trace) > VmaSpec.MOST_PAGES) {
       throw section.error(KEY, "exceeds the limit of " + VmaSpec.MOST_PAGES + " pages per program");
     }
     long start = section.has("start") ? section.nanos("start", 0) : 0;
@@ -77,16 +77,24 @@ public final class TraceReader {
   public static ProcessSpec process(String name, Optional<String> group, TraceSpec recorded) {
     List<VmaSpec> vmas =
         recorded.trace().mappings().stream()
-            .filter(mapping -> !mapping.file())
+            .filter(TraceMapping::anonymous)
             .map(mapping -> new VmaSpec(mapping.name(), mapping.pages()))
             .toList();
-    int pages = (int) anonymousPages(recorded.trace());
+    int pages = (int) swapBackedPages(recorded.trace());
+    String first =
+        vmas.isEmpty()
+            ? recorded.trace().mappings().stream()
+                .filter(TraceMapping::shmem)
+                .findFirst()
+                .orElseThrow()
+                .name()
+            : vmas.get(0).name();
     List<TaskSpec> tasks = new ArrayList<>();
     for (TraceThread thread : recorded.trace().threads()) {
       tasks.add(
           new TaskSpec(
               thread.name(),
-              vmas.get(0).name(),
+              first,
               0,
               pages,
               new Recorded(tasks.size()),
@@ -101,7 +109,7 @@ public final class TraceReader {
         name, group, vmas, tasks, Optional.empty(), false, Optional.of(recorded));
   }
 
-  private static long anonymousPages(Trace trace) {
+  private static long swapBackedPages(Trace trace) {
     return trace.mappings().stream()
         .filter(mapping -> !mapping.file())
         .mapToLong(TraceMapping::pages)

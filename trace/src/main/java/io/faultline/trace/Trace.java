@@ -29,7 +29,10 @@ public interface Trace {
   /** Accesses of all threads. */
   long accesses();
 
-  /** Most anonymous pages that it had at once, plus the pages that it cached of charged files. */
+  /**
+   * Most anonymous and shmem pages that it had at once, plus the pages that it cached of charged
+   * files.
+   */
   long peakPages();
 
   /** The part of {@link #peakPages} that it never accessed: gaps in files that readahead fills. */

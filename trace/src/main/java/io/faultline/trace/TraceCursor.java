@@ -38,7 +38,7 @@ public interface TraceCursor {
    */
   long[] costs();
 
-  /** Whether the accesses are made by {@code read()} or {@code write()} on a file. */
+  /** Whether the accesses are made by {@code read()} or {@code write()} on a file or shmem. */
   boolean byCalls();
 
   /** How long the thread sleeps, in nanoseconds. */

@@ -10,16 +10,32 @@ package io.faultline.trace;
  * @param pages its size, at least 1
  * @param charged whether it is a file that the program itself brings into the page cache. Other
  *     files, such as libraries, are always in memory and are charged to nobody
+ * @param shmem whether it is shared memory or a file on tmpfs. Its pages go to swap, so it is not a
+ *     {@code file}
  */
-public record TraceMapping(String name, boolean file, int pages, boolean charged) {
+public record TraceMapping(String name, boolean file, int pages, boolean charged, boolean shmem) {
+  /** Anonymous memory, or a file. */
+  public TraceMapping(String name, boolean file, int pages, boolean charged) {
+    this(name, file, pages, charged, false);
+  }
 
   /** Anonymous memory, or a file that is always in memory. */
   public TraceMapping(String name, boolean file, int pages) {
     this(name, file, pages, false);
   }
 
+  /** Shared memory or a file on tmpfs, which is replayed as a tmpfs object. */
+  public static TraceMapping ofShmem(String name, int pages) {
+    return new TraceMapping(name, false, pages, false, true);
+  }
+
+  /** Whether it is private anonymous memory, which is replayed as a VMA. */
+  public boolean anonymous() {
+    return !file && !shmem;
+  }
+
   /** The same mapping with another size. */
   public TraceMapping withPages(int otherPages) {
-    return new TraceMapping(name, file, otherPages, charged);
+    return new TraceMapping(name, file, otherPages, charged, shmem);
   }
 }

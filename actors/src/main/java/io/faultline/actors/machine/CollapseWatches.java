@@ -73,7 +73,7 @@ final class CollapseWatches {
 
   private List<MachineState.Range> ranges(MachineState.TaskPlace task) {
     return experiment.processes().get(task.processIndex()).trace().isPresent()
-        ? state.rangesOfProcess.get(task.processIndex())
+        ? state.swapBacked(task.processIndex())
         : task.places();
   }
 

@@ -11,6 +11,7 @@ import io.faultline.config.ObjectSpec;
 import io.faultline.config.ProcessSpec;
 import io.faultline.config.SwapAreaSpec;
 import io.faultline.config.TaskSpec;
+import io.faultline.config.TracedObjects;
 import io.faultline.config.VmaSpec;
 import io.faultline.device.Zram;
 import java.util.Map;
@@ -73,7 +74,7 @@ public record HeapEstimate(long leastBytes, long enoughBytes, boolean fitsArrays
     for (BuildSpec build : experiment.builds()) {
       ptes += (long) build.jobs() * build.mostPages();
     }
-    for (ObjectSpec object : experiment.objects()) {
+    for (ObjectSpec object : TracedObjects.withStated(experiment)) {
       ptes += object.pages();
     }
     long slots = 0;

@@ -50,6 +50,7 @@ import io.faultline.config.SwapoffSpec;
 import io.faultline.config.TaskSpec;
 import io.faultline.config.TraceSpec;
 import io.faultline.config.TracedFiles;
+import io.faultline.config.TracedObjects;
 import io.faultline.config.VmaSpec;
 import io.faultline.protocol.KernelThreads;
 import java.util.ArrayList;
@@ -65,6 +66,7 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -142,7 +144,7 @@ final class MachineState {
     this.experiment = stated.arranged();
     this.ledgerRows = ledgerRows(stated, experiment);
     groupIndexes = new Indexes(experiment.groups(), GroupSpec::name);
-    objectIndexes = new Indexes(experiment.objects(), ObjectSpec::name);
+    objectIndexes = new Indexes(TracedObjects.withStated(experiment), ObjectSpec::name);
     fileIndexes = new Indexes(experiment.files(), FileSpec::name);
     firstTasks = new int[experiment.processes().size() + 1];
     MachineSpec machine = experiment.machine();
@@ -315,9 +317,12 @@ final class MachineState {
       rangesOfProcess.add(ranges);
       firstTasks[p + 1] = firstTasks[p] + process.tasks().size();
       Indexes own = new Indexes(owner.vmas(), VmaSpec::name);
+      List<Range> traced = process.trace().isPresent() ? swapBacked(p) : List.of();
       for (TaskSpec task : process.tasks()) {
         List<Range> places =
-            task.phases().stream().map(phase -> place(phase.work(), own, ranges)).toList();
+            traced.isEmpty()
+                ? task.phases().stream().map(phase -> place(phase.work(), own, ranges)).toList()
+                : traced.subList(0, 1);
         tasks.add(new TaskPlace(process.name(), p, places, task, new TaskRecord()));
       }
     }
@@ -331,6 +336,19 @@ final class MachineState {
       case FILE, MAPPED_FILE ->
           new Range(vmas.size() + fileIndexes.of(work.vma()), 0, work.pages());
     };
+  }
+
+  /** The shared memory and the tmpfs files of a recorded program. */
+  List<Range> tracedObjects(int process) {
+    return TracedObjects.of(experiment.processes().get(process)).stream()
+        .map(object -> new Range(object(object.name()), 0, object.pages()))
+        .toList();
+  }
+
+  /** The VMAs of a recorded program, followed by its tmpfs objects. */
+  List<Range> swapBacked(int process) {
+    return Stream.concat(rangesOfProcess.get(process).stream(), tracedObjects(process).stream())
+        .toList();
   }
 
   /** The data files of a recorded program. They follow the experiment's own, process by process. */
@@ -368,7 +386,7 @@ final class MachineState {
 
   private void addObjects() {
     firstObject = vmas.size();
-    for (ObjectSpec object : experiment.objects()) {
+    for (ObjectSpec object : TracedObjects.withStated(experiment)) {
       int group = group(object.group());
       addVma(object.name(), group, PageTable.ofObject(nextTags(object.content()), object.pages()));
     }
@@ -445,7 +463,7 @@ final class MachineState {
       TaskPlace task = tasks.get(t);
       if (experiment.processes().get(task.processIndex()).trace().isPresent()) {
         task.record().waitedForMemory(0, swapCache.use().memoryNanos(t));
-        for (Range range : rangesOfProcess.get(task.processIndex())) {
+        for (Range range : swapBacked(task.processIndex())) {
           VmaState vma = vmas.get(range.vma());
           task.record().waitedForMemory(vma.newPageMemoryNanos(t), vma.swappedInMemoryNanos(t));
         }

@@ -36,6 +36,7 @@ final class PageTableUsers implements Tlb.AddressSpaces {
           .flatMap(task -> mappedObjects(state.tasks.get(task)))
           .distinct()
           .forEach(object -> add(object, threads));
+      state.tracedObjects(process).forEach(object -> add(object.vma(), threads));
     }
     int firstWorker = state.tasks.size() + state.swapoffs.size();
     for (int worker = 0; worker < state.workers.size(); worker++) {

@@ -31,6 +31,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Makes the actors of processes and of their tasks. */
 record ProcessWiring(
@@ -117,12 +118,13 @@ record ProcessWiring(
   /** The programs of a recorded process, by the numbers of its tasks. */
   private IntFunction<Program> traced(int process, TraceSpec recorded) {
     Iterator<MachineState.Range> anonymous = state.rangesOfProcess.get(process).iterator();
+    Iterator<MachineState.Range> objects = state.tracedObjects(process).iterator();
     Iterator<MachineState.Range> files = state.tracedFiles(process).iterator();
     List<TracedProgram.Mapping> mappings = new ArrayList<>();
     for (TraceMapping mapping : recorded.trace().mappings()) {
       int vma =
           !mapping.file()
-              ? anonymous.next().vma()
+              ? (mapping.shmem() ? objects : anonymous).next().vma()
               : mapping.charged() && files.hasNext() ? files.next().vma() : -1 - mappings.size();
       mappings.add(new TracedProgram.Mapping(vma, mapping.file()));
     }
@@ -147,7 +149,9 @@ record ProcessWiring(
   /** The parts of tmpfs objects and files that the tasks of a process map, without overlaps. */
   private List<MachineState.Range> sharedRanges(int process) {
     if (experiment.processes().get(process).trace().isPresent()) {
-      return state.tracedFiles(process);
+      return Stream.concat(
+              state.tracedObjects(process).stream(), state.tracedFiles(process).stream())
+          .toList();
     }
     List<MachineState.Range> all = new ArrayList<>();
     for (int index : state.tasksOf(process)) {

@@ -13,6 +13,7 @@ import io.faultline.config.InitialReadahead;
 import io.faultline.config.MachineSpec;
 import io.faultline.config.ProcessSpec;
 import io.faultline.config.ReadaheadSpec;
+import io.faultline.config.TracedObjects;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -51,9 +52,9 @@ final class ReadaheadScopes {
     this.runnables = runnables;
     this.proposed = experiment.readahead().proposed() ? new ProposedReadahead(runnables) : null;
     this.perTask = experiment.readahead().scope() == ReadaheadSpec.Scope.TASK;
-    this.firstObject = vmas - experiment.objects().size();
+    this.firstObject = vmas - TracedObjects.withStated(experiment).size();
     if (perTask) {
-      addTasks();
+      addTasks(vmas);
       return;
     }
     if (!experiment.readahead().vma()) {
@@ -74,11 +75,11 @@ final class ReadaheadScopes {
   /**
    * A task whose windows lie around addresses has a second state for tmpfs, which goes by slots.
    */
-  private void addTasks() {
+  private void addTasks(int vmas) {
     for (int task = 0; task < runnables; task++) {
       all.add(newScope());
     }
-    if (byAddresses(0) && !experiment.objects().isEmpty()) {
+    if (byAddresses(0) && firstObject < vmas) {
       objectScope = all.size();
       for (int task = 0; task < runnables; task++) {
         all.add(newScope(heuristic()));
@@ -118,7 +119,7 @@ final class ReadaheadScopes {
 
   /** Objects share the statistics of the whole system, whatever else there is. */
   private void addObjectsToScope(int vmas) {
-    if (experiment.objects().isEmpty()) {
+    if (firstObject == vmas) {
       return;
     }
     ReadaheadSpec spec = experiment.readahead();

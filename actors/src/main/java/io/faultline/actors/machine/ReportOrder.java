@@ -5,6 +5,7 @@ import io.faultline.actors.vma.VmaState;
 import io.faultline.config.BuildSpec;
 import io.faultline.config.GroupSpec;
 import io.faultline.config.ProcessSpec;
+import io.faultline.config.TracedObjects;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -53,7 +54,8 @@ final class ReportOrder {
         ordered.add(indexes.of(build.name() + "." + job));
       }
     }
-    state.stated.objects().forEach(object -> ordered.add(state.object(object.name())));
+    TracedObjects.withStated(state.stated)
+        .forEach(object -> ordered.add(state.object(object.name())));
     return ordered;
   }
 }

@@ -26,7 +26,9 @@ public record TracedProgram(
     List<Mapping> mappings,
     int firstTask)
     implements Program {
-  /** A VMA or a file. The number is negative for a file that is always in memory. */
+  /**
+   * A VMA, a tmpfs object or a file. The number is negative for a file that is always in memory.
+   */
   public record Mapping(int vma, boolean file) {}
 
   @Override

@@ -5,6 +5,7 @@ import io.faultline.config.Experiment;
 import io.faultline.config.ObjectSpec;
 import io.faultline.config.Sizes;
 import io.faultline.config.SwapAreaSpec;
+import io.faultline.config.TracedObjects;
 import io.faultline.config.VmaSpec;
 import io.faultline.study.output.Block;
 import io.faultline.study.output.Block.Notes;
@@ -78,7 +79,7 @@ record Headroom(
 
   /** The anonymous and tmpfs pages of a workload. */
   static long pages(Experiment experiment) {
-    return experiment.objects().stream().mapToLong(ObjectSpec::pages).sum()
+    return TracedObjects.withStated(experiment).stream().mapToLong(ObjectSpec::pages).sum()
         + experiment.builds().stream().mapToLong(build -> (long) build.jobs() * build.pages()).sum()
         + experiment.processes().stream()
             .flatMap(process -> process.vmas().stream())

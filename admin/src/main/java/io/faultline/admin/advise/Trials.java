@@ -8,6 +8,7 @@ import io.faultline.config.Footprint;
 import io.faultline.config.ObjectSpec;
 import io.faultline.config.ProcessSpec;
 import io.faultline.config.SwapAreaSpec;
+import io.faultline.config.TracedObjects;
 import io.faultline.config.VmaSpec;
 import io.faultline.config.scaling.Overload;
 import io.faultline.config.scaling.Scaling;
@@ -189,7 +190,7 @@ final class Trials {
     Experiment whole = read(settings);
     settings.addAll(scale.settings(whole));
     long pages =
-        whole.objects().stream().mapToLong(ObjectSpec::pages).sum()
+        TracedObjects.withStated(whole).stream().mapToLong(ObjectSpec::pages).sum()
             + whole.builds().stream()
                 .mapToLong(build -> (long) build.jobs() * build.mostPages())
                 .sum();

@@ -11,6 +11,7 @@ import io.faultline.config.Experiment;
 import io.faultline.config.LockClass;
 import io.faultline.config.ReadaheadSpec;
 import io.faultline.config.SwapAreaSpec;
+import io.faultline.config.TracedObjects;
 import io.faultline.protocol.Tracepoints.Topic;
 import io.faultline.protocol.observation.Observation;
 import io.faultline.study.chart.Palette;
@@ -262,7 +263,7 @@ final class Camera implements MachineObserver {
     boolean hasCeiling =
         spec.algorithm().equals(ReadaheadSpec.HITS)
             && spec.placement() == ReadaheadSpec.Placement.ADDRESSES
-            && experiment.objects().isEmpty();
+            && TracedObjects.withStated(experiment).isEmpty();
     return 1
         << Math.min(
             experiment.machine().pageCluster(), hasCeiling ? VmaReadahead.ORDER_CEILING : 30);

@@ -7,6 +7,7 @@ import io.faultline.config.Interleaving;
 import io.faultline.config.ObjectSpec;
 import io.faultline.config.ProcessSpec;
 import io.faultline.config.SwapAreaSpec;
+import io.faultline.config.TracedObjects;
 import io.faultline.config.VmaSpec;
 import java.time.Duration;
 
@@ -44,7 +45,7 @@ record Limits(int runs, long accesses) {
     }
     long pages =
         experiment.swapAreas().stream().mapToLong(SwapAreaSpec::pages).sum()
-            + experiment.objects().stream().mapToLong(ObjectSpec::pages).sum()
+            + TracedObjects.withStated(experiment).stream().mapToLong(ObjectSpec::pages).sum()
             + experiment.files().stream().mapToLong(FileSpec::pages).sum();
     long tasks = 0;
     for (ProcessSpec process : experiment.processes()) {

@@ -6,6 +6,7 @@ import io.faultline.app.serve.Setting.Doubt;
 import io.faultline.app.serve.Setting.Group;
 import io.faultline.config.Experiment;
 import io.faultline.config.ReadaheadSpec;
+import io.faultline.config.TracedObjects;
 import io.faultline.config.UserClasses;
 import java.util.ArrayList;
 import java.util.List;
@@ -72,7 +73,7 @@ final class ReadaheadSettings {
 
   /** Faults on tmpfs use the global counter, although VMAs or processes have their own. */
   private static String besideTmpfs(String choice, Experiment experiment) {
-    if (experiment.objects().isEmpty()) {
+    if (TracedObjects.withStated(experiment).isEmpty()) {
       return choice;
     }
     boolean onlyTmpfs =
