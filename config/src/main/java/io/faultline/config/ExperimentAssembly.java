@@ -95,6 +95,7 @@ final class ExperimentAssembly {
             List.of());
     PeriodicWork.check(root, experiment);
     ErrorRates.check(root, experiment);
+CaptureExperiment.check(experiment);
     return experiment.withTaskSeeds(tasks::statesSeed);
   }
 }

@@ -1,5 +1,6 @@
 package io.faultline.config;
 
+import io.faultline.trace.Capture;
 import com.typesafe.config.ConfigUtil;
 import io.faultline.config.hocon.HoconFile;
 import io.faultline.config.hocon.Quantity;
@@ -61,8 +62,7 @@ public final class TraceExperiment {
    * preset, and a file that ends in {@code .conf}, never is.
    */
   public static boolean isTrace(String typed) {
-    if (typed.equals(STANDARD_INPUT)) {
-      return true;
+    if (typed.equals(STANDARD_INPUT) || typed.startsWith(TraceReader.CAPTURE)) { return true;
     }
     if (Presets.names().contains(typed) || typed.endsWith(".conf") || typed.isBlank()) {
       return false;
@@ -104,14 +104,13 @@ public final class TraceExperiment {
   public static TraceExperiment of(String typed, TraceOptions options, @Nullable String memory) {
     boolean piped = typed.equals(STANDARD_INPUT);
     Path path = HoconFile.pathOf(typed);
-    String file = piped ? typed : path.toAbsolutePath().normalize().toString();
-    Trace trace;
-    try {
-      trace = Traces.readWith(Path.of(file), options);
-    } catch (TraceError e) {
-      throw new ConfigError(String.valueOf(e.getMessage()), e);
-    }
-    long peak = Math.max(1, trace.peakPages());
+    boolean bundled = typed.startsWith(TraceReader.CAPTURE);
+String file = piped || bundled ? typed : path.toAbsolutePath().normalize().toString();
+Trace trace;
+try { trace = bundled ? TraceReader.bundledCapture(typed) : Traces.readWith(Path.of(file), options); }
+catch (TraceError e) { throw new ConfigError(String.valueOf(e.getMessage()), e); }
+if (memory != null && trace instanceof Capture) { throw new ConfigError("--memory: " + CaptureExperiment.NO_MEMORY); }
+long peak = Math.max(1, trace.peakPages());
     long pages = memory == null ? (peak + 1) / 2 : pages(memory, peak);
     return new TraceExperiment(piped ? "program" : nameOf(path), file, options, trace, pages);
   }
@@ -148,7 +147,7 @@ public final class TraceExperiment {
     Path last = file.getFileName();
     String name =
         (last == null ? "" : last.toString())
-            .replaceFirst("^\\.+", "")
+            .replaceFirst("^\\.+|^" + TraceReader.CAPTURE, "")
             .replaceFirst("\\..*", "")
             .replaceAll("[^A-Za-z0-9_-]", "-");
     String key = name.matches("[A-Za-z].*") ? name : "program-" + name;
@@ -157,6 +156,7 @@ public final class TraceExperiment {
 
   /** The experiment as a reader of it wants to see it, to start from. */
   public String text() {
+if (trace instanceof Capture capture) { return new CaptureExperiment(capture).text(name, file); }
     long peak = trace.peakPages();
     String size = Quantity.ofPages(room(Math.max(mostPages(trace), memoryPages)));
     int cpus = Math.max(1, Math.min(MOST_CPUS, trace.threads().size()));
@@ -221,7 +221,7 @@ public final class TraceExperiment {
   }
 
   /** Memory, and swap, with which nobody but a group's limit makes its program swap. */
-  private static long room(long pages) {
+  static long room(long pages) {
     long enough = pages + pages / 4 + ROOM;
     long step = 16_384; // whole multiples of 64 MiB read better
     return (enough + step - 1) / step * step;
@@ -241,13 +241,13 @@ public final class TraceExperiment {
                         room(mostPages(process.trace().orElseThrow().trace())))));
   }
 
-  /** The recorded program that an experiment has as its one process; empty if it is another. */
+  /** The recorded program that an experiment has as its one process; empty for a capture or anything else. */
   public static Optional<ProcessSpec> program(Experiment experiment) {
     boolean alone =
         experiment.processes().size() == 1
             && experiment.builds().isEmpty()
             && experiment.objects().isEmpty()
-            && experiment.swapoffs().isEmpty();
+            && experiment.swapoffs().isEmpty() && CaptureExperiment.in(experiment).isEmpty();
     return alone
         ? Optional.of(experiment.processes().get(0)).filter(process -> process.trace().isPresent())
         : Optional.empty();

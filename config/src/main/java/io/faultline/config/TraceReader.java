@@ -33,7 +33,10 @@ public final class TraceReader {
   /** What the names of the traces that come along begin with. */
   private static final String EXAMPLE = "example:";
 
-  private static final List<String> EXAMPLES = List.of("sort", "database", "compiler", "python");
+  /** What the names of the captures of the suite {@code servers} begin with. */
+static final String CAPTURE = "capture:";
+
+private static final List<String> EXAMPLES = List.of("sort", "database", "compiler", "python");
 
   private static final double MOST_SLOWDOWN = 1000;
 
@@ -118,8 +121,8 @@ public final class TraceReader {
 
   private static Trace read(Section section, String file, TraceOptions options) {
     try {
-      return file.startsWith(EXAMPLE)
-          ? example(section, file)
+      if (file.startsWith(CAPTURE)) { return bundledCapture(file); }
+return file.startsWith(EXAMPLE) ? example(section, file)
           : Traces.readWith(Path.of(file), options);
     } catch (TraceError e) {
       String why = String.valueOf(e.getMessage());
@@ -133,7 +136,16 @@ public final class TraceReader {
     }
   }
 
-  /** One of the traces that lie beside this class in the jar. */
+  private static boolean isBundled(String file) { return file.startsWith(EXAMPLE) || file.startsWith(CAPTURE); }
+
+static Trace bundledCapture(String stated) {
+String name = stated.substring(CAPTURE.length());
+URL resource = name.matches("[a-z0-9-]+") ? TraceReader.class.getResource("captures/" + name + ".capture") : null;
+if (resource == null) { throw new TraceError(Printable.of(stated) + " is not a bundled capture; 'faultline show servers' lists them"); }
+return Traces.read(stated, resource);
+}
+
+/** One of the traces that lie beside this class in the jar. */
   private static Trace example(Section section, String stated) {
     String name = stated.substring(EXAMPLE.length());
     if (!EXAMPLES.contains(name)) {
@@ -172,7 +184,7 @@ public final class TraceReader {
       Config experiment, String process, ConfigValue file, Path directory) {
     String stated = String.valueOf(file.unwrapped());
     if (stated.equals(STANDARD_INPUT)
-        || stated.startsWith(EXAMPLE)
+        || isBundled(stated)
         || stated.isBlank()
         || stated.indexOf('\0') >= 0) {
       return experiment;
@@ -192,7 +204,7 @@ public final class TraceReader {
             processes.get(name) instanceof ConfigObject process ? process.get(KEY) : null;
         if (file != null
             && file.unwrapped() != null
-            && !file.unwrapped().toString().startsWith(EXAMPLE)) {
+            && !isBundled(file.unwrapped().toString())) {
           files.add(
               HoconFile.pathOf(
                   file.valueType() == ConfigValueType.NUMBER

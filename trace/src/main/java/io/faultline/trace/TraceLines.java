@@ -47,6 +47,7 @@ final class TraceLines {
   private int next;
   private int filled;
   private boolean whole;
+private boolean keepsComments;
 
   /** Whether the line before ended with a carriage return, and its line feed may come. */
   private boolean returned;
@@ -61,7 +62,10 @@ final class TraceLines {
     plain = new PlainText(in);
   }
 
-  /** Whether the first line of a trace is one of a format. */
+  /** Makes {@link #next} stop at comments too. */
+TraceLines withComments() { keepsComments = true; return this; }
+
+/** Whether the first line of a trace is one of a format. */
   static boolean begin(byte[] head, Predicate<TraceLines> ofFormat) {
     try {
       TraceLines lines = new TraceLines(new TraceInput("", new ByteArrayInputStream(head)));
@@ -103,7 +107,7 @@ final class TraceLines {
         end--;
       }
       blanks();
-    } while (endedButForComment());
+    } while (keepsComments ? ended() : endedButForComment());
     first = at;
     return true;
   }

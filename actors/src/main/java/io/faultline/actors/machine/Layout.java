@@ -32,26 +32,28 @@ public record Layout(List<long[]> entriesByVma, long[] stillCached) {
     if (entriesByVma.size() != state.vmas.size()) {
       throw new IllegalArgumentException("a layout has entries for every VMA of its experiment");
     }
-    int[] last = new int[state.areas.size()];
+    
     for (int v = 0; v < state.vmas.size(); v++) {
       PageTable table = state.vmas.get(v).table();
       long[] entries = entriesByVma.get(v);
       for (int page = 0; page < entries.length; page++) {
         if (entries[page] != SwapEntry.NONE) {
           layOut(state, state.vmas.get(v), table, page, entries[page]);
-          int area = SwapEntry.area(entries[page]);
-          last[area] = Math.max(last[area], SwapEntry.slot(entries[page]));
+          
         }
       }
     }
-    for (int area = 0; area < last.length; area++) {
+    resumeScans(state); }
+
+/** A linear scan for free slots continues behind the last slot that was laid out. */
+static void resumeScans(MachineState state) { for (int area = 0; area < state.areas.size(); area++) {
       if (state.slots.areas().slots(area).allocator() instanceof HddSlots hdd) {
-        hdd.resumeAt(last[area] + 1, 0);
+        hdd.resumeAt(Math.max(1, state.swapCache.slots().bound(area)), 0);
       }
     }
   }
 
-  private static void layOut(
+  static void layOut(
       MachineState state, VmaState vma, PageTable table, int page, long entry) {
     table.layOut(page, entry);
     state.slots.areas().take(entry);
@@ -70,10 +72,11 @@ public record Layout(List<long[]> entriesByVma, long[] stillCached) {
 
   /** Has the pages that are in the swap cache still be there as well. */
   void keepCached(MachineState state) {
-    for (long entry : stillCached) {
+    for (long entry : stillCached) { keepCached(state, entry); } }
+
+static void keepCached(MachineState state, long entry) {
       int group = state.swapCache.slots().group(entry);
       int frame = state.memory.layOutCached(group);
       state.swapCache.slots().layOutCached(entry, frame, state.swapDevices.content(entry));
-    }
   }
 }

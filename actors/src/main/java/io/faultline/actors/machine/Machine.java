@@ -1,5 +1,6 @@
 package io.faultline.actors.machine;
 
+import io.faultline.config.CaptureExperiment;
 import akka.actor.typed.ActorRef;
 import io.faultline.actors.cpu.Turn;
 import io.faultline.actors.hold.Director;
@@ -83,6 +84,7 @@ public final class Machine {
             ? new MachineState(experiment)
             : Watchdog.creating(() -> new MachineState(experiment));
     this.experiment = state.experiment;
+CaptureExperiment.in(experiment).ifPresent(capture -> new CapturedStart(state, capture).layOut());
     this.userActors = new UserActors(state.experiment);
     this.stepByStep = Heuristics.isActor(experiment);
     if (!experiment.schedule().isEmpty()) {

@@ -1,5 +1,6 @@
 package io.faultline.actors.machine;
 
+import io.faultline.trace.Capture;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.javadsl.ActorContext;
 import io.faultline.actors.cpu.Turn;
@@ -57,7 +58,7 @@ record ProcessWiring(
         TaskSpec spec = state.tasks.get(t).spec();
         Task.Timing timing =
             trace.isPresent()
-                ? Task.Timing.AT_ONCE
+                ? timing(trace.get(), t)
                 : new Task.Timing(
                     spec.life().after().map(names::of),
                     spec.life().startNanos() + delays[t],
@@ -106,7 +107,11 @@ record ProcessWiring(
     return processes;
   }
 
-  private Program generated(int index) {
+  /** A capture is the only process, so its threads have the numbers of the tasks. */
+private static Task.Timing timing(TraceSpec recorded, int task) {
+return recorded.trace() instanceof Capture capture ? new Task.Timing(Optional.empty(), capture.startNanos(task), false, new long[0]) : Task.Timing.AT_ONCE; }
+
+private Program generated(int index) {
     MachineState.TaskPlace task = state.tasks.get(index);
     return new PatternProgram(
         task.spec(),

@@ -580,7 +580,10 @@ public final class SlotTable {
     unlock(entry, content);
   }
 
-  /** The tracepoints of the swap cache. */
+  /** Gives such a page the flag of a readahead before the start, which belongs to no task. */
+public void layOutReadahead(long entry) { set(entry, READAHEAD); }
+
+/** The tracepoints of the swap cache. */
   public Tracepoints trace() {
     return trace;
   }

@@ -1,5 +1,6 @@
 package io.faultline.config.scaling;
 
+import io.faultline.trace.Capture;
 import io.faultline.config.ConfigError;
 import io.faultline.config.DeviceSpec;
 import io.faultline.config.Experiment;
@@ -158,6 +159,7 @@ public final class Scaling {
       throw new ConfigError(process.name() + " replays a trace, which cannot be made larger");
     }
     TraceSpec whole = process.trace().orElseThrow();
+if (whole.trace() instanceof Capture) { throw new ConfigError("a capture cannot be scaled; capture for a shorter time instead"); }
     Trace sample =
         samples.computeIfAbsent(
             whole.trace().sha256() + whole.options().stated() + whole.accesses(),

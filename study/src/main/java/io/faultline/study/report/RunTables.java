@@ -1,5 +1,6 @@
 package io.faultline.study.report;
 
+import io.faultline.study.capture.CaptureText;
 import io.faultline.actors.observe.VmstatItem;
 import io.faultline.config.Kernel;
 import io.faultline.config.Release;
@@ -68,8 +69,7 @@ public final class RunTables {
 
   /** The whole result. */
   public Document document() {
-    return Document.of(
-            Sentences.of(summary.contention()),
+    return verdicts().and(Sentences.of(summary.capture() == null ? "" : "Everything below describes the replay."), Sentences.of(summary.contention()),
             Sentences.of(summary.startNote()),
             Sentences.of(summary.scaleNote()),
             Section.of(Timeline.TITLE, Timeline.table(summary.timeline())))
@@ -82,7 +82,10 @@ public final class RunTables {
         .and(Sentences.of(all ? "" : leftOut()), speed());
   }
 
-  /** What the figures refer to, if that is not the experiment as it is stated. */
+  /** Empty unless the run replayed a capture. */
+Document verdicts() { return summary.capture() == null ? Document.of() : new CaptureText(summary.capture(), all).document(); }
+
+/** What the figures refer to, if that is not the experiment as it is stated. */
   public Document caveats() {
     return Document.of(Sentences.of(summary.startNote()), Sentences.of(summary.scaleNote()));
   }
@@ -99,6 +102,7 @@ public final class RunTables {
 
   /** The answer and the main numbers on one screen. Every killed process is named. */
   public Document screen() {
+if (summary.capture() != null && summary.memory().killed().isEmpty()) { return verdicts().and(invariants(), summary.evidence().block()); }
     Screen screen = new Screen().always(Sentences.of(summary.contention()));
     screen.always(Sentences.of(summary.startNote()));
     screen.always(Sentences.of(summary.scaleNote())).gap();

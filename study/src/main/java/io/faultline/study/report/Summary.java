@@ -1,5 +1,6 @@
 package io.faultline.study.report;
 
+import io.faultline.study.capture.CaptureSummary;
 import static io.faultline.actors.observe.Measured.Better.LOWER;
 import static io.faultline.actors.observe.Measured.Quantity.BYTES;
 import static io.faultline.actors.observe.Measured.Quantity.COUNT;
@@ -85,6 +86,7 @@ import org.jspecify.annotations.Nullable;
  * @param readaheadInUse which readahead the misses used
  * @param control the run that tests a collapse; null, and not printed, if none was made
  * @param absent for the keys that have no value, why; a star stands for any text
+ * @param capture the verdicts of a capture; null, and not printed, for any other workload
  */
 public record Summary(
     String version,
@@ -131,7 +133,8 @@ public record Summary(
     ReadaheadInUse readaheadInUse,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable ControlSummary control,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<BugSummary> kernelBugs,
-    Map<String, String> absent) {
+    Map<String, String> absent,
+@JsonInclude(JsonInclude.Include.NON_NULL) @Measured.Section(columnGroup = 11) @Nullable CaptureSummary capture) {
 
   /** Node counters of {@code /proc/vmstat}, which come before the events; levels aside. */
   private static final List<VmstatItem> NODE_ITEMS =
@@ -414,7 +417,8 @@ public record Summary(
         report.readaheadInUse(),
         control,
         kernelBugs,
-        absent(report));
+        absent(report),
+CaptureSummary.of(report).orElse(null));
   }
 
   private static Map<String, String> absent(MachineReport report) {
@@ -459,8 +463,7 @@ public record Summary(
    * more.
    */
   String contention() {
-    return memory.killed().isEmpty()
-        ? (new CollapseText(this).sentence() + " " + lockWaits()).strip()
+    return memory.killed().isEmpty() && capture == null ? (new CollapseText(this).sentence() + " " + lockWaits()).strip()
         : "";
   }
 

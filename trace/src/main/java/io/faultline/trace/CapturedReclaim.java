@@ -1,0 +1,56 @@
+package io.faultline.trace;
+
+import java.util.Map;
+import java.util.Collections;
+import java.util.List;
+import java.util.ArrayList;
+import java.util.Optional;
+import java.util.HashMap;
+import java.util.OptionalLong;
+/**
+ * The reclaim that went on during a capture. The replay keeps a cgroup at a limit, so that each
+ * page that it reads evicts another one.
+ *
+ * @param pages the memory through which swapped-in pages passed
+ * @param dirtyShare the share of the evicted pages that had to be written
+ */
+public record CapturedReclaim(int pages, double dirtyShare) {
+  private static final int FEWEST_PAGES = 1024;
+
+  /** Less reclaim than this share of the reads is left out. */
+  private static final double NOTABLE = 0.1;
+
+  /** The shortest distances between two reads of a page are outliers. This is their share. */
+  private static final double OUTLIERS = 0.05;
+
+  private record Page(SwapIn.Region region, long page) {}
+
+  static Optional<CapturedReclaim> of(CaptureFacts facts, List<SwapIn> swapIns) {
+    Map<Page, Long> readsBefore = new HashMap<>();
+    Map<Page, Long> endedAt = new HashMap<>();
+    List<Long> distances = new ArrayList<>();
+    long reads = 0;
+    for (SwapIn each : swapIns) {
+      Page page = new Page(each.region(), each.page());
+      Long before = readsBefore.put(page, reads);
+      Long ended = endedAt.put(page, each.endNanos());
+      if (before != null && ended != null && each.missed() && each.startNanos() > ended) { distances.add(reads - before); }
+      reads += each.missed() ? Math.max(1, each.reads().size()) : 0;
+    }
+    OptionalLong stolen = facts.growth("memory.stat.pgsteal");
+    boolean recurs = distances.size() * OUTLIERS >= 1;
+    if (stolen.isPresent() ? stolen.getAsLong() <= NOTABLE * reads : !recurs) { return Optional.empty(); }
+
+    // Memory that no replay can fill would only take time.
+    long pages = (long) swapIns.size() * CapturedLayout.NEIGHBORS / 4;
+    pages = Math.min(pages, facts.pages("memory.current").orElse(pages));
+    if (recurs) {
+      // Pages that stay in use take the rest of the cgroup, and the capture does not see them.
+      Collections.sort(distances);
+      pages = Math.min(pages, distances.get((int) (distances.size() * OUTLIERS)));
+    }
+    OptionalLong written = facts.growth("vmstat.pswpout");
+    double dirty = stolen.isEmpty() || written.isEmpty() ? 1 : (double) (written.getAsLong() + facts.growth("vmstat.zswpout").orElse(0)) / stolen.getAsLong();
+    return Optional.of(new CapturedReclaim((int) Math.max(FEWEST_PAGES, pages), Math.min(1, dirty)));
+  }
+}
