@@ -18,7 +18,9 @@ public final class CaptureExperiment {
   /** Why the size of memory cannot be changed. */
   static final String NO_MEMORY = "a capture does not see the pages that stay in memory, so it cannot predict another memory size; record the program with 'faultline trace' for that";
 
-  private static final Release ASSUMED = Release.V7_3;
+  static final String FIXED_LAYOUT = "every replay of a capture starts from the captured layout, so it does not show how another kernel would have chosen pages or slots before";
+
+private static final Release ASSUMED = Release.V7_3;
   private static final int MOST_CPUS = 64;
 
   /** The pages that one page of zswap's pool holds, rounded down. */
@@ -50,7 +52,7 @@ public final class CaptureExperiment {
 
   String text(String name, String file) {
     List<String> lines = new ArrayList<>();
-    lines.add("# The machine of a capture with %s swap-ins. Each drive has the model whose latency is nearest to the captured one.".formatted(capture.accesses()));
+    lines.add("# The machine of a capture with %s swap-ins. Each drive has the captured latency, and otherwise the nearest model.".formatted(capture.accesses()));
     lines.add("# The sizes of memory are those that the replay needs, and cannot be changed.");
     lines.add("kernel = \"" + release() + "\"");
     lines.add("machine { cpus = %s, memory = %s }".formatted(Math.max(1, Math.min(MOST_CPUS, facts.number("cpus").orElse(1))), Quantity.ofPages(memoryPages())));

@@ -40,8 +40,7 @@ final class CapturedDrive {
     if (misses.isEmpty()) { return "model = nvme" + rotational; }
     if (facts.isRotational(area) && quantile(misses.stream().mapToLong(SwapIn::nanos), 0.9) >= SEEK_NANOS) { return "model = hard-disk"; }
     DeviceModel nearest = FLASH.stream().min(Comparator.comparingDouble(this::distance)).orElseThrow();
-    // A stated latency would stay when the user sets another model, so it is stated only if it matters.
-    return "model = " + nearest.word() + rotational + (distance(nearest) < 0.05 ? "" : ", read = " + latency(nearest) + "ns");
+return "model = " + nearest.word() + rotational + ", read = " + latency(nearest) + "ns";
   }
 
   private double distance(DeviceModel model) { return Math.abs(Math.log((double) latency(model) / nanos(model, "read"))); }

@@ -1,5 +1,6 @@
 package io.faultline.config;
 
+import java.util.stream.Stream;
 import io.faultline.trace.Capture;
 import com.typesafe.config.ConfigUtil;
 import io.faultline.config.hocon.HoconFile;
@@ -197,7 +198,11 @@ if (trace instanceof Capture capture) { return new CaptureExperiment(capture).te
         name);
   }
 
-  /** What the columns of the trace were read as. */
+  /** What the reader of a comparison should know; empty unless the trace is a capture. */
+public List<String> captureNotes() {
+return trace instanceof Capture ? Stream.concat(Stream.of(CaptureExperiment.FIXED_LAYOUT), trace.lacks().stream().map(lack -> name + ": " + lack)).toList() : List.of(); }
+
+/** What the columns of the trace were read as. */
   public List<TraceColumn> columns() {
     return trace.columns();
   }

@@ -71,11 +71,14 @@ public static final int MOST_SLOTS = 1 << 28;
 
   @Override public List<String> lacks() {
     List<String> lacks = new ArrayList<>();
-    long lost = facts.number("lost-events").orElse(0);
+    // At the size limit, events are lost only after the end, and the counters are read later.
+boolean cut = facts.text("end").orElse("").equals("size");
+long lost = facts.number(cut ? "missed-probes" : "lost-events").orElse(0);
+if (cut) { lacks.add("The capture ended early at its size limit."); }
     if (lost > 0) { lacks.add("The capture lost " + lost + " events, so some swap-ins are missing, and their time counts as a pause."); }
     if (facts.text("kernel").isEmpty()) { lacks.add("The capture does not describe its machine, so Linux 7.3 with Debian's settings is assumed."); }
     OptionalLong fromDevices = facts.growth("vmstat.pswpin");
-    if (fromDevices.isPresent() && lost == 0) {
+    if (fromDevices.isPresent() && lost == 0 && !cut) {
       long all = fromDevices.getAsLong() + facts.growth("vmstat.zswpin").orElse(0);
       long own = swapIns.stream().mapToLong(each -> each.reads().size()).sum();
       if (own > 0 && all - own > NOTABLE * all) {

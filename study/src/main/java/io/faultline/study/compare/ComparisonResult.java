@@ -1,5 +1,6 @@
 package io.faultline.study.compare;
 
+import java.util.stream.Stream;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -16,7 +17,10 @@ public record ComparisonResult(List<WorkloadRuns> workloads, int baseline, List<
   /** The counters follow the time where a table has rows to spare. */
   static final List<String> COUNTERS = List.of(PatchTable.TIME, "pgmajfault", "pswpin", "pswpout");
 
-  /** The first workload, metric by metric. */
+  /** These come before the usual metrics. Only the replay of a capture has them. */
+static final List<String> OF_CAPTURE = List.of("capture.waitNanos", "capture.sequentialNanos", "capture.threadNanos");
+
+/** The first workload, metric by metric. */
   public Compared byMetric() {
     return byMetric(workloads.get(0));
   }
@@ -30,7 +34,7 @@ public record ComparisonResult(List<WorkloadRuns> workloads, int baseline, List<
   /** The metrics that were asked for, or the usual ones. */
   List<String> patterns(WorkloadRuns workload) {
     return metrics.isEmpty()
-        ? Metrics.USUAL
+        ? Stream.concat(OF_CAPTURE.stream(), Metrics.USUAL.stream()).toList()
         : metrics.stream()
             .map(name -> name.equals(PatchTable.TIME) ? workload.elapsedTime() : name)
             .toList();
