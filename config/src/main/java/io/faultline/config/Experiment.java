@@ -222,13 +222,7 @@ Optional<UsedSwapSpec> usedSwap,
     return SplitMix64.after(Seeds.derive(seed, "contents"), vma).next();
   }
 
-  /** This with the owner of the pages of {@code used-swap} as its last tmpfs object. */
-public Experiment withOwnerOfUsedSwap() {
- if (usedSwap.isEmpty()) { return this; }
- List<ObjectSpec> all = new ArrayList<>(objects);
- all.add(usedSwap.get().owner());
- return new Experiment(name, kernel, machine, groups, devices, swapAreas, processes, all, files, builds, readahead, swapoffs, memoryReclaims, senpais, oomd, kubelet, init, pushOut, hibernation, usedSwap, zswap, seed, order, interleaving, schedule, jitter, deviceJitter, parameters);
-}
+
 
 /** This with another order of actors within an instant. */
   public Experiment interleaved(Interleaving order) {

@@ -96,6 +96,7 @@ UsedSwapSpec.read(root, areas),
             List.of());
     PeriodicWork.check(root, experiment);
     ErrorRates.check(root, experiment);
+CaptureExperiment.check(experiment);
     return experiment.withTaskSeeds(tasks::statesSeed);
   }
 }

@@ -11,6 +11,7 @@ import io.faultline.config.ObjectSpec;
 import io.faultline.config.ProcessSpec;
 import io.faultline.config.SwapAreaSpec;
 import io.faultline.config.TaskSpec;
+import io.faultline.config.TracedObjects;
 import io.faultline.config.VmaSpec;
 import io.faultline.device.Zram;
 import java.util.Map;
@@ -58,8 +59,7 @@ public record HeapEstimate(long leastBytes, long enoughBytes, boolean fitsArrays
   public static final long RESERVE = 48L << 20;
 
   /** Estimates one run of an experiment. */
-  public static HeapEstimate of(Experiment stated) {
-Experiment experiment = stated.withOwnerOfUsedSwap();
+  public static HeapEstimate of(Experiment experiment) {
     long ptes = 0;
     long tasks = 0;
     long touched = new Footprint(experiment).pages();
@@ -74,7 +74,7 @@ Experiment experiment = stated.withOwnerOfUsedSwap();
     for (BuildSpec build : experiment.builds()) {
       ptes += (long) build.jobs() * build.mostPages();
     }
-    for (ObjectSpec object : experiment.objects()) {
+    for (ObjectSpec object : TracedObjects.withStated(experiment)) {
       ptes += object.pages();
     }
     long slots = 0;

@@ -6,6 +6,7 @@ import io.faultline.actors.vma.VmaState;
 import io.faultline.config.BuildSpec;
 import io.faultline.config.GroupSpec;
 import io.faultline.config.ProcessSpec;
+import io.faultline.config.TracedObjects;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -54,8 +55,8 @@ final class ReportOrder {
         ordered.add(indexes.of(build.name() + "." + job));
       }
     }
-    state.stated.objects().forEach(object -> ordered.add(state.object(object.name())));
-IntStream.range(state.vmasOfWorkload(), state.vmas.size()).forEach(ordered::add);
+    TracedObjects.withStated(state.stated)
+        .forEach(object -> ordered.add(state.object(object.name())));
     return ordered;
   }
 }

@@ -24,7 +24,7 @@ final class UsedSwap implements SwapHistory.Steps {
       long entry = used.entries[page];
       if (entry != SwapEntry.NONE) {
         Layout.store(state, owner, page, entry);
-        state.swapCache.charges().write(entry, owner.table().tag(page), false);
+        state.swapCache.charges().layOut(entry, owner.table().tag(page));
       }
     }
   }

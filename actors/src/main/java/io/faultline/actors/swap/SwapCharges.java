@@ -147,8 +147,11 @@ public final class SwapCharges {
     return false;
   }
 
-  /** A page is written; false if that may fail, and zram has no room. */
-  public boolean write(long entry, int content, boolean mayFail) {
+  /** A page was written before the machine started. */
+public void layOut(long entry, int content) { write(entry, content, false); }
+
+/** A page is written; false if that may fail, and zram has no room. */
+  boolean write(long entry, int content, boolean mayFail) {
     ZramPool pool = zramOfArea[SwapEntry.area(entry)];
     if (pool == null) {
       return true;

@@ -21,9 +21,9 @@ class ScatteredReaderTest {
         machine { cpus = 4, memory = 32MiB }
         devices.d.model = nvme
         swap.s { device = d, size = 64MiB }
-        used-swap { size = 15MiB, freed = 5MiB }
+        used-swap { size = 25MiB, freed = 5MiB }
         order = [file]
-        objects { file.pages = 256, index.pages = 2048 }
+        objects { file.pages = 1024, index.pages = 4096 }
         processes.scan.tasks.t { object = file, pattern = sequential, start = 1ms }
         """;
     return new SingleRun(CheckedRun.read(text, settings)).run().summary();
@@ -54,7 +54,7 @@ class ScatteredReaderTest {
 
   @Test
   void theBugIsNotNamedWhereNoClusterIsFree() {
-    Summary summary = run("swap.s.size=20484KiB", "objects.index.pages=1");
+    Summary summary = run("swap.s.size=30724KiB", "objects.index.pages=1");
     assertThat(summary.scattered()).hasSize(1);
     assertThat(summary.kernelBugs()).isEmpty();
   }

@@ -1,5 +1,6 @@
 package io.faultline.study.report;
 
+import io.faultline.config.CaptureExperiment;
 import java.util.stream.IntStream;
 import io.faultline.config.ReadaheadSpec;
 import io.faultline.actors.machine.MachineReport;
@@ -28,10 +29,10 @@ public record ScatteredReader(String name, @Measured(SHARE) double adjacentShare
 
   /** The indexes of the tasks that look scattered, before any control. */
   static IntStream suspects(MachineReport run) {
-    // Another heuristic may miss for reasons of its own.
+    // Another heuristic may miss for reasons of its own. A capture is judged by its recorded events.
     ReadaheadSpec readahead = run.experiment().readahead();
     boolean judged = (readahead.algorithm().equals(ReadaheadSpec.HITS) || readahead.proposed())
-        && readahead.marking() != ReadaheadSpec.Marking.NONE && run.killed().isEmpty() && run.invariantsHold();
+        && readahead.marking() != ReadaheadSpec.Marking.NONE && run.killed().isEmpty() && run.invariantsHold() && CaptureExperiment.in(run.experiment()).isEmpty();
     return IntStream.range(0, judged ? run.tasks().size() : 0).filter(task -> looksScattered(run, task));
   }
 

@@ -1,6 +1,7 @@
 package io.faultline.study.report;
 
 import java.util.stream.Stream;
+import io.faultline.study.capture.CaptureSummary;
 import static io.faultline.actors.observe.Measured.Better.LOWER;
 import static io.faultline.actors.observe.Measured.Quantity.BYTES;
 import static io.faultline.actors.observe.Measured.Quantity.COUNT;
@@ -86,6 +87,7 @@ import org.jspecify.annotations.Nullable;
  * @param readaheadInUse which readahead the misses used
  * @param control the run that tests a collapse; null, and not printed, if none was made
  * @param absent for the keys that have no value, why; a star stands for any text
+ * @param capture the verdicts of a capture; null, and not printed, for any other workload
  */
 public record Summary(
     String version,
@@ -133,7 +135,8 @@ public record Summary(
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable ControlSummary control,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<BugSummary> kernelBugs,
 @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ScatteredReader> scattered,
-    Map<String, String> absent) {
+Map<String, String> absent,
+@JsonInclude(JsonInclude.Include.NON_NULL) @Measured.Section(columnGroup = 11) @Nullable CaptureSummary capture) {
 
   /** Node counters of {@code /proc/vmstat}, which come before the events; levels aside. */
   private static final List<VmstatItem> NODE_ITEMS =
@@ -415,7 +418,8 @@ public record Summary(
         answer,
         report.readaheadInUse(),
         control,
-        kernelBugs, scattered, absent(report));
+        kernelBugs, scattered, absent(report),
+CaptureSummary.of(report).orElse(null));
   }
 
   private static Map<String, String> absent(MachineReport report) {
@@ -460,8 +464,7 @@ public record Summary(
    * more.
    */
   String contention() {
-    return memory.killed().isEmpty()
-        ? (new CollapseText(this).sentence() + " " + lockWaits()).strip()
+    return memory.killed().isEmpty() && capture == null ? (new CollapseText(this).sentence() + " " + lockWaits()).strip()
         : "";
   }
 
