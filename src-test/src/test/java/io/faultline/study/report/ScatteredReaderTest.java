@@ -61,7 +61,7 @@ class ScatteredReaderTest {
 
   @Test
   void aTrappedReaderIsNotScatteredAndIsFoundWithoutMajorFaults() {
-    Summary summary = run(FRESH, LOOKUPS);
+    Summary summary = run(FRESH, LOOKUPS, "objects.file.pages=256");
     assertThat(summary.counter(VmstatItem.PGMAJFAULT)).isZero();
     assertThat(summary.contention()).startsWith("The readahead of scan.t collapsed");
     assertThat(summary.verdicts()).isEmpty();

@@ -37,10 +37,8 @@ for (TimedRun run : setting.runs()) { assertThat(emulated(setting, run, 10).inva
 @Test
 void onOneCpuItGivesTheSameHits() {
 for (TimedSetting setting : settings("one-cpu")) {
-for (TimedRun run : setting.runs()) {
-MachineReport report = new Machine(setting.recording().reader(run).read()).run();
-System.out.println("DBG "+report.vmstat().get(VmstatItem.SWAP_RA_HIT)+" "+run.counters().get("swap_ra_hit")+" "+report.virtualNanos());
-assertThat(report.vmstat().get(VmstatItem.SWAP_RA_HIT)).as("run %s", run.id()).isCloseTo(run.counters().get("swap_ra_hit"), within(20L));
+for (TimedRun run : setting.runs()) { MachineReport report = emulated(setting, run, 10);
+assertThat(report.vmstat().get(VmstatItem.SWAP_RA_HIT)).as("run %s", run.id()).isEqualTo(run.counters().get("swap_ra_hit"));
 } } }
 
   @Test
