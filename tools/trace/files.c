@@ -25,6 +25,14 @@ static Bool is_in(const HChar *name, const HChar *directory)
    return VG_(strncmp)(name, directory, VG_(strlen)(directory)) == 0;
 }
 
+void path_of(Int descriptor, HChar name[VKI_PATH_MAX])
+{
+   HChar link[32];
+   VG_(sprintf)(link, "/proc/self/fd/%d", descriptor);
+   SSizeT length = VG_(readlink)(link, name, VKI_PATH_MAX - 1);
+   name[length < 0 ? 0 : length] = 0;
+}
+
 /* Records the bytes that a call has just moved. The offset is negative if it used the position of the descriptor. Returns
    whether they went through the page cache. */
 static Bool moved(Int descriptor, Long offset, UWord bytes, Bool write)
@@ -33,23 +41,30 @@ static Bool moved(Int descriptor, Long offset, UWord bytes, Bool write)
    if (VG_(fstat)(descriptor, &file) != 0 || !VKI_S_ISREG(file.mode))
       return False;
    UWord slot = (file.ino ^ file.dev) % FILE_SLOTS;
-   if (named[slot].inode != file.ino || named[slot].device != file.dev) {
-      HChar link[32], name[VKI_PATH_MAX];
-      VG_(sprintf)(link, "/proc/self/fd/%d", descriptor);
-      SSizeT length = VG_(readlink)(link, name, sizeof name - 1);
-      name[length < 0 ? 0 : length] = 0;
+   Bool is_named = named[slot].inode == file.ino && named[slot].device == file.dev;
+   UWord shmem = is_named ? 0 : shmem_of(descriptor);
+   if (!is_named && !shmem) {
+      HChar name[VKI_PATH_MAX];
+      path_of(descriptor, name);
       named[slot].device = file.dev;
       named[slot].inode = file.ino;
       named[slot].in_page_cache = name[0] == '/' && !is_in(name, "/proc/") && !is_in(name, "/sys/");
       if (named[slot].in_page_cache)
          tell_with_name(FILE_NAME, name, 1, slot);
    }
-   if (!named[slot].in_page_cache)
+   if (!shmem && !named[slot].in_page_cache)
       return False;
    if (offset < 0)
       offset = VG_(lseek)(descriptor, 0, VKI_SEEK_CUR) - bytes;
-   if (offset >= 0)
-      tell(write ? FILE_WRITE : FILE_READ, 3, slot, (UWord)PAGE(offset), PAGE(offset + bytes - 1) - PAGE(offset) + 1);
+   if (offset < 0)
+      return True;
+   UWord first = PAGE(offset), pages = pages_of(offset + bytes) - first;
+   if (!shmem)
+      tell(write ? FILE_WRITE : FILE_READ, 3, slot, first, pages);
+   else if (write)
+      tell(SHMEM_WRITE, 3, shmem, first, pages);
+   else
+      tell(SHMEM_READ, 4, shmem, first, pages, pages_of(512 * file.blocks));
    return True;
 }
 

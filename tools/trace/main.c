@@ -21,6 +21,7 @@ typedef struct {
    UInt number;
    Bool asleep;
    Call call;
+   UWord deleted;  /* see shmem_deleted_by */
 } Thread;
 
 static Thread *threads;
@@ -190,6 +191,7 @@ static Bool may_sleep(UInt call, const UWord *arguments)
 static void before_call(ThreadId thread, UInt call, UWord *arguments, UInt count)
 {
    before_mapping_call(call, arguments);
+   threads[thread].deleted = shmem_deleted_by(call, arguments);
    if (thread_count > 1)
       threads[thread].asleep = may_sleep(call, arguments);
    if (call == __NR_execve || call == __NR_execveat) {
@@ -221,6 +223,7 @@ static void after_call(ThreadId thread, UInt call, UWord *arguments, UInt count,
    if (sr_isError(result))
       return;
    after_mapping_call(call, arguments);
+   after_shmem_call(call, arguments, sr_Res(result), threads[thread].deleted);
    if (call == __NR_wait4 && sr_Res(result) > 0) {
       const Int *status = (const Int *)arguments[1];
       if (!status || ((*status & 0xff) != STOPPED && *status != CONTINUED))
@@ -284,6 +287,7 @@ static void after_options(void)
    open_trace(pipe_name, total_name);
    start_clock();
    tell(START, 0);
+   start_shmem();
    make_room_for_heap();
 }
 

@@ -3,6 +3,7 @@
 #include "pagetrace.h"
 
 #include "pub_tool_aspacemgr.h"
+#include "pub_tool_libcbase.h"
 #include "pub_tool_mallocfree.h"
 #include "pub_tool_rangemap.h"
 #include "pub_tool_vkiscnums.h"
@@ -21,16 +22,15 @@ enum { ANONYMOUS, PRIVATE_FILE, SHARED_FILE, STACK, HEAP, SHARED_ANONYMOUS, CODE
 static RangeMap *shared;
 static Bool present_is_shared;
 
+/* The same for the ID of its shmem file. */
+static RangeMap *shmem;
+static UWord present_shmem;
+
 static Addr stack_lowest, stack_last;
 static struct {
    Addr from;
    SizeT bytes;
 } moved;
-
-static UWord pages_of(SizeT bytes)
-{
-   return PAGE(bytes + (1 << PAGE_SHIFT) - 1);
-}
 
 static void map(UInt kind, Addr first, SizeT bytes, const NSegment *file)
 {
@@ -70,12 +70,25 @@ static void at_start(Addr first, SizeT bytes, Bool reads, Bool writes, Bool exec
       map(ANONYMOUS, first, bytes, NULL);
 }
 
+static Bool is_dev_zero(const NSegment *file)
+{
+   const HChar *name = VG_(am_get_filename)(file);
+   return name && VG_(strcmp)(name, "/dev/zero") == 0;
+}
+
 static void mapped(Addr first, SizeT bytes, Bool reads, Bool writes, Bool executes, ULong debug_information)
 {
    const NSegment *segment = VG_(am_find_nsegment)(first);
    Bool is_shared = present_is_shared || segment->kind == SkShmC;
    VG_(bindRangeMap)(shared, first, first + bytes - 1, is_shared);
-   if (segment->kind == SkFileC)
+   UWord id = is_shared || !executes ? present_shmem : 0;
+   VG_(bindRangeMap)(shmem, first, first + bytes - 1, id);
+   if (id != 0) {
+      UWord offset = segment->kind == SkFileC ? PAGE(segment->offset + (first - segment->start)) : 0;
+      forget_pages(PAGE(first), pages_of(bytes));
+      tell(SHMEM_MAP, 5, id, (UWord)is_shared, PAGE(first), pages_of(bytes), offset);
+      flush_trace();
+   } else if (segment->kind == SkFileC && !is_dev_zero(segment))
       map(is_shared ? SHARED_FILE : executes ? CODE : PRIVATE_FILE, first, bytes, segment);
    else
       map(is_shared ? SHARED_ANONYMOUS : ANONYMOUS, first, bytes, NULL);
@@ -84,6 +97,7 @@ static void mapped(Addr first, SizeT bytes, Bool reads, Bool writes, Bool execut
 static void relocated(Addr from, Addr to, SizeT bytes)
 {
    VG_(bindRangeMap)(shared, to, to + bytes - 1, present_is_shared);
+   VG_(bindRangeMap)(shmem, to, to + bytes - 1, present_shmem);
    forget_pages(PAGE(from), pages_of(bytes));
    forget_pages(PAGE(to), pages_of(bytes));
    tell(MOVE, 3, PAGE(from), pages_of(bytes), PAGE(to));
@@ -133,27 +147,32 @@ void before_mapping_call(UInt call, const UWord *arguments)
 {
    UWord first, last;
    present_is_shared = False;
-   if (call == __NR_mmap)
+   present_shmem = 0;
+   if (call == __NR_mmap) {
       present_is_shared = arguments[3] & VKI_MAP_SHARED;
+      present_shmem = arguments[3] & VKI_MAP_ANONYMOUS ? 0 : shmem_of(arguments[4]);
+   } else if (call == __NR_shmat)
+      present_shmem = shmem_of_segment(arguments[0]);
    else if (call == __NR_mremap) {
       UWord found;
       VG_(lookupRangeMap)(&first, &last, &found, shared, arguments[0]);
       present_is_shared = found;
+      VG_(lookupRangeMap)(&first, &last, &present_shmem, shmem, arguments[0]);
    }
 }
 
 void after_mapping_call(UInt call, const UWord *arguments)
 {
-   enum { DONT_NEED = 4, FREE = 8, REMOVE = 9, DONT_NEED_LOCKED = 24 };
+   enum { DONT_NEED = 4, FREE = 8, PUNCH = 9, DONT_NEED_LOCKED = 24 };
    if (call != __NR_madvise || arguments[1] == 0)
       return;
    switch (arguments[2]) {
    case DONT_NEED:
    case FREE:
-   case REMOVE:
+   case PUNCH:
    case DONT_NEED_LOCKED:
       forget_pages(PAGE(arguments[0]), pages_of(arguments[1]));
-      tell(DISCARD, 2, PAGE(arguments[0]), pages_of(arguments[1]));
+      tell(arguments[2] == PUNCH ? REMOVE : DISCARD, 2, PAGE(arguments[0]), pages_of(arguments[1]));
    }
 }
 
@@ -178,6 +197,7 @@ void make_room_for_heap(void)
 void follow_mappings(void)
 {
    shared = VG_(newRangeMap)(VG_(malloc), "pagetrace.shared", VG_(free), False);
+   shmem = VG_(newRangeMap)(VG_(malloc), "pagetrace.shmem", VG_(free), 0);
    VG_(track_new_mem_startup)(at_start);
    VG_(track_new_mem_mmap)(mapped);
    VG_(track_copy_mem_remap)(relocated);

@@ -45,6 +45,11 @@ IRSB *instrument(VgCallbackClosure *closure, IRSB *in, const VexGuestLayout *lay
 #define PAGE_SHIFT 12
 #define PAGE(address) ((address) >> PAGE_SHIFT)
 
+static inline UWord pages_of(SizeT bytes)
+{
+   return PAGE(bytes + (1 << PAGE_SHIFT) - 1);
+}
+
 /* The address of the page in each slot, for reads and for writes; the code of the program looks here itself. */
 extern Addr filter[2][FILTER_SLOTS];
 
@@ -77,7 +82,8 @@ void write_queue(void);
 
 enum {
    START, FORKED, THREAD, MAP, UNMAP, DISCARD, MOVE, THREAD_END, SLEPT, WAITED, EXIT, TIME,
-   SYSTEM, SLEEP, FILE_NAME, FILE_READ, FILE_WRITE
+   SYSTEM, SLEEP, FILE_NAME, FILE_READ, FILE_WRITE,
+   SHMEM, SHMEM_OPEN, CLOSE, SHMEM_MAP, SHMEM_READ, SHMEM_WRITE, SHMEM_PUNCH, SHMEM_LINK, REMOVE
 };
 
 #define RUNNING_BITS 32768
@@ -130,6 +136,7 @@ Bool is_mapped(Addr address);
 
 /* In Valgrind's library, though not in its headers for tools. */
 extern SysRes VG_(do_syscall)(UWord number, UWord, UWord, UWord, UWord, UWord, UWord, UWord, UWord);
+extern Int VG_(fd_hard_limit);
 
 /* The system call that a thread is in. Times are in nanoseconds. */
 typedef struct {
@@ -153,7 +160,18 @@ Spent leave_call(Call *call);
 /* --- files.c: pages that system calls read and write --- */
 
 void forget_files(void);
+void path_of(Int descriptor, HChar name[VKI_PATH_MAX]);
 /* Returns whether the call only moved bytes through the page cache. */
 Bool after_file_call(UInt call, const UWord *arguments, UWord bytes);
+
+/* --- shmem.c: files on tmpfs and shared memory. The ID 0 stands for anything else. --- */
+
+void start_shmem(void);
+/* These two also record the file, so that later events can use its ID. */
+UWord shmem_of(Int descriptor);
+UWord shmem_of_segment(UInt segment);
+/* The file that loses its last name if this call succeeds. */
+UWord shmem_deleted_by(UInt call, const UWord *arguments);
+void after_shmem_call(UInt call, const UWord *arguments, UWord result, UWord deleted);
 
 #endif

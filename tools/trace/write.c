@@ -14,7 +14,6 @@
 /* In Valgrind's library, though not in its headers for tools. */
 extern Int VG_(safe_fd)(Int old);
 extern Int VG_(fcntl)(Int descriptor, Int command, Addr argument);
-extern Int VG_(fd_hard_limit);
 extern SysRes VG_(am_shared_mmap_file_float_valgrind)(SizeT bytes, UInt protection, Int descriptor, Off64T offset);
 extern Int VG_(sigemptyset)(vki_sigset_t *set);
 extern Int VG_(sigaddset)(vki_sigset_t *set, Int signal);
@@ -24,7 +23,7 @@ extern Int VG_(sigtimedwait_zero)(const vki_sigset_t *set, vki_siginfo_t *info);
 #define BLOCK_HEADER 8
 #define LONGEST_VARINT 10
 #define LONGEST_NAME 3072
-#define MOST_FIELDS 4
+#define MOST_FIELDS 5
 #define RESERVED_DESCRIPTORS 12
 
 ULong ticks;

@@ -93,7 +93,7 @@ public final class Footprint {
       long peak = process.trace().get().trace().peakPages();
       tracedPages = Math.max(tracedPages, peak);
       // At worst each page of the peak is alone in its folio, but no folio leaves its mapping.
-      long mapped = 0;
+      long mapped = TracedObjects.of(process).stream().mapToLong(ObjectSpec::pages).sum();
       int folio = 1;
       for (VmaSpec vma : process.vmas()) {
         mapped += vma.pages();

@@ -12,9 +12,7 @@ public final class TracedObjects {
    * The objects of a process, named {@code PROCESS.MAPPING}, in the order of its trace's mappings.
    */
   public static List<ObjectSpec> of(ProcessSpec process) {
-    return process.trace().stream()
-        .flatMap(spec -> spec.trace().mappings().stream())
-        .filter(TraceMapping::shmem)
+    return mappings(process).stream()
         .map(
             mapping ->
                 new ObjectSpec(
@@ -33,5 +31,13 @@ public final class TracedObjects {
       all.addAll(of(process));
     }
     return all;
+  }
+
+  /** The mappings of a process that are shmem. */
+  public static List<TraceMapping> mappings(ProcessSpec process) {
+    return process.trace().stream()
+        .flatMap(spec -> spec.trace().mappings().stream())
+        .filter(TraceMapping::shmem)
+        .toList();
   }
 }

@@ -311,7 +311,9 @@ final class RandomWorkload {
             group(),
             recorded
                 ? all(
-                    "trace = \"example:database\"",
+                    dice.set(
+                        "trace",
+                        "\"example:database\" \"src/test/resources/cases/shared-memory.trace\""),
                     dice.set("accesses", "100 1500"),
                     dice.maybe(40, "slowdown", "0.1 3"))
                 : table(),

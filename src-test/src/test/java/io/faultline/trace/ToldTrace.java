@@ -186,4 +186,9 @@ final class ToldTrace implements Recording {
   public void exited() {
     throw new UnsupportedOperationException();
   }
+
+  @Override
+  public ShmemRecording shmem() {
+    throw new UnsupportedOperationException();
+  }
 }

@@ -56,6 +56,15 @@ class TraceToolTest {
     FILE_NAME(1),
     FILE_READ(3),
     FILE_WRITE(3),
+    SHMEM(3),
+    SHMEM_OPEN(2),
+    CLOSE(2),
+    SHMEM_MAP(5),
+    SHMEM_READ(4),
+    SHMEM_WRITE(3),
+    SHMEM_PUNCH(3),
+    SHMEM_LINK(2),
+    REMOVE(2),
     READ(1),
     WRITE(1);
 
@@ -390,12 +399,83 @@ class TraceToolTest {
         """);
 
     Trace trace = Traces.read(directory.resolve("t"), null);
+    boolean onTmpfs = Files.getFileStore(directory).type().equals("tmpfs");
     assertThat(trace.mappings())
-        .filteredOn(TraceMapping::charged)
+        .filteredOn(mapping -> onTmpfs ? mapping.shmem() : mapping.charged())
         .extracting(TraceMapping::name)
         .containsExactlyInAnyOrder("data", "copy", "out");
     assertThat(TraceSteps.of(trace, "main").stream().map(step -> step.replaceAll("\\+\\d+", "")))
         .contains("data by calls r0 r1", "data by calls r9", "copy by calls w0");
+  }
+
+  @Test
+  void allKindsOfSharedMemoryAreShmemUntilTheirLastReferenceEnds() throws Exception {
+    long[] printed =
+        record(
+            """
+        char name[64], byte = 0;
+        if (getenv("SEGMENT")) {
+          place = shmat(atoi(getenv("SEGMENT")), 0, 0);
+          return place[4096] != 1 || pread(50, &byte, 1, 4096) != 1;
+        }
+        sprintf(name, "/faultline-%d", getpid());
+        int posix = shm_open(name, O_RDWR | O_CREAT | O_EXCL, 0600);
+        if (shm_unlink(name) || fallocate(posix, 0, 0, 3 * 4096)) return 1;
+        char *p = mmap(0, 4096, 3, MAP_SHARED, posix, 4096);
+        close(posix);
+        place = p = mremap(p, 4096, 2 * 4096, MREMAP_MAYMOVE);
+        madvise(p, 2 * 4096, MADV_DONTNEED);
+        place[4096] = 1;
+        madvise(p, 4096, MADV_REMOVE);
+        munmap(p, 2 * 4096);
+
+        int memory = memfd_create("m", 0);
+        dup2(memory, 50);
+        close(memory);
+        if (fallocate(50, 0, 0, 3 * 4096) || ftruncate(50, 4097)) return 2;
+        int segment = shmget(IPC_PRIVATE, 2 * 4096, 0600);
+        place = p = shmat(segment, 0, 0);
+        shmctl(segment, IPC_RMID, 0);
+        place[4096] = 1;
+        sprintf(name, "%d", segment);
+        setenv("SEGMENT", name, 1);
+        if (fork() == 0) _exit(execl("./program", "program", NULL));
+        wait(0);
+        shmdt(p);
+        close(50);
+        place = mmap(0, 4096, 3, MAP_SHARED, open("/dev/zero", O_RDWR), 0);
+        *place = 1;
+        printf("%d", getpid());
+        """);
+    Trace trace = Traces.read(directory.resolve("t"), null);
+    String posix = "faultline-" + printed[0];
+
+    assertThat(shmemSteps(trace, 0))
+        .containsExactly(
+            posix + " by calls w0 w1 w2",
+            posix + " w2",
+            posix + " gives back 1-1",
+            posix + " gives back 0-2",
+            "memfd_m by calls w0 w1 w2",
+            "memfd_m gives back 2-2",
+            "SYSV00000000 w0",
+            "SYSV00000000 gives back 0-0",
+            "memfd_m gives back 0-2",
+            "shared-1 w0",
+            "shared-1 gives back 0-0");
+    assertThat(shmemSteps(trace, 1)).containsExactly("SYSV00000000 r0", "memfd_m by calls r1");
+  }
+
+  private static List<String> shmemSteps(Trace trace, int thread) {
+    List<String> names =
+        trace.mappings().stream()
+            .filter(mapping -> mapping.shmem() && !mapping.persists())
+            .map(TraceMapping::name)
+            .toList();
+    return TraceSteps.of(trace, trace.threads().get(thread).name()).stream()
+        .filter(step -> names.contains(step.substring(0, step.indexOf(' '))))
+        .map(step -> step.replaceAll("\\+\\d+", ""))
+        .toList();
   }
 
   @Test
@@ -511,6 +591,7 @@ class TraceToolTest {
         #include <stdlib.h>
         #include <string.h>
         #include <sys/mman.h>
+        #include <sys/shm.h>
         #include <sys/wait.h>
         #include <unistd.h>
         #define PAGE(address) ((long)(address) >> 12)
@@ -595,7 +676,7 @@ class TraceToolTest {
     unpack.directory(directory.toFile()).redirectError(ProcessBuilder.Redirect.DISCARD);
     byte[] trace = unpack.start().getInputStream().readAllBytes();
     String text = new String(trace, StandardCharsets.ISO_8859_1);
-    assertThat(text).startsWith("faultline-trace 2\nprogram: ./program\n");
+    assertThat(text).startsWith("faultline-trace 3\nprogram: ./program\n");
 
     Map<Integer, Decoder> processes = new HashMap<>();
     List<Event> events = new ArrayList<>();
@@ -644,7 +725,11 @@ class TraceToolTest {
       for (int i = 0; i < kind.fields; i++) {
         fields.add(number(block));
       }
-      byte[] name = new byte[kind == Kind.MAP || kind == Kind.FILE_NAME ? (int) number(block) : 0];
+      byte[] name =
+          new byte
+              [kind == Kind.MAP || kind == Kind.FILE_NAME || kind == Kind.SHMEM
+                  ? (int) number(block)
+                  : 0];
       block.get(name);
       switch (kind) {
         case START -> {

@@ -32,6 +32,11 @@ public final class TraceWriter {
     return new TraceWriter(2, "system-time-scale: 2\nfiles: " + files + "\n");
   }
 
+  /** A trace of version 3, which knows shmem files. */
+  public static TraceWriter ofVersion3(String files) {
+    return new TraceWriter(3, "files: " + files + "\n");
+  }
+
   private TraceWriter(int version, String keys) {
     file.writeBytes(
         ("faultline-trace "
@@ -115,6 +120,42 @@ public final class TraceWriter {
 
   public TraceWriter writesFile(String name, long first, long count) {
     return event(14, 0).text(name).event(16, 0, first, count);
+  }
+
+  public TraceWriter findsShmem(long id, boolean hasData, String name) {
+    return event(17, id, hasData ? 1 : 0, 1).text(name);
+  }
+
+  public TraceWriter opensShmem(long id, long descriptor) {
+    return event(18, id, descriptor);
+  }
+
+  public TraceWriter closes(long descriptor) {
+    return event(19, descriptor, descriptor);
+  }
+
+  public TraceWriter mapsShmem(long id, boolean shared, long first, long count, long offset) {
+    return event(20, id, shared ? 1 : 0, first, count, offset);
+  }
+
+  public TraceWriter readsShmem(long id, long first, long count, long allocated) {
+    return event(21, id, first, count, allocated);
+  }
+
+  public TraceWriter writesShmem(long id, long first, long count) {
+    return event(22, id, first, count);
+  }
+
+  public TraceWriter punchesShmem(long id, long first, long count) {
+    return event(23, id, first, count);
+  }
+
+  public TraceWriter unlinksShmem(long id) {
+    return event(24, id, 0);
+  }
+
+  public TraceWriter removes(long first, long count) {
+    return event(25, first, count);
   }
 
   private TraceWriter text(String name) {

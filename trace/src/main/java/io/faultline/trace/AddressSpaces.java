@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>After a fork both processes have the parent's pages until one of them writes. The parent
  *       keeps its page then; the child gets one of its own at its next access.
  *   <li>Pages that are moved stay in the mapping that they were in.
- *   <li>Memory that several processes share is given back when the last of them lets go.
+ *   <li>Shared memory and files on tmpfs follow the rules of {@link ShmemFiles}.
  *   <li>A page of a file is charged to the cgroup that reads it first. For code and the system's
  *       own files that is usually another one, so only the program's data files are charged.
  * </ul>
@@ -27,9 +28,7 @@ final class AddressSpaces implements Recording {
   /** Most threads of a trace. */
   static final int MOST_THREADS = 1024;
 
-  private static final long PAGES = 1L << 52;
-
-  private static final int APART = 1 << 10;
+  static final long PAGES = 1L << 52;
 
   /** Accesses after which the limits are checked again; a power of two. */
   private static final int CHECKED = 1 << 16;
@@ -50,9 +49,7 @@ final class AddressSpaces implements Recording {
   private final List<TracedThread> threads = new ArrayList<>();
   private final List<Space> spaces = new ArrayList<>();
   private final Map<String, Space> files = new HashMap<>();
-  private final Space shared = new Space(Kind.SHARED_ANONYMOUS, "", null);
-  private final PrivatePages sharedPages = new PrivatePages();
-  private long sharedPlace;
+  private final ShmemFiles shmem = new ShmemFiles(this);
   private @Nullable TracedThread running;
   private long processOfRunning;
   private long numberOfRunning;
@@ -71,7 +68,12 @@ final class AddressSpaces implements Recording {
 
   /** What the trace does not say and what is assumed in its place, a sentence each. */
   List<String> lacks() {
-    return List.copyOf(lacks);
+    List<String> all = new ArrayList<>(lacks);
+    if (spaces.stream().anyMatch(space -> space.inode() != null && space.inode().existed())) {
+      all.add(
+          "Some of its shared memory or tmpfs files existed before the trace. Their pages count toward its memory from their first use. To leave them out, record again with --cached-files.");
+    }
+    return List.copyOf(all);
   }
 
   @Override
@@ -108,7 +110,7 @@ final class AddressSpaces implements Recording {
         cached - used);
   }
 
-  private TracedThread running() {
+  TracedThread running() {
     TracedThread thread = running;
     if (thread == null) {
       thread(1, 1);
@@ -117,7 +119,7 @@ final class AddressSpaces implements Recording {
     return thread;
   }
 
-  private ProgramImage image() {
+  ProgramImage image() {
     return running().process().image();
   }
 
@@ -202,6 +204,11 @@ final class AddressSpaces implements Recording {
     if (!write && mine.inherited(place)) {
       accessInherited(thread, area, place);
     } else if (write || area.assumed() || mine.due(place)) {
+      Space file = area.common();
+      if (file != null && file.shmem() && !has && !mine.inherited(place) && !mine.due(place)) {
+        // do_cow_fault reads the page of the file within the fault that makes the copy.
+        call(file, page + area.commonShift(), 1, false, any -> true);
+      }
       mine.write(place);
       if (!has) {
         own.touch(place);
@@ -231,10 +238,6 @@ final class AddressSpaces implements Recording {
     if (common == null) {
       throw new IllegalStateException("page " + page + " is nowhere");
     }
-    if (common == shared && !sharedPages.own(place)) {
-      sharedPages.write(place);
-      more();
-    }
     accessShared(thread, common, place, write);
   }
 
@@ -243,6 +246,19 @@ final class AddressSpaces implements Recording {
       filePages++;
     }
     thread.access(numbered(space), place, write);
+    if (space.inode() != null && space.inode().use(thread, place)) {
+      more();
+    }
+  }
+
+  /** Whether the program pays for an existing file. */
+  boolean charges(String path) {
+    return chargesFiles && SYSTEM_FILES.stream().noneMatch(path::startsWith);
+  }
+
+  @Override
+  public ShmemRecording shmem() {
+    return shmem;
   }
 
   private Space fileAt(String path) {
@@ -250,7 +266,7 @@ final class AddressSpaces implements Recording {
         path,
         any -> {
           Space space = new Space(Kind.SHARED_FILE, baseName(path), null);
-          space.charged(chargesFiles && SYSTEM_FILES.stream().noneMatch(path::startsWith));
+          space.charged(charges(path));
           return space;
         });
   }
@@ -269,14 +285,21 @@ final class AddressSpaces implements Recording {
   public void fileCall(String path, long firstPage, long count, boolean write) {
     Space space = fileAt(path);
     if (space.charged()) {
-      TracedThread thread = running();
-      thread.steps().toggleCalls();
-      for (long page = firstPage; page < firstPage + count; page++) {
-        count();
+      call(space, firstPage, count, write, page -> true);
+    }
+  }
+
+  /** Accesses the chosen pages of a range without page faults. */
+  void call(Space space, long firstPage, long count, boolean write, LongPredicate chosen) {
+    TracedThread thread = running();
+    thread.steps().toggleCalls();
+    for (long page = firstPage; page < firstPage + count; page++) {
+      count();
+      if (chosen.test(page)) {
         accessShared(thread, space, page, write);
       }
-      thread.steps().toggleCalls();
     }
+    thread.steps().toggleCalls();
   }
 
   @Override
@@ -302,7 +325,7 @@ final class AddressSpaces implements Recording {
     if (page < 0 || page >= PAGES) {
       throw new TraceLimit("page " + Long.toUnsignedString(page) + " is outside the address space");
     }
-    return map(image(), Kind.ANONYMOUS, page, page + 1, 0, "", true);
+    return map(image(), Kind.ANONYMOUS, page, page + 1, 0, null, true);
   }
 
   @Override
@@ -328,6 +351,7 @@ final class AddressSpaces implements Recording {
     TracedProcess process = thread.process();
     release(process.image());
     process.run(new ProgramImage(from.image()));
+    shmem.inherit(from);
     TracedThread creator = from.present();
     if (creator != null) {
       thread.beginAfter(creator);
@@ -336,14 +360,24 @@ final class AddressSpaces implements Recording {
 
   @Override
   public void mapped(Kind kind, long firstPage, long count, long offset, String name) {
-    ProgramImage image = image();
-    if (image.assumed()) {
+    if (kind == Kind.PRIVATE_FILE && image().name().isEmpty()) {
+      image().name(baseName(name));
+    }
+    Space common =
+        switch (kind) {
+          case SHARED_ANONYMOUS -> new Space(kind, "", null, new ShmemInode(false, false));
+          case PRIVATE_FILE, SHARED_FILE -> fileAt(name);
+          case ANONYMOUS, STACK, HEAP -> null;
+        };
+    mapFile(kind, firstPage, count, offset, common);
+  }
+
+  /** Maps a file, or private anonymous memory if it is null. */
+  void mapFile(Kind kind, long firstPage, long count, long offset, @Nullable Space common) {
+    if (image().assumed()) {
       unmapped(0, PAGES);
     }
-    if (kind == Kind.PRIVATE_FILE && image.name().isEmpty()) {
-      image.name(baseName(name));
-    }
-    map(image, kind, firstPage, firstPage + count, offset, name, false);
+    map(image(), kind, firstPage, firstPage + count, offset, common, false);
   }
 
   private Area map(
@@ -352,19 +386,10 @@ final class AddressSpaces implements Recording {
       long first,
       long end,
       long offset,
-      String name,
+      @Nullable Space common,
       boolean assumed) {
     unmapped(first, end - first);
-    Space common = null;
-    long commonShift = 0;
-    if (kind == Kind.SHARED_ANONYMOUS) {
-      common = shared;
-      commonShift = sharedPlace - first;
-      sharedPlace += end - first + APART;
-    } else if (kind == Kind.PRIVATE_FILE || kind == Kind.SHARED_FILE) {
-      common = fileAt(name);
-      commonShift = offset - first;
-    }
+    long commonShift = common == null ? 0 : offset - first;
     Space own = null;
     long shift = 0;
     if (kind != Kind.SHARED_FILE && kind != Kind.SHARED_ANONYMOUS) {
@@ -377,7 +402,7 @@ final class AddressSpaces implements Recording {
     return area;
   }
 
-  private static String baseName(String path) {
+  static String baseName(String path) {
     return path.substring(path.lastIndexOf('/') + 1);
   }
 
@@ -385,8 +410,8 @@ final class AddressSpaces implements Recording {
   public void unmapped(long firstPage, long count) {
     for (Area part : image().areas().remove(firstPage, firstPage + count)) {
       giveBack(part);
-      if (part.common() == shared) {
-        letGo(part.first() + part.commonShift(), part.end() + part.commonShift());
+      if (part.common() != null) {
+        shmem.evictIfUnused(part.common());
       }
     }
   }
@@ -395,49 +420,37 @@ final class AddressSpaces implements Recording {
   public void discarded(long firstPage, long count) {
     for (Area part : image().areas().within(firstPage, firstPage + count)) {
       giveBack(part);
-      if (part.common() == shared) {
-        giveBackShared(part.first() + part.commonShift(), part.end() + part.commonShift());
-      }
     }
   }
 
   private void giveBack(Area part) {
     if (part.own() != null) {
-      giveBack(part.own(), part.pages(), part.first() + part.shift(), part.end() + part.shift());
+      PrivatePages of = part.pages();
+      of.giveBack(part.first() + part.shift(), part.end() + part.shift());
+      freed(part.own(), of.firstGiven(), of.lastGiven() + 1, of.given());
     }
   }
 
-  private void giveBack(Space space, PrivatePages of, long first, long end) {
-    of.giveBack(first, end);
-    if (of.given() > 0) {
-      pages -= of.given();
-      running().steps().givesBack(space.index(), of.firstGiven(), of.lastGiven() + 1);
+  /** The present thread has freed so many pages within a range. */
+  void freed(Space space, long first, long end, long count) {
+    if (count > 0) {
+      pages -= count;
+      running().steps().givesBack(space.index(), first, end);
     }
   }
 
-  /** Gives shared pages back unless another process has them mapped. */
-  private void letGo(long first, long end) {
-    for (TracedThread thread : threads) {
-      for (Area area : thread.process().image().areas().all()) {
-        if (area.common() == shared
-            && area.first() + area.commonShift() < end
-            && area.end() + area.commonShift() > first) {
-          return;
-        }
-      }
-    }
-    giveBackShared(first, end);
-  }
-
-  private void giveBackShared(long first, long end) {
-    giveBack(shared, sharedPages, first, end);
+  /** Whether any process maps a part of a file. */
+  boolean isMapped(Space common) {
+    return processes.values().stream()
+        .flatMap(process -> process.image().areas().all().stream())
+        .anyMatch(area -> area.common() == common);
   }
 
   @Override
   public void moved(long firstPage, long count, long newFirstPage) {
     ProgramImage image = image();
-    List<Area> parts = image.areas().remove(firstPage, firstPage + count);
     unmapped(newFirstPage, count);
+    List<Area> parts = image.areas().remove(firstPage, firstPage + count);
     image.move();
     for (Area part : parts) {
       image.areas().add(part.moved(newFirstPage - firstPage));
@@ -467,6 +480,7 @@ final class AddressSpaces implements Recording {
   public void exited() {
     TracedProcess process = running().process();
     release(process.image());
+    shmem.closed(0, Long.MAX_VALUE);
     process.exit();
   }
 }

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Predicate;
 
 /**
  * Chooses the chunks of 2 MiB that a sampled trace keeps, and numbers their pages without gaps.
@@ -49,8 +50,9 @@ final class ChunkSample {
    * memory are left out.
    */
   void choose(double share) {
-    choose(chunks(false), share);
-    choose(chunks(true), share);
+    choose(chunks(TraceMapping::anonymous), share);
+    choose(chunks(TraceMapping::shmem), share);
+    choose(chunks(TraceMapping::charged), share);
     for (int[] ofMapping : starts) {
       for (int i = 1; i < ofMapping.length; i++) {
         ofMapping[i] += ofMapping[i - 1];
@@ -58,10 +60,10 @@ final class ChunkSample {
     }
   }
 
-  private List<Chunk> chunks(boolean ofFiles) {
+  private List<Chunk> chunks(Predicate<TraceMapping> kind) {
     List<Chunk> chunks = new ArrayList<>();
     for (int mapping = 0; mapping < touched.length; mapping++) {
-      boolean wanted = ofFiles ? mappings.get(mapping).charged() : !mappings.get(mapping).file();
+      boolean wanted = kind.test(mappings.get(mapping));
       for (int i = 0; wanted && i < accesses[mapping].length; i++) {
         if (accesses[mapping][i] > 0) {
           int pages = touched[mapping].get(i * CHUNK_PAGES, (i + 1) * CHUNK_PAGES).cardinality();

@@ -7,7 +7,7 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Faultline's own format, versions 1 and 2, which {@code tools/trace} writes: lines of text, then
+ * Faultline's own format, versions 1 to 3, which {@code tools/trace} writes: lines of text, then
  * blocks of one process each with accesses and events as varints.
  *
  * <p>tools/trace/README.md specifies it.
@@ -22,7 +22,10 @@ final class FaultlineTrace implements TraceFormat {
   /** The kind of a private mapping of a file that is executable; since version 2. */
   private static final int CODE = 6;
 
-  private static final int LAST_EVENT_OF_VERSION_1 = 11;
+  /** The highest event code of each version, by its first line. */
+  private static final Map<String, Integer> LAST_EVENTS =
+      Map.of(MAGIC + "1", 11, MAGIC + "2", 16, MAGIC + "3", 25);
+
   private static final int FILE_SLOTS = 256;
 
   /** A system call moves less than 2 GiB ({@code MAX_RW_COUNT}). */
@@ -73,6 +76,7 @@ final class FaultlineTrace implements TraceFormat {
     private double nanosAnInstruction;
     private double systemScale = 1;
     private boolean firstVersion;
+    private int lastEvent;
 
     Reading(TraceInput in, Recording to) {
       this.in = in;
@@ -111,8 +115,9 @@ final class FaultlineTrace implements TraceFormat {
     private void readHeader() throws IOException {
       String version = header();
       firstVersion = version.equals(MAGIC + "1");
-      if (!firstVersion && !version.equals(MAGIC + "2")) {
-        throw in.wrongLine("the format version must be 1 or 2, not \"" + version + "\"");
+      lastEvent = LAST_EVENTS.getOrDefault(version, 0);
+      if (lastEvent == 0) {
+        throw in.wrongLine("the format version must be 1, 2 or 3, not \"" + version + "\"");
       }
       long speed = 0;
       for (String line = header(); !line.isEmpty(); line = header()) {
@@ -230,8 +235,7 @@ final class FaultlineTrace implements TraceFormat {
     }
 
     private void event(Progress process, long code) throws IOException {
-      boolean tooNew = firstVersion && code > LAST_EVENT_OF_VERSION_1;
-      switch (tooNew ? 99 : (int) Math.min(code, 99)) {
+      switch (code > lastEvent ? -1 : (int) code) {
         case 0 -> {
           process.thread = 1;
           process.page = 0;
@@ -269,7 +273,41 @@ final class FaultlineTrace implements TraceFormat {
         case 13 -> to.sleeps(in.readVarint());
         case 14 -> process.files.put(fileSlot(), name("a file"));
         case 15, 16 -> fileCall(process, code == 16);
+        case 17 -> to.shmem().found(in.readVarint(), flag(), flag(), name("a file"));
+        case 18 -> to.shmem().opened(in.readVarint(), in.readVarint());
+        case 19 -> to.shmem().closed(in.readVarint(), in.readVarint());
+        case 20 -> mapShmem();
+        case 21, 22, 23 -> shmemCall(code);
+        case 24 -> to.shmem().linked(in.readVarint(), flag());
+        case 25 -> {
+          long first = in.readVarint();
+          to.shmem().removed(first, pagesFrom(first));
+        }
         default -> throw in.wrongByte("unknown event code " + Long.toUnsignedString(code));
+      }
+    }
+
+    private boolean flag() throws IOException {
+      return in.readVarint() != 0;
+    }
+
+    private void mapShmem() throws IOException {
+      long id = in.readVarint();
+      boolean shared = flag();
+      long first = in.readVarint();
+      long pages = pagesFrom(first);
+      long offset = in.readVarint();
+      check(offset, pages);
+      to.shmem().mapped(id, shared, first, pages, offset);
+    }
+
+    private void shmemCall(long code) throws IOException {
+      long id = in.readVarint();
+      long first = in.readVarint();
+      switch ((int) code) {
+        case 21 -> to.shmem().read(id, first, pagesOfCall(first), in.readVarint());
+        case 22 -> to.shmem().written(id, first, pagesOfCall(first));
+        default -> to.shmem().punched(id, first, pagesFrom(first));
       }
     }
 
@@ -318,11 +356,15 @@ final class FaultlineTrace implements TraceFormat {
         throw in.wrongByte("file number " + slot + " is used before it has a name");
       }
       long first = in.readVarint();
+      to.fileCall(path, first, pagesOfCall(first), write);
+    }
+
+    private long pagesOfCall(long first) throws IOException {
       long pages = pagesFrom(first);
       if (pages > MOST_PAGES_OF_A_CALL) {
         throw in.wrongByte("a system call reads or writes more than 2 GiB");
       }
-      to.fileCall(path, first, pages, write);
+      return pages;
     }
 
     private long pagesFrom(long first) throws IOException {

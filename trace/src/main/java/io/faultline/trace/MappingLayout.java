@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,7 +16,8 @@ import org.jspecify.annotations.Nullable;
  * <p>A file is one mapping, whose pages lie side by side also where more than 2 MiB between them
  * was never touched. If there are more than {@link #MOST_MAPPINGS}, all memory of a program becomes
  * one mapping in this way, that of the smallest programs first. Of the charged files, all but the
- * largest {@link #MOST_CHARGED_FILES} share one mapping.
+ * largest {@link #MOST_CHARGED_FILES} share one mapping. The same holds for the shmem files that
+ * persist, and for those that do not.
  */
 final class MappingLayout {
 
@@ -37,8 +39,11 @@ final class MappingLayout {
   private final Map<ProgramImage, String> nameOfProgram = new HashMap<>();
   private final Set<ProgramImage> joined = new HashSet<>();
   private final Map<ProgramImage, Integer> mappingOfJoined = new HashMap<>();
-  private final Set<Space> smallFiles = new HashSet<>();
-  private int mappingOfSmallFiles = -1;
+
+  /** The name of the mapping that each small file shares. */
+  private final Map<Space, String> smallFiles = new HashMap<>();
+
+  private final Map<String, Integer> mappingOfSmallFiles = new HashMap<>();
 
   MappingLayout(List<Space> spaces, List<TracedThread> threads) {
     this.spaces = spaces;
@@ -49,16 +54,22 @@ final class MappingLayout {
       used[space.index()] = space.used();
     }
     programNames.unique("main");
-    spaces.stream()
-        .filter(Space::charged)
-        .map(space -> Map.entry(space, space.cachedPages()))
-        .sorted(Map.Entry.<Space, Long>comparingByValue().reversed())
-        .skip(MOST_CHARGED_FILES)
-        .forEach(small -> smallFiles.add(small.getKey()));
+    gatherSmall(Space::charged, "other-files");
+    gatherSmall(Space::persists, "other-tmpfs");
+    gatherSmall(space -> space.shmem() && !space.persists(), "other-shared");
     join();
     for (Space space : spaces) {
       ranges[space.index()] = layOut(space);
     }
+  }
+
+  private void gatherSmall(Predicate<Space> kind, String name) {
+    spaces.stream()
+        .filter(kind)
+        .map(space -> Map.entry(space, space.cachedPages()))
+        .sorted(Map.Entry.<Space, Long>comparingByValue().reversed())
+        .skip(MOST_CHARGED_FILES)
+        .forEach(small -> smallFiles.put(small.getKey(), name));
   }
 
   PageRanges[] ranges() {
@@ -73,11 +84,11 @@ final class MappingLayout {
   private void join() {
     Map<ProgramImage, long[]> sizes = new HashMap<>();
     List<ProgramImage> programs = new ArrayList<>();
-    int count = smallFiles.isEmpty() ? 0 : 1 - smallFiles.size();
+    int count = Set.copyOf(smallFiles.values()).size() - smallFiles.size();
     for (Space space : spaces) {
       ProgramImage program = space.program();
       long[] of = used[space.index()];
-      count += space.file() ? 1 : of.length / 2;
+      count += program == null ? 1 : of.length / 2;
       if (program != null) {
         long[] size =
             sizes.computeIfAbsent(
@@ -121,7 +132,7 @@ final class MappingLayout {
     for (int i = 0; i < count; i++) {
       firsts[i] = of[2 * i];
       ends[i] = of[2 * i + 1];
-      if (mapping < 0 || !(space.file() || isJoined(space))) {
+      if (mapping < 0 || !(space.program() == null || isJoined(space))) {
         mapping = mapping(space);
       }
       indices[i] = mapping;
@@ -141,17 +152,15 @@ final class MappingLayout {
       return mappingOfJoined.computeIfAbsent(
           program, any -> create(names.unique(prefix(program) + "memory"), space));
     }
-    if (smallFiles.contains(space)) {
-      if (mappingOfSmallFiles < 0) {
-        mappingOfSmallFiles = create(names.unique("other-files"), space);
-      }
-      return mappingOfSmallFiles;
+    String shared = smallFiles.get(space);
+    if (shared != null) {
+      return mappingOfSmallFiles.computeIfAbsent(shared, name -> create(names.unique(name), space));
     }
     return create(name(space), space);
   }
 
   private int create(String name, Space of) {
-    mappings.add(new TraceMapping(name, of.file(), 0, of.charged()));
+    mappings.add(new TraceMapping(name, of.file(), 0, of.charged(), of.shmem(), of.persists()));
     return mappings.size() - 1;
   }
 

@@ -27,6 +27,39 @@ final class PageSet {
     return true;
   }
 
+  boolean contains(long page) {
+    return (groups[slot(groups, (page >>> 6) + 1) + 1] & (1L << page)) != 0;
+  }
+
+  /** Removes the pages from {@code first} to before {@code end}, and returns how many it had. */
+  long remove(long first, long end) {
+    long firstKey = (first >>> 6) + 1;
+    long lastKey = ((end - 1) >>> 6) + 1;
+    long removed = 0;
+    if (lastKey - firstKey < size) {
+      for (long key = firstKey; key <= lastKey; key++) {
+        removed += removeFromGroup(slot(groups, key), first, end);
+      }
+    } else {
+      for (int at = 0; at < groups.length; at += 2) {
+        if (groups[at] >= firstKey && groups[at] <= lastKey) {
+          removed += removeFromGroup(at, first, end);
+        }
+      }
+    }
+    return removed;
+  }
+
+  private int removeFromGroup(int at, long first, long end) {
+    long from = (groups[at] - 1) << 6;
+    long bits =
+        groups[at + 1]
+            & (first > from ? -1L << first : -1L)
+            & (end < from + Long.SIZE ? ~(-1L << end) : -1L);
+    groups[at + 1] &= ~bits;
+    return Long.bitCount(bits);
+  }
+
   /** The number of pages in it. */
   long count() {
     long count = 0;

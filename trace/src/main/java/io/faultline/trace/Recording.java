@@ -49,7 +49,7 @@ public interface Recording {
   /** A mapping ends. */
   void unmapped(long firstPage, long pages);
 
-  /** Pages are given back, and stay mapped. */
+  /** Private pages are given back, and stay mapped. */
   void discarded(long firstPage, long pages);
 
   /** Pages lie elsewhere from now on. */
@@ -72,6 +72,9 @@ public interface Recording {
 
   /** A system call of the present thread reads or writes pages of a file. */
   void fileCall(String path, long firstPage, long pages, boolean write);
+
+  /** Receives the events of shared memory and tmpfs. */
+  ShmemRecording shmem();
 
   /** The present thread has waited for the end of a process. */
   void waitedFor(long process);

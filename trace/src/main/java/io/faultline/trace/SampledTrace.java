@@ -34,7 +34,7 @@ public final class SampledTrace {
   /**
    * Samples a trace. The sample is packed once, so a replay does not read the whole trace.
    *
-   * @param whole has anonymous memory
+   * @param whole has anonymous memory or shmem
    * @param share above 0, at most 1
    * @param limit the accesses of the whole trace after which each thread ends
    * @throws TraceError if its temporary file cannot be written

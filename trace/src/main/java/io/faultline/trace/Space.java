@@ -18,6 +18,7 @@ final class Space {
   private final Recording.Kind kind;
   private final String name;
   private final @Nullable ProgramImage program;
+  private final @Nullable ShmemInode inode;
   private final PageSet touched = new PageSet();
   private int index = -1;
   private boolean charged;
@@ -32,6 +33,15 @@ final class Space {
    * @param program whose own it is; null if others share it
    */
   Space(Recording.Kind kind, String name, @Nullable ProgramImage program) {
+    this(kind, name, program, null);
+  }
+
+  Space(
+      Recording.Kind kind,
+      String name,
+      @Nullable ProgramImage program,
+      @Nullable ShmemInode inode) {
+    this.inode = inode;
     this.kind = kind;
     this.name = name;
     this.program = program;
@@ -51,7 +61,21 @@ final class Space {
 
   /** Whether its pages are those of a file and not somebody's own. */
   boolean file() {
-    return program == null && kind != Recording.Kind.SHARED_ANONYMOUS;
+    return program == null && inode == null;
+  }
+
+  boolean shmem() {
+    return inode != null;
+  }
+
+  /** Whether it is a shmem file with a name, which outlives the program. */
+  boolean persists() {
+    return inode != null && inode.linked();
+  }
+
+  /** Null unless it is shared memory or a file on tmpfs. */
+  @Nullable ShmemInode inode() {
+    return inode;
   }
 
   /** Its number in the packed trace; -1 as long as it has none. */

@@ -12,11 +12,13 @@ package io.faultline.trace;
  *     files, such as libraries, are always in memory and are charged to nobody
  * @param shmem whether it is shared memory or a file on tmpfs. Its pages go to swap, so it is not a
  *     {@code file}
+ * @param persists whether it is shmem that keeps its pages when the program is killed
  */
-public record TraceMapping(String name, boolean file, int pages, boolean charged, boolean shmem) {
+public record TraceMapping(
+    String name, boolean file, int pages, boolean charged, boolean shmem, boolean persists) {
   /** Anonymous memory, or a file. */
   public TraceMapping(String name, boolean file, int pages, boolean charged) {
-    this(name, file, pages, charged, false);
+    this(name, file, pages, charged, false, false);
   }
 
   /** Anonymous memory, or a file that is always in memory. */
@@ -24,9 +26,9 @@ public record TraceMapping(String name, boolean file, int pages, boolean charged
     this(name, file, pages, false);
   }
 
-  /** Shared memory or a file on tmpfs, which is replayed as a tmpfs object. */
+  /** Shmem that does not persist. */
   public static TraceMapping ofShmem(String name, int pages) {
-    return new TraceMapping(name, false, pages, false, true);
+    return new TraceMapping(name, false, pages, false, true, false);
   }
 
   /** Whether it is private anonymous memory, which is replayed as a VMA. */
@@ -36,6 +38,6 @@ public record TraceMapping(String name, boolean file, int pages, boolean charged
 
   /** The same mapping with another size. */
   public TraceMapping withPages(int otherPages) {
-    return new TraceMapping(name, file, otherPages, charged, shmem);
+    return new TraceMapping(name, file, otherPages, charged, shmem, persists);
   }
 }

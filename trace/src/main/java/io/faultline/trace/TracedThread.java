@@ -79,13 +79,17 @@ final class TracedThread {
 
   /** Goes on only when another thread has come as far as it is now. */
   void waitFor(TracedThread other) {
-    long until = other.steps.accesses();
-    if (other.index >= waitedFor.length) {
-      waitedFor = Arrays.copyOf(waitedFor, Math.max(other.index + 1, 2 * waitedFor.length));
+    waitFor(other.index, other.steps.accesses());
+  }
+
+  /** Goes on only when the thread with this index has made so many accesses. */
+  void waitFor(int other, long until) {
+    if (other >= waitedFor.length) {
+      waitedFor = Arrays.copyOf(waitedFor, Math.max(other + 1, 2 * waitedFor.length));
     }
-    if (other != this && until > waitedFor[other.index]) {
-      waitedFor[other.index] = until;
-      steps.waits(other.index, until);
+    if (other != index && until > waitedFor[other]) {
+      waitedFor[other] = until;
+      steps.waits(other, until);
     }
   }
 }

@@ -15,6 +15,7 @@ import io.faultline.config.ProcessSpec;
 import io.faultline.config.StartDelays;
 import io.faultline.config.TaskSpec;
 import io.faultline.config.TraceSpec;
+import io.faultline.config.TracedObjects;
 import io.faultline.config.VmaSpec;
 import io.faultline.protocol.CpusMessage;
 import io.faultline.protocol.ProcessMessage;
@@ -73,7 +74,10 @@ record ProcessWiring(
     for (int p = 0; p < experiment.processes().size(); p++) {
       ProcessSpec spec = experiment.processes().get(p);
       List<ActorRef<TaskMessage>> own = MachineWiring.those(state.tasksOf(p), tasks);
-      List<Process.Mapping> mappings = mappings(state.rangesOfProcess.get(p));
+      List<Process.Mapping> mappings =
+          mappings(
+              Stream.concat(state.rangesOfProcess.get(p).stream(), tracedObjects(p, false))
+                  .toList());
       Process.Populated before =
           new Process.Populated(
               MachineWiring.those(populatedVmas(p), vmas),
@@ -140,6 +144,14 @@ record ProcessWiring(
             first);
   }
 
+  /** The tmpfs objects of a recorded program that outlive it, or those that end with it. */
+  private Stream<MachineState.Range> tracedObjects(int process, boolean persisting) {
+    List<TraceMapping> shmem = TracedObjects.mappings(experiment.processes().get(process));
+    return IntStream.range(0, shmem.size())
+        .filter(i -> shmem.get(i).persists() == persisting)
+        .mapToObj(state.tracedObjects(process)::get);
+  }
+
   private List<Process.Mapping> mappings(List<MachineState.Range> ranges) {
     return ranges.stream()
         .map(range -> new Process.Mapping(vmas.get(range.vma()), range.first(), range.end()))
@@ -149,8 +161,7 @@ record ProcessWiring(
   /** The parts of tmpfs objects and files that the tasks of a process map, without overlaps. */
   private List<MachineState.Range> sharedRanges(int process) {
     if (experiment.processes().get(process).trace().isPresent()) {
-      return Stream.concat(
-              state.tracedObjects(process).stream(), state.tracedFiles(process).stream())
+      return Stream.concat(tracedObjects(process, true), state.tracedFiles(process).stream())
           .toList();
     }
     List<MachineState.Range> all = new ArrayList<>();

@@ -32,6 +32,8 @@ public final class TaskRecord {
   private long fileMajorNanos;
   private long fileMajorFaults;
   private long fileWaits;
+  private long shmemWaits;
+  private long shmemWaitNanos;
   private long majorNanos;
   private long swapCacheNanos;
   private long minorNanos;
@@ -190,8 +192,12 @@ public final class TaskRecord {
     long rest = nanos - computedNanos;
     for (int fault = 0; fault < run.earlierFaults().length; fault++) {
       rest -= run.latencyNanos(fault);
+      if (!inFile) {
+        countShmemWait(run.served(fault), run.latencyNanos(fault));
+      }
     }
     if (!inFile) {
+      countShmemWait(run.served(), run.latencyNanos());
       minorNanos += rest - run.latencyNanos();
       return;
     }
@@ -202,6 +208,18 @@ public final class TaskRecord {
     } else if (run.served() == Served.FILE) {
       fileWaits++;
     }
+  }
+
+  private void countShmemWait(Served served, long nanos) {
+    if (served == Served.FILE) {
+      shmemWaits++;
+      shmemWaitNanos += nanos;
+    }
+  }
+
+  /** The pages that a recorded thread swapped in by system calls, swap cache hits included. */
+  public long shmemWaits() {
+    return shmemWaits;
   }
 
   /** Time in nanoseconds that a recorded thread waited for pages of files, reclaim included. */
@@ -237,9 +255,12 @@ public final class TaskRecord {
     return userNanos;
   }
 
-  /** Time in major faults, in nanoseconds, that for memory to read into left out. */
+  /**
+   * Time in major faults and {@link #shmemWaits}, in nanoseconds, that for memory to read into left
+   * out.
+   */
   public long readingNanos() {
-    return majorNanos - fileMajorNanos - swapinMemoryNanos;
+    return majorNanos + shmemWaitNanos - fileMajorNanos - swapinMemoryNanos;
   }
 
   /** Time in faults that found their page in the swap cache, perhaps still on its way. */

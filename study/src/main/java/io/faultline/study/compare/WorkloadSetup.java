@@ -6,7 +6,6 @@ import io.faultline.config.GroupSpec;
 import io.faultline.config.MachineSpec;
 import io.faultline.config.ObjectSpec;
 import io.faultline.config.ProcessSpec;
-import io.faultline.config.TracedObjects;
 import io.faultline.config.VmaSpec;
 import io.faultline.study.output.Evidence;
 import java.util.List;
@@ -97,7 +96,7 @@ public record WorkloadSetup(
             .mapToLong(VmaSpec::pages)
             .sum()
         + experiment.files().stream().mapToLong(FileSpec::pages).sum()
-        + TracedObjects.withStated(experiment).stream().mapToLong(ObjectSpec::pages).sum()
+        + experiment.objects().stream().mapToLong(ObjectSpec::pages).sum()
         + experiment.builds().stream()
             .mapToLong(build -> (long) Math.min(build.jobs(), build.units()) * build.pages())
             .sum();

@@ -11,6 +11,7 @@ import io.faultline.config.Experiment;
 import io.faultline.config.ProcessSpec;
 import io.faultline.config.TraceExperiment;
 import io.faultline.config.TracedFiles;
+import io.faultline.config.TracedObjects;
 import io.faultline.trace.Trace;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -95,15 +96,26 @@ public record Answer(
         now.tasks().size() == 1
             ? ""
             : " of " + process.name() + "." + now.tasks().get(task).spec().name();
-    long found = slow.faultLatency().getTotalCount() - slow.majorFaults() - slow.fileWaits();
+    long found =
+        slow.faultLatency().getTotalCount()
+            - slow.majorFaults()
+            - slow.fileWaits()
+            - slow.shmemWaits();
+    String inCalls =
+        slow.shmemWaits() == 0
+            ? ""
+            : " and " + counted(slow.shmemWaits(), "swap-in") + " in system calls";
     long swapReads = slow.majorFaults() - slow.fileMajorFaults();
     List<Cause> causes = new ArrayList<>();
     causes.add(
         new Cause(
             "swap-reads",
-            "waiting for pages to be read from swap: " + counted(swapReads, "major fault") + whose,
+            "waiting for pages to be read from swap: "
+                + counted(swapReads, "major fault")
+                + inCalls
+                + whose,
             slow.readingNanos() - fast.readingNanos(),
-            swapReads));
+            swapReads + slow.shmemWaits()));
     causes.add(
         new Cause(
             "swap-cache",
@@ -134,6 +146,9 @@ public record Answer(
             waiting,
             0));
     List<String> assumed = new ArrayList<>(trace.lacks());
+    if (!TracedObjects.mappings(process).isEmpty()) {
+      assumed.add("Shared memory counts as tmpfs, as it does in the kernel.");
+    }
     if (!TracedFiles.of(experiment, process).isEmpty()) {
       long waits = slow.fileMajorFaults() + slow.fileWaits();
       causes.add(

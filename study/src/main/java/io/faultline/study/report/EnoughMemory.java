@@ -8,6 +8,7 @@ import io.faultline.config.Experiment;
 import io.faultline.config.JitterSpec;
 import io.faultline.config.TraceExperiment;
 import io.faultline.config.TracedFiles;
+import io.faultline.config.TracedObjects;
 
 /**
  * What a recorded program would take if it never had to give a page back. Times are those that
@@ -41,6 +42,7 @@ record EnoughMemory(
   static boolean isToldByAnyRun(Experiment experiment) {
     return experiment.processes().get(0).tasks().size() == 1
         && TracedFiles.charged(experiment.processes().get(0)).isEmpty()
+        && TracedObjects.mappings(experiment.processes().get(0)).isEmpty()
         && experiment.jitter().distribution() == JitterSpec.Distribution.NONE
         && !experiment.machine().cpu().emulated()
         && experiment.groups().stream().allMatch(group -> group.file().isEmpty());
