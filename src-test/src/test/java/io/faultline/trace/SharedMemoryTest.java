@@ -216,6 +216,7 @@ class SharedMemoryTest {
   @ParameterizedTest
   @CsvSource({"true, 2", "false, 1"})
   void onlyAFileWithANameKeepsItsPagesAfterAKill(boolean named, int kills) throws IOException {
+    program.maps(Kind.HEAP, 2000, 10).writes(range(2000, 10));
     program.mapsShmem(FILE, true, 0, PAGES, 0).writes(range(0, PAGES));
     if (!named) {
       program.unlinksShmem(FILE);
@@ -245,11 +246,12 @@ class SharedMemoryTest {
   /** {@code -Dfaultline.test.update=true} writes the file. */
   @Test
   void theTraceOfRandomExperimentsHasTwoProcessesThatShareMemory() throws IOException {
+    program.maps(Kind.HEAP, 2000, 1).writes(2000);
     program
         .maps(Kind.SHARED_ANONYMOUS, 0, 150)
         .mapsShmem(FILE, false, 1000, 100, 0)
         .unlinksShmem(FILE);
-    program.writesShmem(FILE, 0, 100).process(2).forkedFrom(1);
+    program.writesShmem(FILE, 0, 100).process(2).forkedFrom(1).writes(2000);
     for (int turn = 0; turn < 4; turn++) {
       program
           .process(1 + turn % 2)

@@ -56,7 +56,7 @@ public final class OomKiller extends MachineActor<OomMessage> {
   /**
    * A process, or a job of a build.
    *
-   * @param mappings its anonymous memory
+   * @param mappings its anonymous memory, and the shared memory that ends with it
    * @param shared the parts of tmpfs objects and files that it maps
    * @param threads the indexes of its tasks in the machine
    * @param process tells whether it is alive; if empty, it is alive while it has anonymous memory
