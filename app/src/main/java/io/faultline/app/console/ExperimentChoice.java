@@ -40,7 +40,7 @@ public final class ExperimentChoice {
       index = "0",
       paramLabel = "PRESET|FILE",
       description =
-          "A preset name, an experiment file (HOCON) or a program trace. Use - to read a"
+          "A preset name, an experiment file (HOCON), a program trace or a capture. Use - to read a"
               + " trace from standard input.")
   private String experiment = "";
 
