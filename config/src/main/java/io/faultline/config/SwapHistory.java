@@ -1,8 +1,9 @@
 package io.faultline.config;
 
+import io.faultline.config.pattern.SplitMix64;
 import java.util.Arrays;
 import java.util.stream.IntStream;
-import io.faultline.config.pattern.SplitMix64;
+
 /**
  * The swapping that precedes an experiment with {@code used-swap}. It names only pages and CPUs, so
  * the emulated or recorded kernel chooses the slots. Its shape is assumed.

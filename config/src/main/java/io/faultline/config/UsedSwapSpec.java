@@ -1,10 +1,11 @@
 package io.faultline.config;
 
-import java.util.Optional;
-import java.util.List;
-import io.faultline.config.hocon.Section;
-import io.faultline.config.hocon.Quantity;
 import io.faultline.config.hocon.Node;
+import io.faultline.config.hocon.Quantity;
+import io.faultline.config.hocon.Section;
+import java.util.List;
+import java.util.Optional;
+
 /**
  * The state in which a {@link SwapHistory} leaves the swap areas before the setup phase.
  *
@@ -54,7 +55,9 @@ public record UsedSwapSpec(int pages, int freedPages) {
     return pages + freedPages;
   }
 
-  /** The tmpfs object that owns the pages. They are same-filled, so zram needs no memory for them. */
+  /**
+   * The tmpfs object that owns the pages. They are same-filled, so zram needs no memory for them.
+   */
   ObjectSpec owner() {
     ContentSpec sameFilled = new ContentSpec(ContentSpec.Kind.PROGRAM, 1, 0, 0);
     return new ObjectSpec(OWNER, Optional.empty(), peakPages(), false, sameFilled);

@@ -1,23 +1,26 @@
 package io.faultline.swap;
 
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThat;
-import io.faultline.config.SwapAreaSpec;
-import io.faultline.actors.observe.VmstatItem;
-import org.junit.jupiter.params.ParameterizedTest;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.faultline.actors.machine.Machine;
 import io.faultline.actors.machine.MachineReport;
-import io.faultline.config.UsedSwapSpec;
+import io.faultline.actors.observe.VmstatItem;
 import io.faultline.config.ConfigError;
+import io.faultline.config.Experiment;
+import io.faultline.config.SwapAreaSpec;
+import io.faultline.config.UsedSwapSpec;
 import io.faultline.config.scaling.Scaling;
-import org.junit.jupiter.params.provider.CsvSource;
 import io.faultline.invariants.CheckedRun;
 import org.junit.jupiter.api.Test;
-import io.faultline.actors.machine.Machine;
-import io.faultline.config.Experiment;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
 /** The pages that a history leaves on swap. */
 class UsedSwapTest {
   private static Experiment read(String... settings) {
-    return CheckedRun.read("""
+    return CheckedRun.read(
+        """
         kernel = "7.3"
         machine { cpus = 2, memory = 16MiB }
         devices.d.model = nvme
@@ -25,7 +28,8 @@ class UsedSwapTest {
         used-swap.size = 2MiB
         push-out = false
         processes.p { vmas.v.pages = 8, tasks.t { vma = v, pattern = sequential } }
-        """, settings);
+        """,
+        settings);
   }
 
   private static MachineReport run(String... settings) {
@@ -35,9 +39,17 @@ class UsedSwapTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"3.6, nvme", "4.14, nvme", "6.1, hard-disk", "6.12, nvme", "7.3, hard-disk", "7.3, zram"})
+  @CsvSource({
+    "3.6, nvme",
+    "4.14, nvme",
+    "6.1, hard-disk",
+    "6.12, nvme",
+    "7.3, hard-disk",
+    "7.3, zram"
+  })
   void swapoffBringsBackExactlyTheSurvivors(String kernel, String drive) {
-    MachineReport report = run("kernel=" + kernel, "devices.d.model=" + drive, "swapoff.off.area=s");
+    MachineReport report =
+        run("kernel=" + kernel, "devices.d.model=" + drive, "swapoff.off.area=s");
     assertThat(report.swapoffs().get(0).record().emptied()).isTrue();
     assertThat(report.swapoffs().get(0).record().pages()).isEqualTo(512);
   }
@@ -59,7 +71,9 @@ class UsedSwapTest {
 
   @Test
   void aHistoryThatDoesNotFitIsRefused() {
-    assertThatThrownBy(() -> read("used-swap.size=3MiB")).isInstanceOf(ConfigError.class).hasMessageContaining("used-swap needs 4608KiB of swap");
+    assertThatThrownBy(() -> read("used-swap.size=3MiB"))
+        .isInstanceOf(ConfigError.class)
+        .hasMessageContaining("used-swap needs 4608KiB of swap");
   }
 
   @Test

@@ -1,9 +1,10 @@
 package io.faultline.actors.machine;
 
 import io.faultline.actors.swap.SwapSlots;
-import io.faultline.protocol.SwapEntry;
 import io.faultline.actors.vma.VmaState;
 import io.faultline.config.SwapHistory;
+import io.faultline.protocol.SwapEntry;
+
 /** Takes the {@link SwapHistory} through the slot allocators, before any actor exists. */
 final class UsedSwap implements SwapHistory.Steps {
   private final SwapSlots slots;

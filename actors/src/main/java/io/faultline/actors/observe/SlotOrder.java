@@ -1,6 +1,7 @@
 package io.faultline.actors.observe;
 
 import java.util.stream.Stream;
+
 /**
  * Counts for each task whether consecutive pages come from consecutive slots. The swap cache owns
  * it.
@@ -15,10 +16,14 @@ public final class SlotOrder {
    */
   public record Counts(long swapIns, long sequential, long adjacent, long misses) {
     /** NaN without a sequential swap-in. */
-    public double adjacentShare() { return (double) adjacent / (double) sequential; }
+    public double adjacentShare() {
+      return (double) adjacent / (double) sequential;
+    }
 
     /** NaN without a sequential swap-in. */
-    public double missShare() { return (double) misses / (double) sequential; }
+    public double missShare() {
+      return (double) misses / (double) sequential;
+    }
   }
 
   private static final class OfTask {
@@ -43,9 +48,13 @@ public final class SlotOrder {
 
   /** A task looks a page up in the swap cache. A repeated lookup counts once. */
   public void lookedUp(int task, int vma, int page, long entry) {
-    if (vma < firstVma || task >= tasks.length) { return; }
+    if (vma < firstVma || task >= tasks.length) {
+      return;
+    }
     OfTask own = tasks[task];
-    if (vma == own.vma && page == own.page) { return; }
+    if (vma == own.vma && page == own.page) {
+      return;
+    }
     boolean sequential = vma == own.vma && Math.abs(page - own.page) == 1;
     own.swapIns++;
     own.sequential += sequential ? 1 : 0;

@@ -1,22 +1,26 @@
 package io.faultline.study.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import io.faultline.actors.observe.VmstatItem;
-import org.junit.jupiter.params.ParameterizedTest;
+
 import com.fasterxml.jackson.databind.JsonNode;
-import org.junit.jupiter.params.provider.CsvSource;
-import io.faultline.invariants.CheckedRun;
-import org.junit.jupiter.api.Test;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.faultline.actors.observe.VmstatItem;
+import io.faultline.invariants.CheckedRun;
 import io.faultline.study.runs.SingleRun;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+
 /** A sequential reader is healthy, trapped or scattered. */
 class ScatteredReaderTest {
   private static final String FRESH = "used-swap.size=0";
-  private static final String LOOKUPS = "processes.lookup.tasks.t={copies=3,object=index,pattern=random,background=true}";
+  private static final String LOOKUPS =
+      "processes.lookup.tasks.t={copies=3,object=index,pattern=random,background=true}";
 
   private static Summary run(String... settings) {
-    String text = """
+    String text =
+        """
         kernel = "7.3"
         machine { cpus = 4, memory = 32MiB }
         devices.d.model = nvme
@@ -33,7 +37,11 @@ class ScatteredReaderTest {
   void aReaderInTheHolesIsScatteredAndTheBugIsNamed() {
     Summary summary = run();
     assertThat(summary.contention()).isEmpty();
-    assertThat(String.join(" ", Findings.of(summary))).contains("scan.t is scattered", "9a42aed48421", "rules.nonfull-clusters-first=false, scan.t takes");
+    assertThat(String.join(" ", Findings.of(summary)))
+        .contains(
+            "scan.t is scattered",
+            "9a42aed48421",
+            "rules.nonfull-clusters-first=false, scan.t takes");
     JsonNode json = new ObjectMapper().valueToTree(summary);
     assertThat(json.at("/scattered/0/privateMissShare").asDouble()).isGreaterThan(0.5);
     assertThat(json.at("/kernelBugs/0/task/name").asText()).isEqualTo("scan.t");
@@ -41,7 +49,16 @@ class ScatteredReaderTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {FRESH, "swap.s.discard=pages", "swap.s.discard=both", "kernel=7.4", "kernel=6.17", "devices.d.model=zram", "vm.page-cluster=0"})
+  @ValueSource(
+      strings = {
+        FRESH,
+        "swap.s.discard=pages",
+        "swap.s.discard=both",
+        "kernel=7.4",
+        "kernel=6.17",
+        "devices.d.model=zram",
+        "vm.page-cluster=0"
+      })
   void nobodyIsScatteredInFreeClustersOrWithoutReadahead(String setting) {
     assertThat(run(setting).verdicts()).isEmpty();
   }

@@ -1,27 +1,33 @@
 package io.faultline.study.report;
 
-import io.faultline.config.CaptureExperiment;
-import java.util.stream.IntStream;
-import io.faultline.config.ReadaheadSpec;
-import io.faultline.actors.machine.MachineReport;
-import java.util.List;
-import io.faultline.actors.observe.SlotOrder;
-import java.util.Comparator;
-import io.faultline.study.output.Figures;
-import java.util.Optional;
-import io.faultline.config.Experiment;
-import io.faultline.actors.observe.Measured;
 import static io.faultline.actors.observe.Measured.Quantity.SHARE;
+
+import io.faultline.actors.machine.MachineReport;
+import io.faultline.actors.observe.Measured;
+import io.faultline.actors.observe.SlotOrder;
+import io.faultline.config.CaptureExperiment;
+import io.faultline.config.Experiment;
+import io.faultline.config.ReadaheadSpec;
+import io.faultline.study.output.Figures;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
 /**
  * A task that reads pages in order from slots that are not in order, so that a readahead state of
- * its own would not cure it: an entry of {@code scattered} in {@code summary.json}. The shares refer
- * to its sequential swap-ins.
+ * its own would not cure it: an entry of {@code scattered} in {@code summary.json}. The shares
+ * refer to its sequential swap-ins.
  *
  * @param adjacentShare those from the slot next to the previous one
  * @param missShare those that missed the swap cache
  * @param privateMissShare the same in a run with a readahead state for each task
  */
-public record ScatteredReader(String name, @Measured(SHARE) double adjacentShare, @Measured(SHARE) double missShare, @Measured(SHARE) double privateMissShare) {
+public record ScatteredReader(
+    String name,
+    @Measured(SHARE) double adjacentShare,
+    @Measured(SHARE) double missShare,
+    @Measured(SHARE) double privateMissShare) {
   private static final int LEAST_SWAP_INS = 64;
 
   /** Twice the misses of a healthy scan with the default window of eight pages. */
@@ -29,23 +35,33 @@ public record ScatteredReader(String name, @Measured(SHARE) double adjacentShare
 
   /** The indexes of the tasks that look scattered, before any control. */
   static IntStream suspects(MachineReport run) {
-    // Another heuristic may miss for reasons of its own. A capture is judged by its recorded events.
+    // Another heuristic may miss for reasons of its own. A capture is judged by its recorded
+    // events.
     ReadaheadSpec readahead = run.experiment().readahead();
-    boolean judged = (readahead.algorithm().equals(ReadaheadSpec.HITS) || readahead.proposed())
-        && readahead.marking() != ReadaheadSpec.Marking.NONE && run.killed().isEmpty() && run.invariantsHold() && CaptureExperiment.in(run.experiment()).isEmpty();
-    return IntStream.range(0, judged ? run.tasks().size() : 0).filter(task -> looksScattered(run, task));
+    boolean judged =
+        (readahead.algorithm().equals(ReadaheadSpec.HITS) || readahead.proposed())
+            && readahead.marking() != ReadaheadSpec.Marking.NONE
+            && run.killed().isEmpty()
+            && run.invariantsHold()
+            && CaptureExperiment.in(run.experiment()).isEmpty();
+    return IntStream.range(0, judged ? run.tasks().size() : 0)
+        .filter(task -> looksScattered(run, task));
   }
 
   static boolean looksScattered(MachineReport run, int task) {
     SlotOrder.Counts counts = run.tasks().get(task).slotOrder();
-    double least = Math.max(LEAST_SHARE, Math.scalb(2.0, -run.experiment().machine().pageCluster()));
+    double least =
+        Math.max(LEAST_SHARE, Math.scalb(2.0, -run.experiment().machine().pageCluster()));
     return counts.sequential() >= Math.max(LEAST_SWAP_INS, counts.swapIns() / 2)
-        && 1 - counts.adjacentShare() > least && counts.missShare() > least;
+        && 1 - counts.adjacentShare() > least
+        && counts.missShare() > least;
   }
 
   /** The control of a run; empty without a suspect, or if each task has its own state already. */
   public static Optional<Experiment> askedForBy(MachineReport run) {
-    return suspects(run).findAny().isPresent() ? run.experiment().withPrivateReadahead() : Optional.empty();
+    return suspects(run).findAny().isPresent()
+        ? run.experiment().withPrivateReadahead()
+        : Optional.empty();
   }
 
   /** The suspects that a run with private states confirms. The one with most misses comes first. */
@@ -58,20 +74,34 @@ public record ScatteredReader(String name, @Measured(SHARE) double adjacentShare
         .toList();
   }
 
-  private static ScatteredReader of(MachineReport.TaskReport task, MachineReport.TaskReport control) {
-    return new ScatteredReader(task.process() + "." + task.spec().name(), task.slotOrder().adjacentShare(), task.slotOrder().missShare(), control.slotOrder().missShare());
+  private static ScatteredReader of(
+      MachineReport.TaskReport task, MachineReport.TaskReport control) {
+    return new ScatteredReader(
+        task.process() + "." + task.spec().name(),
+        task.slotOrder().adjacentShare(),
+        task.slotOrder().missShare(),
+        control.slotOrder().missShare());
   }
 
   /** Describes the first reader, and counts the others. */
   static Optional<String> sentences(List<ScatteredReader> all) {
-    String others = switch (all.size()) {
-      case 0, 1 -> "";
-      case 2 -> " " + all.get(1).name + " is scattered too.";
-      default -> " " + (all.size() - 1) + " more tasks are scattered too.";
-    };
-    return all.stream().findFirst().map(first ->
-        ("%s is scattered: it reads its pages in order, but only %s of them are in the slot next to the previous one."
-        + " It missed %s of them, and misses %s with a readahead state of its own.%s")
-        .formatted(first.name, Figures.wholePercent(first.adjacentShare), Figures.wholePercent(first.missShare), Figures.wholePercent(first.privateMissShare), others));
+    String others =
+        switch (all.size()) {
+          case 0, 1 -> "";
+          case 2 -> " " + all.get(1).name + " is scattered too.";
+          default -> " " + (all.size() - 1) + " more tasks are scattered too.";
+        };
+    return all.stream()
+        .findFirst()
+        .map(
+            first ->
+                ("%s is scattered: it reads its pages in order, but only %s of them are in the slot next to the previous one."
+                        + " It missed %s of them, and misses %s with a readahead state of its own.%s")
+                    .formatted(
+                        first.name,
+                        Figures.wholePercent(first.adjacentShare),
+                        Figures.wholePercent(first.missShare),
+                        Figures.wholePercent(first.privateMissShare),
+                        others));
   }
 }
