@@ -1,0 +1,310 @@
+# shellcheck shell=dash disable=SC2154
+# What the guest of "check" does. It runs in ../record/timed/init, with the functions of ../record/advice/steps.sh.
+
+tracing=/sys/kernel/tracing groups=/sys/fs/cgroup
+# A background job would ignore SIGINT. Its own session lets a signal reach all its processes, as from a terminal.
+detached='setsid /debian/env --default-signal'
+debian='PATH=/debian /debian/dash'
+
+# expect WHAT EXPECTED ACTUAL
+expect() { [ "$2" = "$3" ] || fail "$case: $1: expected '$2', but got '$3'"; }
+said() { grep -q -e "$1" log || fail "$case: expected '$1', but got '$(xargs <log)'"; }
+fact() { sed -n "s|^# $1: ||p" text; }
+growth() { echo $(($(fact "after.vmstat.$1") - $(fact "before.vmstat.$1"))); }
+count() { grep -cF -e "$1" text; }
+keep() { echo "FILE $case $(base64 -w 0 out)"; }
+
+# Prints the number of different pages that were swapped in. A fault that waits may be retried.
+pages() { /debian/awk '/: anon: / { n += !seen[$(NF - 5) $(NF - 2)]++ } /: shmem: / { n++ } END { print n + 0 }' text; }
+
+# load_workload CGROUP PAGES [CGROUP-OF-THE-CHILD]
+load_workload() {
+  (put "$groups/$1/cgroup.procs" 0 && exec workload "$2" slots ${3:+"$groups/$3"}) <>/go >/ready &
+  worker=$!
+  read -r _ </ready || fail "$case: the workload did not start"
+  # A page stays in the swap cache after an asynchronous write. The workload has locked all its other pages.
+  usleep 20000
+  echo 64M 2>/dev/null >"$groups/$1/memory.reclaim" || true
+}
+run_workload() { echo >/go; wait "$worker" || fail "$case: the workload failed"; }
+
+launch() {
+  rm -f out
+  : >log
+  # shellcheck disable=SC2086
+  $detached $shell /bin/capture --seconds 100 --max-size 2M "$@" 2>>log &
+  capturer=$!
+}
+
+begin_capture() {
+  launch "$@"
+  until grep -q ^Capturing log; do
+    [ -e "/proc/$capturer/exe" ] || said ^Capturing
+    usleep 100000
+  done
+}
+
+# ended STATUS
+ended() {
+  wait "$capturer"
+  set -- "$1" $?
+  expect "the status after '$(xargs <log)'" "$1" "$2"
+}
+
+# end_capture REASON [SIGNAL]
+end_capture() {
+  [ -z "${2:-}" ] || kill "-$2" "-$capturer"
+  ended 0
+  zcat out >text || fail "$case: the file is damaged"
+  expect 'the first and last lines' "# faultline-capture: 1 # end: $1" "$(sed -n '1p; $p' text | xargs)"
+}
+
+# verify PAGES-OF-A-THREAD COUNTER compares a capture of the whole workload with what the kernel reports elsewhere.
+verify() {
+  expect 'lost events' 0 "$(fact lost-events)"
+  expect pages $((4 * $1)) "$(pages)"
+  expect reads "$(growth "$2")" "$(count ' read: ')"
+  expect returns "$(count ' shmem: ') $(count ' anon: ')" "$(count ' done:') $(count ' anon_done: ')"
+  expect names '# a-1 [0]??b,random,sequential,tmpfs,' \
+    "$(/debian/awk 'sub(/-[0-9]+ \[[0-9][0-9]+\].*/, "") && !seen[$0]++ { print substr($0, 2) }' text | sort | tr '\n' ,)"
+  expect 'threads of the process' 3 "$(fact 'process\.[0-9]*' | grep -cx "$worker")"
+  expect 'contents and kernel pointers' '0 0' "$(count secret) $(count "=0xffff")"
+  expect 'wrong slots' '' "$(/debian/awk '
+    function low(field,  n, i) {
+      sub(/.*x/, "00000000", field)
+      for (i = length(field) - 7; i <= length(field); i++) n = 16 * n + index("123456789abcdef", substr(field, i, 1))
+      return n
+    }
+    NR == FNR { pagemap["address=" $1] = $2; next }
+    /: anon: / { wanted[slot = 2 ^ 23 - 1 - int(low($(NF - 1)) / 512)]; if (slot != pagemap[$(NF - 2)]) print }
+    /: shmem: / { wanted[(low($NF) - 1) / 2]; if ($(NF - 1) != "page=" (page++)) print }
+    /: read: / { read[low($NF)] }
+    END { for (slot in wanted) if (!(slot in read)) print "slot " slot " was not read" }' slots text 2>&1 | head -n 1)"
+}
+
+# whole_workload COUNTER
+whole_workload() {
+  load_workload server 256
+  begin_capture --cgroup server out
+  run_workload
+  end_capture signal INT
+  verify 256 "$1"
+  keep
+}
+
+case_drive() {
+  whole_workload pswpin
+  expect facts 'cgroup /server, 60, max' "$(fact target), $(fact /proc/sys/vm/swappiness), $(fact before.memory.max)"
+  expect drive 'nvme rotational=0' "$(fact area.0 | sed 's/.*device=//')"
+}
+
+case_zram() {
+  swapoff /dev/nvme
+  zram zram0 lz4 8192 0
+  swap zram0 5
+  whole_workload pswpin
+  expect drive 'zram0 rotational=0 compressor=lz4' "$(fact area.0 | sed 's/.*device=//')"
+  swapoff /dev/zram0
+  swap nvme -1
+}
+
+# The swap area is a file, and tracefs is not mounted.
+case_file() {
+  swapoff /dev/nvme
+  mke2fs -b 4096 /dev/nvme 4096 >/dev/null && files nvme
+  dd if=/dev/zero of='/nvme/swap 1' bs=1M count=1 status=none && mkswap '/nvme/swap 1' && swapon -p 3 '/nvme/swap 1'
+  umount $tracing
+  begin_capture --cgroup / --seconds 0.01 out
+  end_capture time
+  expect area 'type=file pages=255 used=0 priority=3 device=nvme rotational=0' "$(fact area.0)"
+  swapoff '/nvme/swap 1' && umount /nvme && swap nvme -1
+}
+
+case_zswap() {
+  put "$zswap/enabled" Y
+  whole_workload zswpin
+  put "$zswap/enabled" N
+}
+
+case_size() {
+  load_workload server 256
+  begin_capture --cgroup $groups/server/ --max-size 64K out
+  [ "$(cat $tracing/instances/faultline_*/buffer_total_size_kb)" -le 64 ] || fail 'size: the buffers are too large'
+  run_workload
+  end_capture size
+  said ' [1-9][0-9]* events were lost'
+  said "$(fact lost-events) events were lost"
+  [ "$(stat -c %s out)" -le 65536 ] || fail 'size: the file is too large'
+  keep
+}
+
+# Only BusyBox is used, and the instance inherits options that change the format.
+case_process() {
+  shell='sh'
+  for option in record-tgid latency-format hex stacktrace; do offer $tracing/options/$option 1; done
+  load_workload server 32
+  begin_capture --pid "$worker" out
+  run_workload
+  end_capture signal TERM
+  verify 32 pswpin
+  for option in record-tgid latency-format hex stacktrace; do offer $tracing/options/$option 0; done
+}
+
+# Each workload has another power of two as its size, so the sum shows which were included.
+case_members() {
+  load_workload server 1
+  begin_capture --cgroup /server out
+  put $groups/server2/cgroup.procs "$worker" && run_workload
+  mkdir "$groups/server/a b"
+  load_workload server2 2 && run_workload
+  load_workload server2 4 && put "$groups/server/a b/cgroup.procs" "$worker" && run_workload
+  load_workload server 8 && run_workload
+  load_workload server2 64 'server/a b' && run_workload
+  load_workload server 128 server2 && run_workload
+  load_workload server2 1 server2 && run_workload
+  end_capture signal HUP
+  said 'left out (1 in all)'
+  expect pages $((4 * 4 + 4 * 8 + 64 + 3 * 128)) "$(pages)"
+}
+
+case_concurrent() {
+  load_workload server 16
+  begin_capture --cgroup server first
+  first=$capturer
+  begin_capture --pid "$worker" --seconds 0.3 out
+  echo | workload 4 other-slots >/dev/null
+  end_capture time
+  said 'had no swap-ins, and other processes had [1-9]'
+  run_workload
+  echo mine >first
+  capturer=$first
+  kill $capturer && ended 2
+  expect 'a file that appeared meanwhile' mine "$(cat first)"
+  zcat first.$capturer >text
+  expect pages 64 "$(pages)"
+}
+
+case_killed() {
+  begin_capture --cgroup server out
+  kill -KILL $capturer && ended 137
+  usleep 300000
+  expect 'tracing after the kill' 0 "$(cat $tracing/instances/faultline_*/tracing_on)"
+  expect files log "$(ls -A)"
+  begin_capture --cgroup server --seconds 0.01 out
+  end_capture time
+  said ^Removed
+}
+
+case_interrupted() {
+  for stage in instances events; do
+    launch --cgroup server out
+    until [ -d "$(echo $tracing/$stage/faultline_*)" ]; do usleep 5000; done
+    kill -INT -$capturer && ended 130
+    expect files log "$(ls -A)"
+    expect tracing "$untouched" "$(tracing_state)"
+  done
+  # As with a closed terminal, SIGHUP arrives and messages cannot be written.
+  # shellcheck disable=SC2086
+  $detached $shell /bin/capture --cgroup server out 2>/ready &
+  capturer=$!
+  read -r _ </ready
+  end_capture signal HUP
+}
+
+case_full() {
+  mkdir small && mount -t tmpfs -o size=4k small small && echo >small/filler
+  launch --cgroup server --seconds 0.01 small/out && ended 2
+  said 'may be full'
+  expect files filler "$(ls -A small)"
+  umount small
+}
+
+# Prints the nanoseconds that tar needs for a tmpfs file of 4 MiB on a fresh swap area.
+time_tar() {
+  swapoff /dev/nvme && swap nvme -1
+  mkdir -p files && mount -t tmpfs files files
+  (put $groups/server/cgroup.procs 0 && exec dd if=/data of=files/file bs=1M status=none)
+  for _ in 1 2; do echo 64M 2>/dev/null >$groups/server/memory.reclaim; usleep 20000; done
+  (put $groups/server/cgroup.procs 0 && exec workload time /debian/tar -cf /dev/zero files/file)
+  umount files
+}
+
+case_overhead() {
+  cat /bin/busybox /bin/busybox /bin/busybox | dd of=/data bs=1M count=4 iflag=fullblock status=none
+  time_tar >/dev/null
+  alone=$(time_tar)
+  begin_capture --cgroup server out
+  captured=$(time_tar)
+  end_capture signal TERM
+  expect pages 1024 "$(pages)"
+  echo "record: tar took $((alone / 1000)) us alone, and $((captured / 1000)) us during a capture"
+  [ $((captured - alone)) -le $((1024 * 600)) ] || fail 'overhead: a page costs more than the 0.6 us that --help states'
+}
+
+# refused MESSAGE ARGUMENT...
+refused() {
+  message=$1
+  shift
+  launch "$@" && ended 2
+  said "$message"
+  expect 'lines and files' '1 log' "$(wc -l <log) $(ls -A)"
+}
+
+case_refusals() {
+  refused usage out
+  refused '--seconds must' --pid 1 --seconds 0 out
+  refused '--max-size must' --pid 1 --max-size much out
+  refused 'available memory' --pid 1 --max-size 1G out
+  refused 'exists already' --pid 1 log
+  refused 'cannot write' --pid 1 missing/out
+  refused 'no process' --pid 99999 out
+  refused 'no cgroup' --cgroup missing out
+  mkdir /v1 && mount -t cgroup -o none,name=old old /v1
+  refused 'cgroup v1' --cgroup /v1 out
+  shell='/debian/setpriv --reuid 1 sh' && refused 'need root' --pid 1 out
+  shell='linux32 sh' && refused 'only for x86_64' --pid 1 out
+  shell='/debian/setarch --uname-2.6 sh' && refused 'only for Linux' --pid 1 out
+  [ ! -e /proc/self/ns/pid ] || { shell='unshare -pf sh' && refused container --pid 1 out; }
+  shell=$debian
+  swapoff /dev/nvme
+  refused 'no swap area' --pid 1 out
+  swap nvme -1
+}
+
+# A lockdown cannot be undone, so this case must be the last.
+case_lockdown() {
+  mount -t securityfs security /sys/kernel/security 2>/dev/null
+  [ -e /sys/kernel/security/lockdown ] || { echo 'record: this kernel has no lockdown' && return; }
+  put /sys/kernel/security/lockdown confidentiality
+  refused 'locked down' --pid 1 out
+  untouched=$(tracing_state)
+}
+
+tracing_state() {
+  cd $tracing && echo instances/* && cat kprobe_events trace_options trace_clock tracing_on instances/other/set_event
+  awk '{ print ($NF + 0 > 1000 ? "the main buffer has its full size" : $0) }' buffer_size_kb
+} 2>&1
+
+run_cases() {
+  start 6 1
+  swap_on nvme nvme-pcie4
+  put "$module/instant" 0
+  chmod 755 /
+  mkfifo /go /ready
+  mkdir $groups/server $groups/server2
+  mount -t tracefs tracefs $tracing
+  # Another user of tracing has a probe with a similar name.
+  mkdir $tracing/instances/other
+  put $tracing/kprobe_events 'p:other/read __x64_sys_swapon'
+  put $tracing/instances/other/events/other/enable 1
+  untouched=$(tracing_state)
+  for case; do
+    shell=$debian
+    mkdir "/$case"
+    cd "/$case" || fail "cannot enter /$case"
+    "case_$case"
+    expect tracing "$untouched" "$(tracing_state)"
+    expect 'temporary files' '' "$(find . -name '.?*')"
+    echo "record: $case passed"
+  done
+}

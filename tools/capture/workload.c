@@ -1,0 +1,170 @@
+/*
+ * The workload of "check". It fills memory, swaps it out, prints "ready", and reads it back after a line on stdin.
+ *
+ *   workload PAGES SLOTS-FILE [CGROUP]
+ *   workload time PROGRAM [ARGUMENT]...    prints how many nanoseconds the program takes
+ *
+ * Four threads read PAGES pages each: "sequential" and "random" from anonymous memory, "tmpfs" from a file, and a child
+ * process with an awkward name from inherited memory. The child starts in CGROUP, if that is given.
+ * SLOTS-FILE gets the address and the slot of each anonymous page, from /proc/self/pagemap.
+ */
+#define _GNU_SOURCE
+#include <err.h>
+#include <fcntl.h>
+#include <linux/sched.h>
+#include <pthread.h>
+#include <signal.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/mman.h>
+#include <sys/prctl.h>
+#include <sys/syscall.h>
+#include <sys/wait.h>
+#include <time.h>
+#include <unistd.h>
+
+enum { PAGE = 4096 };
+static long pages;
+static int file;
+static pthread_barrier_t start;
+
+/* Returns a VMA whose pages are on swap. */
+static char *swapped(int flags, int descriptor)
+{
+	char *room = mmap(NULL, (pages + 2) * PAGE, PROT_NONE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
+	char *memory = mmap(room + PAGE, pages * PAGE, PROT_READ | PROT_WRITE, flags | MAP_FIXED, descriptor, 0);
+
+	if (room == MAP_FAILED || memory == MAP_FAILED || munlock(memory, pages * PAGE))
+		err(1, "mmap");
+	for (long page = 0; page < pages; page++) {
+		strcpy(memory + page * PAGE, "secret contents");
+		if (madvise(memory + page * PAGE, PAGE, MADV_PAGEOUT))
+			err(1, "madvise");
+	}
+	return memory;
+}
+
+static char *anonymous(FILE *slots)
+{
+	char *memory = swapped(MAP_PRIVATE | MAP_ANONYMOUS, -1);
+	int pagemap = open("/proc/self/pagemap", O_RDONLY);
+
+	for (char *at = memory; at < memory + pages * PAGE; at += PAGE) {
+		unsigned long entry;
+
+		if (pread(pagemap, &entry, 8, (unsigned long)at / PAGE * 8) != 8 || !(entry >> 62 & 1))
+			errx(1, "%p is not on swap", at);
+		fprintf(slots, "%p %lu\n", at, entry << 9 >> 14);
+	}
+	close(pagemap);
+	return memory;
+}
+
+static void scan(volatile char *memory)
+{
+	for (long page = 0; page < pages; page++)
+		memory[page * PAGE];
+}
+
+static void *read_in_order(void *memory)
+{
+	prctl(PR_SET_NAME, "sequential");
+	pthread_barrier_wait(&start);
+	scan(memory);
+	return NULL;
+}
+
+static void *read_randomly(void *memory)
+{
+	long order[pages];
+
+	prctl(PR_SET_NAME, "random");
+	for (long page = 0; page < pages; page++)
+		order[page] = page;
+	pthread_barrier_wait(&start);
+	for (long left = pages; left > 0; left--) {
+		long chosen = random() % left;
+
+		((volatile char *)memory)[order[chosen] * PAGE];
+		order[chosen] = order[left - 1];
+	}
+	return NULL;
+}
+
+static void *read_file(void *buffer)
+{
+	prctl(PR_SET_NAME, "tmpfs");
+	pthread_barrier_wait(&start);
+	while (read(file, buffer, PAGE) > 0)
+		;
+	return NULL;
+}
+
+static int time_program(char **command)
+{
+	struct timespec from, to;
+	int status;
+
+	clock_gettime(CLOCK_MONOTONIC, &from);
+	if (fork() == 0)
+		_exit(execv(command[0], command));
+	wait(&status);
+	clock_gettime(CLOCK_MONOTONIC, &to);
+	printf("%ld\n", (to.tv_sec - from.tv_sec) * 1000000000 + to.tv_nsec - from.tv_nsec);
+	return status != 0;
+}
+
+int main(int count, char **arguments)
+{
+	struct clone_args clone = { .exit_signal = SIGCHLD };
+	static char buffer[PAGE];
+	pthread_t threads[3];
+	cpu_set_t all, one;
+	FILE *slots;
+
+	if (count > 2 && !strcmp(arguments[1], "time"))
+		return time_program(arguments + 2);
+	if (mlockall(MCL_CURRENT | MCL_FUTURE | MCL_ONFAULT))
+		err(1, "mlockall");
+	if (count < 3 || (pages = atol(arguments[1])) < 1 || !(slots = fopen(arguments[2], "w")))
+		errx(2, "usage: workload PAGES SLOTS-FILE [CGROUP]");
+	if (count > 3) {
+		clone.flags = CLONE_INTO_CGROUP;
+		clone.cgroup = open(arguments[3], O_RDONLY);
+	}
+	prctl(PR_SET_NAME, "# a-1 [0]\n\nb");
+	file = memfd_create("file", 0);
+	if (ftruncate(file, pages * PAGE))
+		err(1, "ftruncate");
+
+	/* MADV_PAGEOUT skips a page that is still in the LRU batch of another CPU. */
+	sched_getaffinity(0, sizeof(all), &all);
+	CPU_ZERO(&one);
+	CPU_SET(sched_getcpu(), &one);
+	sched_setaffinity(0, sizeof(one), &one);
+	char *ordered = anonymous(slots), *shuffled = anonymous(slots), *inherited = anonymous(slots);
+	swapped(MAP_SHARED, file);
+	sched_setaffinity(0, sizeof(all), &all);
+	fclose(slots);
+
+	/* Two threads start before the capture, and one during it. */
+	pthread_barrier_init(&start, NULL, 3);
+	pthread_create(&threads[0], NULL, read_in_order, ordered);
+	pthread_create(&threads[1], NULL, read_randomly, shuffled);
+	puts("ready");
+	fflush(stdout);
+	getchar();
+	pthread_create(&threads[2], NULL, read_file, buffer);
+	for (int thread = 0; thread < 3; thread++)
+		pthread_join(threads[thread], NULL);
+
+	long child = syscall(SYS_clone3, &clone, sizeof(clone));
+	if (child < 0)
+		err(1, "clone3");
+	if (child == 0)
+		scan(inherited);
+	else
+		wait(NULL);
+	return 0;
+}
