@@ -75,11 +75,7 @@ look_up() {
 
 open_area() {
   [ -e "/dev/$drive" ] || { swap_on "$drive" "$drive" && swapoff "/dev/$drive"; }
-  mkswap "/dev/$drive" >/dev/null
-  case $discard in
-    none) swapon "/dev/$drive" ;;
-    *) grep -qvx 0 "/sys/block/$drive/queue/discard_max_bytes" && swapon "-d$discard" "/dev/$drive" ;;
-  esac || fail "cannot swap to $drive with discard=$discard"
+  swap "$drive" -1 "$discard"
 }
 
 # The last lookups bring the clients' and the server's own working memory back.
@@ -103,12 +99,12 @@ make_used_layout() {
 }
 
 start_capture() {
-  [ -e /sys/kernel/tracing/trace ] || mount -t tracefs tracing /sys/kernel/tracing
   mkfifo /tmp/capturing
-  sh /capture --cgroup "$group" --seconds "$patience" /tmp/capture >/tmp/capturing 2>&1 &
+  PATH=/usr/bin:/bin /usr/bin/dash /capture --cgroup "$group" --seconds "$patience" --max-size 16M /tmp/capture >/tmp/capturing 2>&1 &
   capture_job=$!
   exec 6</tmp/capturing
   await Capturing <&6
+  usleep 1000 # until the script sleeps
 }
 
 finish_capture() {

@@ -10,21 +10,20 @@ install_program() {
   copy_program memcached
 }
 
+# The LRU maintainer is off. It touches items on a timer, so the work of a trial would not be fixed.
 start_server() {
-  inside_as_nobody /usr/bin/memcached -s /tmp/socket -m $((2 * (data + size) + 8)) &
-  client fill memcached 0 "$keys" 1000 && settle
+  inside_as_nobody /usr/bin/memcached -s /tmp/socket -o no_lru_maintainer -m $((2 * (data + size) + 8)) &
+  client fill memcached 0 "$keys" 1000
 }
-
-# The LRU maintainer touches new items again when it moves them to the cold list.
-settle() { sleep 1; }
 
 run_client() { client get memcached "$keys" $((seed * 100 + $1)); }
 
-write_data() {
-  client fill memcached "$keys" "$crawled" 800 || fail "cannot fill memcached"
-  [ "$limit" != none ] || settle
-}
+write_data() { client fill memcached "$keys" "$crawled" 800 || fail "cannot fill memcached"; }
 
 before_trial() { find_threads mc-itemcrawler; }
 
-run_sequential() { [ "$(client ask 'lru_crawler metadump 11' END)" -gt "$crawled" ]; }
+# The crawler skips an item whose lock a client holds.
+run_sequential() {
+  listed=$(client ask 'lru_crawler metadump 11' END)
+  [ "$listed" -ge $((crawled * 99 / 100)) ] || fail "the crawler listed $listed of $crawled items"
+}

@@ -55,19 +55,33 @@ start_server() {
     select pg_prewarm('pgbench_accounts'), pg_prewarm('pgbench_accounts_pkey')"
   read -r threads </tmp/backend
   thread_name=postgres
-  cat >/tmp/script <<END
+  print_script >/tmp/script
+}
+
+# The first two orders make the layout. They fetch 25 rows with each query, which takes the host much less time.
+print_script() {
+  cat <<END
 \\if :left = 0
   \\setshell left echo done >&5; read count; echo \$count
+  \\set order :order + 1
 \\endif
-\\set left :left - 1
 \\set aid random(1, $scale * 100000)
-SELECT abalance FROM pgbench_accounts WHERE aid = :aid;
+\\if :order > 2
+  \\set left :left - 1
+  SELECT abalance FROM pgbench_accounts WHERE aid = :aid;
+\\else
+  \\set rows least(:left, 25)
+  \\set left :left - :rows
+  SELECT sum((SELECT abalance FROM pgbench_accounts WHERE aid = 1 + abs(hashint4(:aid * 25 + i) % ($scale * 100000))))
+    FROM generate_series(1, 25) i WHERE i <= :rows;
+\\endif
 END
 }
 
 run_client() {
   read -r count
-  "$bin/pgbench" -n -M prepared -f /tmp/script -D "left=$count" -t 1000000000 --random-seed $((seed * 100 + $1)) >"/tmp/pgbench$1" 2>&1
+  "$bin/pgbench" -n -M prepared -f /tmp/script -D order=1 -D "left=$count" -t 1000000000 --random-seed $((seed * 100 + $1)) \
+    >"/tmp/pgbench$1" 2>&1
   grep error "/tmp/pgbench$1"
 }
 
@@ -80,8 +94,8 @@ read_table() {
   esac
 }
 
-# This brings the session's own memory and the catalogs back.
-before_trial() { read_table small && sql 'explain select sum(amount) from report'; }
+# This brings the sessions' own memory and the catalogs back. A prepared query is planned six times.
+before_trial() { look_up 7 && read_table small && sql 'explain select sum(amount) from report'; }
 
 run_sequential() { read_table report; }
 
