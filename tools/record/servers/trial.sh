@@ -1,4 +1,4 @@
-# shellcheck shell=dash disable=SC2154,SC2034
+# shellcheck shell=dash disable=SC2154,SC2034,SC3045
 # What the guest of "record" does. It runs in ../timed/init, and takes its drives from ../advice/steps.sh.
 # The settings of a workload are variables. A file in programs/ defines these functions:
 #
@@ -7,7 +7,8 @@
 #   run_client N      For each number on its input, does so many lookups and prints "done".
 #   write_data        Creates the data of the sequential part.
 #   before_trial      Optional. Runs when the swap layout is complete.
-#   run_sequential    Does the sequential part. This or before_trial sets "threads" and "thread_name".
+#   run_sequential    Does the sequential part.
+#   after_trial       Optional. By its end, "threads" and "thread_name" must say who did the sequential part.
 #   stop_server       Optional. The remaining processes are killed afterwards.
 
 group=/sys/fs/cgroup/server
@@ -29,6 +30,7 @@ inside() { put "$group/cgroup.procs" 0 && put /proc/self/oom_score_adj 0 && exec
 inside_as_nobody() { inside /usr/bin/setpriv --reuid 65534 --regid 65534 --clear-groups "$@"; }
 
 before_trial() { :; }
+after_trial() { :; }
 stop_server() { :; }
 
 # await TEXT reads its input up to a line that contains the text, and leaves that in "line".
@@ -172,6 +174,7 @@ trial() {
   measure_trial
   ! has_mode capture || finish_capture
   grep -qx 'oom_kill 0' "$group/memory.events" || fail "a process of $workload was OOM-killed: raise its limit"
+  after_trial
   print_row
   echo "record: $workload, $mode, seed $seed"
   [ ! -e "/modes/$((number + 1))" ] || clean_up

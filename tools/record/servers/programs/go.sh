@@ -24,6 +24,6 @@ run_client() { echo "client $1 $((seed * 100 + $1))" >&3 && sleep 100000; }
 write_data() { tell "records $size"; }
 
 # Any thread that is not a client's may do the collector's work.
-before_trial() { find_threads heap; }
+after_trial() { find_threads heap; }
 
 run_sequential() { tell collect; }

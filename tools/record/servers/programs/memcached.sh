@@ -20,7 +20,7 @@ run_client() { client get memcached "$keys" $((seed * 100 + $1)); }
 
 write_data() { client fill memcached "$keys" "$crawled" 800 || fail "cannot fill memcached"; }
 
-before_trial() { find_threads mc-itemcrawler; }
+after_trial() { find_threads mc-itemcrawler; }
 
 # The crawler skips an item whose lock a client holds.
 run_sequential() {

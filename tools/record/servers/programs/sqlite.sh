@@ -1,4 +1,4 @@
-# shellcheck shell=dash disable=SC2154,SC2034
+# shellcheck shell=dash disable=SC2154,SC2034,SC3028
 # A program reads a file on tmpfs, while sqlite3 reads random rows of a database there.
 # The sequential part is tar, gzip, sha256sum, cp or tac. cp writes to the same tmpfs, and tac reads backward.
 
