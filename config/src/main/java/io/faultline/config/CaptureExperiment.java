@@ -1,5 +1,6 @@
 package io.faultline.config;
 
+import io.faultline.trace.SwapIn;
 import io.faultline.trace.CaptureFacts;
 import java.util.ArrayList;
 import java.util.Optional;
@@ -57,7 +58,8 @@ private static final Release ASSUMED = Release.V7_3;
     lines.add("kernel = \"" + release() + "\"");
     lines.add("machine { cpus = %s, memory = %s }".formatted(Math.max(1, Math.min(MOST_CPUS, facts.number("cpus").orElse(1))), Quantity.ofPages(memoryPages())));
     SETTINGS.forEach(setting -> value(setting).ifPresent(value -> lines.add(setting.key() + " = " + value)));
-    if (capture.reclaim().isPresent()) { lines.add("machine.lru = " + lru()); }
+    lines.add("machine.initial-readahead = " + initialReadahead().word());
+if (capture.reclaim().isPresent()) { lines.add("machine.lru = " + lru()); }
     if (hasZswap()) { lines.add("zswap.enabled = true"); 
       value(LinuxSetting.ZSWAP_COMPRESSOR).ifPresent(compressor -> lines.add("zswap.compressor = " + compressor)); }
     for (int area = 0; area < areas(); area++) {
@@ -73,7 +75,15 @@ private static final Release ASSUMED = Release.V7_3;
     return String.join("\n", lines) + "\n";
   }
 
-  private Optional<String> value(LinuxSetting setting) { return facts.text(setting.path()).flatMap(setting.syntax()::parse); }
+  /** The first window by slot shows the state of the global counter. Without its size, the first hits do. */
+private InitialReadahead initialReadahead() {
+boolean byAddress = usesVmaReadahead();
+List<SwapIn> first = capture.swapIns().stream().filter(each -> each.region().shmem() || !byAddress).limit(2L * facts.window()).toList();
+boolean cold = first.stream().filter(each -> !each.reads().isEmpty()).findFirst().map(miss -> miss.reads().size() == 1)
+  .orElseGet(() -> first.stream().allMatch(each -> each.missed() || capture.layout().source(each) == Place.DEVICE));
+return cold ? InitialReadahead.COLD : InitialReadahead.BOOT; }
+
+private Optional<String> value(LinuxSetting setting) { return facts.text(setting.path()).flatMap(setting.syntax()::parse); }
 
   private String lru() { return value(LinuxSetting.LRU_GEN).orElse((facts.text("kernel").isEmpty() ? Lru.MULTI_GENERATION : Lru.CLASSIC).word()); }
 

@@ -1,5 +1,6 @@
 package io.faultline.actors.machine;
 
+import java.util.stream.IntStream;
 import io.faultline.actors.cpu.PressureReport;
 import io.faultline.actors.vma.VmaState;
 import io.faultline.config.BuildSpec;
@@ -54,8 +55,13 @@ final class ReportOrder {
         ordered.add(indexes.of(build.name() + "." + job));
       }
     }
+<<<<<<< HEAD
     TracedObjects.withStated(state.stated)
         .forEach(object -> ordered.add(state.object(object.name())));
+=======
+    state.stated.objects().forEach(object -> ordered.add(state.object(object.name())));
+IntStream.range(state.vmasOfWorkload(), state.vmas.size()).forEach(ordered::add);
+>>>>>>> h-srv
     return ordered;
   }
 }

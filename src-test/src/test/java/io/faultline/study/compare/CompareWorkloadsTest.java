@@ -258,7 +258,7 @@ class CompareWorkloadsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"standard", "contention"})
+  @CsvSource({"standard", "contention", "servers"})
   void showPrintsEachBundledRowAsAnExperiment(String suite) throws IOException {
     for (Workload row : SuiteReader.read(suite).orElseThrow()) {
       String named = suite + "/" + row.name();

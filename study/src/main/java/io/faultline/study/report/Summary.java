@@ -1,6 +1,10 @@
 package io.faultline.study.report;
 
+<<<<<<< HEAD
 import io.faultline.study.capture.CaptureSummary;
+=======
+import java.util.stream.Stream;
+>>>>>>> h-srv
 import static io.faultline.actors.observe.Measured.Better.LOWER;
 import static io.faultline.actors.observe.Measured.Quantity.BYTES;
 import static io.faultline.actors.observe.Measured.Quantity.COUNT;
@@ -133,8 +137,13 @@ public record Summary(
     ReadaheadInUse readaheadInUse,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable ControlSummary control,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<BugSummary> kernelBugs,
+<<<<<<< HEAD
     Map<String, String> absent,
 @JsonInclude(JsonInclude.Include.NON_NULL) @Measured.Section(columnGroup = 11) @Nullable CaptureSummary capture) {
+=======
+@JsonInclude(JsonInclude.Include.NON_EMPTY) List<ScatteredReader> scattered,
+    Map<String, String> absent) {
+>>>>>>> h-srv
 
   /** Node counters of {@code /proc/vmstat}, which come before the events; levels aside. */
   private static final List<VmstatItem> NODE_ITEMS =
@@ -356,7 +365,7 @@ public record Summary(
    * @param wallNanos real duration of the measured phase
    */
   public static Summary of(MachineReport report, long wallNanos) {
-    return of(report, wallNanos, null, null, null, List.of());
+    return of(report, wallNanos, null, null, null, List.of(), List.of());
   }
 
   /**
@@ -370,7 +379,7 @@ public record Summary(
       @Nullable Answer answer,
       @Nullable ScaleSummary scale,
       @Nullable ControlSummary control,
-      List<BugSummary> kernelBugs) {
+      List<BugSummary> kernelBugs, List<ScatteredReader> scattered) {
     Experiment experiment = report.experiment();
     boolean hasFolios = !report.folios().isEmpty();
     return new Summary(
@@ -416,9 +425,13 @@ public record Summary(
         answer,
         report.readaheadInUse(),
         control,
+<<<<<<< HEAD
         kernelBugs,
         absent(report),
 CaptureSummary.of(report).orElse(null));
+=======
+        kernelBugs, scattered, absent(report));
+>>>>>>> h-srv
   }
 
   private static Map<String, String> absent(MachineReport report) {
@@ -467,7 +480,12 @@ CaptureSummary.of(report).orElse(null));
         : "";
   }
 
-  /** The sentences about long waits for locks and shootdowns. */
+  /** The sentences on scattered readers and known bugs. */
+List<String> verdicts() {
+return Stream.concat(ScatteredReader.sentences(scattered).stream(), kernelBugs.stream().map(bug -> bug.sentences(this))).toList();
+}
+
+/** The sentences about long waits for locks and shootdowns. */
   String lockWaits() {
     return virtualNanos == 0 ? "" : locks.sentence(threadNanos());
   }
