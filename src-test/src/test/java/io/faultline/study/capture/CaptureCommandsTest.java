@@ -1,5 +1,7 @@
 package io.faultline.study.capture;
 
+import java.util.stream.LongStream;
+import io.faultline.config.InitialReadahead;
 import static org.assertj.core.api.Assertions.assertThat;
 import io.faultline.app.Typed;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -59,4 +61,9 @@ class CaptureCommandsTest {
     assertThat(refused.exitCode()).isEqualTo(2);
     assertThat(refused.err()).contains("capture", reason);
   }
+
+@ParameterizedTest @CsvSource({"1, COLD", "4, BOOT"})
+void theFirstWindowShowsTheStateOfTheGlobalCounter(int pages, InitialReadahead state, @TempDir Path directory) {
+Path file = new CaptureWriter().shmem(1, 0, 8, LongStream.range(8, 8 + pages).toArray()).write(directory);
+assertThat(ExperimentReader.of(file.toString()).read().machine().initialReadahead()).isEqualTo(state); }
 }
