@@ -1,6 +1,7 @@
 package io.faultline.config;
 
 import static org.assertj.core.api.Assertions.within;
+
 import io.faultline.config.PartRanks.Kind;
 import java.util.Comparator;
 import java.util.List;
@@ -48,7 +49,7 @@ final class Arrangement {
         stated.init(),
         stated.pushOut(),
         stated.hibernation(),
-stated.usedSwap(),
+        stated.usedSwap(),
         stated.zswap(),
         stated.seed(),
         order,

@@ -67,7 +67,7 @@ final class CanonicalText {
     root.flag("push-out", experiment.pushOut());
     experiment.hibernation().ifPresent(hibernation -> hibernation.print(root.child("hibernation")));
     experiment.usedSwap().ifPresent(used -> used.print(root.child(UsedSwapSpec.KEY)));
-experiment.zswap().ifPresent(zswap -> zswap.print(root.child("zswap")));
+    experiment.zswap().ifPresent(zswap -> zswap.print(root.child("zswap")));
     root.whole("seed", experiment.seed());
     if (!experiment.order().equals(experiment.schedule().isEmpty() ? Order.SEED : Order.NAMES)) {
       root.put(Order.KEY, experiment.order().toString());

@@ -1,139 +1,260 @@
 package io.faultline.config;
 
-import io.faultline.trace.SwapIn;
-import io.faultline.trace.CaptureFacts;
-import java.util.ArrayList;
-import java.util.Optional;
-import java.util.stream.Stream;
-import io.faultline.trace.CapturedLayout;
-import io.faultline.config.hocon.Schema;
-import io.faultline.config.host.LinuxSetting;
-import java.util.stream.IntStream;
-import java.util.List;
-import io.faultline.trace.Capture;
 import com.typesafe.config.ConfigUtil;
 import io.faultline.config.hocon.Quantity;
+import io.faultline.config.hocon.Schema;
+import io.faultline.config.host.LinuxSetting;
+import io.faultline.trace.Capture;
+import io.faultline.trace.CaptureFacts;
+import io.faultline.trace.CapturedLayout;
 import io.faultline.trace.CapturedLayout.Place;
-/** The machine on which a capture is replayed, and the changes to it that a capture cannot judge. */
+import io.faultline.trace.SwapIn;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * The machine on which a capture is replayed, and the changes to it that a capture cannot judge.
+ */
 public final class CaptureExperiment {
   /** Why the size of memory cannot be changed. */
-  static final String NO_MEMORY = "a capture does not see the pages that stay in memory, so it cannot predict another memory size; record the program with 'faultline trace' for that";
+  static final String NO_MEMORY =
+      "a capture does not see the pages that stay in memory, so it cannot predict another memory size; record the program with 'faultline trace' for that";
 
-  static final String FIXED_LAYOUT = "every replay of a capture starts from the captured layout, so it does not show how another kernel would have chosen pages or slots before";
+  static final String FIXED_LAYOUT =
+      "every replay of a capture starts from the captured layout, so it does not show how another kernel would have chosen pages or slots before";
 
-private static final Release ASSUMED = Release.V7_3;
+  private static final Release ASSUMED = Release.V7_3;
   private static final int MOST_CPUS = 64;
 
   /** The pages that one page of zswap's pool holds, rounded down. */
   private static final int COMPRESSION = 3;
 
-  private static final List<LinuxSetting> SETTINGS = List.of(LinuxSetting.PAGE_CLUSTER, LinuxSetting.VMA_RA_ENABLED);
+  private static final List<LinuxSetting> SETTINGS =
+      List.of(LinuxSetting.PAGE_CLUSTER, LinuxSetting.VMA_RA_ENABLED);
 
   private final Capture capture;
   private final CaptureFacts facts;
 
-  public CaptureExperiment(Capture capture) { this.capture = capture; this.facts = capture.facts(); }
+  public CaptureExperiment(Capture capture) {
+    this.capture = capture;
+    this.facts = capture.facts();
+  }
 
   /** The capture that an experiment replays. It is then the only process. */
   public static Optional<Capture> in(Experiment experiment) {
-    return experiment.processes().stream().flatMap(process -> process.trace().stream()).map(TraceSpec::trace)
-        .filter(Capture.class::isInstance).map(Capture.class::cast).findFirst();
+    return experiment.processes().stream()
+        .flatMap(process -> process.trace().stream())
+        .map(TraceSpec::trace)
+        .filter(Capture.class::isInstance)
+        .map(Capture.class::cast)
+        .findFirst();
   }
 
   /** The name in the experiment of a captured swap area. */
-  public static String area(int number) { return "area" + number; }
+  public static String area(int number) {
+    return "area" + number;
+  }
 
   /** The kernel that was captured. */
-  public Release release() { return facts.text("kernel").flatMap(Release::of).orElse(ASSUMED); }
+  public Release release() {
+    return facts.text("kernel").flatMap(Release::of).orElse(ASSUMED);
+  }
 
-  /** Whether the captured kernel read anonymous memory ahead by address ({@code swap_use_vma_readahead}). */
+  /**
+   * Whether the captured kernel read anonymous memory ahead by address ({@code
+   * swap_use_vma_readahead}).
+   */
   public boolean usesVmaReadahead() {
-    return value(LinuxSetting.VMA_RA_ENABLED).map(Boolean::parseBoolean).orElse(true) && IntStream.range(0, areas()).noneMatch(facts::isRotational);
+    return value(LinuxSetting.VMA_RA_ENABLED).map(Boolean::parseBoolean).orElse(true)
+        && IntStream.range(0, areas()).noneMatch(facts::isRotational);
   }
 
   String text(String name, String file) {
     List<String> lines = new ArrayList<>();
-    lines.add("# The machine of a capture with %s swap-ins. Each drive has the captured latency, and otherwise the nearest model.".formatted(capture.accesses()));
+    lines.add(
+        "# The machine of a capture with %s swap-ins. Each drive has the captured latency, and otherwise the nearest model."
+            .formatted(capture.accesses()));
     lines.add("# The sizes of memory are those that the replay needs, and cannot be changed.");
     lines.add("kernel = \"" + release() + "\"");
-    lines.add("machine { cpus = %s, memory = %s }".formatted(Math.max(1, Math.min(MOST_CPUS, facts.number("cpus").orElse(1))), Quantity.ofPages(memoryPages())));
-    SETTINGS.forEach(setting -> value(setting).ifPresent(value -> lines.add(setting.key() + " = " + value)));
+    lines.add(
+        "machine { cpus = %s, memory = %s }"
+            .formatted(
+                Math.max(1, Math.min(MOST_CPUS, facts.number("cpus").orElse(1))),
+                Quantity.ofPages(memoryPages())));
+    SETTINGS.forEach(
+        setting -> value(setting).ifPresent(value -> lines.add(setting.key() + " = " + value)));
     lines.add("machine.initial-readahead = " + initialReadahead().word());
-if (capture.reclaim().isPresent()) { lines.add("machine.lru = " + lru()); }
-    if (hasZswap()) { lines.add("zswap.enabled = true"); 
-      value(LinuxSetting.ZSWAP_COMPRESSOR).ifPresent(compressor -> lines.add("zswap.compressor = " + compressor)); }
+    if (capture.reclaim().isPresent()) {
+      lines.add("machine.lru = " + lru());
+    }
+    if (hasZswap()) {
+      lines.add("zswap.enabled = true");
+      value(LinuxSetting.ZSWAP_COMPRESSOR)
+          .ifPresent(compressor -> lines.add("zswap.compressor = " + compressor));
+    }
     for (int area = 0; area < areas(); area++) {
       lines.add("devices.drive%s { %s }".formatted(area, new CapturedDrive(capture, area).keys()));
       long priority = facts.numberOfArea(area, "priority").orElse(-1);
-      lines.add("swap.%s { device = drive%s, size = %s%s }".formatted(area(area), area, Quantity.ofPages(areaPages(area)), priority < 0 ? "" : ", priority = " + priority));
+      lines.add(
+          "swap.%s { device = drive%s, size = %s%s }"
+              .formatted(
+                  area(area),
+                  area,
+                  Quantity.ofPages(areaPages(area)),
+                  priority < 0 ? "" : ", priority = " + priority));
     }
     lines.add("groups.%s.memory-max = %s".formatted(name, Quantity.ofPages(limitPages())));
-    lines.add("processes.%s { trace = %s, group = %s }".formatted(name, ConfigUtil.quoteString(file), name));
+    lines.add(
+        "processes.%s { trace = %s, group = %s }"
+            .formatted(name, ConfigUtil.quoteString(file), name));
     lines.add("jitter { distribution = lognormal, share = 0.05 }");
     lines.add("init = none");
     lines.add("push-out = false");
     return String.join("\n", lines) + "\n";
   }
 
-  /** The first window by slot shows the state of the global counter. Without its size, the first hits do. */
-private InitialReadahead initialReadahead() {
-boolean byAddress = usesVmaReadahead();
-List<SwapIn> first = capture.swapIns().stream().filter(each -> each.region().shmem() || !byAddress).limit(2L * facts.window()).toList();
-boolean cold = first.stream().filter(each -> !each.reads().isEmpty()).findFirst().map(miss -> miss.reads().size() == 1)
-  .orElseGet(() -> first.stream().allMatch(each -> each.missed() || capture.layout().source(each) == Place.DEVICE));
-return cold ? InitialReadahead.COLD : InitialReadahead.BOOT; }
+  /**
+   * The first window by slot shows the state of the global counter. Without its size, the first
+   * hits do.
+   */
+  private InitialReadahead initialReadahead() {
+    boolean byAddress = usesVmaReadahead();
+    List<SwapIn> first =
+        capture.swapIns().stream()
+            .filter(each -> each.region().shmem() || !byAddress)
+            .limit(2L * facts.window())
+            .toList();
+    boolean cold =
+        first.stream()
+            .filter(each -> !each.reads().isEmpty())
+            .findFirst()
+            .map(miss -> miss.reads().size() == 1)
+            .orElseGet(
+                () ->
+                    first.stream()
+                        .allMatch(
+                            each ->
+                                each.missed() || capture.layout().source(each) == Place.DEVICE));
+    return cold ? InitialReadahead.COLD : InitialReadahead.BOOT;
+  }
 
-private Optional<String> value(LinuxSetting setting) { return facts.text(setting.path()).flatMap(setting.syntax()::parse); }
+  private Optional<String> value(LinuxSetting setting) {
+    return facts.text(setting.path()).flatMap(setting.syntax()::parse);
+  }
 
-  private String lru() { return value(LinuxSetting.LRU_GEN).orElse((facts.text("kernel").isEmpty() ? Lru.MULTI_GENERATION : Lru.CLASSIC).word()); }
+  private String lru() {
+    return value(LinuxSetting.LRU_GEN)
+        .orElse((facts.text("kernel").isEmpty() ? Lru.MULTI_GENERATION : Lru.CLASSIC).word());
+  }
 
-  private boolean hasZswap() { return facts.zswapShare() > 0 || value(LinuxSetting.ZSWAP_ENABLED).map(Boolean::parseBoolean).orElse(false); }
+  private boolean hasZswap() {
+    return facts.zswapShare() > 0
+        || value(LinuxSetting.ZSWAP_ENABLED).map(Boolean::parseBoolean).orElse(false);
+  }
 
   private int areas() {
     int areas = capture.layout().areas();
-    while (areas < Capture.MOST_AREAS && facts.text("area." + areas).isPresent()) { areas++; }
+    while (areas < Capture.MOST_AREAS && facts.text("area." + areas).isPresent()) {
+      areas++;
+    }
     return areas;
   }
 
   /** There is room for every page to be swapped out again. */
   private long areaPages(int area) {
-    long needed = (area < capture.layout().areas() ? capture.layout().end(area) : 0) + 2 * capture.peakPages();
-    return Math.max(TraceExperiment.room(needed), Math.min(Capture.MOST_SLOTS, facts.numberOfArea(area, "pages").orElse(0) + 1));
+    long needed =
+        (area < capture.layout().areas() ? capture.layout().end(area) : 0)
+            + 2 * capture.peakPages();
+    return Math.max(
+        TraceExperiment.room(needed),
+        Math.min(Capture.MOST_SLOTS, facts.numberOfArea(area, "pages").orElse(0) + 1));
   }
 
-  private long memoryPages() { return TraceExperiment.room(2 * capture.peakPages()); }
+  private long memoryPages() {
+    return TraceExperiment.room(2 * capture.peakPages());
+  }
 
   private long limitPages() {
     CapturedLayout layout = capture.layout();
-    return capture.reclaim().isEmpty() ? memoryPages()
-        : layout.count(Place.MEMORY) + layout.count(Place.SWAP_CACHE) + layout.count(Place.READ_AHEAD) + layout.count(Place.ZSWAP) / COMPRESSION;
+    return capture.reclaim().isEmpty()
+        ? memoryPages()
+        : layout.count(Place.MEMORY)
+            + layout.count(Place.SWAP_CACHE)
+            + layout.count(Place.READ_AHEAD)
+            + layout.count(Place.ZSWAP) / COMPRESSION;
   }
 
   /** Refuses an experiment whose result would depend on what its capture does not contain. */
-  static void check(Experiment experiment) { in(experiment).map(CaptureExperiment::new).ifPresent(own -> own.requireFit(experiment)); }
+  static void check(Experiment experiment) {
+    in(experiment).map(CaptureExperiment::new).ifPresent(own -> own.requireFit(experiment));
+  }
 
   private void requireFit(Experiment experiment) {
     MachineSpec machine = experiment.machine();
-    require(experiment.processes().size() == 1 && Stream.of(experiment.builds(), experiment.objects(), experiment.files(), experiment.swapoffs()).allMatch(List::isEmpty),
+    require(
+        experiment.processes().size() == 1
+            && Stream.of(
+                    experiment.builds(),
+                    experiment.objects(),
+                    experiment.files(),
+                    experiment.swapoffs())
+                .allMatch(List::isEmpty),
         "a capture is replayed alone, without other processes, files or a swapoff; 'faultline show CAPTURE' prints its experiment");
-    require(experiment.init() == Init.NONE && !experiment.pushOut() && experiment.hibernation().isEmpty() && experiment.usedSwap().isEmpty(),
+    require(
+        experiment.init() == Init.NONE
+            && !experiment.pushOut()
+            && experiment.hibernation().isEmpty()
+            && experiment.usedSwap().isEmpty(),
         "a capture has its own start state; 'faultline show CAPTURE' prints an experiment to start from");
-    require(machine.memoryPages() == memoryPages() && experiment.groups().size() == 1 && experiment.processes().get(0).group().isPresent() && isAsCaptured(experiment.groups().get(0))
-        && experiment.memoryReclaims().isEmpty() && experiment.senpais().isEmpty() && experiment.kubelet().isEmpty() && experiment.oomd().isEmpty(), NO_MEMORY);
+    require(
+        machine.memoryPages() == memoryPages()
+            && experiment.groups().size() == 1
+            && experiment.processes().get(0).group().isPresent()
+            && isAsCaptured(experiment.groups().get(0))
+            && experiment.memoryReclaims().isEmpty()
+            && experiment.senpais().isEmpty()
+            && experiment.kubelet().isEmpty()
+            && experiment.oomd().isEmpty(),
+        NO_MEMORY);
     // A kernel before 6.1 needs the classic LRU.
-    require(machine.swappiness() == Schema.defaults().getInt(LinuxSetting.SWAPPINESS.key()) && machine.folios().always() == 0
-        && (machine.lru().word().equals(capture.reclaim().isPresent() ? lru() : Lru.CLASSIC.word()) || !KernelRule.MULTI_GENERATION_LRU.in(experiment.kernel())),
+    require(
+        machine.swappiness() == Schema.defaults().getInt(LinuxSetting.SWAPPINESS.key())
+            && machine.folios().always() == 0
+            && (machine
+                    .lru()
+                    .word()
+                    .equals(capture.reclaim().isPresent() ? lru() : Lru.CLASSIC.word())
+                || !KernelRule.MULTI_GENERATION_LRU.in(experiment.kernel())),
         "a capture does not see the pages that stay in memory, so it cannot predict another LRU, swappiness or folio size");
-    require(experiment.zswap().isPresent() == hasZswap() && machine.slotAllocator().word().equals("kernel") && experiment.swapAreas().size() == areas()
-        && IntStream.range(0, areas()).allMatch(area -> experiment.swapAreas().stream().anyMatch(stated -> isAsCaptured(stated, area))),
+    require(
+        experiment.zswap().isPresent() == hasZswap()
+            && machine.slotAllocator().word().equals("kernel")
+            && experiment.swapAreas().size() == areas()
+            && IntStream.range(0, areas())
+                .allMatch(
+                    area ->
+                        experiment.swapAreas().stream()
+                            .anyMatch(stated -> isAsCaptured(stated, area))),
         "a capture fixes where its pages lie, so it cannot predict other swap areas, another choice of slots, or turning zswap on or off; it can predict other readahead and drives");
   }
 
   private boolean isAsCaptured(GroupSpec group) {
-    return group.memoryMaxPages() == limitPages() && !group.unlimitedWhenMeasuring() && group.limits().equals(GroupLimits.NONE) && group.file().isEmpty();
+    return group.memoryMaxPages() == limitPages()
+        && !group.unlimitedWhenMeasuring()
+        && group.limits().equals(GroupLimits.NONE)
+        && group.file().isEmpty();
   }
 
-  private boolean isAsCaptured(SwapAreaSpec stated, int area) { return stated.name().equals(area(area)) && stated.pages() == areaPages(area); }
+  private boolean isAsCaptured(SwapAreaSpec stated, int area) {
+    return stated.name().equals(area(area)) && stated.pages() == areaPages(area);
+  }
 
-  private static void require(boolean holds, String refusal) { if (!holds) { throw new ConfigError(refusal); } }
+  private static void require(boolean holds, String refusal) {
+    if (!holds) {
+      throw new ConfigError(refusal);
+    }
+  }
 }

@@ -65,7 +65,7 @@ public record Experiment(
     Init init,
     boolean pushOut,
     Optional<HibernationSpec> hibernation,
-Optional<UsedSwapSpec> usedSwap,
+    Optional<UsedSwapSpec> usedSwap,
     Optional<ZswapSpec> zswap,
     long seed,
     Order order,
@@ -222,9 +222,7 @@ Optional<UsedSwapSpec> usedSwap,
     return SplitMix64.after(Seeds.derive(seed, "contents"), vma).next();
   }
 
-
-
-/** This with another order of actors within an instant. */
+  /** This with another order of actors within an instant. */
   public Experiment interleaved(Interleaving order) {
     return with(processes, seed, order);
   }
@@ -332,8 +330,9 @@ Optional<UsedSwapSpec> usedSwap,
         oomd,
         kubelet,
         init,
-        pushOut, hibernation,
-usedSwap,
+        pushOut,
+        hibernation,
+        usedSwap,
         zswap,
         otherSeed,
         order,

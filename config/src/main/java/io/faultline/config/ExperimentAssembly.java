@@ -85,7 +85,7 @@ final class ExperimentAssembly {
             Init.read(root, processes, objects),
             root.flag("push-out"),
             HibernationSpec.read(root, machine),
-UsedSwapSpec.read(root, areas),
+            UsedSwapSpec.read(root, areas),
             ZswapSpec.read(root, kernel),
             seed,
             Order.read(root, processes),
@@ -96,7 +96,7 @@ UsedSwapSpec.read(root, areas),
             List.of());
     PeriodicWork.check(root, experiment);
     ErrorRates.check(root, experiment);
-CaptureExperiment.check(experiment);
+    CaptureExperiment.check(experiment);
     return experiment.withTaskSeeds(tasks::statesSeed);
   }
 }

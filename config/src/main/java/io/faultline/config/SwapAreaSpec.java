@@ -1,12 +1,12 @@
 package io.faultline.config;
 
-import java.util.Locale;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigObject;
 import io.faultline.config.hocon.Node;
 import io.faultline.config.hocon.Section;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.TreeMap;
@@ -24,17 +24,23 @@ import java.util.TreeMap;
 public record SwapAreaSpec(
     String name, String device, long pages, OptionalInt priority, boolean isFile, Discard discard) {
 
-/** The policy of {@code swapon --discard}. */
-public enum Discard {
- NONE, ONCE, PAGES, BOTH;
+  /** The policy of {@code swapon --discard}. */
+  public enum Discard {
+    NONE,
+    ONCE,
+    PAGES,
+    BOTH;
 
- /** The word in an experiment. */
- public String word() { return name().toLowerCase(Locale.ROOT); }
+    /** The word in an experiment. */
+    public String word() {
+      return name().toLowerCase(Locale.ROOT);
+    }
 
- /** Whether each cluster is discarded when it becomes free ({@code SWP_PAGE_DISCARD}). */
- public boolean ofFreedClusters() { return this == PAGES || this == BOTH; }
-}
-
+    /** Whether each cluster is discarded when it becomes free ({@code SWP_PAGE_DISCARD}). */
+    public boolean ofFreedClusters() {
+      return this == PAGES || this == BOTH;
+    }
+  }
 
   /** Pages of the largest swap area, 4 TiB. */
   private static final long MOST_AREA_PAGES = 1 << 30;
@@ -56,7 +62,9 @@ public enum Discard {
                   ? swaponPriority(area.count("priority", -1, 32_767))
                   : OptionalInt.empty(),
               area.has("type") && area.choice("type", SwapAreaSpec::type, List.of(false, true)),
-area.has("discard") ? area.choice("discard", Discard::word, List.of(Discard.values())) : Discard.NONE));
+              area.has("discard")
+                  ? area.choice("discard", Discard::word, List.of(Discard.values()))
+                  : Discard.NONE));
       if (area.has("enabled") && !area.flag("enabled")) {
         areas.remove(areas.size() - 1);
       }
@@ -110,7 +118,10 @@ area.has("discard") ? area.choice("discard", Discard::word, List.of(Discard.valu
     node.pages("size", pages);
     priority.ifPresent(stated -> node.whole("priority", stated));
     if (isFile) {
-      node.text("type", type(isFile)); }
-if (discard != Discard.NONE) { node.text("discard", discard.word()); }
+      node.text("type", type(isFile));
+    }
+    if (discard != Discard.NONE) {
+      node.text("discard", discard.word());
+    }
   }
 }

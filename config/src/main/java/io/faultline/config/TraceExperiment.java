@@ -1,10 +1,9 @@
 package io.faultline.config;
 
-import java.util.stream.Stream;
-import io.faultline.trace.Capture;
 import com.typesafe.config.ConfigUtil;
 import io.faultline.config.hocon.HoconFile;
 import io.faultline.config.hocon.Quantity;
+import io.faultline.trace.Capture;
 import io.faultline.trace.TextFile;
 import io.faultline.trace.Trace;
 import io.faultline.trace.TraceColumn;
@@ -25,6 +24,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -63,7 +63,8 @@ public final class TraceExperiment {
    * preset, and a file that ends in {@code .conf}, never is.
    */
   public static boolean isTrace(String typed) {
-    if (typed.equals(STANDARD_INPUT) || typed.startsWith(TraceReader.CAPTURE)) { return true;
+    if (typed.equals(STANDARD_INPUT) || typed.startsWith(TraceReader.CAPTURE)) {
+      return true;
     }
     if (Presets.names().contains(typed) || typed.endsWith(".conf") || typed.isBlank()) {
       return false;
@@ -106,12 +107,17 @@ public final class TraceExperiment {
     boolean piped = typed.equals(STANDARD_INPUT);
     Path path = HoconFile.pathOf(typed);
     boolean bundled = typed.startsWith(TraceReader.CAPTURE);
-String file = piped || bundled ? typed : path.toAbsolutePath().normalize().toString();
-Trace trace;
-try { trace = bundled ? TraceReader.bundledCapture(typed) : Traces.readWith(Path.of(file), options); }
-catch (TraceError e) { throw new ConfigError(String.valueOf(e.getMessage()), e); }
-if (memory != null && trace instanceof Capture) { throw new ConfigError("--memory: " + CaptureExperiment.NO_MEMORY); }
-long peak = Math.max(1, trace.peakPages());
+    String file = piped || bundled ? typed : path.toAbsolutePath().normalize().toString();
+    Trace trace;
+    try {
+      trace = bundled ? TraceReader.bundledCapture(typed) : Traces.readWith(Path.of(file), options);
+    } catch (TraceError e) {
+      throw new ConfigError(String.valueOf(e.getMessage()), e);
+    }
+    if (memory != null && trace instanceof Capture) {
+      throw new ConfigError("--memory: " + CaptureExperiment.NO_MEMORY);
+    }
+    long peak = Math.max(1, trace.peakPages());
     long pages = memory == null ? (peak + 1) / 2 : pages(memory, peak);
     return new TraceExperiment(piped ? "program" : nameOf(path), file, options, trace, pages);
   }
@@ -157,7 +163,9 @@ long peak = Math.max(1, trace.peakPages());
 
   /** The experiment as a reader of it wants to see it, to start from. */
   public String text() {
-if (trace instanceof Capture capture) { return new CaptureExperiment(capture).text(name, file); }
+    if (trace instanceof Capture capture) {
+      return new CaptureExperiment(capture).text(name, file);
+    }
     long peak = trace.peakPages();
     String size = Quantity.ofPages(room(Math.max(mostPages(trace), memoryPages)));
     int cpus = Math.max(1, Math.min(MOST_CPUS, trace.threads().size()));
@@ -199,10 +207,16 @@ if (trace instanceof Capture capture) { return new CaptureExperiment(capture).te
   }
 
   /** What the reader of a comparison should know; empty unless the trace is a capture. */
-public List<String> captureNotes() {
-return trace instanceof Capture ? Stream.concat(Stream.of(CaptureExperiment.FIXED_LAYOUT), trace.lacks().stream().map(lack -> name + ": " + lack)).toList() : List.of(); }
+  public List<String> captureNotes() {
+    return trace instanceof Capture
+        ? Stream.concat(
+                Stream.of(CaptureExperiment.FIXED_LAYOUT),
+                trace.lacks().stream().map(lack -> name + ": " + lack))
+            .toList()
+        : List.of();
+  }
 
-/** What the columns of the trace were read as. */
+  /** What the columns of the trace were read as. */
   public List<TraceColumn> columns() {
     return trace.columns();
   }
@@ -246,13 +260,17 @@ return trace instanceof Capture ? Stream.concat(Stream.of(CaptureExperiment.FIXE
                         room(mostPages(process.trace().orElseThrow().trace())))));
   }
 
-  /** The recorded program that an experiment has as its one process; empty for a capture or anything else. */
+  /**
+   * The recorded program that an experiment has as its one process; empty for a capture or anything
+   * else.
+   */
   public static Optional<ProcessSpec> program(Experiment experiment) {
     boolean alone =
         experiment.processes().size() == 1
             && experiment.builds().isEmpty()
             && experiment.objects().isEmpty()
-            && experiment.swapoffs().isEmpty() && CaptureExperiment.in(experiment).isEmpty();
+            && experiment.swapoffs().isEmpty()
+            && CaptureExperiment.in(experiment).isEmpty();
     return alone
         ? Optional.of(experiment.processes().get(0)).filter(process -> process.trace().isPresent())
         : Optional.empty();

@@ -34,9 +34,9 @@ public final class TraceReader {
   private static final String EXAMPLE = "example:";
 
   /** What the names of the captures of the suite {@code servers} begin with. */
-static final String CAPTURE = "capture:";
+  static final String CAPTURE = "capture:";
 
-private static final List<String> EXAMPLES = List.of("sort", "database", "compiler", "python");
+  private static final List<String> EXAMPLES = List.of("sort", "database", "compiler", "python");
 
   private static final double MOST_SLOWDOWN = 1000;
 
@@ -121,8 +121,11 @@ private static final List<String> EXAMPLES = List.of("sort", "database", "compil
 
   private static Trace read(Section section, String file, TraceOptions options) {
     try {
-      if (file.startsWith(CAPTURE)) { return bundledCapture(file); }
-return file.startsWith(EXAMPLE) ? example(section, file)
+      if (file.startsWith(CAPTURE)) {
+        return bundledCapture(file);
+      }
+      return file.startsWith(EXAMPLE)
+          ? example(section, file)
           : Traces.readWith(Path.of(file), options);
     } catch (TraceError e) {
       String why = String.valueOf(e.getMessage());
@@ -136,16 +139,24 @@ return file.startsWith(EXAMPLE) ? example(section, file)
     }
   }
 
-  private static boolean isBundled(String file) { return file.startsWith(EXAMPLE) || file.startsWith(CAPTURE); }
+  private static boolean isBundled(String file) {
+    return file.startsWith(EXAMPLE) || file.startsWith(CAPTURE);
+  }
 
-static Trace bundledCapture(String stated) {
-String name = stated.substring(CAPTURE.length());
-URL resource = name.matches("[a-z0-9-]+") ? TraceReader.class.getResource("captures/" + name + ".capture") : null;
-if (resource == null) { throw new TraceError(Printable.of(stated) + " is not a bundled capture; 'faultline show servers' lists them"); }
-return Traces.read(stated, resource);
-}
+  static Trace bundledCapture(String stated) {
+    String name = stated.substring(CAPTURE.length());
+    URL resource =
+        name.matches("[a-z0-9-]+")
+            ? TraceReader.class.getResource("captures/" + name + ".capture")
+            : null;
+    if (resource == null) {
+      throw new TraceError(
+          Printable.of(stated) + " is not a bundled capture; 'faultline show servers' lists them");
+    }
+    return Traces.read(stated, resource);
+  }
 
-/** One of the traces that lie beside this class in the jar. */
+  /** One of the traces that lie beside this class in the jar. */
   private static Trace example(Section section, String stated) {
     String name = stated.substring(EXAMPLE.length());
     if (!EXAMPLES.contains(name)) {
@@ -202,9 +213,7 @@ return Traces.read(stated, resource);
       for (String name : new TreeSet<>(processes.keySet())) {
         ConfigValue file =
             processes.get(name) instanceof ConfigObject process ? process.get(KEY) : null;
-        if (file != null
-            && file.unwrapped() != null
-            && !isBundled(file.unwrapped().toString())) {
+        if (file != null && file.unwrapped() != null && !isBundled(file.unwrapped().toString())) {
           files.add(
               HoconFile.pathOf(
                   file.valueType() == ConfigValueType.NUMBER

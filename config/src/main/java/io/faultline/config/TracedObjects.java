@@ -24,14 +24,17 @@ public final class TracedObjects {
         .toList();
   }
 
-  /** The objects that an experiment states, those of its recorded programs, and last that of {@code used-swap}. */
+  /**
+   * The objects that an experiment states, those of its recorded programs, and last that of {@code
+   * used-swap}.
+   */
   public static List<ObjectSpec> withStated(Experiment experiment) {
     List<ObjectSpec> all = new ArrayList<>(experiment.objects());
     for (ProcessSpec process : experiment.processes()) {
       all.addAll(of(process));
     }
     experiment.usedSwap().ifPresent(used -> all.add(used.owner()));
-return all;
+    return all;
   }
 
   /** The mappings of a process that are shmem. */

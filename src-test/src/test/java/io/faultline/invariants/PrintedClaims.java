@@ -44,7 +44,8 @@ final class PrintedClaims {
     RIVALS,
     CONTROL_TIMES,
     CONTROL_FIGURES,
-SCATTERED, HOLES_FIRST,
+    SCATTERED,
+    HOLES_FIRST,
     CROSS_TALK,
     STOLEN_WINDOWS,
     GLOBAL_COUNTER,
@@ -92,7 +93,7 @@ SCATTERED, HOLES_FIRST,
   /** Tests all claims about readahead, and returns their kinds. */
   List<Kind> ofReadahead() {
     collapse();
-scattered();
+    scattered();
     crossTalk();
     stolenWindows();
     counters();
@@ -217,26 +218,31 @@ scattered();
   }
 
   /** Neither a state of its own nor the absence of all rivals cures a scattered reader. */
-private void scattered() {
-for (MatchResult claim : sentences(TASK + " is scattered: .*? and misses (\\d+ %) with")) {
-String name = claim.group(1);
-TaskReport own = task(run.experiment().readahead().canBeMadePrivate() ? control(OWN_STATE) : run, name);
-assertThat(Figures.wholePercent(own.slotOrder().missShare())).isEqualTo(claim.group(2));
-assertThat(decisions(own)).as(claim.group()).isGreaterThan(own.slotOrder().sequential() / 4);
-if (contention != null) {
-TaskReport alone = task(emulate(CheckedRun.read(contention.alone(name))), name);
-assertThat(decisions(alone)).as("misses of %s alone", name).isGreaterThan(alone.record().accesses() / 5);
-}
-tested.add(Kind.SCATTERED);
-}
-for (MatchResult claim : sentences("With --set (\\S+), " + TASK + " takes (\\S+ \\w+) instead")) {
-MachineReport cured = control(claim.group(1));
-assertThat(Figures.duration(task(cured, claim.group(2)).record().virtualNanos())).isEqualTo(claim.group(3));
-assertFewerFaults(Kind.HOLES_FIRST, claim.group(2), cured);
-}
-}
+  private void scattered() {
+    for (MatchResult claim : sentences(TASK + " is scattered: .*? and misses (\\d+ %) with")) {
+      String name = claim.group(1);
+      TaskReport own =
+          task(run.experiment().readahead().canBeMadePrivate() ? control(OWN_STATE) : run, name);
+      assertThat(Figures.wholePercent(own.slotOrder().missShare())).isEqualTo(claim.group(2));
+      assertThat(decisions(own)).as(claim.group()).isGreaterThan(own.slotOrder().sequential() / 4);
+      if (contention != null) {
+        TaskReport alone = task(emulate(CheckedRun.read(contention.alone(name))), name);
+        assertThat(decisions(alone))
+            .as("misses of %s alone", name)
+            .isGreaterThan(alone.record().accesses() / 5);
+      }
+      tested.add(Kind.SCATTERED);
+    }
+    for (MatchResult claim :
+        sentences("With --set (\\S+), " + TASK + " takes (\\S+ \\w+) instead")) {
+      MachineReport cured = control(claim.group(1));
+      assertThat(Figures.duration(task(cured, claim.group(2)).record().virtualNanos()))
+          .isEqualTo(claim.group(3));
+      assertFewerFaults(Kind.HOLES_FIRST, claim.group(2), cured);
+    }
+  }
 
-private void crossTalk() {
+  private void crossTalk() {
     for (MatchResult claim :
         sentences(
             "(?m)^(?:\\d+ tasks )?"

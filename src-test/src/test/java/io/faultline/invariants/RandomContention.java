@@ -73,9 +73,9 @@ record RandomContention(String setup, List<Task> tasks) {
               block("processes." + process + ".tasks.t" + i, place, work)));
     }
     if (seed > 10 && seed % 2 == 0 && lines.get(0).matches(".*(6\\.18|7\\.3).*")) {
-lines.add("used-swap { size = 32MiB, freed = 12MiB }"); // These kernels fill the holes first.
-}
-return new RandomContention(String.join("\n", lines) + "\n", tasks);
+      lines.add("used-swap { size = 32MiB, freed = 12MiB }"); // These kernels fill the holes first.
+    }
+    return new RandomContention(String.join("\n", lines) + "\n", tasks);
   }
 
   private static String scan(Dice dice) {

@@ -1,7 +1,5 @@
 package io.faultline.invariants;
 
-import java.util.regex.Pattern;
-import java.util.regex.Matcher;
 import static io.faultline.invariants.Dice.all;
 import static io.faultline.invariants.Dice.block;
 import static io.faultline.invariants.Dice.size;
@@ -15,6 +13,8 @@ import io.faultline.device.DeviceModel;
 import io.faultline.readahead.CappedHeuristic;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -83,7 +83,7 @@ public final class RandomExperiment {
   /** The experiment of a seed, as a user would write it. */
   public static String text(long seed) {
     String text = RandomAdvice.addedTo(new RandomExperiment(seed).draw(), seed, hasFolios(seed));
-text += seed % 5 == 3 ? usedSwap(seed, text) : "";
+    text += seed % 5 == 3 ? usedSwap(seed, text) : "";
     // Other tests change the kernel, and an old one refuses read errors in a swapoff.
     return seed % 10 == 9 && !text.contains("swapoff.")
         ? text + RandomDevice.errors(seed, text)
@@ -91,16 +91,26 @@ text += seed % 5 == 3 ? usedSwap(seed, text) : "";
   }
 
   /** A history on top of an experiment. A further area makes up for the slots that it keeps. */
-private static String usedSwap(long seed, String text) {
-Matcher area = Pattern.compile("swap\\.a\\d+ \\{\\s*(device = \\w+)").matcher(text);
-if (!area.find()) { return ""; }
-Dice own = new Dice(~seed);
-int pages = own.number("1 40 300 700");
-return "\n" + block("used-swap", "size = " + size(pages), own.maybe(60, "freed", "0KiB " + size(pages)))
- + "\n" + block("swap.more", area.group(1), "size = " + size(2L * pages + 1), own.maybe(50, "priority", "5"), own.set("discard", "none once pages both")) + "\n";
-}
+  private static String usedSwap(long seed, String text) {
+    Matcher area = Pattern.compile("swap\\.a\\d+ \\{\\s*(device = \\w+)").matcher(text);
+    if (!area.find()) {
+      return "";
+    }
+    Dice own = new Dice(~seed);
+    int pages = own.number("1 40 300 700");
+    return "\n"
+        + block("used-swap", "size = " + size(pages), own.maybe(60, "freed", "0KiB " + size(pages)))
+        + "\n"
+        + block(
+            "swap.more",
+            area.group(1),
+            "size = " + size(2L * pages + 1),
+            own.maybe(50, "priority", "5"),
+            own.set("discard", "none once pages both"))
+        + "\n";
+  }
 
-private String draw() {
+  private String draw() {
     lines.add("kernel = \"" + kernel.release() + "\"");
     lines.add("seed = " + dice.between(0, 999));
     lines.add(

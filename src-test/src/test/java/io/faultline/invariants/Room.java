@@ -1,6 +1,5 @@
 package io.faultline.invariants;
 
-import io.faultline.config.UsedSwapSpec;
 import io.faultline.actors.memory.Watermarks;
 import io.faultline.config.Experiment;
 import io.faultline.config.Footprint;
@@ -9,6 +8,7 @@ import io.faultline.config.GroupTree;
 import io.faultline.config.KernelRule;
 import io.faultline.config.ObjectSpec;
 import io.faultline.config.SwapAreaSpec;
+import io.faultline.config.UsedSwapSpec;
 import io.faultline.config.VmaSpec;
 import io.faultline.config.ZswapSpec;
 import io.faultline.device.Zram;
@@ -36,7 +36,8 @@ final class Room {
             .flatMap(process -> process.vmas().stream())
             .mapToLong(VmaSpec::pages)
             .sum()
-        + experiment.usedSwap().map(UsedSwapSpec::pages).orElse(0) + experiment.objects().stream().mapToLong(ObjectSpec::pages).sum()
+        + experiment.usedSwap().map(UsedSwapSpec::pages).orElse(0)
+        + experiment.objects().stream().mapToLong(ObjectSpec::pages).sum()
         + experiment.builds().stream().mapToLong(b -> (long) b.jobs() * b.mostPages()).sum();
   }
 

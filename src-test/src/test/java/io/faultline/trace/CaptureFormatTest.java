@@ -1,99 +1,154 @@
 package io.faultline.trace;
 
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThat;
-import java.nio.file.Files;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import java.io.IOException;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.util.stream.IntStream;
-import org.junit.jupiter.params.provider.CsvSource;
-import java.nio.file.Path;
-import java.util.List;
-import org.junit.jupiter.params.provider.ValueSource;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import io.faultline.trace.CapturedLayout.Page;
 import io.faultline.trace.CapturedLayout.Place;
 import io.faultline.trace.SwapIn.Slot;
+import java.io.IOException;
 import java.nio.charset.Charset;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
 /** What is read from a capture, and what is inferred about its start. */
 class CaptureFormatTest {
   @TempDir private Path directory;
   private final CaptureWriter writer = new CaptureWriter();
 
-  private List<Page> layout() { return writer.read(directory).layout().pages(); }
-
-  private static Page page(int page, int slot, Place place) { return new Page(0, page, new Slot(0, slot), place); }
-
-  @Test void aRetriedFaultIsOneSwapIn() {
-    writer.fault(1, 7, 99).event(1, "read: entry=0x63").event(40, "anon_done: result=0x404").anon(1, 7, 99);
-    assertThat(writer.read(directory).swapIns()).singleElement().satisfies(fault -> {
-      assertThat(fault.slot()).isEqualTo(new Slot(0, 99));
-      assertThat(fault.nanos()).isEqualTo(44_000);
-      assertThat(fault.missed() && fault.write()).isTrue();
-    });
+  private List<Page> layout() {
+    return writer.read(directory).layout().pages();
   }
 
-  @Test void halvesOfSwapInsAndMigrationEntriesAreDropped() {
-    writer.event(1, "read: entry=0x5").event(1, "done:").shmem(1, 3, 9, 9)
-        .event(1, "anon: mm=0x1 start=0x0 end=0x9000 address=0x1000 pte=0xe000000000000000 flags=0x0").event(1, "anon_done: result=0x0").fault(1, 2, 3);
+  private static Page page(int page, int slot, Place place) {
+    return new Page(0, page, new Slot(0, slot), place);
+  }
+
+  @Test
+  void aRetriedFaultIsOneSwapIn() {
+    writer
+        .fault(1, 7, 99)
+        .event(1, "read: entry=0x63")
+        .event(40, "anon_done: result=0x404")
+        .anon(1, 7, 99);
+    assertThat(writer.read(directory).swapIns())
+        .singleElement()
+        .satisfies(
+            fault -> {
+              assertThat(fault.slot()).isEqualTo(new Slot(0, 99));
+              assertThat(fault.nanos()).isEqualTo(44_000);
+              assertThat(fault.missed() && fault.write()).isTrue();
+            });
+  }
+
+  @Test
+  void halvesOfSwapInsAndMigrationEntriesAreDropped() {
+    writer
+        .event(1, "read: entry=0x5")
+        .event(1, "done:")
+        .shmem(1, 3, 9, 9)
+        .event(
+            1, "anon: mm=0x1 start=0x0 end=0x9000 address=0x1000 pte=0xe000000000000000 flags=0x0")
+        .event(1, "anon_done: result=0x0")
+        .fault(1, 2, 3);
     assertThat(writer.read(directory).swapIns()).extracting(SwapIn::page).containsExactly(3L);
   }
 
-  @Test void aHitThatNoReadExplainsWasInTheSwapCache() {
+  @Test
+  void aHitThatNoReadExplainsWasInTheSwapCache() {
     writer.shmem(1, 0, 8, 8, 9).shmem(1, 1, 9).shmem(1, 2, 10);
-    assertThat(layout()).contains(page(0, 8, Place.DEVICE), page(1, 9, Place.DEVICE), page(2, 10, Place.READ_AHEAD));
+    assertThat(layout())
+        .contains(
+            page(0, 8, Place.DEVICE), page(1, 9, Place.DEVICE), page(2, 10, Place.READ_AHEAD));
     writer.fact("before.vmstat.swap_ra_hit", 5).fact("after.vmstat.swap_ra_hit", 6);
     assertThat(layout()).contains(page(2, 10, Place.SWAP_CACHE));
   }
 
-  @Test void aSlotThatAWindowSkippedIsAHole() {
+  @Test
+  void aSlotThatAWindowSkippedIsAHole() {
     writer.shmem(1, 0, 8, 8, 9, 11);
-    assertThat(layout()).extracting(Page::slot).contains(new Slot(0, 9), new Slot(0, 11)).doesNotContain(new Slot(0, 10));
+    assertThat(layout())
+        .extracting(Page::slot)
+        .contains(new Slot(0, 9), new Slot(0, 11))
+        .doesNotContain(new Slot(0, 10));
   }
 
-  @Test void theFastestMissesCameFromZswap() {
+  @Test
+  void theFastestMissesCameFromZswap() {
     writer.shmem(1, 0, 8, 8).latency(9).shmem(1, 1, 9, 9);
-    List.of("pswpin", "zswpin").forEach(name -> writer.fact("before.vmstat." + name, 0).fact("after.vmstat." + name, 1));
+    List.of("pswpin", "zswpin")
+        .forEach(name -> writer.fact("before.vmstat." + name, 0).fact("after.vmstat." + name, 1));
     assertThat(layout()).contains(page(0, 8, Place.DEVICE), page(1, 9, Place.ZSWAP));
   }
 
-  @Test void aForkFindsWhatItsParentHasRead() {
+  @Test
+  void aForkFindsWhatItsParentHasRead() {
     writer.anon(1, 4, 8, 8).anon(2, 4, 8);
-    assertThat(layout()).contains(page(4, 8, Place.DEVICE), new Page(1, 4, new Slot(0, 520), Place.SWAP_CACHE));
+    assertThat(layout())
+        .contains(page(4, 8, Place.DEVICE), new Page(1, 4, new Slot(0, 520), Place.SWAP_CACHE));
   }
 
-  @Test void farPagesNeedNoRoomBetweenThem() {
+  @Test
+  void farPagesNeedNoRoomBetweenThem() {
     writer.anon(1, 0, 8, 8).anon(1, 1L << 34, 9, 9);
     assertThat(writer.read(directory).mappings().get(0).pages()).isEqualTo(1024);
   }
 
-  @Test void pagesThatAreReadAgainShowHowMuchMemoryTheyPassedThrough() {
+  @Test
+  void pagesThatAreReadAgainShowHowMuchMemoryTheyPassedThrough() {
     IntStream.range(0, 1500).forEach(i -> writer.shmem(1, i, i + 1, i + 1));
     assertThat(writer.read(directory).reclaim()).isEmpty();
     IntStream.range(0, 50).forEach(i -> writer.shmem(1, i, i + 1, i + 1));
     assertThat(writer.read(directory).reclaim()).contains(new CapturedReclaim(1500, 1));
   }
 
-  @Test void lostEventsAndTheReadsOfOthersAreReported() {
+  @Test
+  void lostEventsAndTheReadsOfOthersAreReported() {
     assertThat(writer.shmem(1, 0, 8, 8).read(directory).lacks()).isEmpty();
     writer.fact("before.vmstat.pswpin", 0).fact("after.vmstat.pswpin", 50);
     assertThat(writer.read(directory).lacks()).singleElement().asString().contains("read 50 pages");
-    assertThat(writer.fact("lost-events", 7).read(directory).lacks()).singleElement().asString().contains("lost 7 events");
+    assertThat(writer.fact("lost-events", 7).read(directory).lacks())
+        .singleElement()
+        .asString()
+        .contains("lost 7 events");
   }
 
-  @ParameterizedTest @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
+  @ParameterizedTest
+  @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
   void anEditorChangesNothing(String encoding) throws IOException {
     String saved = "\ufeff\r\n" + writer.shmem(1, 0, 8, 8).text().replace("\n", " \r\n\r\n");
     Path file = Files.writeString(directory.resolve("saved"), saved, Charset.forName(encoding));
-    assertThat(((Capture) Traces.read(file, null)).swapIns()).isEqualTo(writer.read(directory).swapIns());
+    assertThat(((Capture) Traces.read(file, null)).swapIns())
+        .isEqualTo(writer.read(directory).swapIns());
   }
 
-  @ParameterizedTest @CsvSource(delimiter = ';', value = {
-    "end: time; cut; truncated", "capture: 1; capture: 2; reads only", "cpus: 4; architecture: aarch64; reads only", "cpus: 4; faultline-capture: 1; second capture",
-    "page=0; page=x; after 'page='", "done:; dine:; expected an event", "done:; miss:; no swap-ins", "0x11; 0xffffffffff; first TiB", "0.000050; 0.000001; order of their times"})
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = ';',
+      value = {
+        "end: time; cut; truncated",
+        "capture: 1; capture: 2; reads only",
+        "cpus: 4; architecture: aarch64; reads only",
+        "cpus: 4; faultline-capture: 1; second capture",
+        "page=0; page=x; after 'page='",
+        "done:; dine:; expected an event",
+        "done:; miss:; no swap-ins",
+        "0x11; 0xffffffffff; first TiB",
+        "0.000050; 0.000001; order of their times"
+      })
   void aDamagedCaptureIsRefused(String right, String wrong, String message) throws IOException {
-    Path file = Files.writeString(directory.resolve("damaged"), writer.shmem(1, 0, 8, 8).text().replace(right, wrong));
-    assertThatThrownBy(() -> Traces.read(file, null)).isInstanceOf(TraceError.class).hasMessageContaining(message);
+    Path file =
+        Files.writeString(
+            directory.resolve("damaged"), writer.shmem(1, 0, 8, 8).text().replace(right, wrong));
+    assertThatThrownBy(() -> Traces.read(file, null))
+        .isInstanceOf(TraceError.class)
+        .hasMessageContaining(message);
   }
 }

@@ -1,23 +1,24 @@
 package io.faultline.trace;
 
 import java.util.ArrayList;
-import java.util.Optional;
-import java.util.stream.Collectors;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
 /**
  * The swap-ins of a running machine. In a replay, each thread repeats its swap-ins in order, and
  * sleeps for the time that passed between them.
  */
 public final class Capture implements Trace {
-/** Higher types mark migration, poison and the like ({@code MAX_SWAPFILES}). */
-public static final int MOST_AREAS = 22;
+  /** Higher types mark migration, poison and the like ({@code MAX_SWAPFILES}). */
+  public static final int MOST_AREAS = 22;
 
-/** The slots of an area of 1 TiB. */
-public static final int MOST_SLOTS = 1 << 28;
+  /** The slots of an area of 1 TiB. */
+  public static final int MOST_SLOTS = 1 << 28;
 
   /** If others made a larger share of the machine's reads, the results say so. */
   private static final double NOTABLE = 0.1;
@@ -32,73 +33,151 @@ public static final int MOST_SLOTS = 1 << 28;
   private final CapturedLayout layout;
   private final List<TraceMapping> mappings;
 
-  Capture(String sha256, CaptureFacts facts, List<SwapIn> swapIns, Map<Integer, String> names, TraceReading reading) {
+  Capture(
+      String sha256,
+      CaptureFacts facts,
+      List<SwapIn> swapIns,
+      Map<Integer, String> names,
+      TraceReading reading) {
     this.sha256 = sha256;
     this.facts = facts;
     this.swapIns = List.copyOf(swapIns);
-    ofThreads = swapIns.stream().collect(Collectors.groupingBy(SwapIn::thread, TreeMap::new, Collectors.toUnmodifiableList())).values().stream().toList();
-    threads = ofThreads.stream().map(own -> new TraceThread(name(own.get(0).thread(), names), own.size(), 0)).toList();
+    ofThreads =
+        swapIns.stream()
+            .collect(
+                Collectors.groupingBy(
+                    SwapIn::thread, TreeMap::new, Collectors.toUnmodifiableList()))
+            .values()
+            .stream()
+            .toList();
+    threads =
+        ofThreads.stream()
+            .map(own -> new TraceThread(name(own.get(0).thread(), names), own.size(), 0))
+            .toList();
     numbers = new CapturedPages(swapIns, reading);
     reclaim = CapturedReclaim.of(facts, swapIns);
     layout = new CapturedLayout(facts, swapIns, numbers, reclaim);
-    mappings = Stream.concat(numbers.mappings().stream(), Stream.of(TraceMapping.ofShmem("other", Math.max(1, layout.otherPages())))).toList();
+    mappings =
+        Stream.concat(
+                numbers.mappings().stream(),
+                Stream.of(TraceMapping.ofShmem("other", Math.max(1, layout.otherPages()))))
+            .toList();
   }
 
   private static String name(int thread, Map<Integer, String> names) {
-    String command = names.getOrDefault(thread, "").replaceAll("[^A-Za-z0-9_]+", "-").replaceAll("^[^A-Za-z]+|-$", "");
+    String command =
+        names
+            .getOrDefault(thread, "")
+            .replaceAll("[^A-Za-z0-9_]+", "-")
+            .replaceAll("^[^A-Za-z]+|-$", "");
     return (command.isEmpty() ? "thread" : command) + "-" + thread;
   }
 
-  public CaptureFacts facts() { return facts; }
+  public CaptureFacts facts() {
+    return facts;
+  }
 
   /** All swap-ins, in the order of their starts. */
-  public List<SwapIn> swapIns() { return swapIns; }
+  public List<SwapIn> swapIns() {
+    return swapIns;
+  }
 
   /** The swap-ins of one of {@link #threads}. */
-  public List<SwapIn> swapIns(int thread) { return ofThreads.get(thread); }
+  public List<SwapIn> swapIns(int thread) {
+    return ofThreads.get(thread);
+  }
 
   /** The time from the capture's first swap-in to that of a thread. */
-  public long startNanos(int thread) { return swapIns(thread).get(0).startNanos() - swapIns.get(0).startNanos(); }
+  public long startNanos(int thread) {
+    return swapIns(thread).get(0).startNanos() - swapIns.get(0).startNanos();
+  }
 
-  public CapturedLayout layout() { return layout; }
+  public CapturedLayout layout() {
+    return layout;
+  }
 
   /** Empty if memory was not reclaimed during the capture. */
-  public Optional<CapturedReclaim> reclaim() { return reclaim; }
+  public Optional<CapturedReclaim> reclaim() {
+    return reclaim;
+  }
 
-  @Override public String format() { return CaptureFormat.NAME; }
+  @Override
+  public String format() {
+    return CaptureFormat.NAME;
+  }
 
-  @Override public String sha256() { return sha256; }
+  @Override
+  public String sha256() {
+    return sha256;
+  }
 
-  @Override public List<String> lacks() {
+  @Override
+  public List<String> lacks() {
     List<String> lacks = new ArrayList<>();
     // At the size limit, events are lost only after the end, and the counters are read later.
-boolean cut = facts.text("end").orElse("").equals("size");
-long lost = facts.number(cut ? "missed-probes" : "lost-events").orElse(0);
-if (cut) { lacks.add("The capture ended early at its size limit."); }
-    if (lost > 0) { lacks.add("The capture lost " + lost + " events, so some swap-ins are missing, and their time counts as a pause."); }
-    if (facts.text("kernel").isEmpty()) { lacks.add("The capture does not describe its machine, so Linux 7.3 with Debian's settings is assumed."); }
+    boolean cut = facts.text("end").orElse("").equals("size");
+    long lost = facts.number(cut ? "missed-probes" : "lost-events").orElse(0);
+    if (cut) {
+      lacks.add("The capture ended early at its size limit.");
+    }
+    if (lost > 0) {
+      lacks.add(
+          "The capture lost "
+              + lost
+              + " events, so some swap-ins are missing, and their time counts as a pause.");
+    }
+    if (facts.text("kernel").isEmpty()) {
+      lacks.add(
+          "The capture does not describe its machine, so Linux 7.3 with Debian's settings is assumed.");
+    }
     OptionalLong fromDevices = facts.growth("vmstat.pswpin");
     if (fromDevices.isPresent() && lost == 0 && !cut) {
       long all = fromDevices.getAsLong() + facts.growth("vmstat.zswpin").orElse(0);
       long own = swapIns.stream().mapToLong(each -> each.reads().size()).sum();
       if (own > 0 && all - own > NOTABLE * all) {
-        lacks.add("The machine read " + all + " pages from swap, but the capture has only " + own + ". The replay lacks the other reads, which may have disturbed the readahead.");
+        lacks.add(
+            "The machine read "
+                + all
+                + " pages from swap, but the capture has only "
+                + own
+                + ". The replay lacks the other reads, which may have disturbed the readahead.");
       }
     }
     return lacks;
   }
 
-  @Override public List<TraceColumn> columns() { return List.of(); }
+  @Override
+  public List<TraceColumn> columns() {
+    return List.of();
+  }
 
-  @Override public List<TraceMapping> mappings() { return mappings; }
+  @Override
+  public List<TraceMapping> mappings() {
+    return mappings;
+  }
 
-  @Override public List<TraceThread> threads() { return threads; }
+  @Override
+  public List<TraceThread> threads() {
+    return threads;
+  }
 
-  @Override public long accesses() { return swapIns.size(); }
+  @Override
+  public long accesses() {
+    return swapIns.size();
+  }
 
-  @Override public long peakPages() { return layout.pages().size(); }
+  @Override
+  public long peakPages() {
+    return layout.pages().size();
+  }
 
-  @Override public long gapPages() { return 0; }
+  @Override
+  public long gapPages() {
+    return 0;
+  }
 
-  @Override public TraceCursor cursor(int thread) { return new CaptureCursor(swapIns(thread), numbers); }
+  @Override
+  public TraceCursor cursor(int thread) {
+    return new CaptureCursor(swapIns(thread), numbers);
+  }
 }

@@ -1,6 +1,7 @@
 package io.faultline.trace;
 
 import java.util.List;
+
 /** The steps of a captured thread: a swap-in, the pause after it, the next swap-in, and so on. */
 final class CaptureCursor implements TraceCursor {
   private final List<SwapIn> swapIns;
@@ -8,30 +9,65 @@ final class CaptureCursor implements TraceCursor {
   private int index = -1;
   private Step step = Step.SLEEPS;
 
-  CaptureCursor(List<SwapIn> swapIns, CapturedPages numbers) { this.swapIns = swapIns; this.numbers = numbers; }
+  CaptureCursor(List<SwapIn> swapIns, CapturedPages numbers) {
+    this.swapIns = swapIns;
+    this.numbers = numbers;
+  }
 
-  @Override public Step advance() {
-    if (step == Step.SLEEPS) { index++; step = Step.ACCESSES; }
-    else { step = index + 1 < swapIns.size() ? Step.SLEEPS : Step.ENDS; }
+  @Override
+  public Step advance() {
+    if (step == Step.SLEEPS) {
+      index++;
+      step = Step.ACCESSES;
+    } else {
+      step = index + 1 < swapIns.size() ? Step.SLEEPS : Step.ENDS;
+    }
     return step;
   }
 
-  @Override public int mapping() { return numbers.mapping(swapIns.get(index)); }
+  @Override
+  public int mapping() {
+    return numbers.mapping(swapIns.get(index));
+  }
 
-  @Override public int[] pages() { return new int[] {numbers.page(swapIns.get(index))}; }
+  @Override
+  public int[] pages() {
+    return new int[] {numbers.page(swapIns.get(index))};
+  }
 
-  @Override public long[] costs() { return new long[] {swapIns.get(index).write() ? 1 : 0}; }
+  @Override
+  public long[] costs() {
+    return new long[] {swapIns.get(index).write() ? 1 : 0};
+  }
 
   /** The pauses already include what a fault on shared memory does around its swap-in. */
-  @Override public boolean byCalls() { return swapIns.get(index).region().shmem(); }
+  @Override
+  public boolean byCalls() {
+    return swapIns.get(index).region().shmem();
+  }
 
-  @Override public long sleepNanos() { return Math.max(0, swapIns.get(index + 1).startNanos() - swapIns.get(index).endNanos()); }
+  @Override
+  public long sleepNanos() {
+    return Math.max(0, swapIns.get(index + 1).startNanos() - swapIns.get(index).endNanos());
+  }
 
-  @Override public int first() { throw new IllegalStateException("a captured thread gives no pages back"); }
+  @Override
+  public int first() {
+    throw new IllegalStateException("a captured thread gives no pages back");
+  }
 
-  @Override public int end() { return first(); }
+  @Override
+  public int end() {
+    return first();
+  }
 
-  @Override public int thread() { throw new IllegalStateException("a captured thread waits for no other"); }
+  @Override
+  public int thread() {
+    throw new IllegalStateException("a captured thread waits for no other");
+  }
 
-  @Override public long accesses() { return thread(); }
+  @Override
+  public long accesses() {
+    return thread();
+  }
 }

@@ -1,20 +1,24 @@
 package io.faultline.trace;
 
-import java.util.Locale;
-import java.util.ArrayList;
-import java.util.Map;
-import java.util.TreeMap;
-import java.util.List;
-import java.util.HashMap;
-import java.io.IOException;
-import java.util.Comparator;
 import io.faultline.trace.SwapIn.Region;
 import io.faultline.trace.SwapIn.Slot;
-import java.nio.charset.StandardCharsets;
+import java.io.IOException;
 import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-/** Reads the output of {@code tools/capture/capture}, or the plain text of tracefs with the same probes. */
+
+/**
+ * Reads the output of {@code tools/capture/capture}, or the plain text of tracefs with the same
+ * probes.
+ */
 final class CaptureFormat {
   static final String NAME = "capture";
   private static final String VERSION = "faultline-capture";
@@ -23,16 +27,16 @@ final class CaptureFormat {
   private static final int MOST_THREADS = 8192;
   private static final int MOST_FACTS = 100_000;
 
-
-
   private static final int PAGE_SHIFT = 12;
   private static final int SWP_TYPE_SHIFT = 58;
   private static final int FAULT_FLAG_WRITE = 1;
   private static final int VM_FAULT_RETRY = 0x400;
 
   private static final Pattern FACT = Pattern.compile("#\\s*+([^\\s:]++):\\s*+(.*)");
-  private static final Pattern EVENT = Pattern.compile(
-      "(.{0,64})-([0-9]{1,9})\\s++\\[([0-9]{1,4})]\\s++(?:\\S{4,5}\\s++)?([0-9]{1,9}\\.[0-9]{1,9}):\\s++(shmem|anon|read|miss|done|anon_done):(.*)", Pattern.DOTALL);
+  private static final Pattern EVENT =
+      Pattern.compile(
+          "(.{0,64}?)-([0-9]{1,9})\\s++\\[([0-9]{1,4})]\\s++(?:\\S{4,5}\\s++)?([0-9]{1,9}\\.[0-9]{1,9}):\\s++(shmem|anon|read|miss|done|anon_done):(.*)",
+          Pattern.DOTALL);
   private static final Pattern LOST = Pattern.compile("CPU:[0-9]+ \\[LOST ([0-9]{1,12}) EVENTS]");
 
   /** A swap-in whose end has not been read, or which the kernel is about to retry. */
@@ -42,7 +46,9 @@ final class CaptureFormat {
     boolean missed;
     long returnedAt = -1;
 
-    Open(SwapIn begun) { this.begun = begun; }
+    Open(SwapIn begun) {
+      this.begun = begun;
+    }
   }
 
   private record Bound(long mm, long page, boolean isEnd) {}
@@ -64,7 +70,9 @@ final class CaptureFormat {
   }
 
   static boolean recognises(byte[] head) {
-    return new String(head, 0, Math.min(head.length, 128), StandardCharsets.ISO_8859_1).replace("\0", "").contains(VERSION + ":")
+    return new String(head, 0, Math.min(head.length, 128), StandardCharsets.ISO_8859_1)
+            .replace("\0", "")
+            .contains(VERSION + ":")
         || TraceLines.begin(head, first -> EVENT.matcher(first.rest()).matches());
   }
 
@@ -73,41 +81,58 @@ final class CaptureFormat {
     while (lines.next()) {
       String line = lines.rest();
       Matcher event = EVENT.matcher(line);
-      if (event.matches()) { event(event); }
-      else if (line.startsWith("#")) { fact(FACT.matcher(line)); }
-      else { lost(LOST.matcher(line)); }
+      if (event.matches()) {
+        event(event);
+      } else if (line.startsWith("#")) {
+        fact(FACT.matcher(line));
+      } else {
+        lost(LOST.matcher(line));
+      }
     }
     List.copyOf(open.keySet()).forEach(this::close);
     if (facts.containsKey(VERSION) && !facts.containsKey("end")) {
       throw new TraceLimit("the capture is truncated, because it lacks the line '# end:'");
     }
     if (swapIns.isEmpty()) {
-      throw new TraceLimit("the capture has no swap-ins; capture for longer, or while the program is slow");
+      throw new TraceLimit(
+          "the capture has no swap-ins; capture for longer, or while the program is slow");
     }
   }
 
   /** What has been read. */
   Capture capture(String sha256) {
     facts.putIfAbsent("cpus", String.valueOf(cpus));
-    if (lost > 0) { facts.putIfAbsent("lost-events", String.valueOf(lost)); }
+    if (lost > 0) {
+      facts.putIfAbsent("lost-events", String.valueOf(lost));
+    }
     swapIns.sort(Comparator.comparingLong(SwapIn::startNanos));
     return new Capture(sha256, new CaptureFacts(facts), swapIns, names, reading);
   }
 
   private void lost(Matcher note) {
-    if (!note.matches()) { throw lines.wrong("expected an event of a capture"); }
+    if (!note.matches()) {
+      throw lines.wrong("expected an event of a capture");
+    }
     lost += Long.parseLong(note.group(1));
     open.clear();
   }
 
   private void fact(Matcher fact) {
-    if (!fact.matches()) { return; }
+    if (!fact.matches()) {
+      return;
+    }
     String key = fact.group(1).toLowerCase(Locale.ROOT);
     String value = fact.group(2);
     if (key.equals(VERSION) && facts.containsKey(VERSION)) {
       throw new TraceLimit("a second capture begins here; give each capture a file of its own");
     }
-    String only = switch (key) { case VERSION -> "1"; case "architecture" -> "x86_64"; case "page-size" -> "4096"; default -> value; };
+    String only =
+        switch (key) {
+          case VERSION -> "1";
+          case "architecture" -> "x86_64";
+          case "page-size" -> "4096";
+          default -> value;
+        };
     if (!value.equalsIgnoreCase(only)) {
       throw lines.wrong("this version of Faultline reads only '# " + key + ": " + only + "'");
     }
@@ -135,18 +160,23 @@ final class CaptureFormat {
     } else if (kind.equals("read")) {
       Slot slot = entry(field(fields, "entry"));
       present.missed = true;
-      if (isOnSwap(slot)) { present.reads.add(slot); }
+      if (isOnSwap(slot)) {
+        present.reads.add(slot);
+      }
       limit(++reads, MOST_READS, "reads");
     } else {
       present.returnedAt = nanos;
-      if (kind.equals("done") || (field(fields, "result") & VM_FAULT_RETRY) == 0) { close(thread); }
+      if (kind.equals("done") || (field(fields, "result") & VM_FAULT_RETRY) == 0) {
+        close(thread);
+      }
     }
   }
 
   private SwapIn shmem(int thread, long nanos, String fields) {
     Region inode = new Region(true, field(fields, "inode"), 0);
     Slot slot = entry(field(fields, "entry") >>> 1); // xa_to_value
-    return new SwapIn(thread, nanos, nanos, inode, field(fields, "page"), slot, false, false, List.of());
+    return new SwapIn(
+        thread, nanos, nanos, inode, field(fields, "page"), slot, false, false, List.of());
   }
 
   private SwapIn anon(int thread, long nanos, String fields) {
@@ -154,33 +184,54 @@ final class CaptureFormat {
     // A VMA that grows keeps one of its bounds.
     Bound start = new Bound(mm, field(fields, "start") >>> PAGE_SHIFT, false);
     Bound end = new Bound(mm, field(fields, "end") >>> PAGE_SHIFT, true);
-    Region vma = vmas.getOrDefault(start, vmas.getOrDefault(end, new Region(false, mm, start.page())));
+    Region vma =
+        vmas.getOrDefault(start, vmas.getOrDefault(end, new Region(false, mm, start.page())));
     vmas.put(start, vma);
     vmas.put(end, vma);
     long pte = field(fields, "pte");
     // __swp_type and __swp_offset in arch/x86/include/asm/pgtable_64.h
     Slot slot = slot(pte >>> 59, (~pte << 5) >>> 14);
     boolean write = (field(fields, "flags") & FAULT_FLAG_WRITE) != 0;
-    return new SwapIn(thread, nanos, nanos, vma, field(fields, "address") >>> PAGE_SHIFT, slot, write, false, List.of());
+    return new SwapIn(
+        thread,
+        nanos,
+        nanos,
+        vma,
+        field(fields, "address") >>> PAGE_SHIFT,
+        slot,
+        write,
+        false,
+        List.of());
   }
 
-  private Slot entry(long value) { return slot(value >>> SWP_TYPE_SHIFT, value & ((1L << SWP_TYPE_SHIFT) - 1)); }
+  private Slot entry(long value) {
+    return slot(value >>> SWP_TYPE_SHIFT, value & ((1L << SWP_TYPE_SHIFT) - 1));
+  }
 
   private Slot slot(long type, long offset) {
-    if (type < Capture.MOST_AREAS && offset >= Capture.MOST_SLOTS) { throw lines.wrong("expected a slot within the first TiB of its swap area"); }
+    if (type < Capture.MOST_AREAS && offset >= Capture.MOST_SLOTS) {
+      throw lines.wrong("expected a slot within the first TiB of its swap area");
+    }
     return new Slot((int) type, (int) offset);
   }
 
-  private static boolean isOnSwap(Slot slot) { return slot.area() < Capture.MOST_AREAS && slot.offset() > 0; }
+  private static boolean isOnSwap(Slot slot) {
+    return slot.area() < Capture.MOST_AREAS && slot.offset() > 0;
+  }
 
   private void begin(SwapIn next) {
     Open earlier = open.get(next.thread());
-    if (earlier != null && earlier.returnedAt >= 0 && earlier.begun.region().equals(next.region()) && earlier.begun.page() == next.page()) {
+    if (earlier != null
+        && earlier.returnedAt >= 0
+        && earlier.begun.region().equals(next.region())
+        && earlier.begun.page() == next.page()) {
       earlier.returnedAt = -1;
       return;
     }
     close(next.thread());
-    if (isOnSwap(next.slot())) { open.put(next.thread(), new Open(next)); }
+    if (isOnSwap(next.slot())) {
+      open.put(next.thread(), new Open(next));
+    }
   }
 
   /** A swap-in without an end is dropped. */
@@ -188,7 +239,17 @@ final class CaptureFormat {
     Open ended = open.remove(thread);
     if (ended != null && ended.returnedAt >= 0) {
       SwapIn begun = ended.begun;
-      swapIns.add(new SwapIn(thread, begun.startNanos(), ended.returnedAt, begun.region(), begun.page(), begun.slot(), begun.write(), ended.missed, List.copyOf(ended.reads)));
+      swapIns.add(
+          new SwapIn(
+              thread,
+              begun.startNanos(),
+              ended.returnedAt,
+              begun.region(),
+              begun.page(),
+              begun.slot(),
+              begun.write(),
+              ended.missed,
+              List.copyOf(ended.reads)));
       limit(swapIns.size(), MOST_SWAP_INS, "swap-ins");
       reading.reached(swapIns.size(), 0);
     }
@@ -196,15 +257,23 @@ final class CaptureFormat {
 
   static void limit(long count, int most, String what) {
     if (count > most) {
-      throw new TraceLimit("the capture has more than " + most + " " + what + ", which is the limit; capture for a shorter time");
+      throw new TraceLimit(
+          "the capture has more than "
+              + most
+              + " "
+              + what
+              + ", which is the limit; capture for a shorter time");
     }
   }
 
   private long field(String fields, String name) {
     int at = fields.indexOf(" " + name + "=");
-    String value = at < 0 ? "" : fields.substring(at + name.length() + 2, fields.indexOf(' ', at + 1));
+    String value =
+        at < 0 ? "" : fields.substring(at + name.length() + 2, fields.indexOf(' ', at + 1));
     try {
-      return value.regionMatches(true, 0, "0x", 0, 2) ? Long.parseUnsignedLong(value.substring(2), 16) : Long.parseUnsignedLong(value);
+      return value.regionMatches(true, 0, "0x", 0, 2)
+          ? Long.parseUnsignedLong(value.substring(2), 16)
+          : Long.parseUnsignedLong(value);
     } catch (NumberFormatException e) {
       throw lines.wrong("expected an event with a number after '" + name + "='");
     }

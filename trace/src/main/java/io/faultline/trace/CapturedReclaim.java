@@ -1,12 +1,13 @@
 package io.faultline.trace;
 
-import java.util.Map;
-import java.util.Collections;
-import java.util.List;
 import java.util.ArrayList;
-import java.util.Optional;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
+
 /**
  * The reclaim that went on during a capture. The replay keeps a cgroup at a limit, so that each
  * page that it reads evicts another one.
@@ -34,12 +35,16 @@ public record CapturedReclaim(int pages, double dirtyShare) {
       Page page = new Page(each.region(), each.page());
       Long before = readsBefore.put(page, reads);
       Long ended = endedAt.put(page, each.endNanos());
-      if (before != null && ended != null && each.missed() && each.startNanos() > ended) { distances.add(reads - before); }
+      if (before != null && ended != null && each.missed() && each.startNanos() > ended) {
+        distances.add(reads - before);
+      }
       reads += each.missed() ? Math.max(1, each.reads().size()) : 0;
     }
     OptionalLong stolen = facts.growth("memory.stat.pgsteal");
     boolean recurs = distances.size() * OUTLIERS >= 1;
-    if (stolen.isPresent() ? stolen.getAsLong() <= NOTABLE * reads : !recurs) { return Optional.empty(); }
+    if (stolen.isPresent() ? stolen.getAsLong() <= NOTABLE * reads : !recurs) {
+      return Optional.empty();
+    }
 
     // Memory that no replay can fill would only take time.
     long pages = (long) swapIns.size() * CapturedLayout.NEIGHBORS / 4;
@@ -50,7 +55,12 @@ public record CapturedReclaim(int pages, double dirtyShare) {
       pages = Math.min(pages, distances.get((int) (distances.size() * OUTLIERS)));
     }
     OptionalLong written = facts.growth("vmstat.pswpout");
-    double dirty = stolen.isEmpty() || written.isEmpty() ? 1 : (double) (written.getAsLong() + facts.growth("vmstat.zswpout").orElse(0)) / stolen.getAsLong();
-    return Optional.of(new CapturedReclaim((int) Math.max(FEWEST_PAGES, pages), Math.min(1, dirty)));
+    double dirty =
+        stolen.isEmpty() || written.isEmpty()
+            ? 1
+            : (double) (written.getAsLong() + facts.growth("vmstat.zswpout").orElse(0))
+                / stolen.getAsLong();
+    return Optional.of(
+        new CapturedReclaim((int) Math.max(FEWEST_PAGES, pages), Math.min(1, dirty)));
   }
 }

@@ -1,6 +1,7 @@
 package io.faultline.trace;
 
 import java.util.List;
+
 /**
  * One call of {@code do_swap_page} or {@code shmem_swapin_folio} in a capture, with its retries.
  *
@@ -8,7 +9,16 @@ import java.util.List;
  * @param missed whether it did not find its page in the swap cache
  * @param reads the slots that it read, including readahead; empty if the capture does not list them
  */
-public record SwapIn(int thread, long startNanos, long endNanos, Region region, long page, Slot slot, boolean write, boolean missed, List<Slot> reads) {
+public record SwapIn(
+    int thread,
+    long startNanos,
+    long endNanos,
+    Region region,
+    long page,
+    Slot slot,
+    boolean write,
+    boolean missed,
+    List<Slot> reads) {
 
   /**
    * A VMA or a shared memory object.
@@ -20,11 +30,17 @@ public record SwapIn(int thread, long startNanos, long endNanos, Region region, 
 
   /** A place on swap. The kernel calls its parts the type and the offset. */
   public record Slot(int area, int offset) {
-    Slot plus(int slots) { return new Slot(area, offset + slots); }
+    Slot plus(int slots) {
+      return new Slot(area, offset + slots);
+    }
 
     /** The first slot of the aligned block of a size, which is a power of two. */
-    public Slot block(int size) { return new Slot(area, offset & -size); }
+    public Slot block(int size) {
+      return new Slot(area, offset & -size);
+    }
   }
 
-  public long nanos() { return endNanos - startNanos; }
+  public long nanos() {
+    return endNanos - startNanos;
+  }
 }

@@ -47,7 +47,7 @@ final class TraceLines {
   private int next;
   private int filled;
   private boolean whole;
-private boolean keepsComments;
+  private boolean keepsComments;
 
   /** Whether the line before ended with a carriage return, and its line feed may come. */
   private boolean returned;
@@ -63,9 +63,12 @@ private boolean keepsComments;
   }
 
   /** Makes {@link #next} stop at comments too. */
-TraceLines withComments() { keepsComments = true; return this; }
+  TraceLines withComments() {
+    keepsComments = true;
+    return this;
+  }
 
-/** Whether the first line of a trace is one of a format. */
+  /** Whether the first line of a trace is one of a format. */
   static boolean begin(byte[] head, Predicate<TraceLines> ofFormat) {
     try {
       TraceLines lines = new TraceLines(new TraceInput("", new ByteArrayInputStream(head)));

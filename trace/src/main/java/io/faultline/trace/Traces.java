@@ -157,8 +157,10 @@ public final class Traces {
     PackedFile packed = PackedFile.create();
     boolean whole = false;
     try {
-      if (CaptureFormat.recognises(in.head())) { return capture(in, reading, file); }
-TraceFormat chosen = choose(in, name);
+      if (CaptureFormat.recognises(in.head())) {
+        return capture(in, reading, file);
+      }
+      TraceFormat chosen = choose(in, name);
       AddressSpaces recording = new AddressSpaces(packed, reading);
       chosen.read(in, recording);
       if (in.has(1)) {
@@ -170,7 +172,7 @@ TraceFormat chosen = choose(in, name);
       }
       packed.seal();
       String digest = digest(file);
-whole = true;
+      whole = true;
       return new PackedTrace(chosen.name(), digest, recording.lacks(), recording.columns(), steps);
     } catch (TraceLimit e) {
       throw in.wrong(e.what());
@@ -186,21 +188,25 @@ whole = true;
     }
   }
 
-  private static Capture capture(TraceInput in, TraceReading reading, DigestInputStream file) throws IOException {
-for (String key : in.options().stated().keySet()) {
-if (!key.equals(TraceOptions.MAX_ACCESSES)) { throw new TraceError(reading.name() + ": " + TraceOptions.flag(key) + " does not apply to a capture"); }
-}
-CaptureFormat format = new CaptureFormat(in, reading);
-format.read();
-return format.capture(digest(file));
-}
+  private static Capture capture(TraceInput in, TraceReading reading, DigestInputStream file)
+      throws IOException {
+    for (String key : in.options().stated().keySet()) {
+      if (!key.equals(TraceOptions.MAX_ACCESSES)) {
+        throw new TraceError(
+            reading.name() + ": " + TraceOptions.flag(key) + " does not apply to a capture");
+      }
+    }
+    CaptureFormat format = new CaptureFormat(in, reading);
+    format.read();
+    return format.capture(digest(file));
+  }
 
-private static String digest(DigestInputStream file) throws IOException {
-file.transferTo(OutputStream.nullOutputStream());
-return HexFormat.of().formatHex(file.getMessageDigest().digest());
-}
+  private static String digest(DigestInputStream file) throws IOException {
+    file.transferTo(OutputStream.nullOutputStream());
+    return HexFormat.of().formatHex(file.getMessageDigest().digest());
+  }
 
-/** An end that comes too soon often has no message. */
+  /** An end that comes too soon often has no message. */
   private static String reason(IOException e) {
     return e.getMessage() == null ? "unexpected end of file" : e.getMessage();
   }
@@ -230,7 +236,8 @@ return HexFormat.of().formatHex(file.getMessageDigest().digest());
   public static boolean recognises(Path file) {
     try (InputStream from = Files.newInputStream(file)) {
       byte[] head = TraceInput.of(file.toString(), Unpacked.of(from), TraceOptions.NONE).head();
-      return CaptureFormat.recognises(head) || TraceFormats.ALL.stream().anyMatch(format -> format.recognises(head));
+      return CaptureFormat.recognises(head)
+          || TraceFormats.ALL.stream().anyMatch(format -> format.recognises(head));
     } catch (IOException | TraceError e) {
       return false;
     }

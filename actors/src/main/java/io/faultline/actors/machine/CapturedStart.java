@@ -1,17 +1,18 @@
 package io.faultline.actors.machine;
 
-import io.faultline.protocol.SwapEntry;
-import io.faultline.actors.zswap.ZswapPool;
-import java.util.ArrayList;
 import io.faultline.actors.vma.VmaState;
+import io.faultline.actors.zswap.ZswapPool;
 import io.faultline.config.CaptureExperiment;
-import java.util.stream.IntStream;
-import io.faultline.trace.SwapIn;
-import java.util.List;
-import java.util.Iterator;
+import io.faultline.protocol.SwapEntry;
 import io.faultline.trace.Capture;
 import io.faultline.trace.CapturedLayout.Page;
 import io.faultline.trace.CapturedLayout.Place;
+import io.faultline.trace.SwapIn;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.stream.IntStream;
+
 /** Puts the pages of a machine where they were when its capture began. */
 final class CapturedStart {
   private final MachineState state;
@@ -24,9 +25,17 @@ final class CapturedStart {
     this.capture = capture;
     Iterator<MachineState.Range> anonymous = state.rangesOfProcess.get(0).iterator();
     Iterator<MachineState.Range> objects = state.tracedObjects(0).iterator();
-    capture.mappings().forEach(mapping -> ofMapping.add(state.vmas.get((mapping.shmem() ? objects : anonymous).next().vma())));
+    capture
+        .mappings()
+        .forEach(
+            mapping ->
+                ofMapping.add(
+                    state.vmas.get((mapping.shmem() ? objects : anonymous).next().vma())));
     Indexes names = new Indexes(state.areas, area -> area.spec().name());
-    areas = IntStream.range(0, capture.layout().areas()).map(area -> names.of(CaptureExperiment.area(area))).toArray();
+    areas =
+        IntStream.range(0, capture.layout().areas())
+            .map(area -> names.of(CaptureExperiment.area(area)))
+            .toArray();
   }
 
   void layOut() {
@@ -34,22 +43,36 @@ final class CapturedStart {
     Layout.resumeScans(state);
     int group = ofMapping.get(0).group();
     ZswapPool zswap = state.zswap;
-    state.memory.layOutPools(state.swapCache.charges().zramPages(), zswap == null ? 0 : zswap.frames(), group, zswap == null ? 0 : zswap.chargedPages(group));
+    state.memory.layOutPools(
+        state.swapCache.charges().zramPages(),
+        zswap == null ? 0 : zswap.frames(),
+        group,
+        zswap == null ? 0 : zswap.chargedPages(group));
   }
 
   private void layOut(Page page) {
     VmaState vma = ofMapping.get(page.mapping());
     SwapIn.Slot slot = page.slot();
     if (slot == null) {
-      vma.table().mapNew(page.page(), state.memory.layOutMapped(vma.group(), vma.vma(), page.page()), false);
+      vma.table()
+          .mapNew(
+              page.page(), state.memory.layOutMapped(vma.group(), vma.vma(), page.page()), false);
       return;
     }
     long entry = SwapEntry.of(areas[slot.area()], slot.offset());
     Layout.layOut(state, vma, page.page(), entry);
     int content = vma.table().tag(page.page());
-    if (page.place() == Place.ZSWAP && state.zswap != null && state.zswap.layOut(entry, content, vma.group())) { return; }
+    if (page.place() == Place.ZSWAP
+        && state.zswap != null
+        && state.zswap.layOut(entry, content, vma.group())) {
+      return;
+    }
     state.swapCache.charges().layOut(entry, content);
-    if (page.place() == Place.SWAP_CACHE || page.place() == Place.READ_AHEAD) { Layout.keepCached(state, entry); }
-    if (page.place() == Place.READ_AHEAD) { state.swapCache.slots().layOutReadahead(entry); }
+    if (page.place() == Place.SWAP_CACHE || page.place() == Place.READ_AHEAD) {
+      Layout.keepCached(state, entry);
+    }
+    if (page.place() == Place.READ_AHEAD) {
+      state.swapCache.slots().layOutReadahead(entry);
+    }
   }
 }

@@ -1,6 +1,5 @@
 package io.faultline.actors.machine;
 
-import io.faultline.config.CaptureExperiment;
 import akka.actor.typed.ActorRef;
 import io.faultline.actors.cpu.Turn;
 import io.faultline.actors.hold.Director;
@@ -23,6 +22,7 @@ import io.faultline.actors.vma.PageTable;
 import io.faultline.actors.vma.VmaState;
 import io.faultline.actors.vma.WrongContent;
 import io.faultline.actors.work.LockAccount;
+import io.faultline.config.CaptureExperiment;
 import io.faultline.config.ConfigError;
 import io.faultline.config.Experiment;
 import io.faultline.config.Init;
@@ -84,7 +84,8 @@ public final class Machine {
             ? new MachineState(experiment)
             : Watchdog.creating(() -> new MachineState(experiment));
     this.experiment = state.experiment;
-CaptureExperiment.in(experiment).ifPresent(capture -> new CapturedStart(state, capture).layOut());
+    CaptureExperiment.in(experiment)
+        .ifPresent(capture -> new CapturedStart(state, capture).layOut());
     this.userActors = new UserActors(state.experiment);
     this.stepByStep = Heuristics.isActor(experiment);
     if (!experiment.schedule().isEmpty()) {

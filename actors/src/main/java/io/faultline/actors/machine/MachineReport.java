@@ -1,7 +1,5 @@
 package io.faultline.actors.machine;
 
-import io.faultline.study.compare.Reading;
-import io.faultline.actors.observe.SlotOrder;
 import static io.faultline.actors.observe.Measured.Better.LOWER;
 import static io.faultline.actors.observe.Measured.Quantity.COUNT;
 import static io.faultline.actors.observe.Measured.Quantity.NANOS;
@@ -12,6 +10,7 @@ import io.faultline.actors.memory.Watermarks;
 import io.faultline.actors.observe.Collapse;
 import io.faultline.actors.observe.LedgerReport;
 import io.faultline.actors.observe.Measured;
+import io.faultline.actors.observe.SlotOrder;
 import io.faultline.actors.observe.Vmstat;
 import io.faultline.actors.readahead.Heuristics;
 import io.faultline.actors.swap.FolioCounters;
@@ -173,13 +172,14 @@ public record MachineReport(
       TaskRecord record,
       SortedMap<Integer, Long> windows,
       long hitsSpent,
-      Collapse collapse, SlotOrder.Counts slotOrder) {
+      Collapse collapse,
+      SlotOrder.Counts slotOrder) {
 
-/** Its misses in the swap cache. Those of a read() on tmpfs are no major faults. */
-public long misses() {
-return Math.max(record.majorFaults(), windows.values().stream().mapToLong(Long::longValue).sum());
-}
-
+    /** Its misses in the swap cache. Those of a read() on tmpfs are no major faults. */
+    public long misses() {
+      return Math.max(
+          record.majorFaults(), windows.values().stream().mapToLong(Long::longValue).sum());
+    }
 
     /** False if it was killed, or the run ended, before it began. It then has no elapsed time. */
     public boolean ran() {

@@ -203,11 +203,15 @@ final class MachineState {
       zswap.locks(new ZswapLocks(newLocks(), kernel, lockScale, areaPages));
     }
     tlb = new Tlb(new PageTableUsers(this), machine.cpus(), kernel, machine.cpu().model());
-if (experiment.usedSwap().isPresent()) { UsedSwap.putOnSwap(this); }
-}
+    if (experiment.usedSwap().isPresent()) {
+      UsedSwap.putOnSwap(this);
+    }
+  }
 
-/** The number of VMAs and objects without the owner of {@code used-swap}, which comes last. */
-int vmasOfWorkload() { return vmas.size() - (experiment.usedSwap().isPresent() ? 1 : 0); }
+  /** The number of VMAs and objects without the owner of {@code used-swap}, which comes last. */
+  int vmasOfWorkload() {
+    return vmas.size() - (experiment.usedSwap().isPresent() ? 1 : 0);
+  }
 
   LockAccount newLocks() {
     LockAccount account = LockAccount.of(experiment);

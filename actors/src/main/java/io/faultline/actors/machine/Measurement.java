@@ -1,7 +1,5 @@
 package io.faultline.actors.machine;
 
-import io.faultline.config.ReadaheadSpec;
-import io.faultline.study.compare.Reading;
 import static io.faultline.actors.machine.ReportOrder.byName;
 
 import io.faultline.actors.cpu.Shootdowns;
@@ -24,6 +22,7 @@ import io.faultline.actors.workload.OomKiller;
 import io.faultline.actors.workload.TaskRecord;
 import io.faultline.actors.zswap.ZswapCounters;
 import io.faultline.config.Experiment;
+import io.faultline.config.ReadaheadSpec;
 import io.faultline.device.DeviceStatistics;
 import java.util.ArrayList;
 import java.util.List;
@@ -104,8 +103,8 @@ final class Measurement {
     placements.begin(runtime);
     ledgerBefore = state.ledgerSums();
     watches.begin();
-boolean bySlots = experiment.readahead().placement() == ReadaheadSpec.Placement.SLOTS;
-state.swapCache.use().slotOrder().begin(state.tasks.size(), bySlots ? 0 : state.firstObject());
+    boolean bySlots = experiment.readahead().placement() == ReadaheadSpec.Placement.SLOTS;
+    state.swapCache.use().slotOrder().begin(state.tasks.size(), bySlots ? 0 : state.firstObject());
     zswapBefore = state.zswap == null ? null : state.zswap.reading();
   }
 
@@ -145,7 +144,8 @@ state.swapCache.use().slotOrder().begin(state.tasks.size(), bySlots ? 0 : state.
               task.record(),
               windows.calls(t),
               windows.hitsSpent(t),
-              collapses.get(t), state.swapCache.use().slotOrder().of(t)));
+              collapses.get(t),
+              state.swapCache.use().slotOrder().of(t)));
     }
     List<MachineReport.SwapoffReport> swapoffs = new ArrayList<>();
     for (int s = 0; s < state.swapoffs.size(); s++) {

@@ -16,7 +16,7 @@ final class PlacementSurvey {
   private static final int NO_PAGE = 0;
 
   private final List<VmaState> vmas;
-private final int ofWorkload;
+  private final int ofWorkload;
 
   /**
    * Number of each VMA's first page; a page's follow it, and between two VMAs one is left out. So
@@ -32,7 +32,7 @@ private final int ofWorkload;
   /** A survey of a machine, which has not looked yet. */
   PlacementSurvey(MachineState machine) {
     vmas = machine.vmas;
-ofWorkload = machine.vmasOfWorkload();
+    ofWorkload = machine.vmasOfWorkload();
     firstNumber = new int[vmas.size()];
     pages = new long[vmas.size()];
     runs = new long[vmas.size()];
@@ -99,8 +99,8 @@ ofWorkload = machine.vmasOfWorkload();
   }
 
   /** Of all VMAs, as they are now. A page of {@code used-swap} counts only as their neighbor. */
-Placement whole() {
-int firstEarlier = ofWorkload < vmas.size() ? firstNumber[ofWorkload] : Integer.MAX_VALUE;
+  Placement whole() {
+    int firstEarlier = ofWorkload < vmas.size() ? firstNumber[ofWorkload] : Integer.MAX_VALUE;
     look();
     long pairs = 0;
     long adjacent = 0;
@@ -109,7 +109,8 @@ int firstEarlier = ofWorkload < vmas.size() ? firstNumber[ofWorkload] : Integer.
       int before = NO_PAGE;
       for (int slot = 1; slot < slotsMet[area]; slot++) {
         int here = numbers[slot];
-        if (before != NO_PAGE && here != NO_PAGE && Math.min(before, here) < firstEarlier) { pairs++;
+        if (before != NO_PAGE && here != NO_PAGE && Math.min(before, here) < firstEarlier) {
+          pairs++;
           int apart = here - before;
           if (apart == 1 || apart == -1) {
             adjacent++;
@@ -118,7 +119,11 @@ int firstEarlier = ofWorkload < vmas.size() ? firstNumber[ofWorkload] : Integer.
         before = here;
       }
     }
-    return placement(Arrays.stream(pages, 0, ofWorkload).sum(), Arrays.stream(runs, 0, ofWorkload).sum(), adjacent, pairs);
+    return placement(
+        Arrays.stream(pages, 0, ofWorkload).sum(),
+        Arrays.stream(runs, 0, ofWorkload).sum(),
+        adjacent,
+        pairs);
   }
 
   /** Of each VMA, as it is now. */

@@ -1,6 +1,5 @@
 package io.faultline.actors.machine;
 
-import io.faultline.trace.Capture;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.javadsl.ActorContext;
 import io.faultline.actors.cpu.Turn;
@@ -24,6 +23,7 @@ import io.faultline.protocol.TaskMessage;
 import io.faultline.protocol.Tracepoints;
 import io.faultline.protocol.VirtualClock;
 import io.faultline.protocol.VmaMessage;
+import io.faultline.trace.Capture;
 import io.faultline.trace.TraceMapping;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -112,10 +112,13 @@ record ProcessWiring(
   }
 
   /** A capture is the only process, so its threads have the numbers of the tasks. */
-private static Task.Timing timing(TraceSpec recorded, int task) {
-return recorded.trace() instanceof Capture capture ? new Task.Timing(Optional.empty(), capture.startNanos(task), false, new long[0]) : Task.Timing.AT_ONCE; }
+  private static Task.Timing timing(TraceSpec recorded, int task) {
+    return recorded.trace() instanceof Capture capture
+        ? new Task.Timing(Optional.empty(), capture.startNanos(task), false, new long[0])
+        : Task.Timing.AT_ONCE;
+  }
 
-private Program generated(int index) {
+  private Program generated(int index) {
     MachineState.TaskPlace task = state.tasks.get(index);
     return new PatternProgram(
         task.spec(),

@@ -1,6 +1,5 @@
 package io.faultline.actors.machine;
 
-import java.util.stream.IntStream;
 import io.faultline.actors.cpu.PressureReport;
 import io.faultline.actors.vma.VmaState;
 import io.faultline.config.BuildSpec;

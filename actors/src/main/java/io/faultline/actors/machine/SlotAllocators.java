@@ -36,8 +36,9 @@ final class SlotAllocators {
         ? KernelRule.ROTATIONAL_AREAS_HAVE_CLUSTER_LISTS.in(kernel)
         : KernelRule.CLUSTER_LISTS.in(kernel)) {
       // swapon ignores the option on a device without discard, such as a hard disk.
-boolean discards = area.discard().ofFreedClusters() && !rotational;
-return new ClusterLists(search(kernel, synchronous, discards),
+      boolean discards = area.discard().ofFreedClusters() && !rotational;
+      return new ClusterLists(
+          search(kernel, synchronous, discards),
           ClusterLists.CLUSTER,
           KernelRule.FREE_CLUSTERS_IN_COLUMNS.in(kernel));
     } else if (rotational) {
@@ -54,7 +55,7 @@ return new ClusterLists(search(kernel, synchronous, discards),
   }
 
   /** Source: {@code cluster_alloc_swap_entry} in mm/swapfile.c, 6.12 and 7.3 [V]. */
-private static ClusterLists.Search search(Kernel kernel, boolean synchronous, boolean discards) {
+  private static ClusterLists.Search search(Kernel kernel, boolean synchronous, boolean discards) {
     if (KernelRule.CLUSTERS_WITH_ROOM_FIRST.in(kernel)) {
       return discards || (!synchronous && KernelRule.DRIVES_TAKE_FREE_CLUSTERS.in(kernel))
           ? ClusterLists.Search.DRIVES_SINCE_7_4

@@ -20,8 +20,8 @@ public final class MemoryState {
   private final Vmstat vmstat = new Vmstat();
   private final Tracepoints trace = new Tracepoints();
   private final FailedWrites failedWrites = new FailedWrites();
-private long zramAtStart;
-private long zswapAtStart;
+  private long zramAtStart;
+  private long zswapAtStart;
   private final UnwritablePages unwritable = new UnwritablePages();
   private final FolioCounters folios = new FolioCounters();
   private final DirtyFiles dirtyFiles = new DirtyFiles();
@@ -233,16 +233,31 @@ private long zswapAtStart;
   }
 
   /** The same for a page of a tmpfs object. */
-public int layOutMapped(int group, int vma, int page) { int frame = layOutCached(group); frames.mapped(frame, vma, page); return frame; }
+  public int layOutMapped(int group, int vma, int page) {
+    int frame = layOutCached(group);
+    frames.mapped(frame, vma, page);
+    return frame;
+  }
 
-/** Sets the sizes of the compressed pools before the machine starts, and what a group is charged for zswap. */
-public void layOutPools(long zram, long zswap, int group, long charged) { zramAtStart = zram; zswapAtStart = zswap; groups.get(group).compressed(charged); }
+  /**
+   * Sets the sizes of the compressed pools before the machine starts, and what a group is charged
+   * for zswap.
+   */
+  public void layOutPools(long zram, long zswap, int group, long charged) {
+    zramAtStart = zram;
+    zswapAtStart = zswap;
+    groups.get(group).compressed(charged);
+  }
 
-long zramAtStart() { return zramAtStart; }
+  long zramAtStart() {
+    return zramAtStart;
+  }
 
-long zswapAtStart() { return zswapAtStart; }
+  long zswapAtStart() {
+    return zswapAtStart;
+  }
 
-/** The group that pays for a frame. */
+  /** The group that pays for a frame. */
   Group group(int frame) {
     return byIndex[frames.group(frame)];
   }

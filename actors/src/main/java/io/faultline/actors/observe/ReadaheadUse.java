@@ -31,10 +31,12 @@ public final class ReadaheadUse {
   private long[] memoryNanos = new long[1];
   private final BitSet lastWasStolen = new BitSet();
   private long skips;
-private final SlotOrder slotOrder = new SlotOrder();
+  private final SlotOrder slotOrder = new SlotOrder();
 
-/** How far the layout on swap lets readahead by slots find the next pages. */
-public SlotOrder slotOrder() { return slotOrder; }
+  /** How far the layout on swap lets readahead by slots find the next pages. */
+  public SlotOrder slotOrder() {
+    return slotOrder;
+  }
 
   /** Has events counted in time from now on. */
   public void clock(LongSupplier virtualNanos) {

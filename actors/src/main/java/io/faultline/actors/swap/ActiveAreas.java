@@ -229,9 +229,12 @@ public final class ActiveAreas {
   }
 
   /** Drops the reports of the searches so far, so that no task pays for them. */
-public void forgetSearches() { reportSearches(0, search -> {}); passedCount = 0; }
+  public void forgetSearches() {
+    reportSearches(0, search -> {});
+    passedCount = 0;
+  }
 
-private void pass(long entry) {
+  private void pass(long entry) {
     if (passedCount < passed.length) {
       passed[passedCount++] = entry;
     }

@@ -581,9 +581,11 @@ public final class SlotTable {
   }
 
   /** Gives such a page the flag of a readahead before the start, which belongs to no task. */
-public void layOutReadahead(long entry) { set(entry, READAHEAD); }
+  public void layOutReadahead(long entry) {
+    set(entry, READAHEAD);
+  }
 
-/** The tracepoints of the swap cache. */
+  /** The tracepoints of the swap cache. */
   public Tracepoints trace() {
     return trace;
   }

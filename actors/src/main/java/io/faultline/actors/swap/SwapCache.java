@@ -1,9 +1,9 @@
 package io.faultline.actors.swap;
 
-import io.faultline.actors.observe.SlotOrder;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Behaviors;
+import io.faultline.actors.observe.SlotOrder;
 import io.faultline.actors.observe.Vmstat;
 import io.faultline.actors.observe.VmstatItem;
 import io.faultline.actors.readahead.StatisticsRoutes;
@@ -167,7 +167,7 @@ public final class SwapCache extends MachineActor<SwapCacheMessage> {
   private final Tracepoints trace;
   private final LookupTracepoints received;
   private final SlotTable slots;
-private final SlotOrder order;
+  private final SlotOrder order;
   private final PlugTable plugs;
   private final SwapCharges charges;
   private final SwapLocks locks;
@@ -194,7 +194,7 @@ private final SlotOrder order;
 
   private SwapCache(SwapCacheState state, Surroundings outside, ActorRef<SwapCacheMessage> self) {
     this.slots = state.slots();
-this.order = state.use().slotOrder();
+    this.order = state.use().slotOrder();
     this.trace = slots.trace();
     this.received = new LookupTracepoints(slots, trace);
     this.plugs = state.plugs();
@@ -370,7 +370,7 @@ this.order = state.use().slotOrder();
 
   /** {@code swap_cache_get_folio} for a fault. */
   private void lookup(SwapFault fault) {
-order.lookedUp(fault.task(), fault.vma(), fault.page(), fault.entry());
+    order.lookedUp(fault.task(), fault.vma(), fault.page(), fault.entry());
     if (fault.isOvertaken()) {
       lookupStale(fault);
     } else if (races.mayMeetCharge(fault.entry())) {
@@ -447,7 +447,7 @@ order.lookedUp(fault.task(), fault.vma(), fault.page(), fault.entry());
       frames[i] = slots.frame(entries[i]);
       contents[i] = slots.content(entries[i]);
       slots.clearReadahead(entries[i]);
-order.lookedUp(fault.task(), fault.vma(), fault.page() + i, entries[i]);
+      order.lookedUp(fault.task(), fault.vma(), fault.page() + i, entries[i]);
       slots.map(entries[i], fault.vma(), fault.page() + i);
     }
     locks.mapped(fault.cpu(), entries[hits - 1], hits);
@@ -533,7 +533,7 @@ order.lookedUp(fault.task(), fault.vma(), fault.page() + i, entries[i]);
   private void readAhead(SwapFault fault) {
     if (!vmaDecides(fault)) {
       order.missed(fault.task(), fault.entry());
-statistics(fault).tell(new ChooseWindow(fault, false, self));
+      statistics(fault).tell(new ChooseWindow(fault, false, self));
     } else if (readahead.off()) {
       swapin.readAlone(fault);
     } else {

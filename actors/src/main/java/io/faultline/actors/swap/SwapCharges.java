@@ -148,9 +148,11 @@ public final class SwapCharges {
   }
 
   /** A page was written before the machine started. */
-public void layOut(long entry, int content) { write(entry, content, false); }
+  public void layOut(long entry, int content) {
+    write(entry, content, false);
+  }
 
-/** A page is written; false if that may fail, and zram has no room. */
+  /** A page is written; false if that may fail, and zram has no room. */
   boolean write(long entry, int content, boolean mayFail) {
     ZramPool pool = zramOfArea[SwapEntry.area(entry)];
     if (pool == null) {

@@ -300,9 +300,11 @@ public final class ZswapPool {
   }
 
   /** Stores a page before the machine starts, and returns whether the pool took it. */
-public boolean layOut(long slot, int content, int group) { return add(slot, content, group); }
+  public boolean layOut(long slot, int content, int group) {
+    return add(slot, content, group);
+  }
 
-/** The same whatever the size of the pool is ({@code zswap_store_page}). */
+  /** The same whatever the size of the pool is ({@code zswap_store_page}). */
   boolean add(long slot, int content, int group) {
     invalidate(slot);
     if (shortOfFrames) {

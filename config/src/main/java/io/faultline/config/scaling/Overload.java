@@ -171,7 +171,7 @@ public final class Overload {
         work.init(),
         work.pushOut(),
         host.hibernation(),
-host.usedSwap(),
+        host.usedSwap(),
         host.zswap(),
         host.seed(),
         host.order(),

@@ -1,7 +1,5 @@
 package io.faultline.config.scaling;
 
-import io.faultline.config.UsedSwapSpec;
-import io.faultline.trace.Capture;
 import io.faultline.config.ConfigError;
 import io.faultline.config.DeviceSpec;
 import io.faultline.config.Experiment;
@@ -21,10 +19,12 @@ import io.faultline.config.Sizes;
 import io.faultline.config.SwapAreaSpec;
 import io.faultline.config.TraceReader;
 import io.faultline.config.TraceSpec;
+import io.faultline.config.UsedSwapSpec;
 import io.faultline.config.hocon.Quantity;
 import io.faultline.device.Disk;
 import io.faultline.device.Flash;
 import io.faultline.device.Zram;
+import io.faultline.trace.Capture;
 import io.faultline.trace.SampledTrace;
 import io.faultline.trace.Trace;
 import io.faultline.trace.TraceError;
@@ -113,7 +113,7 @@ public final class Scaling {
         full.hibernation()
             .map(each -> new HibernationSpec(factor.pages(each.imagePages()), each.cpus())),
         full.usedSwap().map(used -> usedSwap(used, full)),
-full.zswap(),
+        full.zswap(),
         full.seed(),
         full.order(),
         full.interleaving(),
@@ -161,7 +161,9 @@ full.zswap(),
       throw new ConfigError(process.name() + " replays a trace, which cannot be made larger");
     }
     TraceSpec whole = process.trace().orElseThrow();
-if (whole.trace() instanceof Capture) { throw new ConfigError("a capture cannot be scaled; capture for a shorter time instead"); }
+    if (whole.trace() instanceof Capture) {
+      throw new ConfigError("a capture cannot be scaled; capture for a shorter time instead");
+    }
     Trace sample =
         samples.computeIfAbsent(
             whole.trace().sha256() + whole.options().stated() + whole.accesses(),
@@ -232,16 +234,20 @@ if (whole.trace() instanceof Capture) { throw new ConfigError("a capture cannot 
   }
 
   private UsedSwapSpec usedSwap(UsedSwapSpec used, Experiment full) {
-return UsedSwapSpec.fitted(factor.of(used.pages(), 1, MOST_AREA_PAGES), factor.of(used.freedPages(), 0, MOST_AREA_PAGES), full.swapAreas().stream().map(this::area).toList());
-}
+    return UsedSwapSpec.fitted(
+        factor.of(used.pages(), 1, MOST_AREA_PAGES),
+        factor.of(used.freedPages(), 0, MOST_AREA_PAGES),
+        full.swapAreas().stream().map(this::area).toList());
+  }
 
-private SwapAreaSpec area(SwapAreaSpec area) {
+  private SwapAreaSpec area(SwapAreaSpec area) {
     return new SwapAreaSpec(
         area.name(),
         area.device(),
         factor.of(area.pages(), 2, MOST_AREA_PAGES),
         area.priority(),
-        area.isFile(), area.discard());
+        area.isFile(),
+        area.discard());
   }
 
   private DeviceSpec device(DeviceSpec device) {

@@ -8,7 +8,7 @@ import java.util.List;
 public final class Suites {
 
   private static final String OF_CAPTURES = "servers";
-private static final List<String> NAMES = List.of("standard", "contention", OF_CAPTURES);
+  private static final List<String> NAMES = List.of("standard", "contention", OF_CAPTURES);
 
   private Suites() {}
 
@@ -18,9 +18,11 @@ private static final List<String> NAMES = List.of("standard", "contention", OF_C
   }
 
   /** The suites whose workloads are patterns. */
-public static List<String> synthetic() { return NAMES.stream().filter(name -> !name.equals(OF_CAPTURES)).toList(); }
+  public static List<String> synthetic() {
+    return NAMES.stream().filter(name -> !name.equals(OF_CAPTURES)).toList();
+  }
 
-/** Whether an argument means a bundled suite. A user's file of the same name comes first. */
+  /** Whether an argument means a bundled suite. A user's file of the same name comes first. */
   public static boolean isBundled(String typed) {
     return NAMES.contains(typed) && !new File(typed).isFile();
   }

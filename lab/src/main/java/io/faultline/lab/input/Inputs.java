@@ -293,8 +293,10 @@ public final class Inputs implements CurveRequest.Argument {
       if (!trace.columns().isEmpty() && traces.notesColumns) {
         notes.accept("columns of the trace: " + TraceColumn.inWords(trace.columns()));
       }
-      if (traces.notesColumns) { trace.captureNotes().forEach(notes); }
-return Optional.of(trace);
+      if (traces.notesColumns) {
+        trace.captureNotes().forEach(notes);
+      }
+      return Optional.of(trace);
     }
     refuseTraceFlags(named);
     return Optional.empty();

@@ -1,69 +1,124 @@
 package io.faultline.study.capture;
 
-import java.util.stream.LongStream;
-import io.faultline.config.InitialReadahead;
-import static org.assertj.core.api.Assertions.assertThat;
-import io.faultline.app.Typed;
-import com.fasterxml.jackson.databind.JsonNode;
-import java.nio.file.Path;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.provider.CsvSource;
-import io.faultline.trace.CaptureWriter;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.util.stream.IntStream;
-import io.faultline.config.ExperimentReader;
-import org.junit.jupiter.api.Test;
 import static io.faultline.app.Typed.typed;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.faultline.app.Typed;
+import io.faultline.config.ExperimentReader;
+import io.faultline.config.InitialReadahead;
+import io.faultline.trace.CaptureWriter;
+import java.nio.file.Path;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
 /** The commands that take a capture. The files are the plain text of tracefs on Debian's 7.3.8. */
 class CaptureCommandsTest {
   private static final String CAPTURES = "src/test/resources/captures/tracefs/";
   private static final String SCATTERED = CAPTURES + "tmpfs-tar-limit-0-2.txt.xz";
 
-  @ParameterizedTest @CsvSource({"tmpfs-tar-3-4, tar-385, trapped", "tmpfs-tar-limit-0-2, tar-983, scattered", "postgres-alone-0-4, postgres-157, trapped", "postgres-beside-4-2, postgres-157, healthy"})
+  @ParameterizedTest
+  @CsvSource({
+    "tmpfs-tar-3-4, tar-385, trapped",
+    "tmpfs-tar-limit-0-2, tar-983, scattered",
+    "postgres-alone-0-4, postgres-157, trapped",
+    "postgres-beside-4-2, postgres-157, healthy"
+  })
   void runJudgesTheScanAndReplaysItsTime(String file, String name, String verdict) {
-    JsonNode threads = typed("run", CAPTURES + file + ".txt.xz", "--format", "json").json().at("/capture/threads");
-    assertThat(threads).filteredOn(thread -> thread.get("name").asText().equals(name)).singleElement().satisfies(scan -> {
-      assertThat(scan.get("verdict").asText()).isEqualTo(verdict);
-      assertThat(scan.at("/replayed/waitNanos").asLong()).isCloseTo(scan.at("/captured/waitNanos").asLong(), withinPercentage(15));
-    });
+    JsonNode threads =
+        typed("run", CAPTURES + file + ".txt.xz", "--format", "json").json().at("/capture/threads");
+    assertThat(threads)
+        .filteredOn(thread -> thread.get("name").asText().equals(name))
+        .singleElement()
+        .satisfies(
+            scan -> {
+              assertThat(scan.get("verdict").asText()).isEqualTo(verdict);
+              assertThat(scan.at("/replayed/waitNanos").asLong())
+                  .isCloseTo(scan.at("/captured/waitNanos").asLong(), withinPercentage(15));
+            });
   }
 
-  @Test void runOpensWithTheVerdictAndWarnsOfAReplayThatDiffers() {
-    assertThat(typed("run", SCATTERED).out()).startsWith("tar-983 is scattered").doesNotContain("do not trust");
-    assertThat(typed("run", SCATTERED, "--set", "devices.drive0.model=sd-card").out()).startsWith("tar-983 is scattered").contains("do not trust");
+  @Test
+  void runOpensWithTheVerdictAndWarnsOfAReplayThatDiffers() {
+    assertThat(typed("run", SCATTERED).out())
+        .startsWith("tar-983 is scattered")
+        .doesNotContain("do not trust");
+    assertThat(typed("run", SCATTERED, "--set", "devices.drive0.model=sd-card").out())
+        .startsWith("tar-983 is scattered")
+        .contains("do not trust");
   }
 
-  @Test void compareJudgesByTheWaits() {
-    Typed compared = typed("compare", SCATTERED, "--patched", "devices.drive0.model=zram", "--seeds", "2");
+  @Test
+  void compareJudgesByTheWaits() {
+    Typed compared =
+        typed("compare", SCATTERED, "--patched", "devices.drive0.model=zram", "--seeds", "2");
     assertThat(compared.out()).contains("Patched: faster", "capture.waitNanos");
     assertThat(compared.err()).contains("starts from the captured layout");
   }
 
-  @Test void bisectFindsTheCommitThatAddedVmaReadahead(@TempDir Path directory) {
+  @Test
+  void bisectFindsTheCommitThatAddedVmaReadahead(@TempDir Path directory) {
     CaptureWriter scan = new CaptureWriter();
     IntStream.range(1, 128).forEach(i -> scan.anon(1, i, 40L * i, 40L * i));
-    assertThat(typed("bisect", scan.write(directory).toString(), "--good", "4.13", "--bad", "4.14", "--seeds", "3").out()).contains("ec560175c0b6");
+    assertThat(
+            typed(
+                    "bisect",
+                    scan.write(directory).toString(),
+                    "--good",
+                    "4.13",
+                    "--bad",
+                    "4.14",
+                    "--seeds",
+                    "3")
+                .out())
+        .contains("ec560175c0b6");
   }
 
-  @ParameterizedTest @CsvSource({"48, nvme-pcie4, 0", "82, sata-ssd, 0", "700, cloud-disk, 1", "9000, hard-disk, 1"})
-  void theDriveFollowsFromTheWaits(int micros, String model, int rotational, @TempDir Path directory) {
-    Path file = new CaptureWriter().fact("area.0", "rotational=" + rotational).latency(micros).shmem(1, 0, 8, 8).write(directory);
-    assertThat(ExperimentReader.of(file.toString()).read().device("drive0").model().word()).isEqualTo(model);
+  @ParameterizedTest
+  @CsvSource({"48, nvme-pcie4, 0", "82, sata-ssd, 0", "700, cloud-disk, 1", "9000, hard-disk, 1"})
+  void theDriveFollowsFromTheWaits(
+      int micros, String model, int rotational, @TempDir Path directory) {
+    Path file =
+        new CaptureWriter()
+            .fact("area.0", "rotational=" + rotational)
+            .latency(micros)
+            .shmem(1, 0, 8, 8)
+            .write(directory);
+    assertThat(ExperimentReader.of(file.toString()).read().device("drive0").model().word())
+        .isEqualTo(model);
   }
 
-  @ParameterizedTest @CsvSource({
-    "run --memory 50%, memory size", "run --scale 2, scale", "run --set groups.tmpfs-tar-limit-0-2.memory-high=1MiB, memory size", "run --set init=serial, start state",
-    "compare --patched machine.memory=2GiB, memory size", "compare --patched machine.lru=mglru, another LRU", "compare --patched zswap.enabled=true, where its pages lie",
-    "bisect --good 6.12 --bad 7.3 --set machine.memory=2GiB, memory size"})
+  @ParameterizedTest
+  @CsvSource({
+    "run --memory 50%, memory size",
+    "run --scale 2, scale",
+    "run --set groups.tmpfs-tar-limit-0-2.memory-high=1MiB, memory size",
+    "run --set init=serial, start state",
+    "compare --patched machine.memory=2GiB, memory size",
+    "compare --patched machine.lru=mglru, another LRU",
+    "compare --patched zswap.enabled=true, where its pages lie",
+    "bisect --good 6.12 --bad 7.3 --set machine.memory=2GiB, memory size"
+  })
   void aQuestionThatACaptureCannotAnswerIsRefused(String command, String reason) {
     Typed refused = typed((command + " " + SCATTERED).split(" ", -1));
     assertThat(refused.exitCode()).isEqualTo(2);
     assertThat(refused.err()).contains("capture", reason);
   }
 
-@ParameterizedTest @CsvSource({"1, COLD", "4, BOOT"})
-void theFirstWindowShowsTheStateOfTheGlobalCounter(int pages, InitialReadahead state, @TempDir Path directory) {
-Path file = new CaptureWriter().shmem(1, 0, 8, LongStream.range(8, 8 + pages).toArray()).write(directory);
-assertThat(ExperimentReader.of(file.toString()).read().machine().initialReadahead()).isEqualTo(state); }
+  @ParameterizedTest
+  @CsvSource({"1, COLD", "4, BOOT"})
+  void theFirstWindowShowsTheStateOfTheGlobalCounter(
+      int pages, InitialReadahead state, @TempDir Path directory) {
+    Path file =
+        new CaptureWriter()
+            .shmem(1, 0, 8, LongStream.range(8, 8 + pages).toArray())
+            .write(directory);
+    assertThat(ExperimentReader.of(file.toString()).read().machine().initialReadahead())
+        .isEqualTo(state);
+  }
 }

@@ -72,7 +72,7 @@ public class KnownBugTest {
   @CsvSource({
     "zswap-writeback/stale-shrinker, stale-zswap-shrinker",
     "classic-lru/empty-inactive, empty-inactive-list",
-"used-swap/holes, nonfull-clusters-first"
+    "used-swap/holes, nonfull-clusters-first"
   })
   void theOtherBugsAreNamedInTheirRecordedRuns(String recording, String bug) throws IOException {
     assertThat(run(recorded(recording)).kernelBugs()).map(BugSummary::name).containsExactly(bug);

@@ -84,7 +84,13 @@ class ReadaheadClaimsTest {
     // A run that is its own control saves nothing.
     Summary refuted =
         Summary.of(
-            report, 0, null, null, ControlSummary.of(report, report).orElseThrow(), List.of(), List.of());
+            report,
+            0,
+            null,
+            null,
+            ControlSummary.of(report, report).orElseThrow(),
+            List.of(),
+            List.of());
     Summary untested = Summary.of(report, 0);
 
     assertThat(Headline.of(run.summary()).sentence()).contains("p.scan collapsed", "because");

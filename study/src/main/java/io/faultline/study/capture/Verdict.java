@@ -1,7 +1,8 @@
 package io.faultline.study.capture;
 
-import java.util.Locale;
 import com.fasterxml.jackson.annotation.JsonValue;
+import java.util.Locale;
+
 /** How readahead served a captured thread. */
 public enum Verdict {
   /** It reads in order, and readahead brings most of its pages. */
@@ -13,5 +14,9 @@ public enum Verdict {
   /** It reads in order, but its pages lie apart on swap, and the kernel reads ahead by slot. */
   SCATTERED;
 
-  @JsonValue @Override public String toString() { return name().toLowerCase(Locale.ROOT); }
+  @JsonValue
+  @Override
+  public String toString() {
+    return name().toLowerCase(Locale.ROOT);
+  }
 }

@@ -1,8 +1,8 @@
 package io.faultline.study.compare;
 
-import java.util.stream.Stream;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The runs of a comparison, whether they were just made or read from a sweep. {@link Compared} and
@@ -18,9 +18,10 @@ public record ComparisonResult(List<WorkloadRuns> workloads, int baseline, List<
   static final List<String> COUNTERS = List.of(PatchTable.TIME, "pgmajfault", "pswpin", "pswpout");
 
   /** These come before the usual metrics. Only the replay of a capture has them. */
-static final List<String> OF_CAPTURE = List.of("capture.waitNanos", "capture.sequentialNanos", "capture.threadNanos");
+  static final List<String> OF_CAPTURE =
+      List.of("capture.waitNanos", "capture.sequentialNanos", "capture.threadNanos");
 
-/** The first workload, metric by metric. */
+  /** The first workload, metric by metric. */
   public Compared byMetric() {
     return byMetric(workloads.get(0));
   }

@@ -13,12 +13,13 @@ public final class ElapsedTime {
   private static final String SWAPOFFS = "swapoffs.*.elapsedNanos";
   private static final String BUILDS = "builds.*.realNanos";
   private static final String OF_CAPTURE = "capture.waitNanos";
-private static final String SLOTS_LEFT = "swapoffs.*.slotsLeft";
+  private static final String SLOTS_LEFT = "swapoffs.*.slotsLeft";
 
   public static final String SWAPOFF_GAVE_UP = "swapoff gave up before the swap area was empty";
 
   /** The metrics that a run must keep for this. */
-  public static final List<String> NEEDS = List.of(SLOWEST, SWAPOFFS, BUILDS, SLOTS_LEFT, OF_CAPTURE);
+  public static final List<String> NEEDS =
+      List.of(SLOWEST, SWAPOFFS, BUILDS, SLOTS_LEFT, OF_CAPTURE);
 
   private static final Predicate<String> OF_SWAPOFF = Metrics.meantBy(List.of(SWAPOFFS));
   private static final Predicate<String> OF_BUILD = Metrics.meantBy(List.of(BUILDS));
@@ -50,7 +51,11 @@ private static final String SLOTS_LEFT = "swapoffs.*.slotsLeft";
   /** One of those metrics in words. */
   static String described(String metric) {
     String what =
-        OF_SWAPOFF.test(metric) ? "swapoff" : OF_BUILD.test(metric) ? "build" : metric.equals(OF_CAPTURE) ? "swap-ins of all threads" : "slowest task";
+        OF_SWAPOFF.test(metric)
+            ? "swapoff"
+            : OF_BUILD.test(metric)
+                ? "build"
+                : metric.equals(OF_CAPTURE) ? "swap-ins of all threads" : "slowest task";
     return "the time of the " + what + " (" + metric + ")";
   }
 

@@ -1,15 +1,15 @@
 package io.faultline.study.report;
 
-import org.jspecify.annotations.Nullable;
-import com.fasterxml.jackson.annotation.JsonInclude;
 import static io.faultline.actors.observe.Measured.Quantity.COUNT;
 import static io.faultline.actors.observe.Measured.Quantity.NANOS;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.faultline.actors.machine.MachineReport;
 import io.faultline.actors.observe.Measured;
 import io.faultline.study.output.Figures;
 import java.util.Locale;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A {@link KnownBug} that has decided a run: an entry of {@code kernelBugs} in {@code
@@ -26,11 +26,11 @@ public record BugSummary(
     String remedy,
     String set,
     @Measured(COUNT) int kills,
-    @Measured(NANOS) long virtualNanos, @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Task task) {
+    @Measured(NANOS) long virtualNanos,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Task task) {
 
-/** The reader that the bug scatters, with its time in the control run. */
-record Task(String name, @Measured(NANOS) long virtualNanos) {}
-
+  /** The reader that the bug scatters, with its time in the control run. */
+  record Task(String name, @Measured(NANOS) long virtualNanos) {}
 
   /** Any change of reclaim moves the time of a single run, so a smaller factor proves nothing. */
   private static final double LEAST_FACTOR = 1.2;
@@ -40,8 +40,12 @@ record Task(String name, @Measured(NANOS) long virtualNanos) {}
     int kills = control.killed().size();
     double factor = (double) run.virtualNanos() / (double) control.virtualNanos();
     boolean scatters = bug == KnownBug.NONFULL_CLUSTERS_FIRST;
-Task task = scatters && kills == 0 ? curedReader(run, control).orElse(null) : null;
-boolean decides = scatters ? task != null : kills < run.killed().size() || (kills == 0 && Math.max(factor, 1 / factor) >= LEAST_FACTOR);
+    Task task = scatters && kills == 0 ? curedReader(run, control).orElse(null) : null;
+    boolean decides =
+        scatters
+            ? task != null
+            : kills < run.killed().size()
+                || (kills == 0 && Math.max(factor, 1 / factor) >= LEAST_FACTOR);
     String name = bug.name().toLowerCase(Locale.ROOT).replace('_', '-');
     return decides
         ? Optional.of(
@@ -51,28 +55,39 @@ boolean decides = scatters ? task != null : kills < run.killed().size() || (kill
                 bug.description,
                 bug.remedy,
                 bug.setting(),
-                kills, control.virtualNanos(), task))
+                kills,
+                control.virtualNanos(),
+                task))
         : Optional.empty();
   }
 
   /** A reader that the control no longer scatters, and that is clearly faster there. */
-private static Optional<Task> curedReader(MachineReport run, MachineReport control) {
-for (int index : ScatteredReader.suspects(run).toArray()) {
-MachineReport.TaskReport task = run.tasks().get(index);
-long nanos = control.tasks().get(index).record().virtualNanos();
-if (!task.spec().background() && !ScatteredReader.looksScattered(control, index) && (double) task.record().virtualNanos() >= LEAST_FACTOR * (double) nanos) {
-return Optional.of(new Task(task.process() + "." + task.spec().name(), nanos));
-}
-}
-return Optional.empty();
-}
+  private static Optional<Task> curedReader(MachineReport run, MachineReport control) {
+    for (int index : ScatteredReader.suspects(run).toArray()) {
+      MachineReport.TaskReport task = run.tasks().get(index);
+      long nanos = control.tasks().get(index).record().virtualNanos();
+      if (!task.spec().background()
+          && !ScatteredReader.looksScattered(control, index)
+          && (double) task.record().virtualNanos() >= LEAST_FACTOR * (double) nanos) {
+        return Optional.of(new Task(task.process() + "." + task.spec().name(), nanos));
+      }
+    }
+    return Optional.empty();
+  }
 
-String sentences(Summary run) { String outcome;
-if (task != null) {
-String reader = task.name();
-long before = run.tasks().stream().filter(each -> each.fullName().equals(reader)).mapToLong(Summary.Task::nanos).sum();
-outcome = "%s takes %s instead of %s".formatted(reader, Figures.duration(task.virtualNanos()), Figures.duration(before));
-} else if (run.memory().killed().isEmpty()) {
+  String sentences(Summary run) {
+    String outcome;
+    if (task != null) {
+      String reader = task.name();
+      long before =
+          run.tasks().stream()
+              .filter(each -> each.fullName().equals(reader))
+              .mapToLong(Summary.Task::nanos)
+              .sum();
+      outcome =
+          "%s takes %s instead of %s"
+              .formatted(reader, Figures.duration(task.virtualNanos()), Figures.duration(before));
+    } else if (run.memory().killed().isEmpty()) {
       outcome =
           "it takes %s instead of %s"
               .formatted(Figures.duration(virtualNanos), Figures.duration(run.virtualNanos()));

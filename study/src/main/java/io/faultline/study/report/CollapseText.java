@@ -102,9 +102,12 @@ final class CollapseText {
       return estimate + (task.countsAsCollapsed() ? " No control run has tested this." : "");
     }
     if (task.pgmajfault() == 0) { // A read() on tmpfs takes no faults.
-return "%s A control run with %s %s this.".formatted(estimate, ControlSummary.SET, control.confirmed() ? "confirms" : "does not confirm");
-}
-boolean sameWork = control.accesses() == task.accesses(); String compared =
+      return "%s A control run with %s %s this."
+          .formatted(
+              estimate, ControlSummary.SET, control.confirmed() ? "confirms" : "does not confirm");
+    }
+    boolean sameWork = control.accesses() == task.accesses();
+    String compared =
         "%s had %s major faults in %s. In a control run with %s, it had %s in %s."
             .formatted(
                 task.fullName(),

@@ -28,9 +28,12 @@ public enum KnownBug {
       "1f2b4b28aafe",
       "since Linux 7.3, the zswap shrinker acts on statistics that are up to 2 s old",
       "Reading the cgroup's memory.stat flushes those statistics."),
-NONFULL_CLUSTERS_FIRST(KernelRule.CLUSTERS_WITH_ROOM_FIRST, false, "9a42aed48421",
-"Linux 6.18 to 7.3 fills the holes of a used swap area before its free clusters",
-"Use swapon --discard=pages if the drive supports it, or Linux 7.4.");
+  NONFULL_CLUSTERS_FIRST(
+      KernelRule.CLUSTERS_WITH_ROOM_FIRST,
+      false,
+      "9a42aed48421",
+      "Linux 6.18 to 7.3 fills the holes of a used swap area before its free clusters",
+      "Use swapon --discard=pages if the drive supports it, or Linux 7.4.");
 
   /** Unwritable pages are no suspect if they are a smaller share of the scanned pages. */
   private static final double LEAST_SCANS = 0.02;
@@ -77,8 +80,10 @@ NONFULL_CLUSTERS_FIRST(KernelRule.CLUSTERS_WITH_ROOM_FIRST, false, "9a42aed48421
       case UNUSED_ZSWAP_READAHEAD ->
           run.memory().unwritableScans()
               > (killed ? 0 : LEAST_SCANS * (double) run.vmstat().get(VmstatItem.PGSCAN_ANON));
-      case NONFULL_CLUSTERS_FIRST -> !KernelRule.DRIVES_TAKE_FREE_CLUSTERS.in(run.experiment().kernel()) && ScatteredReader.suspects(run).findAny().isPresent();
-case EMPTY_INACTIVE_LIST ->
+      case NONFULL_CLUSTERS_FIRST ->
+          !KernelRule.DRIVES_TAKE_FREE_CLUSTERS.in(run.experiment().kernel())
+              && ScatteredReader.suspects(run).findAny().isPresent();
+      case EMPTY_INACTIVE_LIST ->
           run.killed().stream().anyMatch(victim -> victim.why().endsWith("out of date"));
       case STALE_ZSWAP_SHRINKER ->
           run.experiment().zswap().filter(ZswapSpec::shrinkerEnabled).isPresent()

@@ -67,7 +67,7 @@ public final class ReportPage {
 
   private Document document() {
     List<Block> blocks = new ArrayList<>(bottlenecks.blocks());
-blocks.addAll(tables.verdicts().blocks());
+    blocks.addAll(tables.verdicts().blocks());
     blocks.add(
         Section.of(
             Sentences.of(summary.contention()),

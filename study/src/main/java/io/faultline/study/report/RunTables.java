@@ -1,9 +1,9 @@
 package io.faultline.study.report;
 
-import io.faultline.study.capture.CaptureText;
 import io.faultline.actors.observe.VmstatItem;
 import io.faultline.config.Kernel;
 import io.faultline.config.Release;
+import io.faultline.study.capture.CaptureText;
 import io.faultline.study.output.Block;
 import io.faultline.study.output.Block.Listing;
 import io.faultline.study.output.Block.Notes;
@@ -69,7 +69,10 @@ public final class RunTables {
 
   /** The whole result. */
   public Document document() {
-    return verdicts().and(Sentences.of(summary.capture() == null ? "" : "Everything below describes the replay."), Sentences.of(summary.contention()),
+    return verdicts()
+        .and(
+            Sentences.of(summary.capture() == null ? "" : "Everything below describes the replay."),
+            Sentences.of(summary.contention()),
             Sentences.of(summary.startNote()),
             Sentences.of(summary.scaleNote()),
             Section.of(Timeline.TITLE, Timeline.table(summary.timeline())))
@@ -83,9 +86,13 @@ public final class RunTables {
   }
 
   /** Empty unless the run replayed a capture. */
-Document verdicts() { return summary.capture() == null ? Document.of() : new CaptureText(summary.capture(), all).document(); }
+  Document verdicts() {
+    return summary.capture() == null
+        ? Document.of()
+        : new CaptureText(summary.capture(), all).document();
+  }
 
-/** What the figures refer to, if that is not the experiment as it is stated. */
+  /** What the figures refer to, if that is not the experiment as it is stated. */
   public Document caveats() {
     return Document.of(Sentences.of(summary.startNote()), Sentences.of(summary.scaleNote()));
   }
@@ -102,7 +109,9 @@ Document verdicts() { return summary.capture() == null ? Document.of() : new Cap
 
   /** The answer and the main numbers on one screen. Every killed process is named. */
   public Document screen() {
-if (summary.capture() != null && summary.memory().killed().isEmpty()) { return verdicts().and(invariants(), summary.evidence().block()); }
+    if (summary.capture() != null && summary.memory().killed().isEmpty()) {
+      return verdicts().and(invariants(), summary.evidence().block());
+    }
     Screen screen = new Screen().always(Sentences.of(summary.contention()));
     screen.always(Sentences.of(summary.startNote()));
     screen.always(Sentences.of(summary.scaleNote())).gap();
@@ -113,7 +122,7 @@ if (summary.capture() != null && summary.memory().killed().isEmpty()) { return v
       screen.always(Sentences.of(answer.sentence())).ifRoom(answer.bars());
     }
     List<String> verdicts = summary.verdicts();
-verdicts.forEach(verdict -> screen.always(Sentences.of(verdict)));
+    verdicts.forEach(verdict -> screen.always(Sentences.of(verdict)));
     screen.always(invariants()).gap().always(numbers());
     screen.gap().ifRoom(Sentences.of(TextTrace.inWords(summary.traces())));
     if (summary.answer() != null) {

@@ -1,7 +1,5 @@
 package io.faultline.study.report;
 
-import java.util.stream.Stream;
-import io.faultline.study.capture.CaptureSummary;
 import static io.faultline.actors.observe.Measured.Better.LOWER;
 import static io.faultline.actors.observe.Measured.Quantity.BYTES;
 import static io.faultline.actors.observe.Measured.Quantity.COUNT;
@@ -28,6 +26,7 @@ import io.faultline.config.Experiment;
 import io.faultline.config.ReadaheadSpec;
 import io.faultline.config.SwapAreaSpec;
 import io.faultline.device.DeviceStatistics;
+import io.faultline.study.capture.CaptureSummary;
 import io.faultline.study.output.Evidence;
 import io.faultline.study.output.Version;
 import java.util.ArrayList;
@@ -35,6 +34,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
+import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 
@@ -134,9 +134,10 @@ public record Summary(
     ReadaheadInUse readaheadInUse,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable ControlSummary control,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<BugSummary> kernelBugs,
-@JsonInclude(JsonInclude.Include.NON_EMPTY) List<ScatteredReader> scattered,
-Map<String, String> absent,
-@JsonInclude(JsonInclude.Include.NON_NULL) @Measured.Section(columnGroup = 11) @Nullable CaptureSummary capture) {
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ScatteredReader> scattered,
+    Map<String, String> absent,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Measured.Section(columnGroup = 11)
+        @Nullable CaptureSummary capture) {
 
   /** Node counters of {@code /proc/vmstat}, which come before the events; levels aside. */
   private static final List<VmstatItem> NODE_ITEMS =
@@ -372,7 +373,8 @@ Map<String, String> absent,
       @Nullable Answer answer,
       @Nullable ScaleSummary scale,
       @Nullable ControlSummary control,
-      List<BugSummary> kernelBugs, List<ScatteredReader> scattered) {
+      List<BugSummary> kernelBugs,
+      List<ScatteredReader> scattered) {
     Experiment experiment = report.experiment();
     boolean hasFolios = !report.folios().isEmpty();
     return new Summary(
@@ -418,8 +420,10 @@ Map<String, String> absent,
         answer,
         report.readaheadInUse(),
         control,
-        kernelBugs, scattered, absent(report),
-CaptureSummary.of(report).orElse(null));
+        kernelBugs,
+        scattered,
+        absent(report),
+        CaptureSummary.of(report).orElse(null));
   }
 
   private static Map<String, String> absent(MachineReport report) {
@@ -464,16 +468,20 @@ CaptureSummary.of(report).orElse(null));
    * more.
    */
   String contention() {
-    return memory.killed().isEmpty() && capture == null ? (new CollapseText(this).sentence() + " " + lockWaits()).strip()
+    return memory.killed().isEmpty() && capture == null
+        ? (new CollapseText(this).sentence() + " " + lockWaits()).strip()
         : "";
   }
 
   /** The sentences on scattered readers and known bugs. */
-List<String> verdicts() {
-return Stream.concat(ScatteredReader.sentences(scattered).stream(), kernelBugs.stream().map(bug -> bug.sentences(this))).toList();
-}
+  List<String> verdicts() {
+    return Stream.concat(
+            ScatteredReader.sentences(scattered).stream(),
+            kernelBugs.stream().map(bug -> bug.sentences(this)))
+        .toList();
+  }
 
-/** The sentences about long waits for locks and shootdowns. */
+  /** The sentences about long waits for locks and shootdowns. */
   String lockWaits() {
     return virtualNanos == 0 ? "" : locks.sentence(threadNanos());
   }

@@ -1,6 +1,5 @@
 package io.faultline.study.runs;
 
-import io.faultline.study.report.ScatteredReader;
 import io.faultline.actors.machine.HeapEstimate;
 import io.faultline.actors.machine.Machine;
 import io.faultline.actors.machine.MachineObserver;
@@ -15,6 +14,7 @@ import io.faultline.study.report.BugSummary;
 import io.faultline.study.report.ControlSummary;
 import io.faultline.study.report.KnownBug;
 import io.faultline.study.report.ScaleSummary;
+import io.faultline.study.report.ScatteredReader;
 import io.faultline.study.report.Summary;
 import java.util.ArrayList;
 import java.util.List;
@@ -151,8 +151,8 @@ public final class SingleRun {
 
   /**
    * Runs the experiment. A recorded program may also run with enough memory, on another thread. A
-   * run with a collapse or a {@link ScatteredReader} is followed by its {@link ControlSummary control}, and one with signs of a
-   * {@link KnownBug} by a run without it.
+   * run with a collapse or a {@link ScatteredReader} is followed by its {@link ControlSummary
+   * control}, and one with signs of a {@link KnownBug} by a run without it.
    *
    * @throws io.faultline.config.ConfigError if the experiment is refused
    * @throws io.faultline.actors.virtualtime.MachineFailure if an actor failed
@@ -182,17 +182,29 @@ public final class SingleRun {
     long wallNanos = System.nanoTime() - startedAt;
     Answer answer = Answer.of(report, enough.map(Supplier::get)).orElse(null);
     Optional<Experiment> forCollapse = ControlSummary.askedForBy(report);
-Optional<MachineReport> withOwnStates = report.experiment().readahead().canBeMadePrivate()
- ? forCollapse.or(() -> ScatteredReader.askedForBy(report)).flatMap(this::runControl) : Optional.of(report);
-ControlSummary control = withOwnStates.filter(any -> forCollapse.isPresent()).flatMap(own -> ControlSummary.of(report, own)).orElse(null);
-List<ScatteredReader> scattered = withOwnStates.map(own -> ScatteredReader.of(report, own)).orElse(List.of());
+    Optional<MachineReport> withOwnStates =
+        report.experiment().readahead().canBeMadePrivate()
+            ? forCollapse.or(() -> ScatteredReader.askedForBy(report)).flatMap(this::runControl)
+            : Optional.of(report);
+    ControlSummary control =
+        withOwnStates
+            .filter(any -> forCollapse.isPresent())
+            .flatMap(own -> ControlSummary.of(report, own))
+            .orElse(null);
+    List<ScatteredReader> scattered =
+        withOwnStates.map(own -> ScatteredReader.of(report, own)).orElse(List.of());
     return new Finished(
         report,
-        Summary.of(report, measuringUntil - measuringSince, answer, scale, control, bugs(report), scattered),
+        Summary.of(
+            report,
+            measuringUntil - measuringSince,
+            answer,
+            scale,
+            control,
+            bugs(report),
+            scattered),
         wallNanos);
   }
-
-
 
   private List<BugSummary> bugs(MachineReport report) {
     List<BugSummary> bugs = new ArrayList<>();

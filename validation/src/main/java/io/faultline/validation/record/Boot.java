@@ -1,7 +1,5 @@
 package io.faultline.validation.record;
 
-import java.util.Map;
-import java.util.TreeMap;
 import io.faultline.config.ConfigError;
 import io.faultline.config.Experiment;
 import io.faultline.config.FolioSpec;
@@ -13,6 +11,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /** One start of a guest, and the runs that it does one after the other. */
@@ -64,7 +64,7 @@ final class Boot {
   private final int traceEvents;
   private final PageOrders orders = new PageOrders();
   private final List<Run> runs = new ArrayList<>();
-private final Map<String, byte[]> histories = new TreeMap<>();
+  private final Map<String, byte[]> histories = new TreeMap<>();
 
   /** A boot that traces up to so many events of each run, or none. */
   Boot(Key key, GuestKernel kernel, int traceEvents) {
@@ -82,8 +82,10 @@ private final Map<String, byte[]> histories = new TreeMap<>();
     GuestDrives drives = new GuestDrives(experiment);
     runs.add(
         new Run(id, setting, experiment, drives, new GuestWorkload(experiment, drives, orders)));
-    if (experiment.usedSwap().isPresent()) { histories.computeIfAbsent(GuestHistory.file(experiment), file -> GuestHistory.of(experiment)); }
-if (memoryMib() - MIB_PER_CPU * (key.cpus() - 1) > MAX_MIB) {
+    if (experiment.usedSwap().isPresent()) {
+      histories.computeIfAbsent(GuestHistory.file(experiment), file -> GuestHistory.of(experiment));
+    }
+    if (memoryMib() - MIB_PER_CPU * (key.cpus() - 1) > MAX_MIB) {
       throw Enactable.refusal(
           experiment,
           "its memory and its lists of accesses need a guest of over 3 GiB;"
@@ -95,7 +97,7 @@ if (memoryMib() - MIB_PER_CPU * (key.cpus() - 1) > MAX_MIB) {
   private long memoryMib() {
     long overhead = runs.stream().mapToLong(run -> run.load().overheadPages()).max().orElse(0);
     long bytes = orders.bytes() + histories.values().stream().mapToLong(file -> file.length).sum();
-long pages = key.memoryPages() + overhead + 2 * bytes / 4096;
+    long pages = key.memoryPages() + overhead + 2 * bytes / 4096;
     return Math.max(MIN_MIB, (SPARE_MIB + (pages + pages / 50) / 256 + 1) / 2 * 2)
         + MIB_PER_CPU * (key.cpus() - 1);
   }
@@ -106,7 +108,9 @@ long pages = key.memoryPages() + overhead + 2 * bytes / 4096;
     GuestScripts.delete(root);
     Path files = Files.createDirectories(root.resolve("runs"));
     orders.write(files);
-for (Map.Entry<String, byte[]> history : histories.entrySet()) { Files.write(root.resolve(history.getKey()), history.getValue()); }
+    for (Map.Entry<String, byte[]> history : histories.entrySet()) {
+      Files.write(root.resolve(history.getKey()), history.getValue());
+    }
     long zrams = runs.stream().mapToLong(run -> zrams(run.experiment())).max().orElse(0);
     List<String> script = new ArrayList<>();
     int slowedByGuest = key.mode() == Mode.ONE ? Recorder.DILATION : 0;

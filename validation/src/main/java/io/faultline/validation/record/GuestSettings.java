@@ -112,9 +112,16 @@ final class GuestSettings {
         postProcessing("/sys/block/" + name, device, drives);
         script.add(words("zram", name, zram.compressor(), area.pages(), zram.limitPages()));
       }
-      String discard = area.discard() == SwapAreaSpec.Discard.NONE ? "" : " " + area.discard().word();
-script.add(words("swap", name, area.priority().orElse(-1)) + discard); }
-experiment.usedSwap().ifPresent(used -> script.add(words("used_swap", "/" + GuestHistory.file(experiment), used.peakPages())));
+      String discard =
+          area.discard() == SwapAreaSpec.Discard.NONE ? "" : " " + area.discard().word();
+      script.add(words("swap", name, area.priority().orElse(-1)) + discard);
+    }
+    experiment
+        .usedSwap()
+        .ifPresent(
+            used ->
+                script.add(
+                    words("used_swap", "/" + GuestHistory.file(experiment), used.peakPages())));
   }
 
   /**

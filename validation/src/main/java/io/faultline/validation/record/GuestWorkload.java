@@ -1,6 +1,5 @@
 package io.faultline.validation.record;
 
-import io.faultline.config.UsedSwapSpec;
 import static io.faultline.validation.record.GuestDrives.words;
 
 import io.faultline.actors.memory.Watermarks;
@@ -17,6 +16,7 @@ import io.faultline.config.ProcessSpec;
 import io.faultline.config.StartDelays;
 import io.faultline.config.TaskLife;
 import io.faultline.config.TaskSpec;
+import io.faultline.config.UsedSwapSpec;
 import io.faultline.config.VmaSpec;
 import io.faultline.config.ZswapSpec;
 import io.faultline.config.ZswapSpec.Compressor;
@@ -309,6 +309,7 @@ final class GuestWorkload {
     return 100L * (experiment.processes().size() + agents)
         + 20L * (tasks + experiment.groups().size())
         + mapped / 4096
-        + swap / 128 + experiment.usedSwap().map(UsedSwapSpec::peakPages).orElse(0) / 128;
+        + swap / 128
+        + experiment.usedSwap().map(UsedSwapSpec::peakPages).orElse(0) / 128;
   }
 }
