@@ -4,6 +4,7 @@ import com.typesafe.config.ConfigUtil;
 import io.faultline.config.hocon.Quantity;
 import io.faultline.config.hocon.Schema;
 import io.faultline.config.host.LinuxSetting;
+import io.faultline.device.Zram;
 import io.faultline.trace.Capture;
 import io.faultline.trace.CaptureFacts;
 import io.faultline.trace.CapturedLayout;
@@ -12,6 +13,7 @@ import io.faultline.trace.SwapIn;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -20,10 +22,11 @@ import java.util.stream.Stream;
  */
 public final class CaptureExperiment {
   /** Why the size of memory cannot be changed. */
-  static final String NO_MEMORY =
+  public static final String NO_MEMORY =
       "a capture does not see the pages that stay in memory, so it cannot predict another memory size; record the program with 'faultline trace' for that";
 
-  static final String FIXED_LAYOUT =
+  /** What the reader of a comparison should know. */
+  public static final String FIXED_LAYOUT =
       "every replay of a capture starts from the captured layout, so it does not show how another kernel would have chosen pages or slots before";
 
   private static final Release ASSUMED = Release.V7_3;
@@ -53,6 +56,15 @@ public final class CaptureExperiment {
         .findFirst();
   }
 
+  /** Whether an experiment is valid and replays a capture. */
+  public static boolean isIn(ExperimentReader reader) {
+    try {
+      return in(reader.read()).isPresent();
+    } catch (ConfigError e) {
+      return false; // Later settings may complete it. Otherwise, its next reader reports the error.
+    }
+  }
+
   /** The name in the experiment of a captured swap area. */
   public static String area(int number) {
     return "area" + number;
@@ -72,6 +84,39 @@ public final class CaptureExperiment {
         && IntStream.range(0, areas()).noneMatch(facts::isRotational);
   }
 
+  /** What is missing from the capture, and where the replay's machine differs from its own. */
+  public List<String> lacks() {
+    List<String> lacks = new ArrayList<>(capture.lacks());
+    facts
+        .text("kernel")
+        .filter(stated -> Release.of(stated).isEmpty() || Release.taken(stated).isPresent())
+        .ifPresent(
+            any ->
+                lacks.add(
+                    "Faultline does not know the captured kernel, so the replay uses Linux "
+                        + release()
+                        + "."));
+    facts.number("cpus").stream()
+        .filter(stated -> stated != cpus())
+        .forEach(
+            stated ->
+                lacks.add(
+                    "The capture states " + stated + " CPUs, but the replay has " + cpus() + "."));
+    return lacks;
+  }
+
+  private long cpus() {
+    return Math.max(1, Math.min(MOST_CPUS, facts.number("cpus").orElse(1)));
+  }
+
+  /** Empty if the kernel has chosen it. */
+  private OptionalInt priority(int area) {
+    return facts.numberOfArea(area, "priority").stream()
+        .filter(stated -> stated >= 0)
+        .mapToInt(stated -> (int) Math.min(stated, Integer.MAX_VALUE))
+        .findFirst();
+  }
+
   String text(String name, String file) {
     List<String> lines = new ArrayList<>();
     lines.add(
@@ -80,10 +125,7 @@ public final class CaptureExperiment {
     lines.add("# The sizes of memory are those that the replay needs, and cannot be changed.");
     lines.add("kernel = \"" + release() + "\"");
     lines.add(
-        "machine { cpus = %s, memory = %s }"
-            .formatted(
-                Math.max(1, Math.min(MOST_CPUS, facts.number("cpus").orElse(1))),
-                Quantity.ofPages(memoryPages())));
+        "machine { cpus = %s, memory = %s }".formatted(cpus(), Quantity.ofPages(memoryPages())));
     SETTINGS.forEach(
         setting -> value(setting).ifPresent(value -> lines.add(setting.key() + " = " + value)));
     lines.add("machine.initial-readahead = " + initialReadahead().word());
@@ -97,14 +139,11 @@ public final class CaptureExperiment {
     }
     for (int area = 0; area < areas(); area++) {
       lines.add("devices.drive%s { %s }".formatted(area, new CapturedDrive(capture, area).keys()));
-      long priority = facts.numberOfArea(area, "priority").orElse(-1);
+
       lines.add(
-          "swap.%s { device = drive%s, size = %s%s }"
+          "swap.%s { device = drive%s, size = %s, priority = %s }"
               .formatted(
-                  area(area),
-                  area,
-                  Quantity.ofPages(areaPages(area)),
-                  priority < 0 ? "" : ", priority = " + priority));
+                  area(area), area, Quantity.ofPages(areaPages(area)), priority(area).orElse(-1)));
     }
     lines.add("groups.%s.memory-max = %s".formatted(name, Quantity.ofPages(limitPages())));
     lines.add(
@@ -221,14 +260,18 @@ public final class CaptureExperiment {
         NO_MEMORY);
     // A kernel before 6.1 needs the classic LRU.
     require(
-        machine.swappiness() == Schema.defaults().getInt(LinuxSetting.SWAPPINESS.key())
-            && machine.folios().always() == 0
+        isDefault(LinuxSetting.SWAPPINESS.key(), machine.swappiness())
+            && isDefault("machine.watermark-scale-factor", machine.watermarkScaleFactor())
+            && machine.watermarkGap() == 0
+            && machine.minFreeKib().isEmpty()
+            && machine.minTtlMillis() == 0
+            && machine.folios().anySizes() == 0
             && (machine
                     .lru()
                     .word()
                     .equals(capture.reclaim().isPresent() ? lru() : Lru.CLASSIC.word())
                 || !KernelRule.MULTI_GENERATION_LRU.in(experiment.kernel())),
-        "a capture does not see the pages that stay in memory, so it cannot predict another LRU, swappiness or folio size");
+        "a capture does not see the pages that stay in memory, so it cannot predict another LRU, swappiness, watermark or folio size");
     require(
         experiment.zswap().isPresent() == hasZswap()
             && machine.slotAllocator().word().equals("kernel")
@@ -238,18 +281,47 @@ public final class CaptureExperiment {
                     area ->
                         experiment.swapAreas().stream()
                             .anyMatch(stated -> isAsCaptured(stated, area))),
-        "a capture fixes where its pages lie, so it cannot predict other swap areas, another choice of slots, or turning zswap on or off; it can predict other readahead and drives");
+        "a capture fixes where its pages lie, so it cannot predict other swap areas, priorities or discard policies, another choice of slots, or turning zswap on or off; it can predict other readahead and drives");
+    GroupSpec group = experiment.groups().get(0);
+    require(
+        experiment.zswap().stream().allMatch(CaptureExperiment::hasDefaultPool)
+            && group.zswapMaxPages() == Long.MAX_VALUE
+            && group.zswapWriteback()
+            && experiment.devices().stream().allMatch(CaptureExperiment::keepsAllPages),
+        "a capture does not see how full zswap and zram are, so it cannot predict their limits, writeback or recompression");
+    require(
+        experiment.processes().get(0).trace().orElseThrow().slowdown() == 1,
+        "a capture does not tell computation from sleep, so it cannot predict a slower or faster program");
+  }
+
+  private static boolean isDefault(String key, int value) {
+    return value == Schema.CURRENT.getInt(key);
+  }
+
+  private static boolean hasDefaultPool(ZswapSpec zswap) {
+    return isDefault("defaults.zswap.max-pool-percent", zswap.maxPoolPercent())
+        && isDefault("defaults.zswap.accept-threshold-percent", zswap.acceptThresholdPercent())
+        && !zswap.shrinkerEnabled();
+  }
+
+  private static boolean keepsAllPages(DeviceSpec device) {
+    return device.postProcessing().equals(PostProcessingSpec.NONE)
+        && !(device.figures() instanceof Zram zram && zram.limitPages() != 0);
   }
 
   private boolean isAsCaptured(GroupSpec group) {
     return group.memoryMaxPages() == limitPages()
         && !group.unlimitedWhenMeasuring()
         && group.limits().equals(GroupLimits.NONE)
+        && group.protection().equals(MemoryProtection.NONE)
         && group.file().isEmpty();
   }
 
   private boolean isAsCaptured(SwapAreaSpec stated, int area) {
-    return stated.name().equals(area(area)) && stated.pages() == areaPages(area);
+    return stated.name().equals(area(area))
+        && stated.pages() == areaPages(area)
+        && stated.priority().equals(priority(area))
+        && stated.discard() == SwapAreaSpec.Discard.NONE;
   }
 
   private static void require(boolean holds, String refusal) {

@@ -208,10 +208,10 @@ public final class TraceExperiment {
 
   /** What the reader of a comparison should know; empty unless the trace is a capture. */
   public List<String> captureNotes() {
-    return trace instanceof Capture
+    return trace instanceof Capture capture
         ? Stream.concat(
                 Stream.of(CaptureExperiment.FIXED_LAYOUT),
-                trace.lacks().stream().map(lack -> name + ": " + lack))
+                new CaptureExperiment(capture).lacks().stream().map(lack -> name + ": " + lack))
             .toList()
         : List.of();
   }

@@ -141,6 +141,7 @@ class CaptureFormatTest {
         "done:; dine:; expected an event",
         "done:; miss:; no swap-ins",
         "0x11; 0xffffffffff; first TiB",
+        "0.000050; 99999999.0; more than 12 days",
         "0.000050; 0.000001; order of their times"
       })
   void aDamagedCaptureIsRefused(String right, String wrong, String message) throws IOException {
@@ -150,5 +151,13 @@ class CaptureFormatTest {
     assertThatThrownBy(() -> Traces.read(file, null))
         .isInstanceOf(TraceError.class)
         .hasMessageContaining(message);
+  }
+
+  @Test
+  void joinedEventsWithoutADescriptionAreRefused() throws IOException {
+    String events = writer.shmem(1, 0, 8, 8).shmem(1, 1, 9, 9).text().replaceAll("#.*", "");
+    Path file = Files.writeString(directory.resolve("joined"), events + events);
+
+    assertThatThrownBy(() -> Traces.read(file, null)).hasMessageContaining("order of their times");
   }
 }

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -22,10 +23,15 @@ import java.util.regex.Pattern;
 final class CaptureFormat {
   static final String NAME = "capture";
   private static final String VERSION = "faultline-capture";
+  private static final String IN_ORDER =
+      "expected the events of a thread in the order of their times";
   private static final int MOST_SWAP_INS = 2_000_000;
   private static final int MOST_READS = 8 * MOST_SWAP_INS;
   private static final int MOST_THREADS = 8192;
   private static final int MOST_FACTS = 100_000;
+
+  /** The script records for at most 999999 seconds. */
+  private static final int MOST_DAYS = 12;
 
   private static final int PAGE_SHIFT = 12;
   private static final int SWP_TYPE_SHIFT = 58;
@@ -57,6 +63,7 @@ final class CaptureFormat {
   private final TraceReading reading;
   private final Map<String, String> facts = new HashMap<>();
   private final Map<Integer, String> names = new HashMap<>();
+  private final Map<Integer, Long> lastStarts = new HashMap<>();
   private final Map<Integer, Open> open = new TreeMap<>();
   private final Map<Bound, Region> vmas = new HashMap<>();
   private final List<SwapIn> swapIns = new ArrayList<>();
@@ -106,6 +113,11 @@ final class CaptureFormat {
       facts.putIfAbsent("lost-events", String.valueOf(lost));
     }
     swapIns.sort(Comparator.comparingLong(SwapIn::startNanos));
+    long end = swapIns.stream().mapToLong(SwapIn::endNanos).max().orElseThrow();
+    if (end - swapIns.get(0).startNanos() > TimeUnit.DAYS.toNanos(MOST_DAYS)) {
+      throw new TraceLimit(
+          "the times of the capture span more than " + MOST_DAYS + " days, which is the limit");
+    }
     return new Capture(sha256, new CaptureFacts(facts), swapIns, names, reading);
   }
 
@@ -154,7 +166,7 @@ final class CaptureFormat {
     } else if (present == null || present.returnedAt >= 0) {
       // The swap-in began before the capture, or the read belongs to madvise() or swapoff.
     } else if (nanos < present.begun.startNanos()) {
-      throw lines.wrong("expected the events of a thread in the order of their times");
+      throw lines.wrong(IN_ORDER);
     } else if (kind.equals("miss")) {
       present.missed = true;
     } else if (kind.equals("read")) {
@@ -220,6 +232,11 @@ final class CaptureFormat {
   }
 
   private void begin(SwapIn next) {
+    // Without a first line that marks each capture, only the times show that two were joined.
+    Long last = lastStarts.put(next.thread(), next.startNanos());
+    if (last != null && next.startNanos() < last && !facts.containsKey(VERSION)) {
+      throw lines.wrong(IN_ORDER);
+    }
     Open earlier = open.get(next.thread());
     if (earlier != null
         && earlier.returnedAt >= 0

@@ -6,7 +6,6 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +15,7 @@ import java.util.OptionalLong;
 import java.util.Random;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,7 +58,7 @@ public final class CapturedLayout {
   private final List<SwapIn> swapIns;
   private final CapturedPages numbers;
   private final SplittableRandom random = new SplittableRandom(1);
-  private final List<Page> pages = new ArrayList<>();
+  private final List<Page> pages = new PageList();
   private final List<BitSet> placed = new ArrayList<>();
   private final List<BitSet> taken = new ArrayList<>();
 
@@ -87,9 +87,9 @@ public final class CapturedLayout {
       each.reads().forEach(this::reach);
     }
     placeSwappedIn();
-    Set<Slot> unowned = neighborsBySlot();
+    SlotSet unowned = neighborsBySlot();
     placeNeighborsByPage(unowned);
-    unowned.forEach(slot -> placeOther(slot, drawnPlace()));
+    unowned.stream().forEach(slot -> placeOther(slot, drawnPlace()));
     reclaim.ifPresent(this::fillMemory);
   }
 
@@ -201,12 +201,12 @@ public final class CapturedLayout {
   }
 
   /** The slots near the captured ones that are in use, and whose pages nobody swapped in. */
-  private Set<Slot> neighborsBySlot() {
-    Set<Slot> used = new LinkedHashSet<>();
-    Set<Slot> holes = new HashSet<>();
+  private SlotSet neighborsBySlot() {
+    SlotSet used = new SlotSet();
+    SlotSet holes = new SlotSet();
     Set<Slot> blocks = new LinkedHashSet<>();
     for (SwapIn each : swapIns) {
-      used.addAll(each.reads());
+      each.reads().forEach(used::add);
       blocks.add(each.slot().block(NEIGHBORS));
       // A window of slots is an aligned block, and skips the free ones.
       int apart =
@@ -238,12 +238,12 @@ public final class CapturedLayout {
         }
       }
     }
-    used.removeIf(slot -> slot.offset() == 0 || isTaken(slot));
+    used.stream().filter(slot -> slot.offset() == 0 || isTaken(slot)).forEach(used::remove);
     return used;
   }
 
   /** A neighbor gets the slot that continues the order of the pages, or else any other. */
-  private void placeNeighborsByPage(Set<Slot> unowned) {
+  private void placeNeighborsByPage(SlotSet unowned) {
     OptionalLong onSwap = facts.pages("memory.swap.current");
     double swapped =
         onSwap.isEmpty()
@@ -254,7 +254,7 @@ public final class CapturedLayout {
                     onSwap.getAsLong()
                         + facts.pages("memory.stat.anon").orElse(0)
                         + facts.pages("memory.stat.shmem").orElse(0));
-    List<Page> elsewhere = new ArrayList<>();
+    List<Page> elsewhere = new PageList();
     for (Page seen : List.copyOf(pages)) {
       BitSet ofMapping = placed.get(seen.mapping());
       int first = seen.page() & -NEIGHBORS;
@@ -270,7 +270,7 @@ public final class CapturedLayout {
       }
       ofMapping.set(first, first + NEIGHBORS);
     }
-    List<Slot> left = new ArrayList<>(unowned);
+    List<Slot> left = unowned.stream().collect(Collectors.toCollection(ArrayList::new));
     Collections.shuffle(left, new Random(random.nextLong()));
     Collections.shuffle(elsewhere, new Random(random.nextLong()));
     for (int i = 0; i < Math.min(left.size(), elsewhere.size()); i++) {

@@ -30,6 +30,14 @@ public record SwapIn(
 
   /** A place on swap. The kernel calls its parts the type and the offset. */
   public record Slot(int area, int offset) {
+    static Slot unpacked(long packed) {
+      return new Slot((int) (packed >> Integer.SIZE), (int) packed);
+    }
+
+    long packed() {
+      return ((long) area << Integer.SIZE) + offset;
+    }
+
     Slot plus(int slots) {
       return new Slot(area, offset + slots);
     }

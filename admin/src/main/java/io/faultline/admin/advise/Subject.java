@@ -3,6 +3,8 @@ package io.faultline.admin.advise;
 import io.faultline.admin.host.HostCpu;
 import io.faultline.admin.snapshot.SystemFiles;
 import io.faultline.admin.snapshot.ThisMachine;
+import io.faultline.config.CaptureExperiment;
+import io.faultline.config.ConfigError;
 import io.faultline.config.Experiment;
 import io.faultline.config.ExperimentReader;
 import io.faultline.config.Footprint;
@@ -34,8 +36,16 @@ public record Subject(
   private static final Set<String> SCENARIO =
       Set.of("processes", "objects", "files", "builds", "groups", "kubelet", "senpai");
 
-  /** An experiment or a snapshot as it is. */
+  /**
+   * An experiment or a snapshot as it is.
+   *
+   * @throws ConfigError if it replays a capture
+   */
   public static Subject of(ExperimentReader reader) {
+    if (CaptureExperiment.isIn(reader)) {
+      throw new ConfigError(
+          "advice needs to vary memory, swap and the load, which a capture cannot predict; use 'faultline compare CAPTURE --vary vm.page-cluster=0,3,5' for readahead, or run 'faultline advise' on the server");
+    }
     Optional<Observed> observed = reader.observed();
     return new Subject(
         reader, Host.of(reader), observed, observed.map(Observed::notes).orElse(List.of()));

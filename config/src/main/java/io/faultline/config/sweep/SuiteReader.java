@@ -119,7 +119,8 @@ public final class SuiteReader {
           "%s: a suite selects a row of itself, or suites are nested more than %d deep"
               .formatted(source, MAX_DEPTH));
     }
-    List<Workload> rows = read(suite, bundled, depth + 1).orElseThrow();
+    List<Workload> rows =
+        bundledRow(suite, name).or(() -> read(suite, bundled, depth + 1)).orElseThrow();
     List<String> names = rows.stream().map(Workload::name).toList();
     if (!names.contains(name)) {
       throw new ConfigError(
@@ -130,6 +131,18 @@ public final class SuiteReader {
     return Suites.isBundled(suite)
         ? row
         : row.replaced(row.layered(), List.of(Path.of(suite)), List.of());
+  }
+
+  /** Reads one of the bundled captures without the others, because each takes time to parse. */
+  private Optional<List<Workload>> bundledRow(String suite, String name) {
+    if (!Suites.namesCaptures(suite)) {
+      return Optional.empty();
+    }
+    Config whole = parsed(suite, bundled).orElseThrow();
+    return whole.getConfigList(WORKLOADS).stream()
+        .filter(row -> row.getString(NAME).equals(name))
+        .findFirst()
+        .map(row -> List.of(described(row.root(), SweepReader.settings(source, whole.root()))));
   }
 
   /** Whether {@link #read} takes something for a suite. */

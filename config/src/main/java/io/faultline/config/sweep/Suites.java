@@ -27,6 +27,13 @@ public final class Suites {
     return NAMES.contains(typed) && !new File(typed).isFile();
   }
 
+  /** Whether an argument means the bundled captures, or one of them. */
+  public static boolean namesCaptures(String typed) {
+    return (typed + "/").startsWith(OF_CAPTURES + "/")
+        && isBundled(OF_CAPTURES)
+        && !new File(typed).isFile();
+  }
+
   /** What a suite covers, in one sentence: the comment that it begins with. */
   public static String description(String name) {
     return text(name).lines().findFirst().orElse("").replaceFirst("^#\\s*", "");

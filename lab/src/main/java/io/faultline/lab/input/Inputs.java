@@ -5,6 +5,7 @@ import io.faultline.admin.advise.workload.PastedMachine;
 import io.faultline.admin.diagnosis.Wording;
 import io.faultline.admin.pasted.PastedFiles;
 import io.faultline.admin.snapshot.SystemFiles;
+import io.faultline.config.CaptureExperiment;
 import io.faultline.config.ConfigError;
 import io.faultline.config.Experiment;
 import io.faultline.config.ExperimentReader;
@@ -279,6 +280,9 @@ public final class Inputs implements CurveRequest.Argument {
     }
     skippedSysctls.stream().map(SkippedSetting::noteOfOverride).forEach(notes);
     reader.notes().forEach(notes);
+    if (traces.notesColumns && arguments().stream().anyMatch(Suites::namesCaptures)) {
+      notes.accept(CaptureExperiment.FIXED_LAYOUT);
+    }
     return reader;
   }
 
@@ -310,6 +314,9 @@ public final class Inputs implements CurveRequest.Argument {
   }
 
   private void refuseTraceFlags(String named) {
+    if (traces.memory != null && Suites.namesCaptures(named)) {
+      throw new ConfigError(MEMORY + ": " + CaptureExperiment.NO_MEMORY);
+    }
     Optional<String> flag = traceFlag();
     if (flag.isPresent()) {
       throw new ConfigError(

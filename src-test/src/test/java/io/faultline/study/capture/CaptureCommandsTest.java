@@ -97,6 +97,15 @@ class CaptureCommandsTest {
   @CsvSource({
     "run --memory 50%, memory size",
     "run --scale 2, scale",
+    "curve, choose another axis",
+    "advise, advice needs",
+    "run --set swap.area0.discard=pages, discard",
+    "run --set swap.area0.priority=5, priorities",
+    "run --set vm.watermark_scale_factor=200, watermark",
+    "run --set vm.min_free_kbytes=9000, watermark",
+    "run --set groups.tmpfs-tar-limit-0-2.memory-low=1MiB, memory size",
+    "run --set groups.tmpfs-tar-limit-0-2.zswap-max=1MiB, their limits",
+    "run --set processes.tmpfs-tar-limit-0-2.slowdown=2, slower or faster",
     "run --set groups.tmpfs-tar-limit-0-2.memory-high=1MiB, memory size",
     "run --set init=serial, start state",
     "compare --patched machine.memory=2GiB, memory size",
@@ -120,5 +129,44 @@ class CaptureCommandsTest {
             .write(directory);
     assertThat(ExperimentReader.of(file.toString()).read().machine().initialReadahead())
         .isEqualTo(state);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "zswap, zswap.max-pool-percent=5",
+    "zswap, zswap.shrinker-enabled=true",
+    "zram, devices.drive0.mem-limit=1MiB"
+  })
+  void theLimitsOfAPoolAreRefused(String pool, String setting) {
+    assertThat(typed("run", CAPTURES + "../7.3-" + pool + ".capture", "--set", setting).err())
+        .contains("cannot predict their limits");
+  }
+
+  @Test
+  void aBundledCaptureIsTreatedLikeAFile() {
+    assertThat(typed("run", "servers/redis", "--memory", "50%").err())
+        .contains("another memory size");
+    assertThat(typed("curve", "servers/redis").err())
+        .contains("starts from the captured layout", "choose another axis");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "kernel, 99.1.0, does not know the captured kernel",
+    "kernel, odd, does not know the captured kernel",
+    "cpus, 256, the replay has 64"
+  })
+  void runSaysWhereItsMachineIsNotTheCapturedOne(
+      String fact, String value, String note, @TempDir Path directory) {
+    Path file =
+        new CaptureWriter()
+            .fact(fact, value)
+            .fact("area.1", "priority=-3")
+            .shmem(1, 0, 8, 8)
+            .write(directory);
+    Typed run = typed("run", file.toString());
+
+    assertThat(run.out()).contains(note);
+    assertThat(run.err()).isEmpty();
   }
 }

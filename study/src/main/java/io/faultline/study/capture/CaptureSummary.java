@@ -91,7 +91,7 @@ public record CaptureSummary(
             .reduce(Long::sum)
             .orElse(null),
         threads,
-        capture.lacks());
+        new CaptureExperiment(capture).lacks());
   }
 
   private static OfThread of(Capture capture, int thread, TaskRecord replay) {

@@ -1,9 +1,11 @@
 package io.faultline.study.compare;
 
+import io.faultline.config.CaptureExperiment;
 import io.faultline.config.ConfigError;
 import io.faultline.config.ExperimentReader;
 import io.faultline.config.ProcessSpec;
 import io.faultline.config.TraceExperiment;
+import io.faultline.config.sweep.Suites;
 import io.faultline.study.output.Failures;
 import io.faultline.study.output.ResultDirectory;
 import java.nio.file.Files;
@@ -52,7 +54,7 @@ public record CurveRequest(
   /** The recorded program of an experiment that has nothing else; empty if it is another. */
   Optional<ProcessSpec> program() {
     String typed = inputs.typed();
-    if (!TraceExperiment.isTrace(typed) && !Files.isRegularFile(ResultDirectory.path(typed))) {
+    if (!namesTraceOrFile()) {
       return Optional.empty();
     }
     return TraceExperiment.program(inputs.reader(typed).read())
@@ -65,6 +67,13 @@ public record CurveRequest(
     if (program.isPresent()) {
       inputs.refuseMemory();
     } else if (written.isEmpty() && typedX == null) {
+      if (namesCapture()) {
+        throw new ConfigError(
+            CaptureExperiment.NO_MEMORY
+                + ", or choose another axis, such as "
+                + X
+                + " vm.page-cluster=0,3,5");
+      }
       throw new ConfigError(
           Failures.oneLine(inputs.typed())
               + " is not a curve; use "
@@ -88,6 +97,17 @@ public record CurveRequest(
         written.map(CurvePlan::title).orElse(title(program, what) + " by " + axis.words());
     return new CurvePlan(
         title, experiment, logarithmic ? axis.withLogarithmic(true) : axis, drawn, what, wanted);
+  }
+
+  private boolean namesCapture() {
+    String typed = inputs.typed();
+    return (namesTraceOrFile() || Suites.namesCaptures(typed))
+        && CaptureExperiment.isIn(inputs.reader(typed));
+  }
+
+  private boolean namesTraceOrFile() {
+    return TraceExperiment.isTrace(inputs.typed())
+        || Files.isRegularFile(ResultDirectory.path(inputs.typed()));
   }
 
   private String title(Optional<ProcessSpec> program, String what) {
