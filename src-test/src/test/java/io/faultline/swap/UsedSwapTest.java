@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.faultline.actors.machine.Machine;
 import io.faultline.actors.machine.MachineReport;
 import io.faultline.actors.observe.VmstatItem;
+import io.faultline.app.Typed;
 import io.faultline.config.ConfigError;
 import io.faultline.config.Experiment;
 import io.faultline.config.SwapAreaSpec;
@@ -82,5 +83,14 @@ class UsedSwapTest {
     Experiment again = CheckedRun.read(half.render());
     assertThat(again.usedSwap()).contains(new UsedSwapSpec(256, 255));
     assertThat(again.swapAreas().get(0).discard()).isEqualTo(SwapAreaSpec.Discard.BOTH);
+  }
+
+  @Test
+  void aSwapoffWhoseReadaheadAllCountsAsHitsIsNotBlamed() {
+    Typed run = Typed.typed("run", "contention/used-tmpfs-alone", "--set", "swapoff.s.area=s");
+
+    assertThat(run.out())
+        .contains("Swapoff emptied", "The hit ratio is 100.0 %")
+        .doesNotContain("without counting a hit");
   }
 }

@@ -12,12 +12,11 @@ import io.faultline.config.ReadaheadSpec;
 import io.faultline.config.pattern.PatternSpec;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Supplier;
 
 /** Puts a {@link CollapseWatch} on each readahead state that several tasks can use. */
@@ -30,6 +29,7 @@ final class CollapseWatches {
   private final int keptPages;
   private final Experiment experiment;
   private final List<CollapseWatch> watches = new ArrayList<>();
+  private final BitSet random = new BitSet();
 
   CollapseWatches(MachineState state) {
     this.state = state;
@@ -51,19 +51,20 @@ final class CollapseWatches {
         || experiment.readahead().clairvoyant()) {
       return;
     }
-    Map<Integer, Set<Integer>> ofScope = new TreeMap<>();
-    Map<MachineState.Range, Set<Integer>> ofWord =
+    Map<Integer, BitSet> ofScope = new TreeMap<>();
+    Map<MachineState.Range, BitSet> ofWord =
         new TreeMap<>(
             Comparator.comparingInt(MachineState.Range::vma)
                 .thenComparingInt(MachineState.Range::first));
     for (int task = 0; task < state.tasks.size(); task++) {
+      random.set(task, isRandom(task));
       for (MachineState.Range range : ranges(state.tasks.get(task))) {
         if (state.vmasDecide() && range.vma() < state.firstObject()) {
-          ofWord.computeIfAbsent(range, any -> new TreeSet<>()).add(task);
+          ofWord.computeIfAbsent(range, any -> new BitSet()).set(task);
         } else if (range.vma() < state.vmas.size()) {
           ofScope
-              .computeIfAbsent(state.scopes.of(task, range.vma()), any -> new TreeSet<>())
-              .add(task);
+              .computeIfAbsent(state.scopes.of(task, range.vma()), any -> new BitSet())
+              .set(task);
         }
       }
     }
@@ -77,7 +78,7 @@ final class CollapseWatches {
         : task.places();
   }
 
-  private void watchScope(int index, Set<Integer> users) {
+  private void watchScope(int index, BitSet users) {
     int[] tasks = atRisk(users, index == state.scopes.global() && !state.workers.isEmpty());
     if (tasks.length > 0) {
       ReadaheadScope scope = state.scopes.all.get(index);
@@ -89,7 +90,7 @@ final class CollapseWatches {
     }
   }
 
-  private void watchWord(MachineState.Range range, Set<Integer> users) {
+  private void watchWord(MachineState.Range range, BitSet users) {
     int[] tasks = atRisk(users, false);
     if (tasks.length > 0) {
       watches.add(
@@ -101,12 +102,9 @@ final class CollapseWatches {
   }
 
   /** The users of a state that can collapse. A random task gets hits only by chance. */
-  private int[] atRisk(Set<Integer> users, boolean usedByBuilds) {
-    boolean isShared = users.size() > 1 || usedByBuilds || !state.swapoffs.isEmpty();
-    return users.stream()
-        .mapToInt(Integer::intValue)
-        .filter(task -> isShared && !isRandom(task))
-        .toArray();
+  private int[] atRisk(BitSet users, boolean usedByBuilds) {
+    boolean isShared = users.cardinality() > 1 || usedByBuilds || !state.swapoffs.isEmpty();
+    return users.stream().filter(task -> isShared && !random.get(task)).toArray();
   }
 
   private boolean isRandom(int task) {

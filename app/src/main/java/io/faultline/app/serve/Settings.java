@@ -2,6 +2,7 @@ package io.faultline.app.serve;
 
 import io.faultline.admin.advise.Tuning;
 import io.faultline.app.serve.Setting.Doubt;
+import io.faultline.config.CaptureExperiment;
 import io.faultline.config.ConfigError;
 import io.faultline.config.DeviceSpec;
 import io.faultline.config.Experiment;
@@ -172,14 +173,21 @@ final class Settings {
   private Shown shown(Applied each) {
     Setting setting = each.setting;
     List<String> values = new ArrayList<>(setting.values());
-    if (setting.doubt() == Doubt.ENDS) {
+    // A capture refuses most settings of the machine, including those that are otherwise always
+    // valid.
+    Doubt doubt =
+        !setting.key().matches("kernel|seed|(rules|patches)\\..*")
+                && CaptureExperiment.in(draft.experiment()).isPresent()
+            ? Doubt.EACH
+            : setting.doubt();
+    if (doubt == Doubt.ENDS) {
       while (!isValid(each, values.get(0))) {
         values.remove(0);
       }
       while (!isValid(each, values.get(values.size() - 1))) {
         values.remove(values.size() - 1);
       }
-    } else if (setting.doubt() == Doubt.EACH) {
+    } else if (doubt == Doubt.EACH) {
       values.removeIf(value -> !isValid(each, value));
     }
     return new Shown(

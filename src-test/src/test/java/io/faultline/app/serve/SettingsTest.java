@@ -10,6 +10,8 @@ import io.faultline.config.KernelRule;
 import io.faultline.config.Presets;
 import io.faultline.config.sweep.SuiteReader;
 import io.faultline.phenomena.CollapseTest;
+import io.faultline.trace.CaptureWriter;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,6 +23,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -225,5 +228,18 @@ class SettingsTest {
   void zipfTasksAreRandomTasks() {
     Draft database = Draft.of(ExperimentReader.of("src/test/resources/cases/claims/db.conf"));
     assertThat(WorkloadSettings.randomTasks(database).stated()).isEqualTo("4");
+  }
+
+  @Test
+  void aCaptureOffersOnlyWhatItCanPredict(@TempDir Path directory) {
+    Path file = new CaptureWriter().shmem(1, 0, 8, 8).write(directory);
+    Settings offered =
+        new Settings(
+            ExperimentReader.of(file.toString()), key -> Optional.empty(), new Limits(1, 100));
+
+    assertThat(offered.shown())
+        .extracting(Settings.Shown::key)
+        .contains("page-cluster", "drive")
+        .noneMatch(key -> key.matches("(memory|watermark|hugepages).*"));
   }
 }

@@ -2,12 +2,14 @@ package io.faultline.study.capture;
 
 import static io.faultline.app.Typed.typed;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.faultline.app.Typed;
 import io.faultline.config.ExperimentReader;
 import io.faultline.config.InitialReadahead;
+import io.faultline.lab.Lab;
 import io.faultline.trace.CaptureWriter;
 import java.nio.file.Path;
 import java.util.stream.IntStream;
@@ -140,6 +142,12 @@ class CaptureCommandsTest {
   void theLimitsOfAPoolAreRefused(String pool, String setting) {
     assertThat(typed("run", CAPTURES + "../7.3-" + pool + ".capture", "--set", setting).err())
         .contains("cannot predict their limits");
+  }
+
+  @Test
+  void theLibraryRefusesAdviceToo() {
+    assertThatThrownBy(() -> new Lab(1).open(SCATTERED).advise())
+        .hasMessageContaining("advice needs");
   }
 
   @Test

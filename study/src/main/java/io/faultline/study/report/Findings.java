@@ -128,7 +128,12 @@ public final class Findings {
               + " pages were read ahead. This readahead does not mark pages, so hits are not counted.");
       return sentences;
     }
-    if (summary.swapoffs().stream().anyMatch(off -> WITHOUT_HITS.contains(off.variant()))) {
+    // Pages of tmpfs count as hits in a swapoff too.
+    boolean allHit =
+        summary.counter(VmstatItem.SWAP_RA) > 0
+            && summary.counter(VmstatItem.SWAP_RA_HIT) == summary.counter(VmstatItem.SWAP_RA);
+    if (!allHit
+        && summary.swapoffs().stream().anyMatch(off -> WITHOUT_HITS.contains(off.variant()))) {
       sentences.add(
           ("Of %s pages read ahead, %s counted as hits. This swapoff uses such pages"
                   + " without counting a hit.")
