@@ -1212,6 +1212,14 @@ public final class KernelRule<V> {
       rule("proposed-readahead", "readahead window of each thread", false, "no")
           .patched(true, "yes");
 
+  public static final KernelRule<Boolean> SHMEM_INDEX_READAHEAD =
+      rule("shmem-index-readahead", "readahead of shared memory", false, "by slot")
+          .patched(true, "by slot and by file index");
+
+  public static final KernelRule<Boolean> SORTED_SWAP_OUT =
+      rule("sorted-swap-out", "order of a reclaim batch", false, "that of the LRU list")
+          .patched(true, "by owner and index");
+
   public static final KernelRule<Boolean> BATCHED_DIRTY_FLUSH =
       rule("batched-dirty-flush", "TLB shootdowns for dirty pages", false, "one per page")
           .patched(true, "one per batch");

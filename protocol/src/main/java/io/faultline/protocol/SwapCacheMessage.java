@@ -47,6 +47,7 @@ public sealed interface SwapCacheMessage
         SwapCacheMessage.Stored,
         SwapCacheMessage.Loaded,
         SwapCacheMessage.InZswap,
+        SwapCacheMessage.Neighbors,
         SwapCacheMessage.WriteBack,
         SwapCacheMessage.WalkEnded,
         SwapCacheMessage.DropWritten,
@@ -341,6 +342,11 @@ public sealed interface SwapCacheMessage
 
   /** Answers {@link ZswapMessage.IsPresent}. It is a hint: the entry may be gone by now. */
   record InZswap(SwapFault fault, boolean present) implements SwapCacheMessage {}
+
+  /**
+   * Answers {@link VmaMessage.ListNeighbors} with the entries that are in the fault's swap area.
+   */
+  record Neighbors(SwapFault fault, long[] entries) implements SwapCacheMessage {}
 
   /**
    * Zswap asks the swap cache to take a page and write it to its slot, unless the page is already

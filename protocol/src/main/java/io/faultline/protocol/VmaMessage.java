@@ -23,6 +23,7 @@ public sealed interface VmaMessage
         VmaMessage.Found,
         VmaMessage.FoundRun,
         VmaMessage.Missed,
+        VmaMessage.ListNeighbors,
         VmaMessage.FolioMapped,
         VmaMessage.PlaceWindow,
         VmaMessage.Locked,
@@ -200,6 +201,14 @@ public sealed interface VmaMessage
    * The VMA chooses the window and sends {@link SwapCacheMessage.ReadEntries}.
    */
   record Missed(SwapFault fault) implements VmaMessage {}
+
+  /**
+   * The swap cache asks a tmpfs object for the slots next to a missed page. The answer is {@link
+   * SwapCacheMessage.Neighbors}.
+   *
+   * @param reach the number of pages after the missed one, or before it if negative
+   */
+  record ListNeighbors(SwapFault fault, int reach) implements VmaMessage {}
 
   /**
    * Answers {@link SwapCacheMessage.MapFolio}, page by page as {@link Found} does.

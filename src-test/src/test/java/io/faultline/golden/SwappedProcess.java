@@ -189,6 +189,7 @@ abstract class SwappedProcess implements AutoCloseable {
                         false,
                         false,
                         false,
+                        0,
                         0),
                     swapAreas,
                     memory,

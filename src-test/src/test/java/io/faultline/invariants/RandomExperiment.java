@@ -147,6 +147,8 @@ public final class RandomExperiment {
     lines.add(dice.maybe(20, "patches.zswap-skip-recheck", "true false"));
     lines.add(dice.maybe(25, "order", groups.isEmpty() ? "seed names" : "seed names [g0]"));
     lines.add(dice.maybe(15, "patches.proposed-readahead", "true true false"));
+    lines.add(dice.maybe(30, "patches.shmem-index-readahead", "true true true false"));
+    lines.add(dice.maybe(15, "patches.sorted-swap-out", "true true false"));
     userDrives(drives);
     return lines.stream()
         .filter(line -> !line.isEmpty() && !line.endsWith("{  }"))

@@ -164,6 +164,7 @@ class ZswapTest {
                         false,
                         false,
                         false,
+                        0,
                         0),
                     swapAreas.ref(),
                     memory.ref(),

@@ -299,6 +299,10 @@ record MachineWiring(
         KernelRule.ZSWAP_READAHEAD_BYPASS.in(experiment.kernel()),
         KernelRule.SWAPIN_RACE_SLEEPS.in(experiment.kernel()) && !experiment.groups().isEmpty()
             ? Memory.TICK_NANOS
+            : 0,
+        KernelRule.SHMEM_INDEX_READAHEAD.in(experiment.kernel())
+                && spec.placement() == ReadaheadSpec.Placement.ADDRESSES
+            ? experiment.machine().pageCluster()
             : 0);
   }
 

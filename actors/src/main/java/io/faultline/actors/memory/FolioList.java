@@ -5,6 +5,8 @@ import io.faultline.config.CpuCosts;
 import io.faultline.protocol.SwapEntry;
 import java.util.ArrayDeque;
 import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
 import java.util.stream.IntStream;
 
 /**
@@ -121,6 +123,31 @@ public final class FolioList {
       addNext(isolated[--size]);
     }
     large &= all();
+  }
+
+  /**
+   * Sorts the folios by owner and index. Owners keep the order of their first folios. None may have
+   * an outcome yet.
+   */
+  void sortByOwner() {
+    int[] before = Arrays.copyOf(isolated, size);
+    List<Integer> owners = Arrays.stream(before).mapToObj(frames::vma).toList();
+    List<Integer> places =
+        IntStream.range(0, size)
+            .boxed()
+            .sorted(
+                Comparator.<Integer>comparingInt(place -> owners.indexOf(owners.get(place)))
+                    .thenComparingInt(
+                        place -> owners.get(place) == Frames.NONE ? 0 : frames.page(before[place])))
+            .toList();
+    long reported = mappedByCache;
+    size = 0;
+    large = 0;
+    mappedByCache = 0;
+    for (int place : places) {
+      mappedByCache |= ((reported >>> place) & 1) << size;
+      add(before[place]);
+    }
   }
 
   boolean hasLater() {

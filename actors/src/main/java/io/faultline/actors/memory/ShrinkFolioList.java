@@ -69,6 +69,7 @@ final class ShrinkFolioList {
   private final boolean judgesEveryPage;
   private final boolean writesAfterBatch;
   private final boolean pastBatch;
+  private final boolean sorts;
   private final boolean fullSwapSparesFolios;
   private final ReclaimCounters counters;
   private boolean nodeUnderWriteback;
@@ -97,6 +98,7 @@ final class ShrinkFolioList {
     this.self = self;
     this.counters =
         new ReclaimCounters(vmstat, KernelRule.LIMIT_RECLAIM_COUNTS_AS_DIRECT.in(kernel));
+    this.sorts = KernelRule.SORTED_SWAP_OUT.in(kernel);
     this.pastBatch = KernelRule.GENERATIONS_COUNT_SIGHTINGS.in(kernel);
     this.fullSwapSparesFolios = KernelRule.FULL_SWAP_SPARES_FOLIOS.in(kernel);
     this.hearsOfMapping = outside.lru().hearsOfMapping();
@@ -166,7 +168,7 @@ final class ShrinkFolioList {
     if (unmapped != 0 && !hearsOfMapping && !job.scan.ofFiles) { // their pages came from swap
       neighbours.swapCache().tell(new WhoMaps(job.number, batch.frames(unmapped)));
     } else {
-      askAboutBatch(job, unmapped);
+      askAboutBatch(job, sorts ? sort(job) : unmapped);
     }
   }
 
@@ -178,7 +180,15 @@ final class ShrinkFolioList {
         job.batch.mappedByCache |= 1L << frames.batchIndex(answer.frames()[i]);
       }
     }
-    askAboutBatch(job, job.batch.unmapped());
+    askAboutBatch(job, sorts ? sort(job) : job.batch.unmapped());
+  }
+
+  /** Applies {@code patches.sorted-swap-out}, and returns the places of the unmapped folios. */
+  private static long sort(ReclaimJob job) {
+    if (!job.scan.agingActive && !job.scan.ofFiles) {
+      job.batch.sortByOwner();
+    }
+    return job.batch.unmapped();
   }
 
   private void askAboutBatch(ReclaimJob job, long unmapped) {

@@ -135,6 +135,8 @@ public final class SwapCache extends MachineActor<SwapCacheMessage> {
    *     alone, without asking the VMA
    * @param bypassesZswap whether a fault on an anonymous page in zswap reads the page alone
    * @param raceTickNanos the timer tick for {@link SwapinRaces}; 0 if nobody sleeps on a timer
+   * @param indexOrder {@code page-cluster} if tmpfs objects also read ahead by file index, or else
+   *     0
    */
   public record Readahead(
       boolean perVma,
@@ -145,7 +147,8 @@ public final class SwapCache extends MachineActor<SwapCacheMessage> {
       boolean evictions,
       boolean off,
       boolean bypassesZswap,
-      long raceTickNanos) {}
+      long raceTickNanos,
+      int indexOrder) {}
 
   /**
    * The neighbours of the swap cache, and its settings.
@@ -180,6 +183,7 @@ public final class SwapCache extends MachineActor<SwapCacheMessage> {
   private final PageLock lock;
   private final PageIo io;
   private final SwapinRaces races;
+  private final IndexReadahead byIndex;
   private final Swapin swapin;
   private final Pageout pageout;
   private final PagesLetGo letGo;
@@ -207,7 +211,8 @@ public final class SwapCache extends MachineActor<SwapCacheMessage> {
     zram = new ZramPostProcessing(charges, trace, outside, self);
     io = new PageIo(state, zram, outside, self);
     races = new SwapinRaces(state, outside, self);
-    swapin = new Swapin(state, races, references, lock, io, outside, self);
+    byIndex = new IndexReadahead(outside, self);
+    swapin = new Swapin(state, races, byIndex, references, lock, io, outside, self);
     pageout = new Pageout(state, references, lock, io, outside, self);
     letGo = new PagesLetGo(slots, references, outside.memory());
     writeback = new ZswapWriteback(state, references, lock, io, swapin, outside, self);
@@ -343,6 +348,8 @@ public final class SwapCache extends MachineActor<SwapCacheMessage> {
       swapin.readPart(part);
     } else if (message instanceof SwapCacheMessage.Prefetch asked) {
       swapin.prefetch(asked);
+    } else if (message instanceof SwapCacheMessage.Neighbors listed) {
+      byIndex.listed(listed.fault(), listed.entries());
     } else {
       onError(message);
     }
@@ -367,6 +374,7 @@ public final class SwapCache extends MachineActor<SwapCacheMessage> {
 
   /** {@code swap_cache_get_folio} for a fault. */
   private void lookup(SwapFault fault) {
+    byIndex.lookedUp(fault);
     if (fault.isOvertaken()) {
       lookupStale(fault);
     } else if (races.mayMeetCharge(fault.entry())) {
@@ -516,6 +524,10 @@ public final class SwapCache extends MachineActor<SwapCacheMessage> {
    * do_swap_page} calls it, so tmpfs and swapoff read ahead as before.
    */
   private void inZswap(InZswap answer) {
+    if (byIndex.serves(answer.fault())) {
+      byIndex.inZswap(answer.fault(), answer.present());
+      return;
+    }
     trace.step(answer.fault().task(), Hop.IN_ZSWAP, 0, answer.present());
     if (answer.present()) {
       swapin.readAlone(answer.fault());
@@ -526,7 +538,9 @@ public final class SwapCache extends MachineActor<SwapCacheMessage> {
 
   /** {@code swapin_readahead}. */
   private void readAhead(SwapFault fault) {
-    if (!vmaDecides(fault)) {
+    if (byIndex.serves(fault)) {
+      byIndex.missed(fault);
+    } else if (!vmaDecides(fault)) {
       statistics(fault).tell(new ChooseWindow(fault, false, self));
     } else if (readahead.off()) {
       swapin.readAlone(fault);
@@ -546,6 +560,7 @@ public final class SwapCache extends MachineActor<SwapCacheMessage> {
 
   /** Reads a page for {@code unuse_pte_range}. */
   private void unuse(SwapFault fault, UnuseRules rules) {
+    byIndex.lookedUp(fault);
     if (rules.hits() != Hits.KEPT && !readahead.statistics().actors().isEmpty()) {
       boolean incremented = rules.hits() == Hits.INCREMENTED;
       statistics(fault).tell(incremented ? new AddHit() : new SetHitsToLastWindow());
@@ -563,6 +578,8 @@ public final class SwapCache extends MachineActor<SwapCacheMessage> {
       swapin.readAlone(fault);
     } else if (vmaDecides(fault)) {
       fault.replyTo().tell(new Missed(fault));
+    } else if (byIndex.serves(fault) && rules.reads() != Reads.LARGEST_WINDOW) {
+      byIndex.missed(fault);
     } else {
       boolean largest = rules.reads() == Reads.LARGEST_WINDOW;
       statistics(fault).tell(new ChooseWindow(fault, largest, self));

@@ -56,6 +56,7 @@ final class Swapin {
   private final PageLock lock;
   private final PageIo io;
   private final SwapinRaces races;
+  private final IndexReadahead byIndex;
   private final Prefetches prefetches;
   private final FolioCounters folios;
   private final FoliosInFlight reading = new FoliosInFlight();
@@ -73,6 +74,7 @@ final class Swapin {
   Swapin(
       SwapCacheState state,
       SwapinRaces races,
+      IndexReadahead byIndex,
       SlotReferences references,
       PageLock lock,
       PageIo io,
@@ -90,6 +92,7 @@ final class Swapin {
     this.lock = lock;
     this.io = io;
     this.races = races;
+    this.byIndex = byIndex;
     this.countsErrors = KernelRule.PSWPIN_COUNTS_ERRORS.in(outside.kernel());
     this.prefetches = new Prefetches(slots, io, lock.stalls);
     this.folios = state.folios();
@@ -129,7 +132,8 @@ final class Swapin {
       count = getOrTake(first + i * step, fault, count);
     }
     countWindow(read.stolen(), fault);
-    readTaken(fault, count, visited);
+    long[] neighbors = byIndex.take(fault);
+    readTaken(fault, takeUnmarked(neighbors, fault, count), visited + neighbors.length);
   }
 
   /** Counts the pages that a window has taken beside the missed one. */
@@ -160,10 +164,12 @@ final class Swapin {
       count = getOrTake(entry, fault, count);
     }
     countWindow(read.stolen(), fault);
+    long[] neighbors = byIndex.take(fault);
+    count = takeUnmarked(neighbors, fault, count);
     if (asleep) {
       readTaken(fault, count, 0, true, false);
     } else {
-      readTaken(fault, count, read.entries().length);
+      readTaken(fault, count, read.entries().length + neighbors.length);
     }
   }
 
@@ -179,7 +185,10 @@ final class Swapin {
       count = getOrTake(entry, fault, count);
     }
     countWindow(part.stolen(), fault);
-    long nanos = work.add(Work.WINDOW_SLOT, part.entries().length).settleExactly();
+    long[] neighbors = byIndex.take(fault);
+    count = takeUnmarked(neighbors, fault, count);
+    long nanos =
+        work.add(Work.WINDOW_SLOT, part.entries().length + neighbors.length).settleExactly();
     readTaken(fault, count, nanos, false, false);
   }
 
@@ -247,6 +256,22 @@ final class Swapin {
       slots.takeAhead(entry, fault.task(), marking != Marking.NONE);
       readAhead++;
     }
+    return append(entry, count);
+  }
+
+  /** Takes the slots of readahead by file index, which are neither flagged nor counted. */
+  private int takeUnmarked(long[] entries, SwapFault fault, int taken) {
+    int count = taken;
+    for (long entry : entries) {
+      if (!slots.free(entry) && !slots.cached(entry)) {
+        slots.take(entry, fault.task());
+        count = append(entry, count);
+      }
+    }
+    return count;
+  }
+
+  private int append(long entry, int count) {
     if (count == window.length) {
       window = Arrays.copyOf(window, 2 * count);
     }
@@ -453,7 +478,7 @@ final class Swapin {
     }
     vmstat.count(
         VmstatItem.SWAP_RA,
-        -LongStream.of(plug.entries()).filter(entry -> entry != fault.entry()).count());
+        -LongStream.of(plug.entries()).filter(entry -> slots.readAheadInVain(entry) >= 0).count());
     giveUp(plug, request);
     if (plug.asleep()) {
       waitForTarget(fault, 0, true);

@@ -8,11 +8,13 @@ import io.faultline.protocol.FaultStep.Hop;
 import io.faultline.protocol.ReadaheadMessage;
 import io.faultline.protocol.SwapCacheMessage;
 import io.faultline.protocol.SwapCacheMessage.ReadEntries;
+import io.faultline.protocol.SwapEntry;
 import io.faultline.protocol.SwapFault;
 import io.faultline.protocol.VirtualClock;
 import io.faultline.protocol.VmaMessage.PlaceWindow;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Readahead around the address of a fault ({@code swap_vma_readahead}, mm/swap_state.c). */
@@ -100,6 +102,19 @@ final class SwapVmaReadahead {
         state.virtualPage(0),
         state.virtualEnd());
     swapCache.tell(new ReadEntries(fault, windowEntries(fault), place.stolen()));
+  }
+
+  /** Lists the slots of an object's pages for readahead by file index. */
+  void listNeighbors(SwapFault fault, int reach) {
+    int first = Math.max(0, fault.page() + Math.min(reach, 0));
+    int last = Math.min(table.pages() - 1, fault.page() + Math.max(reach, 0));
+    long[] entries =
+        IntStream.rangeClosed(first, last)
+            .filter(page -> table.swapped(page) && !table.inFault(page))
+            .mapToLong(table::entry)
+            .filter(entry -> SwapEntry.area(entry) == SwapEntry.area(fault.entry()))
+            .toArray();
+    swapCache.tell(new SwapCacheMessage.Neighbors(fault, entries));
   }
 
   private long[] windowEntries(SwapFault fault) {

@@ -1,0 +1,89 @@
+package io.faultline.actors.swap;
+
+import akka.actor.typed.ActorRef;
+import io.faultline.actors.readahead.IndexWindow;
+import io.faultline.protocol.ReadaheadMessage;
+import io.faultline.protocol.SwapCacheMessage;
+import io.faultline.protocol.SwapFault;
+import io.faultline.protocol.VmaMessage;
+import io.faultline.protocol.ZswapMessage;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the slots that {@code patches.shmem-index-readahead} adds to the window of a miss in a
+ * tmpfs object. It asks zswap and the object, and then lets the statistics choose the cluster
+ * window. None of that takes time.
+ */
+final class IndexReadahead {
+
+  private static final long[] NONE = {};
+
+  private static final class OfTask {
+    final IndexWindow window = new IndexWindow();
+    int reach;
+    long[] entries = NONE;
+  }
+
+  private final SwapCache.Readahead readahead;
+  private final @Nullable ActorRef<ZswapMessage> zswap;
+  private final ActorRef<SwapCacheMessage> self;
+  private final Map<Integer, OfTask> tasks = new TreeMap<>();
+
+  IndexReadahead(SwapCache.Surroundings outside, ActorRef<SwapCacheMessage> self) {
+    this.readahead = outside.readahead();
+    this.zswap = outside.zswap();
+    this.self = self;
+  }
+
+  boolean serves(SwapFault fault) {
+    return readahead.indexOrder() > 0 && fault.vma() >= readahead.vmas();
+  }
+
+  void lookedUp(SwapFault fault) {
+    if (serves(fault)) {
+      of(fault).window.step(fault.page());
+    }
+  }
+
+  void missed(SwapFault fault) {
+    OfTask task = of(fault);
+    task.reach = task.window.missed(readahead.indexOrder());
+    if (task.reach == 0) {
+      listed(fault, NONE);
+    } else if (zswap == null) {
+      inZswap(fault, false);
+    } else {
+      zswap.tell(new ZswapMessage.IsPresent(fault, self));
+    }
+  }
+
+  void inZswap(SwapFault fault, boolean present) {
+    if (present) {
+      listed(fault, NONE);
+    } else {
+      fault.replyTo().tell(new VmaMessage.ListNeighbors(fault, of(fault).reach));
+    }
+  }
+
+  void listed(SwapFault fault, long[] entries) {
+    of(fault).entries = entries;
+    readahead.statistics().of(fault).tell(new ReadaheadMessage.ChooseWindow(fault, false, self));
+  }
+
+  /** Returns the slots that were found for a miss, and forgets them. */
+  long[] take(SwapFault fault) {
+    if (!serves(fault)) {
+      return NONE;
+    }
+    OfTask task = of(fault);
+    long[] entries = task.entries;
+    task.entries = NONE;
+    return entries;
+  }
+
+  private OfTask of(SwapFault fault) {
+    return tasks.computeIfAbsent(fault.task(), task -> new OfTask());
+  }
+}
