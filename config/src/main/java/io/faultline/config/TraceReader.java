@@ -33,7 +33,10 @@ public final class TraceReader {
   /** What the names of the traces that come along begin with. */
   private static final String EXAMPLE = "example:";
 
-  private static final List<String> EXAMPLES = List.of("sort", "database", "compiler", "python");
+  /** What the names of the captures of the suite {@code servers} begin with. */
+static final String CAPTURE = "capture:";
+
+private static final List<String> EXAMPLES = List.of("sort", "database", "compiler", "python");
 
   private static final double MOST_SLOWDOWN = 1000;
 
@@ -66,7 +69,7 @@ public final class TraceReader {
     if (trace.mappings().stream().allMatch(TraceMapping::file)) {
       throw section.error(KEY, "has no anonymous memory, so nothing can be swapped");
     }
-    if (anonymousPages(trace) > VmaSpec.MOST_PAGES) {
+    if (swapBackedPages(trace) > VmaSpec.MOST_PAGES) {
       throw section.error(KEY, "exceeds the limit of " + VmaSpec.MOST_PAGES + " pages per program");
     }
     long start = section.has("start") ? section.nanos("start", 0) : 0;
@@ -77,16 +80,24 @@ public final class TraceReader {
   public static ProcessSpec process(String name, Optional<String> group, TraceSpec recorded) {
     List<VmaSpec> vmas =
         recorded.trace().mappings().stream()
-            .filter(mapping -> !mapping.file())
+            .filter(TraceMapping::anonymous)
             .map(mapping -> new VmaSpec(mapping.name(), mapping.pages()))
             .toList();
-    int pages = (int) anonymousPages(recorded.trace());
+    int pages = (int) swapBackedPages(recorded.trace());
+    String first =
+        vmas.isEmpty()
+            ? recorded.trace().mappings().stream()
+                .filter(TraceMapping::shmem)
+                .findFirst()
+                .orElseThrow()
+                .name()
+            : vmas.get(0).name();
     List<TaskSpec> tasks = new ArrayList<>();
     for (TraceThread thread : recorded.trace().threads()) {
       tasks.add(
           new TaskSpec(
               thread.name(),
-              vmas.get(0).name(),
+              first,
               0,
               pages,
               new Recorded(tasks.size()),
@@ -101,7 +112,7 @@ public final class TraceReader {
         name, group, vmas, tasks, Optional.empty(), false, Optional.of(recorded));
   }
 
-  private static long anonymousPages(Trace trace) {
+  private static long swapBackedPages(Trace trace) {
     return trace.mappings().stream()
         .filter(mapping -> !mapping.file())
         .mapToLong(TraceMapping::pages)
@@ -110,8 +121,8 @@ public final class TraceReader {
 
   private static Trace read(Section section, String file, TraceOptions options) {
     try {
-      return file.startsWith(EXAMPLE)
-          ? example(section, file)
+      if (file.startsWith(CAPTURE)) { return bundledCapture(file); }
+return file.startsWith(EXAMPLE) ? example(section, file)
           : Traces.readWith(Path.of(file), options);
     } catch (TraceError e) {
       String why = String.valueOf(e.getMessage());
@@ -125,7 +136,16 @@ public final class TraceReader {
     }
   }
 
-  /** One of the traces that lie beside this class in the jar. */
+  private static boolean isBundled(String file) { return file.startsWith(EXAMPLE) || file.startsWith(CAPTURE); }
+
+static Trace bundledCapture(String stated) {
+String name = stated.substring(CAPTURE.length());
+URL resource = name.matches("[a-z0-9-]+") ? TraceReader.class.getResource("captures/" + name + ".capture") : null;
+if (resource == null) { throw new TraceError(Printable.of(stated) + " is not a bundled capture; 'faultline show servers' lists them"); }
+return Traces.read(stated, resource);
+}
+
+/** One of the traces that lie beside this class in the jar. */
   private static Trace example(Section section, String stated) {
     String name = stated.substring(EXAMPLE.length());
     if (!EXAMPLES.contains(name)) {
@@ -164,7 +184,7 @@ public final class TraceReader {
       Config experiment, String process, ConfigValue file, Path directory) {
     String stated = String.valueOf(file.unwrapped());
     if (stated.equals(STANDARD_INPUT)
-        || stated.startsWith(EXAMPLE)
+        || isBundled(stated)
         || stated.isBlank()
         || stated.indexOf('\0') >= 0) {
       return experiment;
@@ -184,7 +204,7 @@ public final class TraceReader {
             processes.get(name) instanceof ConfigObject process ? process.get(KEY) : null;
         if (file != null
             && file.unwrapped() != null
-            && !file.unwrapped().toString().startsWith(EXAMPLE)) {
+            && !isBundled(file.unwrapped().toString())) {
           files.add(
               HoconFile.pathOf(
                   file.valueType() == ConfigValueType.NUMBER

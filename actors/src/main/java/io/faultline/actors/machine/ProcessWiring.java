@@ -1,5 +1,6 @@
 package io.faultline.actors.machine;
 
+import io.faultline.trace.Capture;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.javadsl.ActorContext;
 import io.faultline.actors.cpu.Turn;
@@ -31,6 +32,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Makes the actors of processes and of their tasks. */
 record ProcessWiring(
@@ -56,7 +58,7 @@ record ProcessWiring(
         TaskSpec spec = state.tasks.get(t).spec();
         Task.Timing timing =
             trace.isPresent()
-                ? Task.Timing.AT_ONCE
+                ? timing(trace.get(), t)
                 : new Task.Timing(
                     spec.life().after().map(names::of),
                     spec.life().startNanos() + delays[t],
@@ -105,7 +107,11 @@ record ProcessWiring(
     return processes;
   }
 
-  private Program generated(int index) {
+  /** A capture is the only process, so its threads have the numbers of the tasks. */
+private static Task.Timing timing(TraceSpec recorded, int task) {
+return recorded.trace() instanceof Capture capture ? new Task.Timing(Optional.empty(), capture.startNanos(task), false, new long[0]) : Task.Timing.AT_ONCE; }
+
+private Program generated(int index) {
     MachineState.TaskPlace task = state.tasks.get(index);
     return new PatternProgram(
         task.spec(),
@@ -117,12 +123,13 @@ record ProcessWiring(
   /** The programs of a recorded process, by the numbers of its tasks. */
   private IntFunction<Program> traced(int process, TraceSpec recorded) {
     Iterator<MachineState.Range> anonymous = state.rangesOfProcess.get(process).iterator();
+    Iterator<MachineState.Range> objects = state.tracedObjects(process).iterator();
     Iterator<MachineState.Range> files = state.tracedFiles(process).iterator();
     List<TracedProgram.Mapping> mappings = new ArrayList<>();
     for (TraceMapping mapping : recorded.trace().mappings()) {
       int vma =
           !mapping.file()
-              ? anonymous.next().vma()
+              ? (mapping.shmem() ? objects : anonymous).next().vma()
               : mapping.charged() && files.hasNext() ? files.next().vma() : -1 - mappings.size();
       mappings.add(new TracedProgram.Mapping(vma, mapping.file()));
     }
@@ -147,7 +154,9 @@ record ProcessWiring(
   /** The parts of tmpfs objects and files that the tasks of a process map, without overlaps. */
   private List<MachineState.Range> sharedRanges(int process) {
     if (experiment.processes().get(process).trace().isPresent()) {
-      return state.tracedFiles(process);
+      return Stream.concat(
+              state.tracedObjects(process).stream(), state.tracedFiles(process).stream())
+          .toList();
     }
     List<MachineState.Range> all = new ArrayList<>();
     for (int index : state.tasksOf(process)) {
