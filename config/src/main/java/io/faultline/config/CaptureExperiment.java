@@ -1,5 +1,6 @@
 package io.faultline.config;
 
+import io.faultline.trace.SwapIn;
 import io.faultline.trace.CaptureFacts;
 import java.util.ArrayList;
 import java.util.Optional;
@@ -18,7 +19,9 @@ public final class CaptureExperiment {
   /** Why the size of memory cannot be changed. */
   static final String NO_MEMORY = "a capture does not see the pages that stay in memory, so it cannot predict another memory size; record the program with 'faultline trace' for that";
 
-  private static final Release ASSUMED = Release.V7_3;
+  static final String FIXED_LAYOUT = "every replay of a capture starts from the captured layout, so it does not show how another kernel would have chosen pages or slots before";
+
+private static final Release ASSUMED = Release.V7_3;
   private static final int MOST_CPUS = 64;
 
   /** The pages that one page of zswap's pool holds, rounded down. */
@@ -50,12 +53,13 @@ public final class CaptureExperiment {
 
   String text(String name, String file) {
     List<String> lines = new ArrayList<>();
-    lines.add("# The machine of a capture with %s swap-ins. Each drive has the model whose latency is nearest to the captured one.".formatted(capture.accesses()));
+    lines.add("# The machine of a capture with %s swap-ins. Each drive has the captured latency, and otherwise the nearest model.".formatted(capture.accesses()));
     lines.add("# The sizes of memory are those that the replay needs, and cannot be changed.");
     lines.add("kernel = \"" + release() + "\"");
     lines.add("machine { cpus = %s, memory = %s }".formatted(Math.max(1, Math.min(MOST_CPUS, facts.number("cpus").orElse(1))), Quantity.ofPages(memoryPages())));
     SETTINGS.forEach(setting -> value(setting).ifPresent(value -> lines.add(setting.key() + " = " + value)));
-    if (capture.reclaim().isPresent()) { lines.add("machine.lru = " + lru()); }
+    lines.add("machine.initial-readahead = " + initialReadahead().word());
+if (capture.reclaim().isPresent()) { lines.add("machine.lru = " + lru()); }
     if (hasZswap()) { lines.add("zswap.enabled = true"); 
       value(LinuxSetting.ZSWAP_COMPRESSOR).ifPresent(compressor -> lines.add("zswap.compressor = " + compressor)); }
     for (int area = 0; area < areas(); area++) {
@@ -71,7 +75,15 @@ public final class CaptureExperiment {
     return String.join("\n", lines) + "\n";
   }
 
-  private Optional<String> value(LinuxSetting setting) { return facts.text(setting.path()).flatMap(setting.syntax()::parse); }
+  /** The first window by slot shows the state of the global counter. Without its size, the first hits do. */
+private InitialReadahead initialReadahead() {
+boolean byAddress = usesVmaReadahead();
+List<SwapIn> first = capture.swapIns().stream().filter(each -> each.region().shmem() || !byAddress).limit(2L * facts.window()).toList();
+boolean cold = first.stream().filter(each -> !each.reads().isEmpty()).findFirst().map(miss -> miss.reads().size() == 1)
+  .orElseGet(() -> first.stream().allMatch(each -> each.missed() || capture.layout().source(each) == Place.DEVICE));
+return cold ? InitialReadahead.COLD : InitialReadahead.BOOT; }
+
+private Optional<String> value(LinuxSetting setting) { return facts.text(setting.path()).flatMap(setting.syntax()::parse); }
 
   private String lru() { return value(LinuxSetting.LRU_GEN).orElse((facts.text("kernel").isEmpty() ? Lru.MULTI_GENERATION : Lru.CLASSIC).word()); }
 
@@ -104,7 +116,7 @@ public final class CaptureExperiment {
     MachineSpec machine = experiment.machine();
     require(experiment.processes().size() == 1 && Stream.of(experiment.builds(), experiment.objects(), experiment.files(), experiment.swapoffs()).allMatch(List::isEmpty),
         "a capture is replayed alone, without other processes, files or a swapoff; 'faultline show CAPTURE' prints its experiment");
-    require(experiment.init() == Init.NONE && !experiment.pushOut() && experiment.hibernation().isEmpty(),
+    require(experiment.init() == Init.NONE && !experiment.pushOut() && experiment.hibernation().isEmpty() && experiment.usedSwap().isEmpty(),
         "a capture has its own start state; 'faultline show CAPTURE' prints an experiment to start from");
     require(machine.memoryPages() == memoryPages() && experiment.groups().size() == 1 && experiment.processes().get(0).group().isPresent() && isAsCaptured(experiment.groups().get(0))
         && experiment.memoryReclaims().isEmpty() && experiment.senpais().isEmpty() && experiment.kubelet().isEmpty() && experiment.oomd().isEmpty(), NO_MEMORY);

@@ -12,9 +12,7 @@ public final class TracedObjects {
    * The objects of a process, named {@code PROCESS.MAPPING}, in the order of its trace's mappings.
    */
   public static List<ObjectSpec> of(ProcessSpec process) {
-    return process.trace().stream()
-        .flatMap(spec -> spec.trace().mappings().stream())
-        .filter(TraceMapping::shmem)
+    return mappings(process).stream()
         .map(
             mapping ->
                 new ObjectSpec(
@@ -26,12 +24,21 @@ public final class TracedObjects {
         .toList();
   }
 
-  /** The objects that an experiment states, followed by those of its recorded programs. */
+  /** The objects that an experiment states, those of its recorded programs, and last that of {@code used-swap}. */
   public static List<ObjectSpec> withStated(Experiment experiment) {
     List<ObjectSpec> all = new ArrayList<>(experiment.objects());
     for (ProcessSpec process : experiment.processes()) {
       all.addAll(of(process));
     }
-    return all;
+    experiment.usedSwap().ifPresent(used -> all.add(used.owner()));
+return all;
+  }
+
+  /** The mappings of a process that are shmem. */
+  public static List<TraceMapping> mappings(ProcessSpec process) {
+    return process.trace().stream()
+        .flatMap(spec -> spec.trace().mappings().stream())
+        .filter(TraceMapping::shmem)
+        .toList();
   }
 }

@@ -46,6 +46,7 @@ class KeyReferenceTest {
       swapoff.NAME.area = NAME
       zswap.enabled = true
       hibernation.image = 1MiB
+      used-swap.size = 4KiB
       push-out = false
       """;
 

@@ -45,7 +45,7 @@ final class CapturedStart {
       return;
     }
     long entry = SwapEntry.of(areas[slot.area()], slot.offset());
-    Layout.layOut(state, vma, vma.table(), page.page(), entry);
+    Layout.layOut(state, vma, page.page(), entry);
     int content = vma.table().tag(page.page());
     if (page.place() == Place.ZSWAP && state.zswap != null && state.zswap.layOut(entry, content, vma.group())) { return; }
     state.swapCache.charges().layOut(entry, content);

@@ -1,5 +1,6 @@
 package io.faultline.actors.swap;
 
+import io.faultline.actors.observe.SlotOrder;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Behaviors;
@@ -169,6 +170,7 @@ public final class SwapCache extends MachineActor<SwapCacheMessage> {
   private final Tracepoints trace;
   private final LookupTracepoints received;
   private final SlotTable slots;
+private final SlotOrder order;
   private final PlugTable plugs;
   private final SwapCharges charges;
   private final SwapLocks locks;
@@ -196,6 +198,7 @@ public final class SwapCache extends MachineActor<SwapCacheMessage> {
 
   private SwapCache(SwapCacheState state, Surroundings outside, ActorRef<SwapCacheMessage> self) {
     this.slots = state.slots();
+this.order = state.use().slotOrder();
     this.trace = slots.trace();
     this.received = new LookupTracepoints(slots, trace);
     this.plugs = state.plugs();
@@ -375,6 +378,7 @@ public final class SwapCache extends MachineActor<SwapCacheMessage> {
   /** {@code swap_cache_get_folio} for a fault. */
   private void lookup(SwapFault fault) {
     byIndex.lookedUp(fault);
+order.lookedUp(fault.task(), fault.vma(), fault.page(), fault.entry());
     if (fault.isOvertaken()) {
       lookupStale(fault);
     } else if (races.mayMeetCharge(fault.entry())) {
@@ -451,6 +455,7 @@ public final class SwapCache extends MachineActor<SwapCacheMessage> {
       frames[i] = slots.frame(entries[i]);
       contents[i] = slots.content(entries[i]);
       slots.clearReadahead(entries[i]);
+order.lookedUp(fault.task(), fault.vma(), fault.page() + i, entries[i]);
       slots.map(entries[i], fault.vma(), fault.page() + i);
     }
     locks.mapped(fault.cpu(), entries[hits - 1], hits);
@@ -541,6 +546,7 @@ public final class SwapCache extends MachineActor<SwapCacheMessage> {
     if (byIndex.serves(fault)) {
       byIndex.missed(fault);
     } else if (!vmaDecides(fault)) {
+      order.missed(fault.task(), fault.entry());
       statistics(fault).tell(new ChooseWindow(fault, false, self));
     } else if (readahead.off()) {
       swapin.readAlone(fault);

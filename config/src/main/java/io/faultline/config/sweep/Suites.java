@@ -7,7 +7,8 @@ import java.util.List;
 /** The suites that ship inside the jar. */
 public final class Suites {
 
-  private static final List<String> NAMES = List.of("standard", "contention");
+  private static final String OF_CAPTURES = "servers";
+private static final List<String> NAMES = List.of("standard", "contention", OF_CAPTURES);
 
   private Suites() {}
 
@@ -16,7 +17,10 @@ public final class Suites {
     return NAMES;
   }
 
-  /** Whether an argument means a bundled suite. A user's file of the same name comes first. */
+  /** The suites whose workloads are patterns. */
+public static List<String> synthetic() { return NAMES.stream().filter(name -> !name.equals(OF_CAPTURES)).toList(); }
+
+/** Whether an argument means a bundled suite. A user's file of the same name comes first. */
   public static boolean isBundled(String typed) {
     return NAMES.contains(typed) && !new File(typed).isFile();
   }
