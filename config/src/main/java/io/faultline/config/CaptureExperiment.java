@@ -124,7 +124,7 @@ private Optional<String> value(LinuxSetting setting) { return facts.text(setting
     require(machine.swappiness() == Schema.defaults().getInt(LinuxSetting.SWAPPINESS.key()) && machine.folios().always() == 0
         && (machine.lru().word().equals(capture.reclaim().isPresent() ? lru() : Lru.CLASSIC.word()) || !KernelRule.MULTI_GENERATION_LRU.in(experiment.kernel())),
         "a capture does not see the pages that stay in memory, so it cannot predict another LRU, swappiness or folio size");
-    require(experiment.zswap().isPresent() == hasZswap() && machine.slotAllocator().word().equals("kernel") && experiment.swapAreas().size() == areas()
+    require(experiment.zswap().isPresent() == hasZswap() && machine.slotAllocator().word().equals("kernel") && !KernelRule.SORTED_SWAP_OUT.in(experiment.kernel()) && experiment.swapAreas().size() == areas()
         && IntStream.range(0, areas()).allMatch(area -> experiment.swapAreas().stream().anyMatch(stated -> isAsCaptured(stated, area))),
         "a capture fixes where its pages lie, so it cannot predict other swap areas, another choice of slots, or turning zswap on or off; it can predict other readahead and drives");
   }

@@ -544,6 +544,7 @@ order.lookedUp(fault.task(), fault.vma(), fault.page() + i, entries[i]);
   /** {@code swapin_readahead}. */
   private void readAhead(SwapFault fault) {
     if (byIndex.serves(fault)) {
+      order.missed(fault.task(), fault.entry());
       byIndex.missed(fault);
     } else if (!vmaDecides(fault)) {
       order.missed(fault.task(), fault.entry());
