@@ -275,6 +275,7 @@ public final class CaptureExperiment {
     require(
         experiment.zswap().isPresent() == hasZswap()
             && machine.slotAllocator().word().equals("kernel")
+            && !KernelRule.SORTED_SWAP_OUT.in(experiment.kernel())
             && experiment.swapAreas().size() == areas()
             && IntStream.range(0, areas())
                 .allMatch(
