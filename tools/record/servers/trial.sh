@@ -170,6 +170,7 @@ trial() {
 
   read -r mode <"/modes/$number" # only now, so that the mode cannot affect the layout
   ! has_mode no-readahead || put "$vm/page-cluster" 0
+  ! has_mode hot || put "$module/readahead" "$((1 << page_cluster)) $((1 << page_cluster)) 0"
   ! has_mode capture || start_capture
   measure_trial
   ! has_mode capture || finish_capture
