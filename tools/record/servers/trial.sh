@@ -77,7 +77,7 @@ look_up() {
 
 open_area() {
   [ -e "/dev/$drive" ] || { swap_on "$drive" "$drive" && swapoff "/dev/$drive"; }
-  swap "$drive" -1 "$discard"
+  swap "$drive" -1 "$discard" $((swap * 1024))
 }
 
 # The last lookups bring the clients' and the server's own working memory back.
