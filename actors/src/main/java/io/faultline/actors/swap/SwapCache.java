@@ -136,6 +136,8 @@ public final class SwapCache extends MachineActor<SwapCacheMessage> {
    *     alone, without asking the VMA
    * @param bypassesZswap whether a fault on an anonymous page in zswap reads the page alone
    * @param raceTickNanos the timer tick for {@link SwapinRaces}; 0 if nobody sleeps on a timer
+   * @param indexOrder {@code page-cluster} if tmpfs objects also read ahead by file index, or else
+   *     0
    */
   public record Readahead(
       boolean perVma,
@@ -146,7 +148,8 @@ public final class SwapCache extends MachineActor<SwapCacheMessage> {
       boolean evictions,
       boolean off,
       boolean bypassesZswap,
-      long raceTickNanos) {}
+      long raceTickNanos,
+      int indexOrder) {}
 
   /**
    * The neighbours of the swap cache, and its settings.
@@ -182,6 +185,7 @@ public final class SwapCache extends MachineActor<SwapCacheMessage> {
   private final PageLock lock;
   private final PageIo io;
   private final SwapinRaces races;
+  private final IndexReadahead byIndex;
   private final Swapin swapin;
   private final Pageout pageout;
   private final PagesLetGo letGo;
@@ -210,7 +214,8 @@ public final class SwapCache extends MachineActor<SwapCacheMessage> {
     zram = new ZramPostProcessing(charges, trace, outside, self);
     io = new PageIo(state, zram, outside, self);
     races = new SwapinRaces(state, outside, self);
-    swapin = new Swapin(state, races, references, lock, io, outside, self);
+    byIndex = new IndexReadahead(outside, self);
+    swapin = new Swapin(state, races, byIndex, references, lock, io, outside, self);
     pageout = new Pageout(state, references, lock, io, outside, self);
     letGo = new PagesLetGo(slots, references, outside.memory());
     writeback = new ZswapWriteback(state, references, lock, io, swapin, outside, self);
@@ -346,6 +351,8 @@ public final class SwapCache extends MachineActor<SwapCacheMessage> {
       swapin.readPart(part);
     } else if (message instanceof SwapCacheMessage.Prefetch asked) {
       swapin.prefetch(asked);
+    } else if (message instanceof SwapCacheMessage.Neighbors listed) {
+      byIndex.listed(listed.fault(), listed.entries());
     } else {
       onError(message);
     }
@@ -370,6 +377,7 @@ public final class SwapCache extends MachineActor<SwapCacheMessage> {
 
   /** {@code swap_cache_get_folio} for a fault. */
   private void lookup(SwapFault fault) {
+    byIndex.lookedUp(fault);
     order.lookedUp(fault.task(), fault.vma(), fault.page(), fault.entry());
     if (fault.isOvertaken()) {
       lookupStale(fault);
@@ -521,6 +529,10 @@ public final class SwapCache extends MachineActor<SwapCacheMessage> {
    * do_swap_page} calls it, so tmpfs and swapoff read ahead as before.
    */
   private void inZswap(InZswap answer) {
+    if (byIndex.serves(answer.fault())) {
+      byIndex.inZswap(answer.fault(), answer.present());
+      return;
+    }
     trace.step(answer.fault().task(), Hop.IN_ZSWAP, 0, answer.present());
     if (answer.present()) {
       swapin.readAlone(answer.fault());
@@ -531,7 +543,10 @@ public final class SwapCache extends MachineActor<SwapCacheMessage> {
 
   /** {@code swapin_readahead}. */
   private void readAhead(SwapFault fault) {
-    if (!vmaDecides(fault)) {
+    if (byIndex.serves(fault)) {
+      order.missed(fault.task(), fault.entry());
+      byIndex.missed(fault);
+    } else if (!vmaDecides(fault)) {
       order.missed(fault.task(), fault.entry());
       statistics(fault).tell(new ChooseWindow(fault, false, self));
     } else if (readahead.off()) {
@@ -552,6 +567,7 @@ public final class SwapCache extends MachineActor<SwapCacheMessage> {
 
   /** Reads a page for {@code unuse_pte_range}. */
   private void unuse(SwapFault fault, UnuseRules rules) {
+    byIndex.lookedUp(fault);
     if (rules.hits() != Hits.KEPT && !readahead.statistics().actors().isEmpty()) {
       boolean incremented = rules.hits() == Hits.INCREMENTED;
       statistics(fault).tell(incremented ? new AddHit() : new SetHitsToLastWindow());
@@ -569,6 +585,8 @@ public final class SwapCache extends MachineActor<SwapCacheMessage> {
       swapin.readAlone(fault);
     } else if (vmaDecides(fault)) {
       fault.replyTo().tell(new Missed(fault));
+    } else if (byIndex.serves(fault) && rules.reads() != Reads.LARGEST_WINDOW) {
+      byIndex.missed(fault);
     } else {
       boolean largest = rules.reads() == Reads.LARGEST_WINDOW;
       statistics(fault).tell(new ChooseWindow(fault, largest, self));
