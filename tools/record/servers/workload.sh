@@ -20,7 +20,7 @@ expand_workload() {
     key=${pair%=*} value=${pair#*=}
     case $key in
       size | data | clients | lookups | history) check "$key" "$value" "$positive" ;;
-      swap) check "$key" "$value" "$positive" && [ "$value" -le 256 ] || fail 'swap can be at most 256' ;;
+      swap) check "$key" "$value" "$positive"; [ "$value" -le 256 ] || fail 'swap can be at most 256' ;;
       limit) check "$key" "$value" "none|$positive" ;;
       page-cluster) check "$key" "$value" '[0-8]' ;;
       drive) choose "$key" "$value" nvme-pcie4 sata-ssd cloud-disk sd-card ;;

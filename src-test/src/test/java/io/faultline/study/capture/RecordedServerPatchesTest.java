@@ -1,0 +1,145 @@
+package io.faultline.study.capture;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.faultline.study.compare.Statistics;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.apache.commons.math3.stat.StatUtils;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Computes {@code results.txt} from the predictions and the recordings of the patches for servers.
+ * {@code -Dfaultline.test.update=true} rewrites it.
+ */
+class RecordedServerPatchesTest {
+  private static final Path DIRECTORY = Path.of("src/test/resources/recordings/servers/patches");
+  private static final List<String> PARTS = List.of("sequential", "lookups", "both");
+
+  /** The changes of one part of a workload, in percent. */
+  private record Change(
+      String workload,
+      String part,
+      double baseMillis,
+      double recorded,
+      double p,
+      double predicted) {
+    boolean significant() {
+      return p < 0.05;
+    }
+
+    double error() {
+      return Math.abs(predicted - recorded);
+    }
+
+    String line() {
+      return String.format(
+          Locale.ROOT,
+          "%-47s %-10s %7.1f %+9.1f %6.3f %+9.1f\n",
+          workload,
+          part,
+          baseMillis,
+          recorded,
+          p,
+          predicted);
+    }
+  }
+
+  @Test
+  void theResultsFollowFromTheRecordings() throws IOException {
+    String results = table("index") + "\n" + table("thread");
+    if (Boolean.getBoolean("faultline.test.update")) {
+      Files.writeString(DIRECTORY.resolve("results.txt"), results);
+    }
+    assertThat(DIRECTORY.resolve("results.txt")).hasContent(results);
+  }
+
+  private static String table(String patch) throws IOException {
+    List<Change> all = changes(patch);
+    List<Change> significant = all.stream().filter(Change::significant).toList();
+    return String.format(
+        Locale.ROOT,
+        """
+        %-47s part       base ms  recorded      p predicted
+        %sThe direction is right for %d of %d significant changes.
+        The median error is %.1f points for those, and %.1f for all. The largest is %.1f.
+        """,
+        "Patch " + patch + ", changes in percent",
+        all.stream().map(Change::line).collect(Collectors.joining()),
+        significant.stream().filter(each -> each.recorded() * each.predicted() > 0).count(),
+        significant.size(),
+        medianError(significant),
+        medianError(all),
+        all.stream().mapToDouble(Change::error).max().orElseThrow());
+  }
+
+  private static double medianError(List<Change> changes) {
+    return Statistics.median(changes.stream().mapToDouble(Change::error).toArray());
+  }
+
+  private static List<Change> changes(String patch) throws IOException {
+    List<Map<String, String>> trials = read("recorded.csv");
+    List<Change> changes = new ArrayList<>();
+    for (Map<String, String> prediction : read("predicted-" + patch + ".csv")) {
+      for (String part : PARTS) {
+        double[] base = times(trials, name(prediction), "baseline", part);
+        double[] patched = times(trials, name(prediction), patch, part);
+        changes.add(
+            new Change(
+                name(prediction),
+                part,
+                StatUtils.mean(base),
+                100 * StatUtils.mean(patched) / StatUtils.mean(base) - 100,
+                Statistics.welch(base, patched).p(),
+                100 * millis(prediction, "predicted_", part) / millis(prediction, "captured_", part)
+                    - 100));
+      }
+    }
+    return changes;
+  }
+
+  private static double[] times(
+      List<Map<String, String>> trials, String workload, String side, String part) {
+    double[] times =
+        trials.stream()
+            .filter(trial -> name(trial).equals(workload) && side.equals(trial.get("side")))
+            .mapToDouble(trial -> millis(trial, "", part))
+            .toArray();
+    assertThat(times).hasSizeGreaterThanOrEqualTo(5);
+    return times;
+  }
+
+  private static double millis(Map<String, String> row, String prefix, String part) {
+    return part.equals("both")
+        ? millis(row, prefix, "sequential") + millis(row, prefix, "lookups")
+        : Double.parseDouble(Objects.requireNonNull(row.get(prefix + part + "_ms")));
+  }
+
+  private static String name(Map<String, String> row) {
+    return (row.get("workload") + " " + row.get("settings")).strip();
+  }
+
+  private static List<Map<String, String>> read(String file) throws IOException {
+    List<String[]> lines =
+        Files.readAllLines(DIRECTORY.resolve(file)).stream()
+            .map(line -> line.split(",", -1))
+            .toList();
+    String[] names = lines.get(0);
+    return lines.stream()
+        .skip(1)
+        .map(
+            cells ->
+                IntStream.range(0, names.length)
+                    .boxed()
+                    .collect(Collectors.toMap(i -> names[i], i -> cells[i])))
+        .toList();
+  }
+}
