@@ -1,7 +1,5 @@
 package io.faultline.config;
 
-import static org.assertj.core.api.Assertions.within;
-
 import io.faultline.config.PartRanks.Kind;
 import java.util.Comparator;
 import java.util.List;
