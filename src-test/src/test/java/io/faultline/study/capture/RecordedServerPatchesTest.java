@@ -142,4 +142,18 @@ class RecordedServerPatchesTest {
                     .collect(Collectors.toMap(i -> names[i], i -> cells[i])))
         .toList();
   }
+
+  @Test
+  void readaheadByIndexWinsAsPredicted() throws IOException {
+    List<Change> all = changes("index");
+    List<Change> significant = all.stream().filter(Change::significant).toList();
+    assertThat(significant).isNotEmpty().allMatch(each -> each.recorded() * each.predicted() > 0);
+    assertThat(medianError(significant)).isLessThanOrEqualTo(10);
+    assertThat(all)
+        .filteredOn(each -> each.part().equals("both"))
+        .allMatch(each -> each.recorded() <= 5)
+        .filteredOn(each -> each.recorded() <= -20)
+        .extracting(Change::workload)
+        .contains("tar-limit", "postgres-limit");
+  }
 }
