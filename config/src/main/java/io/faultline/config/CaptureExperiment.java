@@ -3,7 +3,6 @@ package io.faultline.config;
 import com.typesafe.config.ConfigUtil;
 import io.faultline.config.hocon.Quantity;
 import io.faultline.config.hocon.Schema;
-import io.faultline.config.host.LinuxSetting;
 import io.faultline.device.Zram;
 import io.faultline.trace.Capture;
 import io.faultline.trace.CaptureFacts;
@@ -35,8 +34,7 @@ public final class CaptureExperiment {
   /** The pages that one page of zswap's pool holds, rounded down. */
   private static final int COMPRESSION = 3;
 
-  private static final List<LinuxSetting> SETTINGS =
-      List.of(LinuxSetting.PAGE_CLUSTER, LinuxSetting.VMA_RA_ENABLED);
+  private static final String ZSWAP = "/sys/module/zswap/parameters/";
 
   private final Capture capture;
   private final CaptureFacts facts;
@@ -80,7 +78,7 @@ public final class CaptureExperiment {
    * swap_use_vma_readahead}).
    */
   public boolean usesVmaReadahead() {
-    return value(LinuxSetting.VMA_RA_ENABLED).map(Boolean::parseBoolean).orElse(true)
+    return vmaRaEnabled().map(Boolean::parseBoolean).orElse(true)
         && IntStream.range(0, areas()).noneMatch(facts::isRotational);
   }
 
@@ -126,15 +124,16 @@ public final class CaptureExperiment {
     lines.add("kernel = \"" + release() + "\"");
     lines.add(
         "machine { cpus = %s, memory = %s }".formatted(cpus(), Quantity.ofPages(memoryPages())));
-    SETTINGS.forEach(
-        setting -> value(setting).ifPresent(value -> lines.add(setting.key() + " = " + value)));
+    value("/proc/sys/vm/page-cluster", Syntax.NUMBER)
+        .ifPresent(value -> lines.add("machine.page-cluster = " + value));
+    vmaRaEnabled().ifPresent(value -> lines.add("machine.vma-ra-enabled = " + value));
     lines.add("machine.initial-readahead = " + initialReadahead().word());
     if (capture.reclaim().isPresent()) {
       lines.add("machine.lru = " + lru());
     }
     if (hasZswap()) {
       lines.add("zswap.enabled = true");
-      value(LinuxSetting.ZSWAP_COMPRESSOR)
+      value(ZSWAP + "compressor", Syntax.COMPRESSOR)
           .ifPresent(compressor -> lines.add("zswap.compressor = " + compressor));
     }
     for (int area = 0; area < areas(); area++) {
@@ -180,18 +179,22 @@ public final class CaptureExperiment {
     return cold ? InitialReadahead.COLD : InitialReadahead.BOOT;
   }
 
-  private Optional<String> value(LinuxSetting setting) {
-    return facts.text(setting.path()).flatMap(setting.syntax()::parse);
+  private Optional<String> value(String file, Syntax syntax) {
+    return facts.text(file).flatMap(syntax::parse);
+  }
+
+  private Optional<String> vmaRaEnabled() {
+    return value("/sys/kernel/mm/swap/vma_ra_enabled", Syntax.TRUE_OR_FALSE);
   }
 
   private String lru() {
-    return value(LinuxSetting.LRU_GEN)
+    return value("/sys/kernel/mm/lru_gen/enabled", Syntax.LRU_MASK)
         .orElse((facts.text("kernel").isEmpty() ? Lru.MULTI_GENERATION : Lru.CLASSIC).word());
   }
 
   private boolean hasZswap() {
     return facts.zswapShare() > 0
-        || value(LinuxSetting.ZSWAP_ENABLED).map(Boolean::parseBoolean).orElse(false);
+        || value(ZSWAP + "enabled", Syntax.Y_OR_N).map(Boolean::parseBoolean).orElse(false);
   }
 
   private int areas() {
@@ -260,7 +263,7 @@ public final class CaptureExperiment {
         NO_MEMORY);
     // A kernel before 6.1 needs the classic LRU.
     require(
-        isDefault(LinuxSetting.SWAPPINESS.key(), machine.swappiness())
+        isDefault("machine.swappiness", machine.swappiness())
             && isDefault("machine.watermark-scale-factor", machine.watermarkScaleFactor())
             && machine.watermarkGap() == 0
             && machine.minFreeKib().isEmpty()

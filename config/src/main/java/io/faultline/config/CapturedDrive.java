@@ -1,7 +1,6 @@
 package io.faultline.config;
 
 import io.faultline.config.hocon.Schema;
-import io.faultline.config.host.Syntax;
 import io.faultline.device.DeviceModel;
 import io.faultline.trace.Capture;
 import io.faultline.trace.CaptureFacts;

@@ -6,8 +6,8 @@ import io.faultline.admin.host.Setting;
 import io.faultline.admin.host.ThpFiles;
 import io.faultline.admin.pasted.PastedFacts.Fact;
 import io.faultline.admin.pasted.PastedFacts.Rank;
+import io.faultline.config.Syntax;
 import io.faultline.config.host.LinuxSetting;
-import io.faultline.config.host.Syntax;
 import java.util.Optional;
 
 /** The files of /proc and /sys that pasted lines show or configure. */

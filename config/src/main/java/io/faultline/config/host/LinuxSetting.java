@@ -4,6 +4,7 @@ import io.faultline.config.Experiment;
 import io.faultline.config.Kernel;
 import io.faultline.config.KernelRule;
 import io.faultline.config.MachineSpec;
+import io.faultline.config.Syntax;
 import io.faultline.config.ZswapSpec;
 import java.util.Optional;
 import java.util.function.Function;

@@ -304,7 +304,7 @@ class CompareWorkloadsTest {
           """
           run DIR/suite.conf/new | has no row named 'new'; choose seq.conf, old or off
           run standard/ | choose sequential, random,
-          compare standard/zram contention/disk --patched seed=2 | hard-disk or hard-disk-interleaved
+          compare standard/zram contention/disk --patched seed=2 | used-tmpfs-again or used-vma-scan-alone
           run standard/zram standard/zswap | only one argument can be an experiment
           run standard/zram --from csv | applies only to traces
           run DIR/seq.conf/a | is not a suite

@@ -1,6 +1,5 @@
-package io.faultline.config.host;
+package io.faultline.config;
 
-import io.faultline.config.Lru;
 import io.faultline.config.ZswapSpec.Compressor;
 import java.util.Optional;
 
