@@ -1,16 +1,17 @@
 package io.faultline.config;
 
 import java.io.ByteArrayInputStream;
-import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URL;
 import java.net.URLClassLoader;
+import java.net.URLConnection;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Deque;
 import java.util.HexFormat;
 import java.util.List;
@@ -37,6 +38,9 @@ final class OwnClassLoader extends URLClassLoader {
   /** Kept because a class stays loaded when its file changes. */
   private final Map<String, Optional<String>> fingerprints = new TreeMap<>();
 
+  private final Map<String, ClassIdentity> identities = new TreeMap<>();
+  private final OpenedFiles opened = new OpenedFiles();
+
   OwnClassLoader(
       String classPath,
       List<URL> libraries,
@@ -45,6 +49,7 @@ final class OwnClassLoader extends URLClassLoader {
     super(NAME, libraries.toArray(URL[]::new), parent);
     this.compiled = compiled;
     this.classPath = classPath;
+    libraries.forEach(opened::add);
   }
 
   /** The top-level classes of the source files. */
@@ -68,57 +73,116 @@ final class OwnClassLoader extends URLClassLoader {
     }
   }
 
+  @Override
+  protected Class<?> findClass(String name) throws ClassNotFoundException {
+    Optional.ofNullable(findResource(fileOf(name))).ifPresent(opened::add);
+    return super.findClass(name);
+  }
+
   /** See {@link OwnClasses#fingerprint}. */
   synchronized Optional<String> fingerprint(String className) {
     return fingerprints.computeIfAbsent(className, this::computeFingerprint);
   }
 
   private Optional<String> computeFingerprint(String className) {
+    if (!isOwn(className)) {
+      return Optional.empty();
+    }
+    SortedMap<String, byte[]> contents = new TreeMap<>();
     try {
-      if (!isOwn(className)) {
-        return Optional.empty();
-      }
-      MessageDigest digest = MessageDigest.getInstance("SHA-256");
-      TreeSet<String> seen = new TreeSet<>(List.of(className));
-      Deque<String> pending = new ArrayDeque<>(seen);
-      SortedMap<String, byte[]> contents = new TreeMap<>();
-      while (!pending.isEmpty()) {
-        String name = pending.remove();
-        Compiled own = compiled.get(name);
-        byte[] code = own == null ? classFile(name) : own.code();
-        if (own == null) {
-          contents.put(name, code);
-        } else { // each JDK compiles a source differently, and generates other classes for it
-          String text = own.source().text();
-          contents.put(text, text.getBytes(StandardCharsets.UTF_8));
-        }
-        for (String used : usedClasses(code)) {
-          if (seen.add(used) && isOwn(used)) {
-            pending.add(used);
-          }
-        }
-      }
-      contents.values().forEach(digest::update);
-      return Optional.of(HexFormat.of().formatHex(digest.digest()));
+      withDependencies(className)
+          .forEach(
+              (name, code) -> {
+                Compiled own = compiled.get(name);
+                if (own == null) {
+                  contents.put(name, code);
+                } else { // each JDK compiles a source differently, and generates other classes for
+                         // it
+                  String text = own.source().text();
+                  contents.put(text, text.getBytes(StandardCharsets.UTF_8));
+                }
+              });
     } catch (IOException e) {
       throw new ConfigError("cannot read the class " + className + ": " + e, e);
+    }
+    return Optional.of(sha256(contents.values()));
+  }
+
+  /** See {@link OwnClasses#identity}. */
+  synchronized ClassIdentity identity(String className) {
+    ClassIdentity identity = identities.computeIfAbsent(className, this::computeIdentity);
+    return opened
+        .changed()
+        .<ClassIdentity>map(
+            file -> new ClassIdentity.InDoubt(file + " has changed since it was loaded"))
+        .orElse(identity);
+  }
+
+  private ClassIdentity computeIdentity(String className) {
+    try {
+      SortedMap<String, byte[]> classes = withDependencies(className);
+      List<byte[]> contents = new ArrayList<>();
+      for (Map.Entry<String, byte[]> each : classes.entrySet()) {
+        Optional<String> input =
+            HiddenInputs.of(ClassFile.read(each.getValue()), classes::containsKey);
+        if (input.isPresent()) {
+          return new ClassIdentity.InDoubt(each.getKey() + " " + input.get());
+        }
+        contents.add(each.getValue());
+        contents.add(
+            new byte[] {(byte) (loadClass(each.getKey()).desiredAssertionStatus() ? 1 : 0)});
+      }
+      return new ClassIdentity.Certain(sha256(contents));
+    } catch (IOException | ClassNotFoundException | LinkageError | SecurityException e) {
+      return new ClassIdentity.InDoubt("a class that it uses cannot be loaded");
+    }
+  }
+
+  /** The bytecode of a class, and of all the user's classes that it refers to, even indirectly. */
+  private SortedMap<String, byte[]> withDependencies(String className) throws IOException {
+    TreeSet<String> seen = new TreeSet<>(List.of(className));
+    Deque<String> pending = new ArrayDeque<>(seen);
+    SortedMap<String, byte[]> classes = new TreeMap<>();
+    while (!pending.isEmpty()) {
+      String name = pending.remove();
+      Compiled own = compiled.get(name);
+      byte[] code = own == null ? classFile(name) : own.code();
+      classes.put(name, code);
+      for (String used : ClassFile.read(code).classes()) {
+        if (seen.add(used) && isOwn(used)) {
+          pending.add(used);
+        }
+      }
+    }
+    return classes;
+  }
+
+  private static String sha256(Collection<byte[]> contents) {
+    try {
+      MessageDigest digest = MessageDigest.getInstance("SHA-256");
+      contents.forEach(digest::update);
+      return HexFormat.of().formatHex(digest.digest());
     } catch (NoSuchAlgorithmException impossible) {
       throw new AssertionError("every Java platform has SHA-256", impossible);
     }
   }
 
   /** A library that Faultline bundles is not the user's, even if the user passes it too. */
-  private boolean isOwn(String className) {
+  boolean isOwn(String className) {
     String file = fileOf(className);
     return compiled.containsKey(className)
         || (findResource(file) != null && getParent().getResource(file) == null);
   }
 
   private byte[] classFile(String className) throws IOException {
-    try (InputStream in = getResourceAsStream(fileOf(className))) {
-      if (in == null) {
-        throw new IOException(fileOf(className) + " cannot be opened");
-      }
+    URL file = getResource(fileOf(className));
+    if (file == null) {
+      throw new IOException(fileOf(className) + " cannot be opened");
+    }
+    opened.add(file);
+    URLConnection connection = file.openConnection();
+    connection.setUseCaches(false); // The JVM's cache can hold an earlier version of a jar.
+    try (InputStream in = connection.getInputStream()) {
       return in.readAllBytes();
     }
   }
@@ -131,30 +195,5 @@ final class OwnClassLoader extends URLClassLoader {
 
   static String fileOf(String className) {
     return className.replace('.', '/') + ".class";
-  }
-
-  /** The classes in the constant pool of a class file (Java Virtual Machine Specification, 4.4). */
-  private static List<String> usedClasses(byte[] code) throws IOException {
-    DataInputStream in = new DataInputStream(new ByteArrayInputStream(code));
-    in.skipNBytes(8);
-    int count = in.readUnsignedShort();
-    Map<Integer, String> texts = new TreeMap<>();
-    List<Integer> classes = new ArrayList<>();
-    for (int index = 1; index < count; index++) {
-      switch (in.readUnsignedByte()) {
-        case 1 -> texts.put(index, in.readUTF());
-        case 7 -> classes.add(in.readUnsignedShort());
-        case 8, 16, 19, 20 -> in.skipNBytes(2);
-        case 15 -> in.skipNBytes(3);
-        case 5, 6 -> { // a long or a double takes two entries
-          in.skipNBytes(8);
-          index++;
-        }
-        default -> in.skipNBytes(4);
-      }
-    }
-    return classes.stream()
-        .map(index -> texts.getOrDefault(index, "").replaceAll("^\\[+L?|;$", "").replace('/', '.'))
-        .toList();
   }
 }

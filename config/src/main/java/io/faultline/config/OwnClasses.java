@@ -112,6 +112,13 @@ public final class OwnClasses {
     return loader() instanceof OwnClassLoader own ? own.fingerprint(className) : Optional.empty();
   }
 
+  /** Identifies the loaded code of a class. Unlike the fingerprint, it can differ between JDKs. */
+  public static ClassIdentity identity(String className) {
+    return loader() instanceof OwnClassLoader own && own.isOwn(className)
+        ? own.identity(className)
+        : new ClassIdentity.InDoubt("it was not given with --class-path");
+  }
+
   /** The user's class path, as it was given; empty without one. */
   public static Optional<String> classPath() {
     return loader() instanceof OwnClassLoader own ? Optional.of(own.classPath) : Optional.empty();

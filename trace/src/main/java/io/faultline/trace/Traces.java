@@ -123,8 +123,12 @@ public final class Traces {
     if (attributes.isOther()) { // a pipe, which gives what it has only once
       return new Version(file.toString(), 0, null, options);
     }
-    return new Version(
-        file.toRealPath().toString(), attributes.size(), attributes.lastModifiedTime(), options);
+    // Programs such as cp -p restore the modification time, but cannot restore the change time.
+    FileTime changed =
+        file.getFileSystem().supportedFileAttributeViews().contains("unix")
+            ? (FileTime) Files.getAttribute(file, "unix:ctime")
+            : attributes.lastModifiedTime();
+    return new Version(file.toRealPath().toString(), attributes.size(), changed, options);
   }
 
   private static Trace open(Path file, long size, TraceOptions options) throws IOException {

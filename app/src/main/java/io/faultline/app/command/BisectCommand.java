@@ -1,6 +1,7 @@
 package io.faultline.app.command;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import io.faultline.app.console.CacheOption;
 import io.faultline.app.console.CoresOption;
 import io.faultline.app.console.ExperimentChoice;
 import io.faultline.app.console.Printing;
@@ -14,9 +15,11 @@ import io.faultline.study.bisect.KernelChoice;
 import io.faultline.study.output.Block;
 import io.faultline.study.output.Block.Sentences;
 import io.faultline.study.output.ShellWords;
+import io.faultline.study.runs.ResultCache;
 import io.faultline.study.runs.Runner;
 import io.faultline.study.runs.StudyListener;
 import io.faultline.validation.record.Recorder;
+import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -92,6 +95,8 @@ public final class BisectCommand implements Callable<Integer> {
   @Mixin private final Printing printing = new Printing();
   @Mixin private final CoresOption cores = new CoresOption();
 
+  @Mixin private final CacheOption caching = new CacheOption();
+
   @Spec private @Nullable CommandSpec spec;
 
   /**
@@ -106,7 +111,8 @@ public final class BisectCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
-    StudyListener listener = Progress.listener(Objects.requireNonNull(spec).commandLine().getErr());
+    PrintWriter err = Objects.requireNonNull(spec).commandLine().getErr();
+    StudyListener listener = Progress.listener(err);
     if (choice.inputs().namesSeveralWorkloads()) {
       throw new ConfigError(
           "bisect takes one workload; name one experiment, or a row of a suite such as standard/hard-disk");
@@ -116,8 +122,11 @@ public final class BisectCommand implements Callable<Integer> {
     KernelChoice to = KernelChoice.parse("--bad", bad, workload);
     Stream.concat(from.notes().stream(), to.notes().stream()).distinct().forEach(listener::tell);
 
-    Runner runner = Runner.reportingRefusals(cores.count());
-    Bisection result = new BisectStudy(workload, from, to, metric, runner, listener).run(seeds);
+    Bisection result;
+    try (ResultCache cache = caching.open(err)) {
+      Runner runner = Runner.reportingRefusals(cores.count()).caching(cache);
+      result = new BisectStudy(workload, from, to, metric, runner, listener).run(seeds);
+    }
 
     List<String> command = recordCommand(from, to, result.seeds());
     Optional<String> obstacle =

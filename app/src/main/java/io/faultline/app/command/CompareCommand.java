@@ -1,6 +1,7 @@
 package io.faultline.app.command;
 
 import io.faultline.actors.machine.FolioMetrics;
+import io.faultline.app.console.CacheOption;
 import io.faultline.app.console.CoresOption;
 import io.faultline.app.console.ExperimentChoice;
 import io.faultline.app.console.Invocation;
@@ -38,6 +39,7 @@ import io.faultline.study.output.ResultDirectory;
 import io.faultline.study.output.ResultFiles;
 import io.faultline.study.output.Terminal;
 import io.faultline.study.output.Version;
+import io.faultline.study.runs.ResultCache;
 import io.faultline.study.runs.Runner;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -174,6 +176,8 @@ public final class CompareCommand implements Callable<Integer> {
 
   @Mixin private final CoresOption cores = new CoresOption();
 
+  @Mixin private final CacheOption caching = new CacheOption();
+
   @Spec private @Nullable CommandSpec spec;
 
   @Override
@@ -201,9 +205,11 @@ public final class CompareCommand implements Callable<Integer> {
                 && !FolioMetrics.includes(metric)
                 && !(byWorkload && Metrics.isOfTimeSeries(metric));
     ComparisonResult result;
-    Runner runner = Runner.reportingRefusals(cores.count());
-    try (Progress progress =
-        Progress.of(commandLine.getErr(), "runs", plan.runs(), runner::runsDone)) {
+    ResultCache cache = caching.open(commandLine.getErr());
+    Runner runner = Runner.reportingRefusals(cores.count()).caching(cache);
+    try (cache;
+        Progress progress =
+            Progress.of(commandLine.getErr(), "runs", plan.runs(), runner::runsDone)) {
       result = plan.run(runner, distributions, saved);
     }
     return byWorkload

@@ -1,5 +1,6 @@
 package io.faultline.app.command;
 
+import io.faultline.app.console.CacheOption;
 import io.faultline.app.console.CoresOption;
 import io.faultline.app.console.ExperimentChoice;
 import io.faultline.app.console.Printing;
@@ -13,6 +14,7 @@ import io.faultline.study.compare.LongTable;
 import io.faultline.study.output.ResultDirectory;
 import io.faultline.study.output.ResultFiles;
 import io.faultline.study.output.Terminal;
+import io.faultline.study.runs.ResultCache;
 import io.faultline.study.runs.Runner;
 import java.io.PrintWriter;
 import java.util.ArrayList;
@@ -126,6 +128,8 @@ public final class CurveCommand implements Callable<Integer> {
 
   @Mixin private final CoresOption cores = new CoresOption();
 
+  @Mixin private final CacheOption caching = new CacheOption();
+
   @Spec private @Nullable CommandSpec spec;
 
   @Override
@@ -134,15 +138,17 @@ public final class CurveCommand implements Callable<Integer> {
     PrintWriter err = commandLine.getErr();
     Consumer<String> tell = note -> err.println("faultline: " + note);
     ResultDirectory directory = out == null ? null : ResultDirectory.at(out, ResultFiles.CURVE);
+    ResultCache cache = caching.open(err);
     CurveStudy study =
         new CurveStudy(
             new CurveRequest(choice.inputs(), x, logarithmic, lines, metric, seeds),
             scale.choice(),
-            Runner.within(cores.count()),
+            Runner.within(cores.count()).caching(cache),
             tell);
     CurveResult result;
-    try (Progress progress =
-        Progress.of(err, "runs", study.work(), study::workDone, study::progressNote)) {
+    try (cache;
+        Progress progress =
+            Progress.of(err, "runs", study.work(), study::workDone, study::progressNote)) {
       result = study.run();
     }
     printing.print(result.json(), result.text(Terminal.here()));

@@ -1,5 +1,6 @@
 package io.faultline.app.command;
 
+import io.faultline.app.console.CacheOption;
 import io.faultline.app.console.ClassPathOption;
 import io.faultline.app.console.CoresOption;
 import io.faultline.app.console.PatchOptions;
@@ -9,6 +10,7 @@ import io.faultline.study.hunt.HuntStudy;
 import io.faultline.study.output.Failures;
 import io.faultline.study.output.ResultDirectory;
 import io.faultline.study.output.Terminal;
+import io.faultline.study.runs.ResultCache;
 import io.faultline.study.search.Contenders;
 import io.faultline.study.search.Search;
 import io.faultline.study.search.SearchLog;
@@ -145,15 +147,23 @@ public final class SearchCommand implements Callable<Integer> {
 
   @Mixin private final CoresOption cores = new CoresOption();
 
+  @Mixin private final CacheOption caching = new CacheOption();
+
   @Spec private @Nullable CommandSpec spec;
 
   @Override
   public Integer call() throws InterruptedException {
     CommandLine commandLine = Objects.requireNonNull(spec).commandLine();
     Search.Settings settings = new Search.Settings(seed, mixtures, refinements, seeds);
-    if (good != null || bad != null) {
-      return betweenKernels(settings, commandLine);
+    try (ResultCache cache = caching.open(commandLine.getErr())) {
+      return good != null || bad != null
+          ? betweenKernels(settings, cache, commandLine)
+          : onOneKernel(settings, cache, commandLine);
     }
+  }
+
+  private int onOneKernel(Search.Settings settings, ResultCache cache, CommandLine commandLine)
+      throws InterruptedException {
     if (part != null) {
       throw new ConfigError("--part needs a search between kernels; add --good and --bad");
     }
@@ -168,7 +178,7 @@ public final class SearchCommand implements Callable<Integer> {
               + " has parts of a search between kernels; add its --good and --bad, or choose another directory");
     }
     SearchStudy study =
-        new SearchStudy(out, cores.count(), Progress.listener(commandLine.getErr()));
+        new SearchStudy(out, cores.count(), cache, Progress.listener(commandLine.getErr()));
     SearchStudy.Result result =
         patch.isGiven()
             ? study.loss(
@@ -180,7 +190,7 @@ public final class SearchCommand implements Callable<Integer> {
     return finish(result, commandLine);
   }
 
-  private int betweenKernels(Search.Settings settings, CommandLine commandLine)
+  private int betweenKernels(Search.Settings settings, ResultCache cache, CommandLine commandLine)
       throws InterruptedException {
     if (good == null || bad == null) {
       throw new ConfigError("a search between kernels needs both --good and --bad");
@@ -193,6 +203,7 @@ public final class SearchCommand implements Callable<Integer> {
         new HuntStudy(
             new HuntStudy.Question(settings, good, bad, common, metric),
             cores.count(),
+            cache,
             Progress.listener(commandLine.getErr()));
     if (part == null) {
       return finish(

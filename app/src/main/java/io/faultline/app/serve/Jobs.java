@@ -9,6 +9,7 @@ import io.faultline.study.compare.ComparedTables;
 import io.faultline.study.compare.ComparisonPage;
 import io.faultline.study.compare.ComparisonResult;
 import io.faultline.study.compare.Metrics;
+import io.faultline.study.compare.MetricsReduction;
 import io.faultline.study.compare.Sampling;
 import io.faultline.study.compare.WorkloadRuns;
 import io.faultline.study.events.WindowStory;
@@ -22,6 +23,7 @@ import io.faultline.study.report.Findings;
 import io.faultline.study.report.Headline;
 import io.faultline.study.report.ReportPage;
 import io.faultline.study.report.Summary;
+import io.faultline.study.runs.ResultCache;
 import io.faultline.study.runs.Runner;
 import io.faultline.study.runs.SingleRun;
 import java.util.ArrayList;
@@ -142,11 +144,12 @@ final class Jobs {
   record Bottlenecks(BottleneckSummary bottlenecks, List<String> findings) {}
 
   /** Its progress is the number of runs that have started. */
-  static Job bottlenecks(Choice choice) {
+  static Job bottlenecks(Choice choice, ResultCache cache) {
     return progress -> {
       AtomicInteger started = new AtomicInteger();
-      Runner runner = Runner.within(1, experiment -> progress.accept(started.incrementAndGet()));
-      try {
+      Runner runner =
+          Runner.within(1, experiment -> progress.accept(started.incrementAndGet())).caching(cache);
+      try (cache) {
         BottleneckSummary found =
             new BottleneckStudy(1, BottleneckStudy.SEEDS, runner, note -> {}).run(choice.reader());
         return new Bottlenecks(found, new BottleneckText(found).findings());
@@ -165,14 +168,14 @@ final class Jobs {
    * Whether two differ significantly, as {@code compare} finds it. The last metrics are the times
    * of the tasks that both have.
    */
-  static Job chance(Choice one, Choice other) {
-    return progress -> compared(measure(one, other)).metrics();
+  static Job chance(Choice one, Choice other, ResultCache cache) {
+    return progress -> compared(measure(one, other, cache)).metrics();
   }
 
   /** The same comparison as {@code comparison.html}. */
-  static Job comparison(Choice one, Choice other) {
+  static Job comparison(Choice one, Choice other, ResultCache cache) {
     return progress -> {
-      WorkloadRuns runs = measure(one, other);
+      WorkloadRuns runs = measure(one, other, cache);
       List<Block> blocks =
           new ArrayList<>(new ComparedTables(compared(runs), false, true).document().blocks());
       Block commands = new Block.Listing("A: " + one.command() + "\nB: " + other.command(), true);
@@ -196,17 +199,18 @@ final class Jobs {
     return compared;
   }
 
-  private static WorkloadRuns measure(Choice one, Choice other) {
+  private static WorkloadRuns measure(Choice one, Choice other, ResultCache cache) {
     List<Combination> combinations =
         List.of(
             new Combination(Map.of("run", "A"), one.experiment()),
             new Combination(Map.of("run", "B"), other.experiment()));
-    try {
+    try (cache) {
       return WorkloadRuns.measure(
           combinations,
           new Sampling(SEEDS, 1),
-          Runner.within(1, experiment -> {}),
-          run -> Metrics.reading(run, TASK_TIME.or(COMPARED::contains).or(ComparisonPage::needs)));
+          Runner.within(1).caching(cache),
+          MetricsReduction.reading(
+              TASK_TIME.or(COMPARED::contains).or(ComparisonPage::needs), false));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IllegalStateException("the comparison was interrupted", e);

@@ -12,6 +12,7 @@ import akka.http.scaladsl.model.IllegalUriException;
 import io.faultline.app.catalogue.Glossary;
 import io.faultline.config.ConfigError;
 import io.faultline.study.output.Failures;
+import io.faultline.study.runs.ResultCache;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.InvalidPathException;
@@ -20,11 +21,18 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * What is answered to which request. It may read files, so it is not called on Akka's own threads.
  */
-record Routes(Gate gate, Folders folders, Limits limits, Catalogue catalogue, Streams streams) {
+record Routes(
+    Gate gate,
+    Folders folders,
+    Limits limits,
+    Catalogue catalogue,
+    Streams streams,
+    Supplier<ResultCache> caches) {
 
   /**
    * What the page starts with.
@@ -98,12 +106,14 @@ record Routes(Gate gate, Folders folders, Limits limits, Catalogue catalogue, St
       case "/api/film" ->
           events(Jobs.film(choice(query, ""), nanos(query, "from"), nanos(query, "to")));
       case "/api/report" -> events(Jobs.report(choice(query, "")));
-      case "/api/bottlenecks" -> events(Jobs.bottlenecks(choice(query, "")));
+      case "/api/bottlenecks" -> events(Jobs.bottlenecks(choice(query, ""), caches.get()));
       case "/api/decisions" -> events(Jobs.decisions(choice(query, ""), nanos(query, "after")));
       case "/api/faults" ->
           events(Jobs.faults(choice(query, ""), FaultParameters.query(query::get)));
-      case "/api/chance" -> events(Jobs.chance(choice(query, ""), choice(query, "b.")));
-      case "/api/comparison" -> events(Jobs.comparison(choice(query, ""), choice(query, "b.")));
+      case "/api/chance" ->
+          events(Jobs.chance(choice(query, ""), choice(query, "b."), caches.get()));
+      case "/api/comparison" ->
+          events(Jobs.comparison(choice(query, ""), choice(query, "b."), caches.get()));
       default -> file(path);
     };
   }

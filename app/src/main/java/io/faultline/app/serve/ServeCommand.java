@@ -1,5 +1,6 @@
 package io.faultline.app.serve;
 
+import io.faultline.app.console.CacheOption;
 import io.faultline.config.ConfigError;
 import io.faultline.config.ExperimentReader;
 import java.io.PrintWriter;
@@ -11,6 +12,7 @@ import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -68,6 +70,8 @@ public final class ServeCommand implements Callable<Integer> {
       description = "Maximum number of memory accesses per run. Default: ${DEFAULT-VALUE}.")
   private long accesses = 50_000_000;
 
+  @Mixin private final CacheOption caching = new CacheOption();
+
   @Spec private @Nullable CommandSpec spec;
 
   @Override
@@ -81,7 +85,15 @@ public final class ServeCommand implements Callable<Integer> {
     if (runs < 1 || accesses < 1) {
       throw new ConfigError("--max-runs and --max-accesses must be at least 1");
     }
-    try (Server server = new Server(host, port, new Folders(folders), new Limits(runs, accesses))) {
+    PrintWriter err = Objects.requireNonNull(spec).commandLine().getErr();
+    caching.open(err).close(); // This identifies the build before an upgrade can replace it.
+    try (Server server =
+        new Server(
+            host,
+            port,
+            new Folders(folders),
+            new Limits(runs, accesses),
+            () -> caching.open(err))) {
       PrintWriter out = Objects.requireNonNull(spec).commandLine().getOut();
       out.println("Open " + server.address() + " in a browser. Press Ctrl-C to stop the server.");
       out.flush();

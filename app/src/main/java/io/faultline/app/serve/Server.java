@@ -8,12 +8,14 @@ import akka.http.javadsl.model.HttpRequest;
 import com.typesafe.config.ConfigFactory;
 import io.faultline.config.ConfigError;
 import io.faultline.study.output.Failures;
+import io.faultline.study.runs.ResultCache;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 
 /** Akka HTTP on one address. */
 final class Server implements AutoCloseable {
@@ -41,7 +43,7 @@ final class Server implements AutoCloseable {
    * @param port 0 for any that is free
    * @throws ConfigError if it cannot
    */
-  Server(String host, int port, Folders folders, Limits limits) {
+  Server(String host, int port, Folders folders, Limits limits, Supplier<ResultCache> caches) {
     catalogue = new Catalogue(folders, limits);
     system =
         ActorSystem.create(
@@ -54,7 +56,8 @@ final class Server implements AutoCloseable {
             folders,
             limits,
             catalogue,
-            new Streams(system, limits.runs()));
+            new Streams(system, limits.runs()),
+            caches);
     Executor blocking = system.dispatchers().lookup(DispatcherSelector.blocking());
     try {
       int bound =

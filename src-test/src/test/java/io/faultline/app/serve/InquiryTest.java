@@ -11,6 +11,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.typesafe.config.ConfigFactory;
 import io.faultline.app.Typed;
 import io.faultline.config.ExperimentReader;
+import io.faultline.study.runs.ResultCache;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -69,7 +70,7 @@ class InquiryTest {
     Files.writeString(
         named.resolve("too-long.conf"), TINY + "processes.db.tasks.t.passes = 20000000");
     folders = new Folders(List.of(named));
-    server = new Server("127.0.0.1", 0, folders, limits);
+    server = new Server("127.0.0.1", 0, folders, limits, () -> ResultCache.NONE);
   }
 
   @AfterAll

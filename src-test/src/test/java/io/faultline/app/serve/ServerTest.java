@@ -3,6 +3,7 @@ package io.faultline.app.serve;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.app.Typed;
+import io.faultline.study.runs.ResultCache;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -47,7 +48,13 @@ class ServerTest {
     Files.writeString(
         named.resolve("too-long.conf"), MIXED + "processes.p2.tasks.rnd.passes = 500000");
     Files.createSymbolicLink(named.resolve("link.conf"), directory.resolve("outside.conf"));
-    server = new Server("127.0.0.1", 0, new Folders(List.of(named)), new Limits(1, 1_000_000_000));
+    server =
+        new Server(
+            "127.0.0.1",
+            0,
+            new Folders(List.of(named)),
+            new Limits(1, 1_000_000_000),
+            () -> ResultCache.NONE);
   }
 
   @AfterAll

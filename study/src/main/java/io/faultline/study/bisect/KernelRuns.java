@@ -6,11 +6,12 @@ import io.faultline.config.ExperimentReader;
 import io.faultline.config.Kernel;
 import io.faultline.config.KernelRule;
 import io.faultline.study.compare.ElapsedTime;
+import io.faultline.study.compare.MeasuredRun;
 import io.faultline.study.compare.Metrics;
+import io.faultline.study.compare.MetricsReduction;
 import io.faultline.study.compare.Reading;
 import io.faultline.study.compare.WorkloadRuns.Side;
 import io.faultline.study.output.Failures;
-import io.faultline.study.runs.RunResult;
 import io.faultline.study.runs.Runner;
 import io.faultline.study.runs.StudyListener;
 import java.util.Collection;
@@ -77,7 +78,9 @@ public final class KernelRuns {
     int before = runner.runsDone();
     try (var progress = listener.count(what, missing.size(), () -> runner.runsDone() - before)) {
       Iterator<Reading> results =
-          runner.run(List.copyOf(missing.values()), this::reading).iterator();
+          runner
+              .run(List.copyOf(missing.values()), new MetricsReduction<>(kept, KernelRuns::reading))
+              .iterator();
       missing.keySet().forEach(run -> readings.put(run, results.next()));
     }
   }
@@ -111,8 +114,8 @@ public final class KernelRuns {
     return readings.values().stream().flatMap(run -> Stream.ofNullable(run.failure())).toList();
   }
 
-  private Reading reading(RunResult run) {
-    Reading reading = Metrics.reading(run, kept, true);
+  private static Reading reading(MeasuredRun run) {
+    Reading reading = run.acceptingKills();
     return ElapsedTime.swapoffGaveUp(reading.figures())
         ? new Reading(
             reading.seed(), reading.interleaving(), Map.of(), ElapsedTime.SWAPOFF_GAVE_UP, false)

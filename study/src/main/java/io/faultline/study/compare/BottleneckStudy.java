@@ -6,6 +6,7 @@ import io.faultline.study.output.Evidence;
 import io.faultline.study.report.BottleneckSummary;
 import io.faultline.study.report.BottleneckSummary.Round;
 import io.faultline.study.report.BottleneckSummary.Row;
+import io.faultline.study.runs.JsonReduction;
 import io.faultline.study.runs.Plan;
 import io.faultline.study.runs.Results;
 import io.faultline.study.runs.RunResult;
@@ -142,7 +143,7 @@ public final class BottleneckStudy {
     StudyListener.Count count =
         listener.count(what, plan.runs().size(), () -> runner.runsDone() - before);
     try (count) {
-      return runner.run(plan, Trial::of);
+      return runner.run(plan, new JsonReduction<>("bottlenecks", Trial.class, Trial::of));
     }
   }
 

@@ -3,9 +3,9 @@ package io.faultline.study.compare;
 import io.faultline.config.ConfigError;
 import io.faultline.config.Experiment;
 import io.faultline.config.ProcessSpec;
-import io.faultline.study.runs.RunResult;
 import io.faultline.study.runs.Runner;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
@@ -47,7 +47,11 @@ public final class CurveStudy {
     MetricNames.checkSpelling(plan.metric(), combinations.get(0).experiment());
     runs =
         new ScaledCurve(
-            plan, combinations, scales(plan, combinations, scale, tell), runner, this::reading);
+            plan,
+            combinations,
+            scales(plan, combinations, scale, tell),
+            runner,
+            new MetricsReduction<>(metrics::contains, this::reading));
   }
 
   /** The work of all runs, counted in runs at the smaller scale. */
@@ -80,13 +84,11 @@ public final class CurveStudy {
   }
 
   /** A recorded program that does not fit leaves a gap in the curve, which is no failure. */
-  private Reading reading(RunResult run) {
-    boolean acceptsKills = PressureMetrics.areAmong(metrics);
-    return program.isPresent()
-            && run instanceof RunResult.Killed
-            && !(acceptsKills && run.report().isPresent())
-        ? Metrics.nothing(run)
-        : Metrics.reading(run, metrics::contains, acceptsKills);
+  private Reading reading(MeasuredRun run) {
+    Reading reading = run.reading(PressureMetrics.areAmong(metrics));
+    return program.isPresent() && reading.killed() && reading.failure() != null
+        ? new Reading(reading.seed(), reading.interleaving(), Map.of(), null, false)
+        : reading;
   }
 
   private static Scales scales(

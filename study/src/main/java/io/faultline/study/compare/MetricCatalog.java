@@ -17,10 +17,12 @@ import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -39,6 +41,9 @@ final class MetricCatalog {
    * By the last word of the name. The longest name comes first, because it is the most specific.
    */
   private final Map<String, List<Family>> families = new LinkedHashMap<>();
+
+  /** The first words of the metrics that are valid after a kill. */
+  private final Set<String> sectionsAfterKill = new HashSet<>();
 
   /**
    * The declaration of a metric.
@@ -118,6 +123,17 @@ final class MetricCatalog {
   /** The paths of the numbers that have no declaration. */
   List<String> undeclared() {
     return List.copyOf(undeclared);
+  }
+
+  /** Most of a run's thousands of names are ruled out by their first word, without a search. */
+  static boolean isValidAfterKill(String name) {
+    return (!name.contains(".") || OF_RUNS.sectionsAfterKill.contains(firstWord(name)))
+        && metric(name).validAfterKill();
+  }
+
+  private static String firstWord(String name) {
+    int dot = name.indexOf('.');
+    return dot < 0 ? name : name.substring(0, dot);
   }
 
   private static String lastWord(String name) {
@@ -220,6 +236,9 @@ final class MetricCatalog {
   }
 
   private void add(Metric metric) {
+    if (metric.validAfterKill()) {
+      sectionsAfterKill.add(firstWord(metric.name()));
+    }
 
     List<Family> alike =
         families.computeIfAbsent(lastWord(metric.name()), last -> new ArrayList<>());

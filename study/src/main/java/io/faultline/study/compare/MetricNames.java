@@ -77,9 +77,7 @@ public final class MetricNames {
         && typed.stream().anyMatch(name -> Metrics.selected(List.of(name), names.seen).isEmpty())) {
       Reading run =
           runner
-              .run(
-                  List.of(experiments.next()),
-                  trial -> Metrics.reading(trial, metric -> true, true))
+              .run(List.of(experiments.next()), MetricsReduction.reading(metric -> true, true))
               .get(0);
       names.add(run);
     }

@@ -88,13 +88,7 @@ public final class Metrics {
             killed,
             LockLimit.of(report.locks()),
             report.leftInMemory().stream().map(LeftInMemory::name).toList())
-        .only(killed ? wanted.and(Metrics::isValidAfterKill) : wanted);
-  }
-
-  /** A run of which there is no figure, and which is no failure. */
-  static Reading nothing(RunResult run) {
-    return new Reading(
-        run.experiment().seed(), run.experiment().interleaving().toString(), Map.of(), null, false);
+        .only(killed ? wanted.and(MetricCatalog::isValidAfterKill) : wanted);
   }
 
   /** The figures of a run; a mean latency, which walks a histogram, only if it is wanted. */
@@ -142,7 +136,7 @@ public final class Metrics {
     PressureMetrics.addVictims(report, figures);
     figures.keySet().removeIf(wanted.negate());
     // a wildcard selects in this order, and new columns come last
-    moveToEnd(figures, Metrics::isValidAfterKill);
+    moveToEnd(figures, MetricCatalog::isValidAfterKill);
     // The summary omits the locks that were never taken.
     figures.keySet().removeIf(LockMetrics::includes);
     OF_LOCKS.forEach(name -> figures.put(name, MachineMetrics.value(name, report)));
@@ -159,10 +153,6 @@ public final class Metrics {
     for (String name : figures.keySet().stream().filter(which).toList()) {
       figures.put(name, Objects.requireNonNull(figures.remove(name)));
     }
-  }
-
-  private static boolean isValidAfterKill(String metric) {
-    return MetricCatalog.metric(metric).validAfterKill();
   }
 
   /** Whether a metric is one point of a time series. A run has thousands of those. */

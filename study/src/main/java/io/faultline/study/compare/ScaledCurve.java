@@ -4,7 +4,6 @@ import io.faultline.config.Experiment;
 import io.faultline.config.scaling.Scaling;
 import io.faultline.study.output.Figures;
 import io.faultline.study.runs.QueuedRun;
-import io.faultline.study.runs.RunResult;
 import io.faultline.study.runs.Runner;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -13,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -25,7 +23,7 @@ record ScaledCurve(
     List<Combination> combinations,
     Scales scales,
     Runner runner,
-    Function<RunResult, Reading> reading) {
+    MetricsReduction<Reading> reading) {
 
   /** Totals of a run, which grow with the machine. */
   private static final Pattern TOTALS =
@@ -169,10 +167,12 @@ record ScaledCurve(
   private List<QueuedRun<Reading>> enqueue(List<Experiment> runs, int divisor, AtomicLong work) {
     return runner.enqueue(
         runs,
-        run -> {
-          work.addAndGet(divisor == scales.search() ? 1 : scales.weight());
-          return extrapolated(reading.apply(run), divisor);
-        });
+        new MetricsReduction<>(
+            reading.wanted(),
+            run -> {
+              work.addAndGet(divisor == scales.search() ? 1 : scales.weight());
+              return extrapolated(reading.keep().apply(run), divisor);
+            }));
   }
 
   private static Reading extrapolated(Reading run, int divisor) {

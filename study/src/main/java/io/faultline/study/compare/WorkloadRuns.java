@@ -4,7 +4,7 @@ import io.faultline.actors.machine.Absence;
 import io.faultline.config.Experiment;
 import io.faultline.study.output.Evidence;
 import io.faultline.study.report.StartText;
-import io.faultline.study.runs.RunResult;
+import io.faultline.study.runs.Reduction;
 import io.faultline.study.runs.Runner;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -17,7 +17,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -152,10 +151,7 @@ public record WorkloadRuns(String name, List<Side> sides) {
    * @throws ConfigError if a machine refuses one of the combinations
    */
   public static WorkloadRuns measure(
-      List<Combination> combinations,
-      Sampling sampling,
-      Runner runner,
-      Function<RunResult, Reading> reading)
+      List<Combination> combinations, Sampling sampling, Runner runner, Reduction<Reading> reading)
       throws InterruptedException {
     return of(combinations, runner.run(runs(combinations, sampling), reading));
   }

@@ -4,6 +4,7 @@ import io.faultline.study.bisect.BisectStudy;
 import io.faultline.study.bisect.KernelChoice;
 import io.faultline.study.output.ResultDirectory;
 import io.faultline.study.output.ResultFiles;
+import io.faultline.study.runs.ResultCache;
 import io.faultline.study.runs.Runner;
 import io.faultline.study.runs.StudyListener;
 import io.faultline.study.search.Search;
@@ -35,7 +36,7 @@ public final class HuntStudy {
   private final StudyListener listener;
 
   /** Throws a {@code ConfigError} if the question is invalid. */
-  public HuntStudy(Question question, int cores, StudyListener listener) {
+  public HuntStudy(Question question, int cores, ResultCache cache, StudyListener listener) {
     BisectStudy.checkSeeds(question.length().seeds());
     List<LossKind> kinds = LossKind.selectedBy(question.metric());
     this.range = KernelRange.parse(question.good(), question.bad(), question.common(), listener);
@@ -47,7 +48,7 @@ public final class HuntStudy {
             range.common(),
             kinds,
             range.classes());
-    this.runner = Runner.reportingRefusals(cores);
+    this.runner = Runner.reportingRefusals(cores).caching(cache);
     this.listener = listener;
   }
 

@@ -62,8 +62,7 @@ final class Duels {
                 sides.experiments(workload).stream()
                     .flatMap(side -> Plan.seeded(side, firstSeed, seeds).stream())
                     .toList());
-    Results<Workload, Outcome> results =
-        runner.run(plan, result -> Outcome.of(result, criterion.metric()));
+    Results<Workload, Outcome> results = runner.run(plan, Outcome.reduction(criterion.metric()));
     List<Duel> added = new ArrayList<>();
     for (Workload workload : workloads) {
       List<Outcome> both = results.of(workload);

@@ -2,6 +2,8 @@ package io.faultline.study.search;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.faultline.actors.machine.MachineMetrics;
+import io.faultline.study.runs.JsonReduction;
+import io.faultline.study.runs.Reduction;
 import io.faultline.study.runs.RunResult;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -22,7 +24,11 @@ public record Outcome(
     @Nullable String failure,
     @Nullable String cause) {
 
-  static Outcome of(RunResult result, String metric) {
+  static Reduction<Outcome> reduction(String metric) {
+    return new JsonReduction<>("outcome of " + metric, Outcome.class, run -> of(run, metric));
+  }
+
+  private static Outcome of(RunResult result, String metric) {
     if (result instanceof RunResult.Failed failed) {
       return new Outcome(null, null, failed.problem(), causeOf(failed));
     }

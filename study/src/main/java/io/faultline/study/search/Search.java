@@ -194,7 +194,7 @@ public final class Search {
     Results<Mixture, Outcome> results =
         runner.run(
             Plan.of(mixtures.parallelStream(), mixture -> runs(mixture, seeds)),
-            result -> Outcome.of(result, "slowest"));
+            Outcome.reduction("slowest"));
     List<Entry> added = new ArrayList<>();
     for (Mixture mixture : mixtures) {
       List<Outcome> both = results.of(mixture);

@@ -3,6 +3,7 @@ package io.faultline.study.search;
 import io.faultline.study.output.ResultDirectory;
 import io.faultline.study.output.ResultFiles;
 import io.faultline.study.output.Terminal;
+import io.faultline.study.runs.ResultCache;
 import io.faultline.study.runs.Runner;
 import io.faultline.study.runs.StudyListener;
 import java.util.LinkedHashMap;
@@ -62,12 +63,14 @@ public final class SearchStudy {
 
   private final @Nullable String out;
   private final int cores;
+  private final ResultCache cache;
   private final StudyListener listener;
 
   /** Prepares a search. It writes no files if the directory {@code out} is null. */
-  public SearchStudy(@Nullable String out, int cores, StudyListener listener) {
+  public SearchStudy(@Nullable String out, int cores, ResultCache cache, StudyListener listener) {
     this.out = out;
     this.cores = cores;
+    this.cache = cache;
     this.listener = listener;
   }
 
@@ -79,7 +82,7 @@ public final class SearchStudy {
   private Result searchReadahead(Search.Settings settings) throws InterruptedException {
     ResultDirectory directory = directory(ResultFiles.SEARCH);
     Optional<SearchLog<Search.Entry>> log = log(settings, Search.Entry.class);
-    Runner runner = Runner.within(cores);
+    Runner runner = Runner.within(cores).caching(cache);
     Search search = new Search(settings, runner, log.map(SearchLog::entries).orElse(List.of()));
     List<Search.Entry> tried;
     try (StudyListener.Count count = listener.count("runs", search.runsLeft(), runner::runsDone)) {
@@ -111,7 +114,7 @@ public final class SearchStudy {
         new LossSearch.Settings(length, sides, criterion.metric(), space.fingerprints());
     ResultDirectory directory = directory(ResultFiles.LOSS_SEARCH);
     Optional<SearchLog<Duel>> log = log(settings, Duel.class);
-    Runner runner = Runner.within(cores);
+    Runner runner = Runner.within(cores).caching(cache);
     Duels duels =
         new Duels(
             sides, criterion, runner, log.map(SearchLog::entries).orElse(List.of()), appender(log));

@@ -1,0 +1,39 @@
+package io.faultline.config;
+
+import java.io.File;
+import java.io.IOException;
+import java.net.URI;
+import java.net.URL;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** Notices when a jar or a class file no longer is what a class loader has read. */
+final class OpenedFiles {
+
+  private final Map<Path, Map<String, Object>> versions = new TreeMap<>();
+
+  /** Call it before the file is read. It ignores directories and the entries of jars. */
+  synchronized void add(URL file) {
+    if (file.getProtocol().equals("file") && !file.getPath().endsWith("/")) {
+      versions.computeIfAbsent(
+          new File(URI.create(file.toString())).toPath(), OpenedFiles::version);
+    }
+  }
+
+  synchronized Optional<Path> changed() {
+    return versions.keySet().stream()
+        .filter(file -> !version(file).equals(versions.get(file)))
+        .findFirst();
+  }
+
+  private static Map<String, Object> version(Path file) {
+    try {
+      return Files.readAttributes(file, "size,lastModifiedTime,fileKey");
+    } catch (IOException missing) {
+      return Map.of();
+    }
+  }
+}

@@ -1,0 +1,112 @@
+package io.faultline.study.compare;
+
+import io.faultline.study.runs.Reduction;
+import io.faultline.study.runs.RunResult;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/**
+ * Reduces a run to the wanted metrics. The cache stores all of them, so that a later command can
+ * ask for others. A run has thousands, which is why an entry is binary.
+ *
+ * @param <T> what the study makes of the metrics
+ */
+public record MetricsReduction<T>(Predicate<String> wanted, Function<MeasuredRun, T> keep)
+    implements Reduction<T> {
+
+  /** Gives what {@link Metrics#reading(RunResult, Predicate, boolean)} gives. */
+  public static Reduction<Reading> reading(Predicate<String> wanted, boolean acceptsKills) {
+    return new MetricsReduction<>(wanted, run -> run.reading(acceptsKills));
+  }
+
+  @Override
+  public String kind() {
+    return "metrics";
+  }
+
+  @Override
+  public T of(RunResult run) {
+    return keep.apply(MeasuredRun.of(run, wanted));
+  }
+
+  @Override
+  public byte[] entry(RunResult run) throws IOException {
+    Reading all = Metrics.reading(run, metric -> true, true);
+    LockLimit limit = all.limit();
+    ByteArrayOutputStream entry = new ByteArrayOutputStream();
+    DataOutputStream out = new DataOutputStream(entry);
+    out.writeLong(all.seed());
+    out.writeUTF(all.interleaving());
+    out.writeUTF(run.problem());
+    out.writeBoolean(all.failure() != null);
+    out.writeBoolean(all.killed());
+    out.writeBoolean(limit != null);
+    if (limit != null) {
+      out.writeUTF(Objects.requireNonNull(limit.lock()));
+      out.writeDouble(limit.waitShare());
+    }
+    writeNames(all.leftInMemory(), out);
+    writeNames(all.figures().keySet(), out);
+    ByteBuffer values = ByteBuffer.allocate(all.figures().size() * Double.BYTES);
+    all.figures().values().forEach(values::putDouble);
+    out.write(values.array());
+    return entry.toByteArray();
+  }
+
+  @Override
+  public T read(byte[] entry) throws IOException {
+    DataInputStream in = new DataInputStream(new ByteArrayInputStream(entry));
+    long seed = in.readLong();
+    String interleaving = in.readUTF();
+    String problem = in.readUTF();
+    String failure = in.readBoolean() ? problem : null;
+    boolean killed = in.readBoolean();
+    LockLimit limit = in.readBoolean() ? new LockLimit(in.readUTF(), in.readDouble()) : null;
+    List<String> leftInMemory = readNames(in);
+    List<String> names = readNames(in);
+    byte[] values = new byte[names.size() * Double.BYTES];
+    in.readFully(values);
+    Map<String, Double> figures = new LinkedHashMap<>();
+    for (int i = 0; i < names.size(); i++) {
+      if (wanted.test(names.get(i))) {
+        figures.put(names.get(i), ByteBuffer.wrap(values).getDouble(i * Double.BYTES));
+      }
+    }
+    return keep.apply(
+        new MeasuredRun(
+            new Reading(seed, interleaving, figures, failure, killed, limit, leftInMemory),
+            problem,
+            null));
+  }
+
+  private static void writeNames(Collection<String> names, DataOutputStream out)
+      throws IOException {
+    byte[] text = String.join("\n", names).getBytes(StandardCharsets.UTF_8);
+    out.writeInt(names.size());
+    out.writeInt(text.length);
+    out.write(text);
+  }
+
+  private static List<String> readNames(DataInputStream in) throws IOException {
+    int count = in.readInt();
+    String text = new String(in.readNBytes(Math.max(0, in.readInt())), StandardCharsets.UTF_8);
+    List<String> names = count == 0 ? List.of() : Arrays.asList(text.split("\n", -1));
+    if (names.size() != count) {
+      throw new IOException("a name contains a line break");
+    }
+    return names;
+  }
+}
