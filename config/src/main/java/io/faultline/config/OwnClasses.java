@@ -92,6 +92,14 @@ public final class OwnClasses {
     return new OwnClassLoader(classPath, urls, SourceCompiler.compile(files, libraries), BUNDLED);
   }
 
+  /** Closes the user's class path, and forgets what its classes did. No machine may be running. */
+  public static void forget() throws IOException {
+    Watchdog.forgetLoops();
+    if (LOADER.getAndSet(BUNDLED) instanceof OwnClassLoader own) {
+      own.close();
+    }
+  }
+
   /** Does something with another class path. Only one such action runs at a time. */
   public static synchronized <T> T using(ClassLoader other, Supplier<T> action) {
     ClassLoader before = LOADER.getAndSet(other);

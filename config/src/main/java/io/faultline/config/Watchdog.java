@@ -118,6 +118,10 @@ public final class Watchdog {
     }
   }
 
+  static void forgetLoops() {
+    LOOPED.clear();
+  }
+
   /** Notes that a new call begins. It is needed where one message can cause very many calls. */
   public static void nextCall() {
     AtomicLong calls = CALLS.get();

@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.function.BiFunction;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -42,9 +43,25 @@ class CommandBaselineTest {
   @MethodSource("cases")
   void aCommandDoesWhatIsStored(String name, String commands, @TempDir Path out)
       throws IOException {
+    String all = transcript(name, commands, out, CommandBaselineTest::typed);
+    if (Baseline.UPDATE) {
+      Files.writeString(stored(name), all);
+    }
+    Path current =
+        Files.writeString(
+            Files.createDirectories(Path.of("target/baseline")).resolve(name + ".txt"), all);
+    assertThat(current).usingCharset(StandardCharsets.UTF_8).hasContent(Files.readString(stored(name)));
+  }
+
+  static Path stored(String name) {
+    return Baseline.DIRECTORY.resolve("commands/" + name + ".txt");
+  }
+
+  /** What a case prints and writes. The program gets the value of COLUMNS and the arguments. */
+  static String transcript(String name, String commands, Path out, BiFunction<String, String[], Typed> program) throws IOException {
     StringBuilder all = new StringBuilder();
     for (String command : commands.split("; ", -1)) {
-      Typed typed = typed(command, out);
+      Typed typed = program.apply(command.replaceFirst("\\D.*", ""), arguments(command, out));
       all.append(
           "$ %s\n%s[exit %s]\n".formatted(command, stable(typed.out(), out), typed.exitCode()));
       if (typed.exitCode() == 2) {
@@ -61,27 +78,23 @@ class CommandBaselineTest {
         }
       }
     }
-    Path stored = Baseline.DIRECTORY.resolve("commands/" + name + ".txt");
-    if (Baseline.UPDATE) {
-      Files.writeString(stored, all);
-    }
-    Path current =
-        Files.writeString(
-            Files.createDirectories(Path.of("target/baseline")).resolve(name + ".txt"), all);
-    assertThat(current).usingCharset(StandardCharsets.UTF_8).hasContent(Files.readString(stored));
+    return all.toString();
   }
 
-  private static Typed typed(String command, Path out) {
-    System.setProperty(Terminal.COLUMNS, command.replaceFirst("\\D.*", ""));
-    try {
-      return Typed.typed(
-          Arrays.stream(command.replaceFirst("^[0-9]+ ", "").split(" ", -1))
+  private static String[] arguments(String command, Path out) {
+    return Arrays.stream(command.replaceFirst("^[0-9]+ ", "").split(" ", -1))
               .map(
                   word ->
                       word.replace("IN/", "RES/baseline/inputs/")
                           .replace("RES/", "src/test/resources/")
                           .replace("OUT/", out + "/"))
-              .toArray(String[]::new));
+              .toArray(String[]::new);
+  }
+
+  private static Typed typed(String columns, String[] arguments) {
+    System.setProperty(Terminal.COLUMNS, columns);
+    try {
+      return Typed.typed(arguments);
     } finally {
       System.clearProperty(Terminal.COLUMNS);
     }

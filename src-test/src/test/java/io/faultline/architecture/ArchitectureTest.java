@@ -179,6 +179,7 @@ class ArchitectureTest {
                 "measure",
                 "catalogue",
                 "serve",
+                "resident",
                 "")) // Main, which nobody uses
         .check(PRODUCTION);
   }

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.Consumer;
 
 /** Looks at the beginning of a file or a pipe, without taking it from whoever reads it next. */
 public final class Pipes {
@@ -22,7 +23,24 @@ public final class Pipes {
   /** What was seen of each pipe. */
   private static final Map<Path, byte[]> SEEN = new HashMap<>();
 
+  private static volatile Consumer<Path> guard = file -> {};
+
   private Pipes() {}
+
+  /** Sets who is told of each {@linkplain #announce announced} file. It may throw to refuse one. */
+  public static void guardWith(Consumer<Path> next) {
+    guard = next;
+  }
+
+  /** Must be called before reading a file that another file has named, because it may be a pipe. */
+  public static void announce(Path file) {
+    guard.accept(file);
+  }
+
+  static synchronized void forget() {
+    WAITING.clear();
+    SEEN.clear();
+  }
 
   /** Whether it gives its content only once. {@code -} is standard input. */
   public static boolean isPipe(Path file) {

@@ -37,12 +37,20 @@ public final class Traces {
   private record Version(
       String file, long size, @Nullable FileTime changed, TraceOptions options) {}
 
-  /** What was read stays packed on disk until the process ends. */
+  /** What was read stays packed on disk until it is forgotten. */
   private static final Map<Version, Trace> ALREADY = new HashMap<>();
+
+  private static final Map<String, Trace> BUNDLED = new HashMap<>();
 
   private static Function<TraceReading, Runnable> watcher = reading -> () -> {};
 
   private Traces() {}
+
+  /** Forgets the files and pipes that were read, so that the next command reads them again. */
+  public static synchronized void forget() {
+    ALREADY.clear();
+    Pipes.forget();
+  }
 
   /**
    * Has all traces watched that this process reads from now on.
@@ -73,6 +81,7 @@ public final class Traces {
    */
   public static synchronized Trace readWith(Path file, TraceOptions options) {
     try {
+      Pipes.announce(file);
       options.check();
       Version version = version(file, options);
       Trace trace = ALREADY.get(version);
@@ -99,15 +108,14 @@ public final class Traces {
    * @throws TraceError if it is not wholly a trace
    */
   public static synchronized Trace read(String name, URL resource) {
-    Version version = new Version(resource.toString(), 0, null, TraceOptions.NONE);
-    Trace trace = ALREADY.get(version);
+    Trace trace = BUNDLED.get(resource.toString());
     if (trace == null) {
       try (InputStream from = resource.openStream()) {
         trace = read(name, from, 0, TraceOptions.NONE);
       } catch (IOException e) {
         throw new TraceError(name + ": cannot be read: " + e.getMessage());
       }
-      ALREADY.put(version, trace);
+      BUNDLED.put(resource.toString(), trace);
     }
     return trace;
   }

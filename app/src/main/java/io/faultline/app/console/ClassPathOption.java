@@ -18,7 +18,9 @@ public final class ClassPathOption {
 
   private static final String SHORT = "-cp";
   private static final String LONG = "--class-path";
-  private static final String VARIABLE = "FAULTLINE_CLASSPATH";
+
+  /** The environment variable that applies without the option. */
+  public static final String VARIABLE = "FAULTLINE_CLASSPATH";
 
   @Option(
       names = {SHORT, LONG},
@@ -49,6 +51,11 @@ public final class ClassPathOption {
   public static Optional<String> inUse(ParseResult command) {
     return typed(command)
         .or(() -> Optional.ofNullable(System.getenv(VARIABLE)).filter(path -> !path.isEmpty()));
+  }
+
+  /** Whether the word is a name of this option. */
+  public static boolean isName(String word) {
+    return word.equals(SHORT) || word.equals(LONG);
   }
 
   private static Optional<String> typed(ParseResult command) {

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 public final class Progress implements AutoCloseable {
 
   /** Set by the launcher, which can tell; Java cannot, for standard error alone. */
-  private static final @Nullable String TERMINAL = System.getProperty("faultline.terminal");
+  public static final String TERMINAL = "faultline.terminal";
 
   private static final long FIRST_MILLIS = 700;
   private static final long EVERY_MILLIS = 250;
@@ -29,6 +29,7 @@ public final class Progress implements AutoCloseable {
   /** Carriage return, and erase the line. */
   private static final String AFRESH = "\r\u001b[K";
 
+  private final @Nullable String terminal = System.getProperty(TERMINAL);
   private final PrintWriter err;
   private final Pace pace;
   private final long startedAt = System.nanoTime();
@@ -90,7 +91,7 @@ public final class Progress implements AutoCloseable {
   public static Progress of(
       PrintWriter err, String what, long total, LongSupplier done, Supplier<String> note) {
     Progress progress = new Progress(err, what, total, done, note);
-    if (TERMINAL != null && Verbosity.quiet()) {
+    if (progress.terminal != null && Verbosity.quiet()) {
       progress.ticker.scheduleAtFixedRate(
           progress::show, FIRST_MILLIS, EVERY_MILLIS, TimeUnit.MILLISECONDS);
     }
@@ -118,7 +119,7 @@ public final class Progress implements AutoCloseable {
     }
     long elapsed = System.nanoTime() - startedAt;
     String line = pace.after(elapsed, done.getAsLong()) + note.get();
-    if (Boolean.parseBoolean(TERMINAL)) {
+    if (Boolean.parseBoolean(terminal)) {
       err.print(AFRESH + line);
       shown = true;
     } else if (elapsed >= nextLine && !line.equals(lastLine)) {

@@ -42,6 +42,13 @@ public final class Verbosity {
     LoggerFactory.getILoggerFactory();
   }
 
+  /** Undoes {@code -v}. */
+  public static void reset() {
+    if (LoggerFactory.getLogger(PROJECT) instanceof Logger logger) {
+      logger.setLevel(null);
+    }
+  }
+
   /** Whether the user wants stack traces. */
   public static boolean traces(ParseResult parsed) {
     for (ParseResult level = parsed; level != null; level = level.subcommand()) {

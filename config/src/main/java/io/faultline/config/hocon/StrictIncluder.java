@@ -13,6 +13,7 @@ import com.typesafe.config.ConfigParseOptions;
 import com.typesafe.config.ConfigParseable;
 import com.typesafe.config.ConfigSyntax;
 import io.faultline.config.ConfigError;
+import io.faultline.trace.Pipes;
 import java.io.File;
 import java.net.URL;
 import java.nio.file.Files;
@@ -84,6 +85,7 @@ public final class StrictIncluder
     Path file = what.toPath();
     ConfigParseOptions options = context.parseOptions();
     files.accept(file);
+    Pipes.announce(file);
     if (Files.exists(file)) {
       return new HoconFile(file, files, bundled, options, depth).parse(options);
     }
@@ -171,6 +173,7 @@ public final class StrictIncluder
       if (from != null) {
         Path file = from.resolveSibling(HoconFile.pathOf(filename));
         files.accept(file);
+        Pipes.announce(file);
         if (Files.exists(file)) {
           return new HoconFile(file, files, bundled, parseOptions(), depth);
         }

@@ -75,7 +75,7 @@ public final class Replacement implements AutoCloseable {
     Path path =
         file.resolveSibling(
             "." + file.getFileName() + "." + ProcessHandle.current().pid() + ".incomplete");
-    path.toFile().deleteOnExit();
+    Leftovers.add(path);
     return path;
   }
 

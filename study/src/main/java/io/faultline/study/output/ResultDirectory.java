@@ -177,14 +177,14 @@ public final class ResultDirectory {
     }
   }
 
-  /** Makes a directory and those above it; if they stay empty they are gone with the process. */
+  /** Makes a directory and those above it; if they stay empty they are gone with the command. */
   public static void createDirectories(Path directory) throws IOException {
     Path above = directory.getParent();
     if (Files.isDirectory(directory) || above == null) {
       return;
     }
     createDirectories(above);
-    directory.toFile().deleteOnExit();
+    Leftovers.add(directory);
     Files.createDirectories(directory);
   }
 
