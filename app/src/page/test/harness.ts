@@ -35,7 +35,8 @@ writeFileSync(
 
 cpSync(join(checkout, "docs/samples/own-heuristic/src/main/java/example/Doubling.java"), join(folder, "Doubling.java"));
 
-const server = spawn("faultline", ["serve", "work", "--no-cache", "--port", "0", "--class-path", "Doubling.java"], options);
+const serveCommand = ["serve", "work", "--no-cache", "--port", "0", "--class-path", "Doubling.java"];
+const server = spawn("faultline", serveCommand, options);
 process.on("exit", () => server.kill());
 export const address = /http:\S+/.exec(`${await once(server.stdout, "data")}`)?.[0];
 const browser = await chromium.launch({
