@@ -646,6 +646,23 @@ public final class KernelRule<V> {
           .since(6, 12, true, "wakes the flusher")
           .from("try_to_shrink_lruvec 6.12.117, commit 1bc542c6a0d1 [V]");
 
+  /** Mainline Linux has this bug from 7.1 to 7.3. The fix is in 7.3.4. */
+  public static final KernelRule<Boolean> GENERATIONS_LOSE_SHADOWS =
+      rule("mglru-loses-shadows", "MGLRU's shadow entries of files", false, "are kept")
+          .since(7, 1, true, "are freed early")
+          .since(7, 3, false, "are kept")
+          .from("count_shadow_nodes 7.3.8, commit c7a37bac3ccc [V]");
+
+  public static final KernelRule<Boolean> GENERATIONS_UNDERCOUNT_FOLIO =
+      rule(
+              "mglru-undercounts-young-folio",
+              "young large folio in MGLRU's look-around",
+              false,
+              "counts in full")
+          .since(7, 1, true, "counts as one page")
+          .since(7, 3, false, "counts in full")
+          .from("lru_gen_look_around 7.3.8, commit 508537753b5c [V]");
+
   public static final KernelRule<Boolean> BALANCE_IS_OF_THE_NODE =
       rule("scan-balance-per-node", "scan balance in global reclaim", false, "per cgroup")
           .since(5, 5, true, "for the whole node")

@@ -39,6 +39,8 @@ public record RuleDependency(Condition dependent, Condition needed, boolean laps
         KernelRule.GENERATIONS_PROTECT_IN_PROPORTION,
         KernelRule.GENERATIONS_USE_STALE_PROTECTION,
         KernelRule.GENERATIONS_WAKE_FLUSHER,
+        KernelRule.GENERATIONS_LOSE_SHADOWS,
+        KernelRule.GENERATIONS_UNDERCOUNT_FOLIO,
         KernelRule.GENERATIONS_START_LOW,
         KernelRule.GENERATIONS_RESET_REJECTED,
         KernelRule.GENERATIONS_SCAN_ONE_SHARE);

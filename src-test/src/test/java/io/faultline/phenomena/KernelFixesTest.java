@@ -122,6 +122,31 @@ class KernelFixesTest {
         .isEqualTo(recorded / 2);
   }
 
+  @ParameterizedTest
+  @CsvSource({"7.0, mglru, 16384", "7.1, mglru, 0", "7.2, classic, 16384", "7.3, mglru, 16384"})
+  void aLongScanHasNoRefaultsWhileMglruLosesItsShadows(String kernel, String lru, long refaults) {
+    TimedRecording recording = recording("shadows-64m-6.12");
+    ExperimentReader scan = recording.reader(recording.runs().get(0));
+
+    assertThat(fileRefaults(scan.set("kernel=\"" + kernel + "\"").set("machine.lru=" + lru)))
+        .isEqualTo(refaults);
+  }
+
+  /** The larger file exceeds even the correct budget, so the real shrinker frees its shadows. */
+  @ParameterizedTest
+  @CsvSource({"64m, false", "128m, true"})
+  void aScanHasAsManyRefaultsAsRecorded(String size, boolean overBudget) {
+    TimedRecording recording = recording("shadows-" + size + "-6.12");
+    TimedRun run = recording.runs().get(0);
+
+    assertThat(fileRefaults(recording.reader(run).set("rules.mglru-loses-shadows=" + overBudget)))
+        .isEqualTo(run.counter("workingset_refault_file"));
+  }
+
+  private static long fileRefaults(ExperimentReader experiment) {
+    return new Machine(experiment.read()).run().vmstat().get(VmstatItem.WORKINGSET_REFAULT_FILE);
+  }
+
   private static long maxEvents(ExperimentReader experiment) {
     MachineReport report = new Machine(experiment.read()).run();
     return report.memory().groups().stream().mapToLong(group -> group.localEvents().max()).sum();

@@ -52,6 +52,7 @@ final class FolioSizes {
         spec.reclaims(own),
         KernelRule.BUSY_FOLIO_COUNTS_AS_FALLBACK.in(kernel),
         KernelRule.FAULT_MAPS_CACHED_FOLIO.in(kernel),
+        KernelRule.GENERATIONS_UNDERCOUNT_FOLIO.in(kernel),
         KernelRule.DISCARD_FREES_PAGE_TABLES.in(kernel),
         KernelRule.DISCARD_FREES_SLOT_RANGES.in(kernel),
         contents::isZero);

@@ -59,6 +59,7 @@ final class Charges {
   private final Watermarks watermarks;
   private final Vmstat vmstat;
   private final LruPolicy lru;
+  private final ShadowShrinker shadows;
   private final LruAddBatch adds;
   private final CpuBatches batches;
   private final ReclaimJobs jobs;
@@ -83,6 +84,7 @@ final class Charges {
   Charges(
       MemoryState state,
       LruPolicy lru,
+      ShadowShrinker shadows,
       LruAddBatch adds,
       CpuBatches batches,
       ReclaimJobs jobs,
@@ -100,6 +102,7 @@ final class Charges {
     this.watermarks = state.watermarks();
     this.vmstat = state.vmstat();
     this.lru = lru;
+    this.shadows = shadows;
     this.adds = adds;
     this.batches = batches;
     this.jobs = jobs;
@@ -440,7 +443,7 @@ final class Charges {
     stallsInVain = 0;
     for (int i = 0; i < charged.length; i++) {
       frames.holdsFile(charged[i], asked.file(), asked.pages()[i]);
-      int shadow = asked.charge().evictionAges()[i];
+      int shadow = shadows.add(charged[i], asked.charge().evictionAges()[i]);
       if (lru.fileRead(state.group(charged[i]), charged[i], shadow, asked.mapped())) {
         vmstat.count(VmstatItem.WORKINGSET_RESTORE_FILE);
         lockForRestored(asked.charge(), 1);
@@ -504,7 +507,7 @@ final class Charges {
     FileSet files = Objects.requireNonNull(group.files());
     int page = charge.filePage();
     frames.holdsFile(frame, Frames.NONE, page);
-    lru.fileRead(group, frame, files.holds(page, frame), false);
+    lru.fileRead(group, frame, shadows.add(frame, files.holds(page, frame)), false);
     lru.accessedAfterMiss(group, frame);
     vmstat.count(VmstatItem.PGPGIN, KIB_A_PAGE);
     charge.hasRead(files.readNanos());

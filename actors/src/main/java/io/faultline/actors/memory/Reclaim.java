@@ -24,6 +24,7 @@ final class Reclaim {
 
   private final Vmstat vmstat;
   private final LruPolicy lru;
+  private final ShadowShrinker shadows;
   private final LruLocks locks;
   private final VirtualClock clock;
   private final boolean isClassic;
@@ -52,6 +53,7 @@ final class Reclaim {
   Reclaim(
       MemoryState state,
       LruPolicy lru,
+      ShadowShrinker shadows,
       LruAddBatch adds,
       CpuBatches batches,
       ShrinkFolioList folioList,
@@ -65,6 +67,7 @@ final class Reclaim {
     this.highWatermark = state.watermarks().high();
     this.vmstat = state.vmstat();
     this.lru = lru;
+    this.shadows = shadows;
     this.locks = state.locks();
     this.clock = outside.clock();
     this.isClassic = !outside.lru().looksAround();
@@ -145,6 +148,7 @@ final class Reclaim {
         }
         case OVER -> {
           splits.shrink(job);
+          shadows.shrink(job.group().index(), job.round().priority);
           if (job.group().isRoot() && job.isOfRoot()) {
             memory.shrinkPools(job.round().priority);
           }
@@ -261,6 +265,7 @@ final class Reclaim {
     int to = job.walk.lastInRow();
     if (from < to) {
       to = splits.firstGroupWaiting(from, batches.firstGroupWaiting(from, to));
+      to = shadows.firstGroupWaiting(from, to);
     }
     if (from < to) {
       job.walk.skipTo(lru.passOver(job, from, to));

@@ -53,6 +53,7 @@ final class ShrinkFolioList {
   private final MemoryState state;
   private final Vmstat vmstat;
   private final LruPolicy lru;
+  private final ShadowShrinker shadows;
   private final FolioSplits splits;
   private final int smallestSwappedWhole;
   private final int freedTogether;
@@ -78,6 +79,7 @@ final class ShrinkFolioList {
   ShrinkFolioList(
       MemoryState state,
       LruPolicy lru,
+      ShadowShrinker shadows,
       FolioSplits splits,
       Neighbours neighbours,
       Surroundings outside,
@@ -86,6 +88,7 @@ final class ShrinkFolioList {
     this.state = state;
     this.vmstat = state.vmstat();
     this.lru = lru;
+    this.shadows = shadows;
     this.splits = splits;
     this.smallestSwappedWhole = KernelRule.SMALLEST_FOLIO_SWAPPED_WHOLE.in(outside.kernel());
     Kernel kernel = outside.kernel();
@@ -647,6 +650,9 @@ final class ShrinkFolioList {
   /** Frees a folio, and returns the pages that count as reclaimed: none if nobody owned it. */
   private int free(ReclaimJob job, int frame) {
     Group group = state.group(frame);
+    if (job.scan.ofFiles) {
+      shadows.evict(frame);
+    }
     boolean reclaimed = !frames.allGone(frame) || frames.writeback(frame);
     if (reclaimed) {
       if (job.scan.ofFiles && frames.page(frame) != Frames.NONE) {

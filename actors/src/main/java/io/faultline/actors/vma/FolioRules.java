@@ -18,6 +18,7 @@ import java.util.function.IntPredicate;
  * @param reclaims whether a fault may reclaim for a large folio
  * @param countsBusy whether a size that the swap cache does not allow counts as a fallback
  * @param mapsWhole whether a fault maps all pages of a folio that it finds in the swap cache
+ * @param undercountsYoung whether MGLRU counts the young folio that it looks around as one page
  * @param discardFreesTables whether {@code MADV_DONTNEED} frees the page tables that it empties
  * @param freesSlotRanges whether the consecutive slots of a range that is given back are freed at
  *     once
@@ -29,6 +30,7 @@ public record FolioRules(
     boolean reclaims,
     boolean countsBusy,
     boolean mapsWhole,
+    boolean undercountsYoung,
     boolean discardFreesTables,
     boolean freesSlotRanges,
     IntPredicate isZero) {
@@ -38,7 +40,7 @@ public record FolioRules(
 
   /** The rules of a VMA without large folios. */
   public static FolioRules singlePages(boolean freesSlotRanges) {
-    return new FolioRules(0, 0, false, false, false, false, freesSlotRanges, tag -> false);
+    return new FolioRules(0, 0, false, false, false, false, false, freesSlotRanges, tag -> false);
   }
 
   /**

@@ -44,7 +44,7 @@ final class Rmap {
     this.accessesAreTold = outside.tellsAccesses(); // memory ignores young bits then
     this.state = state;
     this.table = state.table();
-    this.young = new YoungPages(table);
+    this.young = new YoungPages(table, outside.folios().undercountsYoung());
     this.tlb = new TlbBatch(state, outside);
     this.clock = outside.clock();
     this.isZero = outside.folios().isZero();

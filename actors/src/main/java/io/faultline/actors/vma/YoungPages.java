@@ -22,13 +22,15 @@ final class YoungPages {
   private static final int PTES_A_CACHE_LINE = 8;
 
   private final PageTable table;
+  private final boolean undercounts;
   private int[] found = new int[AROUND];
   private int count;
   private int[] dense = new int[4];
   private int denseCount;
   private long looked;
 
-  YoungPages(PageTable table) {
+  YoungPages(PageTable table, boolean undercounts) {
+    this.undercounts = undercounts;
     this.table = table;
   }
 
@@ -70,7 +72,10 @@ final class YoungPages {
         end = page + AROUND / 2;
       }
     }
-    int young = Math.min(folioPages, AROUND) + look(start, end); // the folio itself was
+    int neighbors = look(start, end);
+    // A kernel that undercounts this folio counts a young neighbor in full. The table does not know
+    // the neighbor's size, so it is assumed to be the same.
+    int young = undercounts && neighbors == 0 ? 1 : Math.min(folioPages, AROUND) + neighbors;
     noteDensity(page >> PageTable.PMD_SHIFT, young, end - start);
   }
 

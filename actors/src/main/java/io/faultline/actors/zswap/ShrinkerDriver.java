@@ -15,6 +15,7 @@ public final class ShrinkerDriver {
   public static final int BATCH = 128;
 
   private final boolean since513;
+  private final int seeks;
   private long deferred;
   private long freeable;
   private long delta;
@@ -29,8 +30,18 @@ public final class ShrinkerDriver {
    * @param deferred entries put off so far
    */
   public ShrinkerDriver(boolean since513, long deferred) {
+    this(since513, deferred, SEEKS);
+  }
+
+  private ShrinkerDriver(boolean since513, long deferred, int seeks) {
     this.since513 = since513;
     this.deferred = deferred;
+    this.seeks = seeks;
+  }
+
+  /** A driver for objects that cost no I/O to create. It scans half of them at any priority. */
+  public static ShrinkerDriver withoutSeeks() {
+    return new ShrinkerDriver(true, 0, 0);
   }
 
   /**
@@ -42,7 +53,7 @@ public final class ShrinkerDriver {
   public void begin(long freeableNow, int priority) {
     freeable = freeableNow;
     scanned = 0;
-    delta = (freeable >> priority) * 4 / SEEKS;
+    delta = seeks == 0 ? freeable / 2 : (freeable >> priority) * 4 / seeks;
     if (since513) {
       total = Math.min((deferred >> priority) + delta, 2 * freeable);
     } else {
