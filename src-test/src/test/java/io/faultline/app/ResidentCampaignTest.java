@@ -94,7 +94,7 @@ class ResidentCampaignTest {
     assertThat(launched(Map.of(), "--stop-resident").exitCode()).isZero();
   }
 
-  /** Each of two users of one cache takes the next case. Their environments differ. */
+  /** Two lanes share the cases. Their environments differ, so each has a resident JVM. */
   @Test
   void everyBaselineIsTheSameWithTwoCommandsAtOnce() throws Exception {
     Path ordinary = Files.writeString(home.resolve("ordinary"), "");
