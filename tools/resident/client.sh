@@ -33,7 +33,7 @@ can_share_jvm() {
   [ -z "${JAVA_TOOL_OPTIONS+set}${JDK_JAVA_OPTIONS+set}${_JAVA_OPTIONS+set}" ] && [ "$(ulimit -t)" = unlimited ] || return 1
   for option in ${FAULTLINE_JAVA_OPTS:-}; do
     case $option in
-      -Dfaultline.resident.*) ;;
+      -Dfaultline.resident.* | -Dfaultline.results=*) ;;
       -Dfaultline.* | -Dlogback.* | -Dconfig.* | -Dpicocli.* | -D*.encoding=*) return 1 ;;
       -D* | -ea | -Xm[nsx]* | -Xss* | -Xshare:auto | -XX:[+-]Use* | -XX:Tier* | -XX:MaxRAM* | -XX:ActiveProcessorCount=*) ;;
       *) return 1 ;;
@@ -92,12 +92,14 @@ stop_jvm() {
   flock -w 10 -s "$slot/alive" true || kill -KILL "$jvm"
 } 2>/dev/null
 
+# The launcher tunes the JVM for its first command, whose name is $1.
 start_jvm() (
+  first_command=$1
   flock -w 1 4 || exit
   set -- "$slot/requests" "$slot/replies" "$slot/out" "$slot/err"
   rm -f "$@" && mkfifo -m 600 "$@" && echo "$wanted_key" >"$slot/key" || exit
   in_stable_environment setsid -f bash -p "$home/tools/resident/supervise" "$slot" \
-    sh "$self" --resident-jvm "$slot" "$launch/current" 3<>"$slot/replies"
+    sh "$self" --resident-jvm "$first_command" "$slot" "$launch/current" 3<>"$slot/replies"
 ) </dev/null >/dev/null 2>&1 4>"$slot/alive"
 
 is_ready() {
@@ -107,7 +109,7 @@ is_ready() {
 # Succeeds if the JVM has accepted the command. Each pipe is first opened for writing too, so that opening it cannot block.
 submit() {
   command exec 9>"$slot/busy" && flock -n 9 || return 1
-  is_ready || { stop_jvm && start_jvm; } || return 1
+  is_ready || { stop_jvm && start_jvm "$1"; } || return 1
   true >"$slot/ready" && printf '%s\0' $$ "$merged" "$terminal" "$screen" "$columns" "$@" >"$slot/arguments" || return 1
   command exec 5<>"$slot/out" && command exec 6<"$slot/out" &&
     command exec 5<>"$slot/err" && command exec 7<"$slot/err" &&
