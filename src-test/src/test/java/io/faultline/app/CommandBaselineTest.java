@@ -50,7 +50,9 @@ class CommandBaselineTest {
     Path current =
         Files.writeString(
             Files.createDirectories(Path.of("target/baseline")).resolve(name + ".txt"), all);
-    assertThat(current).usingCharset(StandardCharsets.UTF_8).hasContent(Files.readString(stored(name)));
+    assertThat(current)
+        .usingCharset(StandardCharsets.UTF_8)
+        .hasContent(Files.readString(stored(name)));
   }
 
   static Path stored(String name) {
@@ -58,7 +60,9 @@ class CommandBaselineTest {
   }
 
   /** What a case prints and writes. The program gets the value of COLUMNS and the arguments. */
-  static String transcript(String name, String commands, Path out, BiFunction<String, String[], Typed> program) throws IOException {
+  static String transcript(
+      String name, String commands, Path out, BiFunction<String, String[], Typed> program)
+      throws IOException {
     StringBuilder all = new StringBuilder();
     for (String command : commands.split("; ", -1)) {
       Typed typed = program.apply(command.replaceFirst("\\D.*", ""), arguments(command, out));
@@ -83,12 +87,12 @@ class CommandBaselineTest {
 
   private static String[] arguments(String command, Path out) {
     return Arrays.stream(command.replaceFirst("^[0-9]+ ", "").split(" ", -1))
-              .map(
-                  word ->
-                      word.replace("IN/", "RES/baseline/inputs/")
-                          .replace("RES/", "src/test/resources/")
-                          .replace("OUT/", out + "/"))
-              .toArray(String[]::new);
+        .map(
+            word ->
+                word.replace("IN/", "RES/baseline/inputs/")
+                    .replace("RES/", "src/test/resources/")
+                    .replace("OUT/", out + "/"))
+        .toArray(String[]::new);
   }
 
   private static Typed typed(String columns, String[] arguments) {

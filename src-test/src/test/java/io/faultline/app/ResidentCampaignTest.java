@@ -101,14 +101,16 @@ class ResidentCampaignTest {
     Queue<Arguments> cases = new ConcurrentLinkedQueue<>(CommandBaselineTest.cases().toList());
     ExecutorService lanes = Executors.newFixedThreadPool(2);
     try {
-      for (Future<List<String>> lane : lanes.invokeAll(List.of(lane("a", cases), lane("b", cases)))) {
+      for (Future<List<String>> lane :
+          lanes.invokeAll(List.of(lane("a", cases), lane("b", cases)))) {
         assertThat(lane.get()).as("cases that differ; see target/resident").isEmpty();
       }
     } finally {
       lanes.shutdown();
     }
     assertThat(Files.readAllLines(ordinary))
-        .allMatch(line -> line.matches("(sweep|snapshot|calibrate|serve|node|record|bench|trace).*"));
+        .allMatch(
+            line -> line.matches("(sweep|snapshot|calibrate|serve|node|record|bench|trace).*"));
   }
 
   private static Callable<List<String>> lane(String lane, Queue<Arguments> cases) {
@@ -126,7 +128,8 @@ class ResidentCampaignTest {
         if (!transcript.equals(Files.readString(CommandBaselineTest.stored(name)))) {
           different.add(name);
           Files.writeString(
-              Files.createDirectories(Path.of("target/resident")).resolve(name + ".txt"), transcript);
+              Files.createDirectories(Path.of("target/resident")).resolve(name + ".txt"),
+              transcript);
         }
       }
       return different;
@@ -143,7 +146,8 @@ class ResidentCampaignTest {
   @ParameterizedTest(name = "{0}")
   @MethodSource("trials")
   void aCommandBehavesAsInAnOrdinaryJvm(String trial) {
-    Typed result = executed(Map.of(), List.of("bash", TRIALS.toString(), launcher().toString(), trial));
+    Typed result =
+        executed(Map.of(), List.of("bash", TRIALS.toString(), launcher().toString(), trial));
     assertThat(result.exitCode()).as("%s%s", result.out(), result.err()).isZero();
   }
 
@@ -153,7 +157,8 @@ class ResidentCampaignTest {
 
   private static Typed launched(Map<String, String> variables, String... arguments) {
     return executed(
-        variables, Stream.concat(Stream.of("sh", launcher().toString()), Stream.of(arguments)).toList());
+        variables,
+        Stream.concat(Stream.of("sh", launcher().toString()), Stream.of(arguments)).toList());
   }
 
   private static Typed executed(Map<String, String> variables, List<String> command) {

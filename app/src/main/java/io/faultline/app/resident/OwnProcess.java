@@ -48,7 +48,9 @@ final class OwnProcess {
         }
         String[] option = word.split("=", 2);
         if ((ClassPathOption.isName(before) && isNeededByClasses(word))
-            || (option.length == 2 && ClassPathOption.isName(option[0]) && isNeededByClasses(option[1]))) {
+            || (option.length == 2
+                && ClassPathOption.isName(option[0])
+                && isNeededByClasses(option[1]))) {
           return true;
         }
         before = word;
@@ -66,7 +68,9 @@ final class OwnProcess {
       for (int links = 0; links < MOST_LINKS; links++) {
         Path parent = path.getParent();
         if (SPECIAL.matcher(path.normalize().toString()).matches()
-            || (parent != null && Files.exists(parent) && parent.toRealPath().startsWith("/proc"))) {
+            || (parent != null
+                && Files.exists(parent)
+                && parent.toRealPath().startsWith("/proc"))) {
           return true;
         }
         if (!Files.isSymbolicLink(path)) {
@@ -112,7 +116,8 @@ final class OwnProcess {
         return true;
       }
       for (ZipEntry entry : Collections.list(jar.entries())) {
-        if (entry.getName().matches(".*\\.(class|MF)") && isProcessWide(jar.getInputStream(entry))) {
+        if (entry.getName().matches(".*\\.(class|MF)")
+            && isProcessWide(jar.getInputStream(entry))) {
           return true;
         }
       }
@@ -122,7 +127,9 @@ final class OwnProcess {
 
   private static boolean isProcessWide(InputStream code) throws IOException {
     try (code) {
-      return PROCESS_WIDE.matcher(new String(code.readAllBytes(), StandardCharsets.ISO_8859_1)).find();
+      return PROCESS_WIDE
+          .matcher(new String(code.readAllBytes(), StandardCharsets.ISO_8859_1))
+          .find();
     }
   }
 }

@@ -30,7 +30,8 @@ import picocli.CommandLine.ExitCode;
 /** Runs the commands of one slot, one at a time, on the thread that calls {@link #serve}. */
 public final class Resident {
 
-  private static final int IDLE_SECONDS = Integer.getInteger("faultline.resident.idle-seconds", 900);
+  private static final int IDLE_SECONDS =
+      Integer.getInteger("faultline.resident.idle-seconds", 900);
 
   /** Only a collection releases the temporary files of traces, which are mapped into memory. */
   private static final int SECONDS_BEFORE_COLLECTION = 60;
@@ -79,7 +80,8 @@ public final class Resident {
         if (last.isPresent()) {
           return last.getAsInt();
         }
-      } else if (++idleSeconds >= IDLE_SECONDS || !installed.equals(modificationTimes(newestBuild))) {
+      } else if (++idleSeconds >= IDLE_SECONDS
+          || !installed.equals(modificationTimes(newestBuild))) {
         return ExitCode.OK;
       } else if (idleSeconds == SECONDS_BEFORE_COLLECTION) {
         System.gc();
@@ -101,7 +103,8 @@ public final class Resident {
   /** These change with the build, and when the slot is deleted or gets another JVM. */
   private List<Long> modificationTimes(Path newestBuild) {
     String[] jars = System.getProperty("java.class.path", "").split(File.pathSeparator, -1);
-    return Stream.concat(Stream.of(newestBuild.toFile(), file("pid")), Stream.of(jars).map(File::new))
+    return Stream.concat(
+            Stream.of(newestBuild.toFile(), file("pid")), Stream.of(jars).map(File::new))
         .map(File::lastModified)
         .toList();
   }
@@ -163,7 +166,9 @@ public final class Resident {
       synchronized (err) {
         if (out.isWritten() || err.isWritten()) {
           throw new ConfigError(
-              "the resident JVM cannot read " + input + ". Run the command with FAULTLINE_RESIDENT=0.");
+              "the resident JVM cannot read "
+                  + input
+                  + ". Run the command with FAULTLINE_RESIDENT=0.");
         }
         Leftovers.delete();
         reply("declined");

@@ -58,12 +58,15 @@ class OwnProcessTest {
   @ParameterizedTest
   @CsvSource({"Printing, false", "Reading, true"})
   void theClassesOfAJarAreExamined(String name, boolean needed) throws IOException {
-    try (ZipOutputStream jar = new ZipOutputStream(Files.newOutputStream(directory.resolve("a.jar")));
-        InputStream code = OwnProcessTest.class.getResourceAsStream("OwnProcessTest$" + name + ".class")) {
+    try (ZipOutputStream jar =
+            new ZipOutputStream(Files.newOutputStream(directory.resolve("a.jar")));
+        InputStream code =
+            OwnProcessTest.class.getResourceAsStream("OwnProcessTest$" + name + ".class")) {
       jar.putNextEntry(new ZipEntry("Mine.class"));
       Objects.requireNonNull(code).transferTo(jar);
     }
-    assertThat(OwnProcess.isNeededBy(List.of("--class-path=" + directory + "/*"))).isEqualTo(needed);
+    assertThat(OwnProcess.isNeededBy(List.of("--class-path=" + directory + "/*")))
+        .isEqualTo(needed);
   }
 
   static final class Printing {
