@@ -119,10 +119,15 @@ submit() {
   [ "$reply" = accepted ]
 } 2>/dev/null
 
+# Fails if the cache directory was deleted during the command. The slot may then have another command's JVM.
+owns_slot() {
+  [ "$slot/busy" -ef /proc/$$/fd/9 ]
+}
+
 # A signal ends the JVM, which then cleans up as any other does.
 interrupt() {
   trap '' HUP INT TERM
-  stop_jvm
+  if owns_slot; then stop_jvm; fi
   timeout 1 tail -s 0.02 -f --pid="$out_copier" /dev/null # Its reader may have stopped reading.
   for copier in "$out_copier" "$err_copier"; do
     if read -r _ _ _ parent _ <"/proc/$copier/stat" && [ "$parent" = $$ ]; then kill "$copier"; fi
@@ -147,7 +152,7 @@ relay() {
   wait "$err_copier" 2>/dev/null
   trap - HUP INT TERM
   [ "$reply" != declined ] || return 0
-  [ "$reply" != 'done' ] || echo 2>/dev/null >"$slot/ready"
+  if [ "$reply" = 'done' ] && owns_slot; then echo 2>/dev/null >"$slot/ready"; fi
   [ ! -s "$slot/log" ] || cat "$slot/log" >&2
   if $lost; then # Main.execute does the same.
     if [ -p /proc/$$/fd/1 ] || [ -S /proc/$$/fd/1 ]; then exit 141; fi

@@ -1,5 +1,7 @@
 package io.faultline.config;
 
+import java.nio.charset.StandardCharsets;
+import java.net.URLDecoder;
 import java.io.File;
 import java.io.IOException;
 import java.net.URI;
@@ -18,8 +20,9 @@ final class OpenedFiles {
   /** Call it before the file is read. It ignores directories and the entries of jars. */
   synchronized void add(URL file) {
     if (file.getProtocol().equals("file") && !file.getPath().endsWith("/")) {
-      versions.computeIfAbsent(
-          new File(URI.create(file.toString())).toPath(), OpenedFiles::version);
+      // A jar's manifest can give a URL that is not a valid URI.
+String name = URLDecoder.decode(file.getPath().replace("+", "%2B"), StandardCharsets.UTF_8);
+versions.computeIfAbsent(new File(name).toPath(), OpenedFiles::version);
     }
   }
 

@@ -21,7 +21,8 @@ public final class CacheOption {
   /** Opens the cache, unless the user has asked for the log of each run. */
   public ResultCache open(PrintWriter err) {
     String directory = System.getProperty(DIRECTORY, "");
-    if (off || directory.isEmpty() || !Verbosity.quiet()) {
+    boolean isUndecodable = directory.contains("\uFFFD");
+if (off || directory.isEmpty() || isUndecodable || !Verbosity.quiet()) {
       return ResultCache.NONE;
     }
     try {

@@ -37,7 +37,9 @@ public final class Help {
             "  faultline sweep page-cluster-sweep --out results",
             "  faultline help run",
             "",
-            "To write deterministic tests in Java, see docs/java-tests.md.");
+            "With FAULTLINE_RESIDENT=1, later commands reuse the JVM.",
+"faultline --stop-resident ends it.",
+"To write deterministic tests in Java, see docs/java-tests.md.");
     program
         .getHelpSectionMap()
         .put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, help -> list(program, groups));
