@@ -369,6 +369,15 @@
     </profile>
 
     <profile>
+      <!-- .ci/maven asks for the class path of this profile. No build uses it. -->
+      <id>checkers</id>
+      <dependencies>
+        <dependency><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${error-prone.version}</version></dependency>
+        <dependency><groupId>com.uber.nullaway</groupId><artifactId>nullaway</artifactId><version>${nullaway.version}</version></dependency>
+      </dependencies>
+    </profile>
+
+    <profile>
       <id>quick</id>
       <activation>
         <property><name>quick</name></property>

@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutorService;
@@ -73,7 +74,10 @@ class DocumentedCommandsCampaignTest {
   @TestFactory
   List<DynamicTest> everyCommandRunsAsItIsWritten() throws IOException {
     List<DynamicTest> tests = new ArrayList<>();
-    for (DocumentedPage page : DocumentedPage.all()) {
+    // A benchmark that started last would leave the other shell idle.
+    List<DocumentedPage> pages = new ArrayList<>(DocumentedPage.all());
+    pages.sort(Comparator.comparing(page -> !hasBenchmarks(page)));
+    for (DocumentedPage page : pages) {
       if (page.name().matches(PAGES) && page.commands().stream().anyMatch(this::isChosen)) {
         Future<List<String>> problems = shells.submit(() -> problems(page, UPDATE));
         tests.add(
@@ -108,6 +112,10 @@ class DocumentedCommandsCampaignTest {
     assertThat(problems(page + "```text\na\n```\n")).contains("not printed: a");
   }
 
+  private static boolean hasBenchmarks(DocumentedPage page) {
+    return page.name().startsWith("tools/bench/");
+  }
+
   private boolean isChosen(Command command) {
     return command.kind() == Kind.QUICK || (LONG && command.kind() == Kind.LONG);
   }
@@ -127,10 +135,7 @@ class DocumentedCommandsCampaignTest {
           .map(Command::script)
           .forEach(script::add);
     }
-    int status =
-        run(
-            Files.write(folder.resolve(".typed"), script),
-            LONG || page.name().startsWith("tools/bench/"));
+    int status = run(Files.write(folder.resolve(".typed"), script), LONG || hasBenchmarks(page));
 
     List<String> problems = new ArrayList<>();
     // From the end, so that a refreshed excerpt does not move those that are still to come.

@@ -13,8 +13,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A class data archive of the libraries, which shortens the start of each JVM of the slow tests. It
- * pays only for many starts, so it is created only if {@code -Dfaultline.test.archive} names a
+ * A class data archive of the jars, which shortens the start of each JVM of the slow tests. It pays
+ * only for many starts, so it is created only if {@code -Dfaultline.test.archive} names a
  * directory.
  */
 final class LibraryArchive {
@@ -46,23 +46,15 @@ final class LibraryArchive {
     return List.of("-XX:SharedArchiveFile=" + archive);
   }
 
-  /** A sweep loads the most classes. */
   private static void create(Path archive) {
     try {
       Path work = Files.createTempDirectory(Path.of(DIRECTORY), "archive").toAbsolutePath();
-      Files.writeString(
-          work.resolve("sweep.conf"),
-          "experiment = shared-counter, axes.readahead = [vma], seeds = 1");
       java(
           work,
           "-XX:DumpLoadedClassList=classes",
           "-cp",
           joined(classPath()),
-          Main.class.getName(),
-          "sweep",
-          "sweep.conf",
-          "--out",
-          "out");
+          ArchiveTraining.class.getName());
       java(
           work,
           "-Xshare:dump",
