@@ -40,9 +40,9 @@ final class HiddenInputs {
           "java.util.\\w*Random#<init>\\(\\)",
           "java.util.Collections#shuffle\\(Ljava.util.List;\\)",
           "java.util.(Identity|Weak)HashMap#",
-// Each JVM iterates over these in another order.
-"java.util.(Set|Map)#(of|copyOf)",
-"java.util.stream.Collectors#toUnmodifiable(Set|Map)",
+          // Each JVM iterates over these in another order.
+          "java.util.(Set|Map)#(of|copyOf)",
+          "java.util.stream.Collectors#toUnmodifiable(Set|Map)",
           ".*#(printStackTrace|parallel|parallelStream)\\(",
           "akka.actor.typed.ActorSystem");
 

@@ -1,11 +1,10 @@
 package io.faultline.config;
 
-import java.nio.charset.StandardCharsets;
-import java.net.URLDecoder;
 import java.io.File;
 import java.io.IOException;
-import java.net.URI;
 import java.net.URL;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -21,8 +20,8 @@ final class OpenedFiles {
   synchronized void add(URL file) {
     if (file.getProtocol().equals("file") && !file.getPath().endsWith("/")) {
       // A jar's manifest can give a URL that is not a valid URI.
-String name = URLDecoder.decode(file.getPath().replace("+", "%2B"), StandardCharsets.UTF_8);
-versions.computeIfAbsent(new File(name).toPath(), OpenedFiles::version);
+      String name = URLDecoder.decode(file.getPath().replace("+", "%2B"), StandardCharsets.UTF_8);
+      versions.computeIfAbsent(new File(name).toPath(), OpenedFiles::version);
     }
   }
 

@@ -97,7 +97,7 @@ final class OwnClassLoader extends URLClassLoader {
                 if (own == null) {
                   contents.put(name, code);
                 } else { // each JDK compiles a source differently, and generates other classes for
-                         // it
+                  // it
                   String text = own.source().text();
                   contents.put(text, text.getBytes(StandardCharsets.UTF_8));
                 }
@@ -120,7 +120,7 @@ final class OwnClassLoader extends URLClassLoader {
 
   private ClassIdentity computeIdentity(String className) {
     try {
-      SortedMap<String, byte[]> classes = withDependencies(className);
+      Map<String, byte[]> classes = withDependencies(className);
       List<byte[]> contents = new ArrayList<>();
       for (Map.Entry<String, byte[]> each : classes.entrySet()) {
         Optional<String> input =
@@ -139,10 +139,10 @@ final class OwnClassLoader extends URLClassLoader {
   }
 
   /** The bytecode of a class, and of all the user's classes that it refers to, even indirectly. */
-  private SortedMap<String, byte[]> withDependencies(String className) throws IOException {
+  private Map<String, byte[]> withDependencies(String className) throws IOException {
     TreeSet<String> seen = new TreeSet<>(List.of(className));
     Deque<String> pending = new ArrayDeque<>(seen);
-    SortedMap<String, byte[]> classes = new TreeMap<>();
+    Map<String, byte[]> classes = new TreeMap<>();
     while (!pending.isEmpty()) {
       String name = pending.remove();
       Compiled own = compiled.get(name);

@@ -42,7 +42,7 @@ class ClassIdentityTest {
         "Object a = ServiceLoader.load(Runnable.class); | uses java.util.ServiceLoader.load",
         "Object a = new Random(); | creates a java.util.Random",
         "double a = Math.random(); | uses java.lang.Math.random",
-"Object a = Set.of(1, 2); | uses java.util.Set.of",
+        "Object a = Set.of(1, 2); | uses java.util.Set.of",
         "static int calls; | can keep state between runs in the field calls",
         "static final int[] CALLS = {0}; | can keep state between runs in the field CALLS",
         "enum One { ONLY; int calls; } | can keep state between runs in the field calls",
@@ -111,19 +111,19 @@ class ClassIdentityTest {
   }
 
   @Test
-void aManifestMayNameADirectoryWithBrackets() throws Exception {
-build("");
-Files.move(directory.resolve("classes"), directory.resolve("lib[+]"));
-Path manifest = Files.writeString(directory.resolve("manifest"), "Class-Path: lib[+]/\n");
-run("jar", "cfm", directory.resolve("empty.jar").toString(), manifest.toString());
-try (OwnClassLoader loader = loader(directory.resolve("empty.jar"))) {
-assertThat(loader.identity("Mine")).isInstanceOf(ClassIdentity.Certain.class);
-Files.delete(directory.resolve("lib[+]/Used.class"));
-assertThat(loader.identity("Mine")).isInstanceOf(ClassIdentity.InDoubt.class);
-}
-}
+  void aManifestMayNameADirectoryWithBrackets() throws Exception {
+    build("");
+    Files.move(directory.resolve("classes"), directory.resolve("lib[+]"));
+    Path manifest = Files.writeString(directory.resolve("manifest"), "Class-Path: lib[+]/\n");
+    run("jar", "cfm", directory.resolve("empty.jar").toString(), manifest.toString());
+    try (OwnClassLoader loader = loader(directory.resolve("empty.jar"))) {
+      assertThat(loader.identity("Mine")).isInstanceOf(ClassIdentity.Certain.class);
+      Files.delete(directory.resolve("lib[+]/Used.class"));
+      assertThat(loader.identity("Mine")).isInstanceOf(ClassIdentity.InDoubt.class);
+    }
+  }
 
-private void build(String members) throws IOException {
+  private void build(String members) throws IOException {
     String classes = directory.resolve("classes").toString();
     run("javac", "-proc:none", "-classpath", classes, "-d", classes, source(members).toString());
     run("jar", "cf", directory.resolve("mine.jar").toString(), "-C", classes, ".");

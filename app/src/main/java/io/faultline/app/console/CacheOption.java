@@ -22,7 +22,7 @@ public final class CacheOption {
   public ResultCache open(PrintWriter err) {
     String directory = System.getProperty(DIRECTORY, "");
     boolean isUndecodable = directory.contains("\uFFFD");
-if (off || directory.isEmpty() || isUndecodable || !Verbosity.quiet()) {
+    if (off || directory.isEmpty() || isUndecodable || !Verbosity.quiet()) {
       return ResultCache.NONE;
     }
     try {

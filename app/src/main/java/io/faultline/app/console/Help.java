@@ -38,8 +38,8 @@ public final class Help {
             "  faultline help run",
             "",
             "With FAULTLINE_RESIDENT=1, later commands reuse the JVM.",
-"faultline --stop-resident ends it.",
-"To write deterministic tests in Java, see docs/java-tests.md.");
+            "faultline --stop-resident ends it.",
+            "To write deterministic tests in Java, see docs/java-tests.md.");
     program
         .getHelpSectionMap()
         .put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, help -> list(program, groups));
