@@ -54,13 +54,17 @@ class KernelWorkloadTest {
   }
 
   @Test
-  void simplifyingEndsAtOnePlainProcess() {
+  void simplifyingEndsAtOnePlainProcessAndAddsNoLimit() {
     for (KernelWorkload workload : drawn) {
       KernelWorkload current = workload;
       while (!current.simpler().isEmpty()) {
         current = current.simpler().get(0);
       }
-      assertThat(current).isEqualTo(new KernelWorkload(Traits.SIMPLEST, List.of(Traits.SIMPLEST)));
+      Traits machine =
+          workload.machine().is(Trait.LIMIT, "none")
+              ? Traits.SIMPLEST.with(Trait.LIMIT, "none")
+              : Traits.SIMPLEST;
+      assertThat(current).isEqualTo(new KernelWorkload(machine, List.of(Traits.SIMPLEST)));
     }
   }
 

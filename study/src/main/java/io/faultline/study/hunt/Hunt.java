@@ -9,7 +9,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,7 +20,6 @@ final class Hunt implements Exploration<KernelWorkload> {
   static final int LARGER = 4;
 
   private static final int MOST_CANDIDATES = 4;
-  private static final int MOST_ATTEMPTS = 2;
 
   private final HuntSettings settings;
   private final KernelRange range;
@@ -71,15 +69,11 @@ final class Hunt implements Exploration<KernelWorkload> {
   }
 
   private @Nullable Regression confirmed(List<HuntLog.Case> cases) throws InterruptedException {
-    for (HuntLog.Case next : mostPromising(cases)) {
-      Optional<Regression> found =
-          new Investigation(next.lead(), range, runner)
-              .of(next.workload(), settings.search().seeds());
-      if (found.isPresent()) {
-        return found.get();
-      }
-    }
-    return null;
+    List<Investigation> candidates =
+        mostPromising(cases).stream()
+            .map(each -> new Investigation(each, settings.search().seeds(), range, runner))
+            .toList();
+    return CaseChoice.among(candidates).orElse(null);
   }
 
   /**
@@ -103,7 +97,7 @@ final class Hunt implements Exploration<KernelWorkload> {
                 new Lead(lead.kernel(), lead.cause(), lead.kind(), size), next.workload()));
       }
     }
-    return lasting.stream().sorted(HuntLog.Case.LARGEST_FIRST).limit(MOST_ATTEMPTS).toList();
+    return lasting.stream().sorted(HuntLog.Case.LARGEST_FIRST).toList();
   }
 
   @Override

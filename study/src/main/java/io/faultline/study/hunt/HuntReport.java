@@ -16,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -26,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 final class HuntReport {
 
   private static final Comparator<Regression> MOST_SERIOUS_FIRST =
-      Comparator.comparing((Regression each) -> !each.remainsWhenLarge())
+      Comparator.comparing(Regression::remains)
           .thenComparing(each -> each.lead().kind())
           .thenComparingDouble(
               each -> -(each.remainsWhenLarge() ? each.largeSize() : each.smallSize()));
@@ -89,7 +90,11 @@ final class HuntReport {
     Map<String, String> files = new LinkedHashMap<>();
     for (Regression each : log.regressions()) {
       String comments =
-          Stream.of(each.heading(), claim(each), "  " + command(each, fileName(each)))
+          Stream.of(
+                  each.heading(),
+                  claim(each),
+                  atRealisticSize(each),
+                  "  " + command(each, fileName(each)))
               .map(line -> "# " + line.replaceAll("\\p{Cntrl}", "?") + "\n")
               .collect(Collectors.joining());
       files.put(fileName(each), ResultFiles.seal(comments + each.experiment(), "#"));
@@ -128,7 +133,8 @@ final class HuntReport {
             .left("loss")
             .right("workloads")
             .right("when small")
-            .right("at " + Investigation.LARGE_MIB + " MiB");
+            .right("at " + Investigation.LARGE_MIB + " MiB")
+            .left("remains");
     for (int i = 0; i < byCause.size(); i++) {
       for (Regression each : byCause.get(i)) {
         Lead lead = each.lead();
@@ -140,7 +146,8 @@ final class HuntReport {
             lead.kind().word().replace('-', ' '),
             cases.getOrDefault(lead.subject(), List.of()).size(),
             change(lead.kind(), each.small()),
-            change(lead.kind(), each.large()));
+            change(lead.kind(), each.large()),
+            each.remains().name().toLowerCase(Locale.ROOT));
       }
     }
     return table;
@@ -158,8 +165,13 @@ final class HuntReport {
       return "-";
     }
     return kind == LossKind.TIME
-        ? String.format(Locale.ROOT, "%.1fx slower", means.after() / means.before())
+        ? timeChange(means.after() / means.before())
         : String.format(Locale.ROOT, "%.0f to %.0f %%", 100 * means.before(), 100 * means.after());
+  }
+
+  private static String timeChange(double ratio) {
+    String factor = String.format(Locale.ROOT, "%.1fx", Math.max(ratio, 1 / ratio));
+    return factor.equals("1.0x") ? "same" : factor + (ratio > 1 ? " slower" : " faster");
   }
 
   private Block entry(int number, List<Regression> ofCause) {
@@ -215,13 +227,17 @@ final class HuntReport {
 
   private static String atRealisticSize(Regression regression) {
     String size = "With " + Investigation.LARGE_MIB + " MiB of data, ";
-    if (Double.isNaN(regression.largeSize())) {
-      return size + "a run had a kill or failed, so the loss is unknown.";
-    }
     return size
-        + (regression.remainsWhenLarge()
-            ? "the loss remains."
-            : "little or nothing of the loss remains.");
+        + switch (regression.remains()) {
+          case YES -> "the loss remains.";
+          case UNKNOWN ->
+              Objects.requireNonNullElse(regression.whyUnknown(), "a run had a kill or failed")
+                  + ", so the loss is unknown.";
+          case NO ->
+              regression.largeSize() > 0
+                  ? "little or nothing of the loss remains."
+                  : "there is no loss.";
+        };
   }
 
   private String command(Regression regression, String file) {

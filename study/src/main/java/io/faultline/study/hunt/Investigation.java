@@ -11,14 +11,20 @@ import io.faultline.study.bisect.Bisection.Measured;
 import io.faultline.study.bisect.KernelChoice;
 import io.faultline.study.bisect.KernelRuns;
 import io.faultline.study.bisect.KernelRuns.Seeds;
+import io.faultline.study.compare.WorkloadRuns.Side;
+import io.faultline.study.hunt.Regression.Remains;
+import io.faultline.study.output.Failures;
 import io.faultline.study.runs.Runner;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Shrinks the workload of a lead, bisects it with new seeds, and runs it at a realistic size. */
-final class Investigation {
+final class Investigation implements CaseChoice.Candidate<KernelWorkload> {
 
   static final int LARGE_MIB = 512;
   static final Seeds LARGE_SEEDS = new Seeds(0, 2);
@@ -30,20 +36,28 @@ final class Investigation {
   private final Runner runner;
   private final Lead lead;
   private final Blame blame;
+  private final KernelWorkload found;
+  private final int seeds;
+  private final Map<String, KernelRuns> runsByText = new HashMap<>();
 
-  Investigation(Lead lead, KernelRange range, Runner runner) {
+  Investigation(HuntLog.Case of, int seeds, KernelRange range, Runner runner) {
     this.range = range;
     this.runner = runner;
-    this.lead = lead;
+    this.lead = of.lead();
+    this.found = of.workload();
+    this.seeds = seeds;
     this.blame = range.blame(lead);
   }
 
+  @Override
+  public KernelWorkload original() {
+    return found;
+  }
+
   /** Returns nothing unless the bisection finds the loss, and names the same change. */
-  Optional<Regression> of(KernelWorkload found, int seeds) throws InterruptedException {
-    KernelWorkload workload = shrunk(found);
-    KernelRuns runs = range.runs(workload.text(), runner);
-    Optional<Blame.Loss> loss =
-        Blame.between(blame.before(), blame.after(), lead.kind(), runs, lead.kind().smallest());
+  @Override
+  public Optional<Regression> confirmed(KernelWorkload workload) throws InterruptedException {
+    Optional<Blame.Loss> loss = smallLoss(workload);
     if (loss.isEmpty()) {
       return Optional.empty();
     }
@@ -53,7 +67,7 @@ final class Investigation {
             .formatted(blame.after().release(), Blame.SEEDS.count() + 1, workload.text());
     Bisection bisection;
     try {
-      bisection = bisection(experiment, metric, seeds);
+      bisection = bisection(experiment, metric);
     } catch (ConfigError lacksValues) {
       return Optional.empty();
     }
@@ -62,6 +76,7 @@ final class Investigation {
     if (!causes.contains(blame.change()) || lead.kind().size(small.before(), small.after()) <= 0) {
       return Optional.empty();
     }
+    Regression.Means large = large(workload, metric, LARGE_SEEDS);
     return Optional.of(
         new Regression(
             lead,
@@ -69,36 +84,44 @@ final class Investigation {
             (blame.change().summary() + " " + blame.change().noteOnRelease()).strip(),
             experiment,
             KernelChoice.typed(blame.before()),
-            KernelChoice.typed(lastAffected(runs, loss.get())),
+            KernelChoice.typed(lastAffected(runs(workload.text()), loss.get())),
             metric,
             small,
             bisection.difference(),
-            large(workload, metric),
+            large,
             causes.stream()
                 .filter(other -> !other.equals(blame.change()))
                 .map(KernelChange::heading)
-                .toList()));
+                .toList(),
+            whyUnknown(workload, large)));
+  }
+
+  @Override
+  public boolean seemsToRemain(KernelWorkload workload) throws InterruptedException {
+    Optional<Blame.Loss> loss = smallLoss(workload);
+    return loss.isPresent()
+        && Remains.of(lead.kind(), large(workload, loss.get().metric(), Blame.FIRST_SEED))
+            == Remains.YES;
   }
 
   /**
    * Every step must keep the cause as well as the loss, so that it cannot turn into another
    * regression.
    */
-  private KernelWorkload shrunk(KernelWorkload found) throws InterruptedException {
+  @Override
+  public List<KernelWorkload> shrinkingSteps() throws InterruptedException {
     double least = Math.max(lead.kind().smallest(), KEPT * lead.size());
-    Map<String, Boolean> loses = new HashMap<>(Map.of(found.text(), true));
+    List<KernelWorkload> steps = new ArrayList<>(List.of(found));
     KernelWorkload current = found;
     // After a success it continues at the same place, because the steps before it have just failed.
     for (int next = 0, failed = 0; failed < current.simpler().size(); ) {
       next %= current.simpler().size();
       KernelWorkload simpler = current.simpler().get(next);
-      String text = simpler.text();
-      Boolean keeps = loses.get(text);
-      if (keeps == null) {
-        keeps = blame.lossOf(range.runs(text, runner), least).isPresent();
-        loses.put(text, keeps);
-      }
-      if (keeps) {
+      boolean same = simpler.text().equals(current.text());
+      if (same || blame.lossOf(runs(simpler.text()), least).isPresent()) {
+        if (!same) {
+          steps.add(simpler);
+        }
         current = simpler;
         failed = 0;
       } else {
@@ -106,11 +129,10 @@ final class Investigation {
         failed++;
       }
     }
-    return current;
+    return steps;
   }
 
-  private Bisection bisection(String experiment, String metric, int seeds)
-      throws InterruptedException {
+  private Bisection bisection(String experiment, String metric) throws InterruptedException {
     ExperimentReader reader = range.reader(experiment);
     return new BisectStudy(
             reader,
@@ -143,13 +165,46 @@ final class Investigation {
     }
   }
 
-  private Regression.Means large(KernelWorkload workload, String metric)
+  private Optional<Blame.Loss> smallLoss(KernelWorkload workload) throws InterruptedException {
+    return Blame.between(
+        blame.before(), blame.after(), lead.kind(), runs(workload.text()), lead.kind().smallest());
+  }
+
+  private Regression.Means large(KernelWorkload workload, String metric, Seeds some)
       throws InterruptedException {
-    int pages = LARGE_MIB * WorkloadText.PAGES_PER_MIB;
-    KernelRuns runs =
-        range.runs(workload.text((pages + workload.pages() - 1) / workload.pages()), runner);
+    KernelRuns runs = largeRuns(workload);
     return new Regression.Means(
-        lead.kind().mean(metric, runs.side(blame.before(), LARGE_SEEDS)),
-        lead.kind().mean(metric, runs.side(blame.after(), LARGE_SEEDS)));
+        lead.kind().mean(metric, runs.side(blame.before(), some)),
+        lead.kind().mean(metric, runs.side(blame.after(), some)));
+  }
+
+  private @Nullable String whyUnknown(KernelWorkload workload, Regression.Means large)
+      throws InterruptedException {
+    if (Remains.of(lead.kind(), large) != Remains.UNKNOWN) {
+      return null;
+    }
+    Kernel kernel = Double.isNaN(large.before()) ? blame.before() : blame.after();
+    return whyNoValue(KernelChoice.typed(kernel), largeRuns(workload).side(kernel, LARGE_SEEDS));
+  }
+
+  static String whyNoValue(String kernel, Side side) {
+    return side.runs().stream()
+        .flatMap(run -> Stream.ofNullable(run.failure()))
+        .findFirst()
+        .map(failure -> "a run on %s failed (%s)".formatted(kernel, Failures.oneLine(failure)))
+        .orElse(
+            side.kills() > 0
+                ? "a process was killed in %s of %s runs on %s"
+                    .formatted(side.kills(), side.runs().size(), kernel)
+                : "the metric has no value on " + kernel);
+  }
+
+  private KernelRuns largeRuns(KernelWorkload workload) {
+    int pages = LARGE_MIB * WorkloadText.PAGES_PER_MIB;
+    return runs(workload.text((pages + workload.pages() - 1) / workload.pages()));
+  }
+
+  private KernelRuns runs(String experiment) {
+    return runsByText.computeIfAbsent(experiment, text -> range.runs(text, runner));
   }
 }

@@ -50,7 +50,11 @@ record KernelWorkload(Traits machine, List<Traits> processes) {
     for (int i = 0; i < processes.size(); i++) {
       all.add(replacing(i, List.of()));
     }
-    machine.simpler().forEach(simpler -> all.add(new KernelWorkload(simpler, processes)));
+    // A limit adds reclaim and its kills, so it does not simplify a workload that has none.
+    machine
+        .simpler()
+        .filter(simpler -> simpler.is(Trait.LIMIT, "none") == machine.is(Trait.LIMIT, "none"))
+        .forEach(simpler -> all.add(new KernelWorkload(simpler, processes)));
     for (int i = 0; i < processes.size(); i++) {
       for (Traits simpler : processes.get(i).simpler().toList()) {
         all.add(replacing(i, List.of(simpler)));

@@ -4,6 +4,7 @@ import io.faultline.study.bisect.Bisection;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A loss that a bisection has confirmed.
@@ -17,6 +18,7 @@ import java.util.stream.Stream;
  * @param small the means of that experiment
  * @param large the same at a realistic size
  * @param together the other commits that the bisection names
+ * @param whyUnknown why {@code large} lacks a value; null if it does not, and in older logs
  */
 record Regression(
     Lead lead,
@@ -29,7 +31,23 @@ record Regression(
     Means small,
     Bisection.Difference difference,
     Means large,
-    List<String> together) {
+    List<String> together,
+    @Nullable String whyUnknown) {
+
+  /** Whether a loss remains at a realistic size. The most serious answer comes first. */
+  enum Remains {
+    YES,
+    UNKNOWN,
+    NO;
+
+    static Remains of(LossKind kind, Means large) {
+      double size = kind.size(large.before(), large.after());
+      if (Double.isNaN(size)) {
+        return UNKNOWN;
+      }
+      return size >= kind.smallest() / 2 ? YES : NO;
+    }
+  }
 
   Regression {
     Stream.of(lead, heading, summary, experiment, before, until, metric, small, difference, large)
@@ -48,7 +66,11 @@ record Regression(
     return lead.kind().size(small.before(), small.after());
   }
 
+  Remains remains() {
+    return Remains.of(lead.kind(), large);
+  }
+
   boolean remainsWhenLarge() {
-    return largeSize() >= lead.kind().smallest() / 2;
+    return remains() == Remains.YES;
   }
 }
