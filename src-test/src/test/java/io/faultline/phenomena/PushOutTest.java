@@ -2,8 +2,11 @@ package io.faultline.phenomena;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.faultline.actors.machine.Machine;
 import io.faultline.actors.machine.MachineReport;
 import io.faultline.actors.observe.VmstatItem;
+import io.faultline.config.Experiment;
+import io.faultline.invariants.CheckedRun;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -52,5 +55,19 @@ class PushOutTest {
 
     assertThat(memory.swapCached()).isLessThanOrEqualTo(1);
     assertThat(memory.activeAnon() + memory.inactiveAnon()).isLessThanOrEqualTo(1);
+  }
+
+  /** The holes of a used area give each page its own write. */
+  @Test
+  void aLongBacklogOfWritesIsNotScannedAfterEachOfThem() {
+    Experiment experiment =
+        CheckedRun.read(
+            SLOW_DRIVE,
+            "kernel=6.18",
+            "devices.d.model=cloud-disk",
+            "swap.s.size=512MiB",
+            "used-swap.size=192MiB",
+            "processes.p.tasks.t.accesses=1");
+    assertThat(new Machine(experiment).deliveringAtMost(10 * 24576).run().leftInMemory()).isEmpty();
   }
 }

@@ -31,6 +31,12 @@ final class ProactiveReclaim {
   /** Pages that a call asks for: 16 MiB. */
   private static final long PUSH_OUT_PAGES = 4096;
 
+  /**
+   * With more pages under writeback than this (64 MiB), the next call waits for all of them. Each
+   * fruitless round scans them all, so a round after every write would take quadratic time.
+   */
+  private static final long LONG_BACKLOG_PAGES = 4 * PUSH_OUT_PAGES;
+
   /** Pause after a push-out with zswap: 0.3 s, as in the recorded runs. */
   private static final long PAUSE_NANOS = 300_000_000;
 
@@ -45,6 +51,7 @@ final class ProactiveReclaim {
   private final VirtualClock clock;
   private final ActorRef<MemoryMessage> self;
   private @Nullable ReclaimJob stalled;
+  private boolean awaitsAllWrites;
   private @Nullable ReclaimJob offCpu;
   private long sliceEnd;
 
@@ -130,7 +137,7 @@ final class ProactiveReclaim {
   void written() {
     writtenInPause = true;
     ReclaimJob job = stalled;
-    if (job != null) {
+    if (job != null && !(awaitsAllWrites && frames.underWriteback() > 0)) {
       stalled = null;
       nextRound(job);
     }
@@ -142,6 +149,7 @@ final class ProactiveReclaim {
     boolean fruitful = fruitlessRounds == 0;
     if (frames.underWriteback() > 0 && !fruitful && !neighbours.shrinker()) {
       stalled = job;
+      awaitsAllWrites = inCalls() && !endsEarly && frames.underWriteback() > LONG_BACKLOG_PAGES;
       return;
     }
     job.ranDry |= !fruitful;
