@@ -1,13 +1,13 @@
 package io.faultline.app;
 
-import java.util.stream.Stream;
-import java.util.Comparator;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 
 /**
  * Runs small examples of the common commands while the launcher records the start-up archive for
@@ -29,12 +29,13 @@ public final class Training {
       metrics = [slowest, "tasks.*.pgmajfault"]
       """;
 
-private Training() {}
+  private Training() {}
 
   /**
    * Runs the examples, and ends the JVM with the highest of their exit codes.
    *
-   * @param arguments the path of a temporary file, which is created and deleted. So is a directory next to it.
+   * @param arguments the path of a temporary file, which is created and deleted. So is a directory
+   *     next to it.
    */
   public static void main(String[] arguments) throws IOException {
     int exitCode = 0;
