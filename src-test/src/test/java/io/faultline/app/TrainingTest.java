@@ -21,7 +21,7 @@ class TrainingTest {
     String output = new String(training.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
 
     assertThat(training.waitFor()).as(output).isZero();
-    assertThat(output).contains("pswpin", "api.service");
+    assertThat(output).contains("pswpin", "sweep training: 2 runs, 0 failed", "api.service");
     assertThat(directory).isEmptyDirectory();
   }
 }
