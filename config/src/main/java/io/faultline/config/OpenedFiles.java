@@ -35,7 +35,7 @@ final class OpenedFiles {
     try {
       return Files.readAttributes(file, "size,lastModifiedTime,fileKey");
     } catch (IOException missing) {
-      return Map.of();
+      return new TreeMap<>();
     }
   }
 }

@@ -2,8 +2,8 @@ package io.faultline.actors.memory;
 
 import io.faultline.actors.zswap.ShrinkerDriver;
 import io.faultline.protocol.MemoryMessage;
-import java.util.HashMap;
 import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -47,8 +47,8 @@ final class ShadowShrinker {
 
   private final Frames frames;
   private final boolean enabled;
-  private final Map<Position, Node> nodes = new HashMap<>();
-  private final Map<Integer, Node> nodeOfFrame = new HashMap<>();
+  private final Map<Position, Node> nodes = new LinkedHashMap<>();
+  private final Map<Integer, Node> nodeOfFrame = new LinkedHashMap<>();
   private final NavigableMap<Integer, Queue> queues = new TreeMap<>();
 
   ShadowShrinker(Frames frames, boolean enabled) {
