@@ -153,7 +153,7 @@ class ClusterCampaignTest {
 
       assertThat(sweep.exitCode()).as(sweep.said()).isZero();
       int begun = nodes.begun();
-      assertThat(begun - small.points()).isBetween(0, 2 * 5);
+      assertThat(begun - small.points()).as(nodes::said).isBetween(0, 2 * 5);
       small.assertUndisturbedResults(out);
     }
   }

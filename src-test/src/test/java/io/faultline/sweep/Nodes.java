@@ -97,6 +97,11 @@ final class Nodes implements AutoCloseable {
     return String.join(",", addresses);
   }
 
+  /** The logs of all programs, one after the other. */
+  String said() {
+    return String.join("\n", programs.stream().map(Program::said).toList());
+  }
+
   /** How often nodes have begun a point. */
   int begun() {
     return programs.stream().mapToInt(Program::begun).sum();
