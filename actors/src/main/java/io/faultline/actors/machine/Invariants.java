@@ -38,11 +38,15 @@ final class Invariants {
 
   private final MachineState machine;
   private final GroupTree tree;
+  private final Frames frames;
+  private final SlotTable slotTable;
   private String violation = "";
 
   Invariants(MachineState machine) {
     this.machine = machine;
     this.tree = machine.experiment.groupTree();
+    this.frames = machine.memory.frames();
+    this.slotTable = machine.swapCache.slots();
   }
 
   /** Checks everything. */
@@ -96,7 +100,6 @@ final class Invariants {
   }
 
   private void checkPages() {
-    Frames frames = machine.memory.frames();
     int[] mapped = new int[frames.bound()];
     Arrays.fill(mapped, NOWHERE);
     for (VmaState vma : machine.vmas) {
@@ -107,7 +110,7 @@ final class Invariants {
           checkPresent(vma, page, mapped);
         } else if (table.swapped(page)
             && !table.inFault(page)
-            && machine.swapCache.slots().count(table.entry(page)) == 0) {
+            && slotTable.count(table.entry(page)) == 0) {
           violated(
               vma,
               page,
@@ -144,20 +147,19 @@ final class Invariants {
    */
   private void checkOwners(int[] mapped) {
     for (int frame = 0; frame < mapped.length; frame++) {
-      if (machine.memory.frames().inUse(frame)
+      if (frames.inUse(frame)
           && mapped[frame] == NOWHERE
-          && !machine.memory.frames().gone(frame)
-          && !machine.memory.frames().isolated(machine.memory.frames().head(frame))
+          && !frames.gone(frame)
+          && !frames.isolated(frames.head(frame))
           && !inFile(frame)
-          && !machine.memory.frames().inPool(frame)
-          && machine.swapCache.slots().frames().entry(frame) == SwapEntry.NONE) {
+          && !frames.inPool(frame)
+          && slotTable.frames().entry(frame) == SwapEntry.NONE) {
         violated("frame " + frame + " is in use, but no page table and no slot has it");
       }
     }
   }
 
   private boolean inFile(int frame) {
-    Frames frames = machine.memory.frames();
     if (frames.file(frame) && frames.vma(frame) != Frames.NONE) {
       FilePages file =
           machine.swapDevices.files.get(frames.vma(frame) - machine.vmas.size()).pages();
@@ -168,14 +170,13 @@ final class Invariants {
   }
 
   private void checkPresent(VmaState vma, int page, int[] mapped) {
-    Frames frames = machine.memory.frames();
     int frame = vma.table().frame(page);
     long entry = vma.table().entry(page);
     if (frame >= mapped.length) {
       violated(vma, page, " maps frame " + frame + ", which was never in use");
       return;
     }
-    int samePage = page % vma.table().rowPages();
+    int samePage = vma.table().firstPte(page);
     if (mapped[frame] != NOWHERE && mapped[frame] != samePage) {
       violated(vma, page, " shares frame " + frame);
     }
@@ -183,29 +184,27 @@ final class Invariants {
     if (!frames.inUse(frame) || frames.gone(frame) || !isKnownAt(frame, vma, samePage)) {
       violated(vma, page, " maps frame " + frame + ", which is not its own");
     }
-    if (entry != SwapEntry.NONE && machine.swapCache.slots().frame(entry) != frame) {
+    if (entry != SwapEntry.NONE && slotTable.frame(entry) != frame) {
       violated(vma, page, " is backed by a slot that the swap cache does not have");
     }
   }
 
   /** Where memory does not know who maps a frame, the swap cache does. */
   private boolean isKnownAt(int frame, VmaState vma, int samePage) {
-    Frames frames = machine.memory.frames();
-    CachedFrames cached = machine.swapCache.slots().frames();
+    CachedFrames cached = slotTable.frames();
     boolean toMemory = frames.vma(frame) != Frames.NONE;
     int owner = toMemory ? frames.vma(frame) : cached.vma(frame);
     int page = toMemory ? frames.page(frame) : cached.page(frame);
-    return owner == vma.vma() && page % vma.table().rowPages() == samePage;
+    return owner == vma.vma() && vma.table().firstPte(page) == samePage;
   }
 
   private void checkSlots() {
     machine.swapDevices.zram.forEach(pool -> pool.violation().ifPresent(this::violated));
-    SlotTable table = machine.swapCache.slots();
     int[][] references = new int[machine.areas.size()][];
     int[][] inFault = new int[machine.areas.size()][];
     for (int area = 0; area < references.length; area++) {
       int allocated = machine.slots.areas().slots(area).bound();
-      references[area] = new int[Math.max(table.bound(area), allocated)];
+      references[area] = new int[Math.max(slotTable.bound(area), allocated)];
       inFault[area] = new int[references[area].length];
     }
     for (VmaState vma : machine.vmas) {
@@ -260,7 +259,6 @@ final class Invariants {
    */
   private void checkArea(
       int area, int[] references, int[] inFault, BitSet withCpu, long[] ofGroups) {
-    SlotTable table = machine.swapCache.slots();
     AreaSlots allocator = machine.slots.areas().slots(area);
     SwapCharges charges = machine.swapCache.charges();
     long header = SwapEntry.of(area, 0);
@@ -277,19 +275,18 @@ final class Invariants {
       boolean isWithCpu = slot == nextWithCpu;
       boolean allocated = allocator.isAllocated(slot);
       boolean plain;
-      if (table.free(entry)) {
+      if (slotTable.free(entry)) {
         plain = references[slot] == 0 && allocated == isWithCpu && !charges.inZram(entry);
       } else {
         plain =
-            table.count(entry) == references[slot]
-                && !table.cached(entry)
+            slotTable.count(entry) == references[slot]
+                && !slotTable.cached(entry)
                 && allocated
                 && !isWithCpu;
-        ofGroups[table.group(entry)]++;
+        ofGroups[slotTable.group(entry)]++;
       }
       if (!plain) {
-        checkSlot(
-            table, entry, references[slot] - inFault[slot], references[slot], isWithCpu, allocator);
+        checkSlot(entry, references[slot] - inFault[slot], references[slot], isWithCpu, allocator);
       }
       if (isWithCpu) {
         nextWithCpu = withCpu.nextSetBit(slot + 1);
@@ -301,7 +298,7 @@ final class Invariants {
   private boolean isUnused(long first, int[] references, AreaSlots allocator) {
     int slot = SwapEntry.slot(first);
     return allocator.lastUsed(slot, slot + BLOCK - 1) < slot
-        && machine.swapCache.slots().nextInUse(first, first + BLOCK) == first + BLOCK
+        && slotTable.nextInUse(first, first + BLOCK) == first + BLOCK
         && Arrays.equals(references, slot, slot + BLOCK, NO_REFERENCES, 0, BLOCK)
         && !machine.swapCache.charges().anyInZram(first, BLOCK);
   }
@@ -311,22 +308,17 @@ final class Invariants {
    * a processor with its page has given its reference up already.
    */
   private void checkSlot(
-      SlotTable table,
-      long entry,
-      int settled,
-      int references,
-      boolean withCpu,
-      AreaSlots allocator) {
-    int count = table.count(entry);
-    boolean cached = table.cached(entry);
+      long entry, int settled, int references, boolean withCpu, AreaSlots allocator) {
+    int count = slotTable.count(entry);
+    boolean cached = slotTable.cached(entry);
     if (count < settled || count > references) {
       violated(entry, " counts " + count + " ptes, but " + references + " refer to it");
     }
     boolean inUse = count > 0 || cached;
-    int frame = table.frame(entry);
+    int frame = slotTable.frame(entry);
     if (cached
         && frame >= 0
-        && !(machine.memory.frames().inUse(frame) && table.frames().entry(frame) == entry)) {
+        && !(frames.inUse(frame) && slotTable.frames().entry(frame) == entry)) {
       violated(entry, " is cached in frame " + frame + ", which is not its own");
     }
     if (!inUse && machine.swapCache.charges().inZram(entry)) {
@@ -342,7 +334,6 @@ final class Invariants {
   }
 
   private void checkFrames() {
-    Frames frames = machine.memory.frames();
     long[] usage = new long[machine.memory.groups().size()];
     long used = 0;
     long inPools = 0;
@@ -368,15 +359,15 @@ final class Invariants {
   /**
    * A cgroup's usage is that of its subtree. Only zswap and dying tasks may exceed a limit.
    *
-   * @param frames the frames of each cgroup alone
+   * @param own the frames of each cgroup alone
    */
-  private void checkGroups(long[] frames) {
+  private void checkGroups(long[] own) {
     List<Group> groups = machine.memory.groups();
-    long[] uses = new long[frames.length];
-    for (int i = 0; i < frames.length; i++) {
+    long[] uses = new long[own.length];
+    for (int i = 0; i < own.length; i++) {
       int at = i;
       do {
-        uses[at] += frames[i] + groups.get(i).compressed();
+        uses[at] += own[i] + groups.get(i).compressed();
         at = tree.parent(at);
       } while (at > GroupTree.ROOT);
     }
@@ -413,14 +404,14 @@ final class Invariants {
     long[] bytes = new long[pool.groups()];
     int found = 0;
     for (int area = 0; area < machine.areas.size(); area++) {
-      int max = machine.swapCache.slots().bound(area);
+      int max = slotTable.bound(area);
       for (int slot = 1; slot < max; slot++) {
         long swapEntry = SwapEntry.of(area, slot);
         int entry = pool.entries().find(swapEntry);
         if (entry != ZswapEntries.NONE) {
           found++;
           bytes[pool.entries().group(entry)] += pool.entries().bytes(entry);
-          if (machine.swapCache.slots().free(swapEntry)) {
+          if (slotTable.free(swapEntry)) {
             violated("zswap has slot " + SwapEntry.toString(swapEntry) + ", which is free");
           }
         }

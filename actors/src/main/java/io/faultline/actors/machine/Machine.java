@@ -428,6 +428,7 @@ public final class Machine {
       checkNow(runtime);
     }
     if (mostMessages < Long.MAX_VALUE
+        && runtime.deliveries() > mostMessages
         && runtime.deliveries() > mostMessages + periodicMessages.applyAsLong(now)) {
       runtime.fail(new IllegalStateException("no end after " + mostMessages + " messages"));
     }

@@ -296,16 +296,18 @@ final class ShrinkFolioList {
         Heads.distinct(frames.heads(answer.around())),
         vma,
         vma == Frames.NONE ? NO_PMDS : answer.densePmds());
+    boolean hasAnonVma = vma >= 0 && !neighbours.vma(vma).object();
+    long now = clock.now();
     for (int i = 0; i < aged.length; i++) {
       if (answer.references()[i] == Reference.UNMAPPED) {
         frames.clearReferenced(aged[i]);
       } else {
         checkReferences(job, aged[i], answer.references()[i]);
       }
-      if (vma >= 0 && !neighbours.vma(vma).object()) {
+      if (hasAnonVma) {
         // The walk of try_to_unmap is booked here too, because one message may do both.
         boolean unmaps = !job.scan.agingActive && !answer.references()[i].young();
-        state.locks().walkRmap(job, clock.now(), vma, unmaps && !job.isAdvised() ? 2 : 1);
+        state.locks().walkRmap(job, now, vma, unmaps && !job.isAdvised() ? 2 : 1);
       }
     }
     job.batch.answersAwaited--;

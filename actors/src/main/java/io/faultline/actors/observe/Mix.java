@@ -56,18 +56,26 @@ final class Mix {
 
   static long all(long hash, @Nullable Object[] values) {
     long sum = step(hash, values.length);
+    MessageShape shape = null;
     for (Object value : values) {
-      sum = any(sum, value);
+      if (value == null) {
+        sum = step(sum, 0);
+        continue;
+      }
+      if (shape == null || !shape.fits(value)) {
+        shape = MessageShape.of(value.getClass());
+      }
+      sum = shaped(sum, shape, value);
     }
     return sum;
   }
 
   /** Adds a value of a type that is known only now. */
   static long any(long hash, @Nullable Object value) {
-    if (value == null) {
-      return step(hash, 0);
-    }
-    MessageShape shape = MessageShape.of(value.getClass());
+    return value == null ? step(hash, 0) : shaped(hash, MessageShape.of(value.getClass()), value);
+  }
+
+  private static long shaped(long hash, MessageShape shape, Object value) {
     return shape.hasContent() ? shape.addTo(hash, value) : step(hash, 0);
   }
 

@@ -25,7 +25,9 @@ public final class RivalCounts {
       }
       at = Math.min(at, rows.length - 1);
       size = Math.max(size, at + 1);
-      System.arraycopy(rows, 0, rows, 1, at);
+      for (; at > 0; at--) {
+        rows[at] = rows[at - 1];
+      }
       rows[0] = row;
     }
   }

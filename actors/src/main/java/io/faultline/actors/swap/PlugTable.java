@@ -61,7 +61,12 @@ public final class PlugTable {
 
   /** Whether a page that zswap writes back, or that a task prefetches, may wait for its frame. */
   public boolean awaitsFrame() {
-    return Arrays.stream(plugs)
-        .anyMatch(plug -> plug != null && (plug.writesBack() || plug.prefetches()));
+    for (int number = 0; number < numbers; number++) {
+      PlugInFlight plug = plugs[number];
+      if (plug != null && (plug.writesBack() || plug.prefetches())) {
+        return true;
+      }
+    }
+    return false;
   }
 }

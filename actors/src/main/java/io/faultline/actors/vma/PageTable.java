@@ -108,8 +108,8 @@ public final class PageTable {
   }
 
   /** The pte of the first row that has the same page; every {@link #rowPages} one follows. */
-  int firstPte(int page) {
-    return rowPages == flags.length ? page : page % rowPages;
+  public int firstPte(int page) {
+    return page < rowPages ? page : page % rowPages;
   }
 
   /** The first pte of the aligned range of a size that a pte is in. */
@@ -348,7 +348,7 @@ public final class PageTable {
     touch(page);
     tag(
         page,
-        (tag(page) & 1) == 0 ? tags.first(page % rowPages) : ContentTags.afterStore(tag(page)));
+        (tag(page) & 1) == 0 ? tags.first(firstPte(page)) : ContentTags.afterStore(tag(page)));
   }
 
   /** Maps a new zeroed frame and makes the access that asked for it. */
@@ -363,7 +363,7 @@ public final class PageTable {
     if (write) {
       reuse(page);
     } else if (tag(page) == 0) {
-      tag(page, tags.first(page % rowPages));
+      tag(page, tags.first(firstPte(page)));
     }
   }
 
@@ -636,6 +636,6 @@ public final class PageTable {
   /** Lays a page out on swap as if it had been written and pushed out: for recorded layouts. */
   public void layOut(int page, long entry) {
     entry(page, entry);
-    tag(page, tags.first(page % rowPages));
+    tag(page, tags.first(firstPte(page)));
   }
 }

@@ -7,6 +7,7 @@ import io.faultline.config.LockClass;
 import io.faultline.config.MachineSpec;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.ToIntFunction;
 
 /**
  * The locks that one actor owns, and the time that each CPU has lost to them.
@@ -33,6 +34,7 @@ public final class LockAccount {
   }
 
   private final LocksOfClass[] byClass = new LocksOfClass[LockClass.values().length];
+  private final LocksOfClass[] byHold = new LocksOfClass[Hold.values().length];
   private final long[] workNanos = new long[Hold.values().length];
   private final long[] unitNanos = new long[Work.values().length];
   private final long transferNanos;
@@ -49,19 +51,28 @@ public final class LockAccount {
   private int cpu;
   private long now;
 
-  private LockAccount(int cpus, long transferNanos) {
+  private LockAccount(int cpus, long transferNanos, ToIntFunction<LockClass> parts) {
     this.transferNanos = transferNanos;
     this.skipsLightLocks = transferNanos == 0;
     this.reached = new long[cpus];
     this.owed = new long[cpus];
     this.paidUntil = new long[cpus];
+    for (LockClass lock : LockClass.values()) {
+      byClass[lock.ordinal()] = new LocksOfClass(lock, parts.applyAsInt(lock));
+    }
+    for (Hold hold : Hold.values()) {
+      byHold[hold.ordinal()] = byClass[hold.lock.ordinal()];
+    }
   }
 
   /** Creates the account of an actor. */
   public static LockAccount of(Experiment experiment) {
     MachineSpec machine = experiment.machine();
     LockAccount account =
-        new LockAccount(machine.cpus(), machine.cpu().model().lineTransferNanos());
+        new LockAccount(
+            machine.cpus(),
+            machine.cpu().model().lineTransferNanos(),
+            lock -> KernelRule.partsOf(lock).in(experiment.kernel()));
     CpuCosts costs = machine.cpu().effectiveCosts();
     for (Work work : Work.values()) {
       account.unitNanos[work.ordinal()] = work.unitNanos(costs);
@@ -71,20 +82,12 @@ public final class LockAccount {
     for (Hold hold : Hold.values()) {
       account.workNanos[hold.ordinal()] = Math.round(hold.instructions * instructionNanos);
     }
-    for (LockClass lock : LockClass.values()) {
-      account.byClass[lock.ordinal()] =
-          new LocksOfClass(lock, KernelRule.partsOf(lock).in(experiment.kernel()));
-    }
     return account;
   }
 
   /** Creates an account in which all locks are removed, for any number of CPUs. */
   public static LockAccount withoutLocks() {
-    LockAccount account = new LockAccount(1, 0);
-    for (LockClass lock : LockClass.values()) {
-      account.byClass[lock.ordinal()] = new LocksOfClass(lock, 0);
-    }
-    return account;
+    return new LockAccount(1, 0, lock -> 0);
   }
 
   /** Makes CPUs wait also at a lock that is held for less than 5 % of the time. */
@@ -154,7 +157,7 @@ public final class LockAccount {
    * CPUs that it excludes from each other do not meet at the inner ones.
    */
   public void takeAround(Hold hold, int number, int units, InnerLocks inner) {
-    LocksOfClass locks = byClass[hold.lock.ordinal()];
+    LocksOfClass locks = byHold[hold.ordinal()];
     long contentions = locks.contentions;
     long waited = 0;
     if (!locks.isRemoved && reached.length > 1 && reached[cpu] < horizon()) {
@@ -174,7 +177,7 @@ public final class LockAccount {
   }
 
   private long take(Hold hold, int number, int times, long work) {
-    LocksOfClass locks = byClass[hold.lock.ordinal()];
+    LocksOfClass locks = byHold[hold.ordinal()];
     long allWork = times * work;
     if (locks.isRemoved) {
       return useUnlocked(locks, hold, number, allWork);

@@ -15,6 +15,9 @@ final class LocksOfClass {
   /** By the part that a CPU uses if a patch has split the locks, and then by number. */
   private final @Nullable SpinLock[][] parts;
 
+  /** The only part if the locks are not split, and otherwise empty. */
+  private @Nullable SpinLock[] unsplit = {};
+
   final boolean isRemoved;
 
   /** By part, the time for which a semaphore was held. It replaces the time of its cache line. */
@@ -33,7 +36,11 @@ final class LocksOfClass {
   }
 
   SpinLock get(int number, int cpu) {
-    int part = parts.length == 1 ? 0 : cpu % parts.length;
+    SpinLock found = number < unsplit.length ? unsplit[number] : null;
+    return found != null ? found : inPart(cpu % parts.length, number);
+  }
+
+  private SpinLock inPart(int part, int number) {
     @Nullable SpinLock[] locks = parts[part];
     SpinLock found = number < locks.length ? locks[number] : null;
     return found != null ? found : add(part, number);
@@ -42,6 +49,9 @@ final class LocksOfClass {
   private SpinLock add(int part, int number) {
     if (number >= parts[part].length) {
       parts[part] = Arrays.copyOf(parts[part], Math.max(number + 1, 2 * parts[part].length));
+      if (parts.length == 1) {
+        unsplit = parts[0];
+      }
     }
     SpinLock added = new SpinLock();
     parts[part][number] = added;
