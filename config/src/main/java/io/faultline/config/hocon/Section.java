@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -74,9 +75,9 @@ public final class Section {
    */
   public Section over(ConfigObject defaults) {
     ConfigObject whole = object;
-    for (Map.Entry<String, ConfigValue> entry : new TreeMap<>(defaults).entrySet()) {
-      if (!object.containsKey(entry.getKey())) {
-        whole = whole.withValue(entry.getKey(), entry.getValue());
+    for (String key : new TreeSet<>(defaults.keySet())) {
+      if (!object.containsKey(key)) {
+        whole = whole.withValue(key, defaults.get(key));
       }
     }
     return new Section(whole, path, schema, asked, opened);
@@ -97,9 +98,12 @@ public final class Section {
    */
   public void refuseOthers() {
     for (Section section : opened.values()) {
+      if (section.asked.isEmpty() || section.asked.containsAll(section.object.keySet())) {
+        continue;
+      }
       for (Map.Entry<String, ConfigValue> entry : section.inOrder().entrySet()) {
         String key = entry.getKey();
-        if (!section.asked.isEmpty() && !section.asked.contains(key)) {
+        if (!section.asked.contains(key)) {
           throw new ConfigError(
               place(entry.getValue())
                   + ": unknown key "
@@ -465,11 +469,16 @@ public final class Section {
   }
 
   private SortedMap<String, ConfigValue> inOrder() {
-    return new TreeMap<>(object);
+    // The object's entry set would hash every value below it.
+    SortedMap<String, ConfigValue> sorted = new TreeMap<>();
+    object.keySet().forEach(key -> sorted.put(key, object.get(key)));
+    return sorted;
   }
 
   public static String written(ConfigValue value) {
-    return value.atKey("it").getString("it");
+    return value.valueType() == ConfigValueType.STRING
+        ? (String) value.unwrapped()
+        : value.atKey("it").getString("it");
   }
 
   public static String printable(String text) {

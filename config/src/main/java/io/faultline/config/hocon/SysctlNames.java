@@ -89,10 +89,12 @@ public final class SysctlNames {
   public static String key(String name) {
     String key = name.replace('_', '-');
     if (key.equals("vma-ra-enabled")
-        || SYSCTLS.stream().anyMatch(sysctl -> sysctl.replace('_', '-').equals(key))) {
+        || (key.startsWith("vm.")
+            && SYSCTLS.stream().anyMatch(sysctl -> sysctl.replace('_', '-').equals(key)))) {
       return "machine." + last(key);
     }
-    if (name.matches("senpai\\.[\\w-]+\\.[\\w-]+")
+    if (name.startsWith("senpai.")
+        && name.matches("senpai\\.[\\w-]+\\.[\\w-]+")
         && Schema.CURRENT.getObject("defaults.senpai").containsKey(last(key))) {
       return name.substring(0, name.lastIndexOf('.') + 1) + last(key);
     }
@@ -180,8 +182,11 @@ public final class SysctlNames {
 
   /** A switch as kstrtobool reads it. */
   private static ConfigValue asFlag(String key, ConfigValue value) {
+    if (!key.endsWith("enabled") && !key.endsWith("exclusive-loads")) {
+      return value;
+    }
     String word = String.valueOf(value.unwrapped());
-    return (key.endsWith("enabled") || key.endsWith("exclusive-loads")) && word.matches("[1Yy0Nn]")
+    return word.matches("[1Yy0Nn]")
         ? ConfigValueFactory.fromAnyRef(word.matches("[1Yy]")).withOrigin(value.origin())
         : value;
   }
