@@ -32,11 +32,6 @@
     <excluded.tests>campaign</excluded.tests>
     <!-- How many test classes run at once. They share one JVM, so that the JIT compiles the emulator only once. -->
     <test.threads>2</test.threads>
-    <!-- The tests run many different machines, so most assumptions of the optimizing compiler fail sooner or later.
-         It therefore makes none (the trap limits) and inlines little. -->
-    <test.tuning>
-      -XX:PerMethodTrapLimit=0 -XX:PerBytecodeTrapLimit=0 -XX:InlineSmallCode=700 -XX:FreqInlineSize=100 -XX:MaxInlineLevel=6
-    </test.tuning>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-30T00:00:00Z</project.build.outputTimestamp>
 
@@ -196,14 +191,16 @@
             <excludedGroups>${excluded.tests}</excludedGroups>
             <excludedEnvironmentVariables><variable>COLUMNS</variable></excludedEnvironmentVariables>
             <!-- Akka and Scala use Unsafe, which newer JDKs warn of; older ones do not know the option.
-                 The emulator's loops are short, so the compiler does not unroll them. -->
+                 The tests run many different machines, so most assumptions of the optimizing compiler fail sooner or later.
+                 It therefore makes none (the trap limits), inlines little and leaves loops alone. -->
             <argLine>
               -XX:+UseSerialGC -Xms1g -XX:+IgnoreUnrecognizedVMOptions --sun-misc-unsafe-memory-access=allow
               -Xlog:disable -XX:+UseTransparentHugePages
               -XX:Tier4InvocationThreshold=15000 -XX:Tier4MinInvocationThreshold=4000
               -XX:Tier4CompileThreshold=40000 -XX:Tier4BackEdgeThreshold=240000
               -XX:Tier2BackedgeNotifyFreqLog=21 -XX:Tier3BackedgeNotifyFreqLog=21
-              ${test.tuning}
+              -XX:PerMethodTrapLimit=0 -XX:PerBytecodeTrapLimit=0
+              -XX:InlineSmallCode=700 -XX:FreqInlineSize=100 -XX:MaxInlineLevel=6
               -XX:LoopUnrollLimit=0 -XX:-UseSuperWord -XX:-LoopUnswitching -XX:-PartialPeelLoop
             </argLine>
           </configuration>

@@ -3,6 +3,7 @@ package io.faultline.app;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The program in a process of its own. */
 public final class Program implements AutoCloseable {
@@ -35,28 +37,18 @@ public final class Program implements AutoCloseable {
           "-Xlog:disable",
           "-XX:+UseTransparentHugePages",
           "-XX:TieredStopAtLevel=1",
-          "-XX:C1MaxRecursiveInlineLevel=16", // The event hash nests method handles.
           "-XX:+UnlockDiagnosticVMOptions",
           "-XX:-BytecodeVerificationRemote");
 
-  /** Options to add for a long run. The launcher has the same ones, and explains them. */
+  /** Options to add for a long run: the second compiler, tuned as pom.xml tunes it for this JVM. */
   public static final List<String> OPTIMIZING =
-      List.of(
-          SECOND_COMPILER,
-          "-Xmn12m",
-          "-XX:PretenureSizeThreshold=1m",
-          "-XX:Tier4InvocationThreshold=30000",
-          "-XX:Tier4MinInvocationThreshold=4000",
-          "-XX:Tier4CompileThreshold=90000",
-          "-XX:Tier4BackEdgeThreshold=240000",
-          "-XX:Tier2BackedgeNotifyFreqLog=21",
-          "-XX:Tier3BackedgeNotifyFreqLog=21",
-          "-XX:InlineSmallCode=1000",
-          "-XX:FreqInlineSize=200",
-          "-XX:LoopUnrollLimit=0",
-          "-XX:-UseSuperWord",
-          "-XX:-LoopUnswitching",
-          "-XX:-PartialPeelLoop");
+      Stream.concat(
+              Stream.of(SECOND_COMPILER),
+              ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
+                  .filter(
+                      option ->
+                          option.matches("-XX:[-+]?\\w*(Tier\\d|Trap|Inline|Loop|SuperWord).*")))
+          .toList();
 
   private static final long PATIENCE_SECONDS = 300;
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.faultline.app.Program;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.stream.Stream;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,10 +21,14 @@ class TebibyteCampaignTest {
     try (Program run =
         Program.start(
             directory.resolve("log"),
-            Stream.concat(Stream.of("-Xmx8g"), Program.OPTIMIZING.stream()).toList(),
+            List.of(
+                "-Xmx8g",
+                "-XX:TieredStopAtLevel=4",
+                "-XX:+IgnoreUnrecognizedVMOptions",
+                "-XX:+UseTransparentHugePages"),
             "run",
             "tebibyte")) {
-      // The run takes minutes on an idle core of 2 GHz.
+      // The run takes over three minutes on an idle core of 2 GHz.
       assertThat(run.exitCode(Duration.ofMinutes(15))).as(run.said()).isZero();
     }
   }
