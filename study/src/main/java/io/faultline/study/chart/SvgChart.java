@@ -1,14 +1,21 @@
 package io.faultline.study.chart;
 
 import de.erichseifert.vectorgraphics2d.VectorGraphics2D;
+import de.erichseifert.vectorgraphics2d.intermediate.CommandSequence;
+import de.erichseifert.vectorgraphics2d.intermediate.MutableCommandSequence;
+import de.erichseifert.vectorgraphics2d.intermediate.commands.Command;
+import de.erichseifert.vectorgraphics2d.intermediate.commands.SetFontCommand;
 import de.erichseifert.vectorgraphics2d.svg.SVGProcessor;
+import de.erichseifert.vectorgraphics2d.util.GraphicsUtils;
 import de.erichseifert.vectorgraphics2d.util.PageSize;
 import io.faultline.config.Printable;
+import java.awt.Font;
 import java.awt.geom.Rectangle2D;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -94,12 +101,25 @@ public final class SvgChart {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     try {
       new SVGProcessor()
-          .getDocument(graphics.getCommands(), new PageSize(width, height))
+          .getDocument(withPhysicalFonts(graphics.getCommands()), new PageSize(width, height))
           .writeTo(bytes);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
     return bytes.toString(StandardCharsets.UTF_8);
+  }
+
+  /** The library would otherwise measure every installed font again for each text. */
+  private static CommandSequence withPhysicalFonts(CommandSequence commands) {
+    Map<Font, Font> physical = new HashMap<>();
+    MutableCommandSequence resolved = new MutableCommandSequence();
+    for (Command<?> command : commands) {
+      resolved.add(
+          command.getValue() instanceof Font font && font.getFamily().equals(Font.SANS_SERIF)
+              ? new SetFontCommand(physical.computeIfAbsent(font, GraphicsUtils::getPhysicalFont))
+              : command);
+    }
+    return resolved;
   }
 
   private static String drawn(JFreeChart chart, int width, int height, String id) {
