@@ -71,8 +71,11 @@ final class DiskCache implements ServiceTimeModel {
       long free = Math.max(now, armFreeNanos);
       return free - now + disk.serviceNanos(free, firstPage, pages, true, headAt(free), free);
     }
-    long end = (long) firstPage + pages;
-    Segment segment = segmentOf(firstPage);
+    return readNanos(segmentOf(firstPage), firstPage, pages, now);
+  }
+
+  private long readNanos(@Nullable Segment segment, long firstPage, int pages, long now) {
+    long end = firstPage + pages;
     long read = withoutArm(segment, end, now);
     if (read > now) {
       read = Math.min(read, withArm(firstMissing(segment, firstPage, now), end, now));
@@ -84,10 +87,14 @@ final class DiskCache implements ServiceTimeModel {
   @Override
   public long accessNanos(
       long now, int firstPage, int pages, boolean write, int headPage, long headSince) {
-    long missing = write ? firstPage : firstMissing(segmentOf(firstPage), firstPage, now);
+    if (write) {
+      return serviceNanos(now, firstPage, 1, true, headPage, headSince);
+    }
+    Segment segment = segmentOf(firstPage);
+    long missing = firstMissing(segment, firstPage, now);
     return missing - firstPage >= pages
         ? 0
-        : serviceNanos(now, (int) missing, 1, write, headPage, headSince);
+        : readNanos(missing == firstPage ? segment : segmentOf(missing), missing, 1, now);
   }
 
   @Override
@@ -154,7 +161,8 @@ final class DiskCache implements ServiceTimeModel {
   /** Of the segments that hold a page or end just before it, the one that goes furthest. */
   private @Nullable Segment segmentOf(long page) {
     Segment best = null;
-    for (Segment each : segments) {
+    for (int i = 0; i < segments.size(); i++) {
+      Segment each = segments.get(i);
       if (each.first <= page && page <= each.end && (best == null || each.end > best.end)) {
         best = each;
       }
