@@ -16,6 +16,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -43,6 +44,8 @@ class RearrangedLogsTest {
           "2026/12/28 09:00:00",
           "<4>1 2026-12-28T09:00:00Z h - - -");
 
+  private static List<Path> logs = List.of();
+
   @TempDir Path directory;
 
   private record Answer(State state, String victim, boolean inCgroup) {
@@ -69,8 +72,9 @@ class RearrangedLogsTest {
   }
 
   /** Wrapped files are left out, because their lines are not whole messages. */
-  static List<Path> logs() throws IOException {
-    List<Path> logs = new ArrayList<>();
+  @BeforeAll
+  static void findLogs() throws IOException {
+    logs = new ArrayList<>();
     for (String name : List.of("evidence", "trial", "awkward")) {
       try (Stream<Path> all = Files.walk(EvidenceFiles.ROOT.resolveSibling(name))) {
         for (Path file : all.filter(Files::isRegularFile).sorted().toList()) {
@@ -81,6 +85,9 @@ class RearrangedLogsTest {
         }
       }
     }
+  }
+
+  static List<Path> logs() {
     return logs;
   }
 
@@ -223,9 +230,8 @@ class RearrangedLogsTest {
   @MethodSource("logs")
   void twoLogsInOneFileDoNotMixTheirReports(Path file) throws IOException {
     List<String> lines = Files.readAllLines(file);
-    List<Path> all = logs();
     for (Random random : seeds(lines)) {
-      List<String> other = Files.readAllLines(all.get(random.nextInt(all.size())));
+      List<String> other = Files.readAllLines(logs.get(random.nextInt(logs.size())));
       List<Answer> expected = List.of(Answer.of(read(lines)), Answer.of(read(other)));
       List<String> form = joined(lines, other);
 
