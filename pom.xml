@@ -32,6 +32,11 @@
     <excluded.tests>campaign</excluded.tests>
     <!-- How many test classes run at once. They share one JVM, so that the JIT compiles the emulator only once. -->
     <test.threads>2</test.threads>
+    <!-- The tests run many different machines, so most assumptions of the optimizing compiler fail sooner or later.
+         It therefore makes none (the trap limits) and inlines little. -->
+    <test.tuning>
+      -XX:PerMethodTrapLimit=0 -XX:PerBytecodeTrapLimit=0 -XX:InlineSmallCode=700 -XX:FreqInlineSize=100 -XX:MaxInlineLevel=6
+    </test.tuning>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-30T00:00:00Z</project.build.outputTimestamp>
 
@@ -44,6 +49,31 @@
     <!-- The newest that run on JDK 17; they run on JDK 25 as well, so both check alike. -->
     <error-prone.version>2.42.0</error-prone.version>
     <nullaway.version>0.14.3</nullaway.version>
+    <!-- Each of these checks examines every call, but concerns only a library that Faultline does not use.
+         ArchitectureTest fails if a class begins to use one of those libraries. -->
+    <checks.of.unused.libraries>
+      -Xep:ASTHelpersSuggestions:OFF -Xep:AutoValueSubclassLeaked:OFF -Xep:ChainedAssertionLosesContext:OFF -Xep:CompileTimeConstant:OFF
+      -Xep:DirectInvocationOnMock:OFF -Xep:DoNotMock:OFF -Xep:DoNotMockAutoValue:OFF -Xep:ExpensiveLenientFormatString:OFF
+      -Xep:FloggerArgumentToString:OFF -Xep:FloggerFormatString:OFF -Xep:FloggerLogString:OFF -Xep:FloggerLogVarargs:OFF
+      -Xep:FloggerPerWithoutRateLimit:OFF -Xep:FloggerStringConcatenation:OFF -Xep:ForOverride:OFF -Xep:FormatStringAnnotation:OFF
+      -Xep:FutureTransformAsync:OFF -Xep:FuturesGetCheckedIllegalExceptionType:OFF -Xep:FuzzyEqualsShouldNotBeUsedInEqualsMethod:OFF
+      -Xep:GuiceNestedCombine:OFF -Xep:IgnoredPureGetter:OFF -Xep:Immutable:OFF -Xep:IncompatibleArgumentType:OFF -Xep:InlineMeInliner:OFF
+      -Xep:IsLoggableTagLength:OFF -Xep:JUnit3FloatingPointComparisonWithoutDelta:OFF -Xep:JUnit3TestNotRun:OFF
+      -Xep:JUnit4ClassUsedInJUnit3:OFF -Xep:JUnit4TestsNotRunWithinEnclosed:OFF -Xep:JUnitAssertSameCheck:OFF -Xep:JUnitIncompatibleType:OFF
+      -Xep:JodaDateTimeConstants:OFF -Xep:JodaDurationWithMillis:OFF -Xep:JodaInstantWithMillis:OFF -Xep:JodaNewPeriod:OFF
+      -Xep:JodaPlusMinusLong:OFF -Xep:JodaTimeConverterManager:OFF -Xep:JodaToSelf:OFF -Xep:JodaWithDurationAddedLong:OFF
+      -Xep:LenientFormatStringValidation:OFF -Xep:LiteByteStringUtf8:OFF -Xep:LiteEnumValueOf:OFF -Xep:LiteProtoToString:OFF
+      -Xep:MemoizeConstantVisitorStateLookups:OFF -Xep:MisformattedTestData:OFF -Xep:MislabeledAndroidString:OFF
+      -Xep:MisleadingEmptyVarargs:OFF -Xep:MixedDescriptors:OFF -Xep:MockIllegalThrows:OFF -Xep:MockNotUsedInProduction:OFF
+      -Xep:MockitoUsage:OFF -Xep:MultimapKeys:OFF -Xep:OutlineNone:OFF -Xep:PreconditionsCheckNotNullRepeated:OFF
+      -Xep:PreconditionsInvalidPlaceholder:OFF -Xep:PrivateSecurityContractProtoAccess:OFF -Xep:ProtoBuilderReturnValueIgnored:OFF
+      -Xep:ProtoDurationGetSecondsGetNano:OFF -Xep:ProtoTimestampGetSecondsGetNano:OFF -Xep:ProtoTruthMixedDescriptors:OFF
+      -Xep:ProtocolBufferOrdinal:OFF -Xep:RectIntersectReturnValueIgnored:OFF -Xep:RedundantSetterCall:OFF -Xep:RestrictedApi:OFF
+      -Xep:RobolectricShadowDirectlyOn:OFF -Xep:RuleNotRun:OFF -Xep:RxReturnValueIgnored:OFF -Xep:SetUnrecognized:OFF
+      -Xep:ShouldHaveEvenArgs:OFF -Xep:ThrowIfUncheckedKnownChecked:OFF -Xep:ThrowIfUncheckedKnownUnchecked:OFF -Xep:TruthAssertExpected:OFF
+      -Xep:TruthConstantAsserts:OFF -Xep:TruthGetOrDefault:OFF -Xep:TruthIncompatibleType:OFF -Xep:UnnecessaryCopy:OFF
+      -Xep:UnnecessaryMethodInvocationMatcher:OFF -Xep:WakelockReleasedDangerously:OFF -Xep:WithSignatureDiscouraged:OFF
+    </checks.of.unused.libraries>
     <!-- The newest that runs on JDK 17; newer JDKs get theirs in the profile below. -->
     <google-java-format.version>1.28.0</google-java-format.version>
   </properties>
@@ -191,16 +221,14 @@
             <excludedGroups>${excluded.tests}</excludedGroups>
             <excludedEnvironmentVariables><variable>COLUMNS</variable></excludedEnvironmentVariables>
             <!-- Akka and Scala use Unsafe, which newer JDKs warn of; older ones do not know the option.
-                 The tests run many different machines, so most assumptions of the optimizing compiler fail sooner or later.
-                 It therefore makes none (the trap limits), inlines little and leaves loops alone. -->
+                 The emulator's loops are short, so the compiler does not unroll them. -->
             <argLine>
-              -XX:+UseSerialGC -Xms1g -XX:+IgnoreUnrecognizedVMOptions --sun-misc-unsafe-memory-access=allow
+              -XX:+UseSerialGC -Xms2g -XX:MetaspaceSize=512m -XX:+IgnoreUnrecognizedVMOptions --sun-misc-unsafe-memory-access=allow
               -Xlog:disable -XX:+UseTransparentHugePages
               -XX:Tier4InvocationThreshold=15000 -XX:Tier4MinInvocationThreshold=4000
               -XX:Tier4CompileThreshold=40000 -XX:Tier4BackEdgeThreshold=240000
               -XX:Tier2BackedgeNotifyFreqLog=21 -XX:Tier3BackedgeNotifyFreqLog=21
-              -XX:PerMethodTrapLimit=0 -XX:PerBytecodeTrapLimit=0
-              -XX:InlineSmallCode=700 -XX:FreqInlineSize=100 -XX:MaxInlineLevel=6
+              ${test.tuning}
               -XX:LoopUnrollLimit=0 -XX:-UseSuperWord -XX:-LoopUnswitching -XX:-PartialPeelLoop
             </argLine>
           </configuration>
@@ -299,7 +327,7 @@
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>--should-stop=ifError=FLOW</arg>
                 <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-                <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-test-sources/.* -Xep:ArrayRecordComponent:OFF -Xep:EnumOrdinal:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=io.faultline</arg>
+                <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-test-sources/.* -Xep:ArrayRecordComponent:OFF -Xep:EnumOrdinal:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=io.faultline ${checks.of.unused.libraries}</arg>
               </compilerArgs>
             </configuration>
           </plugin>

@@ -37,6 +37,7 @@ public final class Program implements AutoCloseable {
           "-Xlog:disable",
           "-XX:+UseTransparentHugePages",
           "-XX:TieredStopAtLevel=1",
+          "-XX:C1MaxRecursiveInlineLevel=16", // The event hash nests method handles.
           "-XX:+UnlockDiagnosticVMOptions",
           "-XX:-BytecodeVerificationRemote");
 

@@ -262,6 +262,27 @@ class ArchitectureTest {
   }
 
   @Test
+  void noLibraryIsUsedWhoseChecksAreOff() {
+    ArchRule rule =
+        noClasses()
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage(
+                "android..",
+                "com.google..",
+                "io.reactivex..",
+                "junit..",
+                "org.joda..",
+                "org.junit",
+                "org.mockito..",
+                "org.robolectric..",
+                "rx..")
+            .because("checks.of.unused.libraries in pom.xml turns off their Error Prone checks");
+    rule.check(PRODUCTION);
+    rule.check(TESTS);
+  }
+
+  @Test
   void onlyTheCommandLinePrints() {
     classes()
         .that()
