@@ -27,8 +27,7 @@ public final class Program implements AutoCloseable {
   private static final String SECOND_COMPILER = "-XX:TieredStopAtLevel=4";
 
   /**
-   * Options for a JVM that lives for seconds. Few repay the second compiler, and the bytecode is
-   * verified by the JVM of the tests. Huge pages save a tenth of the time where a host has them.
+   * Options for a JVM that lives for seconds. Few repay the second compiler. Huge pages save a tenth of the time where a host has them.
    */
   public static final List<String> SHORT_LIVED =
       List.of(
@@ -37,9 +36,7 @@ public final class Program implements AutoCloseable {
           "-Xlog:disable",
           "-XX:+UseTransparentHugePages",
           "-XX:TieredStopAtLevel=1",
-          "-XX:C1MaxRecursiveInlineLevel=16", // The event hash nests method handles.
-          "-XX:+UnlockDiagnosticVMOptions",
-          "-XX:-BytecodeVerificationRemote");
+          "-XX:C1MaxRecursiveInlineLevel=16"); // The event hash nests method handles.
 
   /** Options to add for a long run: the second compiler, tuned as pom.xml tunes it for this JVM. */
   public static final List<String> OPTIMIZING =
