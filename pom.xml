@@ -28,8 +28,6 @@
 
   <properties>
     <maven.compiler.release>17</maven.compiler.release>
-    <!-- tests of several processes that take minutes; -Dexcluded.tests=none runs them as well -->
-    <excluded.tests>campaign</excluded.tests>
     <!-- How many test classes run at once. They share one JVM, so that the JIT compiles the emulator only once. -->
     <test.threads>2</test.threads>
     <!-- The tests run many different machines, so most assumptions of the optimizing compiler fail sooner or later.
@@ -203,6 +201,10 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.5.6</version>
+          <executions>
+            <!-- Only src-test has tests. In the other modules, -Dtest would fail because it matches nothing. -->
+            <execution><id>default-test</id><phase>none</phase></execution>
+          </executions>
           <configuration>
             <properties>
               <configurationParameters>
@@ -218,7 +220,6 @@
               <jol.magicFieldOffset>true</jol.magicFieldOffset>
               <jol.skipHotspotSAAttach>true</jol.skipHotspotSAAttach>
             </systemPropertyVariables>
-            <excludedGroups>${excluded.tests}</excludedGroups>
             <excludedEnvironmentVariables><variable>COLUMNS</variable></excludedEnvironmentVariables>
             <!-- Akka and Scala use Unsafe, which newer JDKs warn of; older ones do not know the option.
                  The emulator's loops are short, so the compiler does not unroll them. -->
@@ -302,34 +303,48 @@
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-compiler-plugin</artifactId>
-            <configuration>
-              <showWarnings>true</showWarnings>
-              <failOnWarning>true</failOnWarning>
-              <!-- Two checks contradict the house: messages carry primitive arrays by design (ArrayRecordComponent), and
-                   counters by enum are dense arrays (EnumOrdinal). What JMH generates is not looked at. Error Prone runs inside Maven's own JVM:
-                   .mvn/jvm.config opens the compiler to it. -->
-              <annotationProcessorPaths>
-                <path>
-                  <groupId>com.google.errorprone</groupId>
-                  <artifactId>error_prone_core</artifactId>
-                  <version>${error-prone.version}</version>
-                </path>
-                <path>
-                  <groupId>com.uber.nullaway</groupId>
-                  <artifactId>nullaway</artifactId>
-                  <version>${nullaway.version}</version>
-                </path>
-              </annotationProcessorPaths>
-              <compilerArgs>
-                <!-- not try: a resource may be there for its closing alone, as a hold on the clock is; not classfile: Parquet's
-                     classes have annotations that are not in its jar -->
-                <arg>-Xlint:all,-processing,-serial,-try,-classfile</arg>
-                <arg>-XDcompilePolicy=simple</arg>
-                <arg>--should-stop=ifError=FLOW</arg>
-                <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-                <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-test-sources/.* -Xep:ArrayRecordComponent:OFF -Xep:EnumOrdinal:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=io.faultline ${checks.of.unused.libraries}</arg>
-              </compilerArgs>
-            </configuration>
+            <executions>
+              <!-- The checks take several times as long as the compilation, so "mvn test" omits them. This execution compiles all
+                   sources again, and nothing uses its classes. The goal compile would make them the module's artifact. -->
+              <execution>
+                <id>error-prone</id>
+                <phase>verify</phase>
+                <goals><goal>testCompile</goal></goals>
+                <configuration>
+                  <compileSourceRoots>
+                    <root>${project.build.sourceDirectory}</root>
+                    <root>${project.build.testSourceDirectory}</root>
+                  </compileSourceRoots>
+                  <outputDirectory>${project.build.directory}/checked</outputDirectory>
+                  <showWarnings>true</showWarnings>
+                  <failOnWarning>true</failOnWarning>
+                  <!-- Two checks contradict the house: messages carry primitive arrays by design (ArrayRecordComponent), and
+                       counters by enum are dense arrays (EnumOrdinal). What JMH generates is not looked at. Error Prone runs inside Maven's own JVM:
+                       .mvn/jvm.config opens the compiler to it. -->
+                  <annotationProcessorPaths>
+                    <path>
+                      <groupId>com.google.errorprone</groupId>
+                      <artifactId>error_prone_core</artifactId>
+                      <version>${error-prone.version}</version>
+                    </path>
+                    <path>
+                      <groupId>com.uber.nullaway</groupId>
+                      <artifactId>nullaway</artifactId>
+                      <version>${nullaway.version}</version>
+                    </path>
+                  </annotationProcessorPaths>
+                  <compilerArgs>
+                    <!-- not try: a resource may be there for its closing alone, as a hold on the clock is; not classfile: Parquet's
+                         classes have annotations that are not in its jar -->
+                    <arg>-Xlint:all,-processing,-serial,-try,-classfile</arg>
+                    <arg>-XDcompilePolicy=simple</arg>
+                    <arg>--should-stop=ifError=FLOW</arg>
+                    <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
+                    <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-test-sources/.* -Xep:ArrayRecordComponent:OFF -Xep:EnumOrdinal:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=io.faultline ${checks.of.unused.libraries}</arg>
+                  </compilerArgs>
+                </configuration>
+              </execution>
+            </executions>
           </plugin>
           <plugin>
             <groupId>com.diffplug.spotless</groupId>

@@ -11,6 +11,10 @@
   <artifactId>faultline-testkit</artifactId>
   <name>Faultline test kit</name>
   <description>Deterministic scenarios for an actor or a heuristic of your own.</description>
+  <properties>
+    <!-- The tags that "mvn test" runs. The quick tier is the tests without a tag. See CONTRIBUTING.md. -->
+    <groups>none()</groups>
+  </properties>
   <dependencies>
     <dependency>
       <groupId>io.faultline</groupId>
@@ -33,4 +37,50 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <failIfNoTests>true</failIfNoTests>
+        </configuration>
+        <executions>
+          <execution><id>default-test</id><phase>test</phase></execution>
+          <execution>
+            <id>integration</id>
+            <phase>integration-test</phase>
+            <goals><goal>test</goal></goals>
+            <configuration>
+              <groups>integration</groups>
+              <reportNameSuffix>integration</reportNameSuffix>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
+  <profiles>
+    <profile>
+      <!-- With -Dtest, the quick and the integration tests of the named classes run together. -->
+      <id>named-tests</id>
+      <activation>
+        <property><name>test</name></property>
+      </activation>
+      <properties>
+        <groups>none() | integration</groups>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <executions>
+              <execution><id>integration</id><phase>none</phase></execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

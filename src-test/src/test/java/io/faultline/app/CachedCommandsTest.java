@@ -6,6 +6,7 @@ import io.faultline.app.console.CacheOption;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -38,6 +39,7 @@ class CachedCommandsTest {
     return result;
   }
 
+  @Tag("integration")
   @ParameterizedTest
   @ValueSource(
       strings = {

@@ -16,7 +16,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutorService;
@@ -37,14 +36,11 @@ import org.junit.jupiter.api.io.TempDir;
  * Types the commands of each {@link DocumentedPage} into a shell, in a folder that looks like a
  * built checkout, and compares their output with the {@link Excerpt}s that the page shows. {@code
  * -Dfaultline.test.update=true} first refreshes the excerpts in place. {@code
- * -Dfaultline.test.long=true} adds the slow commands, and {@code -Dfaultline.test.pages=REGEX}
- * chooses pages by their paths. Needs valgrind and gcc.
+ * -Dfaultline.test.pages=REGEX} chooses pages by their paths. Needs valgrind and gcc.
  */
-@Tag("campaign")
 @EnabledOnOs(value = OS.LINUX, architectures = "amd64")
 class DocumentedCommandsCampaignTest {
 
-  private static final boolean LONG = Boolean.getBoolean("faultline.test.long");
   private static final boolean UPDATE = Boolean.getBoolean("faultline.test.update");
   private static final String PAGES = System.getProperty("faultline.test.pages", ".*");
 
@@ -61,6 +57,8 @@ class DocumentedCommandsCampaignTest {
 
   @TempDir private Path directory;
 
+  private boolean withSlowBlocks;
+
   @AfterEach
   void noShellAndNoLinkIsLeft() throws IOException {
     shells.shutdownNow();
@@ -71,13 +69,18 @@ class DocumentedCommandsCampaignTest {
     }
   }
 
+  @Tag("manual")
+  @TestFactory
+  List<DynamicTest> everySlowBlockRunsAsItIsWritten() throws IOException {
+    withSlowBlocks = true;
+    return everyCommandRunsAsItIsWritten();
+  }
+
+  @Tag("system")
   @TestFactory
   List<DynamicTest> everyCommandRunsAsItIsWritten() throws IOException {
     List<DynamicTest> tests = new ArrayList<>();
-    // A benchmark that started last would leave the other shell idle.
-    List<DocumentedPage> pages = new ArrayList<>(DocumentedPage.all());
-    pages.sort(Comparator.comparing(page -> !hasBenchmarks(page)));
-    for (DocumentedPage page : pages) {
+    for (DocumentedPage page : DocumentedPage.all()) {
       if (page.name().matches(PAGES) && page.commands().stream().anyMatch(this::isChosen)) {
         Future<List<String>> problems = shells.submit(() -> problems(page, UPDATE));
         tests.add(
@@ -90,6 +93,7 @@ class DocumentedCommandsCampaignTest {
     return tests;
   }
 
+  @Tag("system")
   @Test
   void aCommandThatFailsFailsItsPage() throws Exception {
     assertThat(problems("```sh\nsh -c 'exit 2'\ntrue\n```\n"))
@@ -98,12 +102,14 @@ class DocumentedCommandsCampaignTest {
         .contains("status 2", "sh -c 'exit 2'");
   }
 
+  @Tag("system")
   @Test
   void aCommandMustExitWithTheStatusThatItAnnounces() throws Exception {
     assertThat(problems("```sh\nfalse # exits with status 1\n```\n")).isEmpty();
     assertThat(problems("```sh\ntrue # exits with status 1\n```\n")).isNotEmpty();
   }
 
+  @Tag("system")
   @Test
   void outputThatIsShownMustBePrintedByTheBlockBeforeIt() throws Exception {
     String page = "```sh\necho a; echo b >&2\n```\n\n```text\na\nb\n```\n```sh\necho c\n```\n";
@@ -112,12 +118,8 @@ class DocumentedCommandsCampaignTest {
     assertThat(problems(page + "```text\na\n```\n")).contains("not printed: a");
   }
 
-  private static boolean hasBenchmarks(DocumentedPage page) {
-    return page.name().startsWith("tools/bench/");
-  }
-
   private boolean isChosen(Command command) {
-    return command.kind() == Kind.QUICK || (LONG && command.kind() == Kind.LONG);
+    return command.kind() == Kind.QUICK || (withSlowBlocks && command.kind() == Kind.LONG);
   }
 
   private List<String> problems(String text) throws Exception {
@@ -135,7 +137,7 @@ class DocumentedCommandsCampaignTest {
           .map(Command::script)
           .forEach(script::add);
     }
-    int status = run(Files.write(folder.resolve(".typed"), script), LONG || hasBenchmarks(page));
+    int status = run(Files.write(folder.resolve(".typed"), script), withSlowBlocks);
 
     List<String> problems = new ArrayList<>();
     // From the end, so that a refreshed excerpt does not move those that are still to come.
@@ -205,7 +207,9 @@ class DocumentedCommandsCampaignTest {
     Process shell = builder.start();
     try {
       shell.getOutputStream().close();
-      assertThat(shell.waitFor(LONG ? 360 : 30, TimeUnit.MINUTES)).as("%s ends", script).isTrue();
+      assertThat(shell.waitFor(hasLongRuns ? 360 : 30, TimeUnit.MINUTES))
+          .as("%s ends", script)
+          .isTrue();
       return shell.exitValue();
     } finally {
       shell.descendants().forEach(ProcessHandle::destroyForcibly);

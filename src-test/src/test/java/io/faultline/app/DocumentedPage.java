@@ -43,9 +43,9 @@ record DocumentedPage(String name, List<Step> steps, Map<String, String> files, 
 
   /** When a command is run; its fence or its trailing comment says which. */
   enum Kind {
-    /** Always. */
+    /** By CI. */
     QUICK,
-    /** With {@code -Dfaultline.test.long=true}: the fence is {@code sh slow}. */
+    /** By the page's campaign in .ci/validate: the fence is {@code sh slow}. */
     LONG,
     /**
      * Never: "needs" root, a guest, a drive or several hosts; or serves the page, which has its own

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -51,6 +52,7 @@ class DocumentedPagesTest {
     assertThat(page.rest()).containsOnlyOnce("./faultline").contains("run hidden");
   }
 
+  @Tag("integration")
   @ParameterizedTest
   @MethodSource(PAGES)
   void noCommandStandsWhereItIsNotRun(DocumentedPage page) {
@@ -64,6 +66,7 @@ class DocumentedPagesTest {
     assertThat(call.matcher(page.rest()).results().map(MatchResult::group)).isEmpty();
   }
 
+  @Tag("integration")
   @ParameterizedTest
   @MethodSource(PAGES)
   void commandsThatAreNotAlwaysRunAreUnderstood(DocumentedPage page) throws Exception {

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -85,6 +86,7 @@ class HelpTest {
         .containsPattern("\nExamples:\n(.*\n)*.*faultline " + name + "\\b");
   }
 
+  @Tag("integration")
   @ParameterizedTest
   @MethodSource("commands")
   void theExamplesUseOnlyOptionsThatExist(String name) {

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -30,6 +31,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * tried by packaging/check.
  */
 @DisabledOnOs(OS.WINDOWS) // the launcher is a shell script
+@Tag("integration")
 class LauncherTest {
 
   private static final Path LAUNCHER = Path.of("../faultline");

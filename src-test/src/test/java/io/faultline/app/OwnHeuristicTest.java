@@ -38,6 +38,7 @@ import org.junit.jupiter.api.parallel.Isolated;
  */
 @DisabledOnOs(OS.WINDOWS) // the launcher is a shell script
 @Isolated
+@Tag("integration")
 class OwnHeuristicTest {
 
   private static final Path PAGE = Path.of("../docs/reference/java-api.md");
@@ -60,7 +61,6 @@ class OwnHeuristicTest {
   }
 
   @Test
-  @Tag("campaign")
   void theExampleOnThePageRunsAsItStandsThere() throws Exception {
     saveTheFilesOfThePage();
     List<String> typed =
@@ -82,7 +82,6 @@ class OwnHeuristicTest {
   }
 
   @Test
-  @Tag("campaign")
   void theVariableDoesWhatTheOptionDoesAndTakesSeveral() throws Exception {
     makeTheJarOfThePage(work.resolve("doubling.jar"));
     Files.createDirectory(work.resolve("classes"));

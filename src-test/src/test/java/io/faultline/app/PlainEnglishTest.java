@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -70,6 +71,7 @@ class PlainEnglishTest {
         .containsExactly("a.conf: \"comes along\"; write: is bundled");
   }
 
+  @Tag("integration")
   @ParameterizedTest
   @ValueSource(strings = {"README.md", "CONTRIBUTING.md", "docs", "config/src/main/resources"})
   void pagesAndPresetsUseStandardTerms(String place) throws IOException {

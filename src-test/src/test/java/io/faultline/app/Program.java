@@ -27,7 +27,8 @@ public final class Program implements AutoCloseable {
   private static final String SECOND_COMPILER = "-XX:TieredStopAtLevel=4";
 
   /**
-   * Options for a JVM that lives for seconds. Few repay the second compiler. Huge pages save a tenth of the time where a host has them.
+   * Options for a JVM that lives for seconds. Few repay the second compiler. Huge pages save a
+   * tenth of the time where a host has them.
    */
   public static final List<String> SHORT_LIVED =
       List.of(

@@ -67,6 +67,7 @@ class ReadableOutputTest {
     }
   }
 
+  @Tag("integration")
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -75,7 +76,6 @@ class ReadableOutputTest {
         COMPARE + "vm.page-cluster=0,3|compare.txt",
         CURVE + LINES + "|curve.txt"
       })
-  @Tag("campaign")
   void filesDoNotDependOnTheTerminal(String command, String file) {
     Path narrow = directory.resolve("narrow");
     Path piped = directory.resolve("piped");

@@ -13,6 +13,7 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** What tools/record does for jobs that run a program, as far as it goes without a guest. */
 @EnabledOnOs(value = OS.LINUX, architectures = "amd64")
+@Tag("integration")
 class RecordAProgramTest {
 
   private static final Path TOOLS = Path.of("../tools/record").toAbsolutePath().normalize();

@@ -36,7 +36,6 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The real launcher with a resident JVM, in a package made of this test's class path. */
-@Tag("campaign")
 @EnabledOnOs(OS.LINUX)
 class ResidentCampaignTest {
 
@@ -95,6 +94,7 @@ class ResidentCampaignTest {
   }
 
   /** Two lanes share the cases. Their environments differ, so each has a resident JVM. */
+  @Tag("resident")
   @Test
   void everyBaselineIsTheSameWithTwoCommandsAtOnce() throws Exception {
     Path ordinary = Files.writeString(home.resolve("ordinary"), "");
@@ -143,6 +143,7 @@ class ResidentCampaignTest {
         .filter(name -> name.matches(System.getProperty("faultline.test.cases", ".*")));
   }
 
+  @Tag("system")
   @ParameterizedTest(name = "{0}")
   @MethodSource("trials")
   void aCommandBehavesAsInAnOrdinaryJvm(String trial) {

@@ -116,8 +116,8 @@ class SourceFileTest {
         .contains("Mine.window threw java.io.IOException");
   }
 
+  @Tag("integration")
   @Test
-  @Tag("campaign")
   void whatAClassPrintsStaysOutOfJson() throws IOException, InterruptedException {
     Path source = file("Mine.java", MINE.replace("{ pages =", "{ System.out.println(42); pages ="));
     Path out = directory.resolve("out");

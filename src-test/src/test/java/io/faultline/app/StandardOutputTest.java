@@ -7,12 +7,14 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
 /** Where what is printed goes. */
 @DisabledOnOs(OS.WINDOWS)
+@Tag("integration")
 class StandardOutputTest {
 
   /** As {@code head} does; the program still waits for its input then. */

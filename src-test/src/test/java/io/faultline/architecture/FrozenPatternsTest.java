@@ -25,6 +25,7 @@ class FrozenPatternsTest {
   private static final String NO_JDK =
       "record patterns need a JDK 21 or newer, beside this JDK or in /usr/lib/jvm";
 
+  @Tag("integration")
   @Test
   void exhaustiveSwitchesAndRecordPatternsStillWork(@TempDir Path scratch) throws Exception {
     Optional<Path> jdk = jdkWithPatterns();
@@ -50,8 +51,8 @@ class FrozenPatternsTest {
   }
 
   /** A contributor may have only JDK 17, but CI must not skip the test above. */
+  @Tag("system")
   @Test
-  @Tag("campaign")
   void aJdkForRecordPatternsIsInstalled() throws IOException {
     assertThat(jdkWithPatterns()).as(NO_JDK).isPresent();
   }

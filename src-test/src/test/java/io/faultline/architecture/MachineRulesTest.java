@@ -30,6 +30,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -40,6 +41,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * <p>Each rule is also shown a class that breaks it: a rule that notices nothing proves nothing.
  */
 @SuppressWarnings("NonApiType") // the culprits name the classes that the rules are about
+@Tag("integration")
 class MachineRulesTest {
 
   /** All that runs in virtual time, or decides what does. Sweeps are ordinary Akka in real time. */

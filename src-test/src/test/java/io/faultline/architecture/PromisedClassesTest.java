@@ -24,6 +24,7 @@ import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 import java.util.jar.JarOutputStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,6 +34,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Programs that were written against a release still compile and link. japicmp checks the members.
  * It allows new record components, enum constants and sealed subtypes, so reflection checks those.
  */
+@Tag("integration")
 class PromisedClassesTest {
 
   private static final Path RELEASED = FrozenClient.PROMISED;

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.spi.ToolProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,6 +30,7 @@ class ClassIdentityTest {
     return (OwnClassLoader) OwnClasses.loaderOf("test", List.of(entry.toString()));
   }
 
+  @Tag("integration")
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',

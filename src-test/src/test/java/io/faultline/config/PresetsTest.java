@@ -162,8 +162,8 @@ class PresetsTest {
         .hasMessageContaining("example:sort, example:database, example:compiler, example:python");
   }
 
+  @Tag("integration")
   @Test
-  @Tag("campaign")
   void ofTwoRealProgramsTheOneThatJumpsAboutSpendsTheHitsOfTheOther() {
     MachineReport shared = new Machine(Presets.read("two-programs")).run();
     MachineReport apart =

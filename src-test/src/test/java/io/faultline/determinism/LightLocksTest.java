@@ -28,8 +28,8 @@ class LightLocksTest {
   }
 
   /** One wait can change which thread wins a race, so only the median of the times has a bound. */
+  @Tag("integration")
   @Test
-  @Tag("campaign")
   void theOmittedWaitsAreSmallInEveryPreset() {
     List<Double> changes = new ArrayList<>();
     for (String preset : Presets.names()) {

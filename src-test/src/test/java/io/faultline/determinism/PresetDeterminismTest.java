@@ -38,9 +38,9 @@ class PresetDeterminismTest {
     assertThat(Figures.of(byAkka.run())).isEqualTo(Figures.of(experiment));
   }
 
+  @Tag("integration")
   @ParameterizedTest
   @MethodSource("presets")
-  @Tag("campaign")
   void shuffledRunsOfOneSeedHaveTheSameHashAndFiguresWithEitherDelivery(String name) {
     repeatsWithEitherDelivery(preset(name, "shuffled", 7));
   }
@@ -56,6 +56,7 @@ class PresetDeterminismTest {
     assertThat(hashes).hasSizeGreaterThan(1);
   }
 
+  @Tag("integration")
   @ParameterizedTest
   @MethodSource("presets")
   void aRacingRunKeepsTheInvariants(String name) {
@@ -84,6 +85,7 @@ class PresetDeterminismTest {
     assertThat(beside).containsExactly(alone);
   }
 
+  @Tag("integration")
   @Test
   void anotherJvmComputesTheSameFigures() throws IOException, InterruptedException {
     Process other =

@@ -7,8 +7,10 @@ import io.faultline.actors.virtualtime.SpareRuntimes;
 import io.faultline.config.Experiment;
 import io.faultline.config.SmallPresets;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("integration")
 class SpareRuntimesTest {
 
   @Test

@@ -9,6 +9,7 @@ import io.faultline.config.ExperimentReader;
 import io.faultline.config.SmallPresets;
 import java.io.StringWriter;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -25,6 +26,7 @@ class StepsTogetherTest {
     return reader.read();
   }
 
+  @Tag("integration")
   @ParameterizedTest
   @CsvSource({
     "mixed, seed=1",
@@ -110,6 +112,7 @@ class StepsTogetherTest {
         .isZero();
   }
 
+  @Tag("integration")
   @ParameterizedTest
   @CsvSource({"mixed, seed=1", "mixed-vma, kernel=7.3 machine.lru=mglru"})
   void everyHitIsLoggedAtItsOwnTimeAndNoEventIsOlderThanTheOneBefore(

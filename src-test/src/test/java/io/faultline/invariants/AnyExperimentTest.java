@@ -29,6 +29,7 @@ import net.jqwik.api.Tag;
  * accesses, a swapoff has emptied its area or given up, and at no instant is a page, a slot, a
  * frame, a hit or a content lost.
  */
+@Tag("integration")
 class AnyExperimentTest {
 
   /**
@@ -103,7 +104,6 @@ class AnyExperimentTest {
   }
 
   @Property(tries = 24)
-  @Tag("campaign")
   void everySwapoffEndsAndConserves(@ForAll("switchedOff") SmallExperiment experiment) {
     endsAndConserves(experiment.hocon());
   }
@@ -114,7 +114,6 @@ class AnyExperimentTest {
   }
 
   @Property(tries = 40)
-  @Tag("campaign")
   void everyRunWithZswapEndsAndConserves(@ForAll("compressed") SmallExperiment experiment) {
     endsAndConserves(experiment.hocon());
   }
@@ -171,7 +170,6 @@ class AnyExperimentTest {
   }
 
   @Property(tries = 30)
-  @Tag("campaign")
   void everyForkFamilyEndsAndConserves(@ForAll("families") SmallExperiment experiment) {
     endsAndConserves(experiment.hocon());
   }
@@ -184,7 +182,6 @@ class AnyExperimentTest {
   }
 
   @Property(tries = 16)
-  @Tag("campaign")
   void everyRunWithObjectsAndBuildsEndsAndConserves(@ForAll("shared") SmallExperiment experiment) {
     endsAndConserves(experiment.hocon());
   }

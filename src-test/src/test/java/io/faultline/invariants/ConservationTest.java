@@ -66,6 +66,7 @@ class ConservationTest {
 
   private static final String INSTANT_DEVICE = "devices.d={ model = null-blk, latency = 0us }";
 
+  @Tag("integration")
   @ParameterizedTest
   @CsvSource({
     "5.8, virtio-blk",
@@ -79,6 +80,7 @@ class ConservationTest {
     CheckedRun.of(PAIR, "kernel=\"" + kernel + "\"", "devices.d={ model = " + model + " }");
   }
 
+  @Tag("integration")
   @ParameterizedTest
   @ValueSource(ints = {0, 1, 5})
   void everyWindow(int pageCluster) {
@@ -86,6 +88,7 @@ class ConservationTest {
     CheckedRun.of(PAIR, "machine.page-cluster=" + pageCluster, "devices.d={ model = nvme }");
   }
 
+  @Tag("integration")
   @Test
   void populatingAllAtOnceAndStartingWithoutPushingOut() {
     CheckedRun.of(PAIR, "init=parallel");
@@ -118,6 +121,7 @@ class ConservationTest {
     CheckedRun.of(WITHOUT_GROUPS, "devices.d={ model = disk }", "init=parallel", "push-out=false");
   }
 
+  @Tag("integration")
   @Test
   void eightTasksOnOneCpu() {
     StringBuilder text = new StringBuilder(PAIR).append("machine.cpus = 1\n");
@@ -131,9 +135,9 @@ class ConservationTest {
     CheckedRun.of(text.toString(), "interleaving=shuffled", "devices.d={ model = nvme }");
   }
 
+  @Tag("integration")
   @ParameterizedTest
   @ValueSource(strings = {"fifo", "shuffled", "parallel:2"})
-  @Tag("campaign")
   void thinkingLongerThanAnythingElseTakes(String interleaving) {
     CheckedRun.of(
         PAIR,
@@ -187,6 +191,7 @@ class ConservationTest {
   }
 
   /** A follower mapped nothing and stored into thin air: seven pages came back different. */
+  @Tag("integration")
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 3, 4, 5})
   void aPageTakenAwayBeforeTheFollowerRanIsFaultedInAgain(int seed) {
@@ -220,6 +225,7 @@ class ConservationTest {
   }
 
   /** The run used to end in the middle of an instant: a page mapped, its frame not yet told. */
+  @Tag("integration")
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 3, 4, 5, 6})
   void theRunEndsWhereNoMessageIsUnderWay(int seed) {

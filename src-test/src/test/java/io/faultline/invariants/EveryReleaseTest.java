@@ -7,10 +7,12 @@ import io.faultline.actors.machine.MachineReport;
 import io.faultline.actors.observe.VmstatItem;
 import io.faultline.config.KernelRule;
 import io.faultline.config.Release;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Each release has its own combination of rules, which must keep the invariants. */
+@Tag("integration")
 class EveryReleaseTest {
 
   private static final String TINY =

@@ -7,6 +7,7 @@ import io.faultline.actors.machine.MachineReport;
 import io.faultline.actors.observe.VmstatItem;
 import io.faultline.config.ExperimentReader;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,6 +29,7 @@ class NearOomTest {
     return report;
   }
 
+  @Tag("integration")
   @ParameterizedTest
   @CsvSource({
     "mglru, 8, khlebnikov-2012, 2104KiB",

@@ -15,11 +15,13 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The replay of any capture keeps the invariants, and is the same step by step. */
+@Tag("integration")
 class RandomCaptureTest {
   private static final SpareRuntimes SPARES = new SpareRuntimes();
 

@@ -39,7 +39,7 @@ class RandomClaimsTest {
     assertThat(claims(493, 1)).containsKey(Kind.RIVALS);
   }
 
-  @Tag("campaign")
+  @Tag("random")
   @Test
   void noControlRefutesAClaimAndEveryKindOfClaimOccurs() throws InterruptedException {
     long seeds = Long.getLong("faultline.test.seeds", SEEDS);

@@ -8,15 +8,29 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * Applies the checks of {@link RandomExperimentTest} with errors on every drive that can have them.
  */
-@Tag("campaign")
 class RandomErrorsTest {
 
-  static LongStream seeds() {
-    return RandomSeeds.of(100);
+  private static final int FIRST_SEEDS = 20;
+  private static final int SEEDS = 100;
+
+  static LongStream firstSeeds() {
+    return RandomSeeds.of(SEEDS).limit(FIRST_SEEDS);
   }
 
+  static LongStream furtherSeeds() {
+    return RandomSeeds.of(SEEDS).skip(FIRST_SEEDS);
+  }
+
+  @Tag("random")
   @ParameterizedTest(name = "seed {0}")
-  @MethodSource("seeds")
+  @MethodSource("furtherSeeds")
+  void everyFurtherRunEndsAndKeepsTheRules(long seed) {
+    everyRunEndsAndKeepsTheRules(seed);
+  }
+
+  @Tag("integration")
+  @ParameterizedTest(name = "seed {0}")
+  @MethodSource("firstSeeds")
   void everyRunEndsAndKeepsTheRules(long seed) {
     String text = RandomExperiment.text(seed);
     RandomExperimentTest.checkSeed(seed, text + RandomDevice.errors(seed, text), seed % 8 == 0);

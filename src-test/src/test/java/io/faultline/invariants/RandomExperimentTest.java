@@ -36,7 +36,7 @@ class RandomExperimentTest {
   /** One seed in so many is run twice and, if it is small, checked at every instant. */
   private static final int SAMPLE = 8;
 
-  /** These run in {@code mvn verify}, and the others in the campaign. */
+  /** These run in {@code mvn test}, and the others in the campaign. */
   private static final int QUICK_SEEDS = 30;
 
   private static final int MOST_PAGES_CHECKED_ALWAYS = 1500;
@@ -69,7 +69,7 @@ class RandomExperimentTest {
                 RandomExperiment.hasFolios(seed) || !Boolean.getBoolean("faultline.test.folios"));
   }
 
-  @Tag("campaign")
+  @Tag("random")
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("furtherSeeds")
   void everyFurtherRunEndsAndKeepsTheRules(long seed) {
@@ -86,7 +86,7 @@ class RandomExperimentTest {
     return seeds().filter(seed -> seed % 3 == 0);
   }
 
-  @Tag("campaign")
+  @Tag("random")
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("crowdSeeds")
   void everyCrowdedMachineEndsAndKeepsTheRules(long seed) {
@@ -126,8 +126,8 @@ class RandomExperimentTest {
   }
 
   /** It exceeds the bound on messages, because reclaim offers the refused pages again and again. */
+  @Tag("integration")
   @Test
-  @Tag("campaign")
   void zswapBeforeAFullZramEndsWithAKill() {
     assertThat(CheckedRun.mortal(read("zswap-before-full-zram")).killed()).isNotEmpty();
   }
@@ -136,6 +136,7 @@ class RandomExperimentTest {
     return ExperimentReader.of("src/test/resources/cases/" + name + ".conf").read();
   }
 
+  @Tag("integration")
   @Test
   void aKillWouldBeWrongInMuchOfTheBatch() {
     long roomy =

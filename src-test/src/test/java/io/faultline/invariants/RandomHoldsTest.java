@@ -67,13 +67,14 @@ class RandomHoldsTest {
     }
   }
 
-  @Tag("campaign")
+  @Tag("random")
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("furtherSeeds")
   void holdsBreakNoInvariantOfFurtherExperiments(long seed) {
     holdsBreakNoInvariant(seed);
   }
 
+  @Tag("integration")
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("firstSeeds")
   void holdsBreakNoInvariant(long seed) {

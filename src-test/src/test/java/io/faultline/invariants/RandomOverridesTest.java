@@ -39,13 +39,14 @@ class RandomOverridesTest {
     return RandomSeeds.of(SEEDS).skip(QUICK_SEEDS);
   }
 
-  @Tag("campaign")
+  @Tag("random")
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("furtherSeeds")
   void everyFurtherRunEndsAndKeepsItsInvariants(long seed) {
     everyRunEndsAndKeepsItsInvariants(seed);
   }
 
+  @Tag("integration")
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("firstSeeds")
   void everyRunEndsAndKeepsItsInvariants(long seed) {

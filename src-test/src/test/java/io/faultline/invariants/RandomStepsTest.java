@@ -37,7 +37,7 @@ class RandomStepsTest {
     return RandomSeeds.of(SEEDS);
   }
 
-  @Tag("campaign")
+  @Tag("random")
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("furtherSeeds")
   void bothModesAgreeOnFurtherExperiments(long seed) {

@@ -50,6 +50,7 @@ class RenamingTest {
     return RandomExperimentTest.furtherSeeds().filter(seed -> seed % 4 == 0);
   }
 
+  @Tag("integration")
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("firstSeeds")
   void renamingChangesNoResult(long seed) {
@@ -65,7 +66,7 @@ class RenamingTest {
         .containsExactlyInAnyOrderElementsOf(numbers(text));
   }
 
-  @Tag("campaign")
+  @Tag("random")
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("furtherSeeds")
   void renamingChangesNoFurtherResult(long seed) {

@@ -153,6 +153,7 @@ class AddressSpaceTest {
         .isBetween(millis / 2, millis * 2);
   }
 
+  @Tag("integration")
   @Test
   void mappersThatTouchTheirPagesSlowReadersAboutAsMuchAsOnTheKernel() {
     TimedRecording recording =
@@ -163,8 +164,8 @@ class AddressSpaceTest {
         .isCloseTo(run.processes().get(0).elapsedNanos(), withinPercentage(25));
   }
 
+  @Tag("integration")
   @Test
-  @Tag("campaign")
   void eightMappersThatTouchNothingCanStarveTheReadersAndFourDoNot() {
     long alone = withMappers(0, false);
 

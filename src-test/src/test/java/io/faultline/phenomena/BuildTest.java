@@ -6,6 +6,7 @@ import io.faultline.actors.machine.Machine;
 import io.faultline.actors.machine.MachineReport;
 import io.faultline.actors.observe.VmstatItem;
 import io.faultline.config.ExperimentReader;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Processes that fork, exit and work on tmpfs objects, as a user would see them. */
@@ -138,6 +139,7 @@ class BuildTest {
   }
 
   /** The product of CPU time and pages was beyond a long, and the clock was told to go back. */
+  @Tag("integration")
   @Test
   void aProcessOfTenGigabytesMayComputeForAnHour() {
     String build =

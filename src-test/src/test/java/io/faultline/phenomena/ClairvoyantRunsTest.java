@@ -6,6 +6,7 @@ import static io.faultline.actors.observe.VmstatItem.SWAP_RA_HIT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.actors.machine.MachineReport;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -56,6 +57,7 @@ class ClairvoyantRunsTest {
     }
   }
 
+  @Tag("integration")
   @ParameterizedTest
   @ValueSource(
       strings = {

@@ -96,7 +96,7 @@ public final class CollapseTest {
     assertThat(together.tasks()).filteredOn(task -> task.collapse().nanos() > 0).hasSize(1);
   }
 
-  @Tag("campaign")
+  @Tag("integration")
   @Test
   void theReplayOfARealProgramDoesNotOverstateWhatItGetsAlone() {
     ExperimentReader both = ExperimentReader.preset("two-programs");

@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -86,6 +87,7 @@ class KernelFixesTest {
         .isEqualTo(128);
   }
 
+  @Tag("integration")
   @Test
   void memoryMinHoldsAgainstRootReclaimOnlyAfterKswapdHasRun() {
     String text = "groups.app.memory-min = 1MiB\n";

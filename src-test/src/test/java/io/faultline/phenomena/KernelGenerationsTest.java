@@ -10,6 +10,7 @@ import io.faultline.actors.observe.VmstatItem;
 import io.faultline.config.Release;
 import io.faultline.invariants.RandomExperiment;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -33,6 +34,7 @@ class KernelGenerationsTest {
     return RandomExperiment.MAIN_RELEASES;
   }
 
+  @Tag("integration")
   @ParameterizedTest
   @MethodSource("mainReleases")
   void everyGenerationRunsTheMixtureToItsEnd(Release kernel) {

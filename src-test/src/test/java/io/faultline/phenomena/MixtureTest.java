@@ -67,8 +67,8 @@ class MixtureTest {
     return ledger.spentBy(ledger.names().indexOf(spender)) / all;
   }
 
+  @Tag("integration")
   @Test
-  @Tag("campaign")
   void atTheRecordedSizeTheSequentialTaskTakesTheRecordedFaults() {
     List<MachineReport> mixtures = runs(seed -> full("mixed", "seed=" + seed));
 
@@ -90,6 +90,7 @@ class MixtureTest {
     assertThat(share(alone, "seq", 8)).isGreaterThan(0.99);
   }
 
+  @Tag("integration")
   @Test
   void aSlowSequentialReaderSuffers() {
     List<MachineReport> thinking =

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.faultline.actors.machine.MachineReport;
 import io.faultline.actors.observe.VmstatItem;
 import io.faultline.invariants.CheckedRun;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -31,6 +32,7 @@ class NodeReclaimTest {
   }
 
   /** The pages that were written but not freed are still in the swap cache. */
+  @Tag("integration")
   @ParameterizedTest
   @ValueSource(strings = {"classic", "mglru"})
   void theLackOfBiosStopsReclaimFromWritingMostOfMemory(String lru) {

@@ -2,6 +2,7 @@ package io.faultline.phenomena;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -24,6 +25,7 @@ class ProtectionTest {
     return Runs.text(MACHINE, settings).placements().vmas().get(0).end().pages();
   }
 
+  @Tag("integration")
   @ParameterizedTest
   @CsvSource({"6.1,classic,min", "6.1,classic,low", "6.18,mglru,min", "7.3,mglru,low"})
   void aGroupKeepsWhatIsProtected(String kernel, String lru, String key) {

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Small experiments made from public questions and reports; each file says which. */
-@Tag("campaign")
+@Tag("integration")
 class PublicQuestionsTest {
 
   private static MachineReport run(String name, String... settings) {

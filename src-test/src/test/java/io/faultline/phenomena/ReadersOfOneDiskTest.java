@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.withinPercentage;
 
 import io.faultline.actors.machine.Machine;
 import io.faultline.config.ExperimentReader;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.Test;
  * because the first rate is near the measured one with it. The kernel is the one in development at
  * the date of the report.
  */
+@Tag("integration")
 class ReadersOfOneDiskTest {
 
   private static final String READERS =

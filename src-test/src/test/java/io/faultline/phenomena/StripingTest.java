@@ -11,6 +11,7 @@ import io.faultline.actors.machine.MachineReport;
 import io.faultline.actors.machine.PlacementReport;
 import io.faultline.actors.observe.VmstatItem;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Several swap areas: who gets which slots, and what readahead makes of them. */
@@ -120,6 +121,7 @@ class StripingTest {
     assertThat(majorFaults(atOnce, "one")).isGreaterThan(majorFaults(oneByOne, "one"));
   }
 
+  @Tag("integration")
   @Test
   void ofAMixtureThatSwapsOutAtOnceFewerAdjacentSlotsHoldAdjacentPages() {
     String[] writers = {

@@ -12,6 +12,7 @@ import io.faultline.config.ExperimentReader;
 import java.util.Arrays;
 import java.util.Objects;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Whole machines with zswap: what its limit does, and what swapoff finds there. */
@@ -76,6 +77,7 @@ class ZswapTest {
         .sum();
   }
 
+  @Tag("integration")
   @Test
   void aPoolThatOpensAtItsLimitIsHitMoreOftenAndStoresLessThanOneThatShrinksFirst() {
     MachineReport at90 = text(FULL_POOL);

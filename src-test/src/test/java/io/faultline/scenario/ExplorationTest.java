@@ -73,13 +73,14 @@ class ExplorationTest {
         .hasMessageEndingWith("Replay it with schedule = \"" + schedule + "\".");
   }
 
+  @Tag("integration")
   @Test
   void theSearchFindsNoneWithTheRecheck() {
     assertThat(WRITEBACK.explore(2).assertNoFailure().runs()).isGreaterThan(1000);
   }
 
+  @Tag("integration")
   @Test
-  @Tag("campaign")
   void theSearchFindsTheCorruptionAmongThousandsOfEvents() {
     Scenario large = Scenario.of("src/test/resources/cases/writeback-shared.conf");
     Exploration broken = large.set(NO_RECHECK).explore(1);
@@ -96,7 +97,7 @@ class ExplorationTest {
     assertThatRun(WRITEBACK.set(NO_RECHECK)).keepsInvariants();
   }
 
-  @Tag("campaign")
+  @Tag("integration")
   @ParameterizedTest
   @ValueSource(strings = {"fast", "akka"})
   void runReplaysTheScheduleInANewJvm(String delivery) throws IOException, InterruptedException {

@@ -171,14 +171,14 @@ class InnerPointsTest {
     assertThat(apart.set("readahead=cluster").explore(1).lostUpdates()).isNotEmpty();
   }
 
-  @Tag("campaign")
+  @Tag("integration")
   @ParameterizedTest
   @ValueSource(strings = {"readahead=cluster", "readahead=vma", "zswap.enabled=true"})
   void twoHoldsInOneWindowBreakNothing(String setting) {
     ONE_WINDOW.set(setting).set("processes.p.tasks.b.write=true").explore(2).assertNoFailure();
   }
 
-  @Tag("campaign")
+  @Tag("integration")
   @Test
   void theLostUpdateThatExplorationFindsHasTheSameEventsAHundredTimes() {
     Outcome lost = ONE_VMA.explore(1).lostUpdates().get(0);

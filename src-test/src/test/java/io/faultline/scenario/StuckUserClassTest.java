@@ -269,8 +269,8 @@ class StuckUserClassTest {
     assertThat(new Watchdog(LIMITS, () -> 0, List::of).run(later::join)).isEqualTo("done");
   }
 
+  @Tag("integration")
   @Test
-  @Tag("campaign")
   void theTestKitFailsTheTest() {
     Scenario two = Scenario.of(TWO);
     Runnable run =
@@ -302,8 +302,8 @@ class StuckUserClassTest {
         .forEach(CompletableFuture::join);
   }
 
+  @Tag("integration")
   @Test
-  @Tag("campaign")
   void anActorThatWaitsForItsOwnAskEndsTheCommand(@TempDir Path directory) throws Exception {
     try (Program program =
         Program.start(
@@ -320,8 +320,8 @@ class StuckUserClassTest {
     }
   }
 
+  @Tag("integration")
   @Test
-  @Tag("campaign")
   void compareFailsTheBlockedRunsAndContinues() {
     Typed typed =
         Typed.typed(
@@ -336,8 +336,8 @@ class StuckUserClassTest {
     assertThat(typed.out()).contains("none");
   }
 
+  @Tag("integration")
   @Test
-  @Tag("campaign")
   void aSweepFailsTheBlockedRunAndContinues(@TempDir Path directory) throws Exception {
     Path sweep =
         Files.writeString(
@@ -365,8 +365,8 @@ class StuckUserClassTest {
     }
   }
 
+  @Tag("integration")
   @ParameterizedTest
-  @Tag("campaign")
   @ValueSource(
       strings = {
         "System.exit(0);",

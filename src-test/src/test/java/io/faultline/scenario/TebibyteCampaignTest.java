@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An address space of 1 TiB. */
-@Tag("campaign")
+@Tag("tebibyte")
 class TebibyteCampaignTest {
 
   @TempDir private Path directory;

@@ -453,7 +453,7 @@ class UserActorTest {
     }
   }
 
-  @Tag("campaign")
+  @Tag("integration")
   @Test
   void theEventsRepeatAHundredTimesAndInAJvmThatCompetesForTheCpus() throws Exception {
     Process other =

@@ -6,6 +6,7 @@ import io.faultline.actors.machine.MachineReport;
 import io.faultline.actors.observe.VmstatItem;
 import io.faultline.actors.swapoff.SwapoffRecord;
 import io.faultline.invariants.CheckedRun;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -57,6 +58,7 @@ class WithoutMemoryTest {
     assertThat(report.areas().get(0).used()).isGreaterThanOrEqualTo(512 - 200);
   }
 
+  @Tag("integration")
   @ParameterizedTest
   @CsvSource({
     "page-tables, virtio-blk, 2, fifo, 1",

@@ -10,15 +10,17 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** Nodes in processes of their own, some of which do not live to see the end. */
-@Tag("campaign")
+@Isolated
 class ClusterCampaignTest {
 
   private static final int FROZEN_SECONDS = 30;
 
   @TempDir private Path directory;
 
+  @Tag("system")
   @Test
   void aKilledWorkerChangesNoByteAndCostsOnePoint() throws Exception {
     SmallSweep small = SmallSweep.BRIEF;
@@ -44,6 +46,7 @@ class ClusterCampaignTest {
     return (int) program.said().lines().filter(line -> line.contains(text)).count();
   }
 
+  @Tag("clusters")
   @Test
   void aClusterThatLosesAllItsWorkersTwiceWaitsAndChangesNoByte() throws Exception {
     SmallSweep small = SmallSweep.BRIEF;
@@ -75,6 +78,7 @@ class ClusterCampaignTest {
     }
   }
 
+  @Tag("clusters")
   @Test
   void aNodeWithoutTheUsersClassIsNamedAndTheOtherFinishes() throws Exception {
     String source =
@@ -107,6 +111,7 @@ class ClusterCampaignTest {
     }
   }
 
+  @Tag("clusters")
   @Test
   void aNodeThatIsFrozenForHalfAMinuteChangesNoByte() throws Exception {
     SmallSweep small = SmallSweep.LASTING;
@@ -130,6 +135,7 @@ class ClusterCampaignTest {
     }
   }
 
+  @Tag("clusters")
   @Test
   void ofFiveNodesAWorkerAndThenTheCoordinatorAreKilled() throws Exception {
     SmallSweep small = new SmallSweep(1024, 200);

@@ -14,9 +14,11 @@ import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** Five nodes, and between them a network that is cut. */
-@Tag("campaign")
+@Tag("clusters")
+@Isolated
 class CutNetworkCampaignTest {
 
   private static final int NODES = 5;

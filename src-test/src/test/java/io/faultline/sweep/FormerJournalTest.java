@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.zip.GZIPInputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,6 +43,7 @@ class FormerJournalTest {
             new double[] {point, 1.5});
   }
 
+  @Tag("integration")
   @ParameterizedTest
   @ValueSource(strings = {"journal-of-the-former-package", "journal-of-points"})
   void itIsReadWholeAndGoneOnWith(String name) throws Exception {

@@ -8,11 +8,13 @@ import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A sweep that cannot write ends with one line, and resumes later. */
-@Tag("campaign")
+@Tag("killed-sweeps")
+@Isolated
 class FullDiskTest {
 
   @TempDir private Path directory;

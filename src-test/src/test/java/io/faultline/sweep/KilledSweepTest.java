@@ -16,9 +16,10 @@ import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** A sweep in one process that is ended from outside. */
-@Tag("campaign")
+@Isolated
 class KilledSweepTest {
 
   private static final int POINTS = 100;
@@ -42,6 +43,7 @@ class KilledSweepTest {
         out.toString());
   }
 
+  @Tag("system")
   @Test
   void aSweepThatIsInterruptedAndThenKilledEndsWithTheSameBytes() throws Exception {
     SmallSweep small = new SmallSweep(256, POINTS / 4);
@@ -76,6 +78,7 @@ class KilledSweepTest {
     }
   }
 
+  @Tag("killed-sweeps")
   @Test
   void aSnapshotThatIsDamagedIsReplacedByTheEventsAlsoUnderFiveThousandQuestions()
       throws Exception {
@@ -119,6 +122,7 @@ class KilledSweepTest {
     small.assertUndisturbedResults(out);
   }
 
+  @Tag("killed-sweeps")
   @Test
   void twentyKillsLoseNothingAndRepeatAtMostAPointForEachWorker() throws Exception {
     int points = 2000;

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Rows, plans and pages of more than a frame of Akka's, between two nodes on loopback. */
-@Tag("campaign")
+@Tag("integration")
 class LargeRowsTest {
 
   private static final int FIGURES = 20_000;

@@ -7,11 +7,13 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * A submitter without a cluster. It waits for most of its time, so it can run beside other tests.
  */
-@Tag("campaign")
+@Tag("clusters")
+@Isolated
 class LostCoordinatorCampaignTest {
 
   @TempDir private Path directory;

@@ -12,8 +12,8 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
-import org.junit.jupiter.api.Assumptions;
 
 /** Nodes of a cluster, each a process of its own with one worker, and processes that submit. */
 final class Nodes implements AutoCloseable {
@@ -109,12 +109,13 @@ final class Nodes implements AutoCloseable {
 
   /**
    * A journal that all nodes reach, with nothing in it. The PostgreSQL database is the one whose
-   * JDBC URL the system property {@code faultline.test.postgresql} names; without it the test is
-   * not run.
+   * JDBC URL the system property {@code faultline.test.postgresql} names.
    */
   static String emptySharedJournal(String name) throws SQLException {
-    String database = System.getProperty("faultline.test.postgresql");
-    Assumptions.assumeTrue(database != null, "no PostgreSQL to try it with");
+    String database =
+        Objects.requireNonNull(
+            System.getProperty("faultline.test.postgresql"),
+            "this test needs PostgreSQL, which .ci/validate clusters starts");
     try (Connection connection = DriverManager.getConnection(database);
         Statement statement = connection.createStatement()) {
       statement.execute("DROP SCHEMA IF EXISTS " + name + " CASCADE");

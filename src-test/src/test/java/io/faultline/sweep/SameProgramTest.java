@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -52,6 +53,7 @@ class SameProgramTest {
         .isNotEqualTo(allowed);
   }
 
+  @Tag("integration")
   @Test
   void aNodeOfAnotherVersionIsRefused() throws Exception {
     try (SweepSystem first = SweepSystem.node(settings(List.of(), "1.0"), neverRun())) {
@@ -69,6 +71,7 @@ class SameProgramTest {
    * Akka by itself tells also a whole section that has a secret in it, if only the secret's own key
    * is listed as sensitive.
    */
+  @Tag("integration")
   @Test
   void whoAsksForOtherSettingsToJoinIsToldNothing() throws Exception {
     NodeSettings settings =

@@ -436,8 +436,8 @@ class SweepCoordinatorTest {
     assertThat(rows(first, 0).error()).isNotEmpty();
   }
 
+  @Tag("integration")
   @Test
-  @Tag("campaign")
   void rowsOfManyMetricsComeBackWithTheirNamesAcrossPages() {
     int points = 700;
     SweepPlan plan = plan("s", points);

@@ -12,6 +12,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -52,6 +53,7 @@ class SweepJournalTest {
   /**
    * A copy of an open file is what a kill leaves. Without retention, space is used again at once.
    */
+  @Tag("integration")
   @Test
   void noCommitIsLostByAKillOnceSpaceIsUsedAgain(@TempDir Path directory) throws Exception {
     Path living = directory.resolve("living");

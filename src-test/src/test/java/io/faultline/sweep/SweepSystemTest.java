@@ -11,10 +11,12 @@ import java.sql.SQLException;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A whole system with the journal that it has in earnest. */
+@Tag("integration")
 class SweepSystemTest {
 
   private static final int POINTS = 800;

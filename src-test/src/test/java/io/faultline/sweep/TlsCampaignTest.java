@@ -17,9 +17,11 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** The example of {@code docs/reference/operation.md}: nodes that show each other certificates. */
-@Tag("campaign")
+@Tag("clusters")
+@Isolated
 class TlsCampaignTest {
 
   private static final String FENCE = "```";

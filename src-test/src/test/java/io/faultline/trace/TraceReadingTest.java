@@ -16,6 +16,7 @@ import java.util.Random;
 import java.util.zip.GZIPOutputStream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tukaani.xz.LZMA2Options;
@@ -125,6 +126,7 @@ class TraceReadingTest {
     }
   }
 
+  @Tag("integration")
   @Test
   void aDamagedTraceIsReadOrRefusedInOneLine() throws IOException {
     byte[] several =

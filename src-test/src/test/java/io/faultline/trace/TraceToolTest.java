@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * What tools/trace records of small programs, against what they did. Needs Valgrind and gcc. The
  * trace is read by a decoder of this test's own, written from the format alone.
  */
-@Tag("campaign")
+@Tag("system")
 class TraceToolTest {
 
   private static final Path TOOL = Path.of("../tools/trace/trace").toAbsolutePath().normalize();

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** With one carrier a run is a function of its wiring, its seed and its first messages. */
@@ -73,6 +74,7 @@ class DeterminismTest {
     assertThat(hashes).containsExactly(alone);
   }
 
+  @Tag("integration")
   @Test
   void anotherJvmComputesTheSameHash() throws IOException, InterruptedException {
     Process other =

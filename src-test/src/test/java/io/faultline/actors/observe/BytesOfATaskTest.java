@@ -8,6 +8,7 @@ import io.faultline.actors.vma.VmaState;
 import io.faultline.config.ContentSpec;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.openjdk.jol.info.GraphLayout;
 
@@ -31,6 +32,7 @@ class BytesOfATaskTest {
     return GraphLayout.parseInstance(vma).totalSize() - GraphLayout.parseInstance(rows).totalSize();
   }
 
+  @Tag("integration")
   @Test
   void aVmaTakesNoMoreWhereTheMachineHasMoreTasks() {
     assertThat(bytesOfAVmaAmong(10_000)).isEqualTo(bytesOfAVmaAmong(200));

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Verdicts, and the machine that they are for. */
 class AdviseTest {
 
+  @Tag("integration")
   @Test
   void aMachineWithMemoryEnoughIsLeftAsItIs() {
     assertThat(
@@ -33,6 +34,7 @@ class AdviseTest {
         .doesNotContain("root", "these settings");
   }
 
+  @Tag("integration")
   @Test
   void aGroupThatMayNotSwapIsNamedAsWhatKeepsAllSwapFromHelping() {
     assertThat(
@@ -41,6 +43,7 @@ class AdviseTest {
         .contains("Swap cannot help cgroup c, because its memory.swap.max is 0.");
   }
 
+  @Tag("integration")
   @Test
   void theScriptsAreWrittenBesideTheJsonAndNeverReplaced(@TempDir Path directory)
       throws IOException {
@@ -152,8 +155,8 @@ class AdviseTest {
     Files.writeString(root.resolve(file), text + "\n");
   }
 
+  @Tag("integration")
   @Test
-  @Tag("campaign")
   void aVerdictOnAHandfulOfFaultsSaysSo() {
     assertThat(
             Typed.typed("advise", "random", "--set", "processes.p.vmas.v.pages=40", "--seeds", "3")

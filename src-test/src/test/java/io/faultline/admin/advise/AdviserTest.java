@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What is recommended and what is said about it, on machines of 4 MiB. */
@@ -52,6 +53,7 @@ class AdviserTest {
     return new Selection(trials, new Descent(trials, KNOBS), error, new StressCheck(trials));
   }
 
+  @Tag("integration")
   @Test
   void seedsThatAgreeAreNotShownAsAnInterval() throws InterruptedException {
     Trials trials = trials(EQUAL_PAGES + "processes.p.tasks.t.pattern = sequential");
@@ -61,6 +63,7 @@ class AdviserTest {
         .doesNotContain("95 % CI");
   }
 
+  @Tag("integration")
   @Test
   void theRunnerUpIsTheBestOtherCompressorAtItsBestSize() throws InterruptedException {
     Trials trials = trials(ONE_CPU);
@@ -113,6 +116,7 @@ class AdviserTest {
         .contains("the OOM killer kills p in a longer run");
   }
 
+  @Tag("integration")
   @Test
   void aRealMachineThatSwapsToADriveGetsZswapIfThatHelps() throws InterruptedException {
     Subject real =
@@ -134,6 +138,7 @@ class AdviserTest {
         .anyMatch(warning -> warning.text().startsWith("Restart the processes that swap"));
   }
 
+  @Tag("integration")
   @Test
   void aGainWithinTheModelErrorIsNotRecommended() throws InterruptedException {
     Trials trials = trials(ONE_CPU);
@@ -185,6 +190,7 @@ class AdviserTest {
     }
   }
 
+  @Tag("integration")
   @Test
   void aProcessThatPaysForAnothersGainIsNamed() throws InterruptedException {
     String neighbour =

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -145,6 +146,7 @@ class CommandsTest {
     assertThat(machine.state().keySet()).noneMatch(name -> name.contains("faultline"));
   }
 
+  @Tag("integration")
   @Test
   void zramIsSizedByTheReadersMemoryAndNeverLeftBehindZswap() throws Exception {
     machine.with(FakeMachine.ZSWAP + "enabled", "Y");

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
  * -Dfaultline.test.all-knobs=true} against the 5400 of all but swappiness, which these machines
  * without files ignore.
  */
-@Tag("campaign")
+@Tag("descent")
 class DescentCampaignTest {
 
   private static final List<Knob> KNOBS =

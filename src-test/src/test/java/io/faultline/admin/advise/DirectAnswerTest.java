@@ -10,6 +10,7 @@ import io.faultline.config.ExperimentReader;
 import io.faultline.config.Presets;
 import io.faultline.study.runs.Runner;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -101,6 +102,7 @@ class DirectAnswerTest {
             second -> assertThat(second).startsWith("The OOM killer ran because"));
   }
 
+  @Tag("integration")
   @Test
   void theAnswerComesBeforeTheRecommendationUnlessTheGoalIsAnother() {
     String small = "--set=processes.game.vmas.heap.pages=99";

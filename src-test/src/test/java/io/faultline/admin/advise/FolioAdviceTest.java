@@ -42,8 +42,8 @@ class FolioAdviceTest {
     assertThat(knobs("ghiti-2026", Scales.FULL)).isEmpty();
   }
 
+  @Tag("integration")
   @Test
-  @Tag("campaign")
   void theEmulationNamesTheFasterSideOfEveryRecordedPair() {
     Map<String, JsonNode> rows = new TreeMap<>();
     Typed.typed(
@@ -75,8 +75,8 @@ class FolioAdviceTest {
     return requireNonNull(one).get(key).asDouble() < requireNonNull(other).get(key).asDouble();
   }
 
+  @Tag("integration")
   @Test
-  @Tag("campaign")
   void aSparseWorkloadIsToldToTurnLargeFoliosOff() {
     Typed typed =
         Typed.typed("advise", "src/test/resources/cases/sparse-folios.conf", "--seeds", "2");

@@ -10,12 +10,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Checks scaled advice against runs at full size. Needs {@code -Dfaultline.test.long=true}. */
-@EnabledIfSystemProperty(named = "faultline.test.long", matches = "true")
+/** Checks scaled advice against runs at full size. */
+@Tag("full-size")
 class FullSizeTest {
 
   @ParameterizedTest

@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The knobs of the goal {@code responsive}, and their commands on made-up machines. */
 @DisabledOnOs(OS.WINDOWS)
+@Tag("integration")
 class GoalCommandsTest {
 
   private static final String OOMD =

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -76,6 +77,7 @@ class GoalsTest {
     assertThat(cold.nanos()).isGreaterThan(10e6);
   }
 
+  @Tag("integration")
   @Test
   void protectionKeepsAProcessResponsiveAndTheKillOfAnotherComesFirst()
       throws InterruptedException {
@@ -113,6 +115,7 @@ class GoalsTest {
     assertThat(trials.costs(throttled)[0]).isEqualTo(trials.measures(throttled)[0] + Math.log(10));
   }
 
+  @Tag("integration")
   @Test
   void aKillThatOnlyTwoKnobsTogetherPreventIsPrevented() throws InterruptedException {
     Verdict verdict =
@@ -125,6 +128,7 @@ class GoalsTest {
     assertThat(verdict.killedThen()).isEmpty();
   }
 
+  @Tag("integration")
   @Test
   void aThresholdAtWhichOomdKillsTheProcessIsRaised() throws InterruptedException {
     Verdict verdict =
@@ -149,6 +153,7 @@ class GoalsTest {
     return Double.parseDouble(verdict.set().get(0).advised().replace("%", ""));
   }
 
+  @Tag("integration")
   @Test
   void aLooserBoundGivesASmallerLimit() throws InterruptedException {
     Verdict tight = small(0.01, "devices.d.model = nvme-pcie4");

@@ -10,6 +10,7 @@ import io.faultline.study.compare.Scales;
 import io.faultline.study.runs.Runner;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The classic LRU is not offered where its empty inactive list ends in a kill. */
@@ -42,6 +43,7 @@ class LongerRunTest {
         Scales.of(scale));
   }
 
+  @Tag("integration")
   @Test
   void aKillAfterTheEndOfTheRunIsFoundAtAnyScale() throws InterruptedException {
     for (int scale : List.of(1, 16)) {
@@ -52,6 +54,7 @@ class LongerRunTest {
     }
   }
 
+  @Tag("integration")
   @Test
   void theAnswerKeepsMglruAndSaysWhy() throws InterruptedException {
     Verdict verdict =
@@ -63,6 +66,7 @@ class LongerRunTest {
         .endsWith("kills p in a longer run.");
   }
 
+  @Tag("integration")
   @Test
   void theClassicLruPassesWhereItIsNotKilled() throws InterruptedException {
     for (String safe :

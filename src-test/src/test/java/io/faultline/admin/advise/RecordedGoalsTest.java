@@ -61,7 +61,7 @@ class RecordedGoalsTest {
         verdict, recorded(scenario, List.of()), recorded(scenario, settings), trials.goal.counts());
   }
 
-  @Tag("campaign")
+  @Tag("advice")
   @ParameterizedTest
   @MethodSource("scenarios")
   void theKernelConfirmsTheRecommendation(String scenario) throws InterruptedException {
@@ -74,6 +74,7 @@ class RecordedGoalsTest {
         .isTrue();
   }
 
+  @Tag("integration")
   @Test
   void aPodSurvivesWithLimitedSwapAndALimitAboveItsRequest() throws InterruptedException {
     Trials trials = trials("pod-with-swap");
@@ -89,6 +90,7 @@ class RecordedGoalsTest {
         .contains("the kernel kills web.", "it kills no process.", "The kernel agrees:");
   }
 
+  @Tag("integration")
   @Test
   void aLimitWithoutTheMarginExceedsTheBoundOnTheKernel() throws InterruptedException {
     Trials trials = trials("squeeze-a-service");

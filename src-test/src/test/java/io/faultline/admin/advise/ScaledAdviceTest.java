@@ -38,8 +38,8 @@ class ScaledAdviceTest {
         .isEqualTo(readahead);
   }
 
+  @Tag("integration")
   @Test
-  @Tag("campaign")
   void theAdviceIsForTheFullSizeAndStatesTheScale() throws InterruptedException {
     Verdict verdict =
         new Adviser(trials(Scales.of(8)), List.of(MachineKnob.COMPRESSION), ModelError.MEASURED, 2)

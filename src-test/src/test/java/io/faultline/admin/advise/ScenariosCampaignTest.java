@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The advice for each bundled scenario about speed, against stored recordings of a real kernel. */
-@Tag("campaign")
+@Tag("advice")
 class ScenariosCampaignTest {
 
   static List<String> scenarios() {

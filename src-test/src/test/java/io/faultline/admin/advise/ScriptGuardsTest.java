@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The checks with which the scripts protect a kubelet, GPU jobs and containers. */
 @DisabledOnOs(OS.WINDOWS)
+@Tag("integration")
 class ScriptGuardsTest {
 
   private FakeMachine machine;

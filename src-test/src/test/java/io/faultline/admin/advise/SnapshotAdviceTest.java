@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -116,6 +117,7 @@ class SnapshotAdviceTest {
     assertThat(grown.groups()).isEqualTo(now.reader().read().groups());
   }
 
+  @Tag("integration")
   @Test
   void aCalmMachineIsToldItsHeadroomAndGetsNoCommands(@TempDir Path directory) throws IOException {
     Path file = Files.writeString(directory.resolve("s.conf"), MACHINE + "observed.seconds = 5");

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class SnapshotRangeTest {
@@ -93,6 +94,7 @@ class SnapshotRangeTest {
     assertThat(range.forbids(Map.of(MachineKnob.SWAPPINESS, "60"))).isTrue();
   }
 
+  @Tag("integration")
   @Test
   void aForbiddenWinnerGivesWayToAnotherSetting() throws InterruptedException {
     List<Map<Knob, String>> asked = new ArrayList<>();
@@ -102,6 +104,7 @@ class SnapshotRangeTest {
     assertThat(second.notes().get(0).text()).contains("does not help every assumed workload");
   }
 
+  @Tag("integration")
   @Test
   void withoutAnAllowedSettingThereAreNoCommands() throws InterruptedException {
     assertThat(heeding(setting -> true).commands()).isNull();

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** No setting is offered that hangs or kills where the current settings survive. */
@@ -64,6 +65,7 @@ class StressCheckTest {
     return run(1e9, Map.of(name, new Experience.Death(killer, 0)), Hang.NONE);
   }
 
+  @Tag("integration")
   @Test
   void zramAsLargeAsMemoryIsTurnedDownAndOfferedNowhere() throws InterruptedException {
     List<Knob> knobs = List.of(MachineKnob.COMPRESSION, MachineKnob.SIZE);

@@ -20,6 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Advice for real reports and incidents. evidence/README.md has their true causes. */
+@Tag("integration")
 class TriageTest {
   private static final String EVIDENCE = "src/test/resources/evidence/";
   private static final GoalChoice FAST = GoalChoice.of(null, null, null);
@@ -261,7 +262,6 @@ class TriageTest {
   }
 
   /** These remedies cured the incidents in the guest; see trial/README.md. */
-  @Tag("campaign")
   @ParameterizedTest
   @CsvSource({
     "awk-at-memory-max, memory.max",

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -117,6 +118,7 @@ class AwkwardLayoutsTest {
     assertThat(found.kill().orElseThrow().victim()).isEqualTo("api");
   }
 
+  @Tag("integration")
   @Test
   void theNewestReportOfALongLogIsWholeInEitherDirection() throws IOException {
     String log = text("kern.log.1").repeat(700) + text("kern.log");

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.assertj.core.api.InstanceOfAssertFactories;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -345,6 +346,7 @@ class ConsistentAnswerTest {
         .doesNotContain("The largest consumer is");
   }
 
+  @Tag("integration")
   @ParameterizedTest
   @ValueSource(strings = {"", ">"})
   void noColumnGivesAFalseNameOrFigure(String mark) throws IOException {

@@ -24,12 +24,14 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Seeded changes to all stored evidence. */
+@Tag("integration")
 class DamagedEvidenceTest {
   private static final int SEEDS = Integer.getInteger("faultline.test.seeds", 2);
 

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -140,6 +141,7 @@ class DecidingCommandTest {
     }
   }
 
+  @Tag("integration")
   @Test
   void noCommandIsAskedForAgainAfterItsOutput() throws IOException {
     Random random = new Random(1);

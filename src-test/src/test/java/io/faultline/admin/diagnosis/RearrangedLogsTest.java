@@ -17,11 +17,13 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Seeded changes to the layout of all stored logs. None may give another cause or victim. */
+@Tag("integration")
 class RearrangedLogsTest {
   private static final int SEEDS = Integer.getInteger("faultline.test.seeds", 2);
   private static final Pattern OF_KILL =

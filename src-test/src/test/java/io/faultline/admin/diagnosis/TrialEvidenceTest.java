@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -27,6 +28,7 @@ class TrialEvidenceTest {
     return EvidenceFiles.diagnose(EvidenceFiles.named("../trial/" + name));
   }
 
+  @Tag("integration")
   @ParameterizedTest
   @MethodSource("cases")
   void theStateIsTheOneThatTheCaseStates(String name) throws IOException {

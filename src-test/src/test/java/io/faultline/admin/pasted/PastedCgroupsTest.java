@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -65,6 +66,7 @@ class PastedCgroupsTest {
         .collect(Collectors.joining());
   }
 
+  @Tag("integration")
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -217,6 +219,7 @@ class PastedCgroupsTest {
         .hasMessageContaining(message);
   }
 
+  @Tag("integration")
   @ParameterizedTest
   @ValueSource(
       strings = {

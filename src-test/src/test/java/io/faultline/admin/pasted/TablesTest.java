@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -142,6 +143,7 @@ cache 0~rss 4096~hierarchical_memory_limit 9223372036854771712~total_rss 8192 | 
     }
   }
 
+  @Tag("integration")
   @ParameterizedTest
   @MethodSource("cases")
   void aDamagedOutputGivesValidFiguresOrNamesALine(String input) throws IOException {
@@ -162,6 +164,7 @@ cache 0~rss 4096~hierarchical_memory_limit 9223372036854771712~total_rss 8192 | 
     }
   }
 
+  @Tag("integration")
   @ParameterizedTest
   @ValueSource(
       strings = {

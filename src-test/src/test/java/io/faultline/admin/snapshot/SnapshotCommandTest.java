@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -38,6 +39,7 @@ class SnapshotCommandTest {
     return typed(words.toArray(String[]::new));
   }
 
+  @Tag("integration")
   @ParameterizedTest
   @CsvSource({
     "--pid 700",
@@ -95,6 +97,7 @@ class SnapshotCommandTest {
     assertThat(out).doesNotExist();
   }
 
+  @Tag("integration")
   @ParameterizedTest
   @CsvSource({
     "proc/meminfo, MemTotal: 9999999999999999999999 kB, 2, cannot read MemTotal",
@@ -124,6 +127,7 @@ class SnapshotCommandTest {
     assertThat(typed.err().lines().findFirst().orElseThrow()).contains("page aging");
   }
 
+  @Tag("integration")
   @Test
   @EnabledOnOs(OS.LINUX)
   void theRunningMachineGivesAValidExperiment() {

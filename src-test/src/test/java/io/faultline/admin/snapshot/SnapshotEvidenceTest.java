@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -86,6 +87,7 @@ class SnapshotEvidenceTest {
         .doesNotContain("nvme");
   }
 
+  @Tag("integration")
   @ParameterizedTest
   @CsvSource({", 0, 99, 5", ", 600, 5, 5", ", 600, 10, 10", ", 600, 99, 20", "5, 600, 99, 5"})
   void theObservationLastsUntilItDecidesUnlessItsLengthIsGiven(

@@ -28,6 +28,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -84,6 +85,7 @@ class SnapshotTest {
     return 1e9 * (double) report.vmstat().get(item) / (double) report.virtualNanos();
   }
 
+  @Tag("integration")
   @ParameterizedTest
   @ValueSource(
       strings = {
@@ -161,6 +163,7 @@ class SnapshotTest {
     assertThat(observed.cgroups()).containsEntry("redis", "/system.slice/redis.service");
   }
 
+  @Tag("integration")
   @Test
   void aBoardSwapsToItsCardAndItsSweepIsSequential() throws IOException {
     Experiment experiment = read(snapshot("board"));
@@ -307,6 +310,7 @@ class SnapshotTest {
     assertThat(snapshot.notes()).anyMatch(note -> note.contains("pages of 16 KiB"));
   }
 
+  @Tag("integration")
   @Test
   void anyOneFileButMeminfoMayBeUnreadable() throws IOException {
     MachineCopies copies = MachineCopies.of("board", directory);

@@ -10,6 +10,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -69,6 +70,7 @@ class GlossaryTest {
         .hasContent(Typed.typed("show", "reference").out());
   }
 
+  @Tag("integration")
   @ParameterizedTest
   @ValueSource(
       strings = {

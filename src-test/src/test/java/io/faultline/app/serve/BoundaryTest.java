@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -120,6 +121,7 @@ class BoundaryTest {
     assertThat(onlyAnswer(() -> FinishedWork.read(served + "/run", folders))).startsWith("404");
   }
 
+  @Tag("integration")
   @ParameterizedTest
   @CsvSource({
     "include \"base\", 200",

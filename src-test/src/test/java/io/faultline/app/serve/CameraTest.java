@@ -27,9 +27,9 @@ class CameraTest {
     return Presets.names();
   }
 
+  @Tag("integration")
   @ParameterizedTest
   @MethodSource("presets")
-  @Tag("campaign")
   void theLastFrameHasTheSumsOfTheReport(String preset) {
     Experiment experiment = SmallPresets.of(preset).read();
     List<Camera.Film> films = new ArrayList<>();
@@ -162,6 +162,7 @@ class CameraTest {
         .isEqualTo(first.subList(500, 1000));
   }
 
+  @Tag("integration")
   @Test
   void withoutReadaheadThereIsNoDecisionToStepTo() {
     assertThat(

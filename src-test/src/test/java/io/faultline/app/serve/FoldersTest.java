@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,6 +21,7 @@ class FoldersTest {
     return FinishedWork.read(folder.toString(), new Folders(List.of(folder)));
   }
 
+  @Tag("integration")
   @Test
   void aLargeFolderHidesNothingBesideIt(@TempDir Path folder) throws IOException {
     for (int i = 0; i < 10; i++) {

@@ -18,7 +18,7 @@ class HeadlineTest {
     return ((Jobs.Finished) Jobs.run(choice).run(film -> {})).headline();
   }
 
-  @Tag("campaign")
+  @Tag("integration")
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',

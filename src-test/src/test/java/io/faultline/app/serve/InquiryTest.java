@@ -29,6 +29,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -261,6 +262,7 @@ class InquiryTest {
     assertThat(Settings.between(tiny, tiny.set("vm.swappiness=181"), limits)).isEmpty();
   }
 
+  @Tag("integration")
   @Test
   void closingThePageStopsTheThreadsOfItsQuestion() throws IOException, InterruptedException {
     List<Thread> trials;
@@ -277,6 +279,7 @@ class InquiryTest {
     assertThat(trials).noneMatch(Thread::isAlive);
   }
 
+  @Tag("integration")
   @Test
   void eachMachineOfAJobCountsAsARun() throws InterruptedException {
     CompletableFuture<Object> end = new CompletableFuture<>();

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -123,6 +124,7 @@ class ServerTest {
         .contains(why);
   }
 
+  @Tag("integration")
   @ParameterizedTest
   @CsvSource({
     "link.conf, 403, outside the directories",
@@ -138,6 +140,7 @@ class ServerTest {
         .contains(text);
   }
 
+  @Tag("integration")
   @ParameterizedTest
   @CsvSource({
     "link.conf&from=0&to=9, 403, outside the directories",
@@ -177,6 +180,7 @@ class ServerTest {
         .doesNotContain("link.conf", "outside.conf");
   }
 
+  @Tag("integration")
   @Test
   void aRunKeepsItsPlaceUntilItsPageIsGone() throws IOException {
     String next = "/api/run?source=sequential";

@@ -22,7 +22,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -60,6 +59,7 @@ class SettingsTest {
         .filter(name -> LIMITS.allow(Presets.read(name)));
   }
 
+  @Tag("integration")
   @ParameterizedTest
   @CsvSource({
     "trap&counter=task, counter, Per thread",
@@ -163,7 +163,7 @@ class SettingsTest {
   }
 
   /** Sets every setting, each to one of the values that are offered at first. */
-  @Tag("campaign")
+  @Tag("integration")
   @ParameterizedTest
   @MethodSource("bundled")
   void noCombinationIsRefused(String source) {
@@ -177,7 +177,7 @@ class SettingsTest {
     assertThat(choice(query.toString()).experiment()).isNotEqualTo(Presets.read(source));
   }
 
-  @EnabledIfSystemProperty(named = "faultline.test.long", matches = "true")
+  @Tag("web-settings")
   @ParameterizedTest
   @MethodSource("bundled")
   void everyOfferedValueChangesTheExperiment(String source) {

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * No way of watching a random experiment changes its results. The properties are those of {@code
  * RandomExperimentTest}.
  */
-@Tag("campaign")
+@Tag("integration")
 class WatchersTest {
 
   private static final int SEEDS = 12;

@@ -28,6 +28,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -80,6 +81,7 @@ class SweepCommandTest {
   }
 
   /** Commit 92b1ed8 was stopped after the first point, and li-2012 has changed since. */
+  @Tag("integration")
   @Test
   void aSweepOverAPresetThatHasChangedIsResumedAsItWasStarted() throws IOException {
     Path file =
@@ -142,6 +144,7 @@ class SweepCommandTest {
   }
 
   /** Commit 92b1ed8 was killed after the first point. */
+  @Tag("integration")
   @Test
   void aSweepThatTheReleasedProgramBeganIsGoneOnWith() throws IOException {
     Path file = sweep("half", "axes { machine.page-cluster = [0, 3] }", "seeds = 10");
@@ -227,6 +230,7 @@ class SweepCommandTest {
     assertThat(run.get("attempt").asInt()).isEqualTo(1);
   }
 
+  @Tag("integration")
   @Test
   void theSameCommandAgainRunsNothingTwiceAndAnotherSweepIsRefused() throws IOException {
     Path file = sweep("s", "axes { machine.page-cluster = [0, 3] }");

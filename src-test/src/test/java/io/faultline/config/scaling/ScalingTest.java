@@ -11,6 +11,7 @@ import io.faultline.config.TaskSpec;
 import io.faultline.config.pattern.Zipf;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ScalingTest {
@@ -131,6 +132,7 @@ class ScalingTest {
     return colder / (warmer + colder);
   }
 
+  @Tag("integration")
   @Test
   void everyPresetIsStillAnExperimentAtAnotherSize() {
     for (String name : Presets.names()) {

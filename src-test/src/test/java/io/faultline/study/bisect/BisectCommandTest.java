@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Random;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,6 +31,7 @@ class BisectCommandTest {
    * The guide has the fourth known regression, with holes.conf. The pressure has a second cause,
    * because MGLRU marks fewer pages as workingset since 6.14. The recording shows that too.
    */
+  @Tag("integration")
   @ParameterizedTest
   @CsvSource({
     SWAPOFF + "--good 6.12 --bad 7.3 --metric devices.disk.readRequests, f28124617f34, 6.18",

@@ -16,6 +16,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -129,6 +130,7 @@ class CauseSearchTest {
         .containsExactly(KernelRule.CLUSTERS_WITH_ROOM_FIRST);
   }
 
+  @Tag("integration")
   @ParameterizedTest
   @CsvSource({"V3_6, V7_3", "V7_3, V3_6", "V6_9, V7_1"})
   void eachChangeCanBeAppliedAndRevertedWithItsDependencies(Release good, Release bad) {

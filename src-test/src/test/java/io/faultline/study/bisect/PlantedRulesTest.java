@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
  * experiments. Each seed of {@link RandomSeeds} gives a case with them and one without. The score
  * is written to {@code target/planted-rules.txt}.
  */
-@Tag("campaign")
+@Tag("planted-rules")
 class PlantedRulesTest {
 
   private static final int CASES = 2;

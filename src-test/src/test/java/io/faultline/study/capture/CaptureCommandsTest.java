@@ -14,6 +14,7 @@ import io.faultline.trace.CaptureWriter;
 import java.nio.file.Path;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,6 +25,7 @@ class CaptureCommandsTest {
   private static final String CAPTURES = "src/test/resources/captures/tracefs/";
   private static final String SCATTERED = CAPTURES + "tmpfs-tar-limit-0-2.txt.xz";
 
+  @Tag("integration")
   @ParameterizedTest
   @CsvSource({
     "tmpfs-tar-3-4, tar-385, trapped",
@@ -95,6 +97,7 @@ class CaptureCommandsTest {
         .isEqualTo(model);
   }
 
+  @Tag("integration")
   @ParameterizedTest
   @CsvSource({
     "run --memory 50%, memory size",

@@ -27,9 +27,11 @@ import java.util.Objects;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Recomputes the results of the held-out captures, by the protocol in the README beside them. */
+@Tag("integration")
 class HeldOutCapturesTest {
   private static final Path DIRECTORY = Path.of("src/test/resources/recordings/servers/held-out");
   private static final SpareRuntimes SPARES = new SpareRuntimes();

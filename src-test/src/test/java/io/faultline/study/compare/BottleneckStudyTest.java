@@ -21,6 +21,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -49,6 +50,7 @@ class BottleneckStudyTest {
     return new BottleneckStudy(1, 3, new Runner(), note -> {}).run(reader);
   }
 
+  @Tag("integration")
   @ParameterizedTest
   @CsvSource({
     "drive:d, devices.d.read=200us",
@@ -141,6 +143,7 @@ class BottleneckStudyTest {
     assertThat(free.senderNanos(16)).isZero();
   }
 
+  @Tag("integration")
   @Test
   void theCommandItsFilesAndTheLabAgreeAndTheOverridesRepeatARow(@TempDir Path directory)
       throws IOException, InterruptedException {

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -67,6 +68,7 @@ class CompareCommandTest {
     assertThat(typed.out()).contains("\nAll seeds gave the same results, ");
   }
 
+  @Tag("integration")
   @Test
   void theClaimsOfLiAndDickinsAreTestedOnBothLayouts() {
     Typed typed =
@@ -146,6 +148,7 @@ class CompareCommandTest {
     throw new AssertionError(name + " is not there");
   }
 
+  @Tag("integration")
   @Test
   void aComparisonIsTheSameTwiceByteForByte() throws IOException {
     String[] question = {

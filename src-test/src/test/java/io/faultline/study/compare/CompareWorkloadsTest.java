@@ -90,8 +90,8 @@ class CompareWorkloadsTest {
     assertThat(type(command).err()).contains("would replace");
   }
 
+  @Tag("integration")
   @Test
-  @Tag("campaign")
   void aSweepGivesTheSameRowsAndResumes() throws IOException {
     write(
         "sweep.conf",
@@ -167,6 +167,7 @@ class CompareWorkloadsTest {
     assertThat(typed.out()).as(typed.err()).startsWith("Patched: 2 faster, 0 slower");
   }
 
+  @Tag("integration")
   @ParameterizedTest
   @CsvSource(
       delimiter = ';',
@@ -213,6 +214,7 @@ class CompareWorkloadsTest {
     assertThat(typed.err()).contains(message);
   }
 
+  @Tag("integration")
   @Test
   void theMailSaysWhatWasRun() {
     String mail =
@@ -257,6 +259,7 @@ class CompareWorkloadsTest {
     assertThat(typed.exitCode()).as(typed.err()).isZero();
   }
 
+  @Tag("integration")
   @ParameterizedTest
   @CsvSource({"standard", "contention", "servers"})
   void showPrintsEachBundledRowAsAnExperiment(String suite) throws IOException {

@@ -6,6 +6,7 @@ import io.faultline.app.Typed;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -72,6 +73,7 @@ class ComparisonPageTest {
     assertThat(out.resolve("compare.json")).exists();
   }
 
+  @Tag("integration")
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',

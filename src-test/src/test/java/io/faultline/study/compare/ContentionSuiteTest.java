@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each row of the suite {@code contention} shows what its description says. */
-@Tag("campaign")
+@Tag("contention-suite")
 public class ContentionSuiteTest {
 
   /** Never reads ahead. */

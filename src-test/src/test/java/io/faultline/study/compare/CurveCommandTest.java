@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -60,6 +61,7 @@ class CurveCommandTest {
     assertThat(Files.readString(out.resolve("curve.svg"))).isEqualTo(chart);
   }
 
+  @Tag("integration")
   @Test
   void aLogarithmicAxisIsLabeledWithItsPointsAndKnownToEveryFormat() throws IOException {
     Path out = directory.resolve("out");
@@ -172,6 +174,7 @@ class CurveCommandTest {
         .contains(">knee: " + knee.at("/limit/lock").asText() + "</text>");
   }
 
+  @Tag("integration")
   @Test
   void everyCurveThatComesWithTheProgramIsReadAndShown() {
     for (String name : CurvePlan.names()) {

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -73,6 +74,7 @@ class PressureMetricsTest {
         .containsExactly("1.0", "0.0");
   }
 
+  @Tag("integration")
   @Test
   void aSweepOfPressureGainsAColumnOfKills() throws IOException {
     Files.copy(Path.of(EXPERIMENT), directory.resolve("service.conf"));

@@ -9,6 +9,7 @@ import io.faultline.config.pattern.SplitMix64;
 import io.faultline.study.runs.Runner;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Averages, spreads and differences of a few figures, and how often chance makes a star. */
@@ -87,6 +88,7 @@ class SampleTest {
     assertThat(of(Unit.RATE, 193, 40).interval().orElseThrow().high()).isFinite();
   }
 
+  @Tag("integration")
   @Test
   void ofTwoHundredComparisonsOfAnExperimentWithItselfAtMostEighteenFindADifference()
       throws InterruptedException {

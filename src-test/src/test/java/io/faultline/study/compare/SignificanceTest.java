@@ -11,6 +11,7 @@ import java.util.function.DoubleSupplier;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -61,6 +62,7 @@ class SignificanceTest {
         .allMatch(Effect::isSignificant);
   }
 
+  @Tag("integration")
   @ParameterizedTest
   @ValueSource(ints = {2, 3, 5, 6, 10, 20})
   void equalSettingsDifferInAtMostFiveOfAHundredTrials(int seeds) {
@@ -79,6 +81,7 @@ class SignificanceTest {
         .isLessThan(0.05 + 3 * Math.sqrt(0.05 * 0.95 / TRIALS));
   }
 
+  @Tag("integration")
   @Test
   void aTableOfEqualSettingsRarelyHasAnyFinding() {
     assertThat(
@@ -113,6 +116,7 @@ class SignificanceTest {
         .isEqualTo(2.0 / 128);
   }
 
+  @Tag("integration")
   @ParameterizedTest
   @ValueSource(ints = {2, 3, 5, 6, 8, 10, 30})
   void anIntervalContainsItsChangeAndAgreesWithItsVerdict(int seeds) {

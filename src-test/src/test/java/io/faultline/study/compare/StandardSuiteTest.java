@@ -17,7 +17,6 @@ import java.util.regex.Pattern;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
@@ -25,7 +24,6 @@ import org.junit.jupiter.api.parallel.Isolated;
  * The verdicts of the standard suite come from the policy, and not from the length of a run. The
  * long tests save their tables in {@code target/standard-suite}.
  */
-@Tag("campaign")
 @Isolated
 class StandardSuiteTest {
 
@@ -57,6 +55,7 @@ class StandardSuiteTest {
     return Objects.requireNonNull(rows.get(row)).get(key).asDouble();
   }
 
+  @Tag("standard-suite")
   @Test
   void randomEvictionLosesWhereThereIsAHotSetAndTheBaseIsUnchanged() {
     Map<String, JsonNode> rows =
@@ -72,8 +71,8 @@ class StandardSuiteTest {
         .allMatch(row -> row.get("result").asText().equals("unchanged"));
   }
 
+  @Tag("standard-suite")
   @Test
-  @EnabledIfSystemProperty(named = "faultline.test.long", matches = "true")
   void theBaseWithOtherSeedsGetsNoVerdict() {
     assertThat(
             rows("standard", "--patched seed=1000 --seeds 5 --out target/standard-suite/seeds")
@@ -86,8 +85,8 @@ class StandardSuiteTest {
    * Checks each change beyond the model error that is significant even without the correction. A
    * recorded program cannot be made longer.
    */
+  @Tag("tenfold-suite")
   @Test
-  @EnabledIfSystemProperty(named = "faultline.test.long", matches = "true")
   void noVerdictReversesAtTenTimesTheLength() throws IOException {
     String text =
         Pattern.compile("(?<= (accesses|units|repeat) = )\\d+")

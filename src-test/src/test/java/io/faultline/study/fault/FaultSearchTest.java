@@ -85,6 +85,7 @@ class FaultSearchTest {
     }
   }
 
+  @Tag("integration")
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -187,7 +188,7 @@ class FaultSearchTest {
     return LongStream.range(0, 30);
   }
 
-  @Tag("campaign")
+  @Tag("integration")
   @ParameterizedTest
   @MethodSource("seeds")
   void everyMessageOfARandomExperimentIsDescribed(long seed) {

@@ -7,6 +7,7 @@ import io.faultline.app.Typed;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,6 +23,7 @@ class HuntCommandTest {
     return typed((HUNT + " --out " + directory + further).split(" ", -1));
   }
 
+  @Tag("integration")
   @Test
   void aLossIsShrunkAndBisectedAndItsCommandRepeatsIt() throws IOException {
     Typed whole = hunt("");
@@ -53,6 +55,7 @@ class HuntCommandTest {
     assertThat(hunt("").err()).contains("would replace");
   }
 
+  @Tag("integration")
   @Test
   void partsAndInterruptionsChangeNothing() throws IOException {
     Path log = directory.resolve("search.jsonl");

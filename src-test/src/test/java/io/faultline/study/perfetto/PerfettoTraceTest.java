@@ -26,6 +26,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -136,6 +137,7 @@ class PerfettoTraceTest {
         .isEqualTo(run(NEIGHBOURS + setting).get("eventHash").textValue());
   }
 
+  @Tag("integration")
   @ParameterizedTest
   @ValueSource(
       strings = {

@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -41,6 +42,7 @@ public final class CollapseOutputTest {
     return typed("explain", events().toString(), "--task", "p.scan").out();
   }
 
+  @Tag("integration")
   @Test
   void runAndExplainBeginWithTheCollapse() throws IOException {
     String first =
@@ -97,6 +99,7 @@ public final class CollapseOutputTest {
         .containsPattern(cause);
   }
 
+  @Tag("integration")
   @Test
   void theRivalsOfAnotherHeuristicAreNamedToo() throws IOException {
     assertThat(run("readahead.algorithm=leap"))
@@ -120,6 +123,7 @@ public final class CollapseOutputTest {
     assertThat(json.at("/collapse/timeline/0/cause").asText()).isEqualTo("position-overwritten");
   }
 
+  @Tag("integration")
   @Test
   void nobodyIsSaidToSpendHitsThatBypassTheCounter() throws IOException {
     String own = "readahead.algorithm=\"" + KeepsMostHits.class.getName() + "\"";

@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -122,6 +123,7 @@ class PressureOutputTest {
         .startsWith((12 - told) + " more processes");
   }
 
+  @Tag("integration")
   @Test
   void thePageBeginsWithTheTimelineAndMarksTheKill() throws IOException {
     run("--set", "groups.unit.memory-max=11000KiB", "--out", directory.toString());

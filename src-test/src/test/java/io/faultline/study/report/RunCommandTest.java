@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -77,6 +78,7 @@ class RunCommandTest {
   }
 
   /** What was kept and looked at for each task in each VMA took minutes and gigabytes. */
+  @Tag("integration")
   @Test
   void aThousandProcessesAreNoMoreThanTheirPages() {
     Typed typed =

@@ -7,6 +7,7 @@ import io.faultline.actors.machine.Machine;
 import io.faultline.config.Experiment;
 import io.faultline.config.scaling.Scaling;
 import io.faultline.invariants.CheckedRun;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -30,6 +31,7 @@ class ScaleSummaryTest {
     return new Machine(small).run().swapoffs().get(0).record().elapsedNanos() * 1e-9 * divisor;
   }
 
+  @Tag("integration")
   @Test
   void theQuadraticSearchOfAnOldSwapoffKeepsItsShare() {
     double seconds = fullSizeSeconds(512);

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -76,6 +77,7 @@ class TraceAnswerTest {
     assertThat(answer.get("memoryPages").asLong()).isEqualTo(PAGES / 2);
   }
 
+  @Tag("integration")
   @Test
   void theCausesAreThoseOfTheChildThatSwapsAndNotOfTheParentThatWaitsForIt() {
     JsonNode answer = typed("run", "compiler", "--format", "json").json().get("answer");
@@ -187,6 +189,7 @@ class TraceAnswerTest {
         .contains("compressed twice (decompress it once)");
   }
 
+  @Tag("integration")
   @Test
   void nothingIsSaidOfThePlacementWhereNothingIsOnSwap() {
     assertThat(typed("run", "compiler").out())

@@ -24,6 +24,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -83,6 +84,7 @@ class ResultCacheTest {
     return LongStream.rangeClosed(1, Long.getLong("faultline.test.seeds", 6));
   }
 
+  @Tag("integration")
   @ParameterizedTest
   @MethodSource("walks")
   void changingOneInputAtATimeNeverGivesAStaleResult(long seed) throws IOException {
@@ -183,6 +185,7 @@ class ResultCacheTest {
     return ExperimentReader.preset("shared-counter");
   }
 
+  @Tag("integration")
   @ParameterizedTest
   @MethodSource("generated")
   void oneEntryAnswersEveryChoiceOfMetrics(long seed) throws IOException {

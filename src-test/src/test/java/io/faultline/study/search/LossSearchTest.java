@@ -89,6 +89,7 @@ class LossSearchTest {
         typed.out().replaceFirst("(?s).*?slowest(?: is |: slower \\(\\+)([0-9.]+) %.*", "$1"));
   }
 
+  @Tag("integration")
   @Test
   void aLossIsShrunkAndItsFilesReproduceIt() throws Exception {
     Typed typed = search("--patched", SLOW_FAULTS);
@@ -130,8 +131,8 @@ class LossSearchTest {
     assertThat(Files.readString(log)).isEqualTo(whole);
   }
 
+  @Tag("integration")
   @Test
-  @Tag("campaign")
   void aPatchThatOnlyWinsHasNoLoss() {
     Typed typed = search("--base", SLOW_FAULTS, "--metric", "throughput");
 
@@ -140,8 +141,8 @@ class LossSearchTest {
     assertThat(out().resolve("loss.conf")).doesNotExist();
   }
 
+  @Tag("integration")
   @Test
-  @Tag("campaign")
   void aLossInThroughputIsALowerValue() throws Exception {
     Typed typed = search("--patched", SLOW_FAULTS, "--metric", "throughput");
 
@@ -149,8 +150,8 @@ class LossSearchTest {
     GeneratedFiles.compileAndRun(out().resolve("LossTest.java"));
   }
 
+  @Tag("integration")
   @Test
-  @Tag("campaign")
   void aKillIsAFinding() throws Exception {
     Typed typed = search("--patched", "swap.a.size=8KiB");
 
@@ -161,8 +162,8 @@ class LossSearchTest {
     GeneratedFiles.compileAndRun(out().resolve("KillTest.java"));
   }
 
+  @Tag("integration")
   @Test
-  @Tag("campaign")
   void aFailingClassIsAFindingAndAChangedClassDoesNotResume() throws Exception {
     Path source = Files.writeString(directory.resolve("Mine.java"), HEURISTIC);
     String[] options = {

@@ -36,8 +36,8 @@ class SearchCommandTest {
     return typed(arguments.toArray(String[]::new));
   }
 
+  @Tag("integration")
   @Test
-  @Tag("campaign")
   void aSearchThatWasInterruptedAnywhereEndsWithTheSameBytes() throws IOException {
     Path whole = directory.resolve("whole");
     Typed typed = search(whole);
@@ -64,6 +64,7 @@ class SearchCommandTest {
         .contains("this search was started by another version (0.2.0) whose results may differ");
   }
 
+  @Tag("integration")
   @Test
   void theBestAreFilesToRun() throws IOException {
     Path out = directory.resolve("out");

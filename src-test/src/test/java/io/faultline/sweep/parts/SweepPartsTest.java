@@ -452,8 +452,8 @@ class SweepPartsTest {
     }
   }
 
+  @Tag("integration")
   @Test
-  @Tag("campaign")
   void aMergeThatCannotWriteKeepsTheResults() throws Exception {
     parts("1/1");
     report();

@@ -17,6 +17,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -66,6 +67,7 @@ class ResultTableTest {
     assertThat(query("SELECT slowest FROM FILE")).containsOnlyNulls().hasSize(1);
   }
 
+  @Tag("integration")
   @Test
   void aLargeTableHasSeveralRowGroups() throws Exception {
     Map<String, ColumnType> columns = new LinkedHashMap<>();

@@ -13,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -48,6 +49,7 @@ class FitDeviceTest {
         .isCloseTo(write, withinPercentage(6));
   }
 
+  @Tag("integration")
   @Test
   void whatIsPrintedIsADeviceThatDoesWhatWasMeasured() {
     Typed typed = typed("fit-device", "--name", "mine", FIO.toString());
@@ -65,6 +67,7 @@ class FitDeviceTest {
             job -> assertThat(job.iopsOn(device)).isCloseTo(job.iops(), withinPercentage(20)));
   }
 
+  @Tag("integration")
   @Test
   void smallRandomJobsLeaveTheSequentialRateAloneAndAPoorFitIsAnnounced() {
     Typed typed = typed("fit-device", FIO.resolveSibling("fio-disk.json").toString());

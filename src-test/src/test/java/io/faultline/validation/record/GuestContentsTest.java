@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /**
  * The guest's pages under real compressors. It needs cc, liblz4-dev, liblzo2-dev and libzstd-dev.
  */
-@Tag("campaign")
+@Tag("system")
 class GuestContentsTest {
 
   private static final ContentSpec SPEC = new ContentSpec(ContentSpec.Kind.PROGRAM, 0.1, 0.1, 0.1);

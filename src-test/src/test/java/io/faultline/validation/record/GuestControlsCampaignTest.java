@@ -11,7 +11,6 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -20,9 +19,8 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Experiments whose results are known, recorded in real guests. They check the recorder rather than
  * the emulator. Needs the packages of {@code faultline record}, and downloads Debian's kernel.
  */
-@Tag("campaign")
-@EnabledIfSystemProperty(named = "faultline.test.guest", matches = "true")
 @Isolated
+@Tag("guests")
 class GuestControlsCampaignTest {
 
   private static final String HOME = "faultline.home";

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * The stored recordings of generated machines are those of their seeds. With {@code
  * -Dfaultline.test.record=true}, a machine that has no recording yet is recorded first.
  */
+@Tag("integration")
 class RandomMachineTest {
 
   private static final Path TIMED = Path.of("src/test/resources/recordings/timed");

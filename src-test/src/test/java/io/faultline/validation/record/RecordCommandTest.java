@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The command with its real scripts, and stand-ins for QEMU, the compiler and the kernel. */
 @EnabledOnOs(value = OS.LINUX, architectures = "amd64")
+@Tag("integration")
 class RecordCommandTest {
 
   private static final String CONSOLE =

@@ -9,10 +9,12 @@ import io.faultline.actors.observe.VmstatItem;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The shuffled walk, the {@code madvise} calls and the contents of tmpfs, against recordings. */
+@Tag("integration")
 class RecordedStepsTest {
   private static final List<String> COUNTERS =
       TimedRun.words(

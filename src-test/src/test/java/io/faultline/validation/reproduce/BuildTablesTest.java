@@ -37,8 +37,8 @@ class BuildTablesTest {
     assertThat(PhamZswap.coldData().calibration()).isEmpty();
   }
 
+  @Tag("published")
   @Test
-  @Tag("campaign")
   void aLargerWindowReadsMoreAndSavesFaults() throws InterruptedException {
     Map<String, Double> emulated =
         emulated(new Khlebnikov2012(), new Scale(8), "RA=0", "RA=1", "RA=3", "RA=4");
@@ -48,8 +48,8 @@ class BuildTablesTest {
     assertThat(emulated.get("pgmajfault RA=3")).isLessThan(emulated.get("pgmajfault RA=0"));
   }
 
+  @Tag("published")
   @Test
-  @Tag("campaign")
   void aSecondChanceKeepsInZswapWhatIsNeededAgain() throws InterruptedException {
     Map<String, Double> emulated =
         emulated(PhamZswap.twoGigabytes(), new Scale(16), "neither", "second-chance");

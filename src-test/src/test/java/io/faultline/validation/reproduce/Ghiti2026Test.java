@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** The published table of the patch that skips readahead for pages in zswap. */
 class Ghiti2026Test {
@@ -43,9 +42,8 @@ class Ghiti2026Test {
         .isGreaterThan(table.get("readahead used (%), page-cluster 3"));
   }
 
+  @Tag("ghiti-2026")
   @Test
-  @Tag("campaign")
-  @EnabledIfSystemProperty(named = "faultline.test.long", matches = "true")
   void theTimesHaveThePublishedOrderAndTheSharesAreWithinTenPoints() throws InterruptedException {
     Map<String, Double> table = emulated(3);
 

@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** The published tables on large folios: the allocator test, and zswap. */
 class LargeFolioTablesTest {
@@ -31,15 +30,14 @@ class LargeFolioTablesTest {
             .toList());
   }
 
+  @Tag("large-folios")
   @Test
-  @Tag("campaign")
   void theFirstRoundsOfTheAllocatorTestAreWithinTenPoints() throws InterruptedException {
     areWithinTenPoints(ROUNDS.stream().filter(cell -> cell.row().matches(EARLY)).toList());
   }
 
+  @Tag("large-folios")
   @Test
-  @Tag("campaign")
-  @EnabledIfSystemProperty(named = "faultline.test.long", matches = "true")
   void theLaterRoundsOfTheAllocatorTestAreWithinTenPoints() throws InterruptedException {
     areWithinTenPoints(ROUNDS.stream().filter(cell -> !cell.row().matches(EARLY)).toList());
   }
@@ -72,6 +70,7 @@ class LargeFolioTablesTest {
     assertThat(typed.err()).contains("leave out --scale");
   }
 
+  @Tag("integration")
   @Test
   void zswapTakesMorePagesThanTheSsdAndLessTime() {
     Typed typed = typed("reproduce", "sridhar-2024", "--format", "json");

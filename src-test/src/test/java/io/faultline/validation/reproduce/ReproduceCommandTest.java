@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -22,6 +23,7 @@ class ReproduceCommandTest {
 
   @TempDir private Path directory;
 
+  @Tag("integration")
   @Test
   void aTableIsPrintedAndWrittenWithItsErrorsAndAChart() throws IOException {
     Typed typed =

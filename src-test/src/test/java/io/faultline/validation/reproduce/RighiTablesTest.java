@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The swapoff tables of April 2020: what they hold, and their shapes at a small scale. */
@@ -61,6 +62,7 @@ class RighiTablesTest {
   }
 
   /** Nothing that the walk reads earns it a hit, so page-cluster, a bound, means nothing to it. */
+  @Tag("integration")
   @Test
   void theKernelsWindowIsIndifferentToPageClusterAndAFixedOneIsNot() throws InterruptedException {
     Results<Run, RunResult> outcomes =
@@ -76,6 +78,7 @@ class RighiTablesTest {
     assertThat(fixed.get(7)).isGreaterThan(Collections.min(fixed));
   }
 
+  @Tag("integration")
   @Test
   void theVariantsComeInThePublishedOrder() throws InterruptedException {
     Results<Run, RunResult> outcomes =

@@ -40,8 +40,8 @@ class ServerTablesTest {
         .allMatch(table -> table.cells(Scale.FULL).get(0).role() == Role.CALIBRATED);
   }
 
+  @Tag("published")
   @ParameterizedTest
-  @Tag("campaign")
   @ValueSource(strings = {"chen-2017", "he-2025", "song-2025"})
   void theGainAndBothThroughputsAreWithinAFactorOfTwo(String table) throws InterruptedException {
     List<Cell> throughputs = Reproductions.named(table).cells(Scale.FULL).subList(0, 2);
@@ -54,8 +54,8 @@ class ServerTablesTest {
     }
   }
 
+  @Tag("published")
   @Test
-  @Tag("campaign")
   void theAreasLockBeginsToLimitABuildBetween12And48Jobs() throws InterruptedException {
     List<Double> afterOverBefore =
         emulated(

@@ -34,8 +34,8 @@ class Song2026Test {
         .allSatisfy(process -> assertThat(process.vmas()).anyMatch(vma -> vma.pages() == 75));
   }
 
+  @Tag("published")
   @Test
-  @Tag("campaign")
   void theClassicLruAndThePatchFollowSwappinessAndMglruBarelyDoes() throws InterruptedException {
     Scale scale = new Scale(2);
     List<Cell> ends =

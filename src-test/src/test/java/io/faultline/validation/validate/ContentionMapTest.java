@@ -23,9 +23,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * The map of contention in docs/findings.md. The recorded cells are emulated again, and {@code
- * -Dfaultline.test.long=true} adds all others. {@code -Dfaultline.test.update=true} rewrites their
- * rows in the table, and redraws the map.
+ * The map of contention in docs/findings.md. Its campaign emulates all cells again. {@code
+ * -Dfaultline.test.update=true} rewrites their rows in the table, and redraws the map.
  */
 class ContentionMapTest {
 
@@ -44,18 +43,16 @@ class ContentionMapTest {
 
   private final Runner runner = new Runner();
 
+  @Tag("contention-map")
   @Test
-  @Tag("campaign")
   void theTableHasTheEmulatedFigures() throws IOException, InterruptedException {
     Map<String, String> rows = rows();
     for (ContentionCell cell : ContentionCell.all()) {
-      if (Boolean.getBoolean("faultline.test.long") || isRecorded(cell)) {
-        String row = emulated(cell);
-        if (UPDATE) {
-          rows.put(cell.name(), row);
-        }
-        assertThat(rows.get(cell.name())).isEqualTo(row);
+      String row = emulated(cell);
+      if (UPDATE) {
+        rows.put(cell.name(), row);
       }
+      assertThat(rows.get(cell.name())).isEqualTo(row);
     }
     if (UPDATE) {
       Files.writeString(TABLE, COLUMNS + "\n" + String.join("\n", rows.values()) + "\n");

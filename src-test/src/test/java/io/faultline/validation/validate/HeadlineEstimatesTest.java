@@ -19,6 +19,7 @@ import java.util.function.Supplier;
 import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 import org.apache.commons.math3.stat.StatUtils;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -31,6 +32,7 @@ class HeadlineEstimatesTest {
 
   private final Random random = new Random(7);
 
+  @Tag("integration")
   @ParameterizedTest
   @CsvSource({"2, 2, 0", "3, 3, 0", "5, 5, 0", "5, 1, 0", "3, 20, 0", "5, 5, 0.2"})
   void thePerfectModelsErrorsAreAboutUnbiased(
@@ -69,6 +71,7 @@ class HeadlineEstimatesTest {
         .isCloseTo(Statistics.median(points.build().toArray()), withinPercentage(10));
   }
 
+  @Tag("integration")
   @Test
   void thePerfectModelsKillsAreAboutUnbiasedIfTheChanceOfAKillVaries() {
     List<Boolean> estimate = new ArrayList<>();

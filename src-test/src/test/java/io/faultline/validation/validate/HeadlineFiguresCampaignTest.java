@@ -18,18 +18,14 @@ import java.util.stream.StreamSupport;
 import org.apache.commons.math3.util.Precision;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
  * The results in README.md, docs/accuracy.md and the validation notes are what {@code validate}
- * prints. {@code -Dfaultline.test.update=true} rewrites them. {@code -Dfaultline.test.long=true}
- * adds the slower tables, and {@code -Dfaultline.test.programs=DIR} those of the directory that
- * {@code make-traces} wrote.
+ * prints. {@code -Dfaultline.test.update=true} rewrites them. {@code -Dfaultline.test.programs=DIR}
+ * names the directory that {@code make-traces} wrote.
  */
-@Tag("campaign")
 class HeadlineFiguresCampaignTest {
 
-  private static final String LONG = "faultline.test.long";
   private static final String PROGRAMS = "faultline.test.programs";
   private static final boolean UPDATE = Boolean.getBoolean("faultline.test.update");
   private static final String RECORDINGS = "src/test/resources/recordings/";
@@ -40,6 +36,7 @@ class HeadlineFiguresCampaignTest {
   private final MarkdownTable readme =
       new MarkdownTable(Path.of("../README.md"), "## Accuracy", UPDATE);
 
+  @Tag("system")
   @Test
   void timesOfTheHeldOutMachines() throws IOException {
     JsonNode all = choices("held-out");
@@ -81,36 +78,38 @@ class HeadlineFiguresCampaignTest {
             Precision.round(all.at("/headline/ninetiethPercentileError/value").asDouble(), 2));
   }
 
+  @Tag("times")
   @Test
   void timesOfTheScenarios() throws IOException {
     times("scenarios");
   }
 
+  @Tag("times")
   @Test
-  @EnabledIfSystemProperty(named = LONG, matches = "true")
   void timesOfTheTuningMachines() throws IOException {
     times("tuning");
   }
 
+  @Tag("counters")
   @Test
   void countersOfLinux612() throws IOException {
     hindsight("Linux 6.12", counters(accuracy("### Linux 6.12"), RUNS, "--rows", "^6.12/"));
   }
 
+  @Tag("counters")
   @Test
-  @EnabledIfSystemProperty(named = LONG, matches = "true")
   void countersOfLinux61() throws IOException {
     hindsight("Linux 6.1", counters(notes("### Linux 6.1"), RUNS, "--rows", "^6.1/"));
   }
 
+  @Tag("counters")
   @Test
-  @EnabledIfSystemProperty(named = LONG, matches = "true")
   void countersWithAnEmulatedSetup() throws IOException {
     counters(notes("### Emulating the setup phase"), RUNS, "--emulate-setup");
   }
 
+  @Tag("counters")
   @Test
-  @EnabledIfSystemProperty(named = LONG, matches = "true")
   void countersOfNewerKernels() throws IOException {
     for (String release : RELEASES) {
       JsonNode all = validate(RECORDINGS + "releases/" + release);
@@ -126,14 +125,16 @@ class HeadlineFiguresCampaignTest {
     }
   }
 
+  @Tag("programs")
   @Test
   void countersOfTheBundledPrograms() throws IOException {
     programs("two programs, Linux 6.1", RECORDINGS + "programs/programs.csv");
   }
 
+  @Tag("programs")
   @Test
-  @EnabledIfSystemProperty(named = PROGRAMS, matches = ".+")
   void countersOfAllPrograms() throws IOException {
+    assertThat(System.getProperty(PROGRAMS)).as("run .ci/validate programs").isNotNull();
     programs("six programs, Linux 6.1", System.getProperty(PROGRAMS) + "/programs.csv");
     programs("six programs, Linux 7.3", System.getProperty(PROGRAMS) + "/programs-7.3.csv");
   }

@@ -21,7 +21,6 @@ import org.apache.commons.csv.CSVRecord;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The gains of published lock patches. The README of their directory defines the columns. */
@@ -45,14 +44,9 @@ class PublishedLockPatchesTest {
                     .isNotEqualTo(experiment(set, patch, "before", 1).sha256()));
   }
 
-  /** The second set takes several minutes. */
-  static List<String> setsToRun() {
-    return Boolean.getBoolean("faultline.test.long") ? List.of(".", "second") : List.of(".");
-  }
-
+  @Tag("lock-patches")
   @ParameterizedTest
-  @Tag("campaign")
-  @MethodSource("setsToRun")
+  @ValueSource(strings = {".", "second"})
   void theGainsEqualTheStoredResults(String name) throws IOException, InterruptedException {
     Path set = DIRECTORY.resolve(name);
     // A failed run must not hide the results of the other patches.

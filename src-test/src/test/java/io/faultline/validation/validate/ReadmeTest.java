@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
@@ -57,6 +58,7 @@ class ReadmeTest {
         .containsSubsequence(lines(shown));
   }
 
+  @Tag("integration")
   @Test
   void theNumbersInTheValidationNotesAreThoseOfTheRunAndOfTheRecordings() throws IOException {
     MarkdownTable table =

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -134,6 +135,7 @@ class RecordYourOwnTest {
   }
 
   /** A job of -1 accesses was begun, and no row of such an actor can be read. */
+  @Tag("integration")
   @Test
   @EnabledOnOs(value = OS.LINUX, architectures = "amd64")
   void anActorThatNoRowCanHaveIsRefusedBeforeTheRun() throws Exception {

@@ -24,7 +24,6 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -105,6 +104,7 @@ class RecordedFoliosTest {
    * In the first workload, discarded folios of 2 MiB come back only on 7.3. In the second, 6.12
    * finds free clusters only as often as discarded slots bypass the CPU's return list.
    */
+  @Tag("integration")
   @ParameterizedTest
   @CsvSource({"2048kB=always, 2048kB", "swap-in=false, 64kB"})
   void allCountersAgreeAfterDiscards(String rows, String size) {
@@ -126,8 +126,8 @@ class RecordedFoliosTest {
     assertThat(time.asDouble()).isBetween(512 * 6200.0, 8192 * 6200.0);
   }
 
+  @Tag("large-folios")
   @ParameterizedTest
-  @Tag("campaign")
   @CsvSource({
     "tuning, ../docs/reference/large-folios.md, ### Workloads used for development",
     "held-out, ../docs/reference/large-folios.md, ### Held-out workloads"
@@ -151,17 +151,16 @@ class RecordedFoliosTest {
     }
   }
 
+  @Tag("large-folios")
   @Test
-  @Tag("campaign")
-  @EnabledIfSystemProperty(named = "faultline.test.long", matches = "true")
   void theAllocatorTestAgreesInEveryRun() {
     assertThat(validate("allocator-test", "hugepages").at("/summary/folios"))
         .hasSize(6)
         .allSatisfy(errors -> assertThat(errors.get("largestError").asDouble()).isLessThan(0.05));
   }
 
+  @Tag("large-folios")
   @ParameterizedTest
-  @Tag("campaign")
   @CsvSource({
     "8 CPUs, eight-cpus, 0, 1",
     "1 CPU, one-cpu, 0, 2",

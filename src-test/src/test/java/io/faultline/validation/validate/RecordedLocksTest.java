@@ -20,10 +20,12 @@ import org.apache.commons.csv.CSVParser;
 import org.apache.commons.csv.CSVRecord;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Acquisitions and shootdowns per page, compared with what {@code tools/locks} counted. */
+@Tag("integration")
 class RecordedLocksTest {
 
   private static final Path RECORDINGS = Path.of("src/test/resources/recordings/locks");

@@ -16,6 +16,7 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Each is also applied to the kernel against itself, because a test that the kernel fails says
  * nothing.
  */
+@Tag("integration")
 class RecordedMixturesTest {
   private static final Path RECORDINGS = Path.of("src/test/resources/recordings/timed");
   private static final double AGREEING_MEDIANS = 0.9;

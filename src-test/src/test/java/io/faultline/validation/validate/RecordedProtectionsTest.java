@@ -28,14 +28,13 @@ import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
  * Three kernels that differ only in the protection from the zswap shrinker, against the emulation.
  * The stored tables name each change that the emulation misses. {@code
  * -Dfaultline.test.update=true} rewrites them.
  */
-@Tag("campaign")
+@Tag("shrinker")
 class RecordedProtectionsTest {
 
   private static final Path RECORDINGS = Path.of("src/test/resources/recordings/zswap-shrinker");
@@ -128,7 +127,6 @@ class RecordedProtectionsTest {
   }
 
   @Test
-  @EnabledIfSystemProperty(named = "faultline.test.long", matches = "true")
   void theTableOfTheBuildShowsWhichChangesAgree() throws IOException, InterruptedException {
     check(List.of(BUILD), "results-build.txt");
   }

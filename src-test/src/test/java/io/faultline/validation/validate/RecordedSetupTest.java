@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.faultline.study.runs.Runner;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Recorded machines whose times depend on what reclaim did while their memory was filled. */
+@Tag("integration")
 class RecordedSetupTest {
   @ParameterizedTest(name = "{0}")
   @CsvSource({

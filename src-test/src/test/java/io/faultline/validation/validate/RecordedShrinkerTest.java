@@ -11,6 +11,7 @@ import io.faultline.validation.record.TimedRecording;
 import io.faultline.validation.record.TimedRun;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -42,6 +43,7 @@ class RecordedShrinkerTest {
         .isEqualTo(report.vmstat().get(VmstatItem.ZSWPOUT));
   }
 
+  @Tag("integration")
   @ParameterizedTest(name = "run {index}")
   @MethodSource("runs")
   void theEmulationIsWithinAFifth(TimedRun run) {

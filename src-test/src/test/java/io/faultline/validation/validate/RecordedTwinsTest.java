@@ -13,10 +13,12 @@ import io.faultline.validation.record.TimedRun;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Two identical cgroups, a and b, below one limit. */
+@Tag("integration")
 class RecordedTwinsTest {
 
   private static double nanos(List<Observation> runs, String process) {

@@ -9,6 +9,7 @@ import io.faultline.actors.observe.VmstatItem;
 import io.faultline.validation.record.TimedRun;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -51,6 +52,7 @@ class RecordedUsedSwapTest {
     }
   }
 
+  @Tag("integration")
   @Test
   void theHolesOfARunningServiceCostWhatWasRecorded() {
     for (TimedSetting setting : settings("holes")) {

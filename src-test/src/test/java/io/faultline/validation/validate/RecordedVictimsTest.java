@@ -26,8 +26,8 @@ class RecordedVictimsTest {
         .isEqualTo(6);
   }
 
+  @Tag("integration")
   @Test
-  @Tag("campaign")
   void nineInTenHeldOutRunsHaveTheSameVictimsOrNone() throws IOException {
     JsonNode summary = summary("near-oom");
 

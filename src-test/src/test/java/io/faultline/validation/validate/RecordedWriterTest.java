@@ -3,8 +3,10 @@ package io.faultline.validation.validate;
 import static io.faultline.app.Typed.typed;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("integration")
 class RecordedWriterTest {
 
   /** On this machine the classic LRU keeps little page cache, so the kernel pauses the copy. */

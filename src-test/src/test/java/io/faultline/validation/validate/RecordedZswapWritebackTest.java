@@ -20,7 +20,7 @@ class RecordedZswapWritebackTest {
   private static final Path RECORDINGS =
       Path.of("src/test/resources/recordings/timed/zswap-writeback");
 
-  @Tag("campaign")
+  @Tag("integration")
   @ParameterizedTest
   @ValueSource(
       strings = {

@@ -15,6 +15,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What a recorded row says, read from the recordings themselves. */
@@ -64,6 +65,7 @@ class RecordingTest {
                 new Recording.Actor("rnd", false, 4096, 100, 500_000)));
   }
 
+  @Tag("integration")
   @Test
   void everyRowWithoutAnObstacleMakesAnExperiment() {
     for (Recording row : ROWS.values()) {
@@ -103,6 +105,7 @@ class RecordingTest {
                     .containsExactly(1, 1, 1, 1, 8192));
   }
 
+  @Tag("integration")
   @Test
   void processesLieInTheLayoutOfASwapoffInTheOrderOfTheirStart() {
     Recording row = row("6.1/smp1/c-cluster_hdd-pc5-4proc-serial");
@@ -118,6 +121,7 @@ class RecordingTest {
     assertThat(slots(vmas.get(15))).containsExactly(32781);
   }
 
+  @Tag("integration")
   @Test
   void thePagesThatSetTheReadaheadStateLieJustBeforeTheFirstRegion() {
     Recording row = row("6.1/smp1/s-cluster_hdd-pc5-rnd-r-hot");

@@ -20,6 +20,7 @@ import java.util.Locale;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -177,6 +178,7 @@ class ValidateCommandTest {
   }
 
   /** Where the windows are large, so that there are few, and where each process's lie in pieces. */
+  @Tag("integration")
   @Test
   void recordedSwapoffsAreMetWithinTwoPerCent() {
     Typed typed =
@@ -187,6 +189,7 @@ class ValidateCommandTest {
   }
 
   /** Runs of 64 slots alternate between the areas, and a, then b is switched off. */
+  @Tag("integration")
   @Test
   void recordedRunsOfTwoAreasAreMetFromTheInitAndFromTheirLayout() {
     for (String start : new String[] {"--from-init", "--format=table"}) {
@@ -201,6 +204,7 @@ class ValidateCommandTest {
   }
 
   /** 1525 pages were in the swap cache still: a random reader took 760 faults fewer than usual. */
+  @Tag("integration")
   @Test
   void whatIsChargedBesidesTheUsualAreRegionsPagesThatAreCachedStill() {
     assertThat(typed("validate", RECORDED, "--rows", "6.1/.*/f-cluster_hdd-pc3-rnd-r-rep2").out())
@@ -208,6 +212,7 @@ class ValidateCommandTest {
   }
 
   /** A random reader touches none of the pages that the last window before it brought. */
+  @Tag("integration")
   @Test
   void aHotStartIsHotByPagesFromTheInitAndFromTheLayout() {
     for (String start : new String[] {"--from-init", "--format=table"}) {

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Recorded programs, emulated from their traces and held against what the kernel counted. */
-@Tag("campaign")
+@Tag("integration")
 class ValidateProgramsTest {
 
   private static final Path RECORDED = Path.of("src/test/resources/recordings/programs");

@@ -4,6 +4,7 @@ import static io.faultline.app.Typed.typed;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -12,6 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ValidateReleasesTest {
 
   /** These rows begin without a layout, and hang on the order in which generations evict. */
+  @Tag("integration")
   @ParameterizedTest
   @ValueSource(strings = {"7.2", "7.3"})
   void pagesGoToSwapInTheOrderInWhichTheKernelSentThem(String release) {

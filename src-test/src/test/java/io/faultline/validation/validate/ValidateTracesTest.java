@@ -9,6 +9,7 @@ import io.faultline.app.Typed;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -29,6 +30,7 @@ class ValidateTracesTest {
 
   @TempDir private Path directory;
 
+  @Tag("integration")
   @Test
   void oneTasksDecisionsAreThoseOfTheTraceOneByOne() {
     Typed typed = typed("validate", "--traces", TRACES, "--rows", "(seq|rev)-r");
@@ -41,12 +43,14 @@ class ValidateTracesTest {
         .contains("one task in which every decision is equal: 3 of 3.");
   }
 
+  @Tag("integration")
   @Test
   void aTaskThatRunsInAnothersTurnDoesNotYieldForever() {
     assertThat(typed("validate", "--traces", TRACES, "--rows", "p1s1r").out())
         .contains("several tasks in which at least 95 % of the decisions are equal: 1 of 1.");
   }
 
+  @Tag("integration")
   @Test
   void thePrimersLastWindowReachesIntoTheRegionOfAHotStart() {
     assertThat(typed("validate", "--traces", TRACES, "--rows", "seq-r-hot").out())
@@ -54,6 +58,7 @@ class ValidateTracesTest {
             "(?m)^ 6.1-s-cluster_hdd-pc3-seq-r-hot +1 +1024 +1024 +0 +1024 +100.00 % +-$");
   }
 
+  @Tag("integration")
   @Test
   void aSwapoffIsComparedWithThePagesThatItFoundBesideTheRegion() {
     assertThat(typed("validate", "--traces", TRACES, "--rows", "swapoff").out())

@@ -1,0 +1,157 @@
+package io.faultline.architecture;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs {@code .ci/validate} in a small repository, in which each campaign is a shell script. */
+@Tag("system")
+class ValidateScriptTest {
+
+  @TempDir private Path repository;
+
+  @BeforeEach
+  void createRepository() throws Exception {
+    Path ci = Files.createDirectory(repository.resolve(".ci"));
+    Files.copy(
+        Path.of("../.ci/validate"), ci.resolve("validate"), StandardCopyOption.COPY_ATTRIBUTES);
+    Files.writeString(
+        ci.resolve("campaigns.ini"),
+        """
+        [DEFAULT]
+        build = true
+        junit = sh {tag}.sh
+        [a]
+        inputs = model a.sh
+        tables = page.md
+        [b]
+        inputs = b.sh
+        tables = page.md
+        [manual]
+        pages-with = ^```sh slow
+        inputs = model
+        command = test -f {page}
+        """);
+    shell(
+        0,
+        """
+        mkdir model; touch a.sh b.sh model/costs page.md
+        git init -q; git add .
+        git -c user.name=test -c user.email=test@example.org -c commit.gpgsign=false commit -qm start
+        .ci/validate
+        """);
+  }
+
+  @Test
+  void aCurrentCampaignHasItsCommitAndRunsOnlyIfForced() throws Exception {
+    String commit = shell(0, "git rev-parse --short=12 HEAD").strip();
+
+    assertThat(shell(0, ".ci/validate --list"))
+        .containsPattern("current +a +passed on " + commit + " ");
+    assertThat(shell(0, ".ci/validate")).isEqualTo("Stale campaigns: 0 of 2.\n");
+    assertThat(shell(0, ".ci/validate --force b")).contains("b: passed").doesNotContain("a: ");
+  }
+
+  @Test
+  void anEditedOrAddedInputOutdatesOnlyItsCampaign() throws Exception {
+    assertThat(staleAfter("echo 1 >model/costs")).isEqualTo("a");
+    assertThat(shell(0, ".ci/validate; cat .ci/passed.tsv")).containsOnlyOnce("-dirty");
+    assertThat(staleAfter("touch model/new")).isEqualTo("a");
+  }
+
+  @Test
+  void aTaggedTestAndItsFixturesAreInputs() throws Exception {
+    assertThat(staleAfter("mkdir t; echo '@Tag(\"b\")' >t/LongTest.java")).isEqualTo("b");
+    assertThat(staleAfter(".ci/validate; touch t/OtherTest.java")).isEmpty();
+    assertThat(staleAfter("touch t/Fixture.java")).isEqualTo("b");
+  }
+
+  @Test
+  void anEditedTableOutdatesItsCampaignsButProseDoesNot() throws Exception {
+    assertThat(staleAfter("echo Prose. >>page.md")).isEmpty();
+    assertThat(staleAfter("echo '| 1 |' >>page.md")).isEqualTo("a b");
+  }
+
+  @Test
+  void aRewrittenTableOutdatesNothing() throws Exception {
+    assertThat(shell(0, "echo 'echo \"| $UPDATE |\" >page.md' >a.sh; .ci/validate"))
+        .contains("It rewrote page.md");
+    assertThat(repository.resolve("page.md")).hasContent("| true |");
+    assertThat(staleAfter("true")).isEmpty();
+  }
+
+  @Test
+  void anInputThatChangesDuringTheRunLeavesItStale() throws Exception {
+    assertThat(staleAfter("echo 'echo 2 >model/costs' >a.sh; .ci/validate")).isEqualTo("a");
+  }
+
+  @Test
+  void aPageWithASlowBlockBecomesACampaign() throws Exception {
+    assertThat(staleAfter("printf '```sh slow\\ntrue\\n```\\n' >guide.md")).isEqualTo("guide.md");
+    assertThat(staleAfter(".ci/validate guide.md")).isEmpty();
+  }
+
+  @Test
+  void aFailureOutdatesItsCampaignAndStopsNoOther() throws Exception {
+    shell(0, "echo 'test ! -e broken' >a.sh; .ci/validate; touch broken");
+
+    assertThat(shell(1, ".ci/validate --force")).contains("a: FAILED", "b: passed");
+    assertThat(staleAfter("true")).isEqualTo("a");
+  }
+
+  @Test
+  void aKilledRunKeepsWhatHasPassed() throws Exception {
+    shell(0, "echo true >a.sh; echo 'kill -9 $VALIDATE' >b.sh");
+
+    shell(137, "export VALIDATE=$$; exec .ci/validate");
+
+    assertThat(staleAfter("true")).isEqualTo("b");
+  }
+
+  @Test
+  void theSampleChecksTheOldestCampaignThatFitsAndRecordsNothing() throws Exception {
+    Path passed = repository.resolve(".ci/passed.tsv");
+    String rows = "a 1234 2026-02-01 100 old\nb 1234 2026-01-01 100 old\n";
+    Files.writeString(passed, rows);
+    shell(0, "echo false >a.sh; echo 'test $UPDATE = false' >b.sh");
+
+    assertThat(shell(0, ".ci/validate --sample")).contains("Stale campaigns: 2 of 2", "b: passed");
+    assertThat(passed).hasContent(rows);
+
+    Files.writeString(passed, rows.replace("01-01 100", "01-01 1000"));
+    assertThat(shell(1, ".ci/validate --sample")).contains("a: FAILED").doesNotContain("b: ");
+  }
+
+  @Test
+  void wrongInputIsNamedInOneLine() throws Exception {
+    assertThat(shell(2, ".ci/validate c")).hasLineCount(1).contains("no campaign 'c'");
+    assertThat(shell(2, "echo ======= >>.ci/passed.tsv; .ci/validate"))
+        .hasLineCount(1)
+        .contains("passed.tsv:4");
+    assertThat(shell(2, "git mv model other; .ci/validate")).hasLineCount(1).contains("model");
+  }
+
+  private String staleAfter(String script) throws Exception {
+    shell(0, script);
+    return shell(0, ".ci/validate --list 2>&1 | awk '!/^(current|Stale) / { print $2 }' | xargs")
+        .strip();
+  }
+
+  private String shell(int status, String script) throws Exception {
+    Process process =
+        new ProcessBuilder("sh", "-euc", script)
+            .directory(repository.toFile())
+            .redirectErrorStream(true)
+            .start();
+    String printed = new String(process.getInputStream().readAllBytes(), UTF_8);
+    assertThat(process.waitFor()).as(printed).isEqualTo(status);
+    return printed;
+  }
+}
