@@ -14,10 +14,10 @@ import java.util.stream.Collectors;
  *
  * @param update whether rows are written instead of checked
  */
-record MarkdownTable(Path page, String heading, boolean update) {
+public record MarkdownTable(Path page, String heading, boolean update) {
 
   /** Checks the row that starts with the first cell; an update replaces or appends it. */
-  void hasRow(Object... cells) throws IOException {
+  public void hasRow(Object... cells) throws IOException {
     String row =
         List.of(cells).stream().map(String::valueOf).collect(Collectors.joining(" | ", "| ", " |"));
     List<String> lines = new ArrayList<>(Files.readAllLines(page));
