@@ -43,7 +43,8 @@ class FrozenPatternsTest {
     try {
       assertThat(process.waitFor(10, TimeUnit.MINUTES)).isTrue();
       assertThat(process.exitValue()).as(Files.readString(log)).isZero();
-      assertThat(Files.readString(log)).contains("checked 0fa7fcd7", "checked 50d9aec2");
+      assertThat(Files.readString(log))
+          .contains("checked 0fa7fcd7", "checked 50d9aec2", "checked 9dda3a17");
     } finally {
       process.destroyForcibly();
     }
