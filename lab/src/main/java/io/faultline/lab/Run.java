@@ -7,6 +7,7 @@ import io.faultline.study.output.Json;
 import io.faultline.study.report.Summary;
 import io.faultline.study.runs.RunResult;
 import io.faultline.study.runs.SingleRun;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -23,7 +24,10 @@ public sealed class Run implements Result permits Bottlenecks {
       throw new IllegalStateException(result.problem());
     }
     summary = finished.summary();
-    values = Metrics.reading(result, metric -> true, true).figures();
+    values = new LinkedHashMap<>(Metrics.reading(result, metric -> true, true).figures());
+    values.replaceAll(
+        (metric, value) ->
+            value.isNaN() && Absence.isForLackOfEvents(metric, finished.report()) ? 0 : value);
     killed = finished.report().killed().stream().map(victim -> victim.process()).toList();
   }
 
@@ -34,10 +38,12 @@ public sealed class Run implements Result permits Bottlenecks {
   }
 
   /**
-   * The value of a metric, such as {@code slowest} or {@code pswpin}. Times are in nanoseconds.
+   * The value of a metric, such as {@code slowest} or {@code pswpin}. Times are in nanoseconds. A
+   * number of {@link #json} that is null because nothing happened is 0, such as {@code
+   * ledger.crossTalk} without readahead.
    *
-   * @throws ConfigError if the run has no such metric, or no value for it. After a kill, it has
-   *     only those of pressure and kills.
+   * @throws ConfigError if the run has no such metric, or if its value is unknown. After a kill, it
+   *     has only those of pressure and kills.
    */
   public double value(String metric) {
     Double value = values.get(metric);

@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Assertions on a finished run. Start with {@link #assertThatRun} or {@link SteppedMachine#finish}.
  * A task is named {@code PROCESS.TASK}, such as {@code p1.seq}. An unknown name throws an {@link
- * IllegalArgumentException} that lists the choices. An assertion on a value that the run does not
- * have throws an {@link IllegalStateException} that says why.
+ * IllegalArgumentException} that lists the choices. An assertion on a value that is unknown throws
+ * an {@link IllegalStateException} that says why.
  */
 public final class RunAssert {
 
@@ -138,9 +138,11 @@ public final class RunAssert {
     return MachineMetrics.value(name, report);
   }
 
-  /** Returns an assertion on a task's elapsed time, in virtual nanoseconds. */
+  /**
+   * Returns an assertion on a task's elapsed time, in virtual nanoseconds. It is 0 if the task
+   * never ran.
+   */
   public AbstractLongAssert<?> nanos(String task) {
-    require(task(task).ran(), "the time of " + task, Absence.ELAPSED.reason());
     return assertThat(task(task).record().virtualNanos()).as("nanoseconds of %s", task);
   }
 
@@ -159,13 +161,12 @@ public final class RunAssert {
 
   /**
    * Returns an assertion on the fraction of a task's readahead decisions that chose a window of
-   * {@code pages} pages, from 0 to 1.
+   * {@code pages} pages, from 0 to 1. It is 0 if the task made no decision.
    */
   public AbstractDoubleAssert<?> shareOfWindow(String task, int pages) {
     Map<Integer, Long> windows = task(task).windows();
     double calls = windows.values().stream().mapToLong(Long::longValue).sum();
-    require(calls > 0, "the share of a window", task + " made no readahead decision");
-    return assertThat(windows.getOrDefault(pages, 0L) / calls)
+    return assertThat(windows.getOrDefault(pages, 0L) / Math.max(1, calls))
         .as("share of %s's windows of %d among %s", task, pages, windows);
   }
 
@@ -183,12 +184,18 @@ public final class RunAssert {
 
   /**
    * Returns an assertion on the fraction of all spent hits that a different task had earned, from 0
-   * to 1. See {@link #hits}.
+   * to 1. It is 0 if no hit was spent. See {@link #hits}.
    */
   public AbstractDoubleAssert<?> crossTalk() {
     requireVisibleCounter();
     double crossTalk = report.ledger().crossTalk();
-    require(!Double.isNaN(crossTalk), "cross-talk", Absence.CROSS_TALK.reason());
+    if (Double.isNaN(crossTalk)) {
+      require(
+          Absence.isForLackOfEvents("ledger.crossTalk", report),
+          "cross-talk",
+          "most hits bypassed the hit counter");
+      crossTalk = 0;
+    }
     return assertThat(crossTalk).as("cross-talk");
   }
 

@@ -1,6 +1,7 @@
 package io.faultline.actors.machine;
 
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Why a run that completed can have no value for a metric. Every output gives these reasons. */
@@ -42,5 +43,27 @@ public enum Absence {
   /** The clause that follows "because". */
   public String reason() {
     return reason;
+  }
+
+  /**
+   * Whether a metric that has no value lacks it only because nothing happened that it measures.
+   * Otherwise, its value is unknown.
+   */
+  public static boolean isForLackOfEvents(String metric, MachineReport run) {
+    return switch (of(metric)) {
+      case LATENCY, ELAPSED, REQUESTS, LAYOUT, SWAP_OUT, TIME -> true;
+      case CROSS_TALK ->
+          !run.hidesHits()
+              && IntStream.range(0, run.ledger().names().size())
+                  .allMatch(row -> run.ledger().spentOfOthersBy(row) == 0);
+      case REPLAY ->
+          run.tasks().stream()
+              .filter(task -> !task.collapse().isKnown())
+              .noneMatch(
+                  task ->
+                      metric.startsWith(
+                          "tasks." + task.process() + "." + task.spec().name() + "."));
+      case COLLAPSE, SPENDERS, HITS, OTHER -> false;
+    };
   }
 }

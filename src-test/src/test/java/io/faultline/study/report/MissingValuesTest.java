@@ -4,6 +4,7 @@ import static io.faultline.app.Typed.typed;
 import static io.faultline.testkit.RunAssert.assertThatRun;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -12,6 +13,8 @@ import io.faultline.actors.machine.Machine;
 import io.faultline.actors.machine.MachineReport;
 import io.faultline.app.Typed;
 import io.faultline.invariants.CheckedRun;
+import io.faultline.lab.Lab;
+import io.faultline.lab.Run;
 import io.faultline.readahead.SameAsKernel;
 import io.faultline.study.compare.Metrics;
 import io.faultline.study.output.Json;
@@ -25,6 +28,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.apache.commons.csv.CSVFormat;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -191,6 +195,7 @@ class MissingValuesTest {
           .isThrownBy(() -> run.value(metric))
           .withMessageContaining("statistics actor");
     }
+    assertThatIllegalStateException().isThrownBy(run::crossTalk);
     try (SteppedMachine machine = scenario.start()) {
       assertThatIllegalStateException()
           .isThrownBy(() -> machine.hits("scan.t"))
@@ -199,18 +204,12 @@ class MissingValuesTest {
   }
 
   @Test
-  void theTestKitRefusesAShareOfNothing() {
+  void theTestKitGivesZeroWhereNothingHappened() {
     RunAssert run = assertThatRun(Scenario.text(SPARSE));
 
-    assertThatIllegalStateException()
-        .isThrownBy(run::crossTalk)
-        .withMessageContaining("no earned hit");
-    assertThatIllegalStateException()
-        .isThrownBy(() -> run.shareOfWindow("p.t", 1))
-        .withMessageContaining("no readahead decision");
-    assertThatIllegalStateException()
-        .isThrownBy(() -> run.nanos("q.late"))
-        .withMessageContaining("never ran");
+    run.crossTalk().isZero();
+    run.shareOfWindow("p.t", 1).isZero();
+    run.nanos("q.late").isZero();
     assertThat(run.value("placement.adjacency")).isNaN();
     assertThat(run.value("collapsed")).isZero();
   }
@@ -237,5 +236,46 @@ class MissingValuesTest {
     assertThat(json.get("absent").fieldNames())
         .toIterable()
         .contains("ledger.crossTalk", "tasks.*.virtualNanos");
+  }
+
+  @Test
+  void theLabGivesZeroWhereNothingHappened() throws Exception {
+    Run run =
+        new Lab(1).open(Files.writeString(out.resolve("sparse.conf"), SPARSE).toString()).run();
+    List<String> missing =
+        Metrics.reading(RunResult.of(new Machine(CheckedRun.read(SPARSE)).run()), name -> true)
+            .figures()
+            .entrySet()
+            .stream()
+            .filter(each -> each.getValue().isNaN())
+            .map(Map.Entry::getKey)
+            .toList();
+
+    assertThat(missing)
+        .contains("ledger.crossTalk", "tasks.q.late.virtualNanos", "devices.idle.meanQueueNanos")
+        .isSubsetOf(run.metrics())
+        .allSatisfy(metric -> assertThat(run.value(metric)).isZero());
+    assertNull(new ObjectMapper().readTree(run.json()), "/ledger/crossTalk");
+  }
+
+  @Test
+  void theLabRefusesWhatOnlyAnActorKnows() throws Exception {
+    Run run =
+        new Lab(1)
+            .open(TRAP)
+            .set(SMALL.get(0))
+            .set(SMALL.get(1))
+            .set("readahead.algorithm=" + ACTOR)
+            .run();
+
+    for (String metric :
+        List.of(
+            "collapsed",
+            "ledger.crossTalk",
+            "tasks.scan.t.hitsSpent",
+            "tasks.scan.t.collapse.misses")) {
+      assertThatThrownBy(() -> run.value(metric)).hasMessageContaining("no value for " + metric);
+      assertThat(run.metrics()).doesNotContain(metric);
+    }
   }
 }
