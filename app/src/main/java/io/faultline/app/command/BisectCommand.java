@@ -14,6 +14,7 @@ import io.faultline.study.bisect.BisectionText;
 import io.faultline.study.bisect.KernelChoice;
 import io.faultline.study.output.Block;
 import io.faultline.study.output.Block.Sentences;
+import io.faultline.study.output.Document;
 import io.faultline.study.output.ShellWords;
 import io.faultline.study.runs.ResultCache;
 import io.faultline.study.runs.Runner;
@@ -129,18 +130,21 @@ public final class BisectCommand implements Callable<Integer> {
     }
 
     List<String> command = recordCommand(from, to, result.seeds());
+    Document text = new BisectionText(result).document();
+    if (from.kernel().equals(to.kernel())) {
+      printing.print(new Answer(result, command, "it would compare a kernel with itself"), text);
+      return CommandLine.ExitCode.OK;
+    }
     Optional<String> obstacle =
         Recorder.obstacle(from.experiment()).or(() -> Recorder.obstacle(to.experiment()));
     printing.print(
         new Answer(result, command, obstacle.orElse(null)),
-        new BisectionText(result)
-            .document()
-            .and(
-                Block.Section.of(
-                    Sentences.of("This command would confirm the two values on real kernels:"),
-                    new Block.Listing(ShellWords.line(command), true),
-                    Sentences.of(
-                        obstacle.map(why -> "It does not work as it is: " + why).orElse("")))));
+        text.and(
+            Block.Section.of(
+                Sentences.of("This command would confirm the two values on real kernels:"),
+                new Block.Listing(ShellWords.line(command), true),
+                Sentences.of(
+                    obstacle.map(why -> "It does not work as it is: " + why).orElse("")))));
     return CommandLine.ExitCode.OK;
   }
 

@@ -138,4 +138,13 @@ class BisectCommandTest {
     assertThat(typed.err()).contains(reason);
     assertThat(typed.out()).isEmpty();
   }
+
+  @Test
+  void twoStableUpdatesOfOneReleaseGetNoRecordCommand() {
+    String arguments = SWAPOFF + "--good 6.12.10 --bad 6.12.48";
+
+    assertThat(bisect(arguments).out()).contains("same rules").doesNotContain("faultline record");
+    assertThat(bisect(arguments + " --format json").json().at("/recordObstacle").asText())
+        .contains("with itself");
+  }
 }
