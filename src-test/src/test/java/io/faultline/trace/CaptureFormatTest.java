@@ -6,8 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.faultline.trace.CapturedLayout.Page;
 import io.faultline.trace.CapturedLayout.Place;
 import io.faultline.trace.SwapIn.Slot;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -159,5 +162,33 @@ class CaptureFormatTest {
     Path file = Files.writeString(directory.resolve("joined"), events + events);
 
     assertThatThrownBy(() -> Traces.read(file, null)).hasMessageContaining("order of their times");
+  }
+
+  @Test
+  void aFullHeapIsNotBlamedForACaptureBeyondTheLimit() {
+    IntStream.range(1, 2000).forEach(page -> writer.anon(1, page, page));
+
+    assertThatThrownBy(() -> fillHeapAfterOneIn(2500))
+        .isInstanceOfSatisfying(
+            TraceLimit.class,
+            limit -> assertThat(limit.what()).contains("more than 2000000 swap-ins"));
+    assertThatThrownBy(() -> fillHeapAfterOneIn(500)).isInstanceOf(OutOfMemoryError.class);
+  }
+
+  /** Reads the first of so many equal parts of a file, and then runs out of memory. */
+  private void fillHeapAfterOneIn(long parts) throws IOException {
+    byte[] start = writer.text().getBytes(StandardCharsets.UTF_8);
+    TraceReading reading = new TraceReading("c", parts * start.length, Long.MAX_VALUE, 0);
+    InputStream file =
+        new ByteArrayInputStream(start) {
+          @Override
+          public synchronized int read(byte[] into, int first, int length) {
+            if (available() == 0) {
+              throw new OutOfMemoryError();
+            }
+            return super.read(into, first, length);
+          }
+        };
+    new CaptureFormat(new TraceInput("c", reading.counted(file)), reading).read();
   }
 }

@@ -85,6 +85,19 @@ final class CaptureFormat {
 
   /** Reads to the end of the input. */
   void read() throws IOException {
+    try {
+      readLines();
+    } catch (OutOfMemoryError e) {
+      swapIns.clear();
+      // A larger heap would only lead to the limit.
+      if (reading.expectedAccesses() > MOST_SWAP_INS) {
+        throw new TraceLimit("judging by its start, " + tooMany(MOST_SWAP_INS, "swap-ins"));
+      }
+      throw e;
+    }
+  }
+
+  private void readLines() throws IOException {
     while (lines.next()) {
       String line = lines.rest();
       Matcher event = EVENT.matcher(line);
@@ -274,13 +287,13 @@ final class CaptureFormat {
 
   static void limit(long count, int most, String what) {
     if (count > most) {
-      throw new TraceLimit(
-          "the capture has more than "
-              + most
-              + " "
-              + what
-              + ", which is the limit; capture for a shorter time");
+      throw new TraceLimit(tooMany(most, what));
     }
+  }
+
+  private static String tooMany(int most, String what) {
+    return "the capture has more than %s %s, which is the limit; capture for a shorter time"
+        .formatted(most, what);
   }
 
   private long field(String fields, String name) {

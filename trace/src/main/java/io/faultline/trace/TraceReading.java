@@ -106,7 +106,7 @@ public final class TraceReading {
     }
     boolean sampled =
         accessesSoFar >= LONG_SAMPLE || (accessesSoFar >= SAMPLE && bytes >= size / SAMPLE_SHARE);
-    double expected = (double) accessesSoFar * size / Math.max(1, bytes);
+    double expected = expectedAccesses();
     if (sampled && expected > (double) MARGIN * mostAccesses) {
       throw tooLong(
           String.format(
@@ -114,6 +114,11 @@ public final class TraceReading {
               "judging by its start, the trace has about %.0f million accesses, more than",
               expected / 1e6));
     }
+  }
+
+  /** Extrapolates the accesses so far to the whole file. It is 0 for a pipe. */
+  double expectedAccesses() {
+    return (double) accesses * size / Math.max(1, bytes);
   }
 
   private TraceLimit tooLong(String what) {
