@@ -151,4 +151,16 @@ class SameProgramTest {
       throw new AssertionError("no worker was asked for");
     };
   }
+
+  @Test
+  void aProcessWithoutAnAnswerSaysWhatToCheck() {
+    NodeAddress first = NodeAddress.parse("127.0.0.1:1");
+
+    assertThat(settings(List.of(first), "1.0").unanswered())
+        .hasLineCount(1)
+        .contains("at 127.0.0.1:1;", "--listen", "TLS")
+        .doesNotContain("most");
+    assertThat(settings(List.of(first, NodeAddress.parse("127.0.0.1:2")), "1.0").unanswered())
+        .contains("127.0.0.1:1, 127.0.0.1:2", "most of these nodes");
+  }
 }

@@ -85,7 +85,8 @@ class TlsCampaignTest {
       small.assertUndisturbedResults(out); // while the refused one waits for its minute to end
       assertThat(refused.exitCode()).as(refused.said()).isEqualTo(2);
       assertThat(refused.said()).contains("no cluster answers at 127.0.0.1:");
-      assertThat(plain.said()).doesNotContain("joined");
+      plain.until(() -> plain.said().contains("no cluster answers"));
+      assertThat(plain.said()).doesNotContain("joined").containsOnlyOnce("no cluster answers");
       assertThat(stranger.said()).doesNotContain("joined");
     }
   }

@@ -44,11 +44,21 @@ public record NodeSettings(
   static final String LISTED = "listed";
 
   /** Goes up when messages between nodes change. */
-  private static final int MESSAGES = 6;
+  private static final int MESSAGES = 7;
 
   /** Copies the list. */
   public NodeSettings {
     join = List.copyOf(join);
+  }
+
+  /** One sentence for a process that cannot join, with what to check. */
+  public String unanswered() {
+    return "no cluster answers at %s; check that %s, that the hosts can reach each other's --listen addresses, and that their TLS settings match"
+        .formatted(
+            String.join(", ", join.stream().map(Object::toString).toList()),
+            join.size() == 1
+                ? "a node runs with exactly that --listen address"
+                : "most of these nodes, including the first, run with exactly those --listen addresses");
   }
 
   Config config() {

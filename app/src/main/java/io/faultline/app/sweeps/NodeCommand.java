@@ -62,6 +62,9 @@ public final class NodeCommand implements Callable<Integer> {
   private static final String WORKER = "worker";
   private static final long EVERY_MILLIS = 200;
 
+  /** After this many checks, a node that has not joined says what could be wrong. */
+  private static final long QUIET_WAITS = 75;
+
   /** How often it looks whether most of the others have come; then it looks for them anew. */
   private static final long MOST_WAITS = 150;
 
@@ -158,6 +161,9 @@ public final class NodeCommand implements Callable<Integer> {
                   system,
                   interruption,
                   err,
+                  first && !settings.join().isEmpty()
+                      ? Optional.of(settings.unanswered())
+                      : Optional.empty(),
                   () -> {
                     if (emulation.running() == 0) {
                       tellFinished(runner, IDLE, err);
@@ -203,13 +209,19 @@ public final class NodeCommand implements Callable<Integer> {
   /**
    * Waits until this node has to stop, or to begin anew.
    *
+   * @param unanswered is printed once if joining takes long
    * @throws ConfigError if the others refuse it
    * @throws UnwritableOutput if it has to end and does not, or if it has given up its journal
    */
   private static Ending serve(
-      SweepSystem system, Interruption interruption, PrintWriter err, Runnable meanwhile)
+      SweepSystem system,
+      Interruption interruption,
+      PrintWriter err,
+      Optional<String> unanswered,
+      Runnable meanwhile)
       throws InterruptedException {
     boolean joined = false;
+    long outside = 0;
     long waits = 0;
     long ending = 0;
     while (!system.ended().toCompletableFuture().isDone()) {
@@ -221,6 +233,9 @@ public final class NodeCommand implements Callable<Integer> {
       if (!joined && system.hasJoined()) {
         joined = true;
         tell(err, "joined the cluster");
+      }
+      if (!joined && ++outside == QUIET_WAITS) {
+        unanswered.ifPresent(sentence -> tell(err, "still trying, but " + sentence));
       }
       if (!joined && system.awaitsOthers() && ++waits > MOST_WAITS) {
         return Ending.TOO_FEW; // the others may have a cluster meanwhile

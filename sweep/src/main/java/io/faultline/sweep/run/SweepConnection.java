@@ -149,9 +149,7 @@ public final class SweepConnection implements AutoCloseable {
                     + " rejected this process: it runs a different Faultline version or experiment"
                     + " schema\nthis is version "
                     + Version.number()
-                : "no cluster answers at "
-                    + nodes
-                    + "; a cluster with a shared journal starts once more than half of its nodes are up");
+                : settings.unanswered());
       }
     }
     return system;
