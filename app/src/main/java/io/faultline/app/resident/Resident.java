@@ -72,6 +72,7 @@ public final class Resident {
     listener.setDaemon(true);
     listener.start();
     List<Long> installed = modificationTimes(newestBuild);
+    HeapShrinker heap = new HeapShrinker(Runtime.getRuntime()::totalMemory, System::gc);
     int idleSeconds = 0;
     while (true) {
       if (requests.tryAcquire(1, TimeUnit.SECONDS)) {
@@ -80,11 +81,12 @@ public final class Resident {
         if (last.isPresent()) {
           return last.getAsInt();
         }
+        heap.shrinkIfGrown();
       } else if (++idleSeconds >= IDLE_SECONDS
           || !installed.equals(modificationTimes(newestBuild))) {
         return ExitCode.OK;
       } else if (idleSeconds == SECONDS_BEFORE_COLLECTION) {
-        System.gc();
+        heap.shrink();
       }
     }
   }
