@@ -140,6 +140,7 @@ class CommandBaselineTest {
         .replace("\r", "")
         .replace(out.toString(), "OUT")
         .replace(Path.of("").toAbsolutePath() + "/", "")
+        .replaceAll("\"build\":\"[^\"]*\"", "\"build\":\"BUILD\"")
         .replace(Version.number(), "VERSION")
         .replaceAll(",\\p{XDigit}{64}(,\\p{XDigit}{64},)", ",SWEEP$1") // covers reference.conf
         .replaceAll("(?s)<svg.*?</svg>", "<svg/>")

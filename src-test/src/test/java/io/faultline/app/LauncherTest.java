@@ -275,7 +275,8 @@ class LauncherTest {
 
     Path jars = directory.resolve("a clone/target/launch").resolve(current());
     assertThat(jars.resolve("actors.jar")).content().contains("edited");
-    assertThat(names(jars)).containsExactlyInAnyOrder("actors.jar", "study.jar", "app.jar");
+    assertThat(names(jars))
+        .containsExactlyInAnyOrder("actors.jar", "study.jar", "app.jar", "build-id");
     assertThat(directory.resolve("a clone/actors/target/quick/classes")).isEmptyDirectory();
   }
 
@@ -319,6 +320,44 @@ class LauncherTest {
     for (String last : List.of("--help", "--out", "--", "--smal")) {
       assertThat(launched(INSTALLED, "trace", last).out()).endsWith("Main\ntrace\n" + last + "\n");
     }
+  }
+
+  @Test
+  void theBuildIdDependsOnlyOnTheSourcesThatDecideResults() throws Exception {
+    aBuiltCheckout();
+    String first = buildId(CLONED);
+
+    edit("actors/src/main/code", "edited");
+    assertThat(buildId(CLONED)).isNotEqualTo(first);
+
+    edit("actors/src/main/code", "code");
+    edit("actors/src/main/.code.swp", "of an editor");
+    edit("app/src/main/code", "edited");
+    runtime("java", "17.0.15");
+    Files.move(directory.resolve("a clone"), directory.resolve("moved"));
+    assertThat(buildId("moved/faultline")).isEqualTo(first);
+  }
+
+  @Test
+  void aPackageReadsItsBuildId() throws Exception {
+    write("a package/lib/build-id", "0123abcd\n");
+
+    assertThat(buildId(INSTALLED)).endsWith("=0123abcd");
+  }
+
+  @Test
+  void aResidentJvmShrinksItsHeapInOneStep() throws Exception {
+    assertThat(launched(INSTALLED, "--resident-jvm", "run").out().lines())
+        .contains("-XX:-ShrinkHeapInSteps");
+  }
+
+  private String buildId(String launcher) throws IOException, InterruptedException {
+    return launched(launcher)
+        .out()
+        .lines()
+        .filter(line -> line.startsWith("-Dfaultline.build="))
+        .findFirst()
+        .orElseThrow();
   }
 
   /** Writes a script that calls the installed launcher under {@code ulimit -v}. */

@@ -93,4 +93,26 @@ class HuntCommandTest {
     assertThat(refused.exitCode()).isEqualTo(2);
     assertThat(refused.err()).contains(message);
   }
+
+  @Test
+  void aHuntOfAnotherBuildIsShownWithANoticeAndItsPartsAreRepeated() throws IOException {
+    Path released = Path.of("src/test/resources/released/0.4.0/search.jsonl");
+    Path log = Files.copy(released, directory.resolve("search.jsonl"));
+    String[] command =
+        ("search --good 6.17 --bad 6.18 --workloads 1 --refinements 0 --seeds 3 --metric kills --out "
+                + directory)
+            .split(" ", -1);
+
+    Typed stored = typed(command);
+    assertThat(stored.exitCode()).as(stored.err()).isZero();
+    assertThat(stored.err()).contains("may differ", "to repeat the search");
+    assertThat(log).hasSameBinaryContentAs(released);
+
+    Path part = Files.move(log, directory.resolve("search-1-of-1.jsonl"));
+    assertThat(typed(command).err())
+        .contains("is of another build")
+        .doesNotContain("have screened");
+    assertThat(log).content().contains("\"build\":");
+    assertThat(part).hasSameBinaryContentAs(released);
+  }
 }

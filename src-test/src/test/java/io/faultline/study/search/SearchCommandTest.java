@@ -61,7 +61,9 @@ class SearchCommandTest {
         "{\"seed\":1,\"mixtures\":5,\"refinements\":2,\"seeds\":1,\"version\":\"0.2.0\",\"format\":1}";
     Files.writeString(whole.resolve("search.jsonl"), ofRelease + log.substring(log.indexOf('\n')));
     assertThat(search(whole).err())
-        .contains("this search was started by another version (0.2.0) whose results may differ");
+        .contains(
+            "this search was started by another version (0.2.0) whose results may differ",
+            "to repeat the search");
   }
 
   @Test

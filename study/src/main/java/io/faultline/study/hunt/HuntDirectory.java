@@ -59,7 +59,7 @@ record HuntDirectory(Path path, HuntSettings settings, StudyListener listener) {
   }
 
   /**
-   * A finished search of another model is shown as it is. Any other log of another model starts
+   * A finished search of another build is shown as it is. Any other log of another build starts
    * again.
    */
   private HuntLog open(Path file) {
@@ -74,6 +74,7 @@ record HuntDirectory(Path path, HuntSettings settings, StudyListener listener) {
     HuntLog log = new HuntLog(stored.entries(), stored::append);
     stored.notice().ifPresent(listener::tell);
     if (stored.notice().isEmpty() || log.isFinished(settings.search())) {
+      stored.howToRepeat().ifPresent(listener::tell);
       return log;
     }
     listener.tell(SearchLog.startAgain(file));
@@ -88,8 +89,7 @@ record HuntDirectory(Path path, HuntSettings settings, StudyListener listener) {
     for (Path file : partFiles(path)) {
       SearchLog<HuntLog.Entry> part = SearchLog.read(file, settings, HuntLog.Entry.class);
       if (part.notice().isPresent()) {
-        listener.tell(
-            Failures.oneLine(file + " is of another model, so its workloads are run again"));
+        listener.tell(Failures.oneLine(file + " is of another build, so its results are not used"));
       } else {
         screenings.addAll(new HuntLog(part.entries(), added -> {}).screenings());
       }

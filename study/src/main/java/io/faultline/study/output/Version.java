@@ -29,4 +29,13 @@ public final class Version {
     return Objects.requireNonNullElse(
         Version.class.getPackage().getImplementationVersion(), "unpackaged");
   }
+
+  /**
+   * The build ID that searches and sweeps store. It is the launcher's checksum of the sources, so
+   * it is the same with every JDK and on every host. Without a checksum, it is the version.
+   */
+  public static String build() {
+    String checksum = System.getProperty("faultline.build", "");
+    return checksum.isEmpty() ? number() : checksum;
+  }
 }

@@ -46,6 +46,12 @@ public final class SearchLog<E extends SearchLog.Numbered> {
   /** The key of the first line for {@link Version#RESULTS}. Earlier releases do not write it. */
   private static final String RESULTS = "results";
 
+  /** The key of the first line for {@link Version#build}. Releases up to 0.4.0 do not write it. */
+  private static final String BUILD = "build";
+
+  /** A longer text may not fit into a string, however large the heap is. */
+  private static final long MOST_BYTES = 1L << 30;
+
   /** The key of the first line for {@link LossSearch.Settings#classes}. */
   private static final String CLASSES = "classes";
 
@@ -116,6 +122,11 @@ public final class SearchLog<E extends SearchLog.Numbered> {
 
   /** An editor may have added a byte order mark, and an interruption may have split a character. */
   private static String text(Path file) throws IOException {
+    if (Files.size(file) > MOST_BYTES) {
+      throw new ConfigError(
+          file
+              + " is larger than 1 GiB, which is the limit for a search log; choose another directory");
+    }
     byte[] bytes = Files.readAllBytes(file);
     if (TextFile.isUtf16(bytes)) {
       throw new ConfigError(file + " is in UTF-16; save it as UTF-8");
@@ -128,7 +139,11 @@ public final class SearchLog<E extends SearchLog.Numbered> {
   }
 
   private static String header(Record settings) {
-    return Json.firstLine(MAPPER.<ObjectNode>valueToTree(settings).put(RESULTS, Version.RESULTS));
+    return Json.firstLine(
+        MAPPER
+            .<ObjectNode>valueToTree(settings)
+            .put(RESULTS, Version.RESULTS)
+            .put(BUILD, Version.build()));
   }
 
   private static <E extends Numbered> SearchLog<E> parsed(
@@ -147,7 +162,7 @@ public final class SearchLog<E extends SearchLog.Numbered> {
       throw new ConfigError(
           file
               + " belongs to a search with different settings: "
-              + Failures.oneLine(lines.get(0))
+              + Failures.oneLine(LoggedOptions.difference(lines.get(0), header(settings)))
               + "\nuse those settings or choose another directory");
     }
     List<E> entries = new ArrayList<>();
@@ -198,8 +213,8 @@ public final class SearchLog<E extends SearchLog.Numbered> {
     return entries;
   }
 
-  /** Stops a search that would add runs of this model to those of another. */
-  static final class OtherModel extends RuntimeException {
+  /** Stops a search that would add runs of this build to those of another. */
+  static final class OtherBuild extends RuntimeException {
     private static final long serialVersionUID = 1;
   }
 
@@ -210,24 +225,37 @@ public final class SearchLog<E extends SearchLog.Numbered> {
    */
   public static String startAgain(Path file) {
     try {
-      return "starting again, so that all runs have one model; the old log is now "
+      return "starting again, so that all runs have one build; the old log is now "
           + Files.move(file, Replacement.nextBackup(file));
     } catch (IOException e) {
       throw ResultDirectory.unwritable(file, e);
     }
   }
 
-  /** What to tell the user if a version with other results started the search. */
+  /** What to tell the user if another build started the search. */
   public Optional<String> notice() {
-    return header.path(RESULTS).asInt() == Version.RESULTS
+    if (header.path(RESULTS).asInt() != Version.RESULTS) {
+      return Optional.of(Version.resultsMayDiffer("search", header.path("version").asText()));
+    }
+    return header.path(BUILD).asText().equals(Version.build())
         ? Optional.empty()
-        : Optional.of(Version.resultsMayDiffer("search", header.path("version").asText()));
+        : Optional.of(
+            "this search was started by another build of Faultline, whose results may differ");
   }
 
-  /** Adds what was tried. A log of another model takes nothing, and throws {@link OtherModel}. */
+  /** What follows the {@link #notice} if the search was already finished. */
+  public Optional<String> howToRepeat() {
+    return notice()
+        .map(
+            unused ->
+                "showing the stored results; to repeat the search, choose another --out directory or delete "
+                    + file);
+  }
+
+  /** Adds what was tried. A log of another build takes nothing, and throws {@link OtherBuild}. */
   public void append(List<E> tried) {
     if (!tried.isEmpty() && notice().isPresent()) {
-      throw new OtherModel();
+      throw new OtherBuild();
     }
     StringBuilder text = new StringBuilder();
     try {

@@ -76,7 +76,7 @@ public final class SearchStudy {
 
   /** Finds where VMA and cluster readahead differ most. */
   public Result readahead(Search.Settings settings) throws InterruptedException {
-    return withOneModel(() -> searchReadahead(settings));
+    return withOneBuild(() -> searchReadahead(settings));
   }
 
   private Result searchReadahead(Search.Settings settings) throws InterruptedException {
@@ -88,6 +88,7 @@ public final class SearchStudy {
     try (StudyListener.Count count = listener.count("runs", search.runsLeft(), runner::runsDone)) {
       tried = runner.reusingRuntimes(() -> search.run(appender(log)));
     }
+    log.flatMap(SearchLog::howToRepeat).ifPresent(listener::tell);
     return new Result(
         terminal -> terminal.wrap(SearchTables.render(settings, tried, terminal)),
         () -> SearchTables.experiments(tried),
@@ -102,7 +103,7 @@ public final class SearchStudy {
    */
   public Result loss(Search.Settings length, Contenders sides, String metric, String classPath)
       throws InterruptedException {
-    return withOneModel(() -> searchLoss(length, sides, metric, classPath));
+    return withOneBuild(() -> searchLoss(length, sides, metric, classPath));
   }
 
   private Result searchLoss(
@@ -123,6 +124,7 @@ public final class SearchStudy {
     try (StudyListener.Count count = listener.count("runs", search.runsLeft(), runner::runsDone)) {
       findings = runner.reusingRuntimes(search::run);
     }
+    log.flatMap(SearchLog::howToRepeat).ifPresent(listener::tell);
     Reproducer reproducer = new Reproducer(sides, criterion, classPath, out);
     LossReport report =
         new LossReport(settings, criterion, search.explored(), findings, reproducer);
@@ -138,13 +140,13 @@ public final class SearchStudy {
   }
 
   /**
-   * A finished search of another model is shown as it is. An unfinished one starts again, because
+   * A finished search of another build is shown as it is. An unfinished one starts again, because
    * each step depends on the results before it.
    */
-  private Result withOneModel(Attempt search) throws InterruptedException {
+  private Result withOneBuild(Attempt search) throws InterruptedException {
     try {
       return search.run();
-    } catch (SearchLog.OtherModel unfinished) {
+    } catch (SearchLog.OtherBuild unfinished) {
       listener.tell(
           SearchLog.startAgain(
               ResultDirectory.path(Objects.requireNonNull(out)).resolve(SearchLog.NAME)));
