@@ -22,6 +22,7 @@ import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -142,6 +143,10 @@ class RemoteMessagesTest {
 
   private Object example(Type type) throws ReflectiveOperationException {
     if (type instanceof ParameterizedType generic) {
+      if (generic.getRawType() == Map.class) {
+        Type[] types = generic.getActualTypeArguments();
+        return Map.of(example(types[0]), example(types[1]));
+      }
       return generic.getRawType() == List.class
           ? List.of(example(generic.getActualTypeArguments()[0]))
           : example(generic.getRawType());

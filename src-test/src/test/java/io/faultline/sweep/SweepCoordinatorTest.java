@@ -23,7 +23,8 @@ import org.junit.jupiter.api.Test;
 /** A coordinator whose neighbours are probes and whose journal is in memory. */
 class SweepCoordinatorTest {
 
-  private static final Maker MAKER = new Maker(7, "1.0");
+  private static final Maker MAKER = new Maker(7, "1.0", "b");
+  private static final Build BUILD = new Build(7, "b");
 
   private static final ActorTestKit KIT = ActorTestKit.create("faultline", TestNode.config());
 
@@ -144,12 +145,12 @@ class SweepCoordinatorTest {
         plan,
         new PointResult(failed, new PointRun("w", 1, 0, 0, Maker.UNKNOWN), false),
         result(1, "w"),
-        new PointResult(row(2), new PointRun("w", 1, 0, 0, new Maker(6, "0.9")), false));
+        new PointResult(row(2), new PointRun("w", 1, 0, 0, new Maker(6, "0.9", null)), false));
     assertThat(status().models())
         .extracting(ModelCounts.Model::results)
         .containsExactly(null, 6, 7);
 
-    coordinator.tell(new SweepMessage.RepeatOld(plan.id(), 7, submitter.getRef()));
+    coordinator.tell(new SweepMessage.RepeatOld(plan.id(), BUILD, submitter.getRef()));
     assertThat(submitter.receiveMessage()).isEqualTo(new SubmitReply.Accepted(1, "", 2));
     failOver();
 
@@ -158,7 +159,7 @@ class SweepCoordinatorTest {
     report("b", 2, plan, result(2, "b"));
     assertThat(status().phase()).isEqualTo(Phase.COMPLETE);
     assertThat(status().failed()).isZero();
-    assertThat(status().models()).containsExactly(new ModelCounts.Model(7, 3));
+    assertThat(status().models()).containsExactly(new ModelCounts.Model(7, 3, Map.of("b", 3)));
     assertThat(rows(plan, 0).entries())
         .extracting(entry -> entry.row().point())
         .containsExactly(1, 0, 2);
@@ -173,7 +174,7 @@ class SweepCoordinatorTest {
     SweepState restored = SweepState.of(state.snapshot());
 
     assertThat(restored.models()).isEqualTo(state.models()).hasSize(2);
-    assertThat(restored.doneByOthers(7).stream()).containsExactly(0);
+    assertThat(restored.doneByOthers(BUILD).stream()).containsExactly(0);
   }
 
   @Test
@@ -468,5 +469,22 @@ class SweepCoordinatorTest {
     } while (!page.last());
 
     assertThat(read).isEqualTo(points);
+  }
+
+  @Test
+  void aSnapshotTellsTheBuildsOfOneModelApart() {
+    SweepState state = new SweepState().apply(new SweepEvent.SweepSubmitted(plan("s", 3)));
+    List<Maker> makers = List.of(new Maker(7, "1.0", "a"), MAKER, new Maker(7, "0.9", null));
+    for (int point = 0; point < makers.size(); point++) {
+      state.apply(
+          SweepEvent.PointDone.of(row(point), 0, new PointRun("w", 1, 0, 0, makers.get(point))));
+    }
+
+    SweepState restored = SweepState.of(state.snapshot());
+
+    assertThat(restored.models())
+        .containsExactly(new ModelCounts.Model(7, 3, Map.of("a", 1, "b", 1)));
+    assertThat(restored.apply(new SweepEvent.OldRunsDiscarded(7, "b")).donePoints().stream())
+        .containsExactly(1);
   }
 }

@@ -6,8 +6,9 @@ import org.jspecify.annotations.Nullable;
  * The program that makes a run. Each component is null if it is unknown.
  *
  * @param results the number of its model
+ * @param build its build ID
  */
-public record Maker(@Nullable Integer results, @Nullable String version) {
+public record Maker(@Nullable Integer results, @Nullable String version, @Nullable String build) {
 
-  static final Maker UNKNOWN = new Maker(null, null);
+  static final Maker UNKNOWN = new Maker(null, null, null);
 }

@@ -1,8 +1,10 @@
 package io.faultline.sweep;
 
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -10,35 +12,56 @@ import org.jspecify.annotations.Nullable;
 /** Counts the runs of a sweep by the model that made them, and describes a mixture of models. */
 public final class ModelCounts {
 
-  /** The option of {@code sweep} that repeats the runs of other models. */
+  /** The option of {@code sweep} that repeats the runs of other builds. */
   public static final String OPTION = "--repeat-old";
 
-  private static final String REMEDY =
+  public static final String REMEDY =
       "To repeat only the old runs, add "
           + OPTION
           + " to the sweep command, or to that of each part.";
 
-  private final Map<@Nullable Integer, Integer> counts =
+  private final Map<@Nullable Integer, Model> counts =
       new TreeMap<>(Comparator.nullsFirst(Comparator.<Integer>naturalOrder()));
 
   /**
    * The runs of one model.
    *
    * @param results its number; null if it is unknown
+   * @param builds how many of the runs state each build ID
    */
-  public record Model(@Nullable Integer results, int runs) implements RemoteMessage {}
+  public record Model(@Nullable Integer results, int runs, Map<String, Integer> builds)
+      implements RemoteMessage {
+
+    /** The status files of release 0.4.0 have no builds. */
+    public Model {
+      builds =
+          Collections.unmodifiableMap(new TreeMap<>(Objects.requireNonNullElse(builds, Map.of())));
+    }
+
+    private Model plus(Model other) {
+      Map<String, Integer> both = new TreeMap<>(builds);
+      other.builds.forEach((build, count) -> both.merge(build, count, Integer::sum));
+      return new Model(results, runs + other.runs, both);
+    }
+  }
 
   public void add(@Nullable Integer results, int runs) {
-    if (runs > 0) {
-      counts.merge(results, runs, Integer::sum);
+    add(results, null, runs);
+  }
+
+  public void add(@Nullable Integer results, @Nullable String build, int runs) {
+    add(new Model(results, runs, build == null ? Map.of() : Map.of(build, runs)));
+  }
+
+  public void add(Model model) {
+    if (model.runs() > 0) {
+      counts.merge(model.results(), model, Model::plus);
     }
   }
 
   /** The unknown model comes first, and the newest last. */
   public List<Model> models() {
-    return counts.entrySet().stream()
-        .map(each -> new Model(each.getKey(), each.getValue()))
-        .toList();
+    return List.copyOf(counts.values());
   }
 
   /** A model's number as tables print it. */

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param wallNanos how long it took
  * @param results the number of its model; releases up to 0.3.0 stored none
  * @param version of that program; releases up to 0.3.0 stored none
+ * @param build the ID of its build; releases up to 0.4.0 stored none
  */
 public record PointRun(
     String worker,
@@ -18,14 +19,16 @@ public record PointRun(
     long endedAtMillis,
     long wallNanos,
     @Nullable Integer results,
-    @Nullable String version)
+    @Nullable String version,
+    @Nullable String build)
     implements RemoteMessage {
 
   /** The last model whose runs do not state their number. */
   private static final int LAST_UNNUMBERED = 5;
 
   public PointRun(String worker, int attempt, long endedAtMillis, long wallNanos, Maker maker) {
-    this(worker, attempt, endedAtMillis, wallNanos, maker.results(), maker.version());
+    this(
+        worker, attempt, endedAtMillis, wallNanos, maker.results(), maker.version(), maker.build());
   }
 
   /**
@@ -49,12 +52,13 @@ public record PointRun(
         endedAtMillis,
         wallNanos,
         proven ? startedBy : null,
-        sameVersion ? startVersion : null);
+        sameVersion ? startVersion : null,
+        build);
   }
 
-  /** Whether it states that this model made it. */
-  public boolean states(int model) {
-    return results != null && results == model;
+  /** Whether it states that this build made it. */
+  public boolean states(Build maker) {
+    return results != null && maker.equals(new Build(results, build));
   }
 
   /** The address of the node in the worker's name. */

@@ -211,7 +211,9 @@ final class SweepCoordinator extends EventSourcedBehavior<SweepMessage, SweepEve
     }
     BitSet old = state.doneByOthers(repeat.kept());
     List<SweepEvent> events =
-        old.isEmpty() ? List.of() : List.of(new OldRunsDiscarded(repeat.kept()));
+        old.isEmpty()
+            ? List.of()
+            : List.of(new OldRunsDiscarded(repeat.kept().results(), repeat.kept().id()));
     return Effect()
         .persist(events)
         .thenRun(

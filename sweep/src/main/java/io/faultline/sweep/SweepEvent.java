@@ -1,6 +1,7 @@
 package io.faultline.sweep;
 
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** What the journal of sweeps holds. */
 public sealed interface SweepEvent {
@@ -54,8 +55,8 @@ public sealed interface SweepEvent {
     }
   }
 
-  /** The rows so far are discarded, except those of the model {@code kept}. */
-  record OldRunsDiscarded(int kept) implements SweepEvent {}
+  /** The rows so far are discarded, except those of one {@link Build} of the model {@code kept}. */
+  record OldRunsDiscarded(int kept, @Nullable String build) implements SweepEvent {}
 
   /** A result came when its point was done already. */
   record ResultDropped(int point, PointRun run) implements SweepEvent {}

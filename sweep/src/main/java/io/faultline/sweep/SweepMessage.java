@@ -15,8 +15,8 @@ public sealed interface SweepMessage {
   record Submit(SweepPlan plan, boolean fresh, boolean alone, ActorRef<SubmitReply> replyTo)
       implements SweepMessage, RemoteMessage {}
 
-  /** Discards the rows of a sweep that another model than {@code kept} made, and repeats them. */
-  record RepeatOld(String sweep, int kept, ActorRef<SubmitReply> replyTo)
+  /** Discards the rows of a sweep that another build than {@code kept} made, and repeats them. */
+  record RepeatOld(String sweep, Build kept, ActorRef<SubmitReply> replyTo)
       implements SweepMessage, RemoteMessage {}
 
   /** Asks for the plan of the latest sweep with this name, whether it is complete or not. */

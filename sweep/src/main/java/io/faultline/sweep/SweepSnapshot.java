@@ -3,6 +3,7 @@ package io.faultline.sweep;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * {@link SweepState} as it is stored: the plans, and one bit a point.
@@ -32,14 +33,14 @@ record SweepSnapshot(
     models = List.copyOf(Objects.requireNonNullElse(models, List.of()));
   }
 
-  /** The points that one model has made, and how many of them failed. */
-  record ModelPoints(int results, long[] done, int failed) {}
+  /** The points that one {@link Build} has made, and how many of them failed. */
+  record ModelPoints(int results, @Nullable String build, long[] done, int failed) {}
 
   /** An {@link SweepEvent.OldRunsDiscarded} and its sequence number. */
-  record Discard(long at, int kept) {
+  record Discard(long at, int kept, @Nullable String build) {
 
     boolean covers(long sequenceNumber, PointRun run) {
-      return sequenceNumber < at && !run.states(kept);
+      return sequenceNumber < at && !run.states(new Build(kept, build));
     }
   }
 

@@ -16,7 +16,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /**
  * What a coordinator remembers: which sweep it runs and which of its points are done. The rows
@@ -30,7 +29,7 @@ final class SweepState {
 
   private final List<Sweep> sweeps = new ArrayList<>();
   private final Map<String, Integer> lastPointOfWorker = new LinkedHashMap<>();
-  private final Map<Integer, Made> byModel = new TreeMap<>();
+  private final Map<Build, Made> byBuild = new LinkedHashMap<>();
   private BitSet done = new BitSet();
   private int doneCount;
   private int failed;
@@ -38,7 +37,7 @@ final class SweepState {
   private long sequenceNumber;
   private long snapshotAt;
 
-  /** The done points whose rows state one model. */
+  /** The done points whose rows state one build. */
   private static final class Made {
     private final BitSet points = new BitSet();
     private int count;
@@ -58,13 +57,13 @@ final class SweepState {
       dropped++;
       remember(late.run().worker(), late.point());
     } else if (event instanceof OldRunsDiscarded discarded) {
-      keepOnly(discarded.kept());
+      keepOnly(new Build(discarded.kept(), discarded.build()));
     } else if (event instanceof SweepSubmitted submitted) {
       sweeps.removeIf(
           sweep -> !sweep.complete() || sweep.plan().id().equals(submitted.plan().id()));
       sweeps.add(
           new Sweep(submitted.plan(), sequenceNumber, sequenceNumber, false, List.of(), List.of()));
-      byModel.clear();
+      byBuild.clear();
       lastPointOfWorker.clear();
       done = new BitSet();
       doneCount = 0;
@@ -85,34 +84,39 @@ final class SweepState {
     remember(point.run().worker(), point.point());
     Integer results = point.run().results();
     if (results != null) {
-      Made made = byModel.computeIfAbsent(results, first -> new Made());
+      Made made =
+          byBuild.computeIfAbsent(new Build(results, point.run().build()), first -> new Made());
       made.points.set(point.point());
       made.count++;
       made.failed += point.error().isEmpty() ? 0 : 1;
     }
   }
 
-  private void keepOnly(int model) {
-    Made kept = byModel.getOrDefault(model, new Made());
-    byModel.keySet().retainAll(List.of(model));
+  private void keepOnly(Build build) {
+    Made kept = byBuild.getOrDefault(build, new Made());
+    byBuild.keySet().retainAll(List.of(build));
     done = (BitSet) kept.points.clone();
     doneCount = kept.count;
     failed = kept.failed;
     lastPointOfWorker.values().removeIf(point -> !done.get(point));
-    current().ifPresent(sweep -> replaceCurrent(sweep.with(new Discard(sequenceNumber, model))));
+    current()
+        .ifPresent(
+            sweep ->
+                replaceCurrent(
+                    sweep.with(new Discard(sequenceNumber, build.results(), build.id()))));
   }
 
-  /** The done points whose rows do not state this model. */
-  BitSet doneByOthers(int model) {
+  /** The done points whose rows do not state this build. */
+  BitSet doneByOthers(Build build) {
     BitSet others = donePoints();
-    others.andNot(byModel.getOrDefault(model, new Made()).points);
+    others.andNot(byBuild.getOrDefault(build, new Made()).points);
     return others;
   }
 
   List<ModelCounts.Model> models() {
     ModelCounts counts = new ModelCounts();
-    byModel.forEach((results, made) -> counts.add(results, made.count));
-    counts.add(null, doneCount - byModel.values().stream().mapToInt(made -> made.count).sum());
+    byBuild.forEach((build, made) -> counts.add(build.results(), build.id(), made.count));
+    counts.add(null, doneCount - byBuild.values().stream().mapToInt(made -> made.count).sum());
     return counts.models();
   }
 
@@ -212,11 +216,12 @@ final class SweepState {
         dropped,
         lastPointOfWorker.keySet().toArray(String[]::new),
         lastPointOfWorker.values().stream().mapToInt(Integer::intValue).toArray(),
-        byModel.entrySet().stream()
+        byBuild.entrySet().stream()
             .map(
                 each ->
                     new ModelPoints(
-                        each.getKey(),
+                        each.getKey().results(),
+                        each.getKey().id(),
                         each.getValue().points.toLongArray(),
                         each.getValue().failed))
             .toList());
@@ -239,7 +244,7 @@ final class SweepState {
       made.points.or(BitSet.valueOf(stored.done()));
       made.count = made.points.cardinality();
       made.failed = stored.failed();
-      state.byModel.put(stored.results(), made);
+      state.byBuild.put(new Build(stored.results(), stored.build()), made);
     }
     return state;
   }

@@ -221,8 +221,8 @@ public final class SweepSystem implements AutoCloseable {
     return ask(replyTo -> new SweepMessage.Submit(plan, fresh, alone, replyTo), LONG);
   }
 
-  /** Has the runs of a sweep repeated that another model than {@code kept} made. */
-  public CompletionStage<SubmitReply> repeatOld(SweepPlan plan, int kept) {
+  /** Has the runs of a sweep repeated that another build than {@code kept} made. */
+  public CompletionStage<SubmitReply> repeatOld(SweepPlan plan, Build kept) {
     return ask(replyTo -> new SweepMessage.RepeatOld(plan.id(), kept, replyTo), LONG);
   }
 

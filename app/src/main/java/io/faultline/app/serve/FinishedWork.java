@@ -20,6 +20,7 @@ import io.faultline.sweep.results.ResultTable;
 import io.faultline.sweep.results.SweepDirectory;
 import io.faultline.sweep.results.SweepEvidence;
 import io.faultline.sweep.results.SweepReport;
+import io.faultline.sweep.results.ThisBuild;
 import io.faultline.validation.reproduce.Reproduction;
 import io.faultline.validation.reproduce.Reproductions;
 import java.io.IOException;
@@ -31,6 +32,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -50,7 +52,8 @@ record FinishedWork(String kind, Object content) {
       List<List<@Nullable Object>> rows,
       @Nullable Evidence evidence,
       @JsonIgnore List<String> seeds,
-      @JsonIgnore List<ModelCounts.Model> models) {
+      @JsonIgnore List<ModelCounts.Model> models,
+      @JsonIgnore Optional<String> otherBuild) {
 
     /** What {@code report --along} says about a metric. */
     List<String> findings(String axis, String metric) {
@@ -82,7 +85,8 @@ record FinishedWork(String kind, Object content) {
       List<String> findings =
           new ArrayList<>(
               Along.parse(axis, runs.keySet()).findings(new WorkloadRuns("", sides), metric));
-      findings.addAll(ModelCounts.doubt(models));
+      List<String> doubt = ModelCounts.doubt(models);
+      findings.addAll(doubt.isEmpty() ? otherBuild.stream().toList() : doubt);
       return findings;
     }
   }
@@ -110,7 +114,7 @@ record FinishedWork(String kind, Object content) {
         work.word(),
         switch (work) {
           case RUN -> json(file);
-          case SWEEP -> table(file, evidence(directory.resolve(SweepDirectory.STATUS)));
+          case SWEEP -> table(file, directory);
           case CURVE -> listing(file, "lines", "name");
           case COMPARISON -> comparison(listing(file, "metrics", "name"));
           case SUITE -> suite(file);
@@ -209,7 +213,8 @@ record FinishedWork(String kind, Object content) {
     return stored.workload() == Evidence.Source.UNKNOWN ? null : stored;
   }
 
-  private static Table table(Path file, @Nullable Evidence evidence) {
+  private static Table table(Path file, Path directory) {
+    Evidence evidence = evidence(directory.resolve(SweepDirectory.STATUS));
     List<String> axes = new ArrayList<>();
     List<String> metrics = new ArrayList<>();
     List<List<@Nullable Object>> rows = new ArrayList<>();
@@ -260,7 +265,9 @@ record FinishedWork(String kind, Object content) {
         rows,
         evidence,
         seeds,
-        models.models());
+        models.models(),
+        // Only a status that has given evidence is known to be safe to read.
+        evidence == null ? Optional.empty() : ThisBuild.notice(directory));
   }
 
   private static @Nullable Double figure(CsvFile.Row row, String metric) {

@@ -14,6 +14,7 @@ import io.faultline.sweep.parts.Part;
 import io.faultline.sweep.parts.PartFile;
 import io.faultline.sweep.parts.SweepParts;
 import io.faultline.sweep.plan.SweepRequest;
+import io.faultline.sweep.results.ThisBuild;
 import io.faultline.sweep.run.PointEmulation;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -83,6 +84,7 @@ record PartRun(
         foreign.ifPresent(
             what -> tell(what + "; the parts cannot be merged until that one is replaced"));
         choice.notices(repeatOld).forEach(this::tell);
+        ThisBuild.notice(file.models()).ifPresent(this::tell);
         boolean ended = runRest(emulation, plan, file, interruption);
         file.sync();
         return ended ? told(plan, file, path) : stopped(plan, file);
@@ -108,13 +110,17 @@ record PartRun(
       file.begin(own);
       return own.plan();
     }
-    if (repeatOld && header.results() < own.results() && header.otherSweep(own).isEmpty()) {
+    Optional<String> difference = header.difference(own);
+    if (repeatOld
+        && difference.isPresent()
+        && header.results() <= own.results()
+        && header.otherSweep(own).isEmpty()) {
       // The parts were started apart, so their plans may have different defaults.
       tell(SweepCommand.repeating(file.done()));
       file.begin(own);
       return own.plan();
     }
-    Optional<String> difference = header.difference(own);
+
     if (difference.isPresent()) {
       throw new ConfigError(
           "%s and this command are of %s\nchoose another directory, or use --fresh to discard the part"

@@ -20,6 +20,7 @@ import io.faultline.sweep.results.StatusFile;
 import io.faultline.sweep.results.SweepDirectory;
 import io.faultline.sweep.results.SweepEvidence;
 import io.faultline.sweep.results.SweepResults;
+import io.faultline.sweep.results.ThisBuild;
 import io.faultline.sweep.run.SweepConnection;
 import java.io.File;
 import java.io.IOException;
@@ -117,7 +118,7 @@ public final class SweepCommand implements Callable<Integer> {
 
   @Option(
       names = ModelCounts.OPTION,
-      description = "Repeat the runs that a version with another model made, and keep the others.")
+      description = "Repeat the runs that another build of Faultline made, and keep the others.")
   private boolean repeatOld;
 
   @Spec private @Nullable CommandSpec spec;
@@ -126,6 +127,8 @@ public final class SweepCommand implements Callable<Integer> {
 
   /** Whether {@code --fresh} has taken effect, so that repeating it would discard new runs. */
   private boolean discarded;
+
+  private boolean toldOfOtherBuild;
 
   @Override
   public Integer call() throws Exception {
@@ -199,6 +202,9 @@ public final class SweepCommand implements Callable<Integer> {
       int before = accepted.done();
       begin(accepted, plan, directory, err);
       choice.notices(repeatOld).forEach(notice -> tell(err, notice));
+      if (before > 0) {
+        connection.status(plan).ifPresent(stored -> tellOfOtherBuild(err, stored.models()));
+      }
       // A finished sweep keeps its status, which has the evidence, until it is written again.
       boolean finished =
           before == plan.points()
@@ -235,7 +241,19 @@ public final class SweepCommand implements Callable<Integer> {
     } catch (IOException e) {
       throw ResultDirectory.unwritable(path, e);
     }
+    tellOfOtherBuild(err, totals.models());
     return told(commandLine, plan, path, totals);
+  }
+
+  private void tellOfOtherBuild(PrintWriter err, List<ModelCounts.Model> models) {
+    Optional<String> notice = ThisBuild.notice(models);
+    if (notice.isPresent() && !toldOfOtherBuild) {
+      toldOfOtherBuild = true;
+      tell(
+          err,
+          notice.get()
+              + (node.joined().isEmpty() ? "" : " Start every node with this build first."));
+    }
   }
 
   static String repeating(int runs) {

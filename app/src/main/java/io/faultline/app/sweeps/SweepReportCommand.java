@@ -21,6 +21,7 @@ import io.faultline.sweep.results.SweepDirectory;
 import io.faultline.sweep.results.SweepEvidence;
 import io.faultline.sweep.results.SweepReport;
 import io.faultline.sweep.results.SweepWorkloads;
+import io.faultline.sweep.results.ThisBuild;
 import io.faultline.validation.validate.KernelPair;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -130,6 +131,8 @@ public final class SweepReportCommand implements Callable<Integer> {
     List<String> doubt = ModelCounts.doubt(report.models());
     if (!doubt.isEmpty() && report.combinations().size() > 1) {
       Progress.listener(commandLine.getErr()).tell(String.join(" ", doubt));
+    } else {
+      ThisBuild.notice(path).ifPresent(Progress.listener(commandLine.getErr())::tell);
     }
     return CommandLine.ExitCode.OK;
   }

@@ -14,6 +14,7 @@ import io.faultline.sweep.SweepStatus;
 import io.faultline.sweep.parts.SweepParts;
 import io.faultline.sweep.results.StatusFile;
 import io.faultline.sweep.results.SweepDirectory;
+import io.faultline.sweep.results.ThisBuild;
 import io.faultline.sweep.run.SweepConnection;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -136,6 +137,7 @@ public final class SweepStatusCommand implements Callable<Integer> {
       }
     }
     List<String> notes = new ArrayList<>(ModelCounts.mixture(status.models()));
+    ThisBuild.notice(status.models()).ifPresent(notes::add);
     if (!status.failure().isEmpty()) {
       notes.add("The coordinator " + status.failure() + ".");
     }

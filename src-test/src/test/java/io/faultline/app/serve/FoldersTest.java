@@ -56,6 +56,17 @@ class FoldersTest {
   }
 
   @Test
+  void aSweepOfAnotherBuildSaysSo(@TempDir Path folder) throws IOException {
+    Files.copy(
+        Path.of("src/test/resources/released/0.4.0/status.json"), folder.resolve("status.json"));
+    FinishedWork.Table sweep =
+        work(folder, "results.csv", "run.point,x,run.seed,pswpin,run.results/0,a,1,9,6/1,b,1,1,6")
+            .sweep();
+
+    assertThat(String.join(" ", sweep.findings("x", "pswpin"))).contains("Another build");
+  }
+
+  @Test
   void aSweepThatWasSavedWithDecimalCommasOpens(@TempDir Path folder) throws IOException {
     FinishedWork sweep =
         work(folder, "results.csv", "run.point;run.seed;throughput;slowest/0;1;3297,54;1,125");

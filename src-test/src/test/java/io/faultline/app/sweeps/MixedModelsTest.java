@@ -129,4 +129,39 @@ class MixedModelsTest {
     assertThat(report.out()).contains("baseline");
     assertThat(report.err()).contains("do not state their model", "--repeat-old");
   }
+
+  private void partOfRelease040() throws IOException {
+    Files.copy(
+        RELEASED.resolveSibling("0.4.0/1-of-2.jsonl"),
+        Files.createDirectories(out.resolve("parts")).resolve("1-of-2.jsonl"));
+  }
+
+  @Test
+  void aPartOfAnotherBuildIsContinuedAndMergedWithANotice() throws IOException {
+    partOfRelease040();
+
+    assertThat(part("1/2").err())
+        .contains("10 of 10 runs are already done", "Another build of Faultline made 10");
+    part("2/2");
+    Typed report = typed("report", out.toString());
+    assertThat(report.exitCode()).as(report.err()).isZero();
+    assertThat(report.out() + report.err()).contains("--repeat-old");
+
+    assertThat(part("2/2", "--repeat-old").err()).contains("no old runs");
+    assertThat(part("1/2", "--repeat-old").err()).contains("repeating 10 old runs");
+    assertThat(typed("report", out.toString()).err()).doesNotContain("Another build");
+    assertOneModelAndNoDifference();
+  }
+
+  @Test
+  void aPartThatAnotherVersionOfOneModelStartedApartIsRepeated() throws IOException {
+    part("2/2");
+    partOfRelease040();
+
+    assertThat(typed("report", out.toString()).err())
+        .contains("different versions", "--repeat-old");
+    assertThat(part("2/2", "--repeat-old").err()).contains("no old runs");
+    part("1/2", "--repeat-old");
+    assertOneModelAndNoDifference();
+  }
 }

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Sweeps of small machines, as they are typed. */
 class SweepCommandTest {
 
-  private static final PointRun RUN = new PointRun("w", 1, 0, 0, 3, "1.0");
+  private static final PointRun RUN = new PointRun("w", 1, 0, 0, 3, "1.0", "b");
 
   @TempDir private Path directory;
 
@@ -434,5 +434,27 @@ class SweepCommandTest {
     Files.delete(obstacle);
     assertThat(run(other, out).err()).contains("1 of 1 runs are already done");
     assertThat(typed("report", out.toString()).out()).contains("pswpout");
+  }
+
+  /** Release 0.4.0 finished the killed sweep with --repeat-old, so the journal has a discard. */
+  @Test
+  void aFinishedSweepOfAnotherBuildSaysSoUntilItIsRepeated() throws IOException {
+    Path file = sweep("half", "axes { machine.page-cluster = [0, 3] }", "seeds = 10");
+    Path out = withJournal("repeated");
+    Files.copy(
+        Path.of("src/test/resources/released/0.4.0/status.json"), out.resolve("status.json"));
+    String notice = "Another build of Faultline made 20 of these runs";
+
+    assertThat(typed("sweep-status", out.toString()).out()).contains(notice);
+    assertThat(run(file, out).err())
+        .contains("20 of 20 runs are already done")
+        .containsOnlyOnce(notice);
+    assertThat(csv(out)).hasSize(21);
+    assertThat(typed("report", out.toString()).err()).contains(notice, "--repeat-old");
+
+    assertThat(run(file, out, "--repeat-old").err())
+        .contains("repeating 20 old runs")
+        .doesNotContain("Another build");
+    assertThat(typed("report", out.toString()).err()).doesNotContain("Another build");
   }
 }

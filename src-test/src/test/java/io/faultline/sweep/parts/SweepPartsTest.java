@@ -276,7 +276,7 @@ class SweepPartsTest {
             new double[] {Double.NaN, -0.0, 1e-5});
     try (PartFile file = PartFile.toWrite(path, part)) {
       file.begin(PartFile.Header.of(part, new SweepPlan("id", "s", "1.0", 1, "")));
-      file.add(new PointResult(row, new PointRun("w", 1, 0, 0, 7, "1.0"), false));
+      file.add(new PointResult(row, new PointRun("w", 1, 0, 0, 7, "1.0", "b"), false));
     }
 
     try (PartFile file = PartFile.toRead(path, part)) {

@@ -103,7 +103,7 @@ class ResultTableTest {
     SweepPlan plan = new SweepPlan("id", "s", "1.0", 3, SweepReader.read(sweep.toString()).text());
     try (ResultTable table = ResultTable.in(directory, plan)) {
       for (PointRow row : rows) {
-        table.add(row, new PointRun("w", 1, 0, 0, 3, "1.0"));
+        table.add(row, new PointRun("w", 1, 0, 0, 3, "1.0", "b"));
       }
       table.write(directory.resolve("csv"), parquet());
     }

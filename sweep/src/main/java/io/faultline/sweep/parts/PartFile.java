@@ -17,6 +17,7 @@ import io.faultline.sweep.PointRun;
 import io.faultline.sweep.SweepPlan;
 import io.faultline.sweep.plan.SweepClasses;
 import io.faultline.sweep.plan.SweepTraces;
+import io.faultline.sweep.results.ThisBuild;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -66,6 +67,11 @@ public final class PartFile implements AutoCloseable {
 
     public static Header of(Part part, SweepPlan plan) {
       return new Header(part.number(), part.count(), Stamp.FORMAT, Version.RESULTS, plan);
+    }
+
+    /** Whether a program with this version number started the sweep. */
+    boolean hasThisVersion() {
+      return plan.version().equals(Version.number());
     }
 
     /** The header of another part of the same sweep. */
@@ -309,8 +315,8 @@ public final class PartFile implements AutoCloseable {
     if (row.failed() && failed++ == 0) {
       firstFailure = "run " + row.point() + " failed: " + row.error();
     }
-    models.add(inferred(run).results(), 1);
-    old += run.states(Version.RESULTS) ? 0 : 1;
+    models.add(inferred(run).results(), run.build(), 1);
+    old += run.states(ThisBuild.BUILD) ? 0 : 1;
   }
 
   private static @Nullable ObjectNode parsed(String line) {
@@ -350,7 +356,7 @@ public final class PartFile implements AutoCloseable {
    * a copy without them, so that a kill or a full disk loses nothing.
    *
    * @param first the header, which replaces a damaged one
-   * @param withoutOld whether the runs of other models are discarded
+   * @param withoutOld whether the runs of other builds are discarded
    */
   public void resume(Header first, boolean withoutOld) throws IOException {
     if (damage.isEmpty() && lines.isAppendable() && !(withoutOld && old > 0)) {
@@ -366,7 +372,7 @@ public final class PartFile implements AutoCloseable {
       channel = toWrite(temporary, part).channel;
       begin(first);
       for (Line line = stored.next(); line != null; line = stored.next()) {
-        if (!withoutOld || line.run().states(Version.RESULTS)) {
+        if (!withoutOld || line.run().states(ThisBuild.BUILD)) {
           append(line.row(), line.run());
         }
       }
@@ -417,7 +423,7 @@ public final class PartFile implements AutoCloseable {
     }
   }
 
-  /** How many of the runs do not state this program's model. */
+  /** How many of the runs do not state this program's build. */
   public synchronized int old() {
     return old;
   }

@@ -111,7 +111,10 @@ public final class SweepParts {
         .filter(Optional::isPresent)
         .findFirst()
         .flatMap(header -> header)
-        .filter(first -> first.results() < Version.RESULTS);
+        .filter(
+            first ->
+                first.results() < Version.RESULTS
+                    || (first.results() == Version.RESULTS && !first.hasThisVersion()));
   }
 
   /** The header with the newest model that this version can continue. */
@@ -119,7 +122,9 @@ public final class SweepParts {
     return parts.stream()
         .flatMap(part -> header(part).stream())
         .filter(header -> header.results() <= Version.RESULTS)
-        .max(Comparator.comparingInt(PartFile.Header::results));
+        .max(
+            Comparator.comparingInt(PartFile.Header::results)
+                .thenComparing(PartFile.Header::hasThisVersion));
   }
 
   /** Names a part that is of another sweep than this header; empty if none was found. */
@@ -317,7 +322,7 @@ public final class SweepParts {
               new Part(reference.part(), reference.parts()),
               part,
               difference.get(),
-              reference.results() != header.results() && reference.otherSweep(header).isEmpty()
+              reference.otherSweep(header).isEmpty()
                   ? "to repeat only the old runs, add "
                       + ModelCounts.OPTION
                       + " to the sweep command of each part"
@@ -326,7 +331,7 @@ public final class SweepParts {
         accepted.putIfAbsent(header.plan().id(), header);
         file.skipRuns();
         file.damage().ifPresent(what -> damage.put(part.number(), what));
-        file.models().forEach(model -> models.add(model.results(), model.runs()));
+        file.models().forEach(models::add);
         missing.clear(part.number());
         unfinished.set(part.number(), file.done() < part.size(header.plan().points()));
         done += file.done();

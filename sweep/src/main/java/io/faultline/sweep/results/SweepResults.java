@@ -55,7 +55,8 @@ public final class SweepResults {
       String endedAt,
       double wallMillis,
       @Nullable Integer results,
-      @Nullable String runVersion) {
+      @Nullable String runVersion,
+      @Nullable String build) {
 
     static RunLine of(RowsPage.Entry entry) {
       PointRun run = entry.run();
@@ -67,7 +68,8 @@ public final class SweepResults {
           Instant.ofEpochMilli(run.endedAtMillis()).toString(),
           Math.round(run.wallNanos() / 1e4) / 100.0,
           run.results(),
-          run.version());
+          run.version(),
+          run.build());
     }
   }
 
@@ -167,7 +169,7 @@ public final class SweepResults {
       begun = true;
       if (!entry.dropped()) {
         table.add(entry.row(), entry.run());
-        models.add(entry.run().results(), 1);
+        models.add(entry.run().results(), entry.run().build(), 1);
         nodes.merge(entry.run().node(), 1, Integer::sum);
         failed += entry.row().failed() ? 1 : 0;
       }

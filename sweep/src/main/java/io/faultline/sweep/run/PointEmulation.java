@@ -51,7 +51,7 @@ public final class PointEmulation implements PointRunner, AutoCloseable {
 
   @Override
   public Maker maker() {
-    return new Maker(Version.RESULTS, Version.number());
+    return new Maker(Version.RESULTS, Version.number(), Version.build());
   }
 
   private Outcome emulated(SweepPlan plan, int number) {

@@ -18,6 +18,7 @@ import io.faultline.sweep.SweepSystem;
 import io.faultline.sweep.plan.SweepRequest;
 import io.faultline.sweep.results.SweepDirectory;
 import io.faultline.sweep.results.SweepResults;
+import io.faultline.sweep.results.ThisBuild;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -259,12 +260,12 @@ public final class SweepConnection implements AutoCloseable {
   }
 
   /**
-   * Discards the runs of other models from a submitted sweep, so that they are repeated.
+   * Discards the runs of other builds from a submitted sweep, so that they are repeated.
    *
    * @throws ConfigError if it is refused
    */
   public SubmitReply.Accepted repeatOld(SweepPlan plan) {
-    SubmitReply reply = answer(system.repeatOld(plan, Version.RESULTS));
+    SubmitReply reply = answer(system.repeatOld(plan, ThisBuild.BUILD));
     if (reply instanceof SubmitReply.Refused refused) {
       throw new ConfigError(place + " " + refused.reason() + "\nuse --fresh to repeat all runs");
     }
