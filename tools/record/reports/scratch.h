@@ -30,6 +30,7 @@
 
 struct page { unsigned long word[PAGE / sizeof(long)]; };
 static char *device, device_stat[64];
+static long swap_mib = 128;
 
 static inline int try_set(const char *file, const char *value) {
   int fd = open(file, O_WRONLY);
@@ -74,7 +75,7 @@ static inline long micros(void) {
 /* Makes a swap area on an unused device that is blank or has one. */
 static inline void claim(const char *path) {
   static char start[32 * PAGE], blank[32 * PAGE];
-  unsigned header[] = {1, (128 << 20) / PAGE - 1}; /* version, end */
+  unsigned header[] = {1, (swap_mib << 20) / PAGE - 1}; /* version, end */
   struct sysinfo machine;
   struct stat s;
 
@@ -84,8 +85,8 @@ static inline void claim(const char *path) {
     errx(2, "use a throwaway VM with 4 KiB pages and no active swap");
   int fd = open(path, O_RDWR | O_EXCL);
   if (fd < 0) err(2, "%s", path);
-  if (lseek(fd, 0, SEEK_END) < 128 << 20)
-    errx(2, "%s needs at least 128 MiB", path);
+  if (lseek(fd, 0, SEEK_END) < swap_mib << 20)
+    errx(2, "%s needs at least %ld MiB", path, swap_mib);
   MUST(pread(fd, start, sizeof start, 0) == sizeof start);
   if (memcmp(start, blank, sizeof start) &&
       memcmp(start + PAGE - 10, "SWAPSPACE2", 10))

@@ -1,42 +1,59 @@
 // SPDX-License-Identifier: Apache-2.0
 /*
- * Writes 6 MiB of random data once in a cgroup of 4 MiB, with zswap
- * on and its shrinker off. The controls turn zswap off or the shrinker
- * on.
+ * Writes random data of 1.5 times a cgroup's limit once, with zswap on
+ * and its shrinker off. The controls turn the shrinker on, turn zswap
+ * off, or set memory.zswap.max to a quarter of the limit. The device
+ * needs twice the limit, and the machine eight times.
  *
- *   ./reproducer SSD-DEVICE
+ *   ./reproducer SSD-DEVICE [LIMIT-MIB [RUNS]]    (default: 4 and 3)
  */
 #include "../scratch.h"
 
-enum { PAGES = 1536, RUNS = 3 };
-enum { DEFAULTS, SHRINKER, NO_ZSWAP, MODES };
-static const char *names[] = {"zswap", "with shrinker", "no zswap"};
+enum { DEFAULTS, SHRINKER, NO_ZSWAP, CAPPED, CAPPED_SHRINKER, MODES };
+static const char *names[] = {"zswap", "with shrinker", "no zswap",
+                              "zswap.max", "max, shrinker"};
+static long limit;
+
+static void set_bytes(const char *file, long bytes) {
+  char text[32];
+  sprintf(text, "%ld", bytes);
+  set(file, text);
+}
 
 static void fill(int mode) {
   unsigned long state = 1;
+  long pages = limit / PAGE * 3 / 2;
 
   set(MM "lru_gen/enabled", "y");
   set(ZSWAP "enabled", mode == NO_ZSWAP ? "N" : "Y");
-  set(ZSWAP "shrinker_enabled", mode == SHRINKER ? "Y" : "N");
-  set("memory.max", "4M");
+  set(ZSWAP "shrinker_enabled",
+      mode == SHRINKER || mode == CAPPED_SHRINKER ? "Y" : "N");
+  set_bytes("memory.max", limit);
+  if (mode >= CAPPED) set_bytes("memory.zswap.max", limit / 4);
   set("cgroup.procs", "0");
-  struct page *p = mmap(NULL, PAGES * PAGE, PROT_READ | PROT_WRITE,
+  struct page *p = mmap(NULL, pages * PAGE, PROT_READ | PROT_WRITE,
                         MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
   MUST(p != MAP_FAILED);
-  for (long i = 0; i < PAGES; i++) {
+  for (long i = 0; i < pages; i++) {
     for (unsigned j = 0; j < PAGE / sizeof(long); j++)
       p[i].word[j] = state = state * 6364136223846793005UL + 1;
   }
 }
 
 int main(int argc, char **argv) {
-  claim(argc == 2 ? argv[1] : NULL);
+  long mib = argc > 2 ? atoi(argv[2]) : 4;
+  int runs = argc > 3 ? atoi(argv[3]) : 3;
+
+  if (mib < 1 || runs < 1) errx(2, "the limit and runs must be positive");
+  limit = mib << 20;
+  if (2 * mib > swap_mib) swap_mib = 2 * mib;
+  claim(argc >= 2 && argc <= 4 ? argv[1] : NULL);
   for (int mode = 0; mode < MODES; mode++) {
     long stored = vmstat("zswpout"), written = vmstat("pswpout");
     int kills = 0;
-    for (int i = 0; i < RUNS; i++) kills += trial(fill, mode);
+    for (int i = 0; i < runs; i++) kills += trial(fill, mode);
     printf("%-13s %d of %d killed, zswpout %5ld, pswpout %5ld\n",
-           names[mode], kills, RUNS, vmstat("zswpout") - stored,
+           names[mode], kills, runs, vmstat("zswpout") - stored,
            vmstat("pswpout") - written);
   }
 }
