@@ -28,6 +28,21 @@ public class KnownBugTest {
       processes.p.tasks.t { vma = v, pattern = sequential, chunks = 400, chunk-pages = 32, accesses = 6 }
       """;
 
+  /** A writer of more random data than its cgroup can hold. */
+  public static final String RANDOM_WRITER =
+      """
+      kernel = "7.3"
+      machine { cpus = 1, memory = 64MiB, lru = mglru }
+      groups.g.memory-max = 4MiB
+      devices.d.model = nvme
+      swap.a { device = d, size = 64MiB }
+      zswap.compressor = lzo
+      init = none
+      push-out = false
+      processes.p { group = g, vmas.v { pages = 1536, incompressible = 1 } }
+      processes.p.tasks.t { vma = v, pattern = sequential, write = true }
+      """;
+
   private static Summary run(String text, String... settings) {
     return new SingleRun(CheckedRun.read(text, settings)).run().summary();
   }
@@ -57,6 +72,35 @@ public class KnownBugTest {
     Summary summary = run(WASTEFUL, setting);
 
     assertThat(summary.memory().killed()).isEmpty();
+    assertThat(summary.kernelBugs()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "kernel=\"6.18\"",
+        "kernel=\"7.4\"",
+        "machine.lru=classic",
+        "zswap.shrinker-enabled=true",
+        "processes.p.vmas.v.incompressible=0.6"
+      })
+  void aKillByIncompressiblePagesNamesTheCommitAndTheRemedy(String setting) {
+    assertThat(String.join(" ", Findings.of(run(RANDOM_WRITER, setting))))
+        .contains("dca4437a5861", "no process is killed", "memory.zswap.max");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "kernel=\"6.17\", 0",
+    "groups.g.zswap-max=1MiB, 0",
+    "processes.p.vmas.v.incompressible=0.1, 0",
+    "groups.g.swap-max=1MiB, 1",
+    "'processes.p.vmas.v={ pages = 4096, incompressible = 0 }', 1"
+  })
+  void incompressiblePagesAreNotBlamedOtherwise(String setting, int kills) {
+    Summary summary = run(RANDOM_WRITER, setting);
+
+    assertThat(summary.memory().killed()).hasSize(kills);
     assertThat(summary.kernelBugs()).isEmpty();
   }
 

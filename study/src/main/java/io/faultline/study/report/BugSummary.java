@@ -39,13 +39,14 @@ public record BugSummary(
   public static Optional<BugSummary> of(KnownBug bug, MachineReport run, MachineReport control) {
     int kills = control.killed().size();
     double factor = (double) run.virtualNanos() / (double) control.virtualNanos();
+    // Where keeping incompressible pages saves time, it works as intended.
+    double effect = bug == KnownBug.INCOMPRESSIBLE_IN_ZSWAP ? factor : Math.max(factor, 1 / factor);
     boolean scatters = bug == KnownBug.NONFULL_CLUSTERS_FIRST;
     Task task = scatters && kills == 0 ? curedReader(run, control).orElse(null) : null;
     boolean decides =
         scatters
             ? task != null
-            : kills < run.killed().size()
-                || (kills == 0 && Math.max(factor, 1 / factor) >= LEAST_FACTOR);
+            : kills < run.killed().size() || (kills == 0 && effect >= LEAST_FACTOR);
     String name = bug.name().toLowerCase(Locale.ROOT).replace('_', '-');
     return decides
         ? Optional.of(

@@ -5,8 +5,11 @@ import io.faultline.actors.observe.VmstatItem;
 import io.faultline.config.Experiment;
 import io.faultline.config.Kernel;
 import io.faultline.config.KernelRule;
+import io.faultline.config.ObjectSpec;
+import io.faultline.config.VmaSpec;
 import io.faultline.config.ZswapSpec;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The defects of released kernels that can decide a run. docs/findings.md has their recordings. */
 public enum KnownBug {
@@ -28,12 +31,23 @@ public enum KnownBug {
       "1f2b4b28aafe",
       "since Linux 7.3, the zswap shrinker acts on statistics that are up to 2 s old",
       "Reading the cgroup's memory.stat flushes those statistics."),
+  INCOMPRESSIBLE_IN_ZSWAP(
+      KernelRule.ZSWAP_KEEPS_INCOMPRESSIBLE,
+      false,
+      "dca4437a5861",
+      "since Linux 6.18, zswap keeps incompressible pages in memory, and charges them to their cgroup",
+      KnownBug.LIMIT_ZSWAP
+          + " Turning zswap off also avoids the bug, and so does zswap.shrinker_enabled=Y before Linux 7.3."),
   NONFULL_CLUSTERS_FIRST(
       KernelRule.CLUSTERS_WITH_ROOM_FIRST,
       false,
       "9a42aed48421",
       "Linux 6.18 to 7.3 fills the holes of a used swap area before its free clusters",
       "Use swapon --discard=pages if the drive supports it, or Linux 7.4.");
+
+  /** What keeps zswap from filling a cgroup, with or without the shrinker. */
+  public static final String LIMIT_ZSWAP =
+      "Set memory.zswap.max (MemoryZSwapMax) of each limited cgroup to a quarter of its limit, unless its memory.zswap.writeback is 0.";
 
   /** Unwritable pages are no suspect if they are a smaller share of the scanned pages. */
   private static final double LEAST_SCANS = 0.02;
@@ -44,7 +58,7 @@ public enum KnownBug {
   private final boolean cured;
   final String commit;
   final String description;
-  final String remedy;
+  public final String remedy;
 
   KnownBug(
       KernelRule<Boolean> rule, boolean cured, String commit, String description, String remedy) {
@@ -53,6 +67,11 @@ public enum KnownBug {
     this.commit = commit;
     this.description = description;
     this.remedy = remedy;
+  }
+
+  /** Its description and its commit, as the end of a sentence. */
+  public String inWords() {
+    return description + " (commit " + commit + ")";
   }
 
   /** The override that removes the bug. */
@@ -85,11 +104,26 @@ public enum KnownBug {
               && ScatteredReader.suspects(run).findAny().isPresent();
       case EMPTY_INACTIVE_LIST ->
           run.killed().stream().anyMatch(victim -> victim.why().endsWith("out of date"));
+      case INCOMPRESSIBLE_IN_ZSWAP ->
+          run.vmstat().get(VmstatItem.ZSWPOUT) > 0
+              && (killed
+                  || (run.vmstat().get(VmstatItem.ZSWPWB) == 0
+                      && !run.experiment().groups().isEmpty()
+                      && hasIncompressiblePages(run.experiment())));
       case STALE_ZSWAP_SHRINKER ->
           run.experiment().zswap().filter(ZswapSpec::shrinkerEnabled).isPresent()
               && (killed
                   || (run.vmstat().get(VmstatItem.ZSWPOUT) > 0
                       && run.vmstat().get(VmstatItem.ZSWPWB) == 0));
     };
+  }
+
+  private static boolean hasIncompressiblePages(Experiment experiment) {
+    return Stream.concat(
+            experiment.objects().stream().map(ObjectSpec::content),
+            experiment.processes().stream()
+                .flatMap(process -> process.vmas().stream())
+                .map(VmaSpec::content))
+        .anyMatch(content -> content.incompressible() > 0);
   }
 }
