@@ -4,6 +4,8 @@ import io.faultline.admin.diagnosis.KillReport.Time;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
@@ -118,8 +120,9 @@ final class LineOrder {
         .sum();
   }
 
-  /** A paste may combine logs of both directions. */
+  /** A paste may combine logs of both directions. Adjacent reversed reports are of one log. */
   private void reverseSingleReports(List<Mark> marks) {
+    NavigableMap<Integer, Integer> logs = new TreeMap<>();
     for (int first = 0; first < marks.size(); ) {
       int last = first;
       while (last + 1 < marks.size() && direction(marks.get(last), marks.get(last + 1)) < 0) {
@@ -127,10 +130,12 @@ final class LineOrder {
       }
       if (last - first > 2
           || (last - first == 2 && marks.get(first + 1).step() >= Landmark.SUMMARY.step)) {
-        reverse(marks.get(first).index(), marks.get(last).index() + 1);
+        boolean continues = !logs.isEmpty() && logs.lastEntry().getValue() == first - 1;
+        logs.put(continues ? logs.lastKey() : first, last);
       }
       first = last + 1;
     }
+    logs.forEach((first, last) -> reverse(marks.get(first).index(), marks.get(last).index() + 1));
   }
 
   /** journalctl -r keeps the order of the lines within one message. */

@@ -17,6 +17,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -224,6 +225,17 @@ class RearrangedLogsTest {
           .as("%s %s", words, start(form))
           .matches(found -> found.isAtMost(expected), "at most " + expected);
     }
+  }
+
+  @Test
+  void bootsKeepTheirOrderBeforeALogWithTheNewestLineFirst() throws IOException {
+    Path awkward = EvidenceFiles.ROOT.resolveSibling("awkward");
+    List<String> form =
+        joined(
+            Files.readAllLines(awkward.resolve("two-boots.log")),
+            Files.readAllLines(awkward.resolve("grafana-newest-first.txt")));
+
+    assertThat(Answer.of(read(form)).victim()).isEqualTo("api");
   }
 
   @ParameterizedTest
