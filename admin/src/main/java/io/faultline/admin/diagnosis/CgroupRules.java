@@ -16,12 +16,19 @@ import static io.faultline.config.Gauge.USED;
 import io.faultline.admin.diagnosis.Shortage.Size;
 import io.faultline.config.Gauge;
 import io.faultline.config.Occupant;
+import io.faultline.study.report.KnownBug;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
 /** Finds out whether a cgroup suffers from its limits, and from which. */
 record CgroupRules(Figures machine, Figures cgroup) {
+  /** A zswap pool that takes this share of its pages' size has not compressed them. */
+  private static final double UNCOMPRESSED = 0.99;
+
+  /** From this share on, a pool may be a mixture of usual and incompressible pages. */
+  private static final double POORLY_COMPRESSED = 0.5;
+
   /** The finding for the cgroup that suffers most, or else that for the machine. */
   static Finding of(WorstMoment moment, Finding ofMachine) {
     List<CgroupRules> all =
@@ -161,7 +168,36 @@ record CgroupRules(Figures machine, Figures cgroup) {
           .remedy(
               "If no line of the report is missing, suspect kernel memory or the pages of deleted child cgroups.");
     }
-    return atLimit("reached its memory limit", cgroup.get(LIMIT));
+    Finding atLimit = atLimit("reached its memory limit", cgroup.get(LIMIT));
+    // If much was left to swap out, something other than zswap has stopped reclaim.
+    return account.share(Part.ZSWAP_POOL) >= Account.DOMINANT
+            && account.share(Part.PROCESSES, Part.TMPFS, Part.SWAP_WRITES) < Figures.NEARLY_FULL
+        ? filledByZswap(account, kill.details().shortage(), atLimit)
+        : atLimit;
+  }
+
+  /** The first kernels that keep incompressible pages have no counter for them. */
+  private Finding filledByZswap(Account account, Shortage shortage, Finding atLimit) {
+    KnownBug bug = KnownBug.INCOMPRESSIBLE_IN_ZSWAP;
+    double pool = account.bytes(Part.ZSWAP_POOL);
+    double stored = shortage.get(Size.ZSWAPPED);
+    double counted = shortage.get(Size.ZSWAP_INCOMPRESSIBLE);
+    double incompressible = Double.isNaN(counted) && pool >= UNCOMPRESSED * stored ? pool : counted;
+    if (incompressible >= Account.DOMINANT * account.size()) {
+      return new Finding(
+              State.OTHER_KILL,
+              machine,
+              "%s reached its memory limit, because incompressible pages in zswap took %s of it."
+                  .formatted(name(), Wording.size(incompressible)))
+          .report("This is a known kernel bug: " + bug.inWords() + ".")
+          .remedy(bug.remedy);
+    } else if (Double.isNaN(counted) && pool >= POORLY_COMPRESSED * stored) {
+      atLimit.report(
+          "Its pages in zswap compress poorly. The report cannot show whether a known kernel bug is the cause: "
+              + bug.inWords()
+              + ".");
+    }
+    return atLimit.remedy("Pages in zswap count toward the limit. " + KnownBug.LIMIT_ZSWAP);
   }
 
   private Finding atLimit(String predicate, double limit) {

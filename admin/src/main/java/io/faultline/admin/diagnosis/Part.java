@@ -21,7 +21,8 @@ enum Part {
       "of pages on their way to swap",
       State.HELD_BY_DIRTY_PAGES,
       "Pages that wait for a slow swap device hold",
-      "Use a faster swap device, zram or zswap. In a cgroup, memory.high below the limit slows the program until its pages are written."),
+      "Use a faster swap device, zram or zswap. In a cgroup, memory.high below the limit slows the program until its pages are written."
+          + Remedy.ZSWAP_RISK),
   LOCKED_PAGES(
       "unevictable",
       "of locked pages",

@@ -4,10 +4,18 @@ import static io.faultline.config.Gauge.ANONYMOUS;
 import static io.faultline.config.Gauge.CACHE;
 import static io.faultline.config.Gauge.SWAP_TOTAL;
 
+import io.faultline.study.report.KnownBug;
+
 /** What helps against a shortage that processes cause. */
 final class Remedy {
+  /** Follows each remedy that suggests zswap. Most evidence does not show the kernel's release. */
+  static final String ZSWAP_RISK =
+      " Since Linux 6.16, zswap can get a cgroup OOM-killed, so use it with vm.page-cluster=0. "
+          + KnownBug.LIMIT_ZSWAP;
+
   static final String SWAPPING =
-      "Run less at once, or add memory. zswap or zram makes swapping cheaper if the pages compress.";
+      "Run less at once, or add memory. zswap or zram makes swapping cheaper if the pages compress."
+          + ZSWAP_RISK;
   static final String WITHOUT_SWAP =
       "If the machine freezes or kills programs, add swap or memory.";
   static final String IF_PROCESSES =

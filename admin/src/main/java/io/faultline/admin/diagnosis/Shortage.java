@@ -62,7 +62,11 @@ public record Shortage(
     /** The sum over the table of tasks. */
     LISTED_PAGE_TABLES,
     /** memory.kmem.limit_in_bytes of cgroup v1. */
-    KERNEL_LIMIT
+    KERNEL_LIMIT,
+    /** The uncompressed size of a cgroup's pages in zswap. */
+    ZSWAPPED,
+    /** The part of those that zswap keeps as they are. */
+    ZSWAP_INCOMPRESSIBLE
   }
 
   /** A slab cache or a program, and what it holds. */

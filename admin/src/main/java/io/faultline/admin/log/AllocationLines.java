@@ -83,14 +83,14 @@ final class AllocationLines {
 
   Shortage shortage(
       MachineDump machine,
-      CgroupDump cgroup,
+      Map<Size, Double> ofCgroup,
       TaskDump tasks,
       long pageBytes,
       List<Resident> processes,
       CrossCheck check) {
     Map<String, Double> tables = tasks.pageTables(pageBytes);
     Map<Size, Double> sizes = machine.sizes(pageBytes);
-    sizes.put(Size.KERNEL_LIMIT, cgroup.kernelLimit());
+    sizes.putAll(ofCgroup);
     sizes.put(Size.LISTED_PAGE_TABLES, tables.values().stream().reduce(0.0, Double::sum));
     processes.stream()
         .mapToDouble(Resident::own)
@@ -134,8 +134,7 @@ final class AllocationLines {
   KillReport failure(KillReport.Time time, MachineDump machine, long pageBytes) {
     CrossCheck check = new CrossCheck();
     machine.check(check, pageBytes, List.of());
-    Shortage shortage =
-        shortage(machine, new CgroupDump(), new TaskDump(), pageBytes, List.of(), check);
+    Shortage shortage = shortage(machine, Map.of(), new TaskDump(), pageBytes, List.of(), check);
     return new KillReport(
         KillReport.By.NOBODY,
         "",

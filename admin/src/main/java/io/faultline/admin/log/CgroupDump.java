@@ -12,8 +12,11 @@ import static io.faultline.config.Gauge.ZSWAP;
 
 import io.faultline.admin.diagnosis.MemoryFields;
 import io.faultline.admin.diagnosis.NamedNumbers;
+import io.faultline.admin.diagnosis.Shortage.Size;
 import io.faultline.config.Gauge;
+import io.faultline.config.KernelRule;
 import io.faultline.config.Reading;
+import io.faultline.config.Release;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -88,9 +91,18 @@ final class CgroupDump {
     return name.isEmpty() && usage.isEmpty();
   }
 
-  /** It is NaN if there is none. */
-  double kernelLimit() {
-    return get(limits, "kmem");
+  /** A size that is not known is NaN. The release is empty if the report does not name it. */
+  Map<Size, Double> sizes(String release) {
+    boolean rejectsIncompressible =
+        !fields.containsKey("zswap_incomp")
+            && !Release.of(release).map(KernelRule.ZSWAP_KEEPS_INCOMPRESSIBLE::in).orElse(true);
+    return Map.of(
+        Size.KERNEL_LIMIT, get(limits, "kmem"),
+        Size.ZSWAPPED, get(fields, "zswapped"),
+        Size.ZSWAP_INCOMPRESSIBLE,
+            rejectsIncompressible && fields.containsKey("zswapped")
+                ? 0
+                : get(fields, "zswap_incomp"));
   }
 
   void check(CrossCheck check, List<Resident> processes) {
@@ -106,7 +118,13 @@ final class CgroupDump {
   /** Takes the most anonymous memory that one process has. */
   Reading reading(double largestProcess) {
     String path = name.isEmpty() ? "(unnamed cgroup)" : name;
-    Map<Gauge, Double> values = new TreeMap<>(MemoryFields.ofMemoryStat(path, fields).values());
+    Map<String, Long> usable = new TreeMap<>(fields);
+    // the field kernel includes zswap, whose line is lost if the report ends before these
+    if (get(usage, "swap") > 0
+        && Stream.of("zswap", "file_mapped", "file_writeback").noneMatch(fields::containsKey)) {
+      usable.remove("kernel");
+    }
+    Map<Gauge, Double> values = new TreeMap<>(MemoryFields.ofMemoryStat(path, usable).values());
     BiConsumer<Gauge, Double> put =
         (gauge, bytes) -> {
           if (bytes >= 0) {
@@ -118,7 +136,7 @@ final class CgroupDump {
     // slab that is still there at a kill could not be reclaimed
     DoubleStream.of(
             get(usage, "kmem"),
-            get(fields, "kernel") - values.getOrDefault(ZSWAP, 0.0),
+            get(usable, "kernel") - values.getOrDefault(ZSWAP, 0.0),
             values.getOrDefault(KERNEL, 0.0) + get(fields, "slab_reclaimable"))
         .filter(bytes -> bytes >= 0)
         .forEach(bytes -> values.merge(KERNEL, bytes, Math::max));

@@ -274,6 +274,11 @@ final class OomReport {
             restricted,
             panicked ? PANIC : "",
             allocation.shortage(
-                machine, cgroup, tasks, pageBytes, processes, checked(processes, pageBytes))));
+                machine,
+                cgroup.sizes(release),
+                tasks,
+                pageBytes,
+                processes,
+                checked(processes, pageBytes))));
   }
 }
