@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Searches for a setting, decides whether to recommend it, and collects the evidence. */
@@ -102,6 +103,9 @@ final class Adviser {
     } else if (!best.isEmpty() && !best.equals(leader)) {
       notes.add(0, Note.detail(ZswapPreference.NOTE));
     }
+    notes.addAll(
+        KillRisk.ofAlternatives(
+            trials, best, Stream.of(second, other).flatMap(Optional::stream).toList()));
     Commands commands =
         best.isEmpty() ? null : Commands.of(best, trials.stated, advised, trials.host);
     StressReport stressed = stress.report();

@@ -34,10 +34,18 @@ public record Commands(
 
   static Commands of(Map<Knob, String> turned, Experiment stated, Experiment advised, Host host) {
     Steps steps = new Steps();
+    ZswapGuard guard = new ZswapGuard(stated);
+    List<Note> risks = new ArrayList<>(KillRisk.warnings(stated, advised));
+    risks.addAll(guard.warnings(turned));
     ZramChange.of(turned, stated, advised, host)
         .ifPresent(change -> change.addTo(steps, stated, advised));
     if (turned.containsKey(MachineKnob.COMPRESSION) || turned.containsKey(MachineKnob.SIZE)) {
-      addZswap(steps, turned.containsKey(MachineKnob.COMPRESSION), advised, host);
+      addZswap(
+          steps,
+          turned.containsKey(MachineKnob.COMPRESSION),
+          guard.needsShrinker(turned),
+          advised,
+          host);
       if (MachineKnob.onZram(stated).isEmpty() && advised.zswap().isPresent()) {
         steps.add(Phase.CHECK, "need_no_zram");
       }
@@ -45,11 +53,8 @@ public record Commands(
         steps.add(Phase.CHECK, "need_swap_on_drive");
       }
     }
-    ZswapReadaheadGuard guard = new ZswapReadaheadGuard(stated);
     guard.completed(turned).keySet().forEach(knob -> knob.addTo(steps, stated, advised, host));
-    if (guard.concerns(turned)) {
-      steps.warn(ZswapReadaheadGuard.NOTE);
-    }
+    risks.forEach(steps::warn);
     steps.warnOfReloads();
     if (turned.containsKey(KubeletKnob.SWAP_BEHAVIOR)) { // something may outrank its new file
       steps.add(Phase.TRY_KUBELET, "need_kubelet_to_accept_swap");
@@ -66,8 +71,14 @@ public record Commands(
           turned.size() > steps.obstacles().size()
               ? " The other changes were not tested without that, so they get no commands either."
               : "";
+      // The reader may still apply the change by hand.
+      String warned = risks.stream().map(risk -> " " + risk.text()).collect(Collectors.joining());
       return new Commands(
-          String.join(" ", steps.obstacles()) + others, List.of(), List.of(), List.of(), List.of());
+          String.join(" ", steps.obstacles()) + others + warned,
+          List.of(),
+          List.of(),
+          List.of(),
+          List.of());
     }
     if (host.reservesMuchOf(advised)) {
       steps.warn(
@@ -100,14 +111,15 @@ public record Commands(
             });
   }
 
-  private static void addZswap(Steps steps, boolean isNew, Experiment advised, Host host) {
+  private static void addZswap(
+      Steps steps, boolean isNew, boolean needsShrinker, Experiment advised, Host host) {
     List<Tunable> tunables = new ArrayList<>();
     if (advised.zswap().isPresent()) {
       String compressor = MachineKnob.compressor(advised);
       if (isNew && MachineKnob.switchesPool(advised.kernel())) {
         tunables.add(Tunable.of(LinuxSetting.ZSWAP_ZPOOL, "zsmalloc").ifPresent());
       }
-      if (isNew
+      if ((isNew || needsShrinker)
           && LinuxSetting.ZSWAP_SHRINKER_ENABLED.existsIn(advised.kernel())) { // Ubuntu turns it on
         String shrinks = LinuxSetting.ZSWAP_SHRINKER_ENABLED.in(advised).orElseThrow();
         tunables.add(Tunable.of(LinuxSetting.ZSWAP_SHRINKER_ENABLED, shrinks).ifPresent());

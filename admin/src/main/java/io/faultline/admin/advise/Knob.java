@@ -16,6 +16,7 @@ sealed interface Knob
         MachineKnob,
         OomdKnob,
         PodKnob,
+        ShrinkerKnob,
         SwapSize {
 
   /** The order in which knobs are applied and listed. */

@@ -118,6 +118,10 @@ final class Steps {
     }
   }
 
+  void warn(Note warning) {
+    warnings.add(warning);
+  }
+
   void warn(String warning) {
     warnings.add(Note.detail(warning));
   }

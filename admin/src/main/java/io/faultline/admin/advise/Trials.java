@@ -209,8 +209,8 @@ final class Trials {
     return read(settings);
   }
 
-  ZswapReadaheadGuard guard() {
-    return new ZswapReadaheadGuard(stated);
+  ZswapGuard guard() {
+    return new ZswapGuard(stated);
   }
 
   /** Whether the kernel has all that, and can use it safely. */

@@ -22,6 +22,7 @@ public final class Tuning {
     FOLIOS,
     COMPRESSION,
     COMPRESSED_SIZE,
+    ZSWAP_SHRINKER,
     SWAP_SIZE,
     LRU,
     PAGE_CLUSTER,
@@ -57,6 +58,7 @@ public final class Tuning {
   /** The settings of the whole kernel. They must be applied in this order. */
   public static List<Tuning> ofKernel(Experiment experiment) {
     List<Knob> knobs = new ArrayList<>(List.of(MachineKnob.values()));
+    knobs.add(new ShrinkerKnob());
     int sizes = experiment.machine().folios().anySizes() | FolioKnob.RECORDED.pages();
     for (int pages = FolioSpec.SMALLEST; pages <= FolioSpec.LARGEST; pages *= 2) {
       if ((sizes & pages) != 0

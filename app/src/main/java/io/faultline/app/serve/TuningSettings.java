@@ -65,6 +65,12 @@ record TuningSettings(Tuning tuning, Experiment experiment) {
                   Group.SWAP.caption(
                       "zram size", "How much uncompressed data the swap on zram can hold."),
                   this::size);
+      case ZSWAP_SHRINKER ->
+          toggle(
+              "zswap-shrinker",
+              Group.SWAP.caption(
+                  "zswap shrinker",
+                  "Whether memory pressure moves cold pages from zswap to the drive (shrinker_enabled)."));
       case SWAP_SIZE ->
           slider(
               "swap-size",

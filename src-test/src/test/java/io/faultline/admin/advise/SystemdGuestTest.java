@@ -30,6 +30,8 @@ class SystemdGuestTest {
       Map.of(
           MachineKnob.COMPRESSION,
           "zswap with zstd",
+          new ShrinkerKnob(),
+          "false",
           MachineKnob.SIZE,
           "35",
           MachineKnob.SWAPPINESS,

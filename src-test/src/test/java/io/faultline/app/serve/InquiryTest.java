@@ -259,6 +259,9 @@ class InquiryTest {
             Settings.between(tiny, tiny.set("vm.swappiness=180").set("machine.lru=mglru"), limits))
         .contains(Map.of("lru", "mglru", "swappiness", "180"));
     assertThat(Settings.between(tiny, tiny.set("vm.swappiness=181"), limits)).isEmpty();
+    ExperimentReader zswap = tiny.set("kernel=\"7.3\"").set("zswap.enabled=true");
+    assertThat(Settings.between(zswap, zswap.set("zswap.shrinker-enabled=true"), limits))
+        .contains(Map.of("zswap-shrinker", "on"));
   }
 
   @Test

@@ -9,18 +9,18 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class ZswapReadaheadGuardTest {
+class ZswapGuardTest {
 
   private static final Map<Knob, String> ZSWAP = Map.of(MachineKnob.COMPRESSION, "zswap with lz4");
 
-  private static ZswapReadaheadGuard guard(String... settings) {
-    return new ZswapReadaheadGuard(CheckedRun.read(KnownBugTest.WASTEFUL, settings));
+  private static ZswapGuard guard(String... settings) {
+    return new ZswapGuard(CheckedRun.read(KnownBugTest.WASTEFUL, settings));
   }
 
   @ParameterizedTest
   @CsvSource({"6.15,", "6.16, 0", "7.3, 0", "7.4,"})
   void newZswapComesWithoutReadaheadOnAKernelWithTheBug(String kernel, String pageCluster) {
-    ZswapReadaheadGuard guard = guard("kernel=\"" + kernel + "\"", "zswap.enabled=false");
+    ZswapGuard guard = guard("kernel=\"" + kernel + "\"", "zswap.enabled=false");
 
     assertThat(guard.completed(ZSWAP).get(MachineKnob.PAGE_CLUSTER)).isEqualTo(pageCluster);
   }
