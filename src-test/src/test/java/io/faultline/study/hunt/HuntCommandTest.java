@@ -98,7 +98,7 @@ class HuntCommandTest {
   }
 
   @Test
-  void aHuntOfAnotherBuildIsShownWithANoticeAndItsPartsAreRepeated() throws IOException {
+  void aHuntOfAnotherBuildIsShownWithANoticeAndOnlyThePartsOfAReleaseAreUsed() throws IOException {
     Path released = Path.of("src/test/resources/released/0.4.0/search.jsonl");
     Path log = Files.copy(released, directory.resolve("search.jsonl"));
     String[] command =
@@ -112,10 +112,15 @@ class HuntCommandTest {
     assertThat(log).hasSameBinaryContentAs(released);
 
     Path part = Files.move(log, directory.resolve("search-1-of-1.jsonl"));
+    assertThat(typed(command).err()).contains("may differ", "have screened");
+
+    Files.delete(log);
+    String edited = Files.readString(part).replaceFirst("\"results\":", "\"build\":\"x\",$0");
+    Files.writeString(part, edited);
     assertThat(typed(command).err())
         .contains("is of another build")
         .doesNotContain("have screened");
     assertThat(log).content().contains("\"build\":");
-    assertThat(part).hasSameBinaryContentAs(released);
+    assertThat(part).hasContent(edited);
   }
 }

@@ -47,6 +47,17 @@ class SearchLogTest {
   }
 
   @Test
+  void aLogOfAReleaseWithThisModelIsContinuedWithANotice() throws IOException {
+    open(SETTINGS).append(List.of(new Line(1)));
+    Files.writeString(file(), Files.readString(file()).replaceFirst(",\"build\":\"[^\"]*\"", ""));
+
+    open(SETTINGS).append(List.of(new Line(2)));
+
+    assertThat(open(SETTINGS).entries()).containsExactly(new Line(1), new Line(2));
+    assertThat(open(SETTINGS).notice()).isPresent();
+  }
+
+  @Test
   void aRefusalNamesOnlyTheOptionThatDiffers() {
     open(SETTINGS);
 

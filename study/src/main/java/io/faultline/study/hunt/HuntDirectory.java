@@ -59,8 +59,8 @@ record HuntDirectory(Path path, HuntSettings settings, StudyListener listener) {
   }
 
   /**
-   * A finished search of another build is shown as it is. Any other log of another build starts
-   * again.
+   * A finished search of another build is shown as it is. Any other log that this build cannot
+   * continue starts again.
    */
   private HuntLog open(Path file) {
     SearchLog<HuntLog.Entry> stored = SearchLog.open(file, settings, HuntLog.Entry.class);
@@ -73,7 +73,7 @@ record HuntDirectory(Path path, HuntSettings settings, StudyListener listener) {
     }
     HuntLog log = new HuntLog(stored.entries(), stored::append);
     stored.notice().ifPresent(listener::tell);
-    if (stored.notice().isEmpty() || log.isFinished(settings.search())) {
+    if (stored.canContinue() || log.isFinished(settings.search())) {
       stored.howToRepeat().ifPresent(listener::tell);
       return log;
     }
@@ -88,9 +88,15 @@ record HuntDirectory(Path path, HuntSettings settings, StudyListener listener) {
     List<Screening> screenings = new ArrayList<>();
     for (Path file : partFiles(path)) {
       SearchLog<HuntLog.Entry> part = SearchLog.read(file, settings, HuntLog.Entry.class);
-      if (part.notice().isPresent()) {
+      if (!part.canContinue()) {
         listener.tell(Failures.oneLine(file + " is of another build, so its results are not used"));
       } else {
+        if (part.notice().isPresent()) {
+          listener.tell(
+              Failures.oneLine(
+                  file
+                      + " is of another build, whose results may differ; to repeat it, choose another --out directory"));
+        }
         screenings.addAll(new HuntLog(part.entries(), added -> {}).screenings());
       }
     }

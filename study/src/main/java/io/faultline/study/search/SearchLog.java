@@ -243,18 +243,27 @@ public final class SearchLog<E extends SearchLog.Numbered> {
             "this search was started by another build of Faultline, whose results may differ");
   }
 
-  /** What follows the {@link #notice} if the search was already finished. */
+  /**
+   * Whether this build may continue from the log. One without a build ID is from a release, whose
+   * model number identifies its results.
+   */
+  public boolean canContinue() {
+    return header.path(RESULTS).asInt() == Version.RESULTS
+        && header.path(BUILD).asText(Version.build()).equals(Version.build());
+  }
+
+  /** What follows the {@link #notice} if the stored results are used. */
   public Optional<String> howToRepeat() {
     return notice()
         .map(
             unused ->
-                "showing the stored results; to repeat the search, choose another --out directory or delete "
+                "using the stored results; to repeat the search, choose another --out directory or delete "
                     + file);
   }
 
-  /** Adds what was tried. A log of another build takes nothing, and throws {@link OtherBuild}. */
+  /** Adds what was tried. Throws {@link OtherBuild} unless this build {@link #canContinue}. */
   public void append(List<E> tried) {
-    if (!tried.isEmpty() && notice().isPresent()) {
+    if (!tried.isEmpty() && !canContinue()) {
       throw new OtherBuild();
     }
     StringBuilder text = new StringBuilder();
