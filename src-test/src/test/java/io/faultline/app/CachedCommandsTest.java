@@ -59,6 +59,7 @@ class CachedCommandsTest {
     assertThat(again.err()).containsPattern("faultline: reused (\\d+) of \\1 runs from the cache");
   }
 
+  @Tag("integration")
   @Test
   void commandsShareTheirRunsUnlessTheCacheIsOff() {
     assertThat(run(COMPARE).err()).isEmpty();

@@ -106,6 +106,7 @@ class FormatsTest {
         .doesNotContain("run.");
   }
 
+  @Tag("integration")
   @Test
   void anUnfinishedSearchOfAnotherModelIsKeptAndStartsAgain() throws IOException {
     copied("search");

@@ -40,6 +40,7 @@ class ReadableOutputTest {
     }
   }
 
+  @Tag("integration")
   @ParameterizedTest
   @ValueSource(
       strings = {

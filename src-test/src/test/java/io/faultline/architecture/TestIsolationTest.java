@@ -9,11 +9,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Test classes run concurrently in one JVM, so one that uses the JVM's own state must run alone.
  */
+@Tag("integration")
 class TestIsolationTest {
 
   private static final Pattern USES_THE_JVM =

@@ -57,6 +57,7 @@ class ClassIdentityTest {
             doubt -> assertThat(doubt.reason()).startsWith("Used").endsWith(reason));
   }
 
+  @Tag("integration")
   @Test
   void ordinaryJavaRaisesNoDoubt() throws IOException {
     Path file =
@@ -77,6 +78,7 @@ class ClassIdentityTest {
     assertThat(loader(file).identity("Mine")).isInstanceOf(ClassIdentity.Certain.class);
   }
 
+  @Tag("integration")
   @ParameterizedTest
   @ValueSource(
       strings = {

@@ -15,6 +15,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -63,6 +64,7 @@ class OrderTest {
     return seeds(MIXTURE, 600).collect(Collectors.groupingBy(order, Collectors.counting()));
   }
 
+  @Tag("integration")
   @Test
   void seedsSampleAllOrdersEvenly() {
     assertThat(counts(OrderTest::starts).values()).hasSize(6).allMatch(n -> n > 70 && n < 130);

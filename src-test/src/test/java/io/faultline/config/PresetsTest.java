@@ -43,6 +43,7 @@ class PresetsTest {
             .sum();
   }
 
+  @Tag("integration")
   @ParameterizedTest
   @MethodSource("names")
   void aPresetAtItsTestSizeIsSmallAndOtherwiseTheSame(String name) {
@@ -55,6 +56,7 @@ class PresetsTest {
     assertThat(small.builds()).hasSameSizeAs(full.builds());
   }
 
+  @Tag("integration")
   @ParameterizedTest
   @MethodSource("names")
   void aPresetRenderedAndReadBackIsTheSameExperiment(String name) {

@@ -6,6 +6,7 @@ import io.faultline.config.pattern.AccessPattern;
 import io.faultline.config.pattern.SplitMix64;
 import io.faultline.config.pattern.Zipf;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** What makes draws quicker leaves each of them as it was. */
 class QuickDrawsTest {
 
+  @Tag("integration")
   @ParameterizedTest
   @CsvSource({
     "1,1",

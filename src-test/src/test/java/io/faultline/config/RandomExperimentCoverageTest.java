@@ -18,6 +18,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -41,6 +42,7 @@ class RandomExperimentCoverageTest {
   private static final Pattern BULLET = Pattern.compile("• `([^`]+)`");
   private static final String MODEL = "Device model ";
 
+  @Tag("integration")
   @Test
   void theBatchUsesEveryFeature() {
     Set<String> missing = features();

@@ -45,6 +45,7 @@ class PresetDeterminismTest {
     repeatsWithEitherDelivery(preset(name, "shuffled", 7));
   }
 
+  @Tag("integration")
   @Test
   void tenSeedsShuffleToSeveralRunsAndKeepTheInvariants() {
     Set<String> hashes = new TreeSet<>();

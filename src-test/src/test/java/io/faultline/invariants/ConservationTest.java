@@ -96,6 +96,7 @@ class ConservationTest {
     CheckedRun.of(PAIR, "init=parallel", "push-out=false", "interleaving=shuffled");
   }
 
+  @Tag("integration")
   @Test
   void timesThatVary() {
     CheckedRun.of(PAIR, "jitter={ distribution = exponential, share = 1 }");
@@ -105,6 +106,7 @@ class ConservationTest {
         "interleaving=shuffled");
   }
 
+  @Tag("integration")
   @Test
   void aGroupForEachProcess() {
     CheckedRun.of(
@@ -148,6 +150,7 @@ class ConservationTest {
         "processes.p2.tasks.w.think=1s");
   }
 
+  @Tag("integration")
   @Test
   void allSwappinessButNoneReclaims() {
     CheckedRun.of(PAIR, "machine.swappiness=200");
@@ -155,6 +158,7 @@ class ConservationTest {
     assertThat(whyKilled(PAIR, "machine.swappiness=0")).contains("cgroup g", "swappiness is 0");
   }
 
+  @Tag("integration")
   @Test
   void swapExactlyAsLargeAsAllPagesIsEnough() {
     CheckedRun.of(PAIR, "swap.a.size=4100KiB"); // 1 024 pages and the header
@@ -171,12 +175,14 @@ class ConservationTest {
     assertThat(whyKilled(PAIR, "swap.a.size=1MiB")).contains("group g", "swap was full");
   }
 
+  @Tag("integration")
   @Test
   void aLimitOfAFewWindowsIsEnoughForOneTaskInEach() {
     CheckedRun.of(PAIR, "groups.g.memory-max=128KiB"); // 32 pages: the windows of both, twice
     CheckedRun.of(PAIR, "groups.g.memory-max=128KiB", "interleaving=shuffled");
   }
 
+  @Tag("integration")
   @Test
   void tasksOnTheSamePages() {
     CheckedRun.of(SAME_PAGES);

@@ -8,6 +8,7 @@ import io.faultline.actors.observe.VmstatItem;
 import io.faultline.actors.workload.OomKiller.Victim;
 import io.faultline.protocol.OomMessage.Killer;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -118,6 +119,7 @@ class OomKillerTest {
         .containsExactly("large");
   }
 
+  @Tag("integration")
   @Test
   void aMappedTmpfsObjectCountsButOneThatIsWrittenByCallsDoesNot() {
     String object =

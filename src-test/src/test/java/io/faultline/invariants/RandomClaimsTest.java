@@ -28,6 +28,7 @@ class RandomClaimsTest {
   /** One seed in so many also has its bottlenecks tested, which takes about 50 runs. */
   private static final int WITH_BOTTLENECKS = 30;
 
+  @Tag("integration")
   @Test
   void noControlRefutesAClaimOfAFewExperiments() throws InterruptedException {
     assertThat(claims(2, QUICK_SEEDS))

@@ -112,6 +112,7 @@ class RandomExperimentTest {
   }
 
   /** Each file is an experiment that once failed, and its first line says how. */
+  @Tag("integration")
   @ParameterizedTest
   @ValueSource(
       strings = {"unmapped-while-aged", "exact-lru-under-writeback", "kswapd-without-watermarks"})
@@ -120,6 +121,7 @@ class RandomExperimentTest {
   }
 
   /** The wrong mapping lasts only until the frame is freed, so every instant has to be checked. */
+  @Tag("integration")
   @Test
   void memoryKeepsNoStaleMappingFromTheSwapCache() {
     CheckedRun.of(read("stale-mapping-from-cache"));

@@ -69,6 +69,7 @@ class RandomOverridesTest {
   /**
    * {@code bisect} relies on this: only the rules decide a run, and not the number of its release.
    */
+  @Tag("integration")
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("firstSeeds")
   void aReleaseWithAllRulesOfAnotherRunsLikeIt(long seed) {

@@ -44,6 +44,7 @@ class RandomStepsTest {
     bothModesAgree(seed);
   }
 
+  @Tag("integration")
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("firstSeeds")
   void bothModesAgree(long seed) {

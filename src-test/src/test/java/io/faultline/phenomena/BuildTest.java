@@ -126,6 +126,7 @@ class BuildTest {
   }
 
   /** Each burst that accessed nothing made the worker's stack deeper. */
+  @Tag("integration")
   @Test
   void aProcessMayComputeInManyMorePiecesThanItTouchesMemory() {
     MachineReport report =

@@ -67,6 +67,7 @@ public final class CollapseTest {
     return task.windows().values().stream().mapToLong(Long::longValue).sum();
   }
 
+  @Tag("integration")
   @ParameterizedTest
   @ValueSource(
       strings = {

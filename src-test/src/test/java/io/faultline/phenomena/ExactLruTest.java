@@ -15,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -80,11 +81,13 @@ class ExactLruTest {
     return (int) (PAGES * one * one * one);
   }
 
+  @Tag("integration")
   @Test
   void ofALoopAllThatExceedsMemory() throws IOException {
     missesWhatAnExactLruMisses(i -> i % PAGES);
   }
 
+  @Tag("integration")
   @Test
   void ofALoopAmongRandomReferences() throws IOException {
     missesWhatAnExactLruMisses(
@@ -96,6 +99,7 @@ class ExactLruTest {
     missesWhatAnExactLruMisses(i -> skewed());
   }
 
+  @Tag("integration")
   @ParameterizedTest
   @CsvSource({"6.1, 0.1", "6.1, 0.5", "6.1, 0.9", "4.9, 0.3", "5.6, 0.3", "6.12, 0.3", "7.3, 0.3"})
   void aWriteToAResidentPageIsAHitAndMovesThePage(String kernel, double writes) throws IOException {
@@ -127,6 +131,7 @@ class ExactLruTest {
     assertThat(report.vmstat().get(VmstatItem.PGMAJFAULT)).isEqualTo(181);
   }
 
+  @Tag("integration")
   @Test
   void onSwapThatTakesTimeTheCountsAreTheSame() throws IOException {
     missesWhatAnExactLruMisses(i -> skewed(), "devices.none.decompress=1us");

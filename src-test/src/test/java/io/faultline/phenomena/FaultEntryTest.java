@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.faultline.actors.machine.Machine;
 import io.faultline.actors.machine.MachineReport;
 import io.faultline.config.ExperimentReader;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a fault takes at least. */
+@Tag("integration")
 class FaultEntryTest {
 
   /** A histogram keeps two digits. */

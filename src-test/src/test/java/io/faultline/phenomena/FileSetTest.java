@@ -12,6 +12,7 @@ import io.faultline.config.Experiment;
 import io.faultline.config.ExperimentReader;
 import java.util.Arrays;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -60,6 +61,7 @@ class FileSetTest {
     return anon / (anon + report.vmstat().get(VmstatItem.PGSCAN_FILE));
   }
 
+  @Tag("integration")
   @ParameterizedTest
   @ValueSource(strings = {"5.6", "5.8", "6.1", "6.12"})
   void theHigherSwappinessTheMoreAnonymousPagesAreScanned(String kernel) {
@@ -72,6 +74,7 @@ class FileSetTest {
     assertThat(shares[3]).isGreaterThan(shares[1]);
   }
 
+  @Tag("integration")
   @ParameterizedTest
   @ValueSource(strings = {"5.6", "6.12"})
   void filePagesAreInOnePlaceAtEveryInstant(String kernel) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.faultline.actors.machine.MachineReport;
 import io.faultline.actors.observe.Vmstat;
 import io.faultline.actors.observe.VmstatItem;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -35,6 +36,7 @@ class FilesAndPhasesTest {
     assertThat(report.devices().get(0).statistics().pagesPerRequest()).isGreaterThan(30);
   }
 
+  @Tag("integration")
   @ParameterizedTest
   @CsvSource({"6.1,classic", "6.1,mglru", "7.3,mglru"})
   void pagesThatAreReadOftenStay(String kernel, String lru) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.faultline.actors.machine.Invariant;
 import io.faultline.actors.machine.MachineReport;
 import io.faultline.actors.observe.VmstatItem;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -12,6 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Reclaim when the whole machine is short of memory, against what Linux was recorded doing. */
 class GlobalReclaimTest {
 
+  @Tag("integration")
   @ParameterizedTest
   @ValueSource(strings = {"6.1", "6.12"})
   void underMglruAFileCopyDoesNotSwapOutAnIdleCgroup(String kernel) {
@@ -70,6 +72,7 @@ class GlobalReclaimTest {
   }
 
   /** The inactive list runs empty here while the statistics still show it as long enough. */
+  @Tag("integration")
   @Test
   void laggingStatisticsDoNotGetAProcessKilled() {
     MachineReport report =

@@ -15,6 +15,7 @@ import io.faultline.actors.virtualtime.MachineFailure;
 import io.faultline.config.ConfigError;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -32,6 +33,7 @@ class HeuristicChoiceTest {
     return small("mixed", all);
   }
 
+  @Tag("integration")
   @ParameterizedTest
   @ValueSource(
       strings = {

@@ -88,6 +88,7 @@ class KernelGenerationsTest {
     assertThat(task(report, "seq").record().done()).isTrue();
   }
 
+  @Tag("integration")
   @Test
   void upTo5_8APageThatComesBackIsActiveAndLaterOneIsNot() {
     assertThat(mixed(Release.V5_8).memory().activeAnon()).isPositive();
@@ -103,6 +104,7 @@ class KernelGenerationsTest {
     assertThat(mixed(Release.V6_15).vmstat().get(VmstatItem.WORKINGSET_REFAULT_ANON)).isPositive();
   }
 
+  @Tag("integration")
   @ParameterizedTest
   @EnumSource(
       value = Release.class,
@@ -115,6 +117,7 @@ class KernelGenerationsTest {
     assertThat(task(report, "rnd").record().done()).isTrue();
   }
 
+  @Tag("integration")
   @ParameterizedTest
   @EnumSource(
       value = Release.class,

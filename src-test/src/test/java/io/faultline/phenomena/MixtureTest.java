@@ -32,6 +32,7 @@ class MixtureTest {
     return IntStream.rangeClosed(1, SEEDS).mapToObj(runOfSeed).toList();
   }
 
+  @Tag("integration")
   @Test
   void theSequentialTaskKeepsItsWindowAndTheRandomOneInheritsWhatItNeverEarned() {
     List<MachineReport> mixtures = runs(seed -> small("mixed", "seed=" + seed));
@@ -45,6 +46,7 @@ class MixtureTest {
         .allSatisfy(run -> assertThat(task(run, "rnd").hitsSpent()).isPositive());
   }
 
+  @Tag("integration")
   @Test
   void aPartOfTheHitsThatOneEarnsIsSpentByTheOtherInBothDirections() {
     List<MachineReport> mixtures = runs(seed -> small("mixed", "seed=" + seed));
@@ -113,6 +115,7 @@ class MixtureTest {
     assertThat(run.ledger().stolenWindowPages()).isZero();
   }
 
+  @Tag("integration")
   @Test
   void aCounterPerVmaIsolatesNothingWhenBothRegionsAreOneVma() {
     List<MachineReport> mixtures = runs(seed -> small("mixed-merged-vma", "seed=" + seed));

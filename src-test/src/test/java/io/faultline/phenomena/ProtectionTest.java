@@ -40,6 +40,7 @@ class ProtectionTest {
     assertThat(idleOnSwap("groups.kept.memory-low=12MiB")).isBetween(500L, 1100L);
   }
 
+  @Tag("integration")
   @Test
   void lowGivesWayWhenNothingElseIsLeft() {
     assertThat(idleOnSwap("groups.kept.memory-low=32MiB", "processes.large.group=kept"))

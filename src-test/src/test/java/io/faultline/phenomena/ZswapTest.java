@@ -96,6 +96,7 @@ class ZswapTest {
    * Reclaim stores a batch of 32 pages at one instant, and the worker writes back between batches.
    * So the pool changes its state every few batches at most, where the kernel's may at each store.
    */
+  @Tag("integration")
   @Test
   void atAThresholdOfAHundredTheStateOfAFullPoolTogglesAndAtNinetyMoreIsRefused() {
     String[] machine = {

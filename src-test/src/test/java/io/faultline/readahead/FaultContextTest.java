@@ -11,6 +11,7 @@ import io.faultline.testkit.RunAssert;
 import io.faultline.testkit.Scenario;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -93,6 +94,7 @@ class FaultContextTest {
     assertThat(faults).extracting(FaultContext::vma).containsOnly(0);
   }
 
+  @Tag("integration")
   @ParameterizedTest
   @CsvSource({"vma = v, slots", "vma = v, addresses", "object = o, slots", "object = o, addresses"})
   void withTheScopeTaskNoThreadSpendsTheHitsOfAnother(String memory, String placement) {

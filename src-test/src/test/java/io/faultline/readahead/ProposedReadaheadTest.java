@@ -8,6 +8,7 @@ import io.faultline.actors.readahead.FaultContext.Backing;
 import io.faultline.actors.readahead.ProposedReadahead;
 import io.faultline.actors.readahead.ReadaheadState;
 import io.faultline.testkit.Scenario;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -83,6 +84,7 @@ class ProposedReadaheadTest {
     assertThat(slowest(alone.set(PATCH))).isEqualTo(slowest(alone));
   }
 
+  @Tag("integration")
   @ParameterizedTest
   @ValueSource(strings = {"vma-late-scan", "tmpfs"})
   void aLateScanIsFasterWhileVmaReadaheadIsOn(String row) {

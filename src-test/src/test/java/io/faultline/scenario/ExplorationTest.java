@@ -62,6 +62,7 @@ class ExplorationTest {
         .hasMessageStartingWith("no failure in 3 runs, but the search is incomplete");
   }
 
+  @Tag("integration")
   @Test
   void theSearchFindsTheZswapCorruptionWithoutTheRecheck() {
     String schedule = "b.t/zswap_writeback_entry/3 a.t/do_swap_page/3";

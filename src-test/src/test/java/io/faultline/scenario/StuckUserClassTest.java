@@ -193,6 +193,7 @@ class StuckUserClassTest {
             + ", on estimate, before it answered .*read.*");
   }
 
+  @Tag("integration")
   @ParameterizedTest
   @ValueSource(strings = {"fifo", "shuffled", "parallel"})
   void aBlockedHeuristicIsNamedWithItsMethodAndLine(String interleaving) {
@@ -222,6 +223,7 @@ class StuckUserClassTest {
     }
   }
 
+  @Tag("integration")
   @Test
   void manyShortWaitsAreNotReportedAndTheNextRunWorksAfterAStall() {
     try (SpareRuntimes spares = new SpareRuntimes()) {

@@ -70,6 +70,7 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -553,6 +554,7 @@ class ZswapTest {
     assertThat(pool.reading().writtenBackPages()).isZero();
   }
 
+  @Tag("integration")
   @Test
   void reclaimShrinksAGroupWithoutWaitingForItself() {
     ZswapPool pool = pool(true, Protection.COUNTER, pages(1000, 90));
@@ -578,6 +580,7 @@ class ZswapTest {
     assertThat(pool.reading().storedPages()).isEqualTo(520 - 128);
   }
 
+  @Tag("integration")
   @Test
   void theShrinkerSleepsWhileADriveHoldsBackItsWrite() {
     ZswapPool pool = pool(true, Protection.COUNTER, pages(1000, 90));

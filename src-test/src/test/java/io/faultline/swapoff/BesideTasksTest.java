@@ -6,6 +6,7 @@ import io.faultline.actors.machine.MachineReport;
 import io.faultline.actors.machine.MachineReport.SwapoffReport;
 import io.faultline.actors.observe.VmstatItem;
 import io.faultline.invariants.CheckedRun;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -51,6 +52,7 @@ class BesideTasksTest {
     return swapoff;
   }
 
+  @Tag("integration")
   @ParameterizedTest
   @ValueSource(
       strings = {
@@ -82,6 +84,7 @@ class BesideTasksTest {
     assertThat(report.memory().activeAnon() + report.memory().inactiveAnon()).isEqualTo(512);
   }
 
+  @Tag("integration")
   @ParameterizedTest
   @CsvSource({
     "page-tables, 1, fifo, 1",

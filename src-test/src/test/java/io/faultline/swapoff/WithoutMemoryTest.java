@@ -89,6 +89,7 @@ class WithoutMemoryTest {
   }
 
   /** It went round for ever: what one process got reclaim took from another, slot and all. */
+  @Tag("integration")
   @Test
   void ofPagesThatProcessesShareItIsInterrupted() {
     MachineReport report =

@@ -16,6 +16,7 @@ import java.util.concurrent.Executors;
 import org.h2.mvstore.DataUtils;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Desk, coordinator and workers together, with a journal in memory. */
@@ -78,6 +79,7 @@ class SweepDeskTest {
             });
   }
 
+  @Tag("integration")
   @Test
   void twoWorkersRunEveryPointOnce() {
     ActorRef<SweepMessage> desk = desk();
@@ -186,6 +188,7 @@ class SweepDeskTest {
     assertThat(health.failure()).isEqualTo("cannot write to the journal in d: File too large");
   }
 
+  @Tag("integration")
   @Test
   void aJournalThatCannotBeWrittenToForAWhileCostsNoPoint() {
     ActorRef<SweepMessage> desk = desk();

@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -104,6 +105,7 @@ class CaptureFormatTest {
     assertThat(writer.read(directory).mappings().get(0).pages()).isEqualTo(1024);
   }
 
+  @Tag("integration")
   @Test
   void pagesThatAreReadAgainShowHowMuchMemoryTheyPassedThrough() {
     IntStream.range(0, 1500).forEach(i -> writer.shmem(1, i, i + 1, i + 1));

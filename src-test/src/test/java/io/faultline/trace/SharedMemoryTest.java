@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -180,6 +181,7 @@ class SharedMemoryTest {
     return "processes.p.trace = \"%s\"\n".formatted(program.save(directory));
   }
 
+  @Tag("integration")
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void aReplayHasTheCountersOfAStatedObject(boolean mapped) throws IOException {

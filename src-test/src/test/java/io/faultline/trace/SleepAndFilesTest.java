@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -110,6 +111,7 @@ class SleepAndFilesTest {
     assertThat(trace.gapPages()).isOne();
   }
 
+  @Tag("integration")
   @Test
   void aCurveTellsTheWorkingSetFromWhatIsReadAhead() throws IOException {
     TraceWriter writer = program("charged").maps(Kind.SHARED_FILE, 1000, 513, 0, "/srv/table");
@@ -192,6 +194,7 @@ class SleepAndFilesTest {
     assertThat(read(loopOverAFile(program("cached"))).peakPages()).isOne();
   }
 
+  @Tag("integration")
   @Test
   void aCurveSaysWhatVersion1Lacks() throws IOException {
     Path old =

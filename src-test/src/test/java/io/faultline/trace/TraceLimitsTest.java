@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -39,6 +40,7 @@ class TraceLimitsTest {
     return ended.stream().filter(one -> one.name().equals(file.toString())).findFirst().get();
   }
 
+  @Tag("integration")
   @Test
   void tenBillionReferencesAreRefusedAfterAFractionOfThem() throws IOException {
     byte[] million = Zstd.compress("1\n2\n".repeat(500_000).getBytes(StandardCharsets.US_ASCII));

@@ -236,6 +236,7 @@ class TraceReadingTest {
     assertThat(Traces.read(file, null).accesses()).isEqualTo(1);
   }
 
+  @Tag("integration")
   @Test
   void aHeaderWithoutEndIsNotReadWhole() throws IOException {
     byte[] header = "faultline-trace 1\nprogram: ".getBytes(StandardCharsets.US_ASCII);

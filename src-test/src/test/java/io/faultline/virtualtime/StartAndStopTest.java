@@ -11,6 +11,7 @@ import io.faultline.actors.virtualtime.VirtualRuntime;
 import io.faultline.config.Interleaving;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,6 +35,7 @@ class StartAndStopTest {
     return Set.copyOf(Thread.getAllStackTraces().keySet());
   }
 
+  @Tag("integration")
   @ParameterizedTest
   @ValueSource(strings = {"fifo", "shuffled", "parallel:2"})
   void twentyMachinesInARowLeaveNoThreadBehind(String interleaving) throws InterruptedException {

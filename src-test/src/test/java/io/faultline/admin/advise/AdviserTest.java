@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What is recommended and what is said about it, on machines of 4 MiB. */
+@Tag("integration")
 class AdviserTest {
 
   private static final ModelError ERROR = new ModelError(0.10, 0.25);
@@ -53,7 +54,6 @@ class AdviserTest {
     return new Selection(trials, new Descent(trials, KNOBS), error, new StressCheck(trials));
   }
 
-  @Tag("integration")
   @Test
   void seedsThatAgreeAreNotShownAsAnInterval() throws InterruptedException {
     Trials trials = trials(EQUAL_PAGES + "processes.p.tasks.t.pattern = sequential");
@@ -63,7 +63,6 @@ class AdviserTest {
         .doesNotContain("95 % CI");
   }
 
-  @Tag("integration")
   @Test
   void theRunnerUpIsTheBestOtherCompressorAtItsBestSize() throws InterruptedException {
     Trials trials = trials(ONE_CPU);
@@ -116,7 +115,6 @@ class AdviserTest {
         .contains("the OOM killer kills p in a longer run");
   }
 
-  @Tag("integration")
   @Test
   void aRealMachineThatSwapsToADriveGetsZswapIfThatHelps() throws InterruptedException {
     Subject real =
@@ -138,7 +136,6 @@ class AdviserTest {
         .anyMatch(warning -> warning.text().startsWith("Restart the processes that swap"));
   }
 
-  @Tag("integration")
   @Test
   void aGainWithinTheModelErrorIsNotRecommended() throws InterruptedException {
     Trials trials = trials(ONE_CPU);
@@ -190,7 +187,6 @@ class AdviserTest {
     }
   }
 
-  @Tag("integration")
   @Test
   void aProcessThatPaysForAnothersGainIsNamed() throws InterruptedException {
     String neighbour =

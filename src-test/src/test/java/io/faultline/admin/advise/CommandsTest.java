@@ -37,6 +37,7 @@ class CommandsTest {
     return Commands.of(turned, trials.stated, trials.experiment(turned), trials.host);
   }
 
+  @Tag("integration")
   @Test
   void everyChangeIsTriedPersistedAndUndoneToTheReadersOwnValues() throws Exception {
     machine
@@ -91,6 +92,7 @@ class CommandsTest {
     assertThat(machine.state()).isEqualTo(before);
   }
 
+  @Tag("integration")
   @Test
   void undoLeavesWhatAnEarlierRecommendationHasSet() throws Exception {
     String file = "etc/sysctl.d/zz-faultline-swappiness.conf";
@@ -199,6 +201,7 @@ class CommandsTest {
         .contains("zram-size = ram * 1.5", "zram-fraction = 1.5", "max-zram-size = none");
   }
 
+  @Tag("integration")
   @Test
   void aFullZramIsNeverEmptied() throws Exception {
     machine.withZram(0, 2_000_000);
@@ -224,6 +227,7 @@ class CommandsTest {
     assertThat(machine.read("calls")).doesNotContain("swapoff");
   }
 
+  @Tag("integration")
   @Test
   void aNearlyEmptyZramIsSwappedOffAfterAWarningAndComesBack() throws Exception {
     machine.withZram(0, 100);
@@ -267,6 +271,7 @@ class CommandsTest {
         .endsWith("[zram1]\nhost-memory-limit = 0");
   }
 
+  @Tag("integration")
   @Test
   void aChangeOfSizeKeepsTheCompressorAndTheLimit() throws Exception {
     machine

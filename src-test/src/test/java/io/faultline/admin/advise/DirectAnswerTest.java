@@ -37,6 +37,7 @@ class DirectAnswerTest {
     return Presets.QUESTIONS;
   }
 
+  @Tag("integration")
   @ParameterizedTest
   @MethodSource("scenarios")
   void aRuleAnswersTheQuestionOfEachScenario(String scenario) throws InterruptedException {
@@ -45,6 +46,7 @@ class DirectAnswerTest {
     assertThat(answer.sentences().isEmpty()).isEqualTo(question.matches("(What|How far) .*"));
   }
 
+  @Tag("integration")
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',

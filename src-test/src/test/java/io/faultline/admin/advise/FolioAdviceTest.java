@@ -34,6 +34,7 @@ class FolioAdviceTest {
     assertThat(knobs("sequential", Scales.FULL, "kernel=\"6.8\"")).isEmpty();
   }
 
+  @Tag("integration")
   @Test
   void nothingIsTriedWhereTheNeighborsOfAPageAreNotItsOwn() {
     assertThat(knobs("sort", Scales.FULL)).containsExactly("hugepages-64kB");

@@ -76,6 +76,7 @@ class LongerRunTest {
     }
   }
 
+  @Tag("integration")
   @Test
   void aLateKillThatTheCurrentSettingsHaveTooDoesNotCount() throws InterruptedException {
     Trials trials = trials(1, "machine.lru = classic, devices.d.compressor = zstd");
@@ -96,6 +97,7 @@ class LongerRunTest {
         .isEqualTo(longer.processes());
   }
 
+  @Tag("integration")
   @Test
   void aScaledRunInventsNoKillOfATaskThatIsTooSlowToEmptyTheList() throws InterruptedException {
     Trials trials = trials(4, "processes.p.tasks.t { think = 400us, accesses = 100000 }");

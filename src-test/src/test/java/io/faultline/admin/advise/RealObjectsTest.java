@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -131,6 +132,7 @@ class RealObjectsTest {
         .contains("max_pool_percent - - - - 5", "watermark_scale_factor=125");
   }
 
+  @Tag("integration")
   @ParameterizedTest
   @CsvSource({
     "pg@15-main.service, , /system.slice/system-pg.slice/pg@15-main.service",

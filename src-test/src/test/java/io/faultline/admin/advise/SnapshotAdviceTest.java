@@ -138,6 +138,7 @@ class SnapshotAdviceTest {
             "\"thrashesAt\"");
   }
 
+  @Tag("integration")
   @Test
   void everyScenarioKeepsItsShareOfARealMachinesMemory(@TempDir Path root) throws IOException {
     FakeMachine.in(root);

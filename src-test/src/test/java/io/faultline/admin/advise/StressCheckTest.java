@@ -95,6 +95,7 @@ class StressCheckTest {
                 line.matches("Turned down .*: zram .* With incompressible pages, zram fills .*"));
   }
 
+  @Tag("integration")
   @Test
   void aWorkloadThatFitsFailsOnlyUnderBothStressesAtAnyScale() throws InterruptedException {
     for (int scale : List.of(1, 64)) {
@@ -132,6 +133,7 @@ class StressCheckTest {
     assertThat(check.report().tested()).containsExactly(new Stress(0.75, true));
   }
 
+  @Tag("integration")
   @Test
   void aLimitWithoutSwapLeavesRoomForTheLargerLoad() throws InterruptedException {
     Trials trials =

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The web UI, which has a control for each {@link Tuning}, can set all that advise varies. */
@@ -41,6 +42,7 @@ class TuningTest {
                 .toArray(Class<?>[]::new));
   }
 
+  @Tag("integration")
   @Test
   void everyValueThatIsTriedForAProcessIsOffered() {
     for (Experiment experiment : EXPERIMENTS) {

@@ -112,6 +112,7 @@ cache 0~rss 4096~hierarchical_memory_limit 9223372036854771712~total_rss 8192 | 
         .map(line -> Arguments.of(Stream.of(line.split("\\|", -1)).map(String::strip).toArray()));
   }
 
+  @Tag("integration")
   @ParameterizedTest
   @MethodSource("cases")
   void eachOutputGivesItsFigures(String input, String cgroup, String expected) throws IOException {

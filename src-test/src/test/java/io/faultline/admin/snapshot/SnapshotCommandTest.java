@@ -63,6 +63,7 @@ class SnapshotCommandTest {
     assertThat(ExperimentReader.file(out).read().totalAccesses()).isZero();
   }
 
+  @Tag("integration")
   @Test
   void theFileSaysThatThereIsNoSwap() throws IOException {
     Files.writeString(copies.after().resolve("proc/swaps"), "Filename Type Size Used Priority\n");
@@ -79,6 +80,7 @@ class SnapshotCommandTest {
     assertThat(out).hasContent("mine");
   }
 
+  @Tag("integration")
   @ParameterizedTest
   @CsvSource({
     "--root AFTER --root BEFORE, the second must be later",

@@ -31,6 +31,7 @@ class SnapshotEvidenceTest {
     this.directory = directory;
   }
 
+  @Tag("integration")
   @ParameterizedTest
   @CsvSource({
     "debian-thrash, CACHE_THRASHING",

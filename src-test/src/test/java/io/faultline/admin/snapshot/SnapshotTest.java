@@ -126,6 +126,7 @@ class SnapshotTest {
         .containsPattern("machine.cpu.model = " + model + " +# assumed: .*" + reason);
   }
 
+  @Tag("integration")
   @Test
   void aSwappingProcessSwapsAtItsRateBecauseItsLimitIsTooSmall() throws IOException {
     ExperimentReader reader = snapshot("cloud-vm").reader("vm");
@@ -137,6 +138,7 @@ class SnapshotTest {
         .isZero();
   }
 
+  @Tag("integration")
   @Test
   void aRunIsLongEnoughToSwapOutAsInASteadyState() throws IOException {
     MachineReport report = run(read(snapshot("cloud-vm")));
@@ -328,6 +330,7 @@ class SnapshotTest {
     }
   }
 
+  @Tag("integration")
   @Test
   void workingSetsAreMeasuredOnlyOnRequestAndOnlyOfTheNamedProcess() throws Exception {
     MachineCopies copies = MachineCopies.of("ubuntu-laptop", directory);

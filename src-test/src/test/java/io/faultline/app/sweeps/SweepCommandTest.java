@@ -33,6 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Sweeps of small machines, as they are typed. */
+@Tag("integration")
 class SweepCommandTest {
 
   private static final PointRun RUN = new PointRun("w", 1, 0, 0, 3, "1.0", "b");
@@ -81,7 +82,6 @@ class SweepCommandTest {
   }
 
   /** Commit 92b1ed8 was stopped after the first point, and li-2012 has changed since. */
-  @Tag("integration")
   @Test
   void aSweepOverAPresetThatHasChangedIsResumedAsItWasStarted() throws IOException {
     Path file =
@@ -144,7 +144,6 @@ class SweepCommandTest {
   }
 
   /** Commit 92b1ed8 was killed after the first point. */
-  @Tag("integration")
   @Test
   void aSweepThatTheReleasedProgramBeganIsGoneOnWith() throws IOException {
     Path file = sweep("half", "axes { machine.page-cluster = [0, 3] }", "seeds = 10");
@@ -230,7 +229,6 @@ class SweepCommandTest {
     assertThat(run.get("attempt").asInt()).isEqualTo(1);
   }
 
-  @Tag("integration")
   @Test
   void theSameCommandAgainRunsNothingTwiceAndAnotherSweepIsRefused() throws IOException {
     Path file = sweep("s", "axes { machine.page-cluster = [0, 3] }");

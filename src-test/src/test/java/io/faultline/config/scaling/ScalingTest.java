@@ -113,6 +113,7 @@ class ScalingTest {
         .isEqualTo(small.render());
   }
 
+  @Tag("integration")
   @Test
   void theColderHalfOfAZipfRegionKeepsItsShareOfTheAccesses() {
     for (double exponent : new double[] {0.6, 1, 1.3}) {

@@ -15,6 +15,7 @@ import java.security.MessageDigest;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -41,6 +42,7 @@ class StoredSweepTest {
   }
 
   /** The hashes are of the texts that commits 92b1ed8 (0.1) and 7e50b6e (0.2) stored. */
+  @Tag("integration")
   @ParameterizedTest
   @CsvFileSource(files = "src/test/resources/released/sweep-definitions.csv")
   void everySweepOfAReleaseIsRecognized(String release, String name, String hash) throws Exception {
@@ -63,6 +65,7 @@ class StoredSweepTest {
     assertThat(SweepReader.defines(sweep, SweepSpec.parse(stored))).isTrue();
   }
 
+  @Tag("integration")
   @ParameterizedTest
   @ValueSource(
       strings = {

@@ -88,6 +88,7 @@ class BisectCommandTest {
         .doesNotContain("f28124617f34");
   }
 
+  @Tag("integration")
   @ParameterizedTest
   @ValueSource(
       strings = {
@@ -141,6 +142,7 @@ class BisectCommandTest {
     assertThat(typed.out()).isEmpty();
   }
 
+  @Tag("integration")
   @Test
   void twoStableUpdatesOfOneReleaseGetNoRecordCommand() {
     String arguments = SWAPOFF + "--good 6.12.10 --bad 6.12.48";

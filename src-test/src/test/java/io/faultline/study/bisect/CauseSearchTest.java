@@ -91,12 +91,14 @@ class CauseSearchTest {
         .containsExactlyInAnyOrder(A, B, C);
   }
 
+  @Tag("integration")
   @Test
   void changesOfWhichEachIsEnoughAreAllNamed() throws InterruptedException {
     assertThat(blamed(kernel -> A.in(kernel) || C.in(kernel) ? 200 : 100))
         .containsExactlyInAnyOrder(A, C);
   }
 
+  @Tag("integration")
   @Test
   void aLargerRegressionThatWasFixedIsNotBlamed() throws InterruptedException {
     assertThat(blamed(kernel -> (A.in(kernel) && !B.in(kernel) ? 500 : 100) + cost(C, kernel, 50)))
@@ -111,6 +113,7 @@ class CauseSearchTest {
         .containsExactly(C);
   }
 
+  @Tag("integration")
   @Test
   void aChangeThatMakesTheSlowOutcomeMoreLikelyIsFound() throws InterruptedException {
     List<List<KernelRule<?>>> answers = new ArrayList<>();

@@ -57,6 +57,7 @@ class CaptureCommandsTest {
         .contains("do not trust");
   }
 
+  @Tag("integration")
   @Test
   void compareJudgesByTheWaits() {
     Typed compared =
@@ -65,6 +66,7 @@ class CaptureCommandsTest {
     assertThat(compared.err()).contains("starts from the captured layout");
   }
 
+  @Tag("integration")
   @Test
   void bisectFindsTheCommitThatAddedVmaReadahead(@TempDir Path directory) {
     CaptureWriter scan = new CaptureWriter();

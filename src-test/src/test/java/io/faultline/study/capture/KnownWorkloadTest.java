@@ -13,12 +13,14 @@ import io.faultline.config.ExperimentReader;
 import io.faultline.trace.CaptureFacts;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * The script's captures of a known workload on three kernels. The README beside them describes it.
  */
+@Tag("integration")
 class KnownWorkloadTest {
   private static final SpareRuntimes SPARES = new SpareRuntimes();
 

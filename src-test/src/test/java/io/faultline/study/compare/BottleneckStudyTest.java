@@ -67,6 +67,7 @@ class BottleneckStudyTest {
     assertThat(study(reader(settings.split(" ", -1))).limit()).isEqualTo(limit);
   }
 
+  @Tag("integration")
   @Test
   void theNextLimitIsFoundWithTheFirstOneFreeAndOneCpuTriesNoLock() throws InterruptedException {
     BottleneckSummary found =
@@ -81,6 +82,7 @@ class BottleneckStudyTest {
         .containsExactlyInAnyOrder("drive:d", "cpus", "readahead-state");
   }
 
+  @Tag("integration")
   @Test
   void theOnlyCompressionStreamOfAnOldZramIsALimit() throws InterruptedException {
     BottleneckSummary found =

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -52,6 +53,7 @@ class ChartLabelsTest {
         .contains(">time of the slowest task (ms)<", ">50<", SvgChart.EMULATED);
   }
 
+  @Tag("integration")
   @Test
   void eachChartOfAReportSaysThatItIsEmulated() throws IOException {
     typed("run", "trap", "--out", out.toString());

@@ -107,6 +107,7 @@ class CompareCommandTest {
     assertThat(typed.out()).doesNotContain("claims");
   }
 
+  @Tag("integration")
   @Test
   void everyCombinationIsHeldAgainstTheFirst() throws IOException {
     Path out = directory.resolve("out");

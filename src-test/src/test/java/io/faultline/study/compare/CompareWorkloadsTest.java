@@ -25,6 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Several workloads in {@code compare} and in a sweep. */
+@Tag("integration")
 class CompareWorkloadsTest {
 
   @TempDir private Path directory;
@@ -90,7 +91,6 @@ class CompareWorkloadsTest {
     assertThat(type(command).err()).contains("would replace");
   }
 
-  @Tag("integration")
   @Test
   void aSweepGivesTheSameRowsAndResumes() throws IOException {
     write(
@@ -167,7 +167,6 @@ class CompareWorkloadsTest {
     assertThat(typed.out()).as(typed.err()).startsWith("Patched: 2 faster, 0 slower");
   }
 
-  @Tag("integration")
   @ParameterizedTest
   @CsvSource(
       delimiter = ';',
@@ -214,7 +213,6 @@ class CompareWorkloadsTest {
     assertThat(typed.err()).contains(message);
   }
 
-  @Tag("integration")
   @Test
   void theMailSaysWhatWasRun() {
     String mail =
@@ -259,7 +257,6 @@ class CompareWorkloadsTest {
     assertThat(typed.exitCode()).as(typed.err()).isZero();
   }
 
-  @Tag("integration")
   @ParameterizedTest
   @CsvSource({"standard", "contention", "servers"})
   void showPrintsEachBundledRowAsAnExperiment(String suite) throws IOException {

@@ -21,6 +21,7 @@ class ComparisonPageTest {
     return Typed.typed(("compare " + arguments + SMALL + " --out " + out).split(" ", -1));
   }
 
+  @Tag("integration")
   @Test
   void bothSidesShowTheTrappedTaskAndOnlyTheSharedStateHasACulprit(@TempDir Path out)
       throws IOException {
@@ -36,6 +37,7 @@ class ComparisonPageTest {
         .contains("report.scan faults on page 1 ", "backend.lookup overwrote the position");
   }
 
+  @Tag("integration")
   @Test
   void aLaterComparisonReplacesThePageAndASideWithoutSwapFaultsSaysSo(@TempDir Path out) {
     compare("trap --patched vm.page-cluster=0", out);
@@ -46,6 +48,7 @@ class ComparisonPageTest {
         .contains("message culprit", "because the run swapped nothing in");
   }
 
+  @Tag("integration")
   @Test
   void aSuiteDrawsTheRowThatChangesMost(@TempDir Path out) throws IOException {
     Path suite =

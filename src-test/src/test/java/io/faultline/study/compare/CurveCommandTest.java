@@ -34,6 +34,7 @@ class CurveCommandTest {
     return typed(arguments.toArray(String[]::new));
   }
 
+  @Tag("integration")
   @Test
   void aCurveIsATableAChartAndItsFigures() throws IOException {
     Path out = directory.resolve("out");
@@ -129,6 +130,7 @@ class CurveCommandTest {
     assertThat(typed("curve", file.toString(), "--seeds", "3").out()).contains("of 3 seeds");
   }
 
+  @Tag("integration")
   @Test
   void aLineThatALockLimitsHasAKneeInEveryFormat() throws IOException {
     Path out = directory.resolve("out");

@@ -8,12 +8,14 @@ import io.faultline.config.Experiment;
 import io.faultline.config.ExperimentReader;
 import io.faultline.study.runs.Runner;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class PossibleMetricsTest {
 
+  @Tag("integration")
   @ParameterizedTest
   @ValueSource(strings = {"shared-counter", "sort"})
   void everyMetricOfARunIsPossible(String preset) throws InterruptedException {

@@ -27,6 +27,7 @@ class PressureMetricsTest {
     return typed(command.split(" ", -1));
   }
 
+  @Tag("integration")
   @Test
   void aKillIsAFailureUnlessPressureOrKillsAreAskedFor() {
     assertThat(type(COMPARE).exitCode()).isEqualTo(1);
@@ -53,6 +54,7 @@ class PressureMetricsTest {
     assertThat(metrics.at("/2/combinations/1/average").asDouble()).isZero();
   }
 
+  @Tag("integration")
   @Test
   void aWrongCgroupIsRefusedAlsoIfTheFirstRunHasAKill() {
     Typed typed = type(COMPARE + " --metric pressure.groups.unti.someShare");

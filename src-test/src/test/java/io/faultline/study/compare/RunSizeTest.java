@@ -19,6 +19,7 @@ import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -85,6 +86,7 @@ class RunSizeTest {
     assertThat(HeapEstimate.of(empty).leastBytes()).isBetween(allocated * 95 / 100, allocated);
   }
 
+  @Tag("integration")
   @Test
   void everyOutputOfAScaledRunSaysWhatItsFiguresReferTo(@TempDir Path out) throws IOException {
     String note =

@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -82,6 +83,7 @@ class ScalesTest {
     assertThat(automatic(LAPTOP, "systemd-oomd.ManagedOOMSwap=kill")).isEqualTo(Scales.FULL);
   }
 
+  @Tag("integration")
   @Test
   void aScaledCurveGivesFullSizeValuesAndItsError() throws IOException {
     JsonNode full = new ObjectMapper().readTree(curve("--format json").out());

@@ -8,9 +8,11 @@ import io.faultline.study.runs.RunResult;
 import io.faultline.study.runs.Runner;
 import java.util.List;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
+@Tag("integration")
 class SharedResourceTest {
 
   static LongStream seeds() {

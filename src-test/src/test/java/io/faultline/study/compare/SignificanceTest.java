@@ -48,6 +48,7 @@ class SignificanceTest {
     return effect(unit, 10, () -> 40 + Math.exp(4 * random.nextGaussian()), () -> 40);
   }
 
+  @Tag("integration")
   @Test
   void tenWinsOfAnySizesAreFoundAmongRowsWithoutADifference() {
     for (int trial = 0; trial < 100; trial++) {

@@ -9,6 +9,7 @@ import java.util.Random;
 import java.util.function.DoubleSupplier;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -30,6 +31,7 @@ class TwoOutcomesTest {
     assertThat(TwoOutcomes.of(Sample.of(Unit.COUNT, 1, 1, 1, 9, 9, 9))).isNull();
   }
 
+  @Tag("integration")
   @ParameterizedTest
   @ValueSource(ints = {6, 10, 20, 100})
   void aWideSampleWithOnePeakIsRarelySplit(int runs) {

@@ -18,6 +18,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.zip.GZIPOutputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -36,6 +37,7 @@ class ExplainCommandTest {
     return file;
   }
 
+  @Tag("integration")
   @Test
   void everyLineIsAnEventWithItsTimeAndItsNumber() throws IOException {
     Path file = Path.of(events("events.jsonl"));
@@ -92,6 +94,7 @@ class ExplainCommandTest {
     assertThat(several).isPositive();
   }
 
+  @Tag("integration")
   @Test
   void eventsAreReadAsPeopleKeepThem() throws IOException {
     Path plain = Path.of(events("events.jsonl"));
@@ -129,6 +132,7 @@ class ExplainCommandTest {
         .containsPattern("(?m) ms  window 1.*: no hits");
   }
 
+  @Tag("integration")
   @Test
   void timesCountFromTheStartOfTheMeasuredPhaseAsInTheReport() throws IOException {
     String file = events("events.jsonl", "--out", directory.toString());
@@ -166,6 +170,7 @@ class ExplainCommandTest {
     assertThat(typed.err()).contains("times count from boot").hasLineCount(1);
   }
 
+  @Tag("integration")
   @Test
   void aLogWithKindsOfMessagesThatNoLongerExistIsStillRead() throws IOException {
     String retired =
@@ -185,6 +190,7 @@ class ExplainCommandTest {
     assertThat(typed("diff", old.toString(), file).out()).contains("\"event\":\"Replace\"");
   }
 
+  @Tag("integration")
   @Test
   void whatIsNoTaskOrNoEventIsRefusedInOneLine() throws IOException {
     String file = events("events.jsonl");
@@ -212,6 +218,7 @@ class ExplainCommandTest {
     assertThat(typed("diff", file, other.toString()).exitCode()).isEqualTo(2);
   }
 
+  @Tag("integration")
   @Test
   void withoutATaskItExplainsTheOneThatLostItsReadahead() {
     String file = directory.resolve("trap.jsonl").toString();
@@ -228,6 +235,7 @@ class ExplainCommandTest {
         .hasLineCount(1);
   }
 
+  @Tag("integration")
   @Test
   void theOnlyTaskNeedsNoName() {
     String file = events("alone.jsonl", "--set=processes.p2.copies=0");
@@ -244,6 +252,7 @@ class ExplainCommandTest {
         .isEqualTo(new Typed(2, "", "faultline: " + empty + ": the event log is empty\n"));
   }
 
+  @Tag("integration")
   @Test
   void theFirstEventInWhichTwoRunsDifferIsNamed() {
     String one = events("one");

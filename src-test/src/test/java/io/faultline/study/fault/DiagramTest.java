@@ -7,6 +7,7 @@ import io.faultline.config.Experiment;
 import io.faultline.config.ExperimentReader;
 import io.faultline.invariants.CheckedRun;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -80,6 +81,7 @@ class DiagramTest {
             row -> Objects.requireNonNull(row.state()).shared() == row.task().equals("p.scan"));
   }
 
+  @Tag("integration")
   @Test
   void aStolenWindowPointsToAHitOfItsEarnerAndTheEarnerToTheSpender() {
     Experiment experiment = ExperimentReader.preset("shared-counter").read();

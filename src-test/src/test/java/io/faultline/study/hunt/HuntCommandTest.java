@@ -13,6 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Tag("integration")
 class HuntCommandTest {
   private static final String HUNT =
       "search --good 6.17 --bad 6.17,rules.nonfull-clusters-first=true --workloads 4 --refinements 1 --seeds 3 --seed 1";
@@ -23,7 +24,6 @@ class HuntCommandTest {
     return typed((HUNT + " --out " + directory + further).split(" ", -1));
   }
 
-  @Tag("integration")
   @Test
   void aLossIsShrunkAndBisectedAndItsCommandRepeatsIt() throws IOException {
     Typed whole = hunt("");
@@ -55,7 +55,6 @@ class HuntCommandTest {
     assertThat(hunt("").err()).contains("would replace");
   }
 
-  @Tag("integration")
   @Test
   void partsAndInterruptionsChangeNothing() throws IOException {
     Path log = directory.resolve("search.jsonl");

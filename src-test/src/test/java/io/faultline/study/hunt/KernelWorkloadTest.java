@@ -9,6 +9,7 @@ import io.faultline.validation.record.Recorder;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class KernelWorkloadTest {
@@ -16,6 +17,7 @@ class KernelWorkloadTest {
   private final List<KernelWorkload> drawn =
       Stream.generate(() -> KernelWorkload.drawn(random)).limit(100).toList();
 
+  @Tag("integration")
   @Test
   void everyWorkloadCanBeRecordedAndEnlarged() {
     for (KernelWorkload workload : drawn) {

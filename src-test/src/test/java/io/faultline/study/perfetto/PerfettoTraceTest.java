@@ -34,6 +34,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The trace of {@code run --perfetto} agrees with the results of its run. */
+@Tag("integration")
 class PerfettoTraceTest {
 
   private static final String NEIGHBOURS =
@@ -137,7 +138,6 @@ class PerfettoTraceTest {
         .isEqualTo(run(NEIGHBOURS + setting).get("eventHash").textValue());
   }
 
-  @Tag("integration")
   @ParameterizedTest
   @ValueSource(
       strings = {

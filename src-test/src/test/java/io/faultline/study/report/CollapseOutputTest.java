@@ -84,6 +84,7 @@ public final class CollapseOutputTest {
         .isEqualTo("[{\"name\":\"backend.lookup\",\"misses\":1023}]");
   }
 
+  @Tag("integration")
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',

@@ -7,6 +7,7 @@ import io.faultline.study.runs.SingleRun;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -112,6 +113,7 @@ public class KnownBugTest {
     assertThat(summary.kernelBugs()).isEmpty();
   }
 
+  @Tag("integration")
   @ParameterizedTest
   @CsvSource({
     "zswap-writeback/stale-shrinker, stale-zswap-shrinker",

@@ -30,6 +30,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.apache.commons.csv.CSVFormat;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -149,6 +150,7 @@ class MissingValuesTest {
     assertThat(column(out.resolve("long.csv"), "metric")).doesNotContain("collapsed");
   }
 
+  @Tag("integration")
   @Test
   void aSweepInPartsStoresAnEmptyCellAndItsReportSaysWhy() throws IOException {
     Files.writeString(out.resolve("sparse.conf"), SPARSE);

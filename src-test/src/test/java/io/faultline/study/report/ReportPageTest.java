@@ -23,6 +23,7 @@ import javax.xml.parsers.DocumentBuilderFactory;
 import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.CSVParser;
 import org.apache.commons.csv.CSVRecord;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -78,6 +79,7 @@ class ReportPageTest {
     }
   }
 
+  @Tag("integration")
   @Test
   void theSameRunLeavesTheSameBytes() throws IOException {
     runMixed("--out", directory.resolve("one").toString());
@@ -124,6 +126,7 @@ class ReportPageTest {
     assertThat(at).isEqualTo(summary.get("virtualNanos").asLong());
   }
 
+  @Tag("integration")
   @Test
   void theCommandOnThePageHasTheClassPathWhereverItWasTyped() throws Exception {
     String classes = System.getProperty("java.class.path").split(File.pathSeparator, -1)[0];
@@ -141,6 +144,7 @@ class ReportPageTest {
     }
   }
 
+  @Tag("integration")
   @Test
   void aNameIsShownAsItIsWritten() throws Exception {
     Path experiment = directory.resolve("a <b> & \"c\".conf");
@@ -182,6 +186,7 @@ class ReportPageTest {
     assertThat(text("window.csv")).hasLineCount(1);
   }
 
+  @Tag("integration")
   @Test
   void ofManyTasksTheMostActiveHaveALineEachAndTheOthersOne() throws Exception {
     StringBuilder processes = new StringBuilder(typed("show", "mixed").out());

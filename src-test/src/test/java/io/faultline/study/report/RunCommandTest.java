@@ -231,6 +231,7 @@ class RunCommandTest {
         .contains("experiment.conf", "notes.txt", "summary.json", "swaps", "vmstat");
   }
 
+  @Tag("integration")
   @Test
   void theExperimentItLeavesGivesTheSameEventsAndTheSameSummary() throws IOException {
     Path first = directory.resolve("first");

@@ -207,6 +207,7 @@ class TraceAnswerTest {
     assertThat(typed.err()).contains("photo: ", "not like a trace").hasLineCount(1);
   }
 
+  @Tag("integration")
   @Test
   void aSweepCanBeOfATrace() throws IOException {
     Path sweep =

@@ -199,6 +199,7 @@ class LossSearchTest {
     assertThat(log).hasContent(old);
   }
 
+  @Tag("integration")
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',

@@ -109,6 +109,7 @@ class SweepPartsTest {
         .hasMessageContaining("expected I/N");
   }
 
+  @Tag("integration")
   @Test
   void aPartThatWasCutOffResumesAndTheMergedFilesAreThoseOfALocalSweep() throws IOException {
     parts("3/3", "1/3", "2/3");
@@ -136,6 +137,7 @@ class SweepPartsTest {
     assertThat(report().out()).contains("8 runs");
   }
 
+  @Tag("integration")
   @Test
   void aSuiteWithFailedRunsIsMergedTheSameWay() throws IOException {
     sweep(
@@ -204,6 +206,7 @@ class SweepPartsTest {
     assertThat(file("2-of-4")).isNotEmptyFile();
   }
 
+  @Tag("integration")
   @Test
   void aDamagedPartIsRefusedWithItsLineAndResumingRepairsIt() throws IOException {
     sweep(Files.readString(sweep) + "\nmetrics = [slowest]");
@@ -237,6 +240,7 @@ class SweepPartsTest {
     }
   }
 
+  @Tag("integration")
   @Test
   void aPartThatWasSavedAgainIsResumedLikeACleanOne() throws IOException {
     sweep("experiment " + TINY + "\nseeds = 2");
@@ -323,6 +327,7 @@ class SweepPartsTest {
     assertThat(report().out()).startsWith("8 runs");
   }
 
+  @Tag("integration")
   @Test
   void aRowNeverGetsTheMetricNamesOfAnotherWorkload() throws IOException {
     sweep(

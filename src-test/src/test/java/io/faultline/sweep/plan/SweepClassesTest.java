@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -64,6 +65,7 @@ class SweepClassesTest {
     return file("s.conf", text).toString();
   }
 
+  @Tag("integration")
   @Test
   void aChangeInAClassThatIsUsedStopsAResumeAndANode() throws Exception {
     String sweep = sweep("Mine", "axes.parameters.Mine.pages { from = 1, to = 2, step = 1 }");

@@ -14,6 +14,7 @@ import io.faultline.validation.record.GuestTrace.Request;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -173,6 +174,7 @@ class FaultStepsTest {
         new Counts(1, 0, 0, 0, 0, 0, 0, 1, 0, 0, 0));
   }
 
+  @Tag("integration")
   @Test
   void theTraceAndTheTasksAreReadAsTheyWereWritten(@TempDir Path copy) {
     new TimedRecording(RECORDING.experiment(), RECORDING.runs(), "", TRACE)

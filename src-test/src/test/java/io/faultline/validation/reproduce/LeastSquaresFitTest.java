@@ -6,11 +6,13 @@ import io.faultline.study.runs.Results;
 import io.faultline.study.runs.RunResult;
 import io.faultline.study.runs.Runner;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Durations are found again from the times they give, and from the cells marked calibrated alone.
  */
+@Tag("integration")
 class LeastSquaresFitTest {
 
   private static final Run RUN =

@@ -32,6 +32,7 @@ class PublishedLockPatchesTest {
       "experiment,published gain (%),emulated gain (%),lowest (%),highest (%),right direction,"
           + "within a factor of two\n";
 
+  @Tag("integration")
   @ParameterizedTest
   @ValueSource(strings = {".", "second"})
   void eachPatchChangesAValidExperiment(String name) throws IOException {

@@ -55,6 +55,7 @@ class RecordYourOwnTest {
             });
   }
 
+  @Tag("integration")
   @ParameterizedTest
   @ValueSource(strings = {"6.1", "6.12"})
   void aTaskAloneIsEmulatedWithinTwoPercentOfWhatTheToolRecorded(String kernel) {

@@ -11,12 +11,14 @@ import io.faultline.validation.record.TimedRecording;
 import io.faultline.validation.record.TimedRun;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * zram writeback on Linux 6.12. 2038 of the guest's pages are huge, and 2197 of the emulated ones.
  */
+@Tag("integration")
 class RecordedZramWritebackTest {
 
   private static final TimedRecording RECORDING =

@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -109,6 +110,7 @@ public class OwnEvictionPolicyTest {
   }
 
   /** The loop has 600 pages, and 512 fit. */
+  @Tag("integration")
   @Test
   void inALoopFifoMissesEveryPageAndLifoFewOfThem() {
     Scenario fifo = loop().set(PARAMETERS + ".chances=0");
@@ -119,6 +121,7 @@ public class OwnEvictionPolicyTest {
         .isLessThan(1000);
   }
 
+  @Tag("integration")
   @Test
   void aPolicyThatSparesPagesOftenCausesNoKill() {
     assertThatRun(loop().set("kernel=\"5.4\"").set(PARAMETERS + ".chances=16"))
@@ -145,6 +148,7 @@ public class OwnEvictionPolicyTest {
     assertThatRun(stream).counter("pgsteal_file").isGreaterThan(1500);
   }
 
+  @Tag("integration")
   @Test
   void swappinessDividesTheScanWhenBothTypesRefault() {
     String alternating =
@@ -168,6 +172,7 @@ public class OwnEvictionPolicyTest {
         .isGreaterThan(2 * low);
   }
 
+  @Tag("integration")
   @ParameterizedTest
   @CsvSource({
     "added, added threw java.lang.IllegalStateException: oops (OwnEvictionPolicyTest.java:",

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -74,6 +75,7 @@ class AssumedWorkloadsTest {
         .anyMatch(note -> note.startsWith("reduced the load from 952 MiB"));
   }
 
+  @Tag("integration")
   @ParameterizedTest
   @CsvSource({
     "pasted/cache-and-zram.txt, 0",
