@@ -180,8 +180,15 @@ record CgroupRules(Figures machine, Figures cgroup) {
   private Finding filledByZswap(Account account, Shortage shortage, Finding atLimit) {
     KnownBug bug = KnownBug.INCOMPRESSIBLE_IN_ZSWAP;
     double pool = account.bytes(Part.ZSWAP_POOL);
-    double stored = shortage.get(Size.ZSWAPPED);
-    double counted = shortage.get(Size.ZSWAP_INCOMPRESSIBLE);
+    // A figure that contradicts the size of the pool is damaged, as by a cut within its line.
+    double stored =
+        shortage.get(Size.ZSWAPPED) >= UNCOMPRESSED * pool
+            ? shortage.get(Size.ZSWAPPED)
+            : Double.NaN;
+    double counted =
+        UNCOMPRESSED * shortage.get(Size.ZSWAP_INCOMPRESSIBLE) <= pool
+            ? shortage.get(Size.ZSWAP_INCOMPRESSIBLE)
+            : Double.NaN;
     double incompressible = Double.isNaN(counted) && pool >= UNCOMPRESSED * stored ? pool : counted;
     if (incompressible >= Account.DOMINANT * account.size()) {
       return new Finding(

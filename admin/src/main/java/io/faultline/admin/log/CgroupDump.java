@@ -119,9 +119,11 @@ final class CgroupDump {
   Reading reading(double largestProcess) {
     String path = name.isEmpty() ? "(unnamed cgroup)" : name;
     Map<String, Long> usable = new TreeMap<>(fields);
-    // the field kernel includes zswap, whose line is lost if the report ends before these
-    if (get(usage, "swap") > 0
-        && Stream.of("zswap", "file_mapped", "file_writeback").noneMatch(fields::containsKey)) {
+    // The field kernel includes zswap, so it is useless if the line of zswap is lost.
+    boolean endsEarly =
+        get(usage, "swap") > 0
+            && Stream.of("file_mapped", "file_writeback").noneMatch(fields::containsKey);
+    if (!fields.containsKey("zswap") && (endsEarly || get(fields, "zswapped") > 0)) {
       usable.remove("kernel");
     }
     Map<Gauge, Double> values = new TreeMap<>(MemoryFields.ofMemoryStat(path, usable).values());
