@@ -68,9 +68,14 @@ class ValidateScriptTest {
 
   @Test
   void aTaggedTestAndItsFixturesAreInputs() throws Exception {
-    assertThat(staleAfter("mkdir t; echo '@Tag(\"b\")' >t/LongTest.java")).isEqualTo("b");
-    assertThat(staleAfter(".ci/validate; touch t/OtherTest.java")).isEmpty();
-    assertThat(staleAfter("touch t/Fixture.java")).isEqualTo("b");
+    String inTests = "mkdir -p src-test/src/test/java; cd src-test/src/test/java; ";
+
+    assertThat(
+            staleAfter(
+                inTests + "echo '@Tag(\"b\") Fixture' >LongTest.java; echo Inner >Fixture.java"))
+        .isEqualTo("b");
+    assertThat(staleAfter(".ci/validate; " + inTests + "echo Fixture >OtherTest.java")).isEmpty();
+    assertThat(staleAfter(inTests + "echo 1 >Inner.java")).isEqualTo("b");
   }
 
   @Test
@@ -104,6 +109,22 @@ class ValidateScriptTest {
 
     assertThat(shell(1, ".ci/validate --force")).contains("a: FAILED", "b: passed");
     assertThat(staleAfter("true")).isEqualTo("a");
+  }
+
+  @Test
+  void aFailedOrInterruptedCampaignLeavesItsTableUnchanged() throws Exception {
+    assertThat(shell(1, "echo 'echo half >page.md; false' >a.sh; .ci/validate"))
+        .contains("Restored page.md");
+    assertThat(repository.resolve("page.md")).isEmptyFile();
+
+    shell(0, "echo 'echo half >page.md; kill $VALIDATE' >a.sh");
+    shell(130, "export VALIDATE=$$; exec .ci/validate");
+    assertThat(repository.resolve("page.md")).isEmptyFile();
+  }
+
+  @Test
+  void aSecondRunInTheSameCheckoutIsRefused() throws Exception {
+    assertThat(shell(1, "echo '.ci/validate b' >a.sh; .ci/validate")).contains("already running");
   }
 
   @Test
