@@ -36,7 +36,7 @@ class RandomExperimentTest {
   /** One seed in so many is run twice and, if it is small, checked at every instant. */
   private static final int SAMPLE = 8;
 
-  /** These run in {@code mvn test}, and the others in the campaign. */
+  /** These run in {@code mvn verify}, and the others in the campaign. */
   private static final int QUICK_SEEDS = 30;
 
   private static final int MOST_PAGES_CHECKED_ALWAYS = 1500;
@@ -76,6 +76,7 @@ class RandomExperimentTest {
     everyRunEndsAndKeepsTheRules(seed);
   }
 
+  @Tag("integration")
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("firstSeeds")
   void everyRunEndsAndKeepsTheRules(long seed) {

@@ -22,6 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Journals that an earlier program wrote. One was stopped at 520 of 600 points, one of them failed,
  * with two lists of metrics, an event a point, and a snapshot after 500 events.
  */
+@Tag("integration")
 class FormerJournalTest {
 
   private static final int POINTS = 600;
@@ -43,7 +44,6 @@ class FormerJournalTest {
             new double[] {point, 1.5});
   }
 
-  @Tag("integration")
   @ParameterizedTest
   @ValueSource(strings = {"journal-of-the-former-package", "journal-of-points"})
   void itIsReadWholeAndGoneOnWith(String name) throws Exception {

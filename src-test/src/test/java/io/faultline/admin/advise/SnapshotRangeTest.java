@@ -21,6 +21,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("integration")
 class SnapshotRangeTest {
   private static final ExperimentReader SNAPSHOT =
       ExperimentReader.text(
@@ -94,7 +95,6 @@ class SnapshotRangeTest {
     assertThat(range.forbids(Map.of(MachineKnob.SWAPPINESS, "60"))).isTrue();
   }
 
-  @Tag("integration")
   @Test
   void aForbiddenWinnerGivesWayToAnotherSetting() throws InterruptedException {
     List<Map<Knob, String>> asked = new ArrayList<>();
@@ -104,7 +104,6 @@ class SnapshotRangeTest {
     assertThat(second.notes().get(0).text()).contains("does not help every assumed workload");
   }
 
-  @Tag("integration")
   @Test
   void withoutAnAllowedSettingThereAreNoCommands() throws InterruptedException {
     assertThat(heeding(setting -> true).commands()).isNull();

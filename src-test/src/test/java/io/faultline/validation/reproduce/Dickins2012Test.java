@@ -10,12 +10,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
 
 /** The load of 2012 at a fortieth of its size: its ratios hardly depend on the size. */
 @TestInstance(Lifecycle.PER_CLASS)
+@Tag("integration")
 class Dickins2012Test {
 
   private static final Scale FORTIETH = new Scale(40);

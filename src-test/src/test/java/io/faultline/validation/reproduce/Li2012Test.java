@@ -10,12 +10,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
 
 /** The random writes of 2012 at a sixteenth of their size. */
 @TestInstance(Lifecycle.PER_CLASS)
+@Tag("integration")
 class Li2012Test {
 
   private static final Scale SMALL = new Scale(16);
