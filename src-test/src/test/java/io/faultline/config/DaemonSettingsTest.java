@@ -201,4 +201,16 @@ class DaemonSettingsTest {
 
     assertThatThrownBy(wrong::read).isInstanceOf(ConfigError.class).hasMessageContaining(cause);
   }
+
+  @Test
+  void aPodHasNoLimitIfOneOfItsContainersHasNone() {
+    Experiment node =
+        node("containers { app.requests.memory = 100Mi, log.limits.memory = 50Mi }", "")
+            .set("processes.p.group=web-app")
+            .read();
+
+    assertThat(group(node, "web").memoryMaxPages())
+        .isEqualTo(group(node, "web-app").memoryMaxPages())
+        .isGreaterThan(150 * PAGES_PER_MIB);
+  }
 }

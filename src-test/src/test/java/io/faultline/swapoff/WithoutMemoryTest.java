@@ -115,4 +115,12 @@ class WithoutMemoryTest {
     failed(report);
     assertThat(report.vmstat().get(VmstatItem.PSWPOUT)).isPositive();
   }
+
+  @Test
+  void aFailedSwapoffDoesNotWaitForRcu() {
+    String rule = "rules.swapoff-waits-for-rcu=";
+
+    assertThat(failed(CheckedRun.of(IDLE, "machine.cpus=2", rule + true)).elapsedNanos())
+        .isEqualTo(failed(CheckedRun.of(IDLE, "machine.cpus=2", rule + false)).elapsedNanos());
+  }
 }

@@ -136,4 +136,15 @@ class PsiTest {
     assertThat(samples.stream().mapToLong(Sample::someNanos).sum()).isEqualTo(100 * SECOND);
     assertThat(report.machine().causes().of(Stall.SWAP_REFAULT)).isEqualTo(100 * SECOND);
   }
+
+  @Test
+  void eachLineHasItsOwnAverages() {
+    sleepsOnRefault(IN_2, 0);
+    psi.runs(ALSO_IN_2, 0, 0);
+
+    Pressure pressure = psi.read(2, PsiAverages.PERIOD_NANOS);
+
+    assertThat(pressure.some().avg10()).isEqualTo(18.11);
+    assertThat(pressure.full().avg10()).isZero();
+  }
 }

@@ -149,4 +149,18 @@ class ScalingTest {
       }
     }
   }
+
+  @Test
+  void theKubeletsGracePeriodShrinksWithTheTimeline() {
+    Experiment large =
+        ExperimentReader.text("large", MACHINE)
+            .set("processes.p.tasks.t={ vma = v, pattern = random }")
+            .set("kubelet.pods.web.priority=1")
+            .set("kubelet.evictionSoft.memory.available=640Mi")
+            .set("kubelet.evictionSoftGracePeriod.memory.available=64s")
+            .read();
+
+    assertThat(new Scaling(1.0 / 64).of(large).kubelet().orElseThrow().graceNanos())
+        .isEqualTo(1_000_000_000);
+  }
 }

@@ -253,4 +253,11 @@ class ResultCacheTest {
         .startsWith("some runs were not cached, because writing to " + file);
     assertThat(Path.of(file)).hasContent("text");
   }
+
+  @Test
+  void anEditedClassDoesNotGetTheResultOfTheOldOne() throws IOException {
+    Reading before = checkedReading(Set.of(), false);
+
+    assertThat(checkedReading(Set.of(Input.CLASS_THAT_IT_CALLS), false)).isNotEqualTo(before);
+  }
 }

@@ -132,4 +132,20 @@ run.point,readahead.scope,machine.cpus,run.seed,run.interleaving,run.error,slowe
         .endsWith(
             "3 inconclusive of 3 workloads. Its largest inconclusive loss is on w1 (+40.0 %).");
   }
+
+  @Test
+  void fewerThanFiveSeedsGetAWarning() throws IOException {
+    StringBuilder rows =
+        new StringBuilder("run.point,machine.cpus,run.seed,run.interleaving,run.error,slowest\n");
+    for (int seed = 1; seed <= 5; seed++) {
+      rows.append(
+          "%s,1,%s,fifo,,1000\n%s,2,%s,fifo,,2000\n"
+              .formatted(2 * seed - 2, seed, 2 * seed - 1, seed));
+      Files.writeString(directory.resolve("results.csv"), rows);
+
+      assertThat(typed("report", directory.toString()).out().contains("so few seeds"))
+          .as("%s seeds", seed)
+          .isEqualTo(seed < 5);
+    }
+  }
 }
