@@ -194,8 +194,8 @@ record CgroupRules(Figures machine, Figures cgroup) {
       return new Finding(
               State.OTHER_KILL,
               machine,
-              "%s reached its memory limit, because incompressible pages in zswap took %s of it."
-                  .formatted(name(), Wording.size(incompressible)))
+              "%s reached its memory limit, because incompressible pages in zswap took %s of its %s."
+                  .formatted(name(), Wording.size(incompressible), Wording.size(account.size())))
           .report("This is a known kernel bug: " + bug.inWords() + ".")
           .remedy(bug.remedy);
     } else if (Double.isNaN(counted) && pool >= POORLY_COMPRESSED * stored) {

@@ -37,7 +37,7 @@ public enum KnownBug {
       "dca4437a5861",
       "since Linux 6.18, zswap keeps incompressible pages in memory, and charges them to their cgroup",
       KnownBug.LIMIT_ZSWAP
-          + " Turning zswap off also avoids the bug, and so does zswap.shrinker_enabled=Y before Linux 7.3."),
+          + " Turning zswap off also avoids the bug. zswap.shrinker_enabled=Y is enough on Linux 6.18 to 7.2, but not later."),
   NONFULL_CLUSTERS_FIRST(
       KernelRule.CLUSTERS_WITH_ROOM_FIRST,
       false,

@@ -138,8 +138,11 @@ final class Timeline {
         endOf(period),
         "pressure-fell",
         name(period.group()),
-        "Memory pressure fell %s to %s."
-            .formatted(where(period.group()), Figures.percent(PressureSummary.share(some, nanos))));
+        nanos == 0
+            ? "Memory pressure fell %s.".formatted(where(period.group()))
+            : "Memory pressure fell %s to %s."
+                .formatted(
+                    where(period.group()), Figures.percent(PressureSummary.share(some, nanos))));
   }
 
   /** Names the child cgroup with the highest pressure, where none explains the period alone. */
