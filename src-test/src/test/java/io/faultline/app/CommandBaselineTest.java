@@ -13,6 +13,7 @@ import java.util.function.BiFunction;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** The exit status, the output and the files of the commands in baseline/commands.txt. */
 @Isolated
+@Tag("integration")
 class CommandBaselineTest {
 
   /** A longer file is stored as a digest. Its text is left in target/baseline. */
