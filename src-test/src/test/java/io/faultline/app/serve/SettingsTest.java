@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.faultline.app.serve.Settings.Shown;
+import io.faultline.config.ConfigError;
 import io.faultline.config.Experiment;
 import io.faultline.config.ExperimentReader;
 import io.faultline.config.KernelRule;
@@ -186,9 +187,19 @@ class SettingsTest {
     for (Shown setting : shown(source)) {
       for (String value : setting.values()) {
         String query = source + "&" + setting.key() + "=" + value;
-        assertThat(new Settings(reader, asked(query), LIMITS).result().experiment().equals(stated))
-            .as(query)
-            .isEqualTo(value.equals(setting.stated()));
+        boolean unchanged =
+            new Settings(reader, asked(query), LIMITS).result().experiment().equals(stated);
+        if (unchanged
+            && !value.equals(setting.stated())
+            && setting.key().matches("(rules|patches)\\..*")) {
+          // A rule can need a second change. The panel offers it, and says why it is ignored alone.
+          String typed =
+              setting.control().equals("switch") ? String.valueOf(value.equals("on")) : value;
+          assertThatThrownBy(() -> reader.set(setting.key() + "=" + typed).read(), "%s", query)
+              .isInstanceOf(ConfigError.class);
+        } else {
+          assertThat(unchanged).as(query).isEqualTo(value.equals(setting.stated()));
+        }
       }
     }
   }
