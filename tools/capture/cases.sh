@@ -112,7 +112,7 @@ case_zram() {
 case_file() {
   swapoff /dev/nvme
   mke2fs -b 4096 /dev/nvme 4096 >/dev/null && files nvme
-  dd if=/dev/zero of='/nvme/swap 1' bs=1M count=1 status=none && mkswap '/nvme/swap 1' && enact swapon '/nvme/swap 1' 3
+  dd if=/dev/zero of='/nvme/swap 1' bs=1M count=1 status=none && mkswap '/nvme/swap 1' && enact swapon '/nvme/swap 1' 3 none
   umount $tracing
   begin_capture --cgroup / --seconds 0.01 out
   end_capture time
