@@ -56,6 +56,7 @@ final class Jobs {
   record Finished(
       Summary summary,
       Headline headline,
+      List<String> headlineSentences,
       List<String> findings,
       List<WindowStory.Episode> episodes,
       boolean toldAll,
@@ -99,6 +100,7 @@ final class Jobs {
       return new Finished(
           summary,
           Headline.of(summary),
+          Headline.sentences(summary),
           Findings.of(summary),
           camera.episodes(),
           camera.toldAll(),

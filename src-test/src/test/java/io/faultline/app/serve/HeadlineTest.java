@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.faultline.app.Typed;
 import io.faultline.study.report.Headline;
+import io.faultline.study.report.RunTables;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -29,13 +30,25 @@ class HeadlineTest {
         "swapoff-2025 | Swapoff emptied area a in",
         "zram-or-zswap | mainly waiting for pages to return from swap",
         "zram-or-zswap&memory=400% | did not swap",
-        "sort | longer than with enough memory, mainly from waiting for pages"
+        "sort | The difference comes mainly from waiting for pages"
       })
   void theSentenceNamesWhatMattersMost(String query, String cause) {
-    assertThat(headline(SettingsTest.choice(query)).sentence())
-        .contains(cause)
-        .endsWith(".")
-        .doesNotContain(". ");
+    assertThat(headline(SettingsTest.choice(query)).sentence()).contains(cause).endsWith(".");
+  }
+
+  @Tag("integration")
+  @ParameterizedTest
+  @CsvSource({"trap", "pod-with-swap&compression=zram with lz4&memory=50%&random=1"})
+  void theTerminalAndTheSavedPageHaveTheSameHeadline(String query) {
+    Choice choice = SettingsTest.choice(query);
+    Jobs.Finished run = (Jobs.Finished) Jobs.run(choice).run(film -> {});
+    RunTables tables = new RunTables(run.summary(), 1, false, false);
+    assertThat(run.headlineSentences()).isNotEmpty();
+    String lines = String.join("\n", run.headlineSentences());
+    assertThat(tables.screen().text()).startsWith(lines);
+    assertThat(tables.document().text()).startsWith(lines);
+    assertThat(((String) Jobs.report(choice).run(none -> {})).replace("&#39;", "'"))
+        .contains(run.headlineSentences());
   }
 
   @Test

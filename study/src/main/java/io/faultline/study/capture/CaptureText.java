@@ -22,7 +22,7 @@ public record CaptureText(CaptureSummary capture, boolean all) {
   /** A replay that differs by more than this share gets a warning. */
   private static final double CLOSE = 0.25;
 
-  /** The answer, the threads, and what to keep in mind. */
+  /** The threads, and what to keep in mind. */
   public Document document() {
     List<OfThread> shown =
         all
@@ -50,13 +50,11 @@ public record CaptureText(CaptureSummary capture, boolean all) {
           each.avoidableNanos(),
           each.replayed().waitNanos());
     }
-    return Document.of(
-        Sentences.of(answer()),
-        table,
-        Sentences.of(notes(capture.threads().size() - shown.size())));
+    return Document.of(table, Sentences.of(notes(capture.threads().size() - shown.size())));
   }
 
-  private String answer() {
+  /** Who is trapped or scattered, with a line for each. */
+  public String answer() {
     List<OfThread> suffering = capture.threads().stream().filter(OfThread::suffers).toList();
     if (suffering.isEmpty()) {
       return capture.threads().stream().allMatch(each -> each.verdict() == null)

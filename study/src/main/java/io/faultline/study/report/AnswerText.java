@@ -78,9 +78,9 @@ public final class AnswerText {
     return amounts.parts(now - enough, answer.causes().stream().map(Answer.Cause::nanos).toList());
   }
 
-  /** The whole answer. */
-  public Document document() {
-    return Document.of(Sentences.of(sentence()), bars(), assumptions());
+  /** What follows the sentence. */
+  Document details() {
+    return Document.of(bars(), assumptions());
   }
 
   TextTable bars() {

@@ -3,16 +3,19 @@ package io.faultline.study.report;
 import io.faultline.actors.observe.VmstatItem;
 import io.faultline.actors.workload.OomKiller.Victim;
 import io.faultline.config.Sizes;
+import io.faultline.study.capture.CaptureText;
 import io.faultline.study.output.Figures;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
 /**
- * What happened in a run, in one sentence and four numbers of its summary. If readahead collapsed
- * or a lock is contended, a sentence about it comes first.
+ * What happened in a run, in a few sentences and four numbers. The terminal, the saved page and the
+ * web UI all begin with {@link #sentences}.
  *
+ * @param sentence all sentences on one line
  * @param pressure the share of the run in which some task was stalled on memory
  * @param kills the number of processes that were killed
  */
@@ -25,21 +28,37 @@ public record Headline(
   /** The headline for the web UI, which can show the micro sign. */
   public static Headline of(Summary summary) {
     return new Headline(
-        (summary.contention() + " " + sentenceOf(summary) + " " + summary.startNote())
-            .strip()
-            .replace('\n', ' ')
-            .replaceAll("(?<= [0-9.]{1,5}) us\\b", " µs"),
+        String.join(" ", sentences(summary)).replaceAll("(?<= [0-9.]{1,5}) us\\b", " µs"),
         summary.virtualNanos(),
         summary.counter(VmstatItem.PGMAJFAULT),
         summary.pressure().machine().someShare(),
         summary.memory().killed().size());
   }
 
-  /** Tells the first that applies: a kill, a swapoff, or the time and its cause. */
-  static String sentenceOf(Summary summary) {
+  /** The statements, most important first. Each is one line, and may have several sentences. */
+  public static List<String> sentences(Summary summary) {
+    List<String> parts = new ArrayList<>();
+    if (summary.capture() == null) {
+      parts.add(summary.contention());
+      parts.add(outcome(summary));
+    } else {
+      parts.add(new CaptureText(summary.capture(), false).answer());
+      kill(summary).ifPresent(kill -> parts.add("The replay had a kill. " + kill));
+    }
+    parts.add(victims(summary));
+    parts.addAll(summary.verdicts());
+    parts.add(summary.startNote());
+    parts.add(summary.scaleNote());
+    return parts.stream().flatMap(String::lines).toList();
+  }
+
+  /**
+   * Tells the first that applies: a kill, a program's time, a swapoff, or the time and its cause.
+   */
+  private static String outcome(Summary summary) {
     return kill(summary)
-        .or(() -> swapoff(summary))
         .or(() -> Optional.ofNullable(summary.answer()).map(Headline::program))
+        .or(() -> swapoff(summary))
         .orElseGet(
             () ->
                 "The run took "
@@ -47,6 +66,12 @@ public record Headline(
                     + stolenHits(summary)
                         .or(() -> stalls(summary))
                         .orElseGet(() -> swapping(summary)));
+  }
+
+  /** The sentence on a kill names only the first victim. */
+  private static String victims(Summary summary) {
+    List<String> names = summary.memory().killed().stream().map(Victim::process).toList();
+    return names.size() < 2 ? "" : "Killed: " + String.join(", ", names) + ".";
   }
 
   private static Optional<String> kill(Summary summary) {
@@ -92,24 +117,16 @@ public record Headline(
   }
 
   private static String program(Answer answer) {
-    String took =
-        "%s took %s with %s"
-            .formatted(
-                answer.program(),
-                Figures.duration(answer.nanos()),
-                Sizes.inWords(answer.memoryPages()));
-    double times = (double) answer.nanos() / Math.max(1, answer.enoughNanos());
-    if (times < 1.001) {
-      return took + ", and more memory would not make it faster.";
+    String took = new AnswerText(answer).sentence();
+    if (answer.nanos() < 1.001 * answer.enoughNanos()) {
+      return took;
     }
     Answer.Cause main =
         answer.causes().stream().max(Comparator.comparingLong(Answer.Cause::nanos)).orElseThrow();
-    return "%s, %s %s with enough memory, mainly from %s."
-        .formatted(
-            took,
-            AnswerText.longer(times),
-            times >= 2 ? "as" : "than",
-            main.words().replaceFirst("[:,].*", ""));
+    return took
+        + "\nThe difference comes mainly from "
+        + main.words().replaceFirst("[:,].*", "")
+        + ".";
   }
 
   /** Names the task that wasted most reads on windows that the hits of others had opened. */

@@ -67,15 +67,12 @@ public final class ReportPage {
 
   private Document document() {
     List<Block> blocks = new ArrayList<>(bottlenecks.blocks());
-    blocks.addAll(tables.verdicts().blocks());
+    blocks.addAll(tables.opening().blocks());
     blocks.add(
         Section.of(
-            Sentences.of(summary.contention()),
-            Sentences.of(summary.startNote()),
-            Sentences.of(summary.scaleNote()),
             new Section(
                 Timeline.TITLE, "timeline", false, List.of(Timeline.table(summary.timeline()))),
-            new Notes(Findings.afterTimeline(summary)),
+            new Notes(tables.notInHeadline(Findings.afterTimeline(summary))),
             summary.evidence().block(),
             new Listing(command, true)));
     figures.forEach(figure -> blocks.add(new Block.Chart(figure, remarks(figure))));

@@ -69,27 +69,25 @@ public final class RunTables {
 
   /** The whole result. */
   public Document document() {
-    return verdicts()
+    return opening()
         .and(
             Sentences.of(summary.capture() == null ? "" : "Everything below describes the replay."),
-            Sentences.of(summary.contention()),
-            Sentences.of(summary.startNote()),
-            Sentences.of(summary.scaleNote()),
             Section.of(Timeline.TITLE, Timeline.table(summary.timeline())))
-        .and(summary.answer() == null ? Document.of() : new AnswerText(summary.answer()).document())
+        .and(summary.answer() == null ? Document.of() : new AnswerText(summary.answer()).details())
         .and(
             Sentences.of(TextTrace.inWords(summary.traces())),
-            Section.of(opening(), new Notes(findings()), summary.evidence().block()),
+            Section.of(new Notes(findings()), summary.evidence().block()),
             pin(summary.experimentSha256().substring(0, SHORT_HASH) + "..."))
         .and(results().toArray(Block[]::new))
         .and(Sentences.of(all ? "" : leftOut()), speed());
   }
 
-  /** Empty unless the run replayed a capture. */
-  Document verdicts() {
+  /** The headline, and the threads of a capture. */
+  Document opening() {
+    Document headline = Document.of(new Sentences(Headline.sentences(summary)));
     return summary.capture() == null
-        ? Document.of()
-        : new CaptureText(summary.capture(), all).document();
+        ? headline
+        : headline.and(new CaptureText(summary.capture(), all).document());
   }
 
   /** What the figures refer to, if that is not the experiment as it is stated. */
@@ -97,41 +95,22 @@ public final class RunTables {
     return Document.of(Sentences.of(summary.startNote()), Sentences.of(summary.scaleNote()));
   }
 
-  /** Without readahead, the findings may not say how long the run took. */
-  private Sentences opening() {
-    boolean lacksAnswer =
-        summary.windows().isEmpty()
-            && summary.timeline().isEmpty()
-            && summary.swapoffs().isEmpty()
-            && summary.answer() == null;
-    return Sentences.of(lacksAnswer ? Headline.sentenceOf(summary) : "");
-  }
-
   /** The answer and the main numbers on one screen. Every killed process is named. */
   public Document screen() {
     if (summary.capture() != null && summary.memory().killed().isEmpty()) {
-      return verdicts().and(invariants(), summary.evidence().block());
+      return opening().and(invariants(), summary.evidence().block());
     }
-    Screen screen = new Screen().always(Sentences.of(summary.contention()));
-    screen.always(Sentences.of(summary.startNote()));
-    screen.always(Sentences.of(summary.scaleNote())).gap();
-    if (summary.answer() == null) {
-      screen.always(Sentences.of(Headline.sentenceOf(summary))).always(victims());
-    } else {
-      AnswerText answer = new AnswerText(summary.answer());
-      screen.always(Sentences.of(answer.sentence())).ifRoom(answer.bars());
+    Screen screen = new Screen().always(new Sentences(Headline.sentences(summary)));
+    if (summary.answer() != null) {
+      screen.ifRoom(new AnswerText(summary.answer()).bars());
     }
-    List<String> verdicts = summary.verdicts();
-    verdicts.forEach(verdict -> screen.always(Sentences.of(verdict)));
     screen.always(invariants()).gap().always(numbers());
     screen.gap().ifRoom(Sentences.of(TextTrace.inWords(summary.traces())));
     if (summary.answer() != null) {
       screen.ifRoom(new AnswerText(summary.answer()).assumptions());
     }
     screen.gap().ifRoom(Section.of(Timeline.TITLE, Timeline.table(summary.timeline())));
-    screen
-        .gap()
-        .ifRoom(new Notes(findings().stream().filter(line -> !verdicts.contains(line)).toList()));
+    screen.gap().ifRoom(new Notes(findings()));
     screen.gap().ifRoom(Section.of(tasksTitle(), tasks()));
     screen.gap().ifRoom(Section.of("builds", builds()));
     screen
@@ -146,13 +125,6 @@ public final class RunTables {
                     ? "Use --all to see every table and counter."
                     : "Use --all to see every table, and --bottlenecks to find what limits the run."))
         .document();
-  }
-
-  /** The headline names only the first victim. */
-  private Sentences victims() {
-    List<String> names =
-        summary.memory().killed().stream().map(victim -> victim.process()).toList();
-    return Sentences.of(names.size() < 2 ? "" : "Killed: " + String.join(", ", names) + ".");
   }
 
   private TextTable numbers() {
@@ -170,7 +142,12 @@ public final class RunTables {
   }
 
   private List<String> findings() {
-    return new Findings(summary, all).sentences();
+    return notInHeadline(new Findings(summary, all).sentences());
+  }
+
+  List<String> notInHeadline(List<String> findings) {
+    List<String> headline = Headline.sentences(summary);
+    return findings.stream().filter(each -> !headline.containsAll(each.lines().toList())).toList();
   }
 
   /** What came of the run, without what pins it and how fast it was. */
