@@ -10,6 +10,7 @@
 #include <linux/version.h>
 #include <linux/vmalloc.h>
 #include "disk.h"
+#include "latency.h"
 #include "trace.h"
 
 #define MAX_CHANNELS 1024
@@ -24,6 +25,7 @@ module_param(instant, bool, 0644);
 struct flash {
 	s64 channels, page, latency[2], gap[2], page_gap[2], burst;
 	s64 link_free, spent, channel_free[MAX_CHANNELS];
+	struct distribution spread[2];
 };
 
 struct drive {
@@ -74,7 +76,7 @@ static void put_budget(struct request_queue *q, int token)
 
 static s64 flash_end(struct flash *f, struct command *c)
 {
-	s64 start = c->arrived;
+	s64 start = c->arrived, latency = latency_draw(&f->spread[c->write], f->latency[c->write]);
 	int i, first = 0;
 
 	for (i = 1; i < f->channels && f->channel_free[first] > start; i++)
@@ -83,7 +85,7 @@ static s64 flash_end(struct flash *f, struct command *c)
 	start = max(start, f->channel_free[first]);
 	f->link_free = max(start, f->link_free) + c->pages * f->page_gap[c->write];
 	f->spent = max(start - f->burst, f->spent) + max(f->gap[c->write], c->pages * f->page_gap[c->write]);
-	return f->channel_free[first] = max3(f->link_free, f->spent, start + f->latency[c->write] + (c->pages - 1) * f->page);
+	return f->channel_free[first] = max3(f->link_free, f->spent, start + latency + (c->pages - 1) * f->page);
 }
 
 /* As DeviceQueue.java: the nearest request is next, unless the oldest is overdue. */
@@ -264,6 +266,22 @@ static int add_drive(const char *text, const struct kernel_param *kp)
 	return add_disk(disk);
 }
 module_param_call(drive, add_drive, NULL, NULL, 0200);
+
+/* Writing "NAME WRITE SEED RANK FACTOR..." to "spread" lets the reads (0) or writes (1) of an idle drive vary. */
+static int set_spread(const char *text, const struct kernel_param *kp)
+{
+	struct drive *d;
+	char name[16];
+	int write, rest;
+
+	if (sscanf(text, "%15s %d %n", name, &write, &rest) != 2)
+		return -EINVAL;
+	for (d = newest; d; d = d->older)
+		if (!strcmp(d->gendisk->disk_name, name))
+			return latency_read(&d->flash.spread[!!write], text + rest) ? 0 : -EINVAL;
+	return -ENODEV;
+}
+module_param_call(spread, set_spread, NULL, NULL, 0200);
 
 /* Writing to "unplug" removes all drives. None may be in use. */
 static int unplug(const char *text, const struct kernel_param *kp)

@@ -33,7 +33,8 @@ public record DeviceSpec(
     QueueSpec queue,
     PostProcessingSpec postProcessing,
     Optional<String> actor,
-    ErrorRates errors) {
+    ErrorRates errors,
+    LatencySpread spread) {
 
   private static final String ACTOR = "actor";
   private static final String BUILT_IN = "built-in";
@@ -54,7 +55,8 @@ public record DeviceSpec(
         QueueSpec.DEFAULT,
         PostProcessingSpec.NONE,
         Optional.empty(),
-        ErrorRates.NONE);
+        ErrorRates.NONE,
+        LatencySpread.NONE);
   }
 
   /** Whether it compresses its pages into the machine's memory: zram, unless that is ideal. */
@@ -64,15 +66,25 @@ public record DeviceSpec(
 
   DeviceSpec with(PostProcessingSpec stated) {
     return new DeviceSpec(
-        name, rotational, model, figures, scheduler, queue, stated, actor, errors);
+        name, rotational, model, figures, scheduler, queue, stated, actor, errors, spread);
+  }
+
+  DeviceSpec with(LatencySpread other) {
+    return new DeviceSpec(
+        name, rotational, model, figures, scheduler, queue, postProcessing, actor, errors, other);
   }
 
   /** A device of which only the model is stated; it has the model's name. */
   public static DeviceSpec of(DeviceModel model) {
+    return of(model, 0);
+  }
+
+  /** The same with the key {@code spread}. */
+  public static DeviceSpec of(DeviceModel model, double spread) {
     return read(
         model.word(),
         new Section(
-            ConfigValueFactory.fromMap(Map.of("model", model.word())),
+            ConfigValueFactory.fromMap(Map.of("model", model.word(), "spread", spread)),
             new Schema(Schema.REFERENCE)));
   }
 
@@ -101,7 +113,8 @@ public record DeviceSpec(
         model.queued() ? QueueSpec.read(device) : QueueSpec.DEFAULT,
         PostProcessingSpec.NONE,
         model.queued() ? readActor(device) : Optional.empty(),
-        model.queued() ? ErrorRates.of(device) : ErrorRates.NONE);
+        model.queued() ? ErrorRates.of(device) : ErrorRates.NONE,
+        LatencySpread.read(stated, device, model));
   }
 
   private static Optional<String> readActor(Section device) {
@@ -124,6 +137,7 @@ public record DeviceSpec(
     figures.print(new FiguresOfDevice.Printer(node));
     queue.print(node);
     errors.print(node);
+    spread.print(node);
     actor.ifPresent(className -> node.put(ACTOR, Node.quoted(className)));
     postProcessing.print(node, kernel);
   }

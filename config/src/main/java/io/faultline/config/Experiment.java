@@ -230,7 +230,30 @@ public record Experiment(
   /** This with a kernel that differs only in rules from which no default of a key is taken. */
   public Experiment withKernel(Kernel other) {
     return with(
-        other, machine, groups, processes, readahead, seed, interleaving, schedule, parameters);
+        other,
+        machine,
+        groups,
+        devices,
+        processes,
+        readahead,
+        seed,
+        interleaving,
+        schedule,
+        parameters);
+  }
+
+  Experiment withDevices(List<DeviceSpec> others) {
+    return with(
+        kernel,
+        machine,
+        groups,
+        others,
+        processes,
+        readahead,
+        seed,
+        interleaving,
+        schedule,
+        parameters);
   }
 
   /** This with another schedule. */
@@ -274,7 +297,17 @@ public record Experiment(
             readahead.marking());
     return readahead.canBeMadePrivate()
         ? Optional.of(
-            with(kernel, machine, groups, processes, own, seed, interleaving, schedule, parameters))
+            with(
+                kernel,
+                machine,
+                groups,
+                devices,
+                processes,
+                own,
+                seed,
+                interleaving,
+                schedule,
+                parameters))
         : Optional.empty();
   }
 
@@ -294,6 +327,7 @@ public record Experiment(
         kernel,
         otherMachine,
         otherGroups,
+        devices,
         others,
         readahead,
         otherSeed,
@@ -306,6 +340,7 @@ public record Experiment(
       Kernel otherKernel,
       MachineSpec otherMachine,
       List<GroupSpec> otherGroups,
+      List<DeviceSpec> otherDevices,
       List<ProcessSpec> others,
       ReadaheadSpec otherReadahead,
       long otherSeed,
@@ -317,7 +352,7 @@ public record Experiment(
         otherKernel,
         otherMachine,
         otherGroups,
-        devices,
+        otherDevices,
         swapAreas,
         others,
         objects,

@@ -1,6 +1,7 @@
 package io.faultline.device;
 
 import java.util.List;
+import java.util.function.UnaryOperator;
 
 /**
  * What a device is made of, as an experiment states it. The class of a model has its figures, reads
@@ -63,4 +64,10 @@ public interface DeviceFigures {
    * @param capacityPages its size, at least 1; a disk's full stroke
    */
   ServiceTimeModel serviceTimes(int capacityPages);
+
+  /** The same with a change to the latency, which leaves any limits on throughput as they are. */
+  default ServiceTimeModel serviceTimes(
+      int capacityPages, UnaryOperator<ServiceTimeModel> latency) {
+    return latency.apply(serviceTimes(capacityPages));
+  }
 }

@@ -44,6 +44,11 @@ public enum DeviceModel {
     return this != ZRAM && this != RAMDISK;
   }
 
+  /** Whether a request has a stated latency, instead of a seek or work on a CPU. */
+  public boolean hasLatency() {
+    return queued() && this != DISK && this != HARD_DISK;
+  }
+
   /** The figures of a device of this model. */
   public DeviceFigures read(DeviceFigures.Reader from) {
     return reading.apply(from);

@@ -1,6 +1,7 @@
 package io.faultline.device;
 
 import java.io.Reader;
+import java.util.function.UnaryOperator;
 
 /**
  * A device as a data sheet has it: a latency while it has little to do, and ceilings on requests
@@ -60,15 +61,25 @@ public record Flash(Nvme unloaded, Ceiling reads, Ceiling writes, long burstNano
 
   @Override
   public ServiceTimeModel serviceTimes(int capacityPages) {
-    return new Link();
+    return new Link(unloaded);
+  }
+
+  @Override
+  public ServiceTimeModel serviceTimes(int capacityPages, UnaryOperator<ServiceTimeModel> latency) {
+    return new Link(latency.apply(unloaded));
   }
 
   /** Requests pass it one by one; none ends before it has passed. */
   private final class Link implements ServiceTimeModel {
+    private final ServiceTimeModel latency;
     private long freeNanos;
 
     /** The time up to which the quota has been spent. */
     private long spentNanos;
+
+    Link(ServiceTimeModel latency) {
+      this.latency = latency;
+    }
 
     @Override
     public void rested(long now) {
@@ -98,10 +109,10 @@ public record Flash(Nvme unloaded, Ceiling reads, Ceiling writes, long burstNano
     @Override
     public long start(
         long now, int firstPage, int pages, boolean write, int headPage, long headSince) {
-      long nanos = serviceNanos(now, firstPage, pages, write, headPage, headSince);
+      long nanos = latency.start(now, firstPage, pages, write, headPage, headSince);
       freeNanos = passed(now, pages, write);
       spentNanos = paid(now, pages, write);
-      return nanos;
+      return Math.max(nanos, Math.max(freeNanos, spentNanos) - now);
     }
 
     private long passed(long now, int pages, boolean write) {

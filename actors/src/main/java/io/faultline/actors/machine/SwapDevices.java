@@ -106,14 +106,14 @@ final class SwapDevices {
     }
     for (int i = 0; i < used.length; i++) {
       DeviceSpec spec = specs.get(i);
-      JitterSource jitter =
-          experiment
-              .deviceJitter()
-              .source(experiment.seed(), experiment.order().identity("device", i, spec.name()));
+      String identity = experiment.order().identity("device", i, spec.name());
+      JitterSource jitter = experiment.deviceJitter().source(experiment.seed(), identity);
+      long seed = Seeds.derive(experiment.seed(), "latency of " + identity);
       ServiceTimeModel model =
           spec.hasZsmallocPool()
               ? zramReadTimes(i)
-              : spec.figures().serviceTimes(Math.max(1, used[i]));
+              : spec.figures()
+                  .serviceTimes(Math.max(1, used[i]), mean -> spec.spread().around(mean, seed));
       devices.add(new DevicePlace(spec, queue(spec, model, jitter)));
     }
   }

@@ -267,7 +267,8 @@ public final class Scaling {
             later.secondary(),
             later.requests().stream().map(daemons::request).toList()),
         device.actor(),
-        device.errors());
+        device.errors(),
+        device.spread());
   }
 
   private BackingDev backing(BackingDev backing) {

@@ -4,12 +4,14 @@ import io.faultline.config.DeviceSpec;
 import io.faultline.config.Experiment;
 import io.faultline.config.FileSpec;
 import io.faultline.config.PostProcessingSpec.BackingDev;
+import io.faultline.config.Seeds;
 import io.faultline.config.SwapAreaSpec;
 import io.faultline.config.TaskSpec;
 import io.faultline.config.pattern.Sequential;
 import io.faultline.device.DeviceFigures;
 import io.faultline.device.Disk;
 import io.faultline.device.Flash;
+import io.faultline.device.LatencyDistribution;
 import io.faultline.device.NullBlk;
 import io.faultline.device.Nvme;
 import io.faultline.device.VirtioBlk;
@@ -36,6 +38,7 @@ final class GuestDrives {
   private static final int MAX_TAGS = 1023;
 
   private final List<String> script = new ArrayList<>();
+  private final List<String> spreads = new ArrayList<>();
   private final List<String> filesystems = new ArrayList<>();
   private final Map<String, String> partitions = new HashMap<>();
   private final Map<String, String> backings = new HashMap<>();
@@ -128,6 +131,15 @@ final class GuestDrives {
     if (!device.queue().throttlesWriteback()) {
       script.add("offer /sys/block/" + name + "/queue/wbt_lat_usec 0");
     }
+    for (int write = 0; device.spread().varies() && write < 2; write++) {
+      long seed = Seeds.derive(experiment.seed(), words(name, write)) >>> 1;
+      spreads.add(
+          words("spread", name, write, seed, factors(device.spread().distribution(write == 1))));
+    }
+    if (device.spread().varies()) {
+      // The script identifies the drives, so a run with a constant drive gets another boot.
+      script.add("# The latency of " + name + " varies.");
+    }
     script.addAll(contents);
     pages += (size + MIB - 1) / MIB * MIB;
   }
@@ -177,6 +189,13 @@ final class GuestDrives {
         "flash", nvme.channels(), nvme.perPageNanos(), nvme.readNanos(), nvme.writeNanos());
   }
 
+  /** The ranks and factors that module/latency.h takes. */
+  static String factors(LatencyDistribution distribution) {
+    return distribution.factors().stream()
+        .map(each -> words(Math.round(1e4 * each.percent()), Math.round(1e6 * each.value())))
+        .collect(Collectors.joining(" "));
+  }
+
   static String words(Object... words) {
     return Arrays.stream(words).map(String::valueOf).collect(Collectors.joining(" "));
   }
@@ -184,6 +203,11 @@ final class GuestDrives {
   /** The guest's commands that make the drives. */
   List<String> script() {
     return List.copyOf(script);
+  }
+
+  /** The guest's commands that give the drives the latencies of this run. */
+  List<String> spreads() {
+    return List.copyOf(spreads);
   }
 
   /** The file systems, as tools/record/timed/boot takes them. */

@@ -41,6 +41,7 @@ final class GuestSettings {
 
   static List<String> of(Experiment experiment, GuestDrives drives) {
     GuestSettings settings = new GuestSettings();
+    settings.script.addAll(drives.spreads());
     settings.machine(experiment);
     settings.folios(experiment.machine().folios());
     settings.swap(experiment, drives);

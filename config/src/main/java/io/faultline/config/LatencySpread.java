@@ -1,0 +1,89 @@
+package io.faultline.config;
+
+import io.faultline.config.hocon.Node;
+import io.faultline.config.hocon.Section;
+import io.faultline.config.pattern.SplitMix64;
+import io.faultline.device.DeviceModel;
+import io.faultline.device.LatencyDistribution;
+import io.faultline.device.LatencyDistribution.Percentile;
+import io.faultline.device.ServiceTimeModel;
+import io.faultline.device.VaryingLatency;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * How the latency of a drive varies from one request to the next.
+ *
+ * @param multiple the key {@code spread}: 0 for a constant latency, 1 for the measured variation
+ * @param reads the measured latencies of reads; empty if reads do not vary
+ * @param writes the same for writes
+ */
+public record LatencySpread(double multiple, List<Percentile> reads, List<Percentile> writes) {
+
+  public static final LatencySpread NONE = new LatencySpread(0, List.of(), List.of());
+
+  private static final String SPREAD = "spread";
+  private static final String READS = "read-percentiles";
+  private static final String WRITES = "write-percentiles";
+
+  /** Every model accepts {@code spread}, so that an experiment can vary the model. */
+  static LatencySpread read(Section stated, Section withDefaults, DeviceModel model) {
+    boolean measured = model.hasLatency() && (stated.has(READS) || stated.has(WRITES));
+    double multiple = stated.has(SPREAD) ? stated.real(SPREAD, 0, false, 10) : measured ? 1 : 0;
+    if (!model.hasLatency() || (multiple == 0 && !measured)) {
+      return NONE;
+    }
+    List<Percentile> reads = Percentiles.read(withDefaults, READS);
+    List<Percentile> writes = Percentiles.read(withDefaults, WRITES);
+    return multiple == 0 || (reads.isEmpty() && writes.isEmpty())
+        ? NONE
+        : new LatencySpread(multiple, reads, writes);
+  }
+
+  /**
+   * The experiment with {@code spread = 1} on each constant drive that has a published
+   * distribution; empty if it has no such drive.
+   */
+  public static Optional<Experiment> ordinaryNoise(Experiment experiment) {
+    List<DeviceSpec> noisy =
+        experiment.devices().stream()
+            .map(
+                device ->
+                    device.spread().varies() || device.actor().isPresent()
+                        ? device
+                        : device.with(DeviceSpec.of(device.model(), 1).spread()))
+            .toList();
+    return noisy.equals(experiment.devices())
+        ? Optional.empty()
+        : Optional.of(experiment.withDevices(noisy));
+  }
+
+  public boolean varies() {
+    return multiple > 0;
+  }
+
+  /** The distribution of writes or of reads. */
+  public LatencyDistribution distribution(boolean write) {
+    return new LatencyDistribution(write ? writes : reads, multiple);
+  }
+
+  /** A drive that varies in this way around the given mean times. */
+  public ServiceTimeModel around(ServiceTimeModel mean, long seed) {
+    return varies()
+        ? new VaryingLatency(
+            mean, distribution(false), distribution(true), new SplitMix64(seed)::nextDouble)
+        : mean;
+  }
+
+  void print(Node node) {
+    if (varies()) {
+      node.real(SPREAD, multiple);
+    }
+    if (!reads.isEmpty()) {
+      node.text(READS, Percentiles.text(reads));
+    }
+    if (!writes.isEmpty()) {
+      node.text(WRITES, Percentiles.text(writes));
+    }
+  }
+}
