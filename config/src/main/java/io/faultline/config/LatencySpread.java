@@ -28,14 +28,14 @@ public record LatencySpread(double multiple, List<Percentile> reads, List<Percen
 
   /** Every model accepts {@code spread}, so that an experiment can vary the model. */
   static LatencySpread read(Section stated, Section withDefaults, DeviceModel model) {
-    boolean measured = model.hasLatency() && (stated.has(READS) || stated.has(WRITES));
+    boolean measured = model.queued() && (stated.has(READS) || stated.has(WRITES));
     double multiple = stated.has(SPREAD) ? stated.real(SPREAD, 0, false, 10) : measured ? 1 : 0;
-    if (!model.hasLatency() || (multiple == 0 && !measured)) {
+    if (!model.queued() || (multiple == 0 && !measured)) {
       return NONE;
     }
     List<Percentile> reads = Percentiles.read(withDefaults, READS);
     List<Percentile> writes = Percentiles.read(withDefaults, WRITES);
-    return multiple == 0 || (reads.isEmpty() && writes.isEmpty())
+    return multiple == 0 || !model.hasLatency() || (reads.isEmpty() && writes.isEmpty())
         ? NONE
         : new LatencySpread(multiple, reads, writes);
   }
