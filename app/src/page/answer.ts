@@ -1,4 +1,4 @@
-import type { Finished, Metric, Setting } from "./api";
+import type { Cure, Finished, Metric, Setting } from "./api";
 import { differs, doSameWork, haveSameSpan, ofKills, ofTimes, WHOLE_RUN } from "./contrast";
 import { button, type Child, h, Status } from "./dom";
 import { count, elapsed, percent, signed } from "./figures";
@@ -70,9 +70,10 @@ function compared(a: Finished, b: Finished, cause: string, { metrics, failure }:
   return metrics ? ofTimes(a, b, cause, metrics) : [`Comparing run B${cause} with run A over five seeds ...`];
 }
 
-/** One sentence and four numbers, on top of the page. */
+/** The headline and four numbers, on top of the page. */
 export class Answer {
   private readonly sentence = h("h2", { "aria-live": "polite" });
+  private readonly more = h("p", { class: "more" });
   private readonly changes = h("div", { class: "row" });
   private readonly numbers = h("dl", { class: "numbers" });
   private readonly evidence = h("p", { class: "hint" });
@@ -83,6 +84,7 @@ export class Answer {
     "section",
     { class: "card answer", "aria-label": "Answer" },
     this.sentence,
+    this.more,
     this.failure.element,
     this.changes,
     this.numbers,
@@ -90,7 +92,13 @@ export class Answer {
   );
   private shown: unknown[] = [];
 
-  constructor(private readonly showStart: ShowStart) {}
+  constructor(
+    private readonly showStart: ShowStart,
+    private readonly tryCure: (cure: Cure) => void,
+    nextStep: HTMLElement,
+  ) {
+    this.numbers.before(nextStep);
+  }
 
   show(runs: Runner[], differences: Difference[], tested: Tested): void {
     const inputs = [differences, tested, ...runs.flatMap((run) => [run.finished, run.failure, run.parameters])];
@@ -105,12 +113,23 @@ export class Answer {
     this.numbers.hidden = failed !== undefined;
     const collapse = a && !b && worstCollapse(a);
     const start = collapse ? [button(SHOW_START, () => this.showStart(a, collapse), { class: "primary" })] : [];
-    this.changes.replaceChildren(...start, ...differences.map(chip), ...idle, ...(b ? [this.basis.element] : []));
-    for (const part of [this.sentence, this.numbers]) part.classList.toggle("stale", !failed && !first);
+    const single = b ? undefined : first;
+    const cures = (single?.cures ?? []).map((cure) =>
+      button(cure.label, () => this.tryCure(cure), { class: "primary" }),
+    );
+    if (first || failed) this.more.textContent = single?.headlineSentences.slice(1).join(" ") ?? "";
+    this.changes.replaceChildren(
+      ...start,
+      ...cures,
+      ...differences.map(chip),
+      ...idle,
+      ...(b ? [this.basis.element] : []),
+    );
+    for (const part of [this.sentence, this.more, this.numbers]) part.classList.toggle("stale", !failed && !first);
     const [sentence, basis] =
       a && b && first && second
         ? compared(first, second, cause(a, b, differences), tested)
-        : [first?.headline.sentence];
+        : [first?.headlineSentences[0]];
     this.basis.say(basis ?? "");
     if (failed)
       this.sentence.textContent = b ? `Run ${failed.name} could not be run.` : "The experiment could not be run.";

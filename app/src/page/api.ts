@@ -16,7 +16,7 @@ export type Setting = {
   /** Why the setting has no effect; empty if it may have one. */
   idle: string;
 };
-export type Headline = { sentence: string; elapsedNanos: number; majorFaults: number; pressure: number; kills: number };
+export type Headline = { elapsedNanos: number; majorFaults: number; pressure: number; kills: number };
 export type AreaMap = { slotsPerCell: number; cells: string };
 
 /** Counts are sums since the beginning. */
@@ -38,6 +38,9 @@ export type Frame = {
   shootdowns: number;
   where: { memory: number[]; zswap: number[]; slots: number; swapped: number; areas: AreaMap[] };
 };
+/** By task. The groups take the colors in their order. */
+export type ColorGroups = Record<string, string>;
+export type Cure = { label: string; key: string; value: string };
 export type Film = {
   tasks: string[];
   owners: string[];
@@ -52,6 +55,7 @@ export type Film = {
     limit: { name: string; description: string } | null;
   };
   largestWindow: number;
+  colorGroups: ColorGroups;
   frames: Frame[];
 };
 export type Decision = { nanos: number; task: string; window: number; stolen: boolean; why: string };
@@ -109,6 +113,8 @@ export type Summary = WithEvidence & {
 };
 export type Finished = {
   headline: Headline;
+  headlineSentences: string[];
+  cures: Cure[];
   summary: Summary;
   findings: string[];
   episodes: Episode[];

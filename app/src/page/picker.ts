@@ -6,6 +6,7 @@ const HEADINGS: Record<string, string> = {
   preset: "Presets",
   row: "Rows of suites",
   experiment: "Experiments",
+  invalid: "Experiments with errors",
   trace: "Traces",
 };
 

@@ -1,5 +1,6 @@
 import { Answer, type Difference } from "./answer";
 import { type Entry, get, Latest, type Parameters, type Setting } from "./api";
+import { BisectOffer } from "./bisect";
 import { BottlenecksPane } from "./bottlenecks";
 import { Clock } from "./clock";
 import { button, h } from "./dom";
@@ -27,7 +28,12 @@ export class RunView implements Stage {
     this.faults.followCollapse(run, episode);
     this.tabs.open(this.faults.name);
   };
-  private readonly answer = new Answer(this.showStart);
+  private readonly bisect = new BisectOffer();
+  private readonly answer = new Answer(
+    this.showStart,
+    ({ key, value }) => this.open(this.a.parameters, { ...this.a.parameters, [key]: value }),
+    this.bisect.element,
+  );
   private readonly versus = new Versus(() => this.show());
   private readonly rest = h("div", { class: "rest" });
   private readonly faults = new FaultPane(this.clock);
@@ -194,6 +200,7 @@ export class RunView implements Stage {
     );
     this.timeline.show(runs);
     this.tabs.show(runs);
+    this.bisect.show(runs);
     this.answer.show(runs, this.differences, this.versus.tested);
     this.tour?.show(runs);
     // The tab that a step of the tour points at must be on the first screen.

@@ -66,3 +66,9 @@ export class Runner implements Run {
     this.changed();
   }
 }
+
+/** The parameters of a request about two runs. */
+export const paired = (a: Run, b: Run): Parameters => ({
+  ...a.parameters,
+  ...Object.fromEntries(Object.entries(b.parameters).map(([key, value]) => [`b.${key}`, value])),
+});

@@ -3,7 +3,7 @@ import { type Change, type Finished, job, Latest, type Metric, type Parameters }
 import { WHOLE_RUN } from "./contrast";
 import { button, h, Status, save, table } from "./dom";
 import { figure, signed } from "./figures";
-import type { Run } from "./run";
+import { paired, type Run } from "./run";
 import type { Pane } from "./tabs";
 import { term } from "./terms";
 
@@ -87,8 +87,7 @@ export class Versus implements Pane {
     // A run with a kill does less work, so its figures cannot be compared.
     if ([a, b].some((run) => run.finished?.headline.kills)) return;
     this.seeds.begin(async (signal) => {
-      const other = Object.entries(b.parameters).map(([key, value]) => [`b.${key}`, value]);
-      const both = { ...a.parameters, ...Object.fromEntries(other) };
+      const both = paired(a, b);
       const metrics = await job<Metric[]>("chance", both, signal);
       const ofTasks = metrics.filter(({ name }) => name.startsWith("tasks."));
       const listed = metrics.filter((metric) => ofTasks.length <= MOST_TASKS || !metric.name.startsWith("tasks."));

@@ -2,7 +2,7 @@
 
 import { h } from "../dom";
 import { count, duration } from "../figures";
-import { colored, type Fault, type Row, type Step } from "./faults";
+import { type Cast, colored, type Fault, type Row, type State, type Step } from "./faults";
 
 /** Rows between which a fault lasts, an actor works for it, or its task sleeps. */
 type Span = { lane: number; first: number; last: number; task: string; kind: "faulting" | "busy" | "asleep" };
@@ -64,11 +64,11 @@ function arrow(lanes: number[], step: Step): HTMLElement[] {
   ];
 }
 
-function stateOf({ state, changed }: Row): HTMLElement {
+function stateOf(kind: string, state: State | null, changed: string[]): HTMLElement {
   const cells = STATE.flatMap((name) =>
     state ? h(changed.includes(name) ? "mark" : "span", { "data-name": name }, `${state[name]}`) : [],
   );
-  return h("span", { class: state?.shared === false ? "state separate" : "state", "aria-hidden": "true" }, ...cells);
+  return h("span", { class: state?.shared === false ? `${kind} separate` : kind, "aria-hidden": "true" }, ...cells);
 }
 
 function notes({ diagram: { rows, omitted } }: Fault): string {
@@ -76,7 +76,9 @@ function notes({ diagram: { rows, omitted } }: Fault): string {
     rows.some(({ state }) => state)
       ? "The state is that after each message, whose changes are marked. Faults that are not drawn can change it too."
       : "The readahead state is unknown.",
-    rows.some(({ state }) => state?.shared === false) ? "This fault does not use the states in italics." : "",
+    rows.some(({ state, own }) => state?.shared === false || own?.shared === false)
+      ? "This fault does not use the states in italics."
+      : "",
     omitted > 0
       ? `The diagram leaves out ${count(omitted)} other ${omitted === 1 ? "fault" : "faults"} between these.`
       : "",
@@ -94,7 +96,7 @@ export class Diagram {
 
   constructor(
     private readonly fault: Fault,
-    private readonly tasks: string[],
+    private readonly cast: Cast,
     all: boolean,
     chosen: (position: number) => void,
   ) {
@@ -110,20 +112,19 @@ export class Diagram {
       .map(({ role, name }) => {
         const parts = name.split(/(?<=\.)/).flatMap((part) => [part, h("wbr")]);
         const attributes = { title: `${role} ${name}`, class: role === "Task" ? "task" : "" };
-        return colored(h("span", attributes, h("b", {}, role), name && h("small", {}, ...parts)), tasks, name);
+        return colored(h("span", attributes, h("b", {}, role), name && h("small", {}, ...parts)), cast, name);
       });
-    const state = h(
-      "div",
-      { class: "state" },
-      h("b", {}, "Readahead state"),
-      ...STATE.map((name) => h("span", {}, name)),
+    const hasOwn = drawn.some(({ own }) => own);
+    const states = (hasOwn ? ["Shared state", "Thread's own state"] : ["Readahead state"]).map((title) =>
+      h("div", { class: "state" }, h("b", {}, title), ...STATE.map((name) => h("span", {}, name))),
     );
     const sequence = h(
       "div",
       { class: heads.length > MOST_WIDE_LANES ? "sequence crowded" : "sequence" },
-      h("div", { class: "heads", "aria-hidden": "true" }, ...heads, state),
+      h("div", { class: "heads", "aria-hidden": "true" }, ...heads, ...states),
       h("ol", { "aria-label": "Messages of the fault" }, ...this.buttons.map((each) => h("li", {}, each))),
     );
+    sequence.classList.toggle("two-states", hasOwn);
     sequence.style.setProperty("--lanes", `${heads.length}`);
     this.element = h("div", { class: "diagram" }, sequence, h("p", { class: "hint" }, notes(fault)));
   }
@@ -143,7 +144,7 @@ export class Diagram {
       .filter(({ first, last }) => first <= index && index <= last)
       .map(({ lane, task, first, last, kind }) => {
         const classes = `bar ${kind}${first === index ? " first" : ""}${last === index ? " last" : ""}`;
-        return colored(placed(classes, { left: this.lanes.indexOf(lane) }), this.tasks, task);
+        return colored(placed(classes, { left: this.lanes.indexOf(lane) }), this.cast, task);
       });
   }
 
@@ -177,17 +178,21 @@ export class Diagram {
       waits && h("span", { class: "pause" }, h("span", {}, waits)),
       h("span", { class: above?.step.nanos === step.nanos ? "time same" : "time" }, h("span", {}, time)),
       h("span", { class: "track", "aria-hidden": "true" }, ...this.bars(index), ...arrow(this.lanes, step)),
-      stateOf(row),
+      stateOf("state", state, row.changed),
+      row.own ? stateOf("state of-thread", row.own, row.ownChanged) : "",
       h(
         "span",
         { class: "spoken" },
         ` ${task}: ${step.message} from ${lanes[step.from]?.role} to ${lanes[step.to]?.role}. `,
         ...changes,
+        ...STATE.filter((name) => row.ownChanged.includes(name)).map(
+          (name) => `It sets the thread's own ${name} to ${row.own?.[name]}. `,
+        ),
       ),
       blame && h("span", { class: "cause" }, blame),
       h("span", { class: "told" }, step.sentence, " ", h("code", {}, `${step.function}()`)),
     );
     if (waits) element.style.setProperty("--pause", `${Math.round(Math.max(26, share * TALLEST_PAUSE))}px`);
-    return colored(element, this.tasks, task);
+    return colored(element, this.cast, task);
   }
 }

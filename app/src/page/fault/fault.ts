@@ -302,8 +302,8 @@ export class FaultPane implements Pane {
           : h("label", { class: "all" }, this.all, `All ${rows.length} messages`),
       ),
     );
-    this.window.replaceChildren(windowOf(fault, batch.tasks));
-    colored(this.body, batch.tasks, fault.task);
+    this.window.replaceChildren(windowOf(fault, batch));
+    colored(this.body, batch, fault.task);
     this.body.hidden = false;
     this.body.inert = false;
     this.showControls();
@@ -315,7 +315,7 @@ export class FaultPane implements Pane {
   private draw(row: number): void {
     const { fault, batch } = this;
     if (!fault || !batch) return;
-    this.diagram = new Diagram(fault, batch.tasks, this.all.checked, (chosen) => this.stepTo(chosen));
+    this.diagram = new Diagram(fault, batch, this.all.checked, (chosen) => this.stepTo(chosen));
     this.drawn.replaceChildren(this.diagram.element);
     this.select(this.diagram.shown.filter((each) => each <= row).length - 1);
   }

@@ -1,6 +1,7 @@
 /** What `/api/faults` answers, as the records `Fault` and `FaultSearch.Batch` have it. */
 
-import { series } from "../dom";
+import type { ColorGroups } from "../api";
+import { taskColour } from "../timeline/colours";
 
 export type Lane = { actor: string; role: string; name: string };
 export type Step = {
@@ -23,11 +24,15 @@ export type Page = {
   use: "USED" | "DROPPED" | "NEVER" | "NOT_YET" | null;
   useNanos: number;
 };
+export type State = { shared: boolean; hits: number; position: string; window: number };
 export type Row = {
   task: string;
   fault: number;
   step: Step;
-  state: { shared: boolean; hits: number; position: string; window: number } | null;
+  state: State | null;
+  /** The state that the proposed patch adds for the thread. */
+  own: State | null;
+  ownChanged: string[];
   changed: string[];
   essential: boolean;
 };
@@ -45,9 +50,9 @@ export type Fault = {
   pages: Page[];
   diagram: { lanes: Lane[]; rows: Row[]; omitted: number; cause: { row: number; sentence: string } | null };
 };
-export type Batch = {
+export type Cast = { tasks: string[]; colorGroups: ColorGroups };
+export type Batch = Cast & {
   kernel: string;
-  tasks: string[];
   faults: Fault[];
   wanted: number;
   earlier: boolean;
@@ -70,8 +75,10 @@ export const KINDS = new Map([
 ]);
 
 /** Gives an element the color that a task has in the timeline. Those beyond the seventh share the last. */
-export function colored<E extends HTMLElement>(element: E, tasks: string[], task: string | undefined): E {
-  const index = tasks.indexOf(task ?? "");
-  element.style.setProperty("--task", `var(${index < 0 ? "--quiet" : series(Math.min(index, 7))})`);
+export function colored<E extends HTMLElement>(element: E, cast: Cast, task = ""): E {
+  element.style.setProperty(
+    "--task",
+    `var(${cast.tasks.includes(task) ? taskColour([cast.colorGroups], task) : "--quiet"})`,
+  );
   return element;
 }

@@ -2,7 +2,7 @@
 
 import { h } from "../dom";
 import { duration } from "../figures";
-import { colored, type Decision, type Fault, type Page } from "./faults";
+import { type Cast, colored, type Decision, type Fault, type Page } from "./faults";
 
 const PARTS = { FAULT: "faulting", AHEAD: "read ahead", FOLIO: "same folio", CACHED: "cached", FREE: "free" };
 const USES = { DROPPED: "wasted", NEVER: "never used", NOT_YET: "not used yet" };
@@ -21,14 +21,14 @@ function fate(page: Page, fault: Fault): string {
 }
 
 /** A page has the color of the faulting task if that maps it, or else of the first task of its process. */
-function ownerOf({ vma }: Page, fault: Fault, tasks: string[]): string | undefined {
+function ownerOf({ vma }: Page, fault: Fault, cast: Cast): string | undefined {
   const process = vma?.split(".")[0];
   return vma === fault.vma
     ? fault.task
-    : tasks.find((task) => task.startsWith(`${process}.`) || task === `build ${process}`);
+    : cast.tasks.find((task) => task.startsWith(`${process}.`) || task === `build ${process}`);
 }
 
-function cell(page: Page, fault: Fault, tasks: string[]): HTMLElement {
+function cell(page: Page, fault: Fault, cast: Cast): HTMLElement {
   const whose = page.vma === null ? "" : `page ${page.page} of ${page.vma}`;
   const title = [`Slot ${page.slot}: ${PARTS[page.part]}`, whose, fate(page, fault)].filter(Boolean).join(", ");
   const shown = h(
@@ -51,20 +51,20 @@ function cell(page: Page, fault: Fault, tasks: string[]): HTMLElement {
     use,
     h("span", { class: "spoken" }, title),
   );
-  return colored(element, tasks, ownerOf(page, fault, tasks));
+  return colored(element, cast, ownerOf(page, fault, cast));
 }
 
-function legend(fault: Fault, tasks: string[]): HTMLElement {
-  const owners = new Map(fault.pages.flatMap((page) => (page.vma ? [[page.vma, ownerOf(page, fault, tasks)]] : [])));
+function legend(fault: Fault, cast: Cast): HTMLElement {
+  const owners = new Map(fault.pages.flatMap((page) => (page.vma ? [[page.vma, ownerOf(page, fault, cast)]] : [])));
   return h(
     "ul",
     { class: "keys hint", "aria-hidden": "true" },
-    ...[...owners].map(([vma, task]) => colored(h("li", {}, h("span"), vma), tasks, task)),
+    ...[...owners].map(([vma, task]) => colored(h("li", {}, h("span"), vma), cast, task)),
     h("li", {}, "solid: faulting · tinted: read with it · empty: cached · ✓ used later"),
   );
 }
 
-function strip(fault: Fault, tasks: string[]): HTMLElement {
+function strip(fault: Fault, cast: Cast): HTMLElement {
   const { pages, decision } = fault;
   const count = (wanted: (page: Page) => boolean, what: string) => {
     const found = pages.filter(wanted).length;
@@ -86,18 +86,18 @@ function strip(fault: Fault, tasks: string[]): HTMLElement {
     h(
       "ol",
       { class: pages.length > MOST_LABELED ? "pages many" : "pages", "aria-label": "Pages of the window" },
-      ...pages.map((page) => cell(page, fault, tasks)),
+      ...pages.map((page) => cell(page, fault, cast)),
     ),
-    pages.length > MOST_LABELED ? legend(fault, tasks) : "",
+    pages.length > MOST_LABELED ? legend(fault, cast) : "",
   );
 }
 
-function payers(decision: Decision, tasks: string[]): HTMLElement {
+function payers(decision: Decision, cast: Cast): HTMLElement {
   const earners = Object.entries(decision.hits).map(([task, hits]) => {
     const coins = Array.from({ length: hits <= MOST_COINS ? hits : 1 }, () => h("i"));
-    const whose = tasks.includes(task) ? `earned by ${task}` : "that no task earned";
+    const whose = cast.tasks.includes(task) ? `earned by ${task}` : "that no task earned";
     const text = `${hits} ${hits === 1 ? "hit" : "hits"} ${whose}`;
-    return colored(h("li", {}, h("span", { class: "coins" }, ...coins), text), tasks, task);
+    return colored(h("li", {}, h("span", { class: "coins" }, ...coins), text), cast, task);
   });
   return h(
     "div",
@@ -109,7 +109,7 @@ function payers(decision: Decision, tasks: string[]): HTMLElement {
 }
 
 /** Nothing for a hit, or for a page that was read alone without a decision. */
-export function windowOf(fault: Fault, tasks: string[]): HTMLElement | "" {
+export function windowOf(fault: Fault, cast: Cast): HTMLElement | "" {
   if (!fault.decision && fault.pages.length < 2) return "";
-  return h("div", { class: "window" }, strip(fault, tasks), fault.decision ? payers(fault.decision, tasks) : "");
+  return h("div", { class: "window" }, strip(fault, cast), fault.decision ? payers(fault.decision, cast) : "");
 }

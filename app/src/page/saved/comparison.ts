@@ -39,12 +39,14 @@ export type Comparison = {
   baseline: Record<string, string>;
   metrics: Metric[];
   failures: unknown[];
+  /** Missing in the files of earlier releases. */
+  headline?: string[];
 };
 
 /** As in the findings of compare, smaller changes come last. */
 const ALIKE = 0.01;
 
-export function comparison({ experiment, seeds, baseline, metrics, failures }: Comparison): HTMLElement[] {
+export function comparison({ experiment, seeds, baseline, metrics, failures, headline }: Comparison): HTMLElement[] {
   const isBaseline = (each: Combination) => assigned(each.values) === assigned(baseline);
   const base = (metric: Metric) => metric.combinations.find(isBaseline);
   const rise = (metric: Metric, each: Combination) => (each.average ?? 0) - (base(metric)?.average ?? 0);
@@ -152,7 +154,7 @@ export function comparison({ experiment, seeds, baseline, metrics, failures }: C
     h("span", { class: "chip" }, term(name), h("b", {}, figure(combinations[0]?.average, unit))),
   );
   return [
-    answer(sentence(), basis.filter(Boolean).join(" · ")),
+    answer(headline?.join(" ") || sentence(), basis.filter(Boolean).join(" · ")),
     ...(first ? [wide(card(first, marks))] : []),
     ...others.filter((metric) => !isEqual(metric)).map((metric) => card(metric, "")),
     ...(same.length ? [wide(panel("Equal in all combinations", "", h("div", { class: "row" }, ...same)))] : []),

@@ -40,7 +40,14 @@ type Row = {
   better: number;
 };
 
-export type Suite = { seeds: number; base: Record<string, string>; variants: Record<string, string>[]; rows: Row[] };
+export type Suite = {
+  seeds: number;
+  base: Record<string, string>;
+  variants: Record<string, string>[];
+  rows: Row[];
+  /** Missing in the files of earlier releases. */
+  headline?: string[];
+};
 
 function tone({ regression, result }: Row): Tone {
   if (regression) return "worse";
@@ -48,7 +55,7 @@ function tone({ regression, result }: Row): Tone {
   return ["higher", "lower"].includes(result) ? "plain" : "unsure";
 }
 
-export function suite({ seeds, base, variants, rows }: Suite): HTMLElement[] {
+export function suite({ seeds, base, variants, rows, headline }: Suite): HTMLElement[] {
   /** A variant is named by the settings that tell it from the others. */
   const variant = (row: Row) =>
     assigned(
@@ -134,7 +141,8 @@ export function suite({ seeds, base, variants, rows }: Suite): HTMLElement[] {
 
   return [
     answer(
-      `${subject} ${some("better", "improvement")} and ${some("worse", "regression")} in ${workloads}${undecided}${most}.${risk}`,
+      headline?.join(" ") ||
+        `${subject} ${some("better", "improvement")} and ${some("worse", "regression")} in ${workloads}${undecided}${most}.${risk}`,
       `${counted(seeds, "seed")} · base ${assigned(base) || "unchanged"} · patched ${variants.map(assigned).join("; ")}`,
     ),
     ...distinct(rows.map((row) => row.measure)).map((measure) => wide(card(measure))),

@@ -194,3 +194,17 @@ test("a comparison is saved as one file that makes no request, and a name in it 
   page.off("request", note);
   assert.deepEqual(requests, [page.url()]);
 });
+
+test("the diagram of the cure shows the thread's own state, and explains the window from it", async () => {
+  await link({
+    "a.source": "trap",
+    "a.patches.proposed-readahead": "on",
+    "f.kind": "readahead",
+    "f.task": "report.scan",
+    "f.number": "1",
+  });
+  await pane.getByText("Thread's own state", { exact: true }).waitFor();
+  const window = await pane.locator(".own .of-thread mark[data-name=window]").innerText();
+  await pane.getByText(`The thread's own state gives ${window} pages.`).waitFor();
+  await inspect("cure");
+});

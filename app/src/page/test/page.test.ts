@@ -3,6 +3,8 @@
 import "./run";
 import "./saved";
 import "./fault";
+import "./answer";
+import "./comparison";
 import "./timeline";
 import "./tour";
 import "./advise";

@@ -3,6 +3,7 @@ package io.faultline.actors.machine;
 import io.faultline.actors.cpu.Activity;
 import io.faultline.actors.cpu.Shootdowns;
 import io.faultline.actors.observe.LedgerRows;
+import io.faultline.actors.readahead.ProposedReadahead;
 import io.faultline.actors.readahead.VirtualPages;
 import io.faultline.actors.vma.PageTable;
 import io.faultline.actors.vma.VmaState;
@@ -51,12 +52,14 @@ public final class MachineView {
    *
    * @param actor the actor that has it
    * @param index which of the actor's states it is; a VMA has a further one for each fork
+   * @param own the state that the proposed patch adds for the thread
    */
   public record Counter(
       String actor,
       int index,
       boolean byAddresses,
-      Supplier<Optional<ReadaheadEvent.State>> state) {
+      Supplier<Optional<ReadaheadEvent.State>> state,
+      Supplier<Optional<ProposedReadahead.Own>> own) {
     public boolean isSameAs(Counter other) {
       return actor.equals(other.actor) && index == other.index;
     }
@@ -154,14 +157,16 @@ public final class MachineView {
           "vma-" + name,
           page / vma.table().rowPages(),
           true,
-          () -> Optional.of(vma.readahead(page)));
+          () -> Optional.of(vma.readahead(page)),
+          Optional::empty);
     }
     int scope = state.scopes.of(thread, vma.vma());
     return new Counter(
         state.scopes.name(scope),
         0,
         state.scopes.byAddresses(scope),
-        state.scopes.all.get(scope)::observed);
+        state.scopes.all.get(scope)::observed,
+        () -> state.scopes.all.get(scope).own(thread));
   }
 
   /** The position of a readahead state in words, such as {@code slot 5} or {@code page 5}. */

@@ -1,6 +1,7 @@
 package io.faultline.actors.readahead;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +30,13 @@ public final class ProposedReadahead implements FaultAwareHeuristic {
     int window;
     int debt;
   }
+
+  /**
+   * A copy of a thread's own state.
+   *
+   * @param inDebt whether it has left too much readahead unused to borrow the shared window
+   */
+  public record Own(int hits, long position, int window, boolean inDebt) {}
 
   private final HitsHeuristic kernels;
   private final List<OfTask> tasks;
@@ -74,6 +82,14 @@ public final class ProposedReadahead implements FaultAwareHeuristic {
       own.hits += flagged ? 1 : 0;
       own.previous = seesEveryHit() ? position : own.previous;
     }
+  }
+
+  /** The thread's own state; empty unless its last miss used this shared state. */
+  Optional<Own> own(ReadaheadState state, int task) {
+    OfTask own = tasks.get(task);
+    return own.shared == state
+        ? Optional.of(new Own(own.hits, own.previous, own.window, own.debt >= DEBT_LIMIT))
+        : Optional.empty();
   }
 
   /** The position from which a task's direction is judged. */

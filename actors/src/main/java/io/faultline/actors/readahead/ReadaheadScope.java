@@ -59,6 +59,13 @@ public final class ReadaheadScope {
             new ReadaheadEvent.State(state.hits(), state.previousPosition(), state.lastWindow()));
   }
 
+  /** The state that the proposed patch keeps for a thread in this scope; empty if there is none. */
+  public Optional<ProposedReadahead.Own> own(int thread) {
+    return heuristic instanceof ProposedReadahead proposed
+        ? proposed.own(state, thread)
+        : Optional.empty();
+  }
+
   /** Counts the decisions. */
   public WindowHistogram windows() {
     return windows;

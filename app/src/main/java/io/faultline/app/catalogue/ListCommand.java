@@ -39,6 +39,8 @@ import picocli.CommandLine.Spec;
     footer = "  faultline list")
 public final class ListCommand implements Callable<Integer> {
 
+  private static final String START = "Start with 'faultline run trap'.";
+
   @Option(
       names = "--all",
       description = "Describe each entry, as in a pipe. A terminal otherwise gets only the names.")
@@ -86,9 +88,8 @@ public final class ListCommand implements Callable<Integer> {
         Terminal.isScreen() && !all
             ? Document.of(
                 new Sentences(kinds.stream().map(Kind::named).toList()),
-                Sentences.of(
-                    "Start with 'faultline run trap'. Use --all to see what each entry is."))
-            : new Document(kinds.stream().map(Kind::described).toList());
+                Sentences.of(START + " Use --all to see what each entry is."))
+            : new Document(kinds.stream().map(Kind::described).toList()).and(Sentences.of(START));
     Objects.requireNonNull(spec).commandLine().getOut().print(Terminal.here().render(document));
     return CommandLine.ExitCode.OK;
   }

@@ -20,6 +20,7 @@ import io.faultline.study.report.Cast;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -41,7 +42,8 @@ final class Camera implements MachineObserver {
       List<Kill> kills,
       Contention contention,
       int largestWindow,
-      List<Frame> frames) {}
+      List<Frame> frames,
+      Map<String, String> colorGroups) {}
 
   /** A process that was killed; {@code nanos} is negative in the setup phase. */
   record Kill(long nanos, String process, String killer, String why) {}
@@ -147,7 +149,7 @@ final class Camera implements MachineObserver {
   @Override
   public void begins(MachineView seen) {
     view = seen;
-    tasks = Cast.inOrder(seen.tasks());
+    tasks = Cast.ofTasks(experiment, seen.tasks());
     stories = new Stories(tasks.names());
     census = new Census(seen, experiment.swapAreas().size());
     lanes = new Lanes(seen, tasks);
@@ -252,7 +254,8 @@ final class Camera implements MachineObserver {
               kills(),
               Contention.of(seen.locks(nanos)),
               largestWindow(),
-              List.copyOf(frames)));
+              List.copyOf(frames),
+              tasks.colorGroups()));
       shownAt = System.nanoTime();
     }
   }

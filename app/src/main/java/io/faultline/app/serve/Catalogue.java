@@ -1,6 +1,7 @@
 package io.faultline.app.serve;
 
 import io.faultline.app.serve.Folders.Entry;
+import io.faultline.config.ConfigError;
 import io.faultline.config.Experiment;
 import io.faultline.config.ExperimentReader;
 import io.faultline.config.Presets;
@@ -20,11 +21,13 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
  * What the menu offers: saved results, and the experiments and recordings that the server will run.
- * These are read in the background, and again only when their file has changed.
+ * An experiment with errors is listed apart. These are read in the background, and again only when
+ * their file has changed.
  */
 final class Catalogue implements AutoCloseable {
 
@@ -35,6 +38,10 @@ final class Catalogue implements AutoCloseable {
   private static final long LARGEST_CHECKED = 16 << 20;
 
   private static final int LONGEST_DESCRIPTION = 200;
+
+  /** The keys of a sweep, a suite and a curve, whose files end in .conf too. */
+  private static final Pattern OTHER_DEFINITION =
+      Pattern.compile("(?m)^\\h*(axes|experiment|workloads|curve)\\h*[.=:{+]");
 
   /** The description of a file as it was at some time. It fails if the file cannot be run. */
   private record Check(long modified, long bytes, Future<String> description) {}
@@ -87,8 +94,8 @@ final class Catalogue implements AutoCloseable {
     List<Entry> entries = new ArrayList<>();
     for (Entry entry : found) {
       Future<String> check = checks.get(entry);
-      (check == null ? Optional.of(unread(entry)) : described(entry, check, deadline))
-          .ifPresent(text -> entries.add(new Entry(entry.kind(), entry.source(), text)));
+      (check == null ? Optional.of(with(entry, unread(entry))) : described(entry, check, deadline))
+          .ifPresent(entries::add);
     }
     entries.addAll(runnable);
     return entries;
@@ -135,17 +142,37 @@ final class Catalogue implements AutoCloseable {
         .description;
   }
 
-  private Optional<String> described(Entry entry, Future<String> check, long deadline)
+  private static Entry with(Entry entry, String description) {
+    return new Entry(entry.kind(), entry.source(), description);
+  }
+
+  private Optional<Entry> described(Entry entry, Future<String> check, long deadline)
       throws InterruptedException {
     try {
-      return Optional.of(check.get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS));
+      return Optional.of(
+          with(entry, check.get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS)));
     } catch (TimeoutException slow) {
-      return Optional.of(unread(entry));
+      return Optional.of(with(entry, unread(entry)));
     } catch (ExecutionException refused) {
       if (!entry.kind().equals("trace")) {
         files.remove(entry.source()); // The mistake may be in a file that it includes.
       }
-      return Optional.empty();
+      return refused.getCause() instanceof ConfigError && isMeantAsExperiment(entry)
+          ? Optional.of(
+              new Entry("invalid", entry.source(), "Correct this file, and then reload the page."))
+          : Optional.empty();
+    }
+  }
+
+  /** The text is searched, because it may not parse. */
+  private boolean isMeantAsExperiment(Entry entry) {
+    try {
+      return entry.kind().equals("experiment")
+          && !OTHER_DEFINITION
+              .matcher(ExperimentReader.textOf(folders.path(entry.source())))
+              .find();
+    } catch (ConfigError | Refusal unreadable) {
+      return false;
     }
   }
 

@@ -5,6 +5,7 @@ import io.faultline.config.Experiment;
 import io.faultline.study.compare.BottleneckStudy;
 import io.faultline.study.compare.Combination;
 import io.faultline.study.compare.Compared;
+import io.faultline.study.compare.ComparedHeadline;
 import io.faultline.study.compare.ComparedTables;
 import io.faultline.study.compare.ComparisonPage;
 import io.faultline.study.compare.ComparisonResult;
@@ -62,7 +63,8 @@ final class Jobs {
       boolean toldAll,
       String command,
       String experiment,
-      Map<String, String> settings) {}
+      Map<String, String> settings,
+      List<Cure> cures) {}
 
   private static final int SEEDS = 5;
   private static final List<String> COMPARED =
@@ -106,7 +108,8 @@ final class Jobs {
           camera.toldAll(),
           choice.command(),
           text,
-          settings);
+          settings,
+          Cure.ofScatteredReaders(experiment, summary));
     };
   }
 
@@ -178,12 +181,15 @@ final class Jobs {
   static Job comparison(Choice one, Choice other, ResultCache cache) {
     return progress -> {
       WorkloadRuns runs = measure(one, other, cache);
+      ComparisonResult result = new ComparisonResult(List.of(runs), 0, List.of());
       List<Block> blocks =
-          new ArrayList<>(new ComparedTables(compared(runs), false, true).document().blocks());
+          new ArrayList<>(
+              new ComparedTables(compared(runs).headed(ComparedHeadline.of(result)), false, true)
+                  .document()
+                  .blocks());
       Block commands = new Block.Listing("A: " + one.command() + "\nB: " + other.command(), true);
-      blocks.set(0, Block.Section.of(commands, blocks.get(0)));
-      return ComparisonPage.of(
-          new ComparisonResult(List.of(runs), 0, List.of()), new Document(blocks));
+      blocks.set(0, Block.Section.of(blocks.get(0), commands));
+      return ComparisonPage.of(result, new Document(blocks));
     };
   }
 

@@ -38,7 +38,7 @@ final class KernelSettings {
       values.addAll(List.of("2", "4", "8", "16"));
     }
     Group group =
-        rule.equals(KernelRule.PROPOSED_READAHEAD)
+        rule.equals(KernelRule.PROPOSED_READAHEAD) || rule.equals(KernelRule.SHMEM_INDEX_READAHEAD)
             ? Group.READAHEAD
             : rule.isPatch() ? Group.PATCHES : Group.RULES;
     return new Setting(

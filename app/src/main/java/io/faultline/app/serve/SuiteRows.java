@@ -27,8 +27,7 @@ final class SuiteRows {
 
   private static Map<String, ExperimentReader> read() {
     Map<String, ExperimentReader> rows = new LinkedHashMap<>();
-    // The page edits sizes and patterns, which a capture does not have.
-    for (String suite : Suites.synthetic().stream().filter(Suites::isBundled).toList()) {
+    for (String suite : Suites.names().stream().filter(Suites::isBundled).toList()) {
       for (Workload row : SuiteReader.read(suite).orElseThrow()) {
         String source = suite + "/" + row.name();
         rows.put(source, row.reader().renamed(source));

@@ -17,11 +17,6 @@ public final class Suites {
     return NAMES;
   }
 
-  /** The suites whose workloads are patterns. */
-  public static List<String> synthetic() {
-    return NAMES.stream().filter(name -> !name.equals(OF_CAPTURES)).toList();
-  }
-
   /** Whether an argument means a bundled suite. A user's file of the same name comes first. */
   public static boolean isBundled(String typed) {
     return NAMES.contains(typed) && !new File(typed).isFile();

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The menu offers nothing that the server will refuse. */
+/** The menu separates what the server will run from experiments with errors. */
 @Tag("integration")
 class CatalogueTest {
 
@@ -31,9 +31,13 @@ class CatalogueTest {
       List<Entry> entries = catalogue.entries();
       assertThat(entries)
           .extracting(Entry::source)
-          .contains("mixed", "pod-with-swap", "contention/late-scan")
+          .contains("mixed", "pod-with-swap", "contention/late-scan", "servers/tar-limit")
           .doesNotContain("tebibyte", "mixed-large");
       assertThat(ownDescriptions(entries)).containsExactly("My laptop");
+      assertThat(entries)
+          .filteredOn(entry -> entry.kind().equals("invalid"))
+          .map(entry -> folder.relativize(Path.of(entry.source())).toString())
+          .containsExactly("b.conf", "broken.conf", "part.conf");
 
       Files.writeString(part, "seed = 2");
       assertThat(ownDescriptions(catalogue.entries()))

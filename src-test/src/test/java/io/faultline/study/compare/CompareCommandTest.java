@@ -121,7 +121,8 @@ class CompareCommandTest {
 
     assertThat(typed.exitCode()).as(typed.err()).isZero();
     assertThat(typed.out())
-        .startsWith("3 of 3 combinations differ significantly from ")
+        .startsWith("The slowest task takes ")
+        .contains("\n3 of 3 combinations differ significantly from ")
         .contains("\ntiny: 4 seeds\n")
         .contains(
             "paired permutation test", "corrected for", "harmonic mean", "tasks.p1.seq.pgmajfault");

@@ -6,6 +6,7 @@ import io.faultline.actors.machine.Machine;
 import io.faultline.config.Experiment;
 import io.faultline.config.ExperimentReader;
 import io.faultline.invariants.CheckedRun;
+import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -114,5 +115,50 @@ class DiagramTest {
     FaultQuery query = new FaultQuery(Fault.Kind.ANY, "p.scan", 0, 0);
     assertThat(FaultSearch.first(10, experiment, query)).isEmpty();
     assertThat(FaultSearch.first(10_000, experiment, query)).isPresent();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"cluster", "vma"})
+  void withTheProposedPatchTheThreadsOwnStateExplainsTheWindow(String readahead) {
+    Experiment experiment =
+        CheckedRun.read(TRAP + "patches.proposed-readahead = true", "readahead=" + readahead);
+    List<Fault> faults =
+        new FaultSearch(experiment, new FaultQuery(Fault.Kind.DECISION, "p.scan", 0, 0), 8)
+            .run()
+            .faults();
+    List<String> reasons =
+        faults.stream().map(fault -> Objects.requireNonNull(fault.decision()).why()).toList();
+    Fault last = faults.get(faults.size() - 1);
+
+    assertThat(reasons.get(0)).contains("starts with the shared window");
+    assertThat(reasons.get(1))
+        .contains("own state gives 2 pages", "the page is next to", "shared state gives 1 page.");
+    assertThat(reasons).last().asString().contains("own state gives 8 pages. 7 hits + 2");
+    assertThat(last.diagram().cause()).isNull();
+    assertThat(last.diagram().rows())
+        .filteredOn(row -> row.fault() == last.number() && !row.ownChanged().isEmpty())
+        .singleElement()
+        .satisfies(
+            row -> {
+              assertThat(row.step().message()).isEqualTo("ChooseWindow");
+              assertThat(row.ownChanged()).containsExactly("hits", "position");
+              assertThat(Objects.requireNonNull(row.own()).window()).isEqualTo(8);
+            });
+  }
+
+  @Tag("integration")
+  @Test
+  void aRandomThreadBorrowsTheSharedWindowUntilItHasWastedTooMuch() {
+    Experiment experiment =
+        ExperimentReader.preset("shared-counter").set("patches.proposed-readahead=true").read();
+
+    assertThat(
+            new FaultSearch(experiment, new FaultQuery(Fault.Kind.DECISION, "p2.rnd", 0, 0), 400)
+                .run()
+                .faults())
+        .map(fault -> Objects.requireNonNull(fault.decision()))
+        .anyMatch(each -> each.window() > 1 && each.why().contains("borrows that larger window"))
+        .anyMatch(each -> each.window() == 1 && each.why().contains("too much readahead unused"))
+        .noneMatch(each -> each.why().contains("zswap"));
   }
 }

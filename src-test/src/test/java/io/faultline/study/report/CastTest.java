@@ -2,6 +2,8 @@ package io.faultline.study.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.faultline.config.Experiment;
+import io.faultline.config.ExperimentReader;
 import io.faultline.study.chart.Palette;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -40,5 +42,23 @@ class CastTest {
         .containsExactly("t13", "t14", "t15", "t16", "t17", "t18", "t19", "others (13)");
     assertThat(cast.part(19)).isEqualTo(6);
     assertThat(cast.part(3)).isEqualTo(Palette.SERIES - 1);
+  }
+
+  @Test
+  void theForegroundHasTheFirstColorAndCopiesInTheBackgroundShareTheNext() {
+    Experiment experiment =
+        ExperimentReader.preset("trap").set("processes.backend.tasks.lookup.copies=12").read();
+    List<String> names =
+        experiment.processes().stream()
+            .flatMap(
+                process -> process.tasks().stream().map(task -> process.name() + "." + task.name()))
+            .toList();
+    Cast cast = Cast.ofTasks(experiment, names);
+
+    assertThat(Cast.color(cast.colorGroups(), "report.scan")).isZero();
+    assertThat(cast.keys())
+        .filteredOn(key -> key.name().startsWith("backend"))
+        .hasSize(6)
+        .allMatch(key -> key.variable().equals("--series-1"));
   }
 }

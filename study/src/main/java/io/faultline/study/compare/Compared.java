@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param metrics in the order in which they are printed
  * @param failures what went wrong
  * @param absent notes on the metrics that have no value in some runs
+ * @param headline the sentences on the time with which every view opens; may be empty
  */
 public record Compared(
     String experiment,
@@ -31,7 +32,23 @@ public record Compared(
     List<Metric> metrics,
     List<Failure> failures,
     Evidence evidence,
-    List<String> absent) {
+    List<String> absent,
+    List<String> headline) {
+
+  /** The same comparison with a headline. */
+  public Compared headed(List<String> sentences) {
+    return new Compared(
+        experiment,
+        seeds,
+        interleavings,
+        statement,
+        baseline,
+        metrics,
+        failures,
+        evidence,
+        absent,
+        sentences);
+  }
 
   /**
    * A metric.
@@ -151,7 +168,8 @@ public record Compared(
         rows,
         failures,
         measurement.evidence(),
-        measurement.absences(metrics));
+        measurement.absences(metrics),
+        List.of());
   }
 
   /** Compares each side with the side whose index {@code baseOf} gives. */

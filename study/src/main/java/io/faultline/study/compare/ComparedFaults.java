@@ -15,12 +15,12 @@ import io.faultline.study.output.Document;
 import io.faultline.study.output.Figures;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** One fault of the same task on each side of a comparison, from replays of their first runs. */
@@ -46,7 +46,7 @@ final class ComparedFaults {
               "tasks.*.collapse.nanos",
               "tasks.*.collapse.firstNanos"));
 
-  private final List<String> tasks = new ArrayList<>();
+  private final Map<String, String> colorGroups = new LinkedHashMap<>();
   private String task = "";
   private long nanos;
 
@@ -97,11 +97,7 @@ final class ComparedFaults {
   }
 
   private static String title(Side side) {
-    return side.settings().isEmpty()
-        ? "Base"
-        : side.settings().entrySet().stream()
-            .map(each -> each.getKey() + "=" + each.getValue())
-            .collect(Collectors.joining(", ", "With ", ""));
+    return side.settings().isEmpty() ? "Base" : "With " + side.label();
   }
 
   private Block diagram(Side side) {
@@ -158,14 +154,14 @@ final class ComparedFaults {
         .orElseGet(() -> new FaultQuery(otherwise, "", 0, 0));
   }
 
-  private Block draw(Fault fault) {
+  private Block draw(FaultSearch.Batch batch) {
+    Fault fault = batch.faults().get(batch.wanted());
     if (task.isEmpty()) {
       task = fault.task();
       // The same fault may begin a little earlier on another side.
       nanos = Math.max(0, fault.nanos() - fault.latencyNanos() / 2);
     }
-    tasks.addAll(
-        fault.diagram().tasks().stream().filter(name -> !tasks.contains(name)).sorted().toList());
+    batch.colorGroups().forEach(colorGroups::putIfAbsent);
     String caption =
         "At %s, %s faults on page %s of %s."
             .formatted(Figures.duration(fault.nanos()), fault.task(), fault.page(), fault.vma());
@@ -176,7 +172,7 @@ final class ComparedFaults {
               .formatted(
                   decision.window(), decision.window() == 1 ? "page" : "pages", decision.why());
     }
-    return Section.of(Sentences.of(caption), new DiagramHtml(fault.diagram(), List.copyOf(tasks)));
+    return Section.of(Sentences.of(caption), new DiagramHtml(fault.diagram(), colorGroups));
   }
 
   private static Block missing(String reason) {

@@ -34,7 +34,10 @@ final class ComparedFindings {
     if (metrics.isEmpty()) {
       return "No run produced a result.\n";
     }
-    return differences() + withinLockError() + locks();
+    return compared.headline().stream().map(line -> line + "\n").collect(Collectors.joining())
+        + differences()
+        + withinLockError()
+        + locks();
   }
 
   private String differences() {

@@ -9,16 +9,25 @@ import io.faultline.study.output.Html;
 import io.faultline.study.output.Version;
 import io.faultline.study.report.ReportPage;
 import java.util.List;
+import java.util.function.Predicate;
 
-/** A comparison as one HTML file that needs no server: its findings, diagrams and tables. */
+/**
+ * A comparison as one HTML file that needs no server: its findings, chart, diagrams, tables and
+ * experiments.
+ */
 public final class ComparisonPage {
   public static final String FILE = "comparison.html";
 
+  private static final Predicate<String> TIMES = Metrics.meantBy(ElapsedTime.NEEDS);
+
   private ComparisonPage() {}
 
-  /** Whether the runs must keep a metric, so that the page can choose its diagrams. */
+  /**
+   * Whether the runs must keep a metric, so that the page can draw its chart and choose its
+   * diagrams.
+   */
   public static boolean needs(String metric) {
-    return ComparedFaults.METRICS.test(metric);
+    return ComparedFaults.METRICS.test(metric) || TIMES.test(metric);
   }
 
   /** The page of a table of base against patched. */
@@ -36,14 +45,18 @@ public final class ComparisonPage {
     int lead = Math.min(2, blocks.size());
     Block emulated =
         Sentences.of(
-            "Faultline %s emulated these results. They are not measurements of a real kernel."
-                .formatted(Version.number()));
+            "Faultline %s emulated these results. They are not measurements of a real kernel. %s"
+                .formatted(Version.number(), ComparedExperiments.machines(result)));
     Document page =
-        Document.of(Section.of(emulated, new Section("", "", false, blocks.subList(0, lead))))
+        Document.of(
+                Section.of(blocks.get(0), emulated),
+                SeedChart.section(result),
+                new Section("", "", false, blocks.subList(1, lead)))
             .and(ComparedFaults.of(result))
             .and(
                 new Section(
-                    "Details and method", "details", false, blocks.subList(lead, blocks.size())));
+                    "Details and method", "details", false, blocks.subList(lead, blocks.size())),
+                ComparedExperiments.section(result));
     int workloads = result.workloads().size();
     String subject = workloads == 1 ? result.workloads().get(0).name() : workloads + " workloads";
     return new Html(

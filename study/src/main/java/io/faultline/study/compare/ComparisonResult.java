@@ -28,8 +28,8 @@ public record ComparisonResult(List<WorkloadRuns> workloads, int baseline, List<
 
   /** One of the workloads, metric by metric. */
   public Compared byMetric(WorkloadRuns workload) {
-    return Compared.of(
-        workload, baseline, Metrics.selected(patterns(workload), workload.columns()));
+    return Compared.of(workload, baseline, Metrics.selected(patterns(workload), workload.columns()))
+        .headed(ComparedHeadline.of(new ComparisonResult(List.of(workload), baseline, metrics)));
   }
 
   /** The metrics that were asked for, or the usual ones. */
@@ -64,5 +64,14 @@ public record ComparisonResult(List<WorkloadRuns> workloads, int baseline, List<
       ordered.add(new WorkloadRuns(workload.name(), sides));
     }
     return ordered;
+  }
+
+  /** The first metric that was asked for, or else the workload's time. */
+  String mainMetric(WorkloadRuns workload) {
+    if (metrics.isEmpty()) {
+      return workload.elapsedTime();
+    }
+    String first = patterns(workload).get(0);
+    return Metrics.selected(List.of(first), workload.columns()).stream().findFirst().orElse(first);
   }
 }

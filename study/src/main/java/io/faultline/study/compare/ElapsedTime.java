@@ -59,6 +59,15 @@ public final class ElapsedTime {
     return "the time of the " + what + " (" + metric + ")";
   }
 
+  /** What one of those metrics times, as the subject of a sentence. */
+  static String subject(String metric, String slowestTask) {
+    return OF_SWAPOFF.test(metric)
+        ? "The swapoff"
+        : OF_BUILD.test(metric)
+            ? "The build"
+            : metric.equals(OF_CAPTURE) ? "Swapping in" : slowestTask;
+  }
+
   /** Whether a swapoff stopped before its area was empty, so that its time says nothing. */
   public static boolean swapoffGaveUp(Map<String, Double> figures) {
     return figures.entrySet().stream()

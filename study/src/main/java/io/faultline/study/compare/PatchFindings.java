@@ -23,9 +23,9 @@ final class PatchFindings {
     this.table = table;
   }
 
-  /** The answer: one line for each variant and metric. */
+  /** The answer: the headline, and one line for each variant and metric. */
   List<String> answer() {
-    List<String> lines = new ArrayList<>();
+    List<String> lines = new ArrayList<>(table.headline());
     for (List<Row> ofVariant : grouped(table.rows(), Row::variant).values()) {
       for (List<Row> rows : grouped(ofVariant, Row::measure).values()) {
         Row first = rows.get(0);

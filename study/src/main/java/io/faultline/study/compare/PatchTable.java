@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param rows by workload, then by metric, then by variant
  * @param counters rows of the usual counters, if {@code rows} has only the default time
  * @param setups of the workloads whose experiment is known, which it is not for a sweep's rows
+ * @param headline the sentences on the time with which every view opens; may be empty
  */
 public record PatchTable(
     int seeds,
@@ -32,7 +33,8 @@ public record PatchTable(
     List<Row> rows,
     Evidence evidence,
     List<Row> counters,
-    List<WorkloadSetup> setups) {
+    List<WorkloadSetup> setups,
+    List<String> headline) {
 
   /** Among the metrics that are asked for, it stands for each workload's {@link ElapsedTime}. */
   public static final String TIME = "time";
@@ -110,7 +112,8 @@ public record PatchTable(
         rows(workloads, metrics),
         Evidence.of(workloads.stream().flatMap(WorkloadRuns::experiments).toList(), seeds),
         rows(workloads, counters),
-        workloads.stream().flatMap(workload -> WorkloadSetup.of(workload).stream()).toList());
+        workloads.stream().flatMap(workload -> WorkloadSetup.of(workload).stream()).toList(),
+        ComparedHeadline.of(new ComparisonResult(workloads, 0, metrics)));
   }
 
   private static List<Row> rows(List<WorkloadRuns> workloads, List<String> metrics) {
@@ -171,6 +174,7 @@ public record PatchTable(
         rows,
         stored.withSeeds(seeds),
         counters,
-        setups);
+        setups,
+        headline);
   }
 }

@@ -39,6 +39,13 @@ public record WorkloadRuns(String name, List<Side> sides) {
       List<Reading> runs,
       @Nullable String refusal) {
 
+    /** The settings as {@code KEY=VALUE}, or "base" if there are none. */
+    String label() {
+      return settings.isEmpty()
+          ? "base"
+          : String.join(", ", settings.entrySet().stream().map(Object::toString).toList());
+    }
+
     /** The runs in which a process was killed. */
     public long kills() {
       return runs.stream().filter(Reading::killed).count();

@@ -102,7 +102,7 @@ public record WorkloadSetup(
             .sum();
   }
 
-  private static List<String> swap(Experiment experiment) {
+  static List<String> swap(Experiment experiment) {
     return Stream.concat(
             experiment.zswap().stream().map(zswap -> "zswap"),
             experiment.swapAreas().stream()

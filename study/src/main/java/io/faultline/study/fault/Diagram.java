@@ -29,6 +29,8 @@ public record Diagram(
    * @param writes whether the message changed that state
    * @param changed the components of the state that it changed
    * @param essential whether the short form of the diagram has it
+   * @param own the thread's own state after the message; null if it has none
+   * @param ownChanged the components of that state that the message changed
    */
   public record Row(
       String task,
@@ -37,7 +39,9 @@ public record Diagram(
       @Nullable State state,
       boolean writes,
       List<String> changed,
-      boolean essential) {}
+      boolean essential,
+      @Nullable State own,
+      List<String> ownChanged) {}
 
   /**
    * A readahead state.
@@ -55,9 +59,11 @@ public record Diagram(
       return cells;
     }
 
-    List<String> changedSince(State before) {
+    List<String> changedSince(@Nullable State before) {
       Map<String, String> changed = cells();
-      before.cells().forEach(changed::remove);
+      if (before != null) {
+        before.cells().forEach(changed::remove);
+      }
       return List.copyOf(changed.keySet());
     }
   }

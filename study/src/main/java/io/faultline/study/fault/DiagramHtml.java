@@ -5,16 +5,18 @@ import io.faultline.study.output.Figures;
 import io.faultline.study.output.Html;
 import io.faultline.study.output.Markup;
 import io.faultline.study.output.Renderer;
+import io.faultline.study.report.Cast;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A diagram for an HTML page without scripts. It shares its style sheet with the web UI.
  *
- * @param tasks all tasks of the page, in the order of their colors
+ * @param colorGroups those of all tasks of the page; see {@link Cast#colorGroups}
  */
-public record DiagramHtml(Diagram diagram, List<String> tasks) implements Block {
-  private static final int LAST_COLOR = 7;
+public record DiagramHtml(Diagram diagram, Map<String, String> colorGroups) implements Block {
 
   /** With more lanes, their names are written vertically. */
   private static final int MOST_WIDE_LANES = 7;
@@ -51,6 +53,7 @@ public record DiagramHtml(Diagram diagram, List<String> tasks) implements Block 
   }
 
   private void draw(Markup page, List<Diagram.Row> rows) {
+    boolean hasOwn = rows.stream().anyMatch(row -> row.own() != null);
     List<Integer> lanes =
         rows.stream()
             .flatMap(row -> Stream.of(row.step().from(), row.step().to()))
@@ -60,7 +63,8 @@ public record DiagramHtml(Diagram diagram, List<String> tasks) implements Block 
     page.open(
         "div",
         "class",
-        lanes.size() > MOST_WIDE_LANES ? "sequence crowded" : "sequence",
+        (lanes.size() > MOST_WIDE_LANES ? "sequence crowded" : "sequence")
+            + (hasOwn ? " two-states" : ""),
         "style",
         "--lanes:" + lanes.size());
     page.open("div", "class", "heads", "aria-hidden", "true");
@@ -73,9 +77,11 @@ public record DiagramHtml(Diagram diagram, List<String> tasks) implements Block 
       }
       page.element("b", lane.role()).element("small", lane.name()).close();
     }
-    page.open("div", "class", "state").element("b", "Readahead state");
-    Stream.of("hits", "position", "window").forEach(name -> page.element("span", name));
-    page.close().close().open("ol").line();
+    stateHead(page, hasOwn ? "Shared state" : "Readahead state");
+    if (hasOwn) {
+      stateHead(page, "Thread's own state");
+    }
+    page.close().open("ol").line();
     long began = rows.get(0).step().nanos();
     long previous = -1;
     for (Diagram.Row row : rows) {
@@ -98,7 +104,8 @@ public record DiagramHtml(Diagram diagram, List<String> tasks) implements Block 
           "time");
       arrow(page, row.step(), lanes);
       page.element("span", row.task() + ": " + row.step().sentence(), "class", "told");
-      state(page, row);
+      state(page, "state", row.state(), row.changed());
+      state(page, "state of-thread", row.own(), row.ownChanged());
       if (!blame.isEmpty()) {
         page.element("span", blame, "class", "cause");
       }
@@ -126,23 +133,26 @@ public record DiagramHtml(Diagram diagram, List<String> tasks) implements Block 
     page.element("b", step.message()).text(" " + step.label()).close().close();
   }
 
-  private static void state(Markup page, Diagram.Row row) {
-    Diagram.State state = row.state();
+  private static void state(
+      Markup page, String kind, Diagram.@Nullable State state, List<String> changed) {
     if (state != null) {
-      page.open("span", "class", state.shared() ? "state" : "state separate");
+      page.open("span", "class", state.shared() ? kind : kind + " separate");
       state
           .cells()
           .forEach(
               (name, value) ->
-                  page.element(
-                      row.changed().contains(name) ? "mark" : "span", value, "data-name", name));
+                  page.element(changed.contains(name) ? "mark" : "span", value, "data-name", name));
       page.close();
     }
   }
 
+  private static void stateHead(Markup page, String title) {
+    page.open("div", "class", "state").element("b", title);
+    Stream.of("hits", "position", "window").forEach(name -> page.element("span", name));
+    page.close();
+  }
+
   private String color(String task) {
-    int index = tasks.indexOf(task);
-    return "--task:var(--series-%s)"
-        .formatted(index < 0 ? LAST_COLOR : Math.min(index, LAST_COLOR));
+    return "--task:var(--series-%s)".formatted(Cast.color(colorGroups, task));
   }
 }

@@ -6,8 +6,10 @@ import io.faultline.actors.observe.LedgerEntry;
 import io.faultline.config.Experiment;
 import io.faultline.protocol.Tracepoints.Topic;
 import io.faultline.protocol.observation.Observation;
+import io.faultline.study.report.Cast;
 import io.faultline.study.runs.SingleRun;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -31,7 +33,8 @@ public final class FaultSearch implements MachineObserver {
       List<Fault> faults,
       int wanted,
       boolean earlier,
-      boolean later) {}
+      boolean later,
+      Map<String, String> colorGroups) {}
 
   static final int BEFORE = 16;
   public static final int AFTER = 24;
@@ -69,14 +72,11 @@ public final class FaultSearch implements MachineObserver {
    * Finds one fault for its diagram, without waiting to see whether its pages are used. If the
    * wanted fault is not among so many observations, the result is the last earlier one of its kind.
    */
-  public static Optional<Fault> first(long observations, Experiment experiment, FaultQuery query) {
+  public static Optional<Batch> first(long observations, Experiment experiment, FaultQuery query) {
     FaultSearch search = new FaultSearch(experiment, query, 1);
     search.lookAhead = RIVALS_LOOK_AHEAD;
     search.budget = observations;
-    Batch batch = search.run();
-    return batch.faults().isEmpty()
-        ? Optional.empty()
-        : Optional.of(batch.faults().get(batch.wanted()));
+    return Optional.of(search.run()).filter(batch -> !batch.faults().isEmpty());
   }
 
   /** Replays the run. To be called once. */
@@ -92,7 +92,8 @@ public final class FaultSearch implements MachineObserver {
         found,
         Math.min(before.size(), found.size() - 1),
         earlier,
-        later || (possible && !over));
+        later || (possible && !over),
+        Cast.ofTasks(experiment, view().tasks()).colorGroups());
   }
 
   @Override
@@ -169,8 +170,7 @@ public final class FaultSearch implements MachineObserver {
                 spent.window(),
                 spent.byEarner(view().rows()),
                 spent.stolen(),
-                WindowReason.of(
-                    experiment, spent, fault.previousWindow, fault.counter.byAddresses())),
+                WindowReason.of(experiment, spent, fault)),
         fault.window.at(
             restedAt, page -> view().awaitsUse(page, fault.thread) ? unused : Fault.Use.DROPPED),
         rivalry.diagram(experiment, view()));

@@ -200,6 +200,11 @@ final class FaultSteps {
     if (fault.counter.state().get().isEmpty()) {
       return message.says("Your statistics actor chooses a window of %s.".formatted(window));
     }
+    if (experiment.readahead().proposed()) {
+      return message.says(
+          "The heuristic updates the shared state and the thread's own, and chooses a window of %s."
+              .formatted(window));
+    }
     String hits = count(decision.hits(), "hit");
     return message.says(
         hits,

@@ -2,8 +2,10 @@ package io.faultline.study.fault;
 
 import io.faultline.actors.machine.MachineView;
 import io.faultline.actors.observe.LedgerEntry;
+import io.faultline.actors.readahead.ProposedReadahead.Own;
 import io.faultline.protocol.observation.Observation;
 import io.faultline.protocol.observation.ReadaheadEvent;
+import io.faultline.protocol.observation.SwapCacheEvent;
 import io.faultline.protocol.observation.SwapPage;
 import io.faultline.protocol.observation.VmaEvent;
 import io.faultline.study.fault.Fault.Kind;
@@ -22,9 +24,14 @@ final class ObservedFault {
    *
    * @param order its position in the stream
    * @param state the fault's readahead state at that moment
+   * @param own the thread's own state at that moment
    */
   record Entry(
-      ObservedFault fault, long order, Observation what, Optional<ReadaheadEvent.State> state) {}
+      ObservedFault fault,
+      long order,
+      Observation what,
+      Optional<ReadaheadEvent.State> state,
+      Optional<Own> own) {}
 
   /** The accesses that a task passes to a VMA in one message. */
   static final class Accesses {
@@ -82,9 +89,25 @@ final class ObservedFault {
   }
 
   Entry add(long order, Observation what) {
-    Entry entry = new Entry(this, order, what, counter.state().get());
+    Entry entry = new Entry(this, order, what, counter.state().get(), counter.own().get());
     entries.add(entry);
     return entry;
+  }
+
+  /** The entry of the last choice of a window. */
+  Optional<Entry> choice() {
+    return entries.stream()
+        .filter(entry -> entry.what() instanceof ReadaheadEvent.WindowChosen)
+        .reduce((earlier, later) -> later);
+  }
+
+  /** The thread's own state at the lookup that led to an entry. */
+  Optional<Own> ownBefore(Entry later) {
+    return entries.stream()
+        .filter(
+            entry -> entry.order() < later.order() && entry.what() instanceof SwapCacheEvent.Lookup)
+        .reduce((first, second) -> second)
+        .flatMap(Entry::own);
   }
 
   boolean hasEnded() {

@@ -47,6 +47,7 @@ record Rivalry(ObservedFault fault, List<ObservedFault> shown, @Nullable Blame b
     List<Diagram.Row> rows = new ArrayList<>();
     Diagram.Cause cause = null;
     Map<String, Diagram.State> states = new HashMap<>();
+    Map<Long, Diagram.@Nullable State> ownStates = new HashMap<>();
     boolean isShortened =
         shown.size() > 1 && (fault.decision != null || fault.kinds.contains(Fault.Kind.HIT));
     for (Message message : messages) {
@@ -76,6 +77,23 @@ record Rivalry(ObservedFault fault, List<ObservedFault> shown, @Nullable Blame b
           changed = state.changedSince(before);
         }
       }
+      Diagram.State own =
+          message
+              .entry()
+              .own()
+              .map(
+                  now ->
+                      new Diagram.State(
+                          of.thread == fault.thread,
+                          now.hits(),
+                          view.position(of.counter, now.position(), of.access.vma()),
+                          now.window()))
+              .orElse(null);
+      List<String> ownChanged =
+          own != null && ownStates.containsKey(of.number)
+              ? own.changedSince(ownStates.get(of.number))
+              : List.of();
+      ownStates.put(of.number, own);
       Fault.Step step = message.step(lanes, experiment.kernel());
       boolean essential =
           !isShortened
@@ -84,7 +102,15 @@ record Rivalry(ObservedFault fault, List<ObservedFault> shown, @Nullable Blame b
               || (cause != null && cause.row() == rows.size());
       rows.add(
           new Diagram.Row(
-              of.access.task(), of.number, step, state, message.writes(), changed, essential));
+              of.access.task(),
+              of.number,
+              step,
+              state,
+              message.writes(),
+              changed,
+              essential,
+              own,
+              ownChanged));
     }
     LongSummaryStatistics numbers =
         shown.stream().mapToLong(each -> each.number).summaryStatistics();

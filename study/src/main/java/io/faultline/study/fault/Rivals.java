@@ -91,20 +91,26 @@ final class Rivals {
       ObservedFault fault, ReadaheadEvent miss, LedgerEntry.Spent decision, History history) {
     int row = view.row(fault.thread);
     Entry moved = history.moved;
+    // A thread's own state keeps its hits and its position, whatever happens to the shared ones.
+    boolean hasOwn = fault.choice().flatMap(fault::ownBefore).isPresent();
     // Swapoff moves the position too, but has no fault.
-    if (fault.hidden
+    if (!hasOwn
+        && fault.hidden
         && moved != null
         && moved.fault().thread != fault.thread
         && position(moved.state()).equals(position(miss.before()))) {
       return new Blame(moved, () -> overwritten(fault, moved));
     }
     Optional<Entry> robbery = history.robbedEarlier.getOrDefault(row, Optional.empty());
-    if (fault.kinds.contains(Kind.LOST) && robbery.isPresent()) {
+    if (!hasOwn && fault.kinds.contains(Kind.LOST) && robbery.isPresent()) {
       return new Blame(robbery.get(), () -> spent(fault, robbery.get(), "its previous window"));
     }
     Entry lastRobbery = history.robbed.get(row);
-    if (lastRobbery != null) {
+    if (!hasOwn && lastRobbery != null) {
       return new Blame(lastRobbery, () -> spent(fault, lastRobbery, "this window"));
+    }
+    if (hasOwn && fault.choice().flatMap(Entry::own).orElseThrow().window() == decision.window()) {
+      return null;
     }
     for (Map.Entry<Integer, Integer> taken : decision.taken().entrySet()) {
       Entry hit = history.earned.get(taken.getKey());

@@ -1,6 +1,7 @@
 package io.faultline.study.fault;
 
 import io.faultline.actors.observe.LedgerEntry;
+import io.faultline.actors.readahead.ProposedReadahead.Own;
 import io.faultline.actors.readahead.SwapinNrPages;
 import io.faultline.actors.readahead.VmaReadahead;
 import io.faultline.config.Experiment;
@@ -11,20 +12,61 @@ final class WindowReason {
 
   private WindowReason() {}
 
-  /** Explains a decision; {@code byAddresses} says whether its window lies around an address. */
-  static String of(
-      Experiment experiment, LedgerEntry.Spent decision, int previous, boolean byAddresses) {
+  /** Explains the decision of a fault. */
+  static String of(Experiment experiment, LedgerEntry.Spent decision, ObservedFault fault) {
+    boolean byAddresses = fault.counter.byAddresses();
     int hits = decision.hits();
     int window = decision.window();
     int cluster = experiment.machine().pageCluster();
     String algorithm = experiment.readahead().algorithm();
     if (algorithm.equals(ReadaheadSpec.FIXED)) {
       return "The window is fixed by page-cluster " + cluster + ".";
+    } else if (experiment.readahead().proposed()) {
+      return ofProposal(fault, window, cluster);
     } else if (!algorithm.equals(ReadaheadSpec.HITS)) {
       return "The heuristic " + algorithm + " chose this size.";
     } else if (hits == 0) {
-      return withoutHits(decision, previous, byAddresses ? "fault" : "miss without hits");
+      return withoutHits(
+          window,
+          decision.stolen(),
+          fault.previousWindow,
+          byAddresses ? "fault" : "miss without hits");
     }
+    return withHits(hits, window, cluster, byAddresses);
+  }
+
+  private static String ofProposal(ObservedFault fault, int window, int cluster) {
+    ObservedFault.Entry choice = fault.choice().orElseThrow();
+    Own before = fault.ownBefore(choice).orElse(null);
+    if (before == null) {
+      return "The thread has no state of its own here yet, so it starts with the shared window.";
+    }
+    boolean byAddresses = fault.counter.byAddresses();
+    int own = choice.own().orElseThrow().window();
+    int shared = choice.state().orElseThrow().window();
+    String outcome =
+        window > own
+            ? ", and the thread borrows that larger window"
+            : shared <= own
+                ? ""
+                : before.inDebt()
+                    ? ", but the thread has left too much readahead unused to borrow that window"
+                    : ", but a miss in zswap does not borrow that window";
+    return "The thread's own state gives %s. %s The shared state gives %s%s."
+        .formatted(
+            FaultSteps.count(own, "page"),
+            before.hits() == 0
+                ? withoutHits(
+                    own,
+                    false,
+                    before.window(),
+                    byAddresses ? "fault of this thread" : "miss of this thread")
+                : withHits(before.hits(), own, cluster, byAddresses),
+            FaultSteps.count(shared, "page"),
+            outcome);
+  }
+
+  private static String withHits(int hits, int window, int cluster, boolean byAddresses) {
     int wanted = SwapinNrPages.pages(0, 0, hits, Integer.MAX_VALUE, 0);
     String sum = FaultSteps.count(hits, "hit") + " + 2, rounded up to a power of two, is " + wanted;
     if (window == wanted) {
@@ -40,13 +82,13 @@ final class WindowReason {
         + ".";
   }
 
-  private static String withoutHits(LedgerEntry.Spent decision, int previous, String before) {
+  private static String withoutHits(int window, boolean stolen, int previous, String before) {
     String adjacent = "next to that of the previous " + before;
-    if (decision.window() == 1) {
+    if (window == 1) {
       return "There were no hits, and the page is not " + adjacent + ".";
-    } else if (decision.window() > 2 || previous == 4) {
+    } else if (window > 2 || previous == 4) {
       return "There were no hits, so the window shrinks to half of the previous one."
-          + (decision.stolen() ? " Hits of other tasks had opened that." : "");
+          + (stolen ? " Hits of other tasks had opened that." : "");
     }
     return previous > 0
         ? "There were no hits, but the page is " + adjacent + "."

@@ -1,11 +1,17 @@
 package io.faultline.study.report;
 
+import io.faultline.config.Experiment;
+import io.faultline.config.TaskSpec;
 import io.faultline.study.chart.Palette;
 import io.faultline.study.output.Figure;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Assigns colors to series: the most active have one each, and the others share the last. */
@@ -15,6 +21,8 @@ public final class Cast {
 
   private final List<String> names = new ArrayList<>();
   private final int[] parts;
+  private final Map<String, String> colors = new LinkedHashMap<>();
+  private final List<String> all;
 
   /**
    * A cast.
@@ -23,6 +31,7 @@ public final class Cast {
    * @param activity how much each did; who did nothing has no part
    */
   Cast(List<String> names, long[] activity) {
+    all = names;
     parts = new int[names.size()];
     List<Integer> active =
         IntStream.range(0, parts.length).filter(who -> activity[who] > 0).boxed().toList();
@@ -53,12 +62,64 @@ public final class Cast {
     return new Cast(names, equal);
   }
 
+  /**
+   * A cast of tasks, swapoffs and builds. If there are too many, background tasks are summed up
+   * first.
+   */
+  public static Cast ofTasks(Experiment experiment, List<String> names) {
+    Set<String> background = background(experiment);
+    return new Cast(
+            names, names.stream().mapToLong(name -> background.contains(name) ? 1 : 2).toArray())
+        .colorTasks(experiment);
+  }
+
+  /** Gives the foreground the first colors, and all copies of a background task the same one. */
+  Cast colorTasks(Experiment experiment) {
+    Set<String> background = background(experiment);
+    names.stream()
+        .filter(all::contains)
+        .sorted(Comparator.comparing(background::contains))
+        .forEachOrdered(
+            name ->
+                colors.put(
+                    name,
+                    background.contains(name) ? name.replaceAll("-\\d+(?=\\.|$)", "") : name));
+    return this;
+  }
+
+  private static Set<String> background(Experiment experiment) {
+    return experiment.processes().stream()
+        .flatMap(
+            process ->
+                process.tasks().stream()
+                    .filter(TaskSpec::background)
+                    .map(task -> process.name() + "." + task.name()))
+        .collect(Collectors.toSet());
+  }
+
+  /** The color group of each part of a cast of tasks. The groups take the colors in this order. */
+  public Map<String, String> colorGroups() {
+    return colors;
+  }
+
+  /** The index of a task's color. A task without a group has the last one. */
+  public static int color(Map<String, String> groups, String task) {
+    int last = Palette.SERIES - 1;
+    return groups.containsKey(task)
+        ? Math.min(last, groups.values().stream().distinct().toList().indexOf(groups.get(task)))
+        : last;
+  }
+
+  int color(int part) {
+    return colors.isEmpty() ? part : color(colors, names.get(part));
+  }
+
   /** Number of parts: of those named, and of the others if there are any. */
   public int size() {
     return names.size();
   }
 
-  /** The part of somebody, which is its colour too; who did nothing is counted with the last. */
+  /** The part of somebody; who did nothing is counted with the last. */
   public int part(int who) {
     return parts[who];
   }
@@ -71,7 +132,7 @@ public final class Cast {
   /** What the colours stand for. */
   List<Figure.Key> keys() {
     return IntStream.range(0, names.size())
-        .mapToObj(part -> new Figure.Key(names.get(part), Palette.seriesVariable(part)))
+        .mapToObj(part -> new Figure.Key(names.get(part), Palette.seriesVariable(color(part))))
         .toList();
   }
 }

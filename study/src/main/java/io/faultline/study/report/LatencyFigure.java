@@ -94,7 +94,7 @@ final class LatencyFigure {
             .boxed()
             .toList();
     List<LineChart.Line> lines =
-        present.stream().map(part -> parts.get(part).cumulative(part)).toList();
+        present.stream().map(part -> parts.get(part).cumulative(cast.color(part))).toList();
     boolean nothing = all.count() == 0;
     return new Figure(
         "latency",

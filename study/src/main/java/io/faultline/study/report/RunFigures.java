@@ -47,7 +47,7 @@ public final class RunFigures {
     for (MachineReport.BuildReport each : report.builds()) {
       activity[build++] += each.workers().stream().mapToLong(RunFigures::faults).sum();
     }
-    return new Cast(ledger.names(), activity);
+    return new Cast(ledger.names(), activity).colorTasks(report.experiment());
   }
 
   private static long faults(TaskRecord record) {

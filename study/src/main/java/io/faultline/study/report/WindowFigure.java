@@ -109,7 +109,7 @@ final class WindowFigure {
         largest = Math.max(largest, allCalls == 0 ? 0 : mean);
         steps.add((double) from(bucket), (double) to(bucket), mean);
       }
-      lines.add(steps.line(part));
+      lines.add(steps.line(cast.color(part)));
     }
     return lines;
   }
