@@ -45,8 +45,8 @@ class OneScreenTest {
   @Test
   void aCollapseLeadsWithItsRivalAndItsCost() {
     assertThat(screen("run", "trap").replaceAll("\\s+", " "))
-        .startsWith("The readahead of report.scan")
-        .contains("because backend.lookup", "state of its own");
+        .startsWith("Sharing readahead state makes report.scan")
+        .contains("because the 4 tasks backend.* overwrote", "state of its own");
   }
 
   @Test

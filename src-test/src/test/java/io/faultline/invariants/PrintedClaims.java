@@ -18,7 +18,9 @@ import io.faultline.study.report.BottleneckText;
 import io.faultline.study.report.Findings;
 import io.faultline.study.report.Headline;
 import io.faultline.study.report.RunTables;
+import io.faultline.study.report.SharingSummary;
 import io.faultline.study.report.Summary;
+import io.faultline.study.runs.Plan;
 import io.faultline.study.runs.Runner;
 import io.faultline.study.runs.SingleRun;
 import java.util.ArrayList;
@@ -29,7 +31,6 @@ import java.util.TreeMap;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the claims from what a run prints, and tests each with the run that would refute it. */
@@ -43,6 +44,8 @@ final class PrintedClaims {
     CULPRIT_HITS,
     RIVALS,
     CONTROL_TIMES,
+    SHARING_DIRECTION,
+    NOISE,
     CONTROL_FIGURES,
     SCATTERED,
     HOLES_FIRST,
@@ -65,6 +68,7 @@ final class PrintedClaims {
   private final SpareRuntimes spares;
   private final MachineReport run;
   private final String printed;
+  private final List<SharingSummary.Effect> effects;
   private final Map<List<String>, MachineReport> controls = new HashMap<>();
   private final List<Kind> tested = new ArrayList<>();
 
@@ -80,6 +84,7 @@ final class PrintedClaims {
     SingleRun.Finished finished = new SingleRun(CheckedRun.read(text)).onOneThread().run();
     Summary summary = finished.summary();
     run = finished.report();
+    effects = summary.sharing() == null ? List.of() : summary.sharing().effects();
     printed =
         String.join(
             "\n",
@@ -92,6 +97,8 @@ final class PrintedClaims {
 
   /** Tests all claims about readahead, and returns their kinds. */
   List<Kind> ofReadahead() {
+    sharing();
+    noise();
     collapse();
     scattered();
     crossTalk();
@@ -133,6 +140,72 @@ final class PrintedClaims {
     return (double) task.misses() / (double) task.record().accesses();
   }
 
+  /** {@link SharingClaimsTest} tests the direction with other seeds, where a few may fail. */
+  private void sharing() {
+    String time = "([\\d.]+ [num]?s)";
+    for (MatchResult claim :
+        sentences(
+            "(?:makes|difference to|hurts) (?:the \\d+ tasks )?"
+                + TASK
+                + "(?: \\S+ \\S+ (slower|faster))?: "
+                + time
+                + "[a-z ]*, against "
+                + time)) {
+      assertThat(effects)
+          .as(claim.group())
+          .filteredOn(effect -> effect.name().equals(claim.group(1)))
+          .anySatisfy(
+              effect -> {
+                double shared = nanos(effect, run);
+                double own = nanos(effect, control(OWN_STATE));
+                assertThat(List.of(Figures.duration(shared), Figures.duration(own)))
+                    .containsExactly(claim.group(3), claim.group(4));
+                assertThat(claim.group(2)).isIn(null, shared > own ? "slower" : "faster");
+              });
+      tested.add(Kind.CONTROL_TIMES);
+      if (claim.group(2) != null) {
+        tested.add(Kind.SHARING_DIRECTION);
+      }
+    }
+  }
+
+  /**
+   * With the printed overrides, other seeds must show a smaller effect than the warning began with.
+   */
+  private void noise() {
+    for (MatchResult claim :
+        sentences("With --set (\\S+(?: --set \\S+)*), the mean factor falls from (\\S+)")) {
+      SharingSummary.Effect effect = effects.get(0);
+      if (!effect.metric().startsWith("tasks.")) {
+        continue;
+      }
+      double shared = 0;
+      double own = 0;
+      for (Experiment noisy :
+          Plan.seeded(
+              CheckedRun.read(text, claim.group(1).split(" --set ", -1)), 5000, FRESH_SEEDS)) {
+        shared += nanos(effect, emulate(noisy));
+        own += nanos(effect, emulate(noisy.withPrivateReadahead().orElseThrow()));
+      }
+      assertThat(effect.meanRatio() > 1 ? shared / own : own / shared)
+          .as(claim.group())
+          .isLessThan(Double.parseDouble(claim.group(2)));
+      tested.add(Kind.NOISE);
+    }
+  }
+
+  /** The mean time of the tasks that a sentence names. */
+  static double nanos(SharingSummary.Effect effect, MachineReport report) {
+    return effect.members().stream()
+        .map(name -> task(report, name))
+        .mapToDouble(
+            task ->
+                (double) task.record().virtualNanos()
+                    / (task.spec().background() ? task.record().accesses() : 1))
+        .average()
+        .orElseThrow();
+  }
+
   private void collapse() {
     for (MatchResult claim :
         sentences("The readahead of " + TASK + " collapsed for .*? because (.*?)(?:;|\\.\\s)")) {
@@ -144,21 +217,6 @@ final class PrintedClaims {
       }
       culprit(name, claim.group(2));
       rivals(name, claim.group(2));
-    }
-    for (MatchResult claim :
-        sentences(
-            TASK
-                + " took (\\S+ \\w+)( per access)?, and takes (\\S+ \\w+) with a readahead state")) {
-      assertThat(
-              Stream.of(run, control(OWN_STATE))
-                  .map(report -> task(report, claim.group(1)).record())
-                  .map(
-                      task ->
-                          Figures.duration(
-                              (double) task.virtualNanos()
-                                  / (claim.group(3) == null ? 1 : task.accesses()))))
-          .containsExactly(claim.group(2), claim.group(4));
-      tested.add(Kind.CONTROL_TIMES);
     }
     for (MatchResult claim : sentences("; " + TASK + " collapsed too")) {
       assertFewerFaults(Kind.COLLAPSE, claim.group(1), control(OWN_STATE));
@@ -281,7 +339,9 @@ final class PrintedClaims {
   }
 
   private void stolenWindows() {
-    for (MatchResult claim : sentences("Stolen windows: ([1-9]\\d*) of the (\\d+) pages.*")) {
+    for (MatchResult claim :
+        sentences(
+            "(?:Stolen windows|Windows opened by others): ([1-9]\\d*) of the (\\d+) pages.*")) {
       LedgerReport ledger = run.ledger();
       assertThat(Double.valueOf(claim.group(2))).isEqualTo(MachineMetrics.value("swap_ra", run));
       assertThat(Long.valueOf(claim.group(1))).isLessThanOrEqualTo(Long.valueOf(claim.group(2)));

@@ -168,6 +168,6 @@ class MadviseTest {
 
     Typed typed = Typed.typed("run", "trap", scan + "prefetch=populate-read", scan + "accesses=0");
 
-    assertThat(typed.out()).startsWith("The readahead of report.scan collapsed");
+    assertThat(typed.out()).contains("The readahead of report.scan collapsed");
   }
 }

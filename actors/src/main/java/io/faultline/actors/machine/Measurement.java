@@ -6,6 +6,7 @@ import io.faultline.actors.cpu.Shootdowns;
 import io.faultline.actors.daemon.Inaction;
 import io.faultline.actors.observe.Collapse;
 import io.faultline.actors.observe.EventHash;
+import io.faultline.actors.observe.HitLedger;
 import io.faultline.actors.observe.LedgerReport;
 import io.faultline.actors.observe.LedgerSums;
 import io.faultline.actors.observe.Vmstat;
@@ -102,6 +103,7 @@ final class Measurement {
     placementsBefore = survey.byVma();
     placements.begin(runtime);
     ledgerBefore = state.ledgerSums();
+    state.ledgers().forEach(HitLedger::forgetUsers);
     watches.begin();
     boolean bySlots = experiment.readahead().placement() == ReadaheadSpec.Placement.SLOTS;
     state.swapCache.use().slotOrder().begin(state.tasks.size(), bySlots ? 0 : state.firstObject());

@@ -3,6 +3,8 @@ package io.faultline.actors.observe;
 import io.faultline.protocol.Tracepoints;
 import io.faultline.protocol.Tracepoints.Topic;
 import io.faultline.protocol.observation.Observation;
+import java.util.Arrays;
+import java.util.BitSet;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -78,6 +80,11 @@ public final class HitLedger {
   /** Whether the opening took hits that tasks had earned. */
   private final boolean[] earnedByTasks;
 
+  /** For each counter, one more than the task that last used it; 0 if none has. */
+  private final int[] lastUser;
+
+  private final BitSet sharingRows = new BitSet();
+
   /** Hits that did not raise a counter. */
   private long uncounted;
 
@@ -99,6 +106,7 @@ public final class HitLedger {
     }
     lastWindow = new int[counters];
     opening = new int[counters];
+    lastUser = new int[counters];
     openingOf = new SparseCounts[counters];
     earnedByTasks = new boolean[counters];
   }
@@ -139,6 +147,7 @@ public final class HitLedger {
     HitQueue queue = counters[counter];
     int more = left - queue.hits();
     if (flagged) {
+      usedBy(counter, task);
       int earner = rows.of(task);
       int from = rows.of(provider);
       earned.add(earner, 1);
@@ -173,6 +182,7 @@ public final class HitLedger {
    */
   public boolean decided(int counter, int task, int window, int left) {
     HitQueue queue = counters[counter];
+    usedBy(counter, task);
     int spender = rows.of(task);
     int take = queue.hits() - left;
     SortedMap<Integer, Integer> taken = trace.isOn(Topic.LEDGER) ? new TreeMap<>() : null;
@@ -216,6 +226,25 @@ public final class HitLedger {
               trace.now(), trace.actor(), counter, task, window, taken, left, stolen));
     }
     return stolen;
+  }
+
+  private void usedBy(int counter, int task) {
+    int last = lastUser[counter] - 1;
+    if (last != task && last >= 0) {
+      sharingRows.set(rows.of(last));
+      sharingRows.set(rows.of(task));
+    }
+    lastUser[counter] = task + 1;
+  }
+
+  /** Forgets who has used the counters, so that the setup phase does not count as sharing. */
+  public void forgetUsers() {
+    Arrays.fill(lastUser, 0);
+    sharingRows.clear();
+  }
+
+  BitSet sharingRows() {
+    return sharingRows;
   }
 
   /** A window opens that is not what is left of the last. */
@@ -274,6 +303,7 @@ public final class HitLedger {
     settle(counter, left);
     opens(counter);
     lastWindow[counter] = 0;
+    lastUser[counter] = 0;
   }
 
   private void settle(int counter, int more) {

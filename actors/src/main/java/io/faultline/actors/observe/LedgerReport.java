@@ -1,5 +1,6 @@
 package io.faultline.actors.observe;
 
+import java.util.BitSet;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -19,6 +20,7 @@ public final class LedgerReport {
   private final LedgerSums after;
   private final LedgerRows rows;
   private final TimeBuckets inTime;
+  private final BitSet sharingRows = new BitSet();
 
   /** Hits that each row spent and that tasks had earned: many ask for them, and rows are many. */
   private final long[] spentOfTasks;
@@ -66,6 +68,7 @@ public final class LedgerReport {
     buckets = inTime.bucket(Math.max(fromNanos, toNanos)) + 1;
     for (HitLedger ledger : ledgers) {
       ledger.addTo(inTime, LANES);
+      sharingRows.or(ledger.sharingRows());
     }
     use.addTo(inTime, rows, HIT_LANES, LANES);
   }
@@ -73,6 +76,11 @@ public final class LedgerReport {
   /** Names of the columns; the rows have these and then {@link LedgerRows#BOOT}. */
   public List<String> names() {
     return rows.names();
+  }
+
+  /** Whether a row had a hit or a miss on a readahead state that another thread used too. */
+  public boolean sharedState(int row) {
+    return sharingRows.get(row);
   }
 
   /** The row of hits that nobody earned. */

@@ -209,7 +209,11 @@ public final class CompareCommand implements Callable<Integer> {
     Runner runner = Runner.reportingRefusals(cores.count()).caching(cache);
     try (cache;
         Progress progress =
-            Progress.of(commandLine.getErr(), "runs", plan.runs(), runner::runsDone)) {
+            Progress.of(
+                commandLine.getErr(),
+                "runs",
+                plan.runs(),
+                () -> Math.min(plan.runs(), runner.runsDone()))) {
       result = plan.run(runner, distributions, saved);
     }
     return byWorkload
@@ -236,6 +240,9 @@ public final class CompareCommand implements Callable<Integer> {
       CommandLine commandLine) {
     PatchTable table = result.table(counters, Invocation.words(commandLine), Version.number());
     print(commandLine, format.render(table, Terminal.here()));
+    if (format == TableFormat.CSV) {
+      result.warnings().forEach(Progress.listener(commandLine.getErr())::tell);
+    }
     if (directory != null) {
       Map<String, String> files = new LinkedHashMap<>();
       for (TableFormat each : TableFormat.values()) {

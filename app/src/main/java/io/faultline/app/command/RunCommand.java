@@ -10,6 +10,7 @@ import io.faultline.app.console.Progress;
 import io.faultline.config.ConfigError;
 import io.faultline.config.Experiment;
 import io.faultline.config.ExperimentReader;
+import io.faultline.config.Interleaving;
 import io.faultline.config.KernelRule;
 import io.faultline.study.compare.BottleneckStudy;
 import io.faultline.study.compare.RunSize;
@@ -18,6 +19,7 @@ import io.faultline.study.output.Terminal;
 import io.faultline.study.report.BottleneckSummary;
 import io.faultline.study.report.BottleneckText;
 import io.faultline.study.report.RunTables;
+import io.faultline.study.report.SharingSummary;
 import io.faultline.study.report.Summary;
 import io.faultline.study.runs.RunFiles;
 import io.faultline.study.runs.RunResult;
@@ -176,6 +178,8 @@ public final class RunCommand implements Callable<Integer> {
     SingleRun run =
         new RunSize(checked)
             .prepare(scale, note -> err.println("faultline: " + note))
+            .selectedBy(commands(commandLine, checked))
+            .forTextOnly(out == null && !printing.isJson())
             .deliveredBy(way)
             .hashingEvents(eventHash);
     err.flush();
@@ -229,27 +233,46 @@ public final class RunCommand implements Callable<Integer> {
 
   /** The command that repeats this run: every option that affects the result, and no other. */
   private static String typed(CommandLine commandLine) {
+    return typed(
+        commandLine, "run", "--seed", "--seeds", "--scale", "--interleaving", "--bottlenecks");
+  }
+
+  /** A command with the options that select the experiment, and some others if they were given. */
+  private static String typed(CommandLine commandLine, String command, String... others) {
     CommandLine.ParseResult parsed = commandLine.getParseResult();
     List<String> words =
-        new ArrayList<>(List.of("faultline", "run", parsed.matchedPositionalValue(0, "")));
+        new ArrayList<>(List.of("faultline", command, parsed.matchedPositionalValue(0, "")));
     words.addAll(parsed.matchedPositionalValue(1, List.<String>of()));
-    List<String> options =
-        new ArrayList<>(List.of("--set", "--seed", "--seeds", "--scale", "--interleaving"));
-    options.addAll(1, ExperimentChoice.TRACE_FLAGS);
+    List<String> options = new ArrayList<>(List.of("--set"));
+    options.addAll(ExperimentChoice.TRACE_FLAGS);
+    Collections.addAll(options, others);
+    options.removeIf(option -> !parsed.hasMatchedOption(option));
     for (String option : options) {
-      if (parsed.hasMatchedOption(option)) {
+      if (option.equals("--bottlenecks")) {
+        words.add(option);
+      } else {
         parsed
             .matchedOption(option)
             .originalStringValues()
             .forEach(value -> Collections.addAll(words, option, value));
       }
     }
-    if (parsed.hasMatchedOption("--bottlenecks")) {
-      words.add("--bottlenecks");
-    }
     ClassPathOption.inUse(parsed)
         .ifPresent(path -> Collections.addAll(words, "--class-path", path));
     return ShellWords.line(words);
+  }
+
+  /** The command compare takes the seed and the interleaving as keys. */
+  private SharingSummary.Commands commands(CommandLine commandLine, Experiment experiment) {
+    return new SharingSummary.Commands(
+        typed(commandLine, "run", "--seed", "--scale", "--interleaving"),
+        typed(commandLine, "compare")
+            + (seed == null ? "" : " --set seed=" + seed)
+            + (interleaving == null || experiment.interleaving() instanceof Interleaving.Parallel
+                ? ""
+                : " "
+                    + ShellWords.line(
+                        List.of("--set", "interleaving=\"" + experiment.interleaving() + "\""))));
   }
 
   private Delivery delivery() {

@@ -33,6 +33,10 @@ public final class Printing {
     print(result, Document.of(Sentences.of(table)));
   }
 
+  public boolean isJson() {
+    return format == Format.JSON;
+  }
+
   /** Prints a result, or the document that describes it. */
   public void print(Object result, Document document) {
     PrintWriter out = Objects.requireNonNull(command).commandLine().getOut();

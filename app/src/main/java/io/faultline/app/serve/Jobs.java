@@ -5,7 +5,6 @@ import io.faultline.config.Experiment;
 import io.faultline.study.compare.BottleneckStudy;
 import io.faultline.study.compare.Combination;
 import io.faultline.study.compare.Compared;
-import io.faultline.study.compare.ComparedHeadline;
 import io.faultline.study.compare.ComparedTables;
 import io.faultline.study.compare.ComparisonPage;
 import io.faultline.study.compare.ComparisonResult;
@@ -23,6 +22,7 @@ import io.faultline.study.report.BottleneckText;
 import io.faultline.study.report.Findings;
 import io.faultline.study.report.Headline;
 import io.faultline.study.report.ReportPage;
+import io.faultline.study.report.SharingSummary;
 import io.faultline.study.report.Summary;
 import io.faultline.study.runs.ResultCache;
 import io.faultline.study.runs.Runner;
@@ -90,7 +90,7 @@ final class Jobs {
     return progress -> {
       Experiment experiment = choice.experiment();
       Camera camera = new Camera(experiment, progress::accept);
-      Summary summary = finish(new SingleRun(experiment).watchedBy(camera)).summary();
+      Summary summary = finish(new SingleRun(experiment).watchedBy(camera), choice).summary();
       String text = experiment.render();
       Map<String, String> settings = new TreeMap<>();
       ConfigFactory.parseString(text)
@@ -131,13 +131,17 @@ final class Jobs {
   /** {@code report.html}, as {@code run --out} writes it. */
   static Job report(Choice choice) {
     return progress -> {
-      SingleRun.Finished run = finish(new SingleRun(choice.experiment()).mappingSlots());
+      SingleRun.Finished run = finish(new SingleRun(choice.experiment()).mappingSlots(), choice);
       return new ReportPage(run.report(), run.summary(), choice.command()).html();
     };
   }
 
-  private static SingleRun.Finished finish(SingleRun run) {
-    SingleRun.Finished finished = run.hashingEvents(true).onOneThread().run();
+  private static SingleRun.Finished finish(SingleRun run, Choice choice) {
+    SingleRun.Finished finished =
+        run.selectedBy(SharingSummary.Commands.of(choice.command()))
+            .hashingEvents(true)
+            .onOneThread()
+            .run();
     if (!finished.result().isValid()) {
       throw new IllegalStateException(
           "an invariant was violated; use 'faultline run' to see which one");
@@ -181,16 +185,25 @@ final class Jobs {
   static Job comparison(Choice one, Choice other, ResultCache cache) {
     return progress -> {
       WorkloadRuns runs = measure(one, other, cache);
-      ComparisonResult result = new ComparisonResult(List.of(runs), 0, List.of());
+      ComparisonResult result = checkedWithNoise(runs);
       List<Block> blocks =
           new ArrayList<>(
-              new ComparedTables(compared(runs).headed(ComparedHeadline.of(result)), false, true)
+              new ComparedTables(compared(runs).headed(result.headline()), false, true)
                   .document()
                   .blocks());
       Block commands = new Block.Listing("A: " + one.command() + "\nB: " + other.command(), true);
       blocks.set(0, Block.Section.of(blocks.get(0), commands));
       return ComparisonPage.of(result, new Document(blocks));
     };
+  }
+
+  private static ComparisonResult checkedWithNoise(WorkloadRuns runs) {
+    try {
+      return new ComparisonResult(List.of(runs), 0, List.of()).checkedWithNoise(Runner.within(1));
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IllegalStateException("the comparison was interrupted", e);
+    }
   }
 
   private static Compared compared(WorkloadRuns runs) {

@@ -24,7 +24,7 @@ class HeadlineTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "mixed | p2.rnd spent readahead hits that p1.seq earned",
+        "shared-counter | p2.rnd spent readahead hits that p1.seq earned",
         "mixed&random=0 | swapped in 64 MiB; readahead fetched 87.5 % of it",
         "random | with no readahead",
         "swapoff-2025 | Swapoff emptied area a in",

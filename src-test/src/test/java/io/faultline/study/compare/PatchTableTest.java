@@ -55,7 +55,8 @@ class PatchTableTest {
         List.of(metric),
         List.of(),
         List.of("faultline", workloads[0].name()),
-        "1");
+        "1",
+        List.of());
   }
 
   private static String text(PatchTable table, TableFormat format) {

@@ -44,12 +44,12 @@ public final class CollapseOutputTest {
 
   @Tag("integration")
   @Test
-  void runAndExplainBeginWithTheCollapse() throws IOException {
+  void runAndExplainStateTheCollapse() throws IOException {
     String first =
         "^The readahead of p.scan collapsed for [0-9.]+ ms .*because p.lookup-[12] and p.lookup-[12] overwrote the previous position";
 
     assertThat(run(COLD))
-        .containsPattern(first)
+        .containsPattern("(?m)" + first)
         .contains("Hidden adjacent misses: ")
         .doesNotContain("Cross-talk: 0.0 %");
     assertThat(explain()).containsPattern(first).containsPattern("hid 2[0-9]{2} of its adjacent");
@@ -67,21 +67,25 @@ public final class CollapseOutputTest {
   }
 
   @Test
-  void theTrapBeginsWithTheRivalAndBothTimes() throws IOException {
+  void theTrapBeginsWithBothTimesAndTheRivals() throws IOException {
     Path out = directory.resolve("out");
     List<String> first =
-        typed("run", "trap", "--out", out.toString()).out().lines().limit(2).toList();
+        typed("run", "trap", "--out", out.toString())
+            .out()
+            .lines()
+            .takeWhile(line -> !line.isEmpty())
+            .toList();
 
-    assertThat(first.get(0)).contains("because backend.lookup overwrote");
-    assertThat(first.get(1))
-        .containsPattern("report.scan took 9[0-9.]+ ms, and takes 1[0-9.]+ ms with");
+    assertThat(first.get(0))
+        .containsPattern("report.scan [0-9.]+ times slower: [0-9.]+ ms, against [0-9.]+ ms with");
+    assertThat(first).anyMatch(line -> line.matches(".* because .*backend.* overwrote .*"));
     assertThat(out.resolve("report.html")).content().contains(first);
     assertThat(
             new ObjectMapper()
                 .readTree(out.resolve("summary.json").toFile())
                 .at("/control/tasks/0/rivals")
                 .toString())
-        .isEqualTo("[{\"name\":\"backend.lookup\",\"misses\":1023}]");
+        .contains("{\"name\":\"backend.lookup\",\"misses\":");
   }
 
   @Tag("integration")

@@ -90,7 +90,8 @@ class ReadaheadClaimsTest {
             null,
             ControlSummary.of(report, report).orElseThrow(),
             List.of(),
-            List.of());
+            List.of(),
+            null);
     Summary untested = Summary.of(report, 0);
 
     assertThat(Headline.of(run.summary()).sentence()).contains("p.scan collapsed", "because");

@@ -1,5 +1,6 @@
 package io.faultline.study.compare;
 
+import io.faultline.study.runs.Runner;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -11,8 +12,10 @@ import java.util.stream.Stream;
  * @param workloads all have the same settings in the same order
  * @param baseline the index of the side that the others are compared with
  * @param metrics the names or patterns that were asked for; empty for the defaults of each view
+ * @param warnings see {@link NoiseWarnings}
  */
-public record ComparisonResult(List<WorkloadRuns> workloads, int baseline, List<String> metrics) {
+public record ComparisonResult(
+    List<WorkloadRuns> workloads, int baseline, List<String> metrics, List<String> warnings) {
 
   /** The counters follow the time where a table has rows to spare. */
   static final List<String> COUNTERS = List.of(PatchTable.TIME, "pgmajfault", "pswpin", "pswpout");
@@ -20,6 +23,11 @@ public record ComparisonResult(List<WorkloadRuns> workloads, int baseline, List<
   /** These come before the usual metrics. Only the replay of a capture has them. */
   static final List<String> OF_CAPTURE =
       List.of("capture.waitNanos", "capture.sequentialNanos", "capture.threadNanos");
+
+  /** A result that was not checked with noise. */
+  public ComparisonResult(List<WorkloadRuns> workloads, int baseline, List<String> metrics) {
+    this(workloads, baseline, metrics, List.of());
+  }
 
   /** The first workload, metric by metric. */
   public Compared byMetric() {
@@ -29,7 +37,24 @@ public record ComparisonResult(List<WorkloadRuns> workloads, int baseline, List<
   /** One of the workloads, metric by metric. */
   public Compared byMetric(WorkloadRuns workload) {
     return Compared.of(workload, baseline, Metrics.selected(patterns(workload), workload.columns()))
-        .headed(ComparedHeadline.of(new ComparisonResult(List.of(workload), baseline, metrics)));
+        .headed(
+            new ComparisonResult(
+                    List.of(workload),
+                    baseline,
+                    metrics,
+                    workloads.size() == 1 ? warnings : List.of())
+                .headline());
+  }
+
+  /** The sentences with which every view opens. */
+  public List<String> headline() {
+    return Stream.concat(ComparedHeadline.of(this).stream(), warnings.stream()).toList();
+  }
+
+  /** This result with its warnings, which can take a few more runs. */
+  public ComparisonResult checkedWithNoise(Runner runner) throws InterruptedException {
+    return new ComparisonResult(
+        workloads, baseline, metrics, new NoiseWarnings(this, runner).sentences());
   }
 
   /** The metrics that were asked for, or the usual ones. */
@@ -53,7 +78,7 @@ public record ComparisonResult(List<WorkloadRuns> workloads, int baseline, List<
     List<String> beside =
         metrics.isEmpty() && !counters ? COUNTERS.subList(1, COUNTERS.size()) : List.of();
     return PatchTable.of(
-        baseFirst(), metrics.isEmpty() ? usual : metrics, beside, command, emulatedBy);
+        baseFirst(), metrics.isEmpty() ? usual : metrics, beside, command, emulatedBy, warnings);
   }
 
   List<WorkloadRuns> baseFirst() {

@@ -93,7 +93,8 @@ public record PatchTable(
       List<String> metrics,
       List<String> counters,
       List<String> command,
-      String emulatedBy) {
+      String emulatedBy,
+      List<String> warnings) {
     List<Map<String, String>> settings =
         workloads.get(0).sides().stream().map(WorkloadRuns.Side::settings).toList();
     int seeds = 0;
@@ -113,7 +114,7 @@ public record PatchTable(
         Evidence.of(workloads.stream().flatMap(WorkloadRuns::experiments).toList(), seeds),
         rows(workloads, counters),
         workloads.stream().flatMap(workload -> WorkloadSetup.of(workload).stream()).toList(),
-        ComparedHeadline.of(new ComparisonResult(workloads, 0, metrics)));
+        new ComparisonResult(workloads, 0, metrics, warnings).headline());
   }
 
   private static List<Row> rows(List<WorkloadRuns> workloads, List<String> metrics) {

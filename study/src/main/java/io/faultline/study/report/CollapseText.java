@@ -10,6 +10,8 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /** What a run says about collapsed readahead. It names a cause only if the control run agrees. */
 final class CollapseText {
@@ -45,10 +47,7 @@ final class CollapseText {
     return requireNonNull(task.collapse().nanos());
   }
 
-  /**
-   * Says which task collapsed, who caused it and what it cost; empty unless the control confirms
-   * it.
-   */
+  /** Says which task collapsed and who caused it; empty unless the control confirms it. */
   String sentence() {
     long others = affected.stream().filter(this::isConfirmed).count() - 1;
     if (others < 0) {
@@ -56,7 +55,7 @@ final class CollapseText {
     }
     Summary.Task worst = affected.get(0);
     ControlSummary.Task control = requireNonNull(controls.get(worst.fullName()));
-    return "The readahead of %s collapsed for %s (%s of its time) because %s%s.\n%s"
+    return "The readahead of %s collapsed for %s (%s of its time) because %s%s."
         .formatted(
             worst.fullName(),
             Figures.duration(nanos(worst)),
@@ -66,20 +65,7 @@ final class CollapseText {
                 ? ""
                 : "; "
                     + (others == 1 ? affected.get(1).fullName() : others + " more tasks")
-                    + " collapsed too",
-            cost(worst, control));
-  }
-
-  /** A background task makes a different number of accesses in each run. */
-  private static String cost(Summary.Task task, ControlSummary.Task control) {
-    boolean sameWork = control.accesses() == task.accesses();
-    return "%s took %s%s, and takes %s with a readahead state of its own."
-        .formatted(
-            task.fullName(),
-            Figures.duration((double) task.nanos() / (sameWork ? 1 : task.accesses())),
-            sameWork ? "" : " per access",
-            Figures.duration(
-                (double) control.virtualNanos() / (sameWork ? 1 : control.accesses())));
+                    + " collapsed too");
   }
 
   /** The evidence about the task that was hit hardest, or why there can be none. */
@@ -126,19 +112,30 @@ final class CollapseText {
   private String why(Summary.Task task, List<String> rivals) {
     Collapse.Cause cause = Collapse.Cause.of(requireNonNull(task.collapse().cause()));
     if (cause != Collapse.Cause.HITS_SPENT) {
-      return Collapse.subject(rivals) + " " + cause.predicate();
+      return subject(rivals) + " " + cause.predicate();
     }
     List<String> spenders =
         summary.ledger().crossTalkByDirection().stream()
             .filter(flow -> flow.earner().equals(task.fullName()) && flow.hits() > 0)
             .map(LedgerSummary.Direction::spender)
             .toList();
-    return Collapse.subject(rivals)
+    return subject(rivals)
         + (spenders.isEmpty()
             ? " spent the hits that the counter began with"
             : spenders.containsAll(rivals)
                 ? " " + cause.predicate()
                 : " spent its hits or those that the counter began with");
+  }
+
+  /** Many rivals get the name under which the headline has introduced them. */
+  private String subject(List<String> rivals) {
+    return Stream.ofNullable(summary.sharing())
+        .flatMap(sharing -> sharing.effects().stream())
+        .filter(
+            group -> rivals.size() > 3 && Set.copyOf(group.members()).equals(Set.copyOf(rivals)))
+        .map(SharingText::who)
+        .findFirst()
+        .orElseGet(() -> Collapse.subject(rivals));
   }
 
   /** A row for each of some tasks that has an episode. */

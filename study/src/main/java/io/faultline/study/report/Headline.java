@@ -38,6 +38,9 @@ public record Headline(
   /** The statements, most important first. Each is one line, and may have several sentences. */
   public static List<String> sentences(Summary summary) {
     List<String> parts = new ArrayList<>();
+    if (summary.sharing() != null) {
+      parts.addAll(new SharingText(summary.sharing(), summary).lines());
+    }
     if (summary.capture() == null) {
       parts.add(summary.contention());
       parts.add(outcome(summary));
@@ -132,7 +135,12 @@ public record Headline(
   /** Names the task that wasted most reads on windows that the hits of others had opened. */
   private static Optional<String> stolenHits(Summary summary) {
     long read = swappedIn(summary);
-    if (summary.ledger().bypassed()) {
+    // The waste would read as harm, which only the control can establish.
+    boolean harmless =
+        summary.sharing() != null
+            && !summary.sharing().effects().isEmpty()
+            && summary.sharing().effects().get(0).verdict() != SharingVerdict.SLOWER;
+    if (summary.ledger().bypassed() || harmless) {
       return Optional.empty();
     }
     return summary.ledger().rows().stream()

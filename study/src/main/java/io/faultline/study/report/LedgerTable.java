@@ -1,5 +1,6 @@
 package io.faultline.study.report;
 
+import io.faultline.actors.observe.Collapse;
 import io.faultline.actors.observe.LedgerRows;
 import io.faultline.study.output.Block;
 import io.faultline.study.output.Block.Section;
@@ -13,6 +14,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The hit ledger as a run prints it, with the placement that it is to be read beside. */
 final class LedgerTable {
@@ -26,6 +28,10 @@ final class LedgerTable {
   private final PlacementSummary placement;
   private final long hiddenMisses;
   private final boolean collapsed;
+
+  /** Who gains from sharing; empty if no control has shown a gain. */
+  private final List<String> gainers;
+
   private final Set<String> leftOut;
   private final boolean zeros;
 
@@ -38,6 +44,12 @@ final class LedgerTable {
   LedgerTable(Summary summary, Set<String> leftOut, boolean zeros) {
     this.leftOut = leftOut;
     this.zeros = zeros;
+    this.gainers =
+        Stream.ofNullable(summary.sharing())
+            .flatMap(sharing -> sharing.effects().stream())
+            .filter(effect -> effect.verdict() == SharingVerdict.FASTER)
+            .map(SharingSummary.Effect::name)
+            .toList();
     this.ledger = summary.ledger();
     this.placement = summary.placement();
     this.hiddenMisses = Objects.requireNonNullElse(summary.collapse().hiddenAdjacentMisses(), 0L);
@@ -145,8 +157,18 @@ final class LedgerTable {
                   Figures.percent(one.share())));
     }
     text.append(
-        "Stolen windows: %s of the %s pages read ahead were in windows that only other tasks' hits had opened%s.\n"
-            .formatted(ledger.stolenWindowPages(), readAhead, named(LedgerSummary.Row::stolen)));
+        "%s: %s of the %s pages read ahead were in windows that only other tasks' hits had opened%s.\n"
+            .formatted(
+                gainers.isEmpty() ? "Stolen windows" : "Windows opened by others",
+                ledger.stolenWindowPages(),
+                readAhead,
+                named(LedgerSummary.Row::stolen)));
+    if (!gainers.isEmpty()) {
+      text.append(
+          "These counts do not measure harm: sharing makes "
+              + Collapse.subject(gainers)
+              + " faster.\n");
+    }
     return text.toString();
   }
 

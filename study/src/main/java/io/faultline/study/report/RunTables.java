@@ -155,6 +155,12 @@ public final class RunTables {
     List<Section> sections = new ArrayList<>();
     sections.add(Section.of("swap layout after hibernation", Sentences.of(placement())));
     sections.add(Section.of(tasksTitle(), tasks()));
+    if (summary.sharing() != null) {
+      sections.add(
+          Section.of(
+              "effect of sharing readahead state",
+              new SharingText(summary.sharing(), summary).table()));
+    }
     PressureTables pressure = new PressureTables(summary, all);
     sections.add(Section.of("kills", pressure.kills()));
     sections.add(Section.of(pressure.groupsTitle(), pressure.groups()));

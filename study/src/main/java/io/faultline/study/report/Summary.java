@@ -88,6 +88,7 @@ import org.jspecify.annotations.Nullable;
  * @param control the run that tests a collapse; null, and not printed, if none was made
  * @param absent for the keys that have no value, why; a star stands for any text
  * @param capture the verdicts of a capture; null, and not printed, for any other workload
+ * @param sharing the effect of shared readahead state; null, and not printed, if it was not studied
  */
 public record Summary(
     String version,
@@ -137,7 +138,8 @@ public record Summary(
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ScatteredReader> scattered,
     Map<String, String> absent,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Measured.Section(columnGroup = 11)
-        @Nullable CaptureSummary capture) {
+        @Nullable CaptureSummary capture,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable SharingSummary sharing) {
 
   /** Node counters of {@code /proc/vmstat}, which come before the events; levels aside. */
   private static final List<VmstatItem> NODE_ITEMS =
@@ -359,7 +361,7 @@ public record Summary(
    * @param wallNanos real duration of the measured phase
    */
   public static Summary of(MachineReport report, long wallNanos) {
-    return of(report, wallNanos, null, null, null, List.of(), List.of());
+    return of(report, wallNanos, null, null, null, List.of(), List.of(), null);
   }
 
   /**
@@ -374,7 +376,8 @@ public record Summary(
       @Nullable ScaleSummary scale,
       @Nullable ControlSummary control,
       List<BugSummary> kernelBugs,
-      List<ScatteredReader> scattered) {
+      List<ScatteredReader> scattered,
+      @Nullable SharingSummary sharing) {
     Experiment experiment = report.experiment();
     boolean hasFolios = !report.folios().isEmpty();
     return new Summary(
@@ -423,7 +426,8 @@ public record Summary(
         kernelBugs,
         scattered,
         absent(report),
-        CaptureSummary.of(report).orElse(null));
+        CaptureSummary.of(report).orElse(null),
+        sharing);
   }
 
   private static Map<String, String> absent(MachineReport report) {

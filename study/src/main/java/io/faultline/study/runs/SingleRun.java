@@ -5,6 +5,7 @@ import io.faultline.actors.machine.Machine;
 import io.faultline.actors.machine.MachineObserver;
 import io.faultline.actors.machine.MachineReport;
 import io.faultline.actors.virtualtime.Delivery;
+import io.faultline.actors.virtualtime.SpareRuntimes;
 import io.faultline.config.Experiment;
 import io.faultline.config.Footprint;
 import io.faultline.config.KernelRule;
@@ -15,6 +16,7 @@ import io.faultline.study.report.ControlSummary;
 import io.faultline.study.report.KnownBug;
 import io.faultline.study.report.ScaleSummary;
 import io.faultline.study.report.ScatteredReader;
+import io.faultline.study.report.SharingSummary;
 import io.faultline.study.report.Summary;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,6 +48,8 @@ public final class SingleRun {
   private boolean eventHash;
   private @Nullable RunFiles files;
   private boolean oneThread;
+  private boolean textOnly;
+  private SharingSummary.Commands commands = SharingSummary.Commands.UNKNOWN;
   private volatile @Nullable Machine running;
   private long measuringSince;
   private long measuringUntil;
@@ -110,6 +114,18 @@ public final class SingleRun {
     return this;
   }
 
+  /** Names the experiment in the commands that the headline suggests. */
+  public SingleRun selectedBy(SharingSummary.Commands typed) {
+    commands = typed;
+    return this;
+  }
+
+  /** Says that no program reads the key {@code control}, so that a large run can omit it. */
+  public SingleRun forTextOnly(boolean only) {
+    textOnly = only;
+    return this;
+  }
+
   /** Adds the map of swap slots to the report. */
   public SingleRun mappingSlots() {
     machine().mappingSlots();
@@ -151,13 +167,19 @@ public final class SingleRun {
 
   /**
    * Runs the experiment. A recorded program may also run with enough memory, on another thread. A
-   * run with a collapse or a {@link ScatteredReader} is followed by its {@link ControlSummary
-   * control}, and one with signs of a {@link KnownBug} by a run without it.
+   * run with shared readahead state or a {@link ScatteredReader} is followed by a {@link
+   * SharingStudy}, and one with signs of a {@link KnownBug} by a run without it.
    *
    * @throws io.faultline.config.ConfigError if the experiment is refused
    * @throws io.faultline.actors.virtualtime.MachineFailure if an actor failed
    */
   public Finished run() {
+    try (SpareRuntimes spares = new SpareRuntimes()) {
+      return run(spares);
+    }
+  }
+
+  private Finished run(SpareRuntimes spares) {
     Machine machine =
         machine()
             .deliveredBy(delivery)
@@ -173,7 +195,7 @@ public final class SingleRun {
     long startedAt = System.nanoTime();
     MachineReport report;
     try {
-      report = machine.run();
+      report = machine.run(spares);
     } finally {
       if (files != null) {
         files.end();
@@ -181,14 +203,19 @@ public final class SingleRun {
     }
     long wallNanos = System.nanoTime() - startedAt;
     Answer answer = Answer.of(report, enough.map(Supplier::get)).orElse(null);
-    Optional<Experiment> forCollapse = ControlSummary.askedForBy(report);
+    SharingStudy sharing =
+        new SharingStudy(report, SharingStudy.work(report), other -> emulate(other, spares));
+    boolean collapsed = ControlSummary.askedForBy(report).isPresent();
+    boolean needsControl =
+        (collapsed && !(textOnly && sharing.isLarge()))
+            || ScatteredReader.askedForBy(report).isPresent();
     Optional<MachineReport> withOwnStates =
-        report.experiment().readahead().canBeMadePrivate()
-            ? forCollapse.or(() -> ScatteredReader.askedForBy(report)).flatMap(this::runControl)
-            : Optional.of(report);
+        needsControl
+            ? sharing.control()
+            : Optional.of(report).filter(any -> !experiment.readahead().canBeMadePrivate());
     ControlSummary control =
         withOwnStates
-            .filter(any -> forCollapse.isPresent())
+            .filter(any -> collapsed)
             .flatMap(own -> ControlSummary.of(report, own))
             .orElse(null);
     List<ScatteredReader> scattered =
@@ -201,31 +228,35 @@ public final class SingleRun {
             answer,
             scale,
             control,
-            bugs(report),
-            scattered),
+            bugs(report, spares),
+            scattered,
+            sharing.summary(commands)),
         wallNanos);
   }
 
-  private List<BugSummary> bugs(MachineReport report) {
+  private List<BugSummary> bugs(MachineReport report, SpareRuntimes spares) {
     List<BugSummary> bugs = new ArrayList<>();
     for (KnownBug bug : KnownBug.values()) {
       bug.controlOf(report)
-          .flatMap(this::runControl)
+          .filter(SingleRun::fitsBesideFirst)
+          .map(other -> emulate(other, spares))
+          .filter(RunResult::isValid)
+          .flatMap(RunResult::report)
           .flatMap(control -> BugSummary.of(bug, report, control))
           .ifPresent(bugs::add);
     }
     return List.copyOf(bugs);
   }
 
-  /** Empty if the control cannot finish. The first run stays valid. */
-  private Optional<MachineReport> runControl(Experiment other) {
-    // The first machine is still in the heap.
-    if (2 * HeapEstimate.of(other).enoughBytes() > Runtime.getRuntime().maxMemory()) {
-      return Optional.empty();
-    }
-    RunResult result =
-        Runner.reportingRefusals().runHere(other, machine -> machine.deliveredBy(delivery));
-    return result.isValid() ? result.report() : Optional.empty();
+  /** The first machine is still in the heap during a control run. */
+  static boolean fitsBesideFirst(Experiment other) {
+    return 2 * HeapEstimate.of(other).enoughBytes() <= Runtime.getRuntime().maxMemory();
+  }
+
+  /** A failure of a control is a result, because the first run stays valid. */
+  private RunResult emulate(Experiment other, SpareRuntimes spares) {
+    return Runner.reportingRefusals()
+        .emulate(other, machine -> machine.deliveredBy(delivery), spares);
   }
 
   private Supplier<MachineReport> secondRun(Experiment other) {

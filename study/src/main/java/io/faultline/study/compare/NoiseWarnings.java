@@ -1,0 +1,127 @@
+package io.faultline.study.compare;
+
+import io.faultline.config.BuildSpec;
+import io.faultline.config.Experiment;
+import io.faultline.study.output.Failures;
+import io.faultline.study.report.NoiseCheck;
+import io.faultline.study.report.SharingVerdict;
+import io.faultline.study.runs.Runner;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Warns of differences that come from shared readahead state and need a constant drive. */
+final class NoiseWarnings {
+
+  /** The metric that the runs must keep. */
+  static final String COLLAPSED = "collapsed";
+
+  private final ComparisonResult result;
+  private final Runner runner;
+
+  /** The noisy runs so far, because all variants have the same base. */
+  private final Map<Experiment, Reading> readings = new HashMap<>();
+
+  NoiseWarnings(ComparisonResult result, Runner runner) {
+    this.result = result;
+    this.runner = runner;
+  }
+
+  /** Repeats the sides in question with noise. */
+  List<String> sentences() throws InterruptedException {
+    List<String> warnings = new ArrayList<>();
+    for (WorkloadRuns workload : result.workloads()) {
+      readings.clear();
+      for (int side = 0; side < workload.sides().size(); side++) {
+        if (side != result.baseline()) {
+          warning(workload, workload.side(side)).ifPresent(warnings::add);
+        }
+      }
+    }
+    return warnings;
+  }
+
+  private Optional<String> warning(WorkloadRuns workload, WorkloadRuns.Side side)
+      throws InterruptedException {
+    WorkloadRuns.Side base = workload.side(result.baseline());
+    Experiment before = base.experiment();
+    Experiment after = side.experiment();
+    if (before == null
+        || after == null
+        || !(changesSharing(before, after) || changesCollapse(base, side))) {
+      return Optional.empty();
+    }
+    List<String> times = times(workload);
+    for (String metric : times) {
+      // Too few seeds for significance do not excuse a large difference from the check.
+      double ratio = side.sample(metric).average() / base.sample(metric).average();
+      if (ratio > 0
+          && Double.isFinite(ratio)
+          && SharingVerdict.factor(ratio) >= SharingVerdict.LARGE
+          && (changesCollapse(base, side) || side.effect(base, metric).counts())) {
+        return NoiseCheck.of(
+                after,
+                before,
+                ratio,
+                NoiseCheck.SEEDS,
+                (one, other) -> ratio(one, other, metric, times))
+            .flatMap(check -> check.warning(subject(workload, side, metric)));
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** The speeds that the user asked for, and then the elapsed time. */
+  private List<String> times(WorkloadRuns workload) {
+    return Stream.concat(
+            Metrics.selected(result.metrics(), workload.metrics()).stream()
+                .filter(name -> MetricCatalog.metric(name).speed()),
+            Stream.of(workload.elapsedTime()))
+        .toList();
+  }
+
+  private static boolean changesSharing(Experiment before, Experiment after) {
+    return before.processes().stream().mapToInt(process -> process.tasks().size()).sum()
+                + before.swapoffs().size()
+                + before.builds().stream().mapToInt(BuildSpec::jobs).sum()
+            > 1
+        && (before.readahead().scope() != after.readahead().scope()
+            || before.readahead().proposed() != after.readahead().proposed());
+  }
+
+  private static boolean changesCollapse(WorkloadRuns.Side base, WorkloadRuns.Side side) {
+    return Math.abs(base.sample(COLLAPSED).average() - side.sample(COLLAPSED).average()) >= 0.5;
+  }
+
+  private double ratio(Experiment one, Experiment other, String metric, List<String> kept)
+      throws InterruptedException {
+    List<Experiment> missing =
+        Stream.of(one, other).filter(each -> !readings.containsKey(each)).toList();
+    List<Reading> made = runner.run(missing, MetricsReduction.reading(kept::contains, false));
+    for (int i = 0; i < made.size(); i++) {
+      readings.put(missing.get(i), made.get(i));
+    }
+    return value(one, metric) / value(other, metric);
+  }
+
+  private double value(Experiment run, String metric) {
+    return Objects.requireNonNull(readings.get(run)).figures().getOrDefault(metric, Double.NaN);
+  }
+
+  private String subject(WorkloadRuns workload, WorkloadRuns.Side side, String metric) {
+    return Failures.oneLine(
+        (result.workloads().size() > 1 ? "On " + workload.name() + ", the" : "The")
+            + " difference in "
+            + (metric.equals(workload.elapsedTime()) ? "time" : metric)
+            + (workload.sides().size() > 2
+                ? side.settings().entrySet().stream()
+                    .map(Object::toString)
+                    .collect(Collectors.joining(" ", " with ", ""))
+                : ""));
+  }
+}
