@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import { finished, folder, inspect, link, open, page, press, typed } from "./harness";
+import { copied, finished, folder, inspect, link, open, page, press, typed } from "./harness";
 
 const menu = page.getByRole("combobox", { name: "Experiment or results" });
 const words = (text: string) => text.replace(/\s+/g, " ").trim();
@@ -70,4 +70,12 @@ test("an experiment with typos stays in the menu, and shows each error on a line
   assert.equal(lines.filter((line) => /cpu-s|sise/.test(line)).length, 2);
   await inspect("typos");
   rmSync(join(folder, source));
+});
+
+test("the spread of a drive is a setting", async () => {
+  await open("trap");
+  await page.getByRole("slider", { name: "Latency spread" }).press("Home");
+  await page.getByRole("button", { name: /^Undo Latency spread.*Constant/ }).waitFor();
+  await finished();
+  assert.equal(await copied("command"), "faultline run trap --set devices.nvme0.spread=0");
 });

@@ -5,7 +5,7 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { pathToFileURL } from "node:url";
-import { finished, folder, HOSTILE, inspect, link, page, press, read, tab, typed, visit } from "./harness";
+import { checkout, finished, folder, HOSTILE, inspect, link, page, press, read, tab, typed, visit } from "./harness";
 
 const READERS = `
 kernel = "6.1"
@@ -26,6 +26,11 @@ const experiment = (name: string, more = "") => {
 const pane = page.locator(".fault");
 const title = pane.getByRole("heading", { level: 3 });
 const messages = () => pane.locator(".own .said b").allTextContents();
+const hex = (rgb = "") =>
+  `#${rgb
+    .match(/\d+/g)
+    ?.map((part) => Number(part).toString(16).padStart(2, "0"))
+    .join("")}`;
 const inLink = (key: string) => new URLSearchParams(new URL(page.url()).hash.slice(1)).get(key);
 const shows = (kind: string) => pane.locator(".title .chip", { hasText: kind }).waitFor();
 
@@ -131,7 +136,7 @@ test("the page opens on the trap, and one click leads to the message that starte
   await link({ "tab.name": "Results" });
   await press("Show the miss that started it");
   const culprit = pane.locator(".culprit:focus");
-  assert.match(await culprit.locator(".cause").innerText(), /^backend.lookup overwrote the position with slot/);
+  assert.match(await culprit.locator(".cause").innerText(), /^backend\.\S+ overwrote the position with slot/);
   assert.ok((await culprit.locator(".cause").innerText()).includes(await culprit.locator("mark").innerText()));
   const box = await culprit.boundingBox();
   assert.ok(box && box.y >= 0 && box.y + box.height <= 800);
@@ -139,6 +144,9 @@ test("the page opens on the trap, and one click leads to the message that starte
     .locator(".arrow")
     .evaluateAll((all) => all.map((each) => getComputedStyle(each).borderBottomColor));
   assert.equal(new Set(colors).size, 2);
+  const picture = read(join(checkout, "docs/trap.svg"));
+  assert.match(picture, new RegExp(`fill="${hex(colors[0])}"[^>]*>report.scan`));
+  assert.match(picture, new RegExp(`fill="${hex([...new Set(colors)][1])}"[^>]*>Four lookups`));
   await inspect("rivals");
 
   const start = inLink("f.number");
@@ -155,7 +163,7 @@ test("the page opens on the trap, and one click leads to the message that starte
     /api\/faults/,
     async (route) => {
       const response = await route.fetch();
-      await route.fulfill({ response, body: (await response.text()).replaceAll("backend.lookup", HOSTILE) });
+      await route.fulfill({ response, body: (await response.text()).replaceAll("backend.", HOSTILE) });
     },
     { times: 1 },
   );
@@ -189,7 +197,7 @@ test("a comparison is saved as one file that makes no request, and a name in it 
   assert.equal(await page.locator("img, script").count(), 0);
   assert.equal(await page.locator(".sequence:visible").count(), 2);
   assert.equal(await page.getByText(/^At .*, report.scan faults on/).count(), 2);
-  assert.match(await page.locator(".cause:visible").innerText(), /^backend.lookup overwrote the position/);
+  assert.match(await page.locator(".cause:visible").innerText(), /^backend\.\S+ overwrote the position/);
   await inspect("comparison-file");
   page.off("request", note);
   assert.deepEqual(requests, [page.url()]);

@@ -22,7 +22,7 @@ export const STEPS: Step[] = [
     a: TRAP,
     b: { ...TRAP, counter: "task" },
     tell: (a, b) =>
-      "A scan reads a swapped-out table in order, while a lookup reads random pages. Linux should read ahead for the " +
+      "A scan reads a swapped-out table in order, while four lookups read random pages. Linux should read ahead for the " +
       `scan, but all shared memory has one readahead state. The scan takes ${time(a)} and ${faults(a)} major faults. ` +
       `With a state of its own, it takes ${time(b)} and ${faults(b)} major faults.`,
     look: "The readahead window of report.scan stays at 1 page in run A, and opens to 8 pages in run B. With some other seeds, the scan escapes before its end.",
@@ -32,9 +32,18 @@ export const STEPS: Step[] = [
     a: TRAP,
     pane: "Follow a fault",
     tell: () =>
-      "Without hits, a window opens only if a miss is next to the previous position. The lookup overwrites that " +
+      "Without hits, a window opens only if a miss is next to the previous position. The lookups overwrite that " +
       "position while the scan waits for the drive. The scan then reads nothing ahead, so it earns no hits either.",
-    look: "In the diagram below, the highlighted message of backend.lookup overwrites the position.",
+    look: "In the diagram below, the highlighted message of a lookup overwrites the position last.",
+  },
+  {
+    title: "One lookup is not enough",
+    a: TRAP,
+    b: { ...TRAP, random: "1" },
+    tell: (a, b) =>
+      "A real drive's latency varies, so the scan soon misses twice while a single lookup still waits. That opens its " +
+      `window. Several busy lookups rarely leave such a gap. The scan takes ${time(a)} next to four lookups, and ${time(b)} next to one.`,
+    look: "In run B, the window of report.scan opens to 8 pages. Move the slider Random tasks to find where the trap begins.",
   },
   {
     title: "The cure",
@@ -60,7 +69,7 @@ export const STEPS: Step[] = [
 export const CONCLUSION = {
   title: "What you have seen",
   story:
-    "One lookup can make a scan several times slower by overwriting a shared position. A window for each thread " +
+    "A few busy lookups can make a scan several times slower by overwriting a shared position, but one is not enough here. A window for each thread " +
     "frees the scan, but it slows some other workloads. Kernel developers argued about this shared state in 2012.",
   source: "trap",
   other: { name: "2012", label: "Follow the argument of 2012" },

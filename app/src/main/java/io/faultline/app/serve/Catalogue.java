@@ -14,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -70,14 +71,16 @@ final class Catalogue implements AutoCloseable {
     }
     SuiteRows.all()
         .forEach(
-            (source, row) ->
+            source ->
                 bundled.put(
                     new Entry(
                         "row",
                         source,
                         "'faultline show %s' describes this workload."
                             .formatted(source.substring(0, source.indexOf('/')))),
-                    reader.submit(() -> limits.check(row.read()))));
+                    SuiteRows.isCapture(source)
+                        ? CompletableFuture.completedFuture(source)
+                        : reader.submit(() -> limits.check(SuiteRows.reader(source).read()))));
   }
 
   List<Entry> entries() throws InterruptedException {

@@ -12,7 +12,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -69,7 +68,7 @@ record Choice(ExperimentReader reader, Experiment experiment, String command) {
       return preset(source);
     }
     if (SuiteRows.has(source, folders)) {
-      return Objects.requireNonNull(SuiteRows.all().get(source));
+      return SuiteRows.reader(source);
     }
     return TraceExperiment.isTrace(source)
         ? ExperimentReader.of(source)

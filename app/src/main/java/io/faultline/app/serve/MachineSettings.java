@@ -15,6 +15,7 @@ import io.faultline.config.Sizes;
 import io.faultline.config.SwapAreaSpec;
 import io.faultline.config.host.LinuxSetting;
 import io.faultline.device.DeviceModel;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -109,6 +110,26 @@ final class MachineSettings {
             .toList(),
         MachineSettings::driveInWords,
         model -> List.of("devices." + drive.name() + ".model=" + model));
+  }
+
+  /** It applies to a drive that has percentiles. */
+  static Optional<Setting> spread(DeviceSpec drive, Experiment experiment) {
+    if (!drive.spread().varies() && !DeviceSpec.of(drive.model(), 1).spread().varies()) {
+      return Optional.empty();
+    }
+    boolean alone = drives(experiment).size() == 1;
+    return Optional.of(
+        new Setting(
+            alone ? "spread" : "spread." + drive.name(),
+            Group.SWAP.caption(
+                alone ? "Latency spread" : "Latency spread of " + drive.name(),
+                "How much the drive's latency varies between requests, as a multiple of the variation of a real drive."
+                    + " The mean does not change. A constant latency can keep threads in lockstep."),
+            Control.SLIDER,
+            BigDecimal.valueOf(drive.spread().multiple()).stripTrailingZeros().toPlainString(),
+            List.of("0", "0.5", "1", "2", "4"),
+            spread -> spread.equals("0") ? "Constant" : spread + "×",
+            spread -> List.of("devices." + drive.name() + ".spread=" + spread)));
   }
 
   private static String driveInWords(String model) {

@@ -66,6 +66,8 @@ final class Settings {
     applyTogether(KernelSettings.patches(draft.experiment().kernel()));
     for (DeviceSpec drive : MachineSettings.drives(draft.experiment())) {
       apply(MachineSettings.drive(drive, draft.experiment()));
+      MachineSettings.spread(draft.experiment().device(drive.name()), draft.experiment())
+          .ifPresent(this::apply);
     }
     // These are shares of the machine's memory. They come first to keep their size if it changes.
     Tuning.ofUserSpace(draft.experiment()).forEach(this::apply);

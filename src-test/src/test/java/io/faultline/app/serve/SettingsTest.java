@@ -253,4 +253,15 @@ class SettingsTest {
         .contains("page-cluster", "drive")
         .noneMatch(key -> key.matches("(memory|watermark|hugepages).*"));
   }
+
+  @Tag("integration")
+  @Test
+  void theSpreadIsOfferedForADriveWithPercentiles() {
+    assertThat(
+            choice("trap&drive=sata-ssd&spread=2").experiment().device("nvme0").spread().multiple())
+        .isEqualTo(2);
+    assertThat(choice("trap&drive=sata-ssd").experiment().device("nvme0").spread().varies())
+        .isTrue();
+    assertThat(choice("trap&drive=hard-disk&spread=2").command()).doesNotContain("spread");
+  }
 }

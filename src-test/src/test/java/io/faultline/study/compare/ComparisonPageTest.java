@@ -33,8 +33,7 @@ class ComparisonPageTest {
     assertThat(parts[1])
         .contains("report.scan faults on page", "Its window has 8 pages")
         .doesNotContain("culprit");
-    assertThat(parts[2])
-        .contains("report.scan faults on page 1 ", "backend.lookup overwrote the position");
+    assertThat(parts[2]).contains("report.scan faults on page 1 ", "overwrote the position");
   }
 
   @Tag("integration")

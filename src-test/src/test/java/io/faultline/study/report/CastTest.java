@@ -45,9 +45,9 @@ class CastTest {
   }
 
   @Test
-  void theForegroundHasTheFirstColorAndCopiesInTheBackgroundShareTheNext() {
+  void theForegroundHasTheFirstColorAndTheLookupsShareTheNext() {
     Experiment experiment =
-        ExperimentReader.preset("trap").set("processes.backend.tasks.lookup.copies=12").read();
+        ExperimentReader.preset("trap").set("processes.backend.tasks.lookup.copies=5").read();
     List<String> names =
         experiment.processes().stream()
             .flatMap(

@@ -1,6 +1,7 @@
 package io.faultline.study.report;
 
 import io.faultline.config.Experiment;
+import io.faultline.config.ProcessSpec;
 import io.faultline.config.TaskSpec;
 import io.faultline.study.chart.Palette;
 import io.faultline.study.output.Figure;
@@ -11,7 +12,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Assigns colors to series: the most active have one each, and the others share the last. */
@@ -67,34 +67,38 @@ public final class Cast {
    * first.
    */
   public static Cast ofTasks(Experiment experiment, List<String> names) {
-    Set<String> background = background(experiment);
+    Set<String> background = background(experiment).keySet();
     return new Cast(
             names, names.stream().mapToLong(name -> background.contains(name) ? 1 : 2).toArray())
         .colorTasks(experiment);
   }
 
-  /** Gives the foreground the first colors, and all copies of a background task the same one. */
+  /**
+   * Gives the foreground the first colors. Background tasks share one if they have the same
+   * pattern, and the same process or its copy.
+   */
   Cast colorTasks(Experiment experiment) {
-    Set<String> background = background(experiment);
+    Map<String, String> background = background(experiment);
     names.stream()
         .filter(all::contains)
-        .sorted(Comparator.comparing(background::contains))
-        .forEachOrdered(
-            name ->
-                colors.put(
-                    name,
-                    background.contains(name) ? name.replaceAll("-\\d+(?=\\.|$)", "") : name));
+        .sorted(Comparator.comparing(background::containsKey))
+        .forEachOrdered(name -> colors.put(name, background.getOrDefault(name, name)));
     return this;
   }
 
-  private static Set<String> background(Experiment experiment) {
-    return experiment.processes().stream()
-        .flatMap(
-            process ->
-                process.tasks().stream()
-                    .filter(TaskSpec::background)
-                    .map(task -> process.name() + "." + task.name()))
-        .collect(Collectors.toSet());
+  /** The color group of each background task. */
+  private static Map<String, String> background(Experiment experiment) {
+    Map<String, String> groups = new LinkedHashMap<>();
+    for (ProcessSpec process : experiment.processes()) {
+      String original = process.name().replaceFirst("-[0-9]+$", "");
+      process.tasks().stream()
+          .filter(TaskSpec::background)
+          .forEach(
+              task ->
+                  groups.put(
+                      process.name() + "." + task.name(), original + " " + task.pattern().word()));
+    }
+    return groups;
   }
 
   /** The color group of each part of a cast of tasks. The groups take the colors in this order. */
