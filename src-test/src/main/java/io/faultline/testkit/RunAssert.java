@@ -8,6 +8,7 @@ import io.faultline.actors.machine.Machine;
 import io.faultline.actors.machine.MachineMetrics;
 import io.faultline.actors.machine.MachineReport;
 import io.faultline.actors.readahead.Heuristics;
+import io.faultline.study.compare.Metrics;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -31,6 +32,7 @@ public final class RunAssert {
 
   private final MachineReport report;
   private final Supplier<String> interleaving;
+  private @Nullable RunMetrics metrics;
 
   private RunAssert(Scenario scenario) {
     this.scenario = scenario;
@@ -113,8 +115,9 @@ public final class RunAssert {
   }
 
   /**
-   * The value of a metric of the whole machine, such as {@code slowest} or {@code pswpin}. The
-   * names are those of {@code faultline search --metric}.
+   * The value of a metric, such as {@code slowest}, {@code devices.d.writeErrors} or {@code
+   * tasks.p1.seq.fault-latency}. The names are those of {@code faultline compare --metric}, without
+   * wildcards.
    *
    * @return the value, in nanoseconds for a time; NaN if this run has no value, such as a hit ratio
    *     without readahead
@@ -122,20 +125,34 @@ public final class RunAssert {
    *     statistics actor, or {@code slowest} after a task was killed
    */
   public double value(String metric) {
-    List<String> names = MachineMetrics.names();
-    String name = names.get(place(metric, names));
-    Absence absence = Absence.of(name);
+    Absence absence = Absence.of(metric);
+    boolean ofMachine = MachineMetrics.names().contains(metric);
+    double value = ofMachine ? MachineMetrics.value(metric, report) : metrics().value(metric);
     if (absence == Absence.CROSS_TALK) {
       requireVisibleCounter();
     }
-    require(absence != Absence.COLLAPSE || !report.hidesCollapse(), name, absence.reason());
+    boolean known =
+        ofMachine
+            ? absence != Absence.COLLAPSE || !report.hidesCollapse()
+            : !Double.isNaN(value) || Absence.isForLackOfEvents(metric, report);
+    require(known, metric, absence.reason());
     require(
-        !name.equals("slowest")
-            || report.tasks().stream()
-                .noneMatch(task -> task.record().killed() && !task.spec().background()),
-        name,
+        report.tasks().stream()
+            .filter(task -> task.record().killed() && !task.spec().background())
+            .noneMatch(
+                task ->
+                    metric.equals("slowest")
+                        || metric.equals(Metrics.prefix(task) + "virtualNanos")),
+        metric,
         "a task was killed before it finished");
-    return MachineMetrics.value(name, report);
+    return value;
+  }
+
+  private RunMetrics metrics() {
+    if (metrics == null) {
+      metrics = new RunMetrics(report);
+    }
+    return metrics;
   }
 
   /**

@@ -8,6 +8,7 @@ import io.faultline.actors.machine.LockMetrics;
 import io.faultline.actors.machine.MachineMetrics;
 import io.faultline.actors.machine.MachineReport;
 import io.faultline.config.ConfigError;
+import io.faultline.config.DeviceSpec;
 import io.faultline.config.hocon.NearestName;
 import io.faultline.study.output.Failures;
 import io.faultline.study.output.Figures;
@@ -91,6 +92,28 @@ public final class Metrics {
         .only(killed ? wanted.and(MetricCatalog::isValidAfterKill) : wanted);
   }
 
+  /**
+   * All metrics of one run, even after a kill. This includes those of tasks and devices that a
+   * {@link #reading} omits because nothing happened.
+   */
+  public static Map<String, Double> all(MachineReport report) {
+    Map<String, Double> figures = of(report, metric -> true);
+    for (MachineReport.TaskReport task : report.tasks()) {
+      figures.putIfAbsent(prefix(task) + THROUGHPUT, Double.NaN);
+      figures.putIfAbsent(prefix(task) + FAULT_LATENCY, Double.NaN);
+    }
+    for (DeviceSpec device : report.experiment().devices()) {
+      figures.putIfAbsent("devices." + device.name() + ".readErrors", 0.0);
+      figures.putIfAbsent("devices." + device.name() + ".writeErrors", 0.0);
+    }
+    return figures;
+  }
+
+  /** How the names of a task's metrics begin. */
+  public static String prefix(MachineReport.TaskReport task) {
+    return "tasks." + task.process() + "." + task.spec().name() + ".";
+  }
+
   /** The figures of a run; a mean latency, which walks a histogram, only if it is wanted. */
   private static Map<String, Double> of(MachineReport report, Predicate<String> wanted) {
     Map<String, Double> figures = new LinkedHashMap<>();
@@ -109,7 +132,7 @@ public final class Metrics {
         .forEach(counter -> figures.put(counter.getKey(), counter.getValue().doubleValue()));
     flatten("", tree, wanted, figures);
     for (MachineReport.TaskReport task : report.tasks()) {
-      String name = "tasks." + task.process() + "." + task.spec().name() + ".";
+      String name = prefix(task);
       if (task.record().virtualNanos() > 0) {
         figures.put(
             name + THROUGHPUT,

@@ -1,0 +1,53 @@
+package io.faultline.testkit;
+
+import io.faultline.actors.machine.MachineMetrics;
+import io.faultline.actors.machine.MachineReport;
+import io.faultline.config.hocon.NearestName;
+import io.faultline.study.compare.Metrics;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** Looks up the {@link Metrics} of one run, and explains a name that is not among them. */
+final class RunMetrics {
+
+  private final Map<String, Double> values;
+
+  RunMetrics(MachineReport report) {
+    values = Metrics.all(report);
+  }
+
+  /** Returns NaN if the metric has no value in this run. */
+  double value(String name) {
+    Double value = values.get(name);
+    if (value == null) {
+      throw new IllegalArgumentException("there is no " + name + "; " + advice(name));
+    }
+    return value;
+  }
+
+  /** Lists what can follow the longest valid start of a name, and suggests the nearest name. */
+  private String advice(String typed) {
+    List<String> names =
+        Stream.concat(MachineMetrics.names().stream(), values.keySet().stream())
+            .filter(name -> !Metrics.isOfTimeSeries(name))
+            .toList();
+    String start = validStart(typed + ".", names);
+    List<String> choices =
+        names.stream()
+            .filter(name -> name.startsWith(start))
+            .map(name -> name.substring(start.length()).replaceFirst("\\..*", ".*"))
+            .distinct()
+            .toList();
+    return (start.isEmpty() ? "" : "after \"" + start + "\", ")
+        + "the choices are "
+        + String.join(", ", choices)
+        + NearestName.similar(typed, names).map(near -> "; did you mean " + near + "?").orElse("");
+  }
+
+  private static String validStart(String start, List<String> names) {
+    return names.stream().anyMatch(name -> name.startsWith(start))
+        ? start
+        : validStart(start.substring(0, start.lastIndexOf('.', start.length() - 2) + 1), names);
+  }
+}
