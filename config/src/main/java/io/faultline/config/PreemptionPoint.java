@@ -1,7 +1,6 @@
 package io.faultline.config;
 
 import java.util.Arrays;
-import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -47,14 +46,17 @@ public enum PreemptionPoint {
         || this == ATOMIC_SET;
   }
 
+  /** Whether a fault on tmpfs has a corresponding point (mm/shmem.c). */
+  public boolean existsInShmem() {
+    return switch (this) {
+      case ZSWAP_STORE, ZSWAP_WRITEBACK_ENTRY, FOLIO_TRYLOCK, ATOMIC_LONG_SET -> false;
+      default -> true;
+    };
+  }
+
   /** The name of the function. */
   public String function() {
     return name().toLowerCase(Locale.ROOT);
-  }
-
-  /** The names of all functions. */
-  public static List<String> functions() {
-    return Arrays.stream(values()).map(PreemptionPoint::function).toList();
   }
 
   /** The point before a function; empty if there is none. */

@@ -27,10 +27,10 @@ public record Schedule(List<Hold> holds) {
    * @param thread its name, such as {@code p1.seq} or {@code kswapd}
    * @param arrival which of the thread's arrivals at the point it is, counted from 1
    */
-  public record Hold(String thread, PreemptionPoint point, int arrival) {
+  public record Hold(String thread, PointName at, int arrival) {
     @Override
     public String toString() {
-      return thread + "/" + point.function() + "/" + arrival;
+      return thread + "/" + at + "/" + arrival;
     }
   }
 
@@ -72,9 +72,9 @@ public record Schedule(List<Hold> holds) {
       throw root.error(KEY, "must be " + FORM + ", not " + Section.printable(word));
     }
     String function = parts.group(2);
-    List<String> known = PreemptionPoint.functions();
-    PreemptionPoint point =
-        PreemptionPoint.before(function)
+    List<String> known = PointName.choices(function);
+    PointName point =
+        PointName.parse(function)
             .orElseThrow(
                 () ->
                     root.error(

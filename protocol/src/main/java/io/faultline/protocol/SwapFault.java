@@ -43,7 +43,12 @@ public record SwapFault(
      */
     STALE,
     /** {@code MADV_WILLNEED} reads the page, and neither waits for it nor maps it. */
-    WILLNEED
+    WILLNEED,
+    /**
+     * Like {@link #OVERTAKEN}, for the first part of a tmpfs window that a hold splits. Readahead
+     * by file index follows only the last part.
+     */
+    OBJECT_PART
   }
 
   /** Whether {@code MADV_WILLNEED} wants the page. */
@@ -63,12 +68,17 @@ public record SwapFault(
 
   /** Whether another thread has taken the PTE over. */
   public boolean isOvertaken() {
-    return cause == Cause.OVERTAKEN || cause == Cause.STALE;
+    return cause == Cause.OVERTAKEN || cause == Cause.STALE || cause == Cause.OBJECT_PART;
   }
 
   /** Returns a copy with the cause {@link Cause#OVERTAKEN}. */
   public SwapFault overtaken() {
     return new SwapFault(task, cpu, vma, page, entry, Cause.OVERTAKEN, replyTo);
+  }
+
+  /** Returns a copy with the cause {@link Cause#OBJECT_PART}. */
+  public SwapFault objectPart() {
+    return new SwapFault(task, cpu, vma, page, entry, Cause.OBJECT_PART, replyTo);
   }
 
   /** Returns a copy for another page of the same large folio. */

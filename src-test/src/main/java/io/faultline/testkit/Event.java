@@ -28,7 +28,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param nanos virtual time since the measured phase began
  * @param thread the thread's name, such as {@code p1.seq} or {@code kswapd}
- * @param point the name of the kernel function
+ * @param point the name of the kernel function. It begins with {@code shmem:} for a fault on tmpfs
+ *     by a thread that also has private memory.
  * @param held true if the thread was held, and false if it passed the point
  * @param detail the page, slot, hits or window, in words that may change with a release
  */
@@ -101,7 +102,7 @@ public record Event(long nanos, String thread, String point, boolean held, Strin
     return new Event(
         step.nanos(),
         arrival.name(),
-        arrival.point().function(),
+        arrival.at().toString(),
         step.held(),
         arrival.detail(),
         page == null ? Optional.empty() : Optional.of(page.vma()),

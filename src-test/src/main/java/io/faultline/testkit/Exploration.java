@@ -13,13 +13,22 @@ public final class Exploration {
   private final int runs;
   private final boolean complete;
 
+  /** Why the search is incomplete; empty if that is due to a failure or to the limit of runs. */
+  private final String obstacle;
+
   Exploration(
-      List<Outcome> outcomes, List<Outcome> withLostUpdate, int holds, int runs, boolean complete) {
+      List<Outcome> outcomes,
+      List<Outcome> withLostUpdate,
+      int holds,
+      int runs,
+      boolean complete,
+      String obstacle) {
     this.outcomes = List.copyOf(outcomes);
     this.withLostUpdate = List.copyOf(withLostUpdate);
     this.holds = holds;
     this.runs = runs;
     this.complete = complete;
+    this.obstacle = obstacle;
   }
 
   /**
@@ -39,7 +48,10 @@ public final class Exploration {
     return withLostUpdate;
   }
 
-  /** Whether every schedule was run. The search stops at a failure, and at its limit of runs. */
+  /**
+   * Whether every schedule was run. The search stops at a failure, and at its limit of runs. It is
+   * never complete if no thread reached a point at which it could be held.
+   */
   public boolean isComplete() {
     return complete;
   }
@@ -63,6 +75,8 @@ public final class Exploration {
               + "Replay it with schedule = \""
               + failed.get().schedule()
               + "\".");
+    } else if (!obstacle.isEmpty()) {
+      throw new AssertionError("The search is incomplete. " + obstacle);
     } else if (!complete) {
       throw new AssertionError(
           "no failure in "
@@ -82,7 +96,9 @@ public final class Exploration {
             Collectors.joining(
                 "\n",
                 "Outcomes: %d. Runs: %d. Most holds: %d. The search is %s.\n"
-                    .formatted(outcomes.size(), runs, holds, complete ? "complete" : "incomplete"),
+                        .formatted(
+                            outcomes.size(), runs, holds, complete ? "complete" : "incomplete")
+                    + (obstacle.isEmpty() ? "" : obstacle + "\n"),
                 ""));
   }
 }

@@ -25,6 +25,13 @@ import java.util.stream.IntStream;
  */
 final class Explorer {
 
+  private static final String NO_POINT =
+      "No thread could be held, because none reached a preemption point. The points are in zswap and in"
+          + " faults on new or swapped-out pages of private memory and tmpfs.";
+  private static final String LONG_RUNS =
+      "It stopped early, because background tasks make a hold last a whole second. Give them a number"
+          + " of accesses instead, or pass a number of runs to explore.";
+
   private final Experiment experiment;
   private final Function<Experiment, Machine> machines;
   private final int mostHolds;
@@ -33,7 +40,9 @@ final class Explorer {
   private final Map<String, Outcome> outcomes = new LinkedHashMap<>();
   private final Map<String, Outcome> withLostUpdate = new LinkedHashMap<>();
   private int runs;
+  private int longRuns;
   private boolean leftSomeOut;
+  private boolean couldHold;
 
   /** Prepares a search that adds holds after those of the experiment's own schedule. */
   Explorer(Experiment experiment, Function<Experiment, Machine> machines, int holds, int mostRuns) {
@@ -47,14 +56,17 @@ final class Explorer {
     this.mostRuns = mostRuns;
   }
 
-  Exploration explore() {
+  /** Searches. If it cannot run all schedules, it stops after so many {@link #isLong} runs. */
+  Exploration explore(int mostLongRuns) {
+    boolean gaveUp = false;
     waiting.add(experiment.schedule());
     try (SpareRuntimes spares = new SpareRuntimes()) {
       boolean failed = false;
-      while (!failed && !waiting.isEmpty()) {
+      while (!failed && !gaveUp && !waiting.isEmpty()) {
         Outcome outcome = run(waiting.remove(), spares);
         outcomes.putIfAbsent(outcome.description(), outcome);
         failed = outcome.failure().isPresent();
+        gaveUp = !failed && leftSomeOut && longRuns >= mostLongRuns;
       }
     }
     return new Exploration(
@@ -62,7 +74,8 @@ final class Explorer {
         List.copyOf(withLostUpdate.values()),
         mostHolds,
         runs,
-        waiting.isEmpty() && !leftSomeOut);
+        waiting.isEmpty() && !leftSomeOut && couldHold,
+        !couldHold ? NO_POINT : gaveUp ? LONG_RUNS : "");
   }
 
   private Outcome run(Schedule schedule, SpareRuntimes spares) {
@@ -71,6 +84,7 @@ final class Explorer {
     Outcome outcome;
     try {
       MachineReport report = machine.run(spares);
+      longRuns += isLong(machine, report) ? 1 : 0;
       String violations = RunAssert.violations(report);
       outcome =
           new Outcome(
@@ -81,6 +95,7 @@ final class Explorer {
       }
       outcome = new Outcome(schedule, null, thrown.getMessage() + "\n" + machine.interleaving());
     }
+    couldHold |= !schedule.isEmpty() || !machine.furtherHolds().isEmpty();
     if (machine.lostUpdates() > 0) {
       withLostUpdate.putIfAbsent(outcome.description(), outcome);
     }
@@ -88,6 +103,15 @@ final class Explorer {
       extend(schedule, machine.furtherHolds());
     }
     return outcome;
+  }
+
+  /**
+   * Only holds in tmpfs count, so that a search in private memory goes as far as in release 0.4.
+   */
+  private static boolean isLong(Machine machine, MachineReport report) {
+    return report.virtualNanos() >= Holds.LONGEST_NANOS
+        && report.tasks().stream().anyMatch(task -> task.spec().background())
+        && machine.steps().stream().anyMatch(step -> step.held() && step.arrival().isInShmem());
   }
 
   private void extend(Schedule schedule, List<Schedule.Hold> further) {
@@ -104,7 +128,7 @@ final class Explorer {
     // An outcome should be shown with the simpler holds if they are enough.
     later.stream()
         .limit(room)
-        .sorted(Comparator.comparing(hold -> hold.point().isInner()))
+        .sorted(Comparator.comparing(hold -> hold.at().point().isInner()))
         .map(schedule::and)
         .forEach(waiting::add);
   }

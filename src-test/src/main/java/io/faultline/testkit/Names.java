@@ -1,7 +1,7 @@
 package io.faultline.testkit;
 
 import io.faultline.actors.observe.VmstatItem;
-import io.faultline.config.PreemptionPoint;
+import io.faultline.config.PointName;
 import java.util.List;
 
 /** Looks up the names that a test uses. An unknown one throws an exception with the choices. */
@@ -22,7 +22,8 @@ final class Names {
     return all.get(place(name, all.stream().map(VmstatItem::kernelName).toList()));
   }
 
-  static PreemptionPoint point(String function) {
-    return PreemptionPoint.values()[place(function, PreemptionPoint.functions())];
+  static PointName point(String name) {
+    place(name, PointName.choices(name));
+    return PointName.parse(name).orElseThrow();
   }
 }

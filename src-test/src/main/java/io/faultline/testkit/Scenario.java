@@ -43,6 +43,7 @@ import org.jspecify.annotations.Nullable;
 public final class Scenario {
 
   private static final int MOST_RUNS = 50_000;
+  private static final int MOST_LONG_RUNS = 50;
 
   private final ExperimentReader reader;
   private final boolean checkedAlways;
@@ -259,9 +260,12 @@ public final class Scenario {
     return withClasses(() -> new SteppedMachine(machine(forHolds()).withEventHash()));
   }
 
-  /** Like {@link #explore(int, int)}, with at most 50,000 runs. */
+  /**
+   * Like {@link #explore(int, int)}, with at most 50,000 runs. A search that needs more also stops
+   * after 50 runs in which background tasks kept a thread held in tmpfs for a whole second.
+   */
   public Exploration explore(int holds) {
-    return explore(holds, MOST_RUNS);
+    return explore(holds, MOST_RUNS, MOST_LONG_RUNS);
   }
 
   /**
@@ -276,8 +280,14 @@ public final class Scenario {
    * @param mostRuns the maximum number of runs, at least 1
    */
   public Exploration explore(int holds, int mostRuns) {
+    return explore(holds, mostRuns, Integer.MAX_VALUE);
+  }
+
+  Exploration explore(int holds, int mostRuns, int mostLongRuns) {
     return withClasses(
-        () -> new Explorer(forHolds(), withFastDelivery()::machine, holds, mostRuns).explore());
+        () ->
+            new Explorer(forHolds(), withFastDelivery()::machine, holds, mostRuns)
+                .explore(mostLongRuns));
   }
 
   /** Runs this to its end. If it has a schedule, a failure shows the interleaving. */

@@ -9,7 +9,7 @@ import io.faultline.actors.machine.Machine;
 import io.faultline.actors.observe.DecisionLog;
 import io.faultline.actors.observe.Vmstat;
 import io.faultline.config.ConfigError;
-import io.faultline.config.PreemptionPoint;
+import io.faultline.config.PointName;
 import io.faultline.protocol.observation.Observation;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -29,6 +29,9 @@ import org.jspecify.annotations.Nullable;
  * is the name of a kernel function, such as {@code swapin_readahead}. An unknown name throws an
  * {@link IllegalArgumentException} that lists the choices. If the machine does not do what a method
  * expects, the {@link AssertionError} shows the interleaving.
+ *
+ * <p>If a thread uses both private memory and tmpfs, the plain name of a point means its faults on
+ * private memory. A name such as {@code shmem:swapin_readahead} means its faults on tmpfs.
  */
 public final class SteppedMachine implements AutoCloseable {
 
@@ -71,8 +74,7 @@ public final class SteppedMachine implements AutoCloseable {
    * the point. It passes the point when the machine continues, unless it is held.
    */
   public SteppedMachine runUntil(String thread, String point, int times) {
-    Names.place(thread, inspection.threads());
-    PreemptionPoint wanted = Names.point(point);
+    PointName wanted = pointOf(thread, point);
     if (times < 1) {
       throw new IllegalArgumentException("times must be at least 1, not " + times);
     } else if (held.containsKey(thread)) {
@@ -80,7 +82,7 @@ public final class SteppedMachine implements AutoCloseable {
     }
     int[] left = {times};
     run(
-        arrival -> arrival.point() == wanted && arrival.name().equals(thread) && --left[0] == 0,
+        arrival -> arrival.at().equals(wanted) && arrival.name().equals(thread) && --left[0] == 0,
         nothingElseCanRun());
     if (lockstep.pausedAt() == null) {
       throw failure(
@@ -95,7 +97,8 @@ public final class SteppedMachine implements AutoCloseable {
                       + times
                       + " times")
               + ", because "
-              + whyItStopped(thread));
+              + whyItStopped(thread)
+              + machine.shmemHint(thread, wanted));
     }
     return this;
   }
@@ -126,6 +129,11 @@ public final class SteppedMachine implements AutoCloseable {
           "no actor made such a record " + type.getSimpleName() + ", because " + whyItStopped(""));
     }
     return type.cast(found);
+  }
+
+  private PointName pointOf(String thread, String point) {
+    Names.place(thread, inspection.threads());
+    return inspection.canonical(thread, Names.point(point));
   }
 
   private String whyItStopped(String thread) {
@@ -369,19 +377,19 @@ public final class SteppedMachine implements AutoCloseable {
    * @param steps each a thread and a point, such as {@code "p.a/swap_read_folio"}
    */
   public SteppedMachine assertOrder(String... steps) {
+    List<String> wanted = new ArrayList<>();
     for (String step : steps) {
       String[] parts = step.split("/", -1);
       if (parts.length != 2) {
         throw new IllegalArgumentException("a step must be THREAD/POINT, not " + step);
       }
-      Names.place(parts[0], inspection.threads());
-      Names.point(parts[1]);
+      wanted.add(parts[0] + "/" + pointOf(parts[0], parts[1]));
     }
     int found = 0;
     for (Event event : events) {
       if (found < steps.length
           && !event.held()
-          && steps[found].equals(event.thread() + "/" + event.point())) {
+          && wanted.get(found).equals(event.thread() + "/" + event.point())) {
         found++;
       }
     }

@@ -52,7 +52,7 @@ class RandomHoldsTest {
     return seeds().skip(QUICK_SEEDS).filter(RandomHoldsTest::isSmall);
   }
 
-  private static LongStream seeds() {
+  static LongStream seeds() {
     long first = Long.getLong("faultline.test.first-seed", 0);
     return LongStream.range(first, first + Long.getLong("faultline.test.seeds", SEEDS));
   }
@@ -78,7 +78,18 @@ class RandomHoldsTest {
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("firstSeeds")
   void holdsBreakNoInvariant(long seed) {
-    Experiment experiment = experiment(seed);
+    check(experiment(seed), seed);
+  }
+
+  /** The races of tmpfs need tasks that often meet on one page. */
+  @Tag("integration")
+  @ParameterizedTest(name = "seed {0}")
+  @MethodSource("seeds")
+  void holdsBreakNoInvariantOfACrowdedObject(long seed) {
+    check(CheckedRun.read(CrowdedObject.text(seed)), seed);
+  }
+
+  private void check(Experiment experiment, long seed) {
     Machine free = new Machine(experiment).directedBy(new Director() {});
     assertThat(run(free).map(this::results))
         .as("the results with a director that holds nobody")

@@ -56,6 +56,24 @@ class ExplorationTest {
     assertThat(ONE_PAGE.explore(0).runs()).isOne();
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {0, 2})
+  void aSearchThatCouldHoldNoThreadIsIncomplete(int holds) {
+    Exploration found =
+        Scenario.text(
+                """
+                devices.d.model = nvme
+                swap.s { device = d, size = 4MiB }
+                files.f { device = d, size = 16KiB }
+                processes.p.tasks.t { file = f, pattern = sequential, copies = 2 }
+                """)
+            .explore(holds);
+    String why = "No thread could be held, because none reached a preemption point.";
+    assertThat(found.isComplete()).isFalse();
+    assertThat(found.toString()).contains("The search is incomplete.", why);
+    assertThatThrownBy(found::assertNoFailure).hasMessageContaining(why);
+  }
+
   @Test
   void anIncompleteSearchIsNoProof() {
     assertThatThrownBy(() -> ONE_PAGE.explore(2, 3).assertNoFailure())

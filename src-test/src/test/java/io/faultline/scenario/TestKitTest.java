@@ -87,9 +87,10 @@ class TestKitTest {
   @CsvSource({
     "1, DoublingTest.java",
     "2, StolenHitsTest.java",
-    "3, ZswapWritebackTest.java",
-    "4, PageJourneyTest.java",
-    "5, ReverseOrderTest.java"
+    "3, TrapTest.java",
+    "4, ZswapWritebackTest.java",
+    "5, PageJourneyTest.java",
+    "6, ReverseOrderTest.java"
   })
   void theTestInTheDocsIsThatOfTheSample(int block, String sample) throws IOException {
     String page = Files.readString(Path.of("../docs/java-tests.md"));

@@ -6,6 +6,7 @@ import akka.actor.typed.BehaviorInterceptor;
 import akka.actor.typed.TypedActorContext;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
+import io.faultline.config.PointName;
 import io.faultline.config.Schedule;
 import io.faultline.protocol.CpusMessage;
 import io.faultline.protocol.Dispatched;
@@ -157,6 +158,14 @@ public final class Holds {
     return Collections.unmodifiableList(further);
   }
 
+  /** A clause for the error about a missed point; empty unless its name may lack the prefix. */
+  public String shmemHint(String thread, PointName missed) {
+    PointName prefixed = new PointName(missed.point(), true);
+    return !missed.prefixed() && counts.containsKey(new Schedule.Hold(thread, prefixed, 1))
+        ? "; for its faults on tmpfs, write " + prefixed
+        : "";
+  }
+
   /** How often a thread has overwritten a change of the readahead state that it had not read. */
   public int lostUpdates() {
     return lostUpdates;
@@ -198,9 +207,8 @@ public final class Holds {
   }
 
   private Stop count(Arrival arrival) {
-    int count =
-        counts.merge(new Schedule.Hold(arrival.name(), arrival.point(), 1), 1, Integer::sum);
-    Schedule.Hold hold = new Schedule.Hold(arrival.name(), arrival.point(), count);
+    int count = counts.merge(new Schedule.Hold(arrival.name(), arrival.at(), 1), 1, Integer::sum);
+    Schedule.Hold hold = new Schedule.Hold(arrival.name(), arrival.at(), count);
     boolean scheduled = unreached.remove(hold);
     if (scheduled) {
       further.clear();

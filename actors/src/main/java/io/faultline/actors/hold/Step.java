@@ -12,6 +12,6 @@ public record Step(long nanos, Arrival arrival, int count, boolean held) {
 
   /** The hold that stops the thread here. */
   public Schedule.Hold asHold() {
-    return new Schedule.Hold(arrival.name(), arrival.point(), count);
+    return new Schedule.Hold(arrival.name(), arrival.at(), count);
   }
 }

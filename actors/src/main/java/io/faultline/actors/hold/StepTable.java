@@ -78,7 +78,7 @@ public final class StepTable {
       String[] row = new String[head.size()];
       Arrays.fill(row, "");
       row[0] = String.format(Locale.ROOT, "%.3f", step.nanos() / 1e3);
-      String function = step.arrival().point().function();
+      String function = step.arrival().at().toString();
       row[head.indexOf(step.arrival().name())] =
           (step.held() ? "HELD before " : "") + function + ": " + step.arrival().detail();
       rows.add(row);

@@ -7,6 +7,7 @@ import io.faultline.actors.memory.Frames;
 import io.faultline.actors.swap.CachedFrames;
 import io.faultline.actors.vma.PageTable;
 import io.faultline.actors.vma.VmaState;
+import io.faultline.config.PointName;
 import io.faultline.config.PreemptionPoint;
 import io.faultline.protocol.Charged;
 import io.faultline.protocol.MemoryMessage;
@@ -32,8 +33,9 @@ import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells which thread reaches which preemption point with a message. Faults on files and tmpfs, and
- * swapoff, have no points.
+ * Tells which thread reaches which preemption point with a message. Faults on files, and swapoff,
+ * have no points. On tmpfs, a fault, {@code read()} and {@code write()} have the same points,
+ * because all three call {@code shmem_get_folio_gfp} (mm/shmem.c).
  */
 final class Arrivals {
 
@@ -43,21 +45,25 @@ final class Arrivals {
   /** By task: the time of the access whose fault has last reached {@code do_swap_page}. */
   private final long[] lookedUp;
 
+  /** The same for tmpfs. Without CPU costs, two accesses of a task can have the same time. */
+  private final long[] lookedUpInShmem;
+
   Arrivals(MachineState state) {
     this.state = state;
     this.inspection = new Inspection(state);
     this.lookedUp = new long[state.runnables()];
     Arrays.fill(lookedUp, -1);
+    this.lookedUpInShmem = lookedUp.clone();
   }
 
   /** Adds the inner points that this machine has. */
   void addInnerPoints(Holds holds) {
     if (state.experiment.machine().pageCluster() > 0) {
       holds.add(new WindowSplit(state, this, holds));
-      holds.add(
-          state.vmasDecide()
-              ? new VmaWordSplit(state, this, holds)
-              : new SwapinNrPagesSplit(state, this, holds));
+      holds.add(new SwapinNrPagesSplit(state, this, holds));
+      if (state.vmasDecide()) {
+        holds.add(new VmaWordSplit(state, this, holds));
+      }
     }
     if (state.zswap != null) {
       state.memory.batchStops(new BatchSplit(state, this, holds));
@@ -161,10 +167,12 @@ final class Arrivals {
   private @Nullable Arrival entered(VmaState vma, int task) {
     PageTable table = vma.table();
     int page = vma.pageInFault(task);
-    if (vma.object() || table.present(page)) {
+    if (table.present(page)) {
       return null;
     } else if (table.swapped(page)) {
       return firstLookup(vma, task, page, table.entry(page));
+    } else if (vma.object() && (table.poisoned(page) || vma.isInRead(task))) {
+      return null; // Linux allocates no page for these.
     }
     Page empty = page(vma, page);
     return arrival(task, PreemptionPoint.DO_ANONYMOUS_PAGE, List.of(), empty, text(empty));
@@ -178,10 +186,11 @@ final class Arrivals {
 
   /** A fault may look its page up several times, but it arrives only once. */
   private @Nullable Arrival firstLookup(VmaState vma, int task, int page, long entry) {
-    if (lookedUp[task] == vma.accessedAt(task)) {
+    long[] last = vma.object() ? lookedUpInShmem : lookedUp;
+    if (last[task] == vma.accessedAt(task)) {
       return null;
     }
-    lookedUp[task] = vma.accessedAt(task);
+    last[task] = vma.accessedAt(task);
     Page swapped = page(vma, page);
     String detail = text(swapped) + ", slot " + SwapEntry.toString(entry);
     return arrival(task, PreemptionPoint.DO_SWAP_PAGE, List.of(entry), swapped, detail);
@@ -215,13 +224,15 @@ final class Arrivals {
   private Arrival arrival(
       int thread, PreemptionPoint point, List<Long> entries, @Nullable Page page, String detail) {
     OptionalInt none = OptionalInt.empty();
+    boolean inShmem = page != null && page.shmem() && point.existsInShmem();
+    PointName at = new PointName(point, inShmem && inspection.hasPrivateMemory(thread));
     return new Arrival(
-        thread, inspection.nameOf(thread), point, entries, detail, page, none, none, false);
+        thread, inspection.nameOf(thread), at, entries, detail, page, none, none, false);
   }
 
   /** Points of a stale fault would change the numbers by which stored schedules name later ones. */
   static boolean hasPoints(SwapFault fault) {
-    return !fault.givesSlotUp() && !fault.prefetches() && fault.cause() != SwapFault.Cause.STALE;
+    return !fault.unuse() && !fault.prefetches() && fault.cause() != SwapFault.Cause.STALE;
   }
 
   private Page page(SwapFault fault) {
@@ -229,7 +240,7 @@ final class Arrivals {
   }
 
   private static Page page(VmaState vma, int page) {
-    return new Page(vma.name(), page % vma.table().rowPages());
+    return new Page(vma.name(), page % vma.table().rowPages(), vma.object());
   }
 
   private static String text(Page page) {

@@ -7,6 +7,7 @@ import io.faultline.actors.vma.PageTable;
 import io.faultline.actors.vma.VmaState;
 import io.faultline.actors.zswap.ZswapEntries;
 import io.faultline.config.ConfigError;
+import io.faultline.config.PointName;
 import io.faultline.config.Schedule;
 import io.faultline.config.hocon.Section;
 import io.faultline.protocol.KernelThreads;
@@ -68,6 +69,29 @@ public final class Inspection {
                 + Section.meant(hold.thread(), threads));
       }
     }
+  }
+
+  /** The name that a thread's arrivals have. Without private memory, it needs no prefix. */
+  public PointName canonical(String thread, PointName name) {
+    int task = tasks().indexOf(thread);
+    return task < 0 || hasPrivateMemory(task) ? name : new PointName(name.point(), false);
+  }
+
+  Schedule canonical(Schedule schedule) {
+    return new Schedule(
+        schedule.holds().stream()
+            .map(
+                hold ->
+                    new Schedule.Hold(
+                        hold.thread(), canonical(hold.thread(), hold.at()), hold.arrival()))
+            .toList());
+  }
+
+  /** Whether a task or a job of a build works on a VMA. */
+  boolean hasPrivateMemory(int task) {
+    return task >= state.tasks.size()
+        || state.tasks.get(task).places().stream()
+            .anyMatch(range -> range.vma() < state.firstObject());
   }
 
   String nameOf(int thread) {

@@ -30,6 +30,7 @@ import io.faultline.config.Interleaving;
 import io.faultline.config.KernelRule;
 import io.faultline.config.Lru;
 import io.faultline.config.ObjectSpec;
+import io.faultline.config.PointName;
 import io.faultline.config.ReadaheadSpec;
 import io.faultline.config.Schedule;
 import io.faultline.config.Watchdog;
@@ -127,6 +128,11 @@ public final class Machine {
   /** See {@link Holds#further}. */
   public List<Schedule.Hold> furtherHolds() {
     return holds == null ? List.of() : holds.further();
+  }
+
+  /** See {@link Holds#shmemHint}. */
+  public String shmemHint(String thread, PointName missed) {
+    return holds == null ? "" : holds.shmemHint(thread, missed);
   }
 
   /** See {@link Holds#lostUpdates}. */
@@ -364,7 +370,10 @@ public final class Machine {
     LongConsumer atRest = now -> onQuiescent(runtime, measurement, now);
     runtime.onQuiescent(atRest);
     state.vmas.forEach(vma -> vma.table().clock(() -> runtime.now() - measurement.beganAt()));
-    holds = director == null ? null : new Holds(experiment.schedule(), director, runtime);
+    holds =
+        director == null
+            ? null
+            : new Holds(inspection().canonical(experiment.schedule()), director, runtime);
     if (director != null) {
       director.runsOn(runtime);
     }
@@ -389,7 +398,8 @@ public final class Machine {
               + hold
               + ", but the run ended before "
               + hold.thread()
-              + " got there; a schedule fits only the experiment and the seed that it was made for");
+              + " got there; a schedule fits only the experiment and the seed that it was made for"
+              + holds.shmemHint(hold.thread(), hold.at()));
     }
     MachineReport report = measurement.report(runtime, eventHash);
     if (eventLog != null) {

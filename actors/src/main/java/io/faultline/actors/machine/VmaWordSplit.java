@@ -72,7 +72,7 @@ final class VmaWordSplit implements Split {
 
   private boolean passes(SwapFault fault, boolean onMiss, Letter letter) {
     Stop stop =
-        Arrivals.hasPoints(fault)
+        Arrivals.hasPoints(fault) && fault.vma() < state.firstObject()
             ? holds.plan(arrivals.readingHits(fault, PreemptionPoint.ATOMIC_LONG_SET))
             : null;
     if (stop == null || holds.reach(stop, letter)) {

@@ -60,7 +60,9 @@ final class WindowSplit implements Split {
         rests.put(fault.task(), new Rest(stop, rest));
         // An overtaken fault maps nothing, and is answered as soon as its reads are submitted.
         return new ReadPart(
-            fault.overtaken(), Arrays.copyOf(entries, previous + 1), whole.stolen());
+            fault.vma() < state.firstObject() ? fault.overtaken() : fault.objectPart(),
+            Arrays.copyOf(entries, previous + 1),
+            whole.stolen());
       }
       previous = i;
     }

@@ -74,7 +74,7 @@ final class IndexReadahead {
 
   /** Returns the slots that were found for a miss, and forgets them. */
   long[] take(SwapFault fault) {
-    if (!serves(fault)) {
+    if (!serves(fault) || fault.cause() == SwapFault.Cause.OBJECT_PART) {
       return NONE;
     }
     OfTask task = of(fault);

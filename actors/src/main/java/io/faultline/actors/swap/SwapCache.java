@@ -395,10 +395,11 @@ public final class SwapCache extends MachineActor<SwapCacheMessage> {
       missed(fault);
       return;
     }
-    if (slots.cached(entry) && !slots.pastCache(entry) && slots.folioPages(entry) == 1) {
+    boolean hit = slots.cached(entry) && !slots.pastCache(entry);
+    if (hit && slots.folioPages(entry) == 1) {
       fault.replyTo().tell(new Locked(fault, countHit(fault), slots.reader(entry)));
     }
-    fault.replyTo().tell(new PageReady(fault, 0, true, false, 0, 1));
+    fault.replyTo().tell(new PageReady(fault, 0, true, !hit && swapin.missIsMajor(fault), 0, 1));
   }
 
   /** Continues a lookup or a read that has met the charge of another swap-in. */
@@ -506,8 +507,7 @@ public final class SwapCache extends MachineActor<SwapCacheMessage> {
     AtOnce atOnce = io.atOnce(fault.entry());
     return atOnce != null
         && atOnce.readsPastCache()
-        && (fault.cause() != Cause.OBJECT || atOnce.objectsToo())
-        && slots.count(fault.entry()) == 1;
+        && (fault.vma() < readahead.vmas() ? slots.count(fault.entry()) == 1 : atOnce.objectsToo());
   }
 
   private void missed(SwapFault fault) {

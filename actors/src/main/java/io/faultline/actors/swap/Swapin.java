@@ -62,6 +62,8 @@ final class Swapin {
   private final FoliosInFlight reading = new FoliosInFlight();
   private final Marking marking;
   private final boolean countsErrors;
+  private final boolean tmpfsMissIsMajor;
+  private final int firstObject;
   private final WorkAccount work;
   private final ActorRef<MemoryMessage> memory;
   private final VirtualClock clock;
@@ -94,6 +96,8 @@ final class Swapin {
     this.races = races;
     this.byIndex = byIndex;
     this.countsErrors = KernelRule.PSWPIN_COUNTS_ERRORS.in(outside.kernel());
+    this.tmpfsMissIsMajor = KernelRule.TMPFS_MISS_IS_MAJOR.in(outside.kernel());
+    this.firstObject = outside.readahead().vmas();
     this.prefetches = new Prefetches(slots, io, lock.stalls);
     this.folios = state.folios();
     this.marking = outside.readahead().marking();
@@ -516,13 +520,19 @@ final class Swapin {
     }
   }
 
+  /** Whether a miss is a major fault even if it gets no page. */
+  boolean missIsMajor(SwapFault fault) {
+    return tmpfsMissIsMajor && fault.vma() >= firstObject;
+  }
+
   /** The end of a miss: the target is being read, or another task has read it. */
   private void waitForTarget(SwapFault fault, long cpuNanos, boolean asleep) {
     long entry = fault.entry();
     if (fault.prefetches()) {
       prefetches.submitted(fault);
     } else if (fault.isOvertaken()) {
-      PageReady nothing = new PageReady(fault, 0, true, slots.cached(entry), 0, 1);
+      PageReady nothing =
+          new PageReady(fault, 0, true, slots.cached(entry) || missIsMajor(fault), 0, 1);
       if (asleep) {
         lock.wake(nothing);
       } else {

@@ -170,7 +170,7 @@ public final class PageTable {
   }
 
   /** Whether a failed read has lost the page ({@code PTE_MARKER_POISONED}). */
-  boolean poisoned(int page) {
+  public boolean poisoned(int page) {
     return (flags[page] & (PRESENT | POISONED)) == POISONED;
   }
 

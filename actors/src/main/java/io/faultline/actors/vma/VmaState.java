@@ -302,6 +302,12 @@ public final class VmaState {
     return fault != null && fault.inProgress() ? fault.page() : -1;
   }
 
+  /** Whether a task needs its page for {@code read()}. */
+  public boolean isInRead(int task) {
+    FaultInProgress fault = faultOf(task);
+    return fault != null && fault.file() && !fault.write();
+  }
+
   /** Whether a task sleeps behind another task's fault on the same page. */
   public boolean waitsForOtherFault(int task) {
     return fault(task).following();
