@@ -76,7 +76,7 @@ function notes({ diagram: { rows, omitted } }: Fault): string {
     rows.some(({ state }) => state)
       ? "The state is that after each message, whose changes are marked. Faults that are not drawn can change it too."
       : "The readahead state is unknown.",
-    rows.some(({ state, own }) => state?.shared === false || own?.shared === false)
+    rows.some(({ state }) => state?.shared === false)
       ? "This fault does not use the states in italics."
       : "",
     omitted > 0
@@ -115,7 +115,7 @@ export class Diagram {
         return colored(h("span", attributes, h("b", {}, role), name && h("small", {}, ...parts)), cast, name);
       });
     const hasOwn = drawn.some(({ own }) => own);
-    const states = (hasOwn ? ["Shared state", "Thread's own state"] : ["Readahead state"]).map((title) =>
+    const states = (hasOwn ? ["Shared state", `Own state of ${fault.task}`] : ["Readahead state"]).map((title) =>
       h("div", { class: "state" }, h("b", {}, title), ...STATE.map((name) => h("span", {}, name))),
     );
     const sequence = h(

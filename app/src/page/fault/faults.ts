@@ -30,7 +30,7 @@ export type Row = {
   fault: number;
   step: Step;
   state: State | null;
-  /** The state that the proposed patch adds for the thread. */
+  /** The state that the proposed patch adds for the thread of the chosen fault. */
   own: State | null;
   ownChanged: string[];
   changed: string[];

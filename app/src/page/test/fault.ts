@@ -211,7 +211,7 @@ test("the diagram of the cure shows the thread's own state, and explains the win
     "f.task": "report.scan",
     "f.number": "1",
   });
-  await pane.getByText("Thread's own state", { exact: true }).waitFor();
+  await pane.getByText("Own state of report.scan", { exact: true }).waitFor();
   const window = await pane.locator(".own .of-thread mark[data-name=window]").innerText();
   await pane.getByText(`The thread's own state gives ${window} pages.`).waitFor();
   await inspect("cure");

@@ -53,10 +53,10 @@ public final class ComparisonPage {
                 SeedChart.section(result),
                 new Section("", "", false, blocks.subList(1, lead)))
             .and(ComparedFaults.of(result))
+            .and(ComparedExperiments.section(result))
             .and(
                 new Section(
-                    "Details and method", "details", false, blocks.subList(lead, blocks.size())),
-                ComparedExperiments.section(result));
+                    "Details and method", "details", false, blocks.subList(lead, blocks.size())));
     int workloads = result.workloads().size();
     String subject = workloads == 1 ? result.workloads().get(0).name() : workloads + " workloads";
     return new Html(

@@ -29,7 +29,7 @@ public record Diagram(
    * @param writes whether the message changed that state
    * @param changed the components of the state that it changed
    * @param essential whether the short form of the diagram has it
-   * @param own the thread's own state after the message; null if it has none
+   * @param own the own state of the chosen fault's thread after the message; null if it has none
    * @param ownChanged the components of that state that the message changed
    */
   public record Row(

@@ -79,7 +79,7 @@ public record DiagramHtml(Diagram diagram, Map<String, String> colorGroups) impl
     }
     stateHead(page, hasOwn ? "Shared state" : "Readahead state");
     if (hasOwn) {
-      stateHead(page, "Thread's own state");
+      stateHead(page, "Own state of " + diagram.tasks().get(0));
     }
     page.close().open("ol").line();
     long began = rows.get(0).step().nanos();

@@ -47,7 +47,7 @@ record Rivalry(ObservedFault fault, List<ObservedFault> shown, @Nullable Blame b
     List<Diagram.Row> rows = new ArrayList<>();
     Diagram.Cause cause = null;
     Map<String, Diagram.State> states = new HashMap<>();
-    Map<Long, Diagram.@Nullable State> ownStates = new HashMap<>();
+    Diagram.State own = null;
     boolean isShortened =
         shown.size() > 1 && (fault.decision != null || fault.kinds.contains(Fault.Kind.HIT));
     for (Message message : messages) {
@@ -77,23 +77,23 @@ record Rivalry(ObservedFault fault, List<ObservedFault> shown, @Nullable Blame b
           changed = state.changedSince(before);
         }
       }
-      Diagram.State own =
-          message
-              .entry()
-              .own()
-              .map(
-                  now ->
-                      new Diagram.State(
-                          of.thread == fault.thread,
-                          now.hits(),
-                          view.position(of.counter, now.position(), of.access.vma()),
-                          now.window()))
-              .orElse(null);
-      List<String> ownChanged =
-          own != null && ownStates.containsKey(of.number)
-              ? own.changedSince(ownStates.get(of.number))
-              : List.of();
-      ownStates.put(of.number, own);
+      Diagram.State ownBefore = own;
+      if (of.thread == fault.thread) {
+        own =
+            message
+                .entry()
+                .own()
+                .map(
+                    now ->
+                        new Diagram.State(
+                            true,
+                            now.hits(),
+                            view.position(of.counter, now.position(), of.access.vma()),
+                            now.window()))
+                .orElse(null);
+      }
+      boolean isAccess = message.entry().what().equals(of.access);
+      List<String> ownChanged = own == null || isAccess ? List.of() : own.changedSince(ownBefore);
       Fault.Step step = message.step(lanes, experiment.kernel());
       boolean essential =
           !isShortened
