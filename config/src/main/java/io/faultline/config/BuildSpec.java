@@ -60,6 +60,11 @@ public record BuildSpec(
   /** A worker has the accesses of a burst in hand, so it has room for no more of them. */
   private static final long MOST_ACCESSES_IN_A_BURST = 100_000_000;
 
+  /** The first stores and the revisits of a process of mean size. */
+  public long accessesPerUnit() {
+    return pages + (long) revisits * run;
+  }
+
   /** Pages of the largest process. */
   public int mostPages() {
     return spread == 0 ? pages : Math.multiplyExact(LARGEST_SIZE, pages);

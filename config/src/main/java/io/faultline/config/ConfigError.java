@@ -3,7 +3,7 @@ package io.faultline.config;
 /**
  * Thrown for invalid input. The message has one or two lines and is meant for the user. It names
  * the source (a file and line, a preset or {@code --set}), the key, the problem and what would be
- * valid.
+ * valid. For an experiment with several errors, it has one such line for each.
  */
 public final class ConfigError extends RuntimeException {
 

@@ -108,10 +108,10 @@ public record ContentSpec(Kind kind, double sameFilled, double incompressible, d
             vma.real("incompressible", 0, false, 1),
             vma.real("zero-filled", 0, false, 1));
     if (content.sameFilled() + content.incompressible() > 1) {
-      throw vma.error("incompressible", "and same-filled must add up to at most 1");
+      vma.reject("incompressible", "and same-filled must add up to at most 1");
     }
     if (content.sameFilled() + content.incompressible() + content.zeroFilled() > 1 + ROUNDING) {
-      throw vma.error("zero-filled", "plus same-filled and incompressible must be at most 1");
+      vma.reject("zero-filled", "plus same-filled and incompressible must be at most 1");
     }
     return content;
   }

@@ -151,14 +151,25 @@ public record Experiment(
    * {@link Long#MAX_VALUE} if they are more.
    */
   public long totalAccesses() {
+    return accesses(true);
+  }
+
+  /** The same without background tasks, whose accesses are not known before the run. */
+  public long foregroundAccesses() {
+    return accesses(false);
+  }
+
+  private long accesses(boolean withBackground) {
     long total = 0;
     for (ProcessSpec process : processes) {
       for (TaskSpec task : process.tasks()) {
-        total = total + task.accesses() < 0 ? Long.MAX_VALUE : total + task.accesses();
+        if (withBackground || !task.background()) {
+          total = total + task.accesses() < 0 ? Long.MAX_VALUE : total + task.accesses();
+        }
       }
     }
     for (BuildSpec build : builds) {
-      long unit = build.pages() + (long) build.revisits() * build.run();
+      long unit = build.accessesPerUnit();
       long most = (Long.MAX_VALUE - total) / unit;
       total = build.units() > most ? Long.MAX_VALUE : total + build.units() * unit;
     }

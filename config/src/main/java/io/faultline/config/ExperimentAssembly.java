@@ -94,6 +94,9 @@ final class ExperimentAssembly {
             JitterSpec.read(root.section("jitter")),
             JitterSpec.readForDevices(root.section("jitter")),
             List.of());
+    if (root.hasDoubts()) {
+      return experiment; // It has stand-ins, so checks of the whole would say nothing.
+    }
     PeriodicWork.check(root, experiment);
     ErrorRates.check(root, experiment);
     CaptureExperiment.check(experiment);

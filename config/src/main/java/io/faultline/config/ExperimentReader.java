@@ -17,12 +17,14 @@ import io.faultline.config.hocon.BundledResources;
 import io.faultline.config.hocon.ForeignFile;
 import io.faultline.config.hocon.HoconFile;
 import io.faultline.config.hocon.InputLimits;
+import io.faultline.config.hocon.Mistake;
 import io.faultline.config.hocon.Place;
 import io.faultline.config.hocon.RepeatedBlocks;
 import io.faultline.config.hocon.Schema;
 import io.faultline.config.hocon.Section;
 import io.faultline.config.hocon.SkippedSetting;
 import io.faultline.config.hocon.StrictIncluder;
+import io.faultline.config.hocon.Survey;
 import io.faultline.config.hocon.SysctlFilter;
 import io.faultline.config.hocon.SysctlNames;
 import io.faultline.trace.TraceOptions;
@@ -36,6 +38,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads an experiment: the documented defaults, over them a preset or a file, over that single
@@ -66,12 +69,20 @@ public final class ExperimentReader {
    * @param files that were read
    * @param notes what is to be said of them
    * @param reference the defaults that it is completed with
+   * @param text as it was written; empty if it is not known
    */
   private record Origin(
-      Set<Path> files, List<String> notes, Config reference, Optional<PastedNames> pasted) {
+      Set<Path> files,
+      List<String> notes,
+      Config reference,
+      Optional<PastedNames> pasted,
+      String text) {
 
-    static final Origin NO_FILE =
-        new Origin(new LinkedHashSet<>(), List.of(), Schema.CURRENT, Optional.empty());
+    static final Origin NO_FILE = of("");
+
+    static Origin of(String text) {
+      return new Origin(new LinkedHashSet<>(), List.of(), Schema.CURRENT, Optional.empty(), text);
+    }
   }
 
   private ExperimentReader(
@@ -172,7 +183,7 @@ public final class ExperimentReader {
         file.toString(),
         located,
         NOTHING,
-        new Origin(files, notes, Schema.CURRENT, Optional.empty()));
+        new Origin(files, notes, Schema.CURRENT, Optional.empty(), text));
   }
 
   private static List<SkippedSetting> skippedSysctls(Set<Path> files) {
@@ -299,27 +310,47 @@ public final class ExperimentReader {
    */
   public Experiment read() {
     try {
-      return assembled();
-    } catch (ConfigError e) {
-      throw LikelyMistake.behind(e, source, input, settings);
+      return assembled(null);
+    } catch (ConfigError first) {
+      Optional<String> kind = LikelyMistake.otherKindOfFile(input.root());
+      if (kind.isPresent()) {
+        throw new ConfigError(source + " is " + kind.get(), first);
+      }
+      Survey survey = Survey.of(this::assembled);
+      throw ErrorList.of(
+          first,
+          Mistake.inFileOrder(survey.mistakes(), source, origin.text()),
+          survey.isComplete(),
+          message -> LikelyMistake.behind(message, input, settings));
     }
   }
 
-  private Experiment assembled() {
+  /** As {@link #read}, for a caller that does not show the errors. */
+  Experiment readToFirstError() {
+    return assembled(null);
+  }
+
+  private Experiment assembled(@Nullable Survey survey) {
     Schema schema = new Schema(source, origin.reference());
     Config keys = layered();
     if (Schedule.isStated(keys) || keys.hasPath(Observed.KEY)) {
       keys = orderedByDefault(Order.NAMES).layered(); // both rely on the order of the names
     }
     Config completed = schema.completed(keys);
-    if (completed.hasPath(KubeletSpec.KEY)) {
-      Section stated = new Section(completed.root(), schema);
+    Section stated = new Section(completed.root(), schema, survey);
+    if (stated.has(KubeletSpec.KEY)) {
       completed = completed.withFallback(new ExperimentAssembly(stated).kubeletDefaults());
     }
-    Section root = new Section(completed.root(), schema);
+    Section root = new Section(completed.root(), schema, survey);
+    SysctlNames.refuseOthers(root);
     Experiment experiment = new ExperimentAssembly(root).experiment(name);
     List<String> selected = experiment.userClasses();
-    if (root.has(ParameterReader.KEY) || !selected.isEmpty()) {
+    boolean hasParameters = root.has(ParameterReader.KEY);
+    boolean open =
+        root.isGuessed(ParameterReader.KEY)
+            || root.doubts(ParameterReader.KEY)
+            || (selected.isEmpty() && root.hasDoubts());
+    if (!open && (hasParameters || !selected.isEmpty())) {
       experiment =
           experiment.withParameters(ParameterReader.read(root, completed.root(), selected));
     }
@@ -350,7 +381,7 @@ public final class ExperimentReader {
   /** The key under which a process was stated: its name, or that of what it is a copy of. */
   public String keyOf(ProcessSpec process) {
     String key = "processes." + process.name();
-    return layered().hasPath(key) ? key : key.substring(0, key.lastIndexOf('-'));
+    return layered().hasPath(key) ? key : key.replaceFirst("-[0-9]+$", "");
   }
 
   /** The key under which a task was stated: its name, or that of what it is a copy of. */
@@ -370,6 +401,7 @@ public final class ExperimentReader {
     notes.addAll(SwapAreaSpec.notes(layered()));
     notes.addAll(OomdSpec.notes(layered()));
     notes.addAll(FileWindowNotes.of(this));
+    notes.addAll(UnwrittenMemory.notes(this));
     notes.addAll(LikelyMistake.notes(input, settings));
     if (!origin.files().isEmpty()
         || LockScaleNote.sizesMachine(settings)) { // not for a bundled machine
@@ -423,7 +455,8 @@ public final class ExperimentReader {
   /** This with the defaults of any version. */
   public ExperimentReader withDefaults(BundledFiles bundled) {
     Origin changed =
-        new Origin(origin.files(), origin.notes(), bundled.reference(), origin.pasted());
+        new Origin(
+            origin.files(), origin.notes(), bundled.reference(), origin.pasted(), origin.text());
     return new ExperimentReader(name, source, input, settings, changed);
   }
 
@@ -434,13 +467,18 @@ public final class ExperimentReader {
     List<String> notes = new ArrayList<>(origin.notes());
     notes.addAll(moreNotes);
     return new ExperimentReader(
-        name, source, keys, NOTHING, new Origin(files, notes, origin.reference(), origin.pasted()));
+        name,
+        source,
+        keys,
+        NOTHING,
+        new Origin(files, notes, origin.reference(), origin.pasted(), origin.text()));
   }
 
   /** This as the description of a machine whose files were pasted. */
   public ExperimentReader pastedFrom(PastedNames names) {
     Origin pasted =
-        new Origin(origin.files(), origin.notes(), origin.reference(), Optional.of(names));
+        new Origin(
+            origin.files(), origin.notes(), origin.reference(), Optional.of(names), origin.text());
     return new ExperimentReader(name, source, input, settings, pasted);
   }
 
@@ -461,7 +499,7 @@ public final class ExperimentReader {
   private static ExperimentReader parsed(
       String name, String source, String hocon, BundledFiles bundled) {
     return new ExperimentReader(
-        name, source, parseText(source, hocon, bundled), NOTHING, Origin.NO_FILE);
+        name, source, parseText(source, hocon, bundled), NOTHING, Origin.of(hocon));
   }
 
   /**

@@ -5,6 +5,7 @@ import io.faultline.config.hocon.Section;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -42,17 +43,17 @@ public record FileSpec(String name, String device, int pages, int readAheadPages
       }
       String device = file.reference("device", "drive", drives);
       long pages = file.pages("size", 1, VmaSpec.MOST_PAGES);
-      if (used.merge(device, pages, Long::sum) > Integer.MAX_VALUE) {
+      if (used.merge(device, pages, Long::sum) > Integer.MAX_VALUE && !root.hasDoubts()) {
         throw file.error(
             "size",
             "is too large: the files and swap areas on one device must total less than 8TiB");
       }
-      DeviceSpec drive =
-          devices.stream().filter(each -> each.name().equals(device)).findFirst().orElseThrow();
+      Optional<DeviceSpec> drive =
+          devices.stream().filter(each -> each.name().equals(device)).findFirst();
       int readAhead =
           file.has("read-ahead")
               ? (int) file.pages("read-ahead", 0, MOST_READ_AHEAD_PAGES)
-              : defaultReadAhead(kernel, drive);
+              : drive.map(each -> defaultReadAhead(kernel, each)).orElse(0);
       files.add(new FileSpec(named.getKey(), device, (int) pages, readAhead));
     }
     return files;

@@ -14,7 +14,7 @@ final class FileWindowNotes {
   /** An invalid experiment gets no notes. */
   static List<String> of(ExperimentReader reader) {
     try {
-      return reader.layered().hasPath("files") ? of(reader.read()) : List.of();
+      return reader.layered().hasPath("files") ? of(reader.readToFirstError()) : List.of();
     } catch (ConfigError | ConfigException reportedWhenRead) {
       return List.of();
     }

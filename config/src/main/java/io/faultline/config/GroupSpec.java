@@ -35,7 +35,7 @@ public record GroupSpec(
     long limit = limit(section, "memory-max", 1);
     long pages = limit == Long.MAX_VALUE ? machine.memoryPages() : limit;
     if (pages > machine.memoryPages()) {
-      throw section.error(
+      section.reject(
           "memory-max",
           "must be at most machine.memory, "
               + Quantity.ofPages(machine.memoryPages())

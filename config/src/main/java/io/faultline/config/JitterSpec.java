@@ -95,7 +95,8 @@ public record JitterSpec(Distribution distribution, double share, double drift, 
     double drift = section.real("drift", 0, false, largest);
     long period = section.nanos("period", 0);
     if (drift > 0 && period == 0) {
-      throw section.error("period", "must be above 0us when drift is set");
+      section.reject("period", "must be above 0us when drift is set");
+      return NONE;
     }
     return none ? NONE : new JitterSpec(distribution, share, drift, period);
   }

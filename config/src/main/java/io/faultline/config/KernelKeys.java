@@ -24,23 +24,22 @@ public final class KernelKeys {
   private KernelKeys() {}
 
   static Kernel read(Section root) {
-    Release release =
-        Release.of(root.text(KERNEL, "a kernel version in quotes"))
-            .orElseThrow(
-                () ->
-                    root.error(
-                        KERNEL,
-                        "must be a version from "
-                            + Release.releases()
-                            + ", not "
-                            + root.shown(KERNEL)));
+    Optional<Release> stated = Release.of(root.text(KERNEL, "a kernel version in quotes"));
+    if (stated.isEmpty()) {
+      root.reject(
+          KERNEL, "must be a version from " + Release.releases() + ", not " + root.shown(KERNEL));
+    }
+    // The newest release stands in for a wrong one, because it refuses the fewest keys.
+    Release release = stated.orElseGet(() -> Release.values()[Release.values().length - 1]);
     Kernel kernel = overridden(release, root);
     if (root.has(RULES)) {
       Section rules = root.section(RULES);
       List<String> names = KernelRule.all().stream().map(KernelRule::name).toList();
       rules.refuseUnasked(
           key -> "'show kernel:" + release + "' lists the rules" + Section.meant(key, names));
-      RuleDependency.check(kernel, rules);
+      if (stated.isPresent() && !rules.hasDoubts()) {
+        RuleDependency.check(kernel, rules);
+      }
     }
     return kernel;
   }

@@ -146,7 +146,9 @@ public record KubeletSpec(
             section.flag("singleProcessOOMKill"),
             period(section),
             pods);
-    spec.checkReservation(section, machine.memoryPages());
+    if (!section.hasDoubts()) {
+      spec.checkReservation(section, machine.memoryPages());
+    }
     return Optional.of(spec);
   }
 

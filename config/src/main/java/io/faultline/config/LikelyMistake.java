@@ -37,18 +37,14 @@ final class LikelyMistake {
           "pods",
           "pod");
 
+  /** Separates a misspelled name from the error that it has caused. */
+  static final String IF_NEW = " If it is meant to be new, ";
+
   private LikelyMistake() {}
 
-  /** Returns an error that names the cause, or the given error if no cause is known. */
-  static ConfigError behind(ConfigError error, String source, Config input, Config settings) {
-    return otherKindOfFile(input.root())
-        .map(kind -> source + " is " + kind)
-        .or(
-            () ->
-                unknownName(
-                    String.valueOf(error.getMessage()), "", "", input.root(), settings.root()))
-        .map(message -> new ConfigError(message, error))
-        .orElse(error);
+  /** Returns a message that names the cause, or the given one if no cause is known. */
+  static String behind(String message, Config input, Config settings) {
+    return unknownName(message, "", "", input.root(), settings.root()).orElse(message);
   }
 
   /**
@@ -80,7 +76,7 @@ final class LikelyMistake {
             .toList();
   }
 
-  private static Optional<String> otherKindOfFile(ConfigObject file) {
+  static Optional<String> otherKindOfFile(ConfigObject file) {
     if (file.containsKey("processes") || file.containsKey("builds")) {
       return Optional.empty();
     }
@@ -115,7 +111,7 @@ final class LikelyMistake {
                 .matcher(message);
         if (lack.lookingAt()) {
           return Optional.of(
-              "%s: there is no %s %s%s If it is meant to be new, %s"
+              "%s: there is no %s %s%s%s"
                   .formatted(
                       lack.group(1),
                       kind,
@@ -123,7 +119,7 @@ final class LikelyMistake {
                       NearestName.similar(name, new TreeSet<>(known.keySet()))
                           .map(near -> "; did you mean " + near + "?")
                           .orElse("."),
-                      lack.group(2)));
+                      IF_NEW + lack.group(2)));
         }
       }
     }

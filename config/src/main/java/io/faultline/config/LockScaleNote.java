@@ -31,7 +31,7 @@ final class LockScaleNote {
       return Optional.empty();
     }
     try {
-      return keys.getInt(CPUS) < MANY_CPUS ? Optional.empty() : of(reader.read());
+      return keys.getInt(CPUS) < MANY_CPUS ? Optional.empty() : of(reader.readToFirstError());
     } catch (ConfigError | ConfigException reportedWhenRead) {
       return Optional.empty();
     }

@@ -68,13 +68,15 @@ public record Order(boolean byNames, List<String> first) {
     }
     for (String name : first) {
       if (!known.contains(name) && !isStated(root, name)) {
-        throw root.error(
+        root.rejectName(
             KEY,
-            "lists "
-                + (name.isBlank() ? "an empty name" : Section.printable(name))
-                + ", which is not a process, process.task, process.vma, cgroup, tmpfs object, file"
-                + " or build"
-                + Section.meant(name, List.copyOf(known)));
+            name,
+            () ->
+                "lists "
+                    + (name.isBlank() ? "an empty name" : Section.printable(name))
+                    + ", which is not a process, process.task, process.vma, cgroup, tmpfs object, file"
+                    + " or build"
+                    + Section.meant(name, List.copyOf(known)));
       }
       if (first.indexOf(name) != first.lastIndexOf(name)) {
         throw root.error(KEY, "lists " + name + " twice");

@@ -116,12 +116,15 @@ final class ParameterReader {
     stated.forEach(
         (name, value) -> {
           if (!names.contains(name)) {
-            throw value.error(
-                "is not a parameter; "
-                    + className
-                    + " declares "
-                    + known
-                    + Section.meant(name, names));
+            value
+                .section()
+                .reject(
+                    value.key(),
+                    "is not a parameter; "
+                        + className
+                        + " declares "
+                        + known
+                        + Section.meant(name, names));
           }
         });
     return declared;

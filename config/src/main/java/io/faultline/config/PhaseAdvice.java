@@ -36,15 +36,15 @@ public record PhaseAdvice(Prefetch prefetch, boolean cold) {
             phase.choice("prefetch", Prefetch::word, List.of(Prefetch.values())),
             phase.flag("cold"));
     if (advice.any() && target != TaskSpec.Target.VMA && target != TaskSpec.Target.MAPPED_OBJECT) {
-      throw phase.error(
+      phase.reject(
           advice.cold ? "cold" : "prefetch",
           "applies only to a VMA, or to an object with access = map");
     }
     if (advice.cold && machine.lru() != Lru.CLASSIC && machine.lru() != Lru.MULTI_GENERATION) {
-      throw phase.error("cold", "is emulated only with machine.lru = classic or mglru");
+      phase.reject("cold", "is emulated only with machine.lru = classic or mglru");
     }
     if (advice.cold && target == TaskSpec.Target.VMA && machine.folios().anySizes() != 0) {
-      throw phase.error("cold", "is not emulated with large folios; turn off machine.hugepages");
+      phase.reject("cold", "is not emulated with large folios; turn off machine.hugepages");
     }
     return advice;
   }

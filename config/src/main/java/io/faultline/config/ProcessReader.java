@@ -3,10 +3,10 @@ package io.faultline.config;
 import io.faultline.config.TaskReader.Copy;
 import io.faultline.config.hocon.InputLimits;
 import io.faultline.config.hocon.Section;
+import io.faultline.trace.TraceOptions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -70,12 +70,18 @@ final class ProcessReader {
               processes.put(
                   names.get(copy),
                   fork(
-                      names.get(copy), section, Objects.requireNonNull(parents.get(parent)), copy));
+                      names.get(copy),
+                      section,
+                      parents.getOrDefault(parent, standIn(parent)),
+                      copy));
             }
           }
         });
-    if (processes.isEmpty() && builds.isEmpty()) {
-      throw root.error("processes", "is empty; an experiment needs at least one process or build");
+    if (processes.isEmpty()
+        && builds.isEmpty()
+        && !root.section("processes").hasDoubts()
+        && !root.doubts("builds")) {
+      root.reject("processes", "is empty; an experiment needs at least one process or build");
     }
     // Only now are the threads of traces known.
     InputLimits.Count.TASKS.check(
@@ -84,6 +90,11 @@ final class ProcessReader {
             + processes.values().stream().mapToLong(process -> process.tasks().size()).sum());
     taskReader.checkWaits(processes.values());
     return List.copyOf(processes.values());
+  }
+
+  /** Takes the place of a process that an error leaves unknown. */
+  private static ProcessSpec standIn(String name) {
+    return new ProcessSpec(name, Optional.empty(), List.of(), List.of(), Optional.empty(), false);
   }
 
   /** Refuses too many tasks or VMAs before any of them is read. */
@@ -115,7 +126,8 @@ final class ProcessReader {
   }
 
   private static int copiesOf(Section section) {
-    return section.has("copies") ? section.count("copies", 0, MOST_COPIES) : 1;
+    int copies = section.has("copies") ? section.count("copies", 0, MOST_COPIES) : 1;
+    return section.doubts("copies") ? 1 : copies;
   }
 
   private static long jobs(List<BuildSpec> builds) {
@@ -151,7 +163,7 @@ final class ProcessReader {
     for (int copy = 0; copy < copies; copy++) {
       String called = nameOfCopy(name, copy);
       if (sections.containsKey(called)) {
-        throw section.error(
+        section.reject(
             section.has("copies") ? "copies" : "fork-of",
             "creates a process " + called + ", which already exists");
       }
@@ -168,15 +180,15 @@ final class ProcessReader {
   private ProcessSpec fork(String name, Section section, ProcessSpec parent, int copy) {
     for (String inherited : List.of("group", "vmas")) {
       if (section.has(inherited)) {
-        throw section.error(inherited, "is inherited from the parent of this fork; remove it");
+        section.reject(inherited, "is inherited from the parent of this fork; remove it");
       }
     }
     String parentName = parent.name();
     int processes = forks.merge(parentName, 1, Integer::sum) + 1;
     InputLimits.Count.FORKS.check(section, processes - 1);
     for (VmaSpec vma : parent.vmas()) {
-      if ((long) vma.pages() * processes > VmaSpec.MOST_PAGES) {
-        throw section.error(
+      if ((long) vma.pages() * processes > VmaSpec.MOST_PAGES && !root.hasDoubts()) {
+        section.reject(
             "fork-of",
             "gives "
                 + processes
@@ -216,7 +228,7 @@ final class ProcessReader {
           for (int index = 0; index < copies; index++) {
             String called = task.has("copies") ? nameOfCopy(name, index) : name;
             if (task.has("copies") && sections.containsKey(called)) {
-              throw task.error("copies", "creates a task " + called + ", which already exists");
+              task.reject("copies", "creates a task " + called + ", which already exists");
             }
             Copy which = new Copy(copy, index, copies, task.has("copies"));
             tasks.put(called, taskReader.read(process, called, task, sizes, which));
@@ -228,7 +240,7 @@ final class ProcessReader {
   private static boolean exits(Section section, List<TaskSpec> tasks) {
     boolean exits = section.has("exits") && section.flag("exits");
     if (exits && tasks.stream().anyMatch(TaskSpec::background)) {
-      throw section.error(
+      section.reject(
           "exits", "must be false for a process with a background task, which never finishes");
     }
     return exits;
@@ -240,11 +252,18 @@ final class ProcessReader {
             ? Optional.of(section.reference("group", "cgroup", groups))
             : Optional.empty();
     int oomScoreAdj = oomScoreAdj(section, 0);
+    if (section.isGuessed("trace") && TraceReader.isTrace(section)) {
+      section.excuse("trace"); // The path has been neither resolved nor shown to the guard.
+    }
+    if (section.doubts("trace")) {
+      section.accept(TraceOptions.KEYS);
+      return standIn(name);
+    }
     if (TraceReader.isTrace(section)) {
       return TraceReader.process(name, section, group).withOomScoreAdj(oomScoreAdj);
     }
     if (section.has("start")) {
-      throw section.error(
+      section.reject(
           "start", "applies only to a process with a trace; set tasks.NAME.start instead");
     }
     List<VmaSpec> vmas = new ArrayList<>();
@@ -263,16 +282,22 @@ final class ProcessReader {
                   new VmaSpec(
                       key, vma.count("pages", 1, VmaSpec.MOST_PAGES), populate, content, advice));
             });
-    boolean populated = vmas.stream().anyMatch(VmaSpec::populate);
+    boolean populated =
+        vmas.stream()
+                .anyMatch(
+                    vma ->
+                        vma.populate()
+                            || section.section("vmas").section(vma.name()).doubts("populate"))
+            || section.doubts("vmas");
     if (!populated && !section.has("tasks")) {
-      throw section.error("tasks", "is missing; " + SOMETHING_TO_STORE);
+      section.reject("tasks", "is missing; " + SOMETHING_TO_STORE);
     }
     List<TaskSpec> tasks = tasks(name, section, vmas, copy);
-    if (vmas.isEmpty() && tasks.isEmpty()) {
-      throw section.error("vmas", "is empty; a process needs at least one VMA");
+    if (vmas.isEmpty() && tasks.isEmpty() && !section.hasDoubts()) {
+      section.reject("vmas", "is empty; a process needs at least one VMA");
     }
-    if (tasks.isEmpty() && !populated) {
-      throw section.error("tasks", "is empty; " + SOMETHING_TO_STORE);
+    if (tasks.isEmpty() && !populated && !section.hasDoubts()) {
+      section.reject("tasks", "is empty; " + SOMETHING_TO_STORE);
     }
     return new ProcessSpec(name, group, vmas, tasks, Optional.empty(), exits(section, tasks))
         .withOomScoreAdj(oomScoreAdj);
@@ -283,7 +308,14 @@ final class ProcessReader {
     boolean onObjects =
         process.has("tasks")
             && process.named("tasks").values().stream()
-                .allMatch(task -> task.has("object") || task.has("file") || task.has("phases"));
-    return onObjects && !process.has("vmas") ? new TreeMap<>() : process.named("vmas");
+                .allMatch(
+                    task ->
+                        task.has("object")
+                            || task.has("file")
+                            || task.has("phases")
+                            || task.doubts("vma"));
+    return (onObjects || process.doubts("tasks")) && !process.has("vmas")
+        ? new TreeMap<>()
+        : process.named("vmas");
   }
 }

@@ -122,4 +122,12 @@ public record ProcessSpec(
       task.print(threads.child(task.name()));
     }
   }
+
+  /** Whether the setup phase, if there is one, writes the region of a task. */
+  public boolean populates(TaskSpec task) {
+    return forkOf.isEmpty()
+        && trace.isEmpty()
+        && task.target() == TaskSpec.Target.VMA
+        && task.life().isPlain();
+  }
 }

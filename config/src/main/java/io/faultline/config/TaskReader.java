@@ -26,6 +26,9 @@ final class TaskReader {
   private static final long MOST_PASSES = 100_000_000;
   private static final long MOST_ACCESSES = 1_000_000_000_000_000_000L;
 
+  private static final List<String> REGION_KEYS =
+      List.of("first-page", "pages", "chunks", "chunk-pages", "split", "copies");
+
   private final Map<String, Integer> objects = new TreeMap<>();
   private final Map<String, Integer> files = new TreeMap<>();
   private final Map<String, Section> waiting = new TreeMap<>();
@@ -94,12 +97,13 @@ final class TaskReader {
               giveBack(phase, work, advice),
               chunks.map(it -> it.in(work.pages())),
               advice));
-      if (work.accesses() > (MOST_ACCESSES - accesses) / repeat) {
+      if (work.accesses() > (MOST_ACCESSES - accesses) / repeat && !task.hasDoubts()) {
         throw task.error("makes more than " + MOST_ACCESSES + " accesses");
       }
       accesses += repeat * work.accesses();
     }
     if (accesses == 0
+        && !task.hasDoubts()
         && (repeat > 1 || task.flag("background"))
         && phases.stream()
             .allMatch(phase -> phase.sleepNanos() == 0 && phase.giveBack() != GiveBack.MUNMAP)) {
@@ -119,7 +123,7 @@ final class TaskReader {
     boolean plain = repeat == 1 && !task.has("phases") && phases.equals(first.phases());
     long warmUp = task.whole("warm-up", 0, MOST_ACCESSES);
     if (warmUp > 0 && !plain) {
-      throw task.error(
+      task.reject(
           "warm-up",
           "applies only to a task without phases, repeat, chunks, sleep, prefetch, cold or give-back");
     }
@@ -146,14 +150,16 @@ final class TaskReader {
         (name, task) -> {
           String other = Objects.requireNonNull(after.get(name));
           if (!ending.containsKey(other)) {
-            throw task.error(
+            task.rejectName(
                 "after",
-                "must name a foreground task as process.task, not "
-                    + task.shown("after")
-                    + Section.meant(other, List.copyOf(ending.keySet())));
+                other,
+                () ->
+                    "must name a foreground task as process.task, not "
+                        + task.shown("after")
+                        + Section.meant(other, List.copyOf(ending.keySet())));
           }
           if (circular.contains(name)) {
-            throw task.error("after", "makes " + name + " wait for itself");
+            task.reject("after", "makes " + name + " wait for itself");
           }
         });
   }
@@ -177,10 +183,10 @@ final class TaskReader {
   private static GiveBack giveBack(Section phase, TaskSpec work, PhaseAdvice advice) {
     GiveBack how = phase.choice("give-back", GiveBack::word, List.of(GiveBack.values()));
     if (how != GiveBack.NOTHING && work.target() != Target.VMA) {
-      throw phase.error("give-back", "applies only to a task with vma = ...");
+      phase.reject("give-back", "applies only to a task with vma = ...");
     }
     if (how == GiveBack.NOTHING && work.accesses() == 0 && !advice.any()) {
-      throw phase.error(
+      phase.reject(
           "accesses",
           "may be 0 only with give-back = dontneed, munmap or pageout, or with prefetch or cold");
     }
@@ -200,8 +206,7 @@ final class TaskReader {
               all));
     }
     if (discard || phase.has("chunk-pages")) {
-      throw phase.error(
-          discard ? "discard" : "chunk-pages", "applies only to a task with chunks = ...");
+      phase.reject(discard ? "discard" : "chunk-pages", "applies only to a task with chunks = ...");
     }
     return Optional.empty();
   }
@@ -209,14 +214,14 @@ final class TaskReader {
   private static void checkChunks(
       Section phase, Chunks chunks, Target target, int firstPage, int pages) {
     if (chunks.discard() && target != Target.VMA) {
-      throw phase.error("discard", "applies only to a task with vma = ...");
+      phase.reject("discard", "applies only to a task with vma = ...");
     }
     if (chunks.pages() > pages) {
-      throw phase.error(
+      phase.reject(
           "chunk-pages", "must be at most " + pages + " (its region), not " + chunks.pages());
     }
     if (firstPage % chunks.pages() != 0) {
-      throw phase.error(
+      phase.reject(
           "first-page",
           "must be a multiple of chunk-pages, which is " + chunks.pages() + ", not " + firstPage);
     }
@@ -239,16 +244,16 @@ final class TaskReader {
         };
     String kind = target == Target.VMA ? "VMA" : target.key();
     String place = section.reference(target.key(), kind, sizes.keySet());
-    int size = Objects.requireNonNull(sizes.get(place));
+    int size = sizes.getOrDefault(place, VmaSpec.MOST_PAGES);
     int firstPage = section.count("first-page", 0, MOST_PAGES);
     if (firstPage >= size) {
-      throw section.error(
+      section.reject(
           "first-page", "is outside its " + kind + " of " + size + " pages: " + firstPage);
     }
-    int left = size - firstPage;
+    int left = firstPage < size ? size - firstPage : VmaSpec.MOST_PAGES;
     int pages = section.has("pages") ? section.count("pages", 1, MOST_PAGES) : left;
     if (pages > left) {
-      throw section.error(
+      section.reject(
           "pages",
           "must be at most "
               + left
@@ -259,10 +264,18 @@ final class TaskReader {
     }
     chunks.ifPresent(each -> checkChunks(section, each, target, firstPage, pages));
     Region whole = new Region(firstPage, pages);
-    Region region = section.flag("split") ? part(section, whole, chunks, copy) : whole;
+    Region region =
+        section.flag("split") && !section.doubts("chunk-pages")
+            ? part(section, whole, chunks, copy)
+            : whole;
     int walked = chunks.map(Chunks::pages).orElse(region.pages());
+    boolean unsized = size == VmaSpec.MOST_PAGES && !section.has("pages");
+    if (section.shown("pattern").equals("strided")
+        && (unsized || REGION_KEYS.stream().anyMatch(section::doubtsNear))) {
+      section.excuse("stride"); // It must divide a region whose size is a stand-in.
+    }
     long accesses = accesses(section, walked, chunks.isPresent() ? 1 : 0);
-    long times = chunks.map(each -> each.in(region.pages()).count()).orElse(1L);
+    long times = Math.max(1, chunks.map(each -> each.in(region.pages()).count()).orElse(1L));
     if (accesses > MOST_ACCESSES / times) {
       throw section.error("makes more than " + MOST_ACCESSES + " accesses");
     }
@@ -271,7 +284,7 @@ final class TaskReader {
         place,
         region.firstPage(),
         region.pages(),
-        accesses == 0 && !section.has("pattern")
+        accesses == 0 && !section.has("pattern") && !section.doubts("accesses")
             ? new Sequential()
             : PatternKind.read(section, walked),
         section.flag("write"),
@@ -287,12 +300,13 @@ final class TaskReader {
   /** The part of one copy. Parts consist of whole chunks, or pages, and differ by at most one. */
   private static Region part(Section section, Region whole, Optional<Chunks> chunks, Copy copy) {
     if (!copy.stated()) {
-      throw section.error("split", "applies only to a task with copies = ...");
+      section.reject("split", "applies only to a task with copies = ...");
+      return whole;
     }
     int unit = chunks.map(Chunks::pages).orElse(1);
     long units = whole.pages() / unit;
     if (units < copy.count()) {
-      throw section.error(
+      section.reject(
           "split",
           "needs a "
               + (chunks.isPresent() ? "chunk" : "page")
@@ -300,6 +314,7 @@ final class TaskReader {
               + copy.count()
               + " copies, but the region has only "
               + units);
+      return whole;
     }
     int from = (int) (units * copy.index() / copy.count());
     int to = (int) (units * (copy.index() + 1) / copy.count());
@@ -309,13 +324,16 @@ final class TaskReader {
   private static Target target(Section section) {
     List<String> stated = Stream.of("object", "file", "vma").filter(section::has).toList();
     if (stated.size() > 1) {
-      throw section.error(
+      section.reject(
           stated.get(0),
           "and " + stated.get(1) + " are both set; a task works on only one of them");
     }
     if (stated.isEmpty() || section.has("vma")) {
       if (section.has("access")) {
-        throw section.error("access", "applies only to a task with object = ... or file = ...");
+        if (stated.isEmpty()) {
+          section.excuse(section.doubtsNear("vmas") ? "access" : "vma");
+        }
+        section.reject("access", "applies only to a task with object = ... or file = ...");
       }
       return Target.VMA;
     }
@@ -331,7 +349,7 @@ final class TaskReader {
   private static long accesses(Section section, int pages, long least) {
     if (section.has("accesses")) {
       if (section.has("passes")) {
-        throw section.error("accesses", "and passes are both set; use only one of them");
+        section.reject("accesses", "and passes are both set; use only one of them");
       }
       return section.whole("accesses", least, MOST_ACCESSES);
     }

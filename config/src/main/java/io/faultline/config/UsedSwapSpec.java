@@ -27,7 +27,10 @@ public record UsedSwapSpec(int pages, int freedPages) {
     Section section = root.section(KEY);
     long pages = section.pages("size", 0, MOST_PAGES);
     long freed = section.has("freed") ? section.pages("freed", 0, MOST_PAGES) : pages / 2;
-    if (pages == 0) {
+    if (pages == 0
+        || section.hasDoubts()
+        || root.section("swap").hasDoubts()
+        || root.doubts("swap")) {
       return Optional.empty();
     }
     long slots = slots(areas);

@@ -163,7 +163,7 @@ public record HeapEstimate(long leastBytes, long enoughBytes, boolean fitsArrays
   private static long populated(ProcessSpec process) {
     Map<String, Integer> largest = new TreeMap<>();
     for (TaskSpec task : process.tasks()) {
-      if (ProcessWiring.populates(process, task)) {
+      if (process.populates(task)) {
         largest.merge(task.vma(), task.pages(), Math::max);
       }
     }

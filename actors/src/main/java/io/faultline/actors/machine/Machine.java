@@ -326,9 +326,21 @@ public final class Machine {
     return this;
   }
 
-  /** Accesses that all tasks have made so far; may be read from any thread, where it may lag. */
+  /**
+   * How many of {@link Experiment#foregroundAccesses} are done. A process of a build counts when it
+   * exits. Any thread may ask, but the answer may lag.
+   */
   public long accessesMade() {
-    return state.tasks.stream().mapToLong(task -> task.record().accesses()).sum();
+    long made =
+        state.tasks.stream()
+            .filter(task -> !task.spec().background())
+            .mapToLong(task -> task.record().accesses())
+            .sum();
+    for (int build = 0; build < state.buildRecords.size(); build++) {
+      made +=
+          state.buildRecords.get(build).units() * experiment.builds().get(build).accessesPerUnit();
+    }
+    return made;
   }
 
   /**

@@ -216,17 +216,9 @@ record ProcessWiring(
         .filter(
             task -> {
               TaskSpec its = state.tasks.get(task).spec();
-              return populates(spec, its) && !spec.vmas().get(own.of(its.vma())).populate();
+              return spec.populates(its) && !spec.vmas().get(own.of(its.vma())).populate();
             })
         .toList();
-  }
-
-  /** Whether the setup phase writes the region of a task. */
-  static boolean populates(ProcessSpec process, TaskSpec task) {
-    return process.forkOf().isEmpty()
-        && process.trace().isEmpty()
-        && task.target() == TaskSpec.Target.VMA
-        && task.life().isPlain();
   }
 
   /** VMAs of a process of which every page is stored before it, whoever works on them. */

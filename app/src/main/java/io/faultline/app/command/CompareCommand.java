@@ -191,6 +191,7 @@ public final class CompareCommand implements Callable<Integer> {
           "--distribution needs one workload and --vary, without --base, --patched or --format");
     }
     ComparisonPlan plan = new ComparisonPlan(request(several));
+    plan.notes().forEach(choice::tell);
     if (byWorkload) {
       plan.requireVariant();
     }

@@ -190,7 +190,7 @@ public final class RunCommand implements Callable<Integer> {
             reader.files());
     SingleRun.Finished finished;
     try (Progress progress =
-        Progress.of(err, "accesses", run.experiment().totalAccesses(), run::accessesMade)) {
+        Progress.of(err, "accesses", run.experiment().foregroundAccesses(), run::accessesMade)) {
       finished = run.writing(files).run();
     }
     Summary summary = finished.summary();

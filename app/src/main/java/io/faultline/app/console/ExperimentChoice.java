@@ -214,7 +214,8 @@ public final class ExperimentChoice {
     }
   }
 
-  private void tell(String note) {
+  /** Prints a note about the input, unless it has been printed. */
+  public void tell(String note) {
     PrintWriter err = Objects.requireNonNull(command).commandLine().getErr();
     if (told.add(note)) {
       err.println("faultline: " + note);

@@ -22,7 +22,12 @@ public final class FailureReport {
     PrintWriter err = commandLine.getErr();
     int exitCode = CommandLine.ExitCode.SOFTWARE;
     if (e instanceof ConfigError) {
-      ("faultline: " + e.getMessage()).lines().map(Printable::of).forEach(err::println);
+      // Each further error of a list starts with its place.
+      ("faultline: " + e.getMessage())
+          .replaceAll("\n(?=(--\\w+ \\S+=.*|\\S.* line \\d+): )", "\nfaultline: ")
+          .lines()
+          .map(Printable::of)
+          .forEach(err::println);
       exitCode = CommandLine.ExitCode.USAGE;
     } else if (e instanceof UnwritableOutput) {
       err.println("faultline: " + Failures.oneLine(e.getMessage()));

@@ -34,7 +34,7 @@ final class Pace {
    * A run that begins, or goes on.
    *
    * @param what is counted, in the plural
-   * @param total how many there will be
+   * @param total how many there will be; 0 if that is not known
    * @param before how many are done already; they say nothing of the rate
    */
   Pace(String what, long total, long before) {
@@ -49,6 +49,9 @@ final class Pace {
   String after(long elapsedNanos, long count) {
     if (count == 0) {
       return total <= 1 ? "working" : "preparing " + total + " " + what;
+    }
+    if (total == 0) {
+      return count + " " + what;
     }
     if (total >= MANY && start.count == before) {
       start = new Seen(elapsedNanos, count);

@@ -2,6 +2,7 @@ package io.faultline.app.serve;
 
 import com.typesafe.config.ConfigFactory;
 import io.faultline.config.Experiment;
+import io.faultline.config.UnwrittenMemory;
 import io.faultline.study.compare.BottleneckStudy;
 import io.faultline.study.compare.Combination;
 import io.faultline.study.compare.Compared;
@@ -35,6 +36,7 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** What the page has machines run for. */
 final class Jobs {
@@ -102,7 +104,11 @@ final class Jobs {
       return new Finished(
           summary,
           Headline.of(summary),
-          Headline.sentences(summary),
+          Stream.concat(
+                  Headline.sentences(summary).stream(),
+                  UnwrittenMemory.notes(choice.reader(), experiment).stream()
+                      .map(note -> note + "."))
+              .toList(),
           Findings.of(summary),
           camera.episodes(),
           camera.toldAll(),

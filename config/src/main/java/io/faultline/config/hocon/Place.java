@@ -24,7 +24,7 @@ public final class Place {
     return Optional.of(aLineIsNews ? source + " line " + origin.lineNumber() : source);
   }
 
-  private static String source(ConfigOrigin origin) {
+  static String source(ConfigOrigin origin) {
     if (origin.resource() != null) {
       String resource = origin.resource();
       return resource.substring(resource.lastIndexOf('/') + 1);

@@ -11,7 +11,11 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** The documented defaults, and with them the keys there are. */
 public final class Schema {
@@ -96,6 +100,30 @@ public final class Schema {
     return experiment.withFallback(reference.withoutPath(TEMPLATES));
   }
 
+  /** The defaults of a section, which are empty for a named one. */
+  ConfigObject defaultsAt(String path) {
+    ConfigObject object = reference.root();
+    for (String key : path.isEmpty() ? new String[0] : path.split("\\.", -1)) {
+      object = object.get(key) instanceof ConfigObject child ? child : ConfigFactory.empty().root();
+    }
+    return object;
+  }
+
+  /** Whether any section has a key of this name. */
+  static boolean isDocumented(String key) {
+    return Documented.KEYS.contains(key);
+  }
+
+  /** Optional keys appear only in comments. They are collected when an error needs them. */
+  private static final class Documented {
+    static final Set<String> KEYS =
+        Pattern.compile("([\\w-]++)(?:\\.[A-Z]+)? [={]")
+            .matcher(text())
+            .results()
+            .map(key -> key.group(1))
+            .collect(Collectors.toCollection(TreeSet::new));
+  }
+
   /** What a named object starts from, such as {@code device.nvme}. */
   ConfigObject template(String path) {
     return reference.getObject(TEMPLATES + "." + path);
@@ -116,7 +144,10 @@ public final class Schema {
       return ofSizes.get();
     }
     Optional<String> meant =
-        NearestName.similar(key, known).map(near -> prefix + near).or(() -> sameNameElsewhere(key));
+        Synonyms.of(key, known)
+            .or(() -> NearestName.similar(key, known))
+            .map(near -> prefix + near)
+            .or(() -> sameNameElsewhere(key));
     if (meant.isPresent()) {
       return "; the nearest known key is " + meant.get();
     }

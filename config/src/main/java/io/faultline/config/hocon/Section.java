@@ -1,5 +1,6 @@
 package io.faultline.config.hocon;
 
+import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigList;
 import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigOrigin;
@@ -21,13 +22,14 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
  * One object of an experiment's file while it is read: gives values by key or says what is wrong.
  * It remembers the keys that were asked for, so that {@link #refuseOthers} finds those that nobody
- * knows.
+ * knows. In a {@link Survey}, it records a wrong value and returns a stand-in instead of throwing.
  */
 public final class Section {
 
@@ -36,6 +38,29 @@ public final class Section {
   /** A message lists at most this many names. */
   private static final int MOST_CHOICES = 30;
 
+  /** Other values are bounded by these keys, so their stand-in is the largest valid value. */
+  private static final List<String> BOUNDS =
+      List.of("memory", "cpus", "pages", "size", "chunk-pages");
+
+  /** The sections that define each kind of name. */
+  private static final Map<String, List<String>> DEFINED_BY =
+      Map.of(
+          "VMA",
+          List.of("vmas", "fork-of"),
+          "cgroup",
+          List.of("groups", "kubelet.pods"),
+          "device",
+          List.of("devices"),
+          "drive",
+          List.of("devices"),
+          "object",
+          List.of("objects"),
+          "file",
+          List.of("files"),
+          "swap area",
+          List.of("swap"));
+
+  private final @Nullable Survey survey;
   private final ConfigObject object;
   private final String path;
   private final Schema schema;
@@ -52,7 +77,18 @@ public final class Section {
    * @param schema knows all keys there are, for messages
    */
   public Section(ConfigObject object, Schema schema) {
-    this(object, "", schema, new LinkedHashSet<>(), new LinkedHashMap<>());
+    this(object, schema, null);
+  }
+
+  /** A top section that tells a survey of its errors, if there is one. */
+  public Section(ConfigObject object, Schema schema, @Nullable Survey survey) {
+    this(
+        survey == null ? object : survey.repaired("", object, schema),
+        "",
+        schema,
+        new LinkedHashSet<>(),
+        new LinkedHashMap<>(),
+        survey);
     opened.put(path, this);
   }
 
@@ -61,7 +97,9 @@ public final class Section {
       String path,
       Schema schema,
       Set<String> asked,
-      Map<String, Section> opened) {
+      Map<String, Section> opened,
+      @Nullable Survey survey) {
+    this.survey = survey;
     this.object = object;
     this.path = path;
     this.schema = schema;
@@ -80,7 +118,7 @@ public final class Section {
         whole = whole.withValue(key, defaults.get(key));
       }
     }
-    return new Section(whole, path, schema, asked, opened);
+    return new Section(whole, path, schema, asked, opened, survey);
   }
 
   /** This with the defaults of a kind of named object, such as {@code device.nvme}. */
@@ -101,16 +139,7 @@ public final class Section {
       if (section.asked.isEmpty() || section.asked.containsAll(section.object.keySet())) {
         continue;
       }
-      for (Map.Entry<String, ConfigValue> entry : section.inOrder().entrySet()) {
-        String key = entry.getKey();
-        if (!section.asked.contains(key)) {
-          throw new ConfigError(
-              place(entry.getValue())
-                  + ": unknown key "
-                  + section.pathOf(key)
-                  + schema.hint(section.path, key, List.copyOf(section.asked)));
-        }
-      }
+      section.refuseUnknown(section::hint);
     }
   }
 
@@ -121,16 +150,157 @@ public final class Section {
 
   /** The same with advice that depends on the key. */
   public void refuseUnasked(Function<String, String> advice) {
-    for (Map.Entry<String, ConfigValue> entry : inOrder().entrySet()) {
-      if (!asked.contains(entry.getKey())) {
-        throw new ConfigError(
-            place(entry.getValue())
-                + ": unknown key "
-                + pathOf(entry.getKey())
-                + "; "
-                + advice.apply(entry.getKey()));
+    refuseUnknown(key -> "; " + advice.apply(key));
+  }
+
+  /** A reader that has thrown has not asked for all its keys, so only clear misspellings count. */
+  private void refuseMisspelled() {
+    if (!path.startsWith("parameters")) {
+      SortedMap<String, ConfigValue> keys = inOrder();
+      keys.keySet()
+          .removeIf(
+              key ->
+                  asked.contains(key) || Schema.isDocumented(key) || guessAt(key, asked).isEmpty());
+      refuseUnknown(keys, this::hint);
+    }
+  }
+
+  private String hint(String key) {
+    return schema.hint(path, key, List.copyOf(asked));
+  }
+
+  void refuseUnknown(Function<String, String> hint) {
+    refuseUnknown(inOrder(), hint);
+  }
+
+  private void refuseUnknown(
+      SortedMap<String, ConfigValue> unknown, Function<String, String> hint) {
+    unknown.keySet().removeAll(asked);
+    List<String> shaping = Survey.SHAPING.stream().filter(asked::contains).toList();
+    boolean shapeless =
+        survey != null
+            && (Survey.SHAPING.stream().anyMatch(this::doubts)
+                || unknown.keySet().stream()
+                    .anyMatch(key -> !guessAt(key, shaping).map(this::isStated).orElse(true)));
+    unknown.forEach(
+        (key, value) -> {
+          Supplier<String> message =
+              () -> place(value) + ": unknown key " + pathOf(key) + hint.apply(key);
+          if (survey == null) {
+            throw new ConfigError(message.get());
+          }
+          boolean mayBeValid =
+              shapeless && Schema.isDocumented(key) && guessAt(key, Survey.SHAPING).isEmpty();
+          if (!mayBeValid
+              && survey.addUnknown(new Mistake(pathOf(key), originOf(value), true, message))) {
+            guess(survey, key, value);
+          }
+        });
+  }
+
+  /** Tells the survey what an unknown key may have been meant to set. */
+  private void guess(Survey to, String key, ConfigValue value) {
+    Optional<String> meant = guessAt(key, asked);
+    if (value instanceof ConfigObject child) {
+      meant
+          .filter(valid -> !isStated(valid) || object.get(valid) instanceof ConfigObject)
+          .ifPresentOrElse(
+              valid -> to.rename(path, key, valid), () -> to.guessNames(child.keySet()));
+    } else if (meant.isPresent() && !isStated(meant.get())) {
+      to.rename(path, key, meant.get());
+      if (!(value instanceof ConfigList)) {
+        to.guess(pathOf(meant.get()));
       }
     }
+    for (String home : List.of("", "machine")) { // The key may only be in the wrong section.
+      Section other = opened.get(home);
+      if (other != null
+          && other.object.containsKey(key)
+          && !(other.object.get(key) instanceof ConfigObject)
+          && !other.isStated(key)) {
+        to.guess(other.pathOf(key));
+      }
+    }
+  }
+
+  private Optional<String> guessAt(String key, Collection<String> valid) {
+    if (survey == null) {
+      return Optional.empty();
+    }
+    return survey.meant(key, valid, each -> !object.containsKey(each) && doubts(each));
+  }
+
+  private boolean isStated(String key) {
+    ConfigValue value = object.get(key);
+    return value != null && Place.of(originOf(value)).isPresent();
+  }
+
+  /** Whether a survey has found an error that leaves the value of a key open. */
+  public boolean doubts(String key) {
+    return survey != null && survey.doubts(pathOf(key));
+  }
+
+  /** The same for a key of this section or of one around it. */
+  public boolean doubtsNear(String key) {
+    return survey != null && survey.doubtsNear(path, key);
+  }
+
+  /** The same for any key within this section. */
+  public boolean hasDoubts() {
+    return survey != null && survey.doubtsPartOf(path);
+  }
+
+  /** Whether a survey has only guessed that the user means this key. */
+  public boolean isGuessed(String key) {
+    return survey != null && survey.isRenamed(pathOf(key));
+  }
+
+  /** Has a survey report nothing about a key, because another error explains its value. */
+  public void excuse(String key) {
+    if (survey != null) {
+      survey.doubt(pathOf(key));
+    }
+  }
+
+  /**
+   * Throws {@link #error}, but returns in a survey. If the problem is a conflict with another key,
+   * it must name that key.
+   */
+  public void reject(String key, String problem) {
+    if (survey != null && survey.explains(path, problem)) {
+      excuse(key);
+    }
+    wrong(key, () -> problem);
+  }
+
+  /** As {@link #reject}, for a name that nothing defines. */
+  public void rejectName(String key, String name, Supplier<String> problem) {
+    if (survey != null && (survey.doubtsName(name) || survey.doubts("processes"))) {
+      excuse(key);
+    }
+    wrong(key, problem);
+  }
+
+  private void wrong(String key, Supplier<String> problem) {
+    if (survey == null) {
+      throw error(key, problem.get());
+    }
+    ConfigValue value = object.get(key);
+    survey.add(
+        new Mistake(
+            pathOf(key),
+            originOf(value == null ? object : value),
+            false,
+            () -> message(key, problem.get())),
+        value);
+  }
+
+  private void mustBe(String key, String what) {
+    wrong(key, () -> "must be " + what + ", not " + shown(key));
+  }
+
+  private static long standIn(String key, long min, long max) {
+    return BOUNDS.contains(key) ? max : min;
   }
 
   /** Has {@link #refuseOthers} accept all keys of a section that is not used. */
@@ -173,9 +343,11 @@ public final class Section {
     String text = scalar(key, what);
     ConfigObject object = words.get(text);
     if (object == null) {
-      throw error(
+      wrong(
           key,
-          "must be " + what + ", not " + shown(key) + meant(text, List.copyOf(words.keySet())));
+          () ->
+              "must be " + what + ", not " + shown(key) + meant(text, List.copyOf(words.keySet())));
+      return opened(ConfigFactory.empty().root(), key);
     }
     return opened(object, key);
   }
@@ -188,13 +360,20 @@ public final class Section {
       String name = entry.getKey();
       parent.asked.add(name);
       if (!NAME.matcher(name).matches()) {
-        throw new ConfigError(
+        String message =
             place(entry.getValue())
                 + ": "
                 + parent.path
                 + " has the name \""
                 + printable(name)
-                + "\"; a name must be a letter followed by letters, digits, _ or -, with at most 64 characters");
+                + "\"; a name must be a letter followed by letters, digits, _ or -, with at most 64 characters";
+        if (survey == null) {
+          throw new ConfigError(message);
+        }
+        survey.add(
+            new Mistake(parent.pathOf(name), originOf(entry.getValue()), false, () -> message),
+            null);
+        survey.doubtName(name);
       }
       sections.put(name, parent.asSection(name, entry.getValue()));
     }
@@ -205,17 +384,17 @@ public final class Section {
   public List<Section> list(String key) {
     String what = "a non-empty list [ { ... }, { ... } ]";
     if (!(value(key, what) instanceof ConfigList list) || list.isEmpty()) {
-      throw error(key, "must be " + what + ", not " + shown(key));
+      mustBe(key, what);
+      return List.of(opened(ConfigFactory.empty().root(), key));
     }
     List<Section> sections = new ArrayList<>();
     for (ConfigValue each : list) {
       if (!(each instanceof ConfigObject child)) {
-        throw error(key, "must be " + what + ", with each element in braces");
+        wrong(key, () -> "must be " + what + ", with each element in braces");
+        return List.of(opened(ConfigFactory.empty().root(), key));
       }
       String at = pathOf(key) + "[" + (sections.size() + 1) + "]";
-      sections.add(
-          opened.computeIfAbsent(
-              at, any -> new Section(child, at, schema, new LinkedHashSet<>(), opened)));
+      sections.add(openedAt(child, at));
     }
     return sections;
   }
@@ -267,12 +446,14 @@ public final class Section {
               .divide(page)
               .max(BigInteger.valueOf(min))
               .min(BigInteger.valueOf(max));
-      throw error(
+      wrong(
           key,
-          "must be a whole number of 4KiB pages, not "
-              + shown(key)
-              + "; the nearest is "
-              + Quantity.ofPages(nearest.longValue()));
+          () ->
+              "must be a whole number of 4KiB pages, not "
+                  + shown(key)
+                  + "; the nearest is "
+                  + Quantity.ofPages(nearest.longValue()));
+      return standIn(key, min, max);
     }
     return inBounds(key, what, bytes == null ? null : bytes.divide(page), min, max);
   }
@@ -296,7 +477,8 @@ public final class Section {
     BigDecimal number = Quantity.real(scalar(key, what));
     double value = number == null ? Double.NaN : number.doubleValue();
     if (!(value >= min && value <= max) || (above && value == min)) {
-      throw error(key, "must be " + what + ", not " + shown(key));
+      mustBe(key, what);
+      return above ? (min + max) / 2 : min;
     }
     return value;
   }
@@ -305,7 +487,10 @@ public final class Section {
     return switch (scalar(key, "true or false").toLowerCase(Locale.ROOT)) {
       case "true", "yes", "on", "1" -> true;
       case "false", "no", "off", "0" -> false;
-      default -> throw error(key, "must be true or false, not " + shown(key));
+      default -> {
+        mustBe(key, "true or false");
+        yield false;
+      }
     };
   }
 
@@ -329,20 +514,31 @@ public final class Section {
         return value;
       }
     }
-    throw error(key, "must be " + listed(words) + ", not " + shown(key) + meant(text, words));
+    wrong(key, () -> "must be " + listed(words) + ", not " + shown(key) + meant(text, words));
+    return values.get(
+        Survey.SHAPING.contains(key)
+            ? NearestName.similar(text, words).map(words::indexOf).orElse(0)
+            : 0);
   }
 
-  /** The name of one of the things that there are. */
+  /** The name of one of the things that there are. In a survey, it can be any text. */
   public String reference(String key, String what, Collection<String> names) {
+    if (survey != null
+        && DEFINED_BY.getOrDefault(what, List.of()).stream().anyMatch(this::doubtsNear)) {
+      excuse(key);
+    }
     String text = scalar(key, "the name of a " + what);
     if (names.contains(text)) {
       return text;
     }
-    String there =
-        names.isEmpty()
-            ? "none is defined"
-            : "the choices are " + choices(names) + meant(text, List.copyOf(names));
-    throw error(key, "names the " + what + " " + printable(text) + ", but " + there);
+    Supplier<String> there =
+        () ->
+            names.isEmpty()
+                ? "none is defined"
+                : "the choices are " + choices(names) + meant(text, List.copyOf(names));
+    rejectName(
+        key, text, () -> "names the " + what + " " + printable(text) + ", but " + there.get());
+    return text;
   }
 
   /** Names as a list for a message, which is shortened if there are many. */
@@ -362,19 +558,49 @@ public final class Section {
 
   /** An error about the value of a key. */
   public ConfigError error(String key, String problem) {
+    String message = message(key, problem);
+    if (survey != null) {
+      survey.expect(
+          message,
+          pathOf(key),
+          () -> {
+            refuseMisspelled();
+            reject(key, problem);
+          });
+    }
+    return new ConfigError(message);
+  }
+
+  private String message(String key, String problem) {
     ConfigValue value = object.get(key);
-    return new ConfigError(
-        place(value == null ? object : value) + ": " + pathOf(key) + " " + problem);
+    return place(value == null ? object : value) + ": " + pathOf(key) + " " + problem;
+  }
+
+  /** An error about a whole section can depend on any of its keys. */
+  private ConfigError ofSection(String prefix, String problem) {
+    Survey to = survey;
+    if (to != null) {
+      to.expect(
+          prefix + problem,
+          path,
+          () -> {
+            refuseMisspelled();
+            if (!hasDoubts() && !to.explains(path, problem)) {
+              to.add(new Mistake(path, originOf(object), false, () -> prefix + problem), null);
+            }
+          });
+    }
+    return new ConfigError(prefix + problem);
   }
 
   /** An error about this section as a whole. */
   public ConfigError error(String problem) {
-    return new ConfigError(place(object) + ": " + (path.isEmpty() ? "" : path + " ") + problem);
+    return ofSection(place(object) + ": " + (path.isEmpty() ? "" : path + " "), problem);
   }
 
   /** An error at the place of this section, in a sentence of its own. */
   public ConfigError errorAt(String sentence) {
-    return new ConfigError((path.isEmpty() ? schema.source() : place(object)) + ": " + sentence);
+    return ofSection((path.isEmpty() ? schema.source() : place(object)) + ": ", sentence);
   }
 
   /** The value as it was written, shortened. */
@@ -411,7 +637,8 @@ public final class Section {
     if (number == null
         || number.compareTo(BigInteger.valueOf(min)) < 0
         || number.compareTo(BigInteger.valueOf(max)) > 0) {
-      throw error(key, "must be " + what + ", not " + shown(key));
+      mustBe(key, what);
+      return standIn(key, min, max);
     }
     return number.longValueExact();
   }
@@ -420,21 +647,22 @@ public final class Section {
     ConfigValue value = value(key, what);
     return switch (value.valueType()) {
       case STRING, NUMBER, BOOLEAN -> written(value);
-      default -> throw error(key, "must be " + what + ", not " + shown(key));
+      default -> {
+        mustBe(key, what);
+        yield "";
+      }
     };
   }
 
   private ConfigValue value(String key, String what) {
+    if (survey != null) {
+      survey.countRead();
+    }
     asked.add(key);
     ConfigValue value = object.get(key);
     if (value == null || value.valueType() == ConfigValueType.NULL) {
-      throw new ConfigError(
-          place(value == null ? object : value)
-              + ": "
-              + pathOf(key)
-              + " is missing; it must be "
-              + what
-              + (value == null ? misspelt(key) : ""));
+      wrong(key, () -> "is missing; it must be " + what + (value == null ? misspelt(key) : ""));
+      return schema.defaultsAt(pathOf(key));
     }
     return value;
   }
@@ -443,12 +671,28 @@ public final class Section {
     if (value instanceof ConfigObject child) {
       return opened(child, key);
     }
-    throw error(key, "must be an object { ... }, not " + shown(key));
+    mustBe(key, "an object { ... }");
+    if (survey != null) {
+      survey.doubtName(key);
+    }
+    return opened(schema.defaultsAt(pathOf(key)), key);
   }
 
   private Section opened(ConfigObject child, String key) {
+    return openedAt(child, pathOf(key));
+  }
+
+  private Section openedAt(ConfigObject child, String at) {
     return opened.computeIfAbsent(
-        pathOf(key), at -> new Section(child, at, schema, new LinkedHashSet<>(), opened));
+        at,
+        any ->
+            new Section(
+                survey == null ? child : survey.repaired(at, child, schema),
+                at,
+                schema,
+                new LinkedHashSet<>(),
+                opened,
+                survey));
   }
 
   private String pathOf(String key) {

@@ -111,8 +111,7 @@ public final class SysctlNames {
    * A layer with the experiment's own keys alone.
    *
    * @param source what the layer is called
-   * @throws ConfigError if it has a sysctl that is not emulated, or two names of one key of which
-   *     neither is the later
+   * @throws ConfigError if it has two names of one key of which neither is the later
    */
   public static Config translated(String source, Config layer) {
     return translated(source, layer, List.of());
@@ -153,13 +152,21 @@ public final class SysctlNames {
           value = later(source, files, name, value, translated.getValue(key));
         }
         translated = translated.withoutPath(name).withValue(key, value);
-      } else if (name.startsWith("vm.")) {
-        throw new ConfigError(place(source, value) + ": unknown key " + name + hint(name));
+
       } else if (name.startsWith("zswap.") && !value.equals(entry.getValue())) {
         translated = translated.withValue(key, value);
       }
     }
-    return stated.get("vm") instanceof ConfigObject ? translated.withoutPath("vm") : translated;
+    return translated.root().get("vm") instanceof ConfigObject rest && rest.isEmpty()
+        ? translated.withoutPath("vm")
+        : translated;
+  }
+
+  /** Refuses the sysctls that {@link #translated} has left, which are not emulated. */
+  public static void refuseOthers(Section root) {
+    if (root.size("vm") > 0) {
+      root.section("vm").refuseUnknown(key -> hint("vm." + key));
+    }
   }
 
   private static boolean isOfZram(String key) {

@@ -40,7 +40,7 @@ public enum PatternKind {
     for (PatternKind other : values()) {
       for (String key : other.keys) {
         if (other != chosen && task.has(key)) {
-          throw task.error(
+          task.reject(
               key,
               "applies only to pattern = " + other.word + ", but the pattern is " + chosen.word);
         }

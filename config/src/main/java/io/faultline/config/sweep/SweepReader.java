@@ -8,6 +8,7 @@ import com.typesafe.config.ConfigUtil;
 import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueType;
 import io.faultline.config.ConfigError;
+import io.faultline.config.ErrorList;
 import io.faultline.config.Experiment;
 import io.faultline.config.ExperimentReader;
 import io.faultline.config.Interleaving;
@@ -400,7 +401,7 @@ public final class SweepReader {
       }
       if (refused != null) {
         String message = String.valueOf(refused.getMessage());
-        throw new ConfigError(AXES + " " + message.substring(Place.OVERRIDE.length()), refused);
+        throw new ConfigError(ErrorList.relabeled(message, Place.OVERRIDE, AXES + " "), refused);
       }
     }
   }
@@ -418,7 +419,10 @@ public final class SweepReader {
       reader.read();
       return null;
     } catch (ConfigError e) {
-      boolean ofThis = String.valueOf(e.getMessage()).startsWith(Place.OVERRIDE + axis.key() + "=");
+      boolean ofThis =
+          String.valueOf(e.getMessage())
+              .lines()
+              .anyMatch(line -> line.startsWith(Place.OVERRIDE + axis.key() + "="));
       return ofThis ? e : null;
     }
   }

@@ -1,6 +1,7 @@
 package io.faultline.config.sweep;
 
 import io.faultline.config.ConfigError;
+import io.faultline.config.ErrorList;
 import io.faultline.config.Experiment;
 import io.faultline.config.ExperimentReader;
 import io.faultline.config.hocon.Place;
@@ -70,11 +71,11 @@ public record Workload(String name, ExperimentReader reader) {
       return reader.read();
     } catch (ConfigError e) {
       String message = String.valueOf(e.getMessage());
-      if (!message.startsWith(Place.OVERRIDE)) {
+      String relabeled = ErrorList.relabeled(message, Place.OVERRIDE, "workload " + name + ": ");
+      if (relabeled.equals(message)) {
         throw e;
       }
-      throw new ConfigError(
-          "workload " + name + ": " + message.substring(Place.OVERRIDE.length()), e);
+      throw new ConfigError(relabeled, e);
     }
   }
 }

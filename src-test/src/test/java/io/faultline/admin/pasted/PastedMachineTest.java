@@ -353,7 +353,7 @@ class PastedMachineTest {
     Path nested = write("c.conf", preset + "include \"own.conf\"");
     assertThat(ExperimentReader.file(nested).read().machine().swappiness()).isEqualTo(5);
     Path misspelt = write("b.conf", preset + "vm.swapiness = 1");
-    assertThatThrownBy(() -> ExperimentReader.file(misspelt))
+    assertThatThrownBy(() -> ExperimentReader.file(misspelt).read())
         .hasMessageContaining("unknown key vm.swapiness");
   }
 }

@@ -57,10 +57,10 @@ class SysctlNamesTest {
 
   @Test
   void whatIsWrongIsSaidInOneLineWithWhatWasTyped() {
-    assertThatThrownBy(() -> MIXED.set("vm.swapiness=1"))
+    assertThatThrownBy(() -> MIXED.set("vm.swapiness=1").read())
         .hasMessage(
             "--set vm.swapiness=1: unknown key vm.swapiness; the nearest known key is vm.swappiness");
-    assertThatThrownBy(() -> MIXED.set("vm.overcommit_memory=1"))
+    assertThatThrownBy(() -> MIXED.set("vm.overcommit_memory=1").read())
         .hasMessageContaining("; the emulated sysctls are vm.page-cluster, ")
         .hasMessageNotContaining("\n");
     assertThatThrownBy(() -> MIXED.set("vm.swappiness=999").read())

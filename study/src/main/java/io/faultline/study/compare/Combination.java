@@ -1,6 +1,7 @@
 package io.faultline.study.compare;
 
 import io.faultline.config.ConfigError;
+import io.faultline.config.ErrorList;
 import io.faultline.config.Experiment;
 import io.faultline.config.ExperimentReader;
 import io.faultline.config.Interleaving;
@@ -103,10 +104,13 @@ public record Combination(Map<String, String> values, Experiment experiment) {
       UnaryOperator<String> option, Map<String, String> values, ConfigError e) {
     String message = String.valueOf(e.getMessage());
     String assigned = String.join(" ", values.entrySet().stream().map(Object::toString).toList());
+    String relabeled = message;
     for (String key : values.keySet()) {
-      if (message.startsWith("--set " + key + "=")) {
-        return option.apply(key) + message.substring("--set".length());
-      }
+      relabeled =
+          ErrorList.relabeled(relabeled, "--set " + key + "=", option.apply(key) + " " + key + "=");
+    }
+    if (values.keySet().stream().anyMatch(key -> message.contains("--set " + key + "="))) {
+      return relabeled;
     }
     return values.isEmpty() ? message : message + " (with " + Variation.printable(assigned) + ")";
   }

@@ -52,15 +52,15 @@ final class LossSearch implements Exploration<Workload> {
     this.duels = duels;
   }
 
-  /** An estimate, because the number of steps of shrinking is not known in advance. */
+  /** The runs that are left to {@link #explore}. How many follow depends on what it finds. */
   long runsLeft() {
-    long all = 2L * settings.tried() + 2L * settings.seeds() * (LOSS_CANDIDATES + 20);
-    return Math.max(1, all - 2 * duels.all().stream().mapToLong(Duel::seeds).sum());
+    return 2L * (settings.tried() - explored().size());
   }
 
-  /** Searches to the end, and returns at most one finding for each kind of harm. */
-  List<Finding> run() throws InterruptedException {
-    explore(settings);
+  /**
+   * Confirms and shrinks what was explored, and returns at most one finding for each kind of harm.
+   */
+  List<Finding> findings() throws InterruptedException {
     List<Duel> seen = new ArrayList<>(explored());
     List<Duel> confirmed = confirm(losses(seen).limit(LOSS_CANDIDATES).toList());
     seen.addAll(confirmed);

@@ -122,7 +122,16 @@ public final class SearchStudy {
     LossSearch search = new LossSearch(length, space, criterion, duels);
     List<Finding> findings;
     try (StudyListener.Count count = listener.count("runs", search.runsLeft(), runner::runsDone)) {
-      findings = runner.reusingRuntimes(search::run);
+      runner.reusingRuntimes(
+          () -> {
+            search.explore(length);
+            return search.explored();
+          });
+    }
+    int explored = runner.runsDone();
+    try (StudyListener.Count count =
+        listener.count("runs to confirm and shrink", 0, () -> runner.runsDone() - explored)) {
+      findings = runner.reusingRuntimes(search::findings);
     }
     log.flatMap(SearchLog::howToRepeat).ifPresent(listener::tell);
     Reproducer reproducer = new Reproducer(sides, criterion, classPath, out);
