@@ -71,7 +71,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * All that the actors of one machine own, made from an experiment before the actors are. Each part
- * has one writer, its actor; what is read here is read when no actor runs.
+ * has one owner. docs/reference/architecture.md lists where other actors read or reset it.
  */
 final class MachineState {
 
