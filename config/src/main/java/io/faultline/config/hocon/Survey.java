@@ -49,6 +49,7 @@ public final class Survey {
     final List<Mistake> mistakes = new ArrayList<>();
     final Set<ConfigValue> values = Collections.newSetFromMap(new IdentityHashMap<>());
     final Set<String> wrong = new LinkedHashSet<>();
+    final Set<String> keys = new LinkedHashSet<>();
     final Set<String> aboveWrong = new LinkedHashSet<>();
     final Set<String> names = new LinkedHashSet<>();
     final Map<String, Set<String>> omitted = new LinkedHashMap<>();
@@ -211,8 +212,10 @@ public final class Survey {
 
   void doubt(String path) {
     findings.wrong.add(path);
-    for (String at = path; !at.isEmpty(); at = parent(at)) {
-      findings.aboveWrong.add(parent(at));
+    findings.keys.add(last(path));
+    String above = parent(path);
+    while (findings.aboveWrong.add(above)) {
+      above = parent(above);
     }
     if (NAMING.contains(last(path))) {
       doubtName(last(parent(path)));
@@ -234,6 +237,9 @@ public final class Survey {
 
   /** Whether a key is in doubt in a section or in one around it. */
   boolean doubtsNear(String section, String key) {
+    if (!key.contains(".") && !findings.keys.contains(key)) {
+      return false;
+    }
     return section.isEmpty()
         ? doubts(key)
         : doubts(section + "." + key) || doubtsNear(parent(section), key);

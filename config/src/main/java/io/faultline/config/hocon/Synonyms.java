@@ -3,13 +3,16 @@ package io.faultline.config.hocon;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** The words that other tools use for an experiment's keys. They are suggested, not accepted. */
 final class Synonyms {
 
   /** Each row has a key and then its synonyms. The first row whose key is valid wins. */
-  private static final List<List<String>> ROWS =
+  private static final Map<String, List<String>> KEYS =
       """
       tasks threads thread workers jobs
       copies count instances replicas number num n numjobs threads workers
@@ -49,17 +52,18 @@ final class Synonyms {
       """
           .lines()
           .map(row -> List.of(row.split(" ")))
-          .toList();
+          .flatMap(row -> row.stream().map(word -> Map.entry(word, row.get(0))))
+          .collect(
+              Collectors.groupingBy(
+                  Map.Entry::getKey,
+                  TreeMap::new,
+                  Collectors.mapping(Map.Entry::getValue, Collectors.toList())));
 
   private Synonyms() {}
 
   /** The valid key that an unknown one stands for. */
   static Optional<String> of(String unknown, Collection<String> valid) {
     String word = unknown.toLowerCase(Locale.ROOT);
-    return ROWS.stream()
-        .filter(row -> row.contains(word))
-        .map(row -> row.get(0))
-        .filter(valid::contains)
-        .findFirst();
+    return KEYS.getOrDefault(word, List.of()).stream().filter(valid::contains).findFirst();
   }
 }
