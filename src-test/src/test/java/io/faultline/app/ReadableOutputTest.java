@@ -68,6 +68,12 @@ class ReadableOutputTest {
     }
   }
 
+  @Test
+  void aLongCommandIsContinuedOutsideItsQuotes() {
+    assertThat(new Terminal(24).wrap("  faultline run 'it'\\''s my.conf' --seed 1"))
+        .isEqualTo("  faultline run \\\n    'it'\\''s my.conf' \\\n    --seed 1");
+  }
+
   @Tag("integration")
   @ParameterizedTest
   @CsvSource(

@@ -100,7 +100,21 @@ public final class CollapseOutputTest {
           processes.report.tasks.scan={pattern=strided,stride=2} | because backend.lookup spent the hits that the counter began with
           """)
   void onlyTasksThatInterferedAreNamed(String setting, String cause) {
-    assertThat(typed("run", "trap", "--set", "objects.table.pages=256", "--set", setting).out())
+    assertThat(
+            typed(
+                    "run",
+                    "trap",
+                    "--set",
+                    "objects.table.pages=256",
+                    "--set",
+                    "processes.backend.tasks={more.copies=0,lookup.think=0us}",
+                    "--set",
+                    "processes.report.tasks.scan.think=0us",
+                    "--set",
+                    "devices.nvme0.spread=0",
+                    "--set",
+                    setting)
+                .out())
         .containsPattern(cause);
   }
 

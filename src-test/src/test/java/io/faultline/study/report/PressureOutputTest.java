@@ -57,7 +57,7 @@ class PressureOutputTest {
   void aRunThatThrashesBeginsWithTheDeepestCgroupAndItsLimit() {
     String out = run().out();
 
-    assertThat(out.lines().limit(3))
+    assertThat(out.lines().skip(2).limit(3))
         .satisfiesExactly(
             title -> assertThat(title).isEqualTo("timeline"),
             rise ->
@@ -77,7 +77,7 @@ class PressureOutputTest {
 
   @Test
   void aRunWithLittlePressureHasNoTimeline() {
-    assertThat(runMixed().out()).startsWith("Cluster readahead").doesNotContain("timeline");
+    assertThat(runMixed().out()).contains("Cluster readahead").doesNotContain("timeline");
   }
 
   @Test
@@ -90,7 +90,14 @@ class PressureOutputTest {
             "processes.small={ group = unit, oom-score-adj = 1000, vmas.v.pages = 512,"
                 + " tasks.t { vma = v, pattern = sequential, write = true } }");
 
-    assertThat(typed.out().lines().skip(1).findFirst().orElseThrow())
+    assertThat(
+            typed
+                .out()
+                .lines()
+                .dropWhile(line -> !line.equals("timeline"))
+                .skip(1)
+                .findFirst()
+                .orElseThrow())
         .contains(
             "The OOM killer killed small because cgroup unit was at its limit of 8 MiB",
             "oom_score_adj of 1000",

@@ -269,7 +269,9 @@ class RunCommandTest {
             "--out",
             directory.resolve("out").toString());
     assertThat(typed.exitCode()).as(typed.err()).isZero();
-    assertThat(typed.out()).startsWith("timeline\n setup  The OOM killer killed p1 because");
+    assertThat(typed.out())
+        .startsWith("The OOM killer killed p1")
+        .contains("timeline\n setup  The OOM killer killed p1 because");
   }
 
   @Test

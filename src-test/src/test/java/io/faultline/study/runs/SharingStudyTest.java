@@ -77,6 +77,18 @@ class SharingStudyTest {
   }
 
   @Test
+  void aScheduleGetsNoVerdict() {
+    assertThat(Headline.sentences(run(THREADS + "schedule = \"p.gc/swapin_readahead\"")).get(0))
+        .contains("undecided", "schedule");
+  }
+
+  @Test
+  void aSwapoffSharesTheStateWithATask() {
+    assertThat(Objects.requireNonNull(run(THREADS + "swapoff.off.area = s").sharing()).effects())
+        .anyMatch(each -> each.metric().equals("swapoffs.off.elapsedNanos"));
+  }
+
+  @Test
   void aGainIsNotDescribedAsTheft() {
     String text = new RunTables(run(THREADS), 1, false, false).document().text();
     assertThat(text.lines().findFirst().orElseThrow()).contains("makes p.gc", "faster: ");

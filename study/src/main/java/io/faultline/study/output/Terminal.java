@@ -5,6 +5,7 @@ import io.faultline.study.output.Block.Sentences;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -31,6 +32,9 @@ public record Terminal(int width) implements Renderer {
   private static final Pattern BREAK =
       Pattern.compile("(?<![0-9]) +| +(?!%|(?:[num]?s|[KMGT]i?B|[kMG])\\b)");
 
+  /** A word as {@link ShellWords} quotes it. */
+  private static final Pattern SHELL_WORD = Pattern.compile("(?:'[^']*'|\\\\.|[^ ])++");
+
   /** Whether standard output is a terminal, and not a pipe or a file. */
   public static boolean isScreen() {
     return Boolean.getBoolean(SCREEN);
@@ -46,12 +50,33 @@ public record Terminal(int width) implements Renderer {
 
   /**
    * The text with its long lines broken between words, and indented where they go on. A line that
-   * begins with a space is a table's, and stays as it is.
+   * begins with a space is a table's, and stays as it is, unless it is a command.
    */
   public String wrap(String text) {
     return Arrays.stream(text.split("\n", -1))
-        .map(line -> line.startsWith(" ") ? line : String.join("\n", lines(line, width, HANGING)))
+        .map(this::wrapLine)
         .collect(Collectors.joining("\n"));
+  }
+
+  private String wrapLine(String line) {
+    if (line.startsWith(HANGING + "faultline ") && line.length() > width) {
+      return continued(line);
+    }
+    return line.startsWith(" ") ? line : String.join("\n", lines(line, width, HANGING));
+  }
+
+  /** A command in lines that a shell joins again. */
+  private String continued(String command) {
+    List<String> lines = new ArrayList<>();
+    for (String word : SHELL_WORD.matcher(command).results().map(MatchResult::group).toList()) {
+      int last = lines.size() - 1;
+      if (last >= 0 && (lines.get(last) + " " + word + " \\").length() <= width) {
+        lines.set(last, lines.get(last) + " " + word);
+      } else {
+        lines.add(HANGING.repeat(last < 0 ? 1 : 2) + word);
+      }
+    }
+    return String.join(" \\\n", lines);
   }
 
   @Override

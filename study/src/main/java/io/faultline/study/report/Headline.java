@@ -41,6 +41,7 @@ public record Headline(
     if (summary.sharing() != null) {
       parts.addAll(new SharingText(summary.sharing(), summary).lines());
     }
+    parts.add(summary.scaleNote());
     if (summary.capture() == null) {
       parts.add(summary.contention());
       parts.add(outcome(summary));
@@ -51,7 +52,7 @@ public record Headline(
     parts.add(victims(summary));
     parts.addAll(summary.verdicts());
     parts.add(summary.startNote());
-    parts.add(summary.scaleNote());
+
     return parts.stream().flatMap(String::lines).toList();
   }
 

@@ -17,7 +17,7 @@ record SharingText(SharingSummary sharing, Summary run) {
   /** A smaller factor is given as a percentage. */
   private static final double AS_FACTOR = 1.5;
 
-  /** The lines of the headline. A command is indented, so that a terminal does not wrap it. */
+  /** The lines of the headline. A command is indented and has its own line. */
   List<String> lines() {
     List<Effect> effects = sharing.effects();
     List<String> lines = new ArrayList<>();
