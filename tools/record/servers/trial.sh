@@ -77,6 +77,9 @@ look_up() {
 
 open_area() {
   [ -e "/dev/$drive" ] || { swap_on "$drive" "$drive" && swapoff "/dev/$drive"; }
+  for write in 0 1; do
+    spread "$drive" "$write" $((2 * seed + write)) "$(sed -n "s/^$drive $spread $write //p" /latencies)"
+  done
   swap "$drive" -1 "$discard" $((swap * 1024))
 }
 

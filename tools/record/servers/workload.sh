@@ -24,6 +24,7 @@ expand_workload() {
       limit) check "$key" "$value" "none|$positive" ;;
       page-cluster) check "$key" "$value" '[0-8]' ;;
       drive) choose "$key" "$value" nvme-pcie4 sata-ssd cloud-disk sd-card ;;
+      spread) choose "$key" "$value" 0 1 2 ;;
       discard) choose "$key" "$value" none once pages ;;
       sequential) ;; # the program checks it
       *) fail "cannot set $key; $here/workloads lists the keys" ;;

@@ -399,6 +399,7 @@ public final class ExperimentReader {
     List<String> notes = new ArrayList<>(origin.notes());
     notes.addAll(KernelNotes.of(layered().withFallback(Schema.defaults())));
     notes.addAll(SwapAreaSpec.notes(layered()));
+    notes.addAll(LatencySpread.notes(layered()));
     notes.addAll(OomdSpec.notes(layered()));
     notes.addAll(FileWindowNotes.of(this));
     notes.addAll(UnwrittenMemory.notes(this));

@@ -1,6 +1,9 @@
 package io.faultline.config;
 
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigObject;
 import io.faultline.config.hocon.Node;
+import io.faultline.config.hocon.Quantity;
 import io.faultline.config.hocon.Section;
 import io.faultline.config.pattern.SplitMix64;
 import io.faultline.device.DeviceModel;
@@ -8,8 +11,13 @@ import io.faultline.device.LatencyDistribution;
 import io.faultline.device.LatencyDistribution.Percentile;
 import io.faultline.device.ServiceTimeModel;
 import io.faultline.device.VaryingLatency;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeSet;
 
 /**
  * How the latency of a drive varies from one request to the next.
@@ -56,6 +64,33 @@ public record LatencySpread(double multiple, List<Percentile> reads, List<Percen
     return noisy.equals(experiment.devices())
         ? Optional.empty()
         : Optional.of(experiment.withDevices(noisy));
+  }
+
+  /** Names the drives that stay constant despite a spread. Any key may still hold anything. */
+  static List<String> notes(Config experiment) {
+    List<String> notes = new ArrayList<>();
+    if (experiment.root().get("devices") instanceof ConfigObject devices) {
+      for (String name : new TreeSet<>(devices.keySet())) {
+        if (devices.get(name) instanceof ConfigObject device
+            && lacksPercentiles(device.unwrapped())) {
+          notes.add(
+              "devices.%s.spread has no effect, because its model has no published latencies; set %s"
+                  .formatted(name, READS));
+        }
+      }
+    }
+    return notes;
+  }
+
+  private static boolean lacksPercentiles(Map<String, Object> keys) {
+    BigDecimal spread = Quantity.real(String.valueOf(keys.get(SPREAD)));
+    return spread != null
+        && spread.signum() > 0
+        && !keys.containsKey(READS)
+        && !keys.containsKey(WRITES)
+        && Arrays.stream(DeviceModel.values())
+            .filter(model -> model.hasLatency() && model.word().equals(keys.get("model")))
+            .anyMatch(model -> !DeviceSpec.of(model, 1).spread().varies());
   }
 
   public boolean varies() {

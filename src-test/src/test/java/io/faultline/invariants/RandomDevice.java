@@ -77,6 +77,23 @@ final class RandomDevice {
     return Dice.block("devices." + name, settings.toArray(String[]::new));
   }
 
+  /** Draws how the latencies of an experiment's drives vary, with dice of its own. */
+  static String spreads(long seed, String text) {
+    Dice dice = new Dice(Seeds.derive(seed, "spreads"));
+    StringBuilder lines = new StringBuilder();
+    for (DeviceSpec device : CheckedRun.read(text).devices()) {
+      String prefix = "devices." + device.name() + ".";
+      lines.append(dice.maybe(40, prefix + "spread", "0 0.5 1 10")).append('\n');
+      for (String key : List.of("read-percentiles", "write-percentiles")) {
+        int percent = device.model().queued() ? 35 : 0;
+        lines
+            .append(dice.maybe(percent, prefix + key, "\"p0=1,p100=3\" \"p50=1,p99=50\""))
+            .append('\n');
+      }
+    }
+    return lines.toString();
+  }
+
   /** Draws error rates for the drives of an experiment that can have them, with dice of its own. */
   static String errors(long seed, String text) {
     Dice dice = new Dice(Seeds.derive(seed, "errors"));

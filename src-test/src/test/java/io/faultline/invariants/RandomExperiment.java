@@ -84,6 +84,7 @@ public final class RandomExperiment {
   public static String text(long seed) {
     String text = RandomAdvice.addedTo(new RandomExperiment(seed).draw(), seed, hasFolios(seed));
     text += seed % 5 == 3 ? usedSwap(seed, text) : "";
+    text += seed % 3 == 1 ? "\n" + RandomDevice.spreads(seed, text) : "";
     // Other tests change the kernel, and an old one refuses read errors in a swapoff.
     return seed % 10 == 9 && !text.contains("swapoff.")
         ? text + RandomDevice.errors(seed, text)

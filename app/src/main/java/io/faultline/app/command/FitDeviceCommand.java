@@ -9,6 +9,7 @@ import io.faultline.study.output.TextTable;
 import io.faultline.validation.measure.DeviceFit;
 import io.faultline.validation.measure.FioJob;
 import io.faultline.validation.measure.FioOutput;
+import io.faultline.validation.measure.SpreadFit;
 import io.faultline.validation.measure.TrialFigures;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -33,7 +34,8 @@ import picocli.CommandLine.Spec;
     description = {
       "Fit a device model to fio measurements.",
       "Prints a device definition to include in an experiment. A comment lists each"
-          + " job's residual, the relative error of the emulated IOPS.",
+          + " job's residual, the relative error of the emulated IOPS. The distribution of latencies"
+          + " comes from the percentiles of random jobs with iodepth=1.",
       "A parameter is changed only if the jobs depend on it and cannot be matched as well"
           + " without changing it. A residual of more than "
           + FitDeviceCommand.POOR_PERCENT
@@ -87,7 +89,7 @@ public final class FitDeviceCommand implements Callable<Integer> {
     Optional<String> poor = poorFit(residuals);
     table(residuals).lines().forEach(line -> out.println("#" + line));
     poor.ifPresent(sentence -> out.println("# Warning: " + sentence));
-    out.print(block(fit, device));
+    out.print(block(fit, device, jobs));
     out.flush();
     poor.ifPresent(
         sentence ->
@@ -159,7 +161,7 @@ public final class FitDeviceCommand implements Callable<Integer> {
     return table.render(Terminal.here());
   }
 
-  private String block(DeviceFit fit, DeviceSpec device) {
+  private String block(DeviceFit fit, DeviceSpec device, List<FioJob> jobs) {
     TrialFigures fitted = TrialFigures.of(device);
     StringBuilder text = new StringBuilder("devices." + name + " {\n");
     text.append("  model = ").append(device.model().word()).append('\n');
@@ -167,6 +169,8 @@ public final class FitDeviceCommand implements Callable<Integer> {
       text.append("  ").append(key).append(" = ").append(fitted.text(key));
       text.append("  # ").append(fit.verdict(device, key).text).append('\n');
     }
+    SpreadFit.lines(jobs, device.model())
+        .forEach(line -> text.append("  ").append(line).append('\n'));
     return text.append("}\n").toString();
   }
 }

@@ -25,10 +25,23 @@ public record FioJob(
     int streams,
     int depth,
     double readIops,
-    double writeIops) {
+    double writeIops,
+    FioLatencies latencies) {
 
   /** 4 GiB stand for what fio worked on: much more than a disk's cache. */
   private static final int AREA_PAGES = 1 << 20;
+
+  /** A job without percentiles. */
+  public FioJob(
+      String name,
+      boolean random,
+      int pages,
+      int streams,
+      int depth,
+      double readIops,
+      double writeIops) {
+    this(name, random, pages, streams, depth, readIops, writeIops, FioLatencies.NONE);
+  }
 
   public double iops() {
     return readIops + writeIops;

@@ -238,7 +238,8 @@ public final class FioOutput {
             ? 1
             : count(name, options, "iodepth"),
         reads,
-        writes);
+        writes,
+        FioLatencies.of(read, write));
   }
 
   private void refuseUnlessEmulated(String name, FioOptions options, String pattern) {
