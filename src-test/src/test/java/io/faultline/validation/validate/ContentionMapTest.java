@@ -2,172 +2,149 @@ package io.faultline.validation.validate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.faultline.actors.machine.MachineReport.TaskReport;
-import io.faultline.actors.observe.Collapse;
-import io.faultline.config.Experiment;
 import io.faultline.config.ExperimentReader;
-import io.faultline.study.runs.Runner;
-import io.faultline.validation.record.TimedRecording;
-import io.faultline.validation.record.TimedRun;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.DoubleSummaryStatistics;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
-import java.util.function.ToDoubleFunction;
-import java.util.stream.IntStream;
+import java.util.function.Predicate;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * The map of contention in docs/findings.md. Its campaign emulates all cells again. {@code
- * -Dfaultline.test.update=true} rewrites their rows in the table, and redraws the map.
+ * The map of contention in docs/findings.md, and the tables that follow it. The campaign emulates
+ * them again, and {@code -Dfaultline.test.update=true} rewrites them.
  */
 class ContentionMapTest {
 
-  private static final Path RECORDINGS = Path.of("src/test/resources/recordings/timed/contention");
+  private static final Path FINDINGS = Path.of("../docs/findings.md");
   private static final Path TABLE = Path.of("../docs/contention.csv");
+  private static final Path HELD_OUT = Path.of("../docs/contention-held-out.csv");
   private static final Path MAP = Path.of("../docs/contention.svg");
   private static final boolean UPDATE = Boolean.getBoolean("faultline.test.update");
-  private static final String COLUMNS =
-      "cell,scan_ms,separate_scan_ms,lookup_us,separate_lookup_us,collapsed_scans,"
-          + "collapsed_time_share,episodes_per_scan,mean_episode_ms,first_episode_at_start,"
-          + "episodes_from_spent_hits";
-  private static final int SEEDS = 20;
-
-  /** Runs with separate states have only one outcome, so they need fewer seeds. */
-  private static final int SEPARATE_SEEDS = 4;
-
-  private final Runner runner = new Runner();
+  private static final int SEEDS = 10;
 
   @Tag("contention-map")
   @Test
   void theTableHasTheEmulatedFigures() throws IOException, InterruptedException {
-    Map<String, String> rows = rows();
-    for (ContentionCell cell : ContentionCell.all()) {
-      String row = emulated(cell);
-      if (UPDATE) {
-        rows.put(cell.name(), row);
-      }
-      assertThat(rows.get(cell.name())).isEqualTo(row);
-    }
-    if (UPDATE) {
-      Files.writeString(TABLE, COLUMNS + "\n" + String.join("\n", rows.values()) + "\n");
-      Files.writeString(MAP, map());
-    }
+    check(TABLE, emulated(TrapCell.ofMap()));
+    theMapShowsTheTable();
+  }
+
+  /** The map and the drawn cells 1 to 40 suggested the boundary. */
+  @Tag("contention-map")
+  @Test
+  void theHeldOutCellsHaveTheEmulatedFigures() throws IOException, InterruptedException {
+    check(
+        HELD_OUT, emulated(LongStream.rangeClosed(1001, 1100).mapToObj(TrapCell::drawn).toList()));
+    theFindingCountsTheHeldOutCells();
   }
 
   @Test
-  void theMapShowsTheTableAndTheRecordings() throws IOException {
-    assertThat(Files.readString(MAP)).isEqualTo(map());
+  void theMapShowsTheTable() throws IOException {
+    check(MAP, ContentionMap.svg(points(TABLE)));
   }
 
   @Test
-  void eachRecordingHasTheExperimentOfItsCell() {
-    assertThat(ContentionCell.all())
-        .filteredOn(ContentionMapTest::isRecorded)
-        .hasSameSizeAs(TimedSetting.directories(RECORDINGS))
-        .allSatisfy(
-            cell ->
-                assertThat(recording(cell).experiment().read().render())
-                    .isEqualTo(cell.shared().read().render()));
+  void theFindingCountsTheHeldOutCells() throws IOException {
+    countHeldOut("Fewer than 1.5", cell -> cell.waiting() < 1.5);
+    countHeldOut("1.5 to 3", cell -> cell.waiting() >= 1.5 && !cell.isPastBoundary());
+    countHeldOut("3 or more", ScanOutcome::isPastBoundary);
   }
 
-  private static boolean isRecorded(ContentionCell cell) {
-    return TimedRecording.isIn(RECORDINGS.resolve(cell.name()));
+  @Tag("contention-map")
+  @Test
+  void otherCasesHaveTheEmulatedFigures() throws IOException, InterruptedException {
+    String lateScan = "processes.scan.tasks.t.start=1ms";
+    String lateLookups = "processes.lookup.tasks.t.start=1ms";
+    String think = "processes={ scan.tasks.t.think = 10us, lookup.tasks.t.think = 10us }";
+    String oneVma =
+        """
+        processes={ scan.copies = 0, lookup.vmas.index.pages = 17408, lookup.tasks.t.first-page = 1024
+          lookup.tasks.scan { vma = index, pattern = sequential, pages = 1024, start = 1ms } }""";
+    String oneLookup = "processes.lookup.tasks.t.copies=1";
+    String disk = "devices.d.model=hard-disk";
+
+    hasCase("The scan arrives after one lookup", lateScan, oneLookup);
+    hasCase("The scan arrives after three lookups", lateScan);
+    hasCase("The same under a limit of 12 MiB", lateScan, "groups.app.memory-max=12MiB");
+    hasCase("All start together");
+    hasCase("The lookups arrive later", lateLookups);
+    hasCase("The lookups arrive later, and all think", lateLookups, think);
+    hasCase("One VMA: the scan arrives later", "readahead=vma", oneVma);
+    hasCase(
+        "One VMA: the same, and all think",
+        "readahead=vma",
+        oneVma,
+        think,
+        "processes.lookup.tasks.scan.think=10us");
+    hasCase(
+        "Hard disk: the scan arrives after one lookup",
+        disk,
+        oneLookup,
+        lateScan.replace("1ms", "30ms"));
+    hasCase(
+        "Hard disk: three lookups arrive later, and all think",
+        disk,
+        think,
+        lateLookups.replace("1ms", "30ms"));
   }
 
-  private static TimedRecording recording(ContentionCell cell) {
-    return TimedRecording.read(RECORDINGS.resolve(cell.name()));
-  }
-
-  private static Map<String, String> rows() throws IOException {
-    Map<String, String> rows = new LinkedHashMap<>();
-    Files.readAllLines(TABLE).stream().skip(1).forEach(row -> rows.put(row.split(",", 2)[0], row));
-    return rows;
-  }
-
-  private static String map() throws IOException {
-    Map<String, String> rows = rows();
-    List<ContentionMap.Point> points = new ArrayList<>();
-    for (ContentionCell cell : ContentionCell.all()) {
-      String[] figures = rows.getOrDefault(cell.name(), "").split(",", -1);
-      double separate = Double.parseDouble(figures[2]);
-      points.add(
-          new ContentionMap.Point(
-              cell,
-              Double.parseDouble(figures[1]) / separate,
-              isRecorded(cell) ? recordedMillis(cell) / separate : Double.NaN));
+  /** A hard disk has no spread, so jitter stands in for it. */
+  private static void hasCase(String label, String... settings)
+      throws IOException, InterruptedException {
+    ExperimentReader reader = ExperimentReader.file(Path.of("../docs/contention.conf"));
+    for (String setting : settings) {
+      reader = reader.set(setting);
     }
-    return ContentionMap.svg(points);
+    ExperimentReader noisy =
+        reader.read().device("d").spread().varies()
+            ? reader
+            : reader.set("jitter.devices={ distribution = lognormal, share = 0.12 }");
+    new MarkdownTable(FINDINGS, "### When sharing costs time", UPDATE)
+        .hasRow(label, slowdown(reader.set("devices.d.spread=0")), slowdown(noisy));
   }
 
-  private static double recordedMillis(ContentionCell cell) {
-    List<TimedRun.TaskTime> scans =
-        recording(cell).runs().stream()
-            .filter(run -> run.kills().isEmpty())
-            .flatMap(run -> run.tasks().stream())
-            .filter(task -> task.name().contains("scan"))
-            .toList();
-    return mean(scans, task -> task.elapsedNanos() / 1e6);
+  private static String slowdown(ExperimentReader reader) throws InterruptedException {
+    return ContentionMap.factor(ScanOutcome.emulated(reader.read(), 2 * SEEDS).slowdown());
   }
 
-  private String emulated(ContentionCell cell) throws InterruptedException {
-    List<TaskReport> shared = tasks(cell.shared(), SEEDS);
-    List<TaskReport> separate = tasks(cell.separate(), SEPARATE_SEEDS);
-    List<TaskReport> scans = scans(shared);
-    List<Collapse.Episode> episodes =
-        scans.stream().flatMap(scan -> scan.collapse().episodes().stream()).toList();
-    List<TaskReport> affected =
-        scans.stream().filter(scan -> !scan.collapse().episodes().isEmpty()).toList();
-    double[] figures = {
-      mean(scans, scan -> scan.record().virtualNanos() / 1e6),
-      mean(scans(separate), scan -> scan.record().virtualNanos() / 1e6),
-      lookupMicros(shared),
-      lookupMicros(separate),
-      mean(scans, scan -> scan.collapse().collapsed() ? 1 : 0),
-      mean(scans, TaskReport::collapsedShare),
-      (double) episodes.size() / scans.size(),
-      mean(episodes, episode -> episode.nanos() / 1e6),
-      mean(affected, scan -> beginsInTheTrap(scan) ? 1 : 0),
-      mean(episodes, episode -> episode.cause() == Collapse.Cause.HITS_SPENT ? 1 : 0)
-    };
-    StringBuilder row = new StringBuilder(cell.name());
-    for (double figure : figures) {
-      row.append(Double.isNaN(figure) ? "," : String.format(Locale.ROOT, ",%.2f", figure));
-    }
-    return row.toString();
+  private static void countHeldOut(String label, Predicate<ScanOutcome> range) throws IOException {
+    List<ScanOutcome> cells =
+        points(HELD_OUT).stream().map(ContentionMap.Point::outcome).filter(range).toList();
+    DoubleSummaryStatistics factors =
+        cells.stream().mapToDouble(ScanOutcome::slowdown).summaryStatistics();
+    new MarkdownTable(FINDINGS, "### The boundary", UPDATE)
+        .hasRow(
+            label,
+            cells.size(),
+            cells.stream().filter(ScanOutcome::isTrapped).count(),
+            ContentionMap.factor(factors.getMin()),
+            ContentionMap.factor(factors.getMax()));
   }
 
-  /** Whether its first episode begins within the first 2 % of its time. */
-  private static boolean beginsInTheTrap(TaskReport scan) {
-    long waited = scan.collapse().episodes().get(0).fromNanos() - scan.spec().life().startNanos();
-    return waited < 0.02 * (double) scan.record().virtualNanos();
-  }
-
-  private List<TaskReport> tasks(ExperimentReader reader, int seeds) throws InterruptedException {
-    Experiment experiment = reader.read();
-    List<Experiment> runs = IntStream.rangeClosed(1, seeds).mapToObj(experiment::reseeded).toList();
-    return runner.run(runs, run -> run.report().orElseThrow()).stream()
-        .filter(report -> report.killed().isEmpty())
-        .flatMap(report -> report.tasks().stream())
+  private static List<ContentionMap.Point> points(Path table) throws IOException {
+    return Files.readAllLines(table).stream()
+        .skip(1)
+        .map(row -> new ContentionMap.Point(TrapCell.of(row), ScanOutcome.of(row)))
         .toList();
   }
 
-  private static List<TaskReport> scans(List<TaskReport> tasks) {
-    return tasks.stream().filter(task -> !task.spec().background()).toList();
+  private static String emulated(List<TrapCell> cells) throws InterruptedException {
+    List<String> rows = new ArrayList<>(List.of(TrapCell.COLUMNS + "," + ScanOutcome.COLUMNS));
+    for (TrapCell cell : cells) {
+      rows.add(cell.row() + "," + ScanOutcome.emulated(cell.reader().read(), SEEDS).row());
+    }
+    return String.join("\n", rows) + "\n";
   }
 
-  private static double lookupMicros(List<TaskReport> tasks) {
-    List<TaskReport> lookups = tasks.stream().filter(task -> task.spec().background()).toList();
-    return mean(lookups, task -> task.record().virtualNanos() / 1e3)
-        / mean(lookups, task -> (double) task.record().accesses());
-  }
-
-  private static <T> double mean(List<T> items, ToDoubleFunction<T> figure) {
-    return items.stream().mapToDouble(figure).average().orElse(Double.NaN);
+  private static void check(Path file, String text) throws IOException {
+    if (UPDATE) {
+      Files.writeString(file, text);
+    }
+    assertThat(Files.readString(file)).isEqualTo(text);
   }
 }
