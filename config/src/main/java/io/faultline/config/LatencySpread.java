@@ -30,7 +30,7 @@ public record LatencySpread(double multiple, List<Percentile> reads, List<Percen
 
   public static final LatencySpread NONE = new LatencySpread(0, List.of(), List.of());
 
-  private static final String SPREAD = "spread";
+  static final String SPREAD = "spread";
   private static final String READS = "read-percentiles";
   private static final String WRITES = "write-percentiles";
 

@@ -25,6 +25,11 @@ final class Layers {
     for (String device : names(later.root(), "devices")) {
       if (changes(base, later, "devices", device, "model")) {
         kept = kept.withoutPath(ConfigUtil.joinPath("devices", device));
+        // The spread suits any model. Without it, a comparison of drives would also remove the
+        // noise.
+        String[] path = {"devices", device, LatencySpread.SPREAD};
+        ConfigValue spread = find(base.root(), path);
+        kept = spread == null ? kept : kept.withValue(ConfigUtil.joinPath(path), spread);
       }
     }
     for (String process : names(later.root(), "processes")) {

@@ -111,6 +111,14 @@ class LatencySpreadTest {
         .hasSize(notes);
   }
 
+  @Test
+  void anotherModelKeepsTheSpreadAndHasItsOwnPercentiles() {
+    Experiment sata = ExperimentReader.preset("trap").set("devices.nvme0.model=sata-ssd").read();
+
+    assertThat(sata.device("nvme0").spread())
+        .isEqualTo(DeviceSpec.of(DeviceModel.SATA_SSD, 1).spread());
+  }
+
   @ParameterizedTest
   @EnumSource(DeviceModel.class)
   void everyModelAcceptsTheKeyAndPrintsItOnlyIfItIsUsed(DeviceModel model) {
