@@ -8,6 +8,7 @@ import io.faultline.actors.virtualtime.SpareRuntimes;
 import io.faultline.invariants.PrintedClaims.Kind;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
@@ -40,6 +41,24 @@ class RandomClaimsTest {
     assertThat(claims(493, 1)).containsKey(Kind.RIVALS);
   }
 
+  @Tag("integration")
+  @Test
+  void otherSeedsConfirmThatNoiseEndsALockStep() {
+    String text =
+        """
+        kernel = "7.3"
+        machine.cpus = 2
+        devices.d.model = nvme
+        swap.s { device = d, size = 64MiB }
+        objects { table.pages = 512, index.pages = 8192 }
+        processes.a.tasks.scan { object = table, access = map, pattern = sequential, start = 1ms }
+        processes.b.tasks.lookup { object = index, access = map, pattern = random, background = true }
+        """;
+    try (SpareRuntimes spares = new SpareRuntimes()) {
+      assertThat(new PrintedClaims(text, null, spares).ofReadahead()).contains(Kind.NOISE);
+    }
+  }
+
   @Tag("random")
   @Test
   void noControlRefutesAClaimAndEveryKindOfClaimOccurs() throws InterruptedException {
@@ -48,7 +67,8 @@ class RandomClaimsTest {
 
     System.out.println("Claims tested in " + seeds + " experiments: " + claims);
     if (seeds >= SEEDS) {
-      assertThat(Kind.values())
+      // Generated tasks are rarely in lock step, so the warning has its own test.
+      assertThat(EnumSet.complementOf(EnumSet.of(Kind.NOISE)))
           .allSatisfy(
               kind ->
                   assertThat(claims.getOrDefault(kind, 0))
