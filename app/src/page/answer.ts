@@ -117,7 +117,7 @@ export class Answer {
     const cures = (single?.cures ?? []).map((cure) =>
       button(cure.label, () => this.tryCure(cure), { class: "primary" }),
     );
-    if (first || failed) this.more.textContent = single?.headlineSentences.slice(1).join(" ") ?? "";
+    if (first || failed) this.more.textContent = single?.headlineSentences.slice(1).join("\n") ?? "";
     this.changes.replaceChildren(
       ...start,
       ...cures,

@@ -41,7 +41,7 @@ export const STEPS: Step[] = [
     a: TRAP,
     b: { ...TRAP, random: "1" },
     tell: (a, b) =>
-      "A real drive's latency varies, so the scan soon misses twice while a single lookup still waits. That opens its " +
+      "On a real drive, threads do not stay in step, so the scan soon misses twice while a single lookup still waits. That opens its " +
       `window. Several busy lookups rarely leave such a gap. The scan takes ${time(a)} next to four lookups, and ${time(b)} next to one.`,
     look: "In run B, the window of report.scan opens to 8 pages. Move the slider Random tasks to find where the trap begins.",
   },
