@@ -76,9 +76,7 @@ function notes({ diagram: { rows, omitted } }: Fault): string {
     rows.some(({ state }) => state)
       ? "The state is that after each message, whose changes are marked. Faults that are not drawn can change it too."
       : "The readahead state is unknown.",
-    rows.some(({ state }) => state?.shared === false)
-      ? "This fault does not use the states in italics."
-      : "",
+    rows.some(({ state }) => state?.shared === false) ? "This fault does not use the states in italics." : "",
     omitted > 0
       ? `The diagram leaves out ${count(omitted)} other ${omitted === 1 ? "fault" : "faults"} between these.`
       : "",

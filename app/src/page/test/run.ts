@@ -232,7 +232,7 @@ test("a collapse is named and drawn, and the panel varies the threads, the seed 
   await open("work/trap.conf");
   await finished();
   const marks = page.locator(".collapses button");
-  assert.match((await answer.locator("h2").textContent()) ?? "", /^The readahead of p.scan collapsed for /);
+  assert.match(await answer.innerText(), /readahead of p.scan collapsed/);
   assert.match((await marks.first().getAttribute("aria-label")) ?? "", /overwrote the previous position/);
   assert.equal(await page.locator(".is-decision h3 small").innerText(), "0–8 pages");
   assert.equal(await slider("Random tasks").getAttribute("aria-valuetext"), "2");

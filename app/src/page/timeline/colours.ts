@@ -18,7 +18,7 @@ export function taskColour(all: ColorGroups[], task: string): string {
 /** An owner of memory has the colour of its first task, or one that no task has. */
 export function coloursOf(runs: Run[]): Colours {
   const tasks = union(runs.map((run) => run.film?.tasks));
-  const groups = runs.flatMap((run) => run.film?.colorGroups ?? []);
+  const groups = runs.map((run) => run.film?.colorGroups ?? {});
   const taskOf = (owner: string) => tasks.find((task) => task.startsWith(`${owner}.`) || task === `build ${owner}`);
   const idle = union(runs.map((run) => run.film?.owners)).filter((owner) => !taskOf(owner));
   const devices = union(runs.map((run) => run.film?.devices));

@@ -162,7 +162,11 @@ class Counter implements Row {
     grid(context, clock, width, height);
     context.lineJoin = "round";
     // in a stack, the edge of an empty layer must not hide that of the layer below
-    const lines = this.runs.flatMap((run) => this.lines.filter((line) => line.run === run).reverse());
+    // The first color is that of a foreground task, which the others must not hide.
+    const rank = ({ series }: Line) => Number(!!series.task && series.colour === "--series-0");
+    const lines = this.runs
+      .flatMap((run) => this.lines.filter((line) => line.run === run).reverse())
+      .sort((one, other) => rank(one) - rank(other));
     for (const { run, series, steps } of lines) {
       const quiet = run !== this.runs.at(-1);
       const upper = edge(steps, (step) => step.bottom + step.value);

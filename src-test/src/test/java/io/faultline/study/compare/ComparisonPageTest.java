@@ -93,4 +93,27 @@ class ComparisonPageTest {
         .contains(expected)
         .doesNotContain("swapped nothing in");
   }
+
+  @Tag("integration")
+  @ParameterizedTest
+  @CsvSource({"--patched readahead.scope=task", "'--vary readahead.scope=vma,task'"})
+  void theNoteOnNoiseIsInTheHeader(String sides, @TempDir Path out) throws IOException {
+    Path lockstep =
+        Files.writeString(
+            out.resolve("lockstep.conf"),
+            """
+        kernel = "7.3"
+        machine.cpus = 2
+        devices.d.model = nvme
+        swap.s { device = d, size = 128MiB }
+        objects { table.pages = 1024, index.pages = 16384 }
+        processes.report.tasks.scan { object = table, access = map, pattern = sequential, start = 1ms }
+        processes.backend.tasks.lookup { object = index, access = map, pattern = random, background = true }
+        """);
+    Typed.typed("compare %s %s --seeds 4 --out %s".formatted(lockstep, sides, out).split(" ", -1));
+
+    assertThat(out.resolve(ComparisonPage.FILE))
+        .content()
+        .containsPattern("(?s)<header>.*spread=1.*</header>");
+  }
 }
