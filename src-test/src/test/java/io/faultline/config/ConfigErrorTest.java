@@ -142,7 +142,8 @@ class ConfigErrorTest {
             "--set devices.d.latency=1ms: unknown key devices.d.latency; the nearest known key is"
                 + " devices.d.model\nthe valid keys here are model, rotational, channels, read, write,"
                 + " per-page, queue-depth, scheduler, max-sectors, max-segments, write-cache,"
-                + " writeback-throttling, actor, read-error-rate, write-error-rate");
+                + " writeback-throttling, actor, read-error-rate, write-error-rate,"
+                + " read-percentiles, write-percentiles, spread");
   }
 
   @ParameterizedTest

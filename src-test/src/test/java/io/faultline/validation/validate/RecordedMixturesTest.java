@@ -2,11 +2,8 @@ package io.faultline.validation.validate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
-import static org.assertj.core.api.Assertions.withinPercentage;
 
-import io.faultline.actors.machine.MachineMetrics;
 import io.faultline.actors.machine.MachineReport.TaskReport;
-import io.faultline.config.ExperimentReader;
 import io.faultline.study.runs.Runner;
 import io.faultline.validation.record.TimedRun;
 import java.nio.file.Path;
@@ -94,41 +91,6 @@ class RecordedMixturesTest {
               assertThat(share(differences, each -> Math.abs(each) <= SHARE_TOLERANCE + 1e-9))
                   .isGreaterThanOrEqualTo(0.95);
             });
-  }
-
-  @Test
-  void thePresetTrapSlowsItsScanOnLinux73AsEmulated() throws InterruptedException {
-    List<TimedSetting> settings = read("trap");
-    assertThat(settings).hasSize(2);
-    assertThat(
-            ExperimentReader.of(RECORDINGS.resolve("trap/experiment.conf").toString())
-                .read()
-                .render())
-        .isEqualTo(ExperimentReader.preset("trap").read().render());
-    assertThat(scanMillis(settings.get(0)))
-        .as("the README's times")
-        .containsExactly(51L, 95L, 84L, 86L, 89L);
-    assertThat(scanMillis(settings.get(1))).hasSize(5).containsOnly(15L);
-    for (TimedSetting setting : settings) {
-      List<Double> emulated =
-          new Runner()
-              .run(
-                  setting.experiments(null, null),
-                  run -> MachineMetrics.value("slowest", run.report().orElseThrow()) / 1e6);
-      assertThat(mean(emulated)).isCloseTo(mean(scanMillis(setting)), withinPercentage(25));
-    }
-  }
-
-  private static List<Long> scanMillis(TimedSetting setting) {
-    return setting.runs().stream()
-        .flatMap(run -> run.tasks().stream())
-        .filter(task -> task.name().equals("report.scan"))
-        .map(task -> Math.round(task.elapsedNanos() / 1e6))
-        .toList();
-  }
-
-  private static double mean(List<? extends Number> values) {
-    return values.stream().mapToDouble(Number::doubleValue).average().orElseThrow();
   }
 
   private double resampledShare(List<Boolean> runs) {

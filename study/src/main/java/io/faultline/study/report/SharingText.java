@@ -103,13 +103,8 @@ record SharingText(SharingSummary sharing, Summary run) {
             + (effect.perAccess() ? " per access" : several ? " on average" : "");
     String own = Figures.duration(effect.ownNanos().get(0));
     if (effect.unequalRuns()) {
-      return "With shared readahead state, %s %s %s, against %s in the %s control run."
-          .formatted(
-              who,
-              several ? "take" : "takes",
-              shared,
-              own,
-              effect.ratio(0) < 1 ? "shorter" : "longer");
+      return "The effect of sharing%s on %s is undecided, because the control run is %s: %s, against %s."
+          .formatted(state, who, effect.ratio(0) < 1 ? "shorter" : "longer", shared, own);
     }
     return "%s: %s, against %s%s."
         .formatted(
