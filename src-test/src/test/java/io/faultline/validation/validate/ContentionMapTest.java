@@ -91,6 +91,11 @@ class ContentionMapTest {
         disk,
         think,
         lateLookups.replace("1ms", "30ms"));
+    hasCase(
+        "Hard disk: the scan arrives after three lookups that think for 50 us",
+        disk,
+        "processes.lookup.tasks.t.think=50us",
+        lateScan.replace("1ms", "30ms"));
   }
 
   /** A hard disk has no spread, so jitter stands in for it. */
