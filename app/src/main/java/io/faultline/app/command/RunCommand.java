@@ -190,7 +190,12 @@ public final class RunCommand implements Callable<Integer> {
             reader.files());
     SingleRun.Finished finished;
     try (Progress progress =
-        Progress.of(err, "accesses", run.experiment().foregroundAccesses(), run::accessesMade)) {
+        Progress.of(
+            err,
+            "accesses",
+            run.experiment().foregroundAccesses(),
+            run::accessesMade,
+            run::progressNote)) {
       finished = run.writing(files).run();
     }
     Summary summary = finished.summary();

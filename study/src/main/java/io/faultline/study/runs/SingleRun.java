@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -51,6 +52,7 @@ public final class SingleRun {
   private boolean textOnly;
   private SharingSummary.Commands commands = SharingSummary.Commands.UNKNOWN;
   private volatile @Nullable Machine running;
+  private final AtomicInteger controls = new AtomicInteger();
   private long measuringSince;
   private long measuringUntil;
 
@@ -151,6 +153,11 @@ public final class SingleRun {
       running = machine;
     }
     return machine;
+  }
+
+  /** What a line of progress adds once the run itself has ended. Any thread may ask. */
+  public String progressNote() {
+    return controls.get() == 0 ? "" : ", control run " + controls.get();
   }
 
   /** The interleaving as a table, once the run has ended; empty unless it has a schedule. */
@@ -255,6 +262,7 @@ public final class SingleRun {
 
   /** A failure of a control is a result, because the first run stays valid. */
   private RunResult emulate(Experiment other, SpareRuntimes spares) {
+    controls.incrementAndGet();
     return Runner.reportingRefusals()
         .emulate(other, machine -> machine.deliveredBy(delivery), spares);
   }
