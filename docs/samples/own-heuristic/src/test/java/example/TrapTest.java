@@ -16,7 +16,7 @@ class TrapTest {
           objects { table.pages = 64, index.pages = 4096 }
           processes.db.tasks {
             scan { object = table, access = map, pattern = sequential }
-            lookup { object = index, access = map, pattern = random, background = true }
+            lookup { object = index, access = map, pattern = random, think = 200us, background = true }
           }
           """);
 

@@ -103,8 +103,8 @@ record SharingText(SharingSummary sharing, Summary run) {
             + (effect.perAccess() ? " per access" : several ? " on average" : "");
     String own = Figures.duration(effect.ownNanos().get(0));
     if (effect.unequalRuns()) {
-      return "The effect of sharing%s on %s is undecided, because the control run is %s: %s, against %s."
-          .formatted(state, who, effect.ratio(0) < 1 ? "shorter" : "longer", shared, own);
+      return "The effect%s on %s is undecided: %s, against %s, but a longer run finds more pages in memory."
+          .formatted(first ? " of sharing readahead state" : "", who, shared, own);
     }
     return "%s: %s, against %s%s."
         .formatted(
@@ -132,8 +132,9 @@ record SharingText(SharingSummary sharing, Summary run) {
       return "All " + sharing.seeds() + " seeds that were tried give the same ratio.";
     }
     boolean gain = ratios[ratios.length - 1] < 1;
-    return "Over %s seeds, the effect ranges from %s to %s."
-        .formatted(sharing.seeds(), gain ? high : low, gain ? low : high);
+    return "That is one seed. Over %s seeds, the mean is %s, and the range is %s to %s."
+        .formatted(
+            sharing.seeds(), change(effect.meanRatio()), gain ? high : low, gain ? low : high);
   }
 
   /** A gain and a loss by the same factor get the same number. */
