@@ -1,5 +1,6 @@
 package io.faultline.config;
 
+import io.faultline.config.hocon.InputLimits;
 import io.faultline.config.hocon.Mistake;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -26,6 +27,14 @@ public final class ErrorList {
   static ConfigError of(
       ConfigError first, List<Mistake> mistakes, boolean complete, UnaryOperator<String> cause) {
     Map<String, String> byCause = new LinkedHashMap<>();
+    String firstMessage = String.valueOf(first.getMessage());
+    if (!complete
+        && firstMessage.endsWith(InputLimits.USE_FEWER)
+        && mistakes.stream()
+            .limit(MOST_SHOWN)
+            .noneMatch(each -> each.message().get().endsWith(InputLimits.USE_FEWER))) {
+      byCause.put(firstMessage, firstMessage); // A part of the experiment can be within the limit.
+    }
     Iterator<Mistake> rest = mistakes.iterator();
     int left = mistakes.size();
     for (; rest.hasNext() && byCause.size() < MOST_SHOWN; left--) {
@@ -33,12 +42,11 @@ public final class ErrorList {
       byCause.putIfAbsent(message.split(LikelyMistake.IF_NEW, 2)[0], message);
     }
     if (byCause.size() <= 1) {
-      String message = String.valueOf(first.getMessage());
       String best =
-          mistakes.size() == 1 && mistakes.get(0).isOverlookedBy(message)
+          mistakes.size() == 1 && mistakes.get(0).isOverlookedBy(firstMessage)
               ? mistakes.get(0).message().get()
-              : cause.apply(message);
-      return best.equals(message) ? first : new ConfigError(best, first);
+              : cause.apply(firstMessage);
+      return best.equals(firstMessage) ? first : new ConfigError(best, first);
     }
     List<String> lines = new ArrayList<>();
     byCause.values().forEach(message -> lines.add(message.replace("\n", "; ")));

@@ -204,6 +204,20 @@ class ErrorListTest {
   }
 
   @Test
+  @Tag("integration")
+  void aPartialCheckNamesTheLimitAndAcceptsTheNamesOfLaterProcesses() {
+    String process =
+        "p%d { vmas.v.pages = 8, tasks.t { copies = 16, vma = v, pattern = random } }\n";
+    String start =
+        "processes { kid { fork-of = p2099, exits = x, tasks.t { vma = v, pattern = random } }\n";
+    String text =
+        IntStream.range(0, 2100)
+            .mapToObj(process::formatted)
+            .collect(Collectors.joining("", start, "}"));
+    assertLists("", errors(text), List.of("the limit is 32768", "exits must be", "stopped early"));
+  }
+
+  @Test
   void aKeyInTheWrongSectionExplainsWhatDependsOnIt() {
     String text = VALID.replace("memory = 8GiB,", "") + "memory = 8GiB\nseed = x";
     assertLists(text, errors(text), List.of("unknown key memory", "seed must be"));
@@ -229,7 +243,7 @@ class ErrorListTest {
             IntStream.range(0, 10_000)
                 .mapToObj(process::formatted)
                 .collect(Collectors.joining("", "processes {\n", "}")));
-    assertThat(errors).hasSize(21).endsWith("39980 more errors are not shown.");
+    assertThat(errors).hasSize(21).endsWith("At least 7980 more errors are not shown.");
     assertThat(errors.get(19)).startsWith("t line 6: unknown key processes.p4.tasks.t.cont");
   }
 }

@@ -29,6 +29,9 @@ public final class InputLimits {
   /** Values when all substitutions are made. */
   static final int MOST_VALUES = 500_000;
 
+  /** Ends the message about a {@link Count} that is too large. */
+  public static final String USE_FEWER = "; use fewer and larger ones";
+
   /** The things of which an experiment may have only so many. */
   public enum Count {
     /**
@@ -84,7 +87,7 @@ public final class InputLimits {
                 + words
                 + ", but the limit is "
                 + most
-                + "; use fewer and larger ones");
+                + USE_FEWER);
       }
     }
   }

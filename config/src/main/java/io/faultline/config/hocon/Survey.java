@@ -2,11 +2,13 @@ package io.faultline.config.hocon;
 
 import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigValue;
+import com.typesafe.config.ConfigValueFactory;
 import io.faultline.config.ConfigError;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -36,6 +38,9 @@ public final class Survey {
 
   /** No pass starts after this many keys were read, which bounds the time for a huge file. */
   private static final long MOST_READS = 5_000_000;
+
+  /** Later processes are not checked, because each pass over them would take seconds. */
+  private static final int MOST_PROCESSES = 2000;
 
   /** These keys decide which other keys their section has. */
   static final List<String> SHAPING = List.of("model", "trace", "fork-of", "phases", "chunks");
@@ -67,6 +72,7 @@ public final class Survey {
   private @Nullable Thrown thrown;
   private boolean hasNewGuess;
   private boolean complete;
+  private boolean shortened;
   private long reads;
 
   private Survey() {}
@@ -127,7 +133,7 @@ public final class Survey {
 
   /** Whether the readers have reached the end of the experiment. */
   public boolean isComplete() {
-    return complete;
+    return complete && !shortened;
   }
 
   /** A section as this pass reads it. */
@@ -145,7 +151,29 @@ public final class Survey {
       ConfigValue usual = schema.defaultsAt(path).get(key);
       object = usual == null ? object.withoutKey(key) : object.withValue(key, usual);
     }
-    return object;
+    return path.equals("processes") && object.size() > MOST_PROCESSES
+        ? firstProcesses(object)
+        : object;
+  }
+
+  /** The others are in doubt, so that a reference to one of them is no error. */
+  private ConfigObject firstProcesses(ConfigObject all) {
+    List<Map.Entry<String, ConfigValue>> entries = new ArrayList<>(all.entrySet());
+    entries.sort(
+        Comparator.comparingInt(
+                (Map.Entry<String, ConfigValue> each) -> each.getValue().origin().lineNumber())
+            .thenComparing(Map.Entry::getKey));
+    Map<String, ConfigValue> first = new LinkedHashMap<>();
+    for (Map.Entry<String, ConfigValue> entry : entries) {
+      if (first.size() < MOST_PROCESSES) {
+        first.put(entry.getKey(), entry.getValue());
+      } else {
+        doubt("processes." + entry.getKey());
+        doubtName(entry.getKey());
+      }
+    }
+    shortened = true;
+    return ConfigValueFactory.fromMap(first).withOrigin(all.origin());
   }
 
   /** The valid key that an unknown one means. The two must be very close, unless it is missing. */
