@@ -543,7 +543,8 @@ public final class ExperimentReader {
         throw new ConfigError(source + ": a number must not contain a comma; write 4.5 or 1000", e);
       }
       // parallel:2 is no bare text in HOCON; on a command line the quotes would be a nuisance
-      if (!value.matches("[\\w.:+-]+")) {
+      boolean percentiles = LatencySpread.PERCENTILES.contains(path.get(path.size() - 1));
+      if (!percentiles && !value.matches("[\\w.:+-]+")) {
         throw new ConfigError(source + ": the value is not HOCON: " + reason(e), e);
       }
       config =

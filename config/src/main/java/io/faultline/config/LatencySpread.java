@@ -2,6 +2,8 @@ package io.faultline.config;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigObject;
+import com.typesafe.config.ConfigValue;
+import com.typesafe.config.ConfigValueFactory;
 import io.faultline.config.hocon.Node;
 import io.faultline.config.hocon.Quantity;
 import io.faultline.config.hocon.Section;
@@ -33,6 +35,7 @@ public record LatencySpread(double multiple, List<Percentile> reads, List<Percen
   static final String SPREAD = "spread";
   private static final String READS = "read-percentiles";
   private static final String WRITES = "write-percentiles";
+  static final List<String> PERCENTILES = List.of(READS, WRITES);
 
   /** Every model accepts {@code spread}, so that an experiment can vary the model. */
   static LatencySpread read(Section stated, Section withDefaults, DeviceModel model) {
@@ -64,6 +67,17 @@ public record LatencySpread(double multiple, List<Percentile> reads, List<Percen
     return noisy.equals(experiment.devices())
         ? Optional.empty()
         : Optional.of(experiment.withDevices(noisy));
+  }
+
+  /** The spread that a device's keys state, or that its percentiles imply. */
+  static Optional<ConfigValue> statedIn(ConfigObject device) {
+    Config keys = device.toConfig();
+    return keys.hasPath(SPREAD)
+        ? Optional.of(keys.getValue(SPREAD))
+        : PERCENTILES.stream()
+            .filter(keys::hasPath)
+            .findFirst()
+            .map(any -> ConfigValueFactory.fromAnyRef(1));
   }
 
   /** Names the drives that stay constant despite a spread. Any key may still hold anything. */

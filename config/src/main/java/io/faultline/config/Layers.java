@@ -28,7 +28,9 @@ final class Layers {
         // The spread suits any model. Without it, a comparison of drives would also remove the
         // noise.
         String[] path = {"devices", device, LatencySpread.SPREAD};
-        ConfigValue spread = find(base.root(), path);
+        ConfigValue spread =
+            LatencySpread.statedIn(base.getObject(ConfigUtil.joinPath("devices", device)))
+                .orElse(null);
         kept = spread == null ? kept : kept.withValue(ConfigUtil.joinPath(path), spread);
       }
     }

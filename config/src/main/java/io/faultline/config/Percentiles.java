@@ -25,6 +25,7 @@ public final class Percentiles {
       Pattern.compile(
           "(?i)\\G[\\s|]*+p?%1$s(?:th)?\\s*+[=:][\\s\\[]*+%1$s(?:[\\]\\s,;|]++|$)"
               .formatted(NUMBER));
+  private static final Pattern HEADING = Pattern.compile("^\\s*+c?lat percentiles \\([num]sec\\):");
   private static final String EXPECTED =
       "percentiles without units, such as \"p10=33 p50=36 p90=43 p99=77\"";
 
@@ -35,7 +36,7 @@ public final class Percentiles {
     if (!device.has(key)) {
       return List.of();
     }
-    String text = device.text(key, EXPECTED);
+    String text = HEADING.matcher(device.text(key, EXPECTED)).replaceFirst("");
     List<Percentile> all = new ArrayList<>();
     int end = 0;
     for (Matcher entry = ENTRY.matcher(text); entry.find(); end = entry.end()) {

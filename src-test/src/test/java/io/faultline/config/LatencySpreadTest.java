@@ -78,6 +78,28 @@ class LatencySpreadTest {
   }
 
   @Test
+  void anOverrideNeedsNoQuotesAroundPercentiles() {
+    Experiment changed =
+        ExperimentReader.preset("trap").set("devices.nvme0.read-percentiles=p10=3 p90=5").read();
+
+    assertThat(Percentiles.text(changed.device("nvme0").spread().reads())).isEqualTo("p10=3 p90=5");
+  }
+
+  @Test
+  void anotherModelKeepsTheSpreadThatPercentilesImply() {
+    String text =
+        experiment("model = nvme").render() + "devices.d.read-percentiles = \"p1=1 p99=2\"";
+
+    assertThat(
+            ExperimentReader.text("x", text)
+                .set("devices.d.model=sata-ssd")
+                .read()
+                .device("d")
+                .spread())
+        .isEqualTo(DeviceSpec.of(DeviceModel.SATA_SSD, 1).spread());
+  }
+
+  @Test
   void twiceTheSpreadDoublesEachDistanceFromTheMean() {
     double[] once = times(DeviceSpec.of(DeviceModel.NVME, 1), 1, false);
 
@@ -136,6 +158,7 @@ class LatencySpreadTest {
   @ValueSource(
       strings = {
         "p10=33 p99.9=77.5",
+        "\\n  clat percentiles (usec):\\n | 10.00th=[ 33], 99.90th=[ 77.5]",
         "P99.9: 77.5, P10 = 33,",
         " | 10.00th=[   33],\\n | 99.90th=[ 77.5]\\n"
       })
