@@ -44,6 +44,8 @@ public enum ResultFiles {
   TABLE(
       begins("table\\.json", "\\{\\s+\"seeds\" : [0-9]+,\\s+\"interleavings\" : "),
       begins("table\\.(txt|md|mail)", "Patched(: |,\\s|\\s+\\()"),
+      // A headline can begin with any task's name, so only its checksum identifies such a table.
+      new Kind(Pattern.compile("table\\.(txt|md|mail)"), file -> false, true),
       begins("table\\.csv", "workload,settings,metric,unit,base,patched,"),
       begins("runs\\.csv", "workload,side,settings,run\\.seed,")),
   CURVE(
