@@ -42,24 +42,6 @@ public final class Section {
   private static final List<String> BOUNDS =
       List.of("memory", "cpus", "pages", "size", "chunk-pages");
 
-  /** The sections that define each kind of name. */
-  private static final Map<String, List<String>> DEFINED_BY =
-      Map.of(
-          "VMA",
-          List.of("vmas", "fork-of"),
-          "cgroup",
-          List.of("groups", "kubelet.pods"),
-          "device",
-          List.of("devices"),
-          "drive",
-          List.of("devices"),
-          "object",
-          List.of("objects"),
-          "file",
-          List.of("files"),
-          "swap area",
-          List.of("swap"));
-
   private final @Nullable Survey survey;
   private final ConfigObject object;
   private final String path;
@@ -523,8 +505,7 @@ public final class Section {
 
   /** The name of one of the things that there are. In a survey, it can be any text. */
   public String reference(String key, String what, Collection<String> names) {
-    if (survey != null
-        && DEFINED_BY.getOrDefault(what, List.of()).stream().anyMatch(this::doubtsNear)) {
+    if (survey != null && definedBy(what).stream().anyMatch(this::doubtsNear)) {
       excuse(key);
     }
     String text = scalar(key, "the name of a " + what);
@@ -539,6 +520,19 @@ public final class Section {
     rejectName(
         key, text, () -> "names the " + what + " " + printable(text) + ", but " + there.get());
     return text;
+  }
+
+  /** The sections that define a kind of name. */
+  private static List<String> definedBy(String kind) {
+    return switch (kind) {
+      case "VMA" -> List.of("vmas", "fork-of");
+      case "cgroup" -> List.of("groups", "kubelet.pods");
+      case "device", "drive" -> List.of("devices");
+      case "object" -> List.of("objects");
+      case "file" -> List.of("files");
+      case "swap area" -> List.of("swap");
+      default -> List.of();
+    };
   }
 
   /** Names as a list for a message, which is shortened if there are many. */

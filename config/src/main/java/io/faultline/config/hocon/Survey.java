@@ -9,7 +9,6 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -52,7 +51,7 @@ public final class Survey {
   /** What the readers have found since the last guess. A new guess can explain any of it. */
   private static final class Findings {
     final List<Mistake> mistakes = new ArrayList<>();
-    final Set<ConfigValue> values = Collections.newSetFromMap(new IdentityHashMap<>());
+    final SeenValues values = new SeenValues();
     final Set<String> wrong = new LinkedHashSet<>();
     final Set<String> keys = new LinkedHashSet<>();
     final Set<String> aboveWrong = new LinkedHashSet<>();
@@ -139,7 +138,8 @@ public final class Survey {
   /** A section as this pass reads it. */
   ConfigObject repaired(String path, ConfigObject stated, Schema schema) {
     ConfigObject object = stated;
-    for (Map.Entry<String, String> guess : renamed.getOrDefault(path, Map.of()).entrySet()) {
+    for (Map.Entry<String, String> guess :
+        renamed.getOrDefault(path, Collections.emptyMap()).entrySet()) {
       ConfigValue value = stated.get(guess.getKey());
       ConfigValue other = object.get(guess.getValue());
       if (value != null) {
@@ -147,7 +147,7 @@ public final class Survey {
             object.withValue(guess.getValue(), other == null ? value : value.withFallback(other));
       }
     }
-    for (String key : findings.omitted.getOrDefault(path, Set.of())) {
+    for (String key : findings.omitted.getOrDefault(path, Collections.emptySet())) {
       ConfigValue usual = schema.defaultsAt(path).get(key);
       object = usual == null ? object.withoutKey(key) : object.withValue(key, usual);
     }
@@ -234,7 +234,7 @@ public final class Survey {
   /** Whether a key or a section around it was written with another name. */
   boolean isRenamed(String path) {
     return !path.isEmpty()
-        && (renamed.getOrDefault(parent(path), Map.of()).containsValue(last(path))
+        && (renamed.getOrDefault(parent(path), Collections.emptyMap()).containsValue(last(path))
             || isRenamed(parent(path)));
   }
 
