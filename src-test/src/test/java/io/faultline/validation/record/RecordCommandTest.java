@@ -172,7 +172,9 @@ class RecordCommandTest {
 
     assertThat(errors())
         .isEqualTo(
-            "faultline: cannot find qemu-system-x86_64;"
+            "faultline: p.a, p.b and p.c only read memory that nobody wrote, so those pages do not"
+                + " start on swap; set init = serial\n"
+                + "faultline: cannot find qemu-system-x86_64;"
                 + " on Debian, run: apt-get install qemu-system-x86\n");
     assertNothingIsLeft();
   }
