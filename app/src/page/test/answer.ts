@@ -65,6 +65,7 @@ test("an experiment with typos stays in the menu, and shows each error on a line
     'include classpath("io/faultline/config/presets/trap.conf")\nmachine.cpu-s = 2\nswap.main.sise = 1GiB',
   );
   await open(source);
+  await menu.waitFor();
   assert.equal(await menu.locator(`optgroup[label="Experiments with errors"] [value="${source}"]`).count(), 1);
   const lines = (await page.locator(".answer .failed").innerText()).split("\n");
   assert.equal(lines.filter((line) => /cpu-s|sise/.test(line)).length, 2);
