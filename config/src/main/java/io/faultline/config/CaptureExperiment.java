@@ -13,7 +13,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -68,6 +67,18 @@ public final class CaptureExperiment {
     return "area" + number;
   }
 
+  /** The name in the experiment of the device of a captured swap area. */
+  public static String drive(int number) {
+    return "drive" + number;
+  }
+
+  /**
+   * The experiment with the captured settings. It opens no file, so only this process can read it.
+   */
+  public ExperimentReader asCaptured() {
+    return ExperimentReader.text("capture", text("capture", TraceReader.nameOf(capture)));
+  }
+
   /** {@link #lacks} reports a version that is unknown. */
   private KernelVersion version() {
     return facts
@@ -88,7 +99,7 @@ public final class CaptureExperiment {
    */
   public boolean usesVmaReadahead() {
     return vmaRaEnabled().map(Boolean::parseBoolean).orElse(true)
-        && IntStream.range(0, areas()).noneMatch(facts::isRotational);
+        && facts.areas().stream().noneMatch(facts::isRotational);
   }
 
   /** What is missing from the capture, and where the replay's machine differs from its own. */
@@ -145,13 +156,17 @@ public final class CaptureExperiment {
       value(ZSWAP + "compressor", Syntax.COMPRESSOR)
           .ifPresent(compressor -> lines.add("zswap.compressor = " + compressor));
     }
-    for (int area = 0; area < areas(); area++) {
-      lines.add("devices.drive%s { %s }".formatted(area, new CapturedDrive(capture, area).keys()));
+    for (int area : facts.areas()) {
+      lines.add(
+          "devices.%s { %s }".formatted(drive(area), new CapturedDrive(capture, area).keys()));
 
       lines.add(
-          "swap.%s { device = drive%s, size = %s, priority = %s }"
+          "swap.%s { device = %s, size = %s, priority = %s }"
               .formatted(
-                  area(area), area, Quantity.ofPages(areaPages(area)), priority(area).orElse(-1)));
+                  area(area),
+                  drive(area),
+                  Quantity.ofPages(areaPages(area)),
+                  priority(area).orElse(-1)));
     }
     lines.add("groups.%s.memory-max = %s".formatted(name, Quantity.ofPages(limitPages())));
     lines.add(
@@ -204,14 +219,6 @@ public final class CaptureExperiment {
   private boolean hasZswap() {
     return facts.zswapShare() > 0
         || value(ZSWAP + "enabled", Syntax.Y_OR_N).map(Boolean::parseBoolean).orElse(false);
-  }
-
-  private int areas() {
-    int areas = capture.layout().areas();
-    while (areas < Capture.MOST_AREAS && facts.text("area." + areas).isPresent()) {
-      areas++;
-    }
-    return areas;
   }
 
   /** There is room for every page to be swapped out again. */
@@ -288,8 +295,8 @@ public final class CaptureExperiment {
         experiment.zswap().isPresent() == hasZswap()
             && machine.slotAllocator().word().equals("kernel")
             && !KernelRule.SORTED_SWAP_OUT.in(experiment.kernel())
-            && experiment.swapAreas().size() == areas()
-            && IntStream.range(0, areas())
+            && experiment.swapAreas().size() == facts.areas().size()
+            && facts.areas().stream()
                 .allMatch(
                     area ->
                         experiment.swapAreas().stream()

@@ -139,8 +139,8 @@ class CaptureFormatTest {
       delimiter = ';',
       value = {
         "end: time; cut; truncated",
-        "capture: 1; capture: 2; reads only",
-        "cpus: 4; architecture: aarch64; reads only",
+        "capture: 1; capture: 3; reads only",
+        "cpus: 4; architecture: riscv64; reads only",
         "cpus: 4; faultline-capture: 1; second capture",
         "page=0; page=x; after 'page='",
         "done:; dine:; expected an event",

@@ -21,13 +21,14 @@ public final class Capture implements Trace {
   public static final int MOST_SLOTS = 1 << 28;
 
   /** If others made a larger share of the machine's reads, the results say so. */
-  private static final double NOTABLE = 0.1;
+  static final double NOTABLE = 0.1;
 
   private final String sha256;
   private final CaptureFacts facts;
   private final List<SwapIn> swapIns;
   private final List<List<SwapIn>> ofThreads;
   private final List<TraceThread> threads;
+  private final List<String> doubts;
   private final CapturedPages numbers;
   private final Optional<CapturedReclaim> reclaim;
   private final CapturedLayout layout;
@@ -36,12 +37,14 @@ public final class Capture implements Trace {
   Capture(
       String sha256,
       CaptureFacts facts,
-      List<SwapIn> swapIns,
+      List<SwapIn> listed,
       Map<Integer, String> names,
       TraceReading reading) {
     this.sha256 = sha256;
     this.facts = facts;
-    this.swapIns = List.copyOf(swapIns);
+    CapturedFolios folios = new CapturedFolios(facts, listed);
+    swapIns = folios.swapIns();
+    doubts = Stream.concat(facts.doubts().stream(), folios.doubts().stream()).toList();
     ofThreads =
         swapIns.stream()
             .collect(
@@ -71,6 +74,17 @@ public final class Capture implements Trace {
             .replaceAll("[^A-Za-z0-9_]+", "-")
             .replaceAll("^[^A-Za-z]+|-$", "");
     return (command.isEmpty() ? "thread" : command) + "-" + thread;
+  }
+
+  /** The name of one of {@link #threads} without its ID. */
+  public String command(int thread) {
+    String name = threads.get(thread).name();
+    return name.substring(0, name.lastIndexOf('-'));
+  }
+
+  /** Those of {@link #lacks} that could make a verdict false. */
+  public List<String> doubts() {
+    return doubts;
   }
 
   public CaptureFacts facts() {
@@ -113,7 +127,7 @@ public final class Capture implements Trace {
 
   @Override
   public List<String> lacks() {
-    List<String> lacks = new ArrayList<>();
+    List<String> lacks = new ArrayList<>(doubts);
     // At the size limit, events are lost only after the end, and the counters are read later.
     boolean cut = facts.text("end").orElse("").equals("size");
     long lost = facts.number(cut ? "missed-probes" : "lost-events").orElse(0);
@@ -131,7 +145,7 @@ public final class Capture implements Trace {
           "The capture does not describe its machine, so Linux 7.3 with Debian's settings is assumed.");
     }
     OptionalLong fromDevices = facts.growth("vmstat.pswpin");
-    if (fromDevices.isPresent() && lost == 0 && !cut) {
+    if (fromDevices.isPresent() && lost == 0 && !cut && doubts.isEmpty()) {
       long all = fromDevices.getAsLong() + facts.growth("vmstat.zswpin").orElse(0);
       long own = swapIns.stream().mapToLong(each -> each.reads().size()).sum();
       if (own > 0 && all - own > NOTABLE * all) {

@@ -1,9 +1,10 @@
 package io.faultline.trace;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.stream.Stream;
+import java.util.stream.IntStream;
 
 /** What a capture says about its machine, in lines of the form {@code # KEY: VALUE}. */
 public final class CaptureFacts {
@@ -12,9 +13,18 @@ public final class CaptureFacts {
   private static final int MOST_PAGE_CLUSTER = 20;
 
   private final Map<String, String> values;
+  private final CapturedAreas areas;
 
-  CaptureFacts(Map<String, String> values) {
+  CaptureFacts(Map<String, String> values, List<SwapIn> swapIns) {
     this.values = Map.copyOf(values);
+    areas =
+        new CapturedAreas(
+            IntStream.range(0, Capture.MOST_AREAS)
+                .mapToObj(row -> text("area." + row))
+                .flatMap(Optional::stream)
+                .toList(),
+            swapIns,
+            growth("vmstat.pswpout").orElse(1) + growth("vmstat.zswpout").orElse(0) > 0);
   }
 
   public Optional<String> text(String key) {
@@ -26,7 +36,7 @@ public final class CaptureFacts {
     return parsed(text(key));
   }
 
-  private static OptionalLong parsed(Optional<String> text) {
+  static OptionalLong parsed(Optional<String> text) {
     return text.filter(value -> value.matches("-?[0-9]{1,18}")).stream()
         .mapToLong(Long::parseLong)
         .findFirst();
@@ -46,19 +56,18 @@ public final class CaptureFacts {
     return number("before." + file).stream().map(bytes -> bytes >> PAGE_SHIFT).findFirst();
   }
 
-  /**
-   * A field of a swap area. After a swapoff, an area's number can exceed the last row of
-   * /proc/swaps.
-   */
+  /** The kernel's numbers of the active swap areas, in ascending order. */
+  public List<Integer> areas() {
+    return areas.numbers();
+  }
+
+  List<String> doubts() {
+    return areas.doubts();
+  }
+
+  /** A field of one of {@link #areas}. */
   public Optional<String> ofArea(int area, String field) {
-    if (area > 0 && text("area." + area).isEmpty()) {
-      return ofArea(area - 1, field);
-    }
-    return text("area." + area).stream()
-        .flatMap(line -> Stream.of(line.split("\\s+")))
-        .filter(word -> word.startsWith(field + "="))
-        .map(word -> word.substring(field.length() + 1))
-        .findFirst();
+    return areas.field(area, field);
   }
 
   public OptionalLong numberOfArea(int area, String field) {

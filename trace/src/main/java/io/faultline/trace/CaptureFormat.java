@@ -22,13 +22,13 @@ import java.util.regex.Pattern;
  */
 final class CaptureFormat {
   static final String NAME = "capture";
-  private static final String VERSION = "faultline-capture";
+  static final String VERSION = "faultline-capture";
   private static final String IN_ORDER =
       "expected the events of a thread in the order of their times";
   private static final int MOST_SWAP_INS = 2_000_000;
   private static final int MOST_READS = 8 * MOST_SWAP_INS;
-  private static final int MOST_THREADS = 8192;
-  private static final int MOST_FACTS = 100_000;
+  private static final int MOST_THREADS = 100_000;
+  private static final int MOST_FACTS = 2 * MOST_THREADS;
 
   /** The script records for at most 999999 seconds. */
   private static final int MOST_DAYS = 12;
@@ -50,6 +50,7 @@ final class CaptureFormat {
     final SwapIn begun;
     final List<Slot> reads = new ArrayList<>();
     boolean missed;
+    int folioPages = 1;
     long returnedAt = -1;
 
     Open(SwapIn begun) {
@@ -131,7 +132,7 @@ final class CaptureFormat {
       throw new TraceLimit(
           "the times of the capture span more than " + MOST_DAYS + " days, which is the limit");
     }
-    return new Capture(sha256, new CaptureFacts(facts), swapIns, names, reading);
+    return new Capture(sha256, new CaptureFacts(facts, swapIns), swapIns, names, reading);
   }
 
   private void lost(Matcher note) {
@@ -151,15 +152,17 @@ final class CaptureFormat {
     if (key.equals(VERSION) && facts.containsKey(VERSION)) {
       throw new TraceLimit("a second capture begins here; give each capture a file of its own");
     }
-    String only =
+    List<String> known =
         switch (key) {
-          case VERSION -> "1";
-          case "architecture" -> "x86_64";
-          case "page-size" -> "4096";
-          default -> value;
+          case VERSION -> List.of("1", "2");
+          case "architecture" -> List.of("x86_64", "aarch64");
+          case "page-size" -> List.of("4096");
+          default -> List.of(value);
         };
-    if (!value.equalsIgnoreCase(only)) {
-      throw lines.wrong("this version of Faultline reads only '# " + key + ": " + only + "'");
+    if (known.stream().noneMatch(value::equalsIgnoreCase)) {
+      throw lines.wrong(
+          "this version of Faultline reads only '# %s: %s'"
+              .formatted(key, String.join("' or '", known)));
     }
     facts.put(key, value);
     limit(facts.size(), MOST_FACTS, "facts");
@@ -183,12 +186,7 @@ final class CaptureFormat {
     } else if (kind.equals("miss")) {
       present.missed = true;
     } else if (kind.equals("read")) {
-      Slot slot = entry(field(fields, "entry"));
-      present.missed = true;
-      if (isOnSwap(slot)) {
-        present.reads.add(slot);
-      }
-      limit(++reads, MOST_READS, "reads");
+      addRead(present, fields);
     } else {
       present.returnedAt = nanos;
       if (kind.equals("done") || (field(fields, "result") & VM_FAULT_RETRY) == 0) {
@@ -197,11 +195,27 @@ final class CaptureFormat {
     }
   }
 
+  private void addRead(Open present, String fields) {
+    Slot slot = entry(field(fields, "entry"));
+    long pages = fields.contains(" pages=") ? field(fields, "pages") : 1;
+    if (pages < 1 || pages > CapturedFolios.MOST_PAGES || Long.bitCount(pages) != 1) {
+      throw lines.wrong(
+          "expected a power of two up to " + CapturedFolios.MOST_PAGES + " after 'pages='");
+    }
+    present.missed = true;
+    if (isOnSwap(slot)) {
+      present.reads.addAll(slot.run((int) pages));
+      present.folioPages = Math.max(present.folioPages, (int) pages);
+    }
+    reads += pages;
+    limit(reads, MOST_READS, "reads");
+  }
+
   private SwapIn shmem(int thread, long nanos, String fields) {
     Region inode = new Region(true, field(fields, "inode"), 0);
     Slot slot = entry(field(fields, "entry") >>> 1); // xa_to_value
     return new SwapIn(
-        thread, nanos, nanos, inode, field(fields, "page"), slot, false, false, List.of());
+        thread, nanos, nanos, inode, field(fields, "page"), slot, false, false, List.of(), 1);
   }
 
   private SwapIn anon(int thread, long nanos, String fields) {
@@ -213,9 +227,10 @@ final class CaptureFormat {
         vmas.getOrDefault(start, vmas.getOrDefault(end, new Region(false, mm, start.page())));
     vmas.put(start, vma);
     vmas.put(end, vma);
-    long pte = field(fields, "pte");
-    // __swp_type and __swp_offset in arch/x86/include/asm/pgtable_64.h
-    Slot slot = slot(pte >>> 59, (~pte << 5) >>> 14);
+    Slot slot =
+        fields.contains(" area=")
+            ? slot(field(fields, "area"), field(fields, "offset"))
+            : pte(field(fields, "pte"));
     boolean write = (field(fields, "flags") & FAULT_FLAG_WRITE) != 0;
     return new SwapIn(
         thread,
@@ -226,7 +241,13 @@ final class CaptureFormat {
         slot,
         write,
         false,
-        List.of());
+        List.of(),
+        1);
+  }
+
+  /** {@code __swp_type} and {@code __swp_offset} in arch/x86/include/asm/pgtable_64.h. */
+  private Slot pte(long value) {
+    return slot(value >>> 59, (~value << 5) >>> 14);
   }
 
   private Slot entry(long value) {
@@ -234,7 +255,10 @@ final class CaptureFormat {
   }
 
   private Slot slot(long type, long offset) {
-    if (type < Capture.MOST_AREAS && offset >= Capture.MOST_SLOTS) {
+    if (type < 0 || type >= Capture.MOST_AREAS) {
+      return new Slot(Capture.MOST_AREAS, 0);
+    }
+    if (offset < 0 || offset >= Capture.MOST_SLOTS) {
       throw lines.wrong("expected a slot within the first TiB of its swap area");
     }
     return new Slot((int) type, (int) offset);
@@ -279,7 +303,8 @@ final class CaptureFormat {
               begun.slot(),
               begun.write(),
               ended.missed,
-              List.copyOf(ended.reads)));
+              List.copyOf(ended.reads),
+              ended.folioPages));
       limit(swapIns.size(), MOST_SWAP_INS, "swap-ins");
       reading.reached(swapIns.size(), 0);
     }

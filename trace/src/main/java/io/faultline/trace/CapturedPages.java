@@ -29,8 +29,7 @@ final class CapturedPages {
           .ranges()
           .put(each.page() >>> RANGE_SHIFT, 0);
     }
-    CaptureFormat.limit(
-        regions.size(), MappingLayout.MOST_MAPPINGS, "VMAs and shared memory objects");
+
     reading.reached(
         swapIns.size(),
         regions.values().stream().mapToLong(each -> each.ranges().size()).sum() * RANGE);

@@ -1,6 +1,7 @@
 package io.faultline.trace;
 
 import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * One call of {@code do_swap_page} or {@code shmem_swapin_folio} in a capture, with its retries.
@@ -8,6 +9,7 @@ import java.util.List;
  * @param page the virtual page number, or the index in a shared memory object
  * @param missed whether it did not find its page in the swap cache
  * @param reads the slots that it read, including readahead; empty if the capture does not list them
+ * @param folioPages the size of the folio that it read; the reads list all slots of a large one
  */
 public record SwapIn(
     int thread,
@@ -18,7 +20,8 @@ public record SwapIn(
     Slot slot,
     boolean write,
     boolean missed,
-    List<Slot> reads) {
+    List<Slot> reads,
+    int folioPages) {
 
   /**
    * A VMA or a shared memory object.
@@ -42,10 +45,19 @@ public record SwapIn(
       return new Slot(area, offset + slots);
     }
 
+    /** So many slots from this one on. */
+    List<Slot> run(int slots) {
+      return IntStream.range(0, slots).mapToObj(this::plus).toList();
+    }
+
     /** The first slot of the aligned block of a size, which is a power of two. */
     public Slot block(int size) {
       return new Slot(area, offset & -size);
     }
+  }
+
+  SwapIn reading(Slot own, List<Slot> all, int pages) {
+    return new SwapIn(thread, startNanos, endNanos, region, page, own, write, missed, all, pages);
   }
 
   public long nanos() {

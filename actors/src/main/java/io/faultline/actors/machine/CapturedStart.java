@@ -11,14 +11,13 @@ import io.faultline.trace.SwapIn;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
-import java.util.stream.IntStream;
 
 /** Puts the pages of a machine where they were when its capture began. */
 final class CapturedStart {
   private final MachineState state;
   private final Capture capture;
   private final List<VmaState> ofMapping = new ArrayList<>();
-  private final int[] areas;
+  private final int[] areas = new int[Capture.MOST_AREAS];
 
   CapturedStart(MachineState state, Capture capture) {
     this.state = state;
@@ -32,10 +31,7 @@ final class CapturedStart {
                 ofMapping.add(
                     state.vmas.get((mapping.shmem() ? objects : anonymous).next().vma())));
     Indexes names = new Indexes(state.areas, area -> area.spec().name());
-    areas =
-        IntStream.range(0, capture.layout().areas())
-            .map(area -> names.of(CaptureExperiment.area(area)))
-            .toArray();
+    capture.facts().areas().forEach(area -> areas[area] = names.of(CaptureExperiment.area(area)));
   }
 
   void layOut() {
