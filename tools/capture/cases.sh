@@ -17,6 +17,11 @@ keep() { echo "FILE $case $(base64 -w 0 out)"; }
 # Prints the number of different pages that were swapped in. A fault that waits may be retried.
 pages() { /debian/awk '/: anon: / { n += !seen[$(NF - 5) $(NF - 2)]++ } /: shmem: / { n++ } END { print n + 0 }' text; }
 
+pages_read() { /debian/awk '/: read: / { n += sub(/.* pages=/, "") ? $0 : 1 } END { print n + 0 }' text; }
+
+# area ROW prints the fields that follow the priority.
+area() { fact "area.$1" | cut -d ' ' -f 5-; }
+
 # load_workload CGROUP PAGES [CGROUP-OF-THE-CHILD]
 load_workload() {
   (put "$groups/$1/cgroup.procs" 0 && exec workload "$2" slots ${3:+"$groups/$3"}) <>/go >/ready &
@@ -56,19 +61,20 @@ end_capture() {
   [ -z "${2:-}" ] || kill "-$2" "-$capturer"
   ended 0
   zcat out >text || fail "$case: the file is damaged"
-  expect 'the first and last lines' "# faultline-capture: 1 # end: $1" "$(sed -n '1p; $p' text | xargs)"
+  expect 'the first and last lines' "# faultline-capture: 2 # end: $1" "$(sed -n '1p; $p' text | xargs)"
 }
 
 # verify PAGES-OF-A-THREAD COUNTER compares a capture of the whole workload with what the kernel reports elsewhere.
 verify() {
   expect 'lost events' 0 "$(fact lost-events)"
   expect pages $((4 * $1)) "$(pages)"
-  expect reads "$(growth "$2")" "$(count ' read: ')"
+  said "Wrote $((4 * $1)) swap-ins"
+  expect reads "$(growth "$2")" "$(pages_read)"
   expect returns "$(count ' shmem: ') $(count ' anon: ')" "$(count ' done:') $(count ' anon_done: ')"
   expect names '# a-1 [0]??b,random,sequential,tmpfs,' \
     "$(/debian/awk 'sub(/-[0-9]+ \[[0-9][0-9]+\].*/, "") && !seen[$0]++ { print substr($0, 2) }' text | sort | tr '\n' ,)"
   expect 'threads of the process' 3 "$(fact 'process\.[0-9]*' | grep -cx "$worker")"
-  expect 'contents and kernel pointers' '0 0' "$(count secret) $(count "=0xffff")"
+  expect 'contents and kernel pointers' '0 0' "$(count secret) $(grep -Ec "=0xffff[0-9a-f]{12}" text)"
   expect 'wrong slots' '' "$(/debian/awk '
     function low(field,  n, i) {
       sub(/.*x/, "00000000", field)
@@ -95,17 +101,74 @@ whole_workload() {
 case_drive() {
   whole_workload pswpin
   expect facts 'cgroup /server, 60, max' "$(fact target), $(fact /proc/sys/vm/swappiness), $(fact before.memory.max)"
-  expect drive 'nvme rotational=0' "$(fact area.0 | sed 's/.*device=//')"
+  expect area 'number=0 discard=none path=/dev/nvme device=nvme disk=nvme rotational=0 discards=1' "$(area 0)"
+  expect memory "$(kib MemTotal) max never" "$(fact before.meminfo.MemTotal) $(fact smallest-memory-max) $(fact "$thp/enabled")"
+  said 'faultline run out$'
 }
 
+to_zram() { swapoff /dev/nvme && zram zram0 lz4 8192 0 && swap zram0 5; }
+from_zram() { swapoff /dev/zram0 && put /sys/block/zram0/reset 1 && swap nvme -1; }
+
 case_zram() {
-  swapoff /dev/nvme
-  zram zram0 lz4 8192 0
-  swap zram0 5
+  to_zram
   whole_workload pswpin
-  expect drive 'zram0 rotational=0 compressor=lz4' "$(fact area.0 | sed 's/.*device=//')"
-  swapoff /dev/zram0
-  swap nvme -1
+  expect area 'number=0 discard=none path=/dev/zram0 device=zram0 disk=zram0 rotational=0 discards=1 compressor=lz4' "$(area 0)"
+  from_zram
+}
+
+# large_folios PAGES-OF-A-THREAD PAGES-OF-A-FOLIO SETTING. The kernel reads no large folio once zswap has been enabled,
+# so these cases come before those with zswap.
+large_folios() {
+  [ -e "$thp/$3" ] || { echo "record: this kernel has no $3" && return 1; }
+  put "$thp/$3" always
+  FOLIO_PAGES=$2 load_workload server "$1"
+  begin_capture --cgroup server out
+  run_workload
+  end_capture signal INT
+  put "$thp/$3" never
+  expect facts 'always, ' "$(fact "$thp/$3"), $(fact folio-sizes)"
+  echo "record: $(pages_read) pages were read, with $(grep -c "read: .* pages=$2$" text) large folios"
+  expect reads "$(growth pswpin)" "$(pages_read)"
+  keep
+}
+
+case_folios() {
+  to_zram
+  ! large_folios 512 16 hugepages-64kB/enabled || [ "$(count ' pages=16')" -ge 64 ] || fail 'folios: too few were read'
+  from_zram
+}
+
+case_huge() {
+  to_zram
+  large_folios 1024 512 shmem_enabled
+  from_zram
+}
+
+# Large folios go to a drive whole, and return as single pages.
+case_split() {
+  swapoff /dev/nvme && swap nvme -1
+  ! large_folios 256 16 hugepages-64kB/enabled || verify 256 pswpin
+}
+
+# The first of three areas is removed, and the pages are on the second.
+case_removed() {
+  swapoff /dev/nvme && zram zram1 lz4 256 0 && swap zram1 1
+  zram zram0 lz4 8192 0 && swap zram0 5
+  swap nvme -1 once
+  swapoff /dev/zram1
+  whole_workload pswpin
+  expect areas 'number=1 discard=none number=2 discard=once' "$(area '[01]' | cut -d ' ' -f 1,2 | xargs)"
+  swapoff /dev/nvme
+  from_zram
+}
+
+# The drive claims to rotate during swapon, and the later change of the flag has no effect.
+case_rotational() {
+  swapoff /dev/nvme && put /sys/block/nvme/queue/rotational 1 && swap nvme -1 pages
+  put /sys/block/nvme/queue/rotational 0
+  whole_workload pswpin
+  expect area 'number=0 discard=pages path=/dev/nvme device=nvme disk=nvme rotational=1 discards=1' "$(area 0)"
+  swapoff /dev/nvme && swap nvme -1
 }
 
 # The swap area is a file, and tracefs is not mounted.
@@ -116,7 +179,8 @@ case_file() {
   umount $tracing
   begin_capture --cgroup / --seconds 0.01 out
   end_capture time
-  expect area 'type=file pages=255 used=0 priority=3 device=nvme rotational=0' "$(fact area.0)"
+  expect area 'type=file pages=255 used=0 priority=3' "$(fact area.0 | cut -d ' ' -f 1-4)"
+  expect drive 'number=0 discard=none path=/nvme/swap\0401 device=nvme disk=nvme rotational=0 discards=1' "$(area 0)"
   swapoff '/nvme/swap 1' && umount /nvme && swap nvme -1
 }
 
@@ -124,6 +188,25 @@ case_zswap() {
   put "$zswap/enabled" Y
   whole_workload zswpin
   put "$zswap/enabled" N
+}
+
+# The target reads from the drive, while a cgroup with a limit reads from zswap. An empty cgroup has a smaller limit.
+case_neighbor() {
+  load_workload server 256
+  put "$zswap/enabled" Y
+  mkdir $groups/limited $groups/empty && put $groups/limited/memory.max 5G && put $groups/empty/memory.max 1M
+  mkfifo go
+  (put $groups/limited/cgroup.procs 0 && exec workload 256 other-slots) <>go >/ready &
+  neighbor=$!
+  read -r _ </ready
+  begin_capture --cgroup server out
+  echo >go && run_workload && wait $neighbor
+  end_capture signal INT
+  put "$zswap/enabled" N
+  verify 256 pswpin
+  expect 'loads from zswap' '1024 0' "$(growth zswpin) $(($(fact after.memory.stat.zswpin) - $(fact before.memory.stat.zswpin)))"
+  expect facts '1024 5368709120 0' "$(fact other-swap-ins) $(fact smallest-memory-max) $(fact before.memory.zswap.current)"
+  keep
 }
 
 case_size() {
@@ -286,7 +369,7 @@ tracing_state() {
 } 2>&1
 
 run_cases() {
-  start 6 1
+  start 6 2
   swap_on nvme nvme-pcie4
   put "$module/instant" 0
   chmod 755 /

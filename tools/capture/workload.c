@@ -6,6 +6,7 @@
  *
  * Four threads read PAGES pages each: "sequential" and "random" from anonymous memory, "tmpfs" from a file, and a child
  * process with an awkward name from inherited memory. The child starts in CGROUP, if that is given.
+ * If FOLIO_PAGES is set, the regions are aligned to that many pages, and are swapped out in such steps.
  * SLOTS-FILE gets the address and the slot of each anonymous page, from /proc/self/pagemap.
  */
 #define _GNU_SOURCE
@@ -25,21 +26,22 @@
 #include <unistd.h>
 
 enum { PAGE = 4096 };
-static long pages;
+static long pages, folio = PAGE;
 static int file;
 static pthread_barrier_t start;
 
 /* Returns a VMA whose pages are on swap. */
 static char *swapped(int flags, int descriptor)
 {
-	char *room = mmap(NULL, (pages + 2) * PAGE, PROT_NONE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
-	char *memory = mmap(room + PAGE, pages * PAGE, PROT_READ | PROT_WRITE, flags | MAP_FIXED, descriptor, 0);
+	char *room = mmap(NULL, (pages + 1) * PAGE + folio, PROT_NONE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
+	char *aligned = room + folio - (unsigned long)room % folio;
+	char *memory = mmap(aligned, pages * PAGE, PROT_READ | PROT_WRITE, flags | MAP_FIXED, descriptor, 0);
 
 	if (room == MAP_FAILED || memory == MAP_FAILED || munlock(memory, pages * PAGE))
 		err(1, "mmap");
 	for (long page = 0; page < pages; page++) {
 		strcpy(memory + page * PAGE, "secret contents");
-		if (madvise(memory + page * PAGE, PAGE, MADV_PAGEOUT))
+		if ((page + 1) * PAGE % folio == 0 && madvise(memory + (page + 1) * PAGE - folio, folio, MADV_PAGEOUT))
 			err(1, "madvise");
 	}
 	return memory;
@@ -129,6 +131,8 @@ int main(int count, char **arguments)
 		err(1, "mlockall");
 	if (count < 3 || (pages = atol(arguments[1])) < 1 || !(slots = fopen(arguments[2], "w")))
 		errx(2, "usage: workload PAGES SLOTS-FILE [CGROUP]");
+	if (getenv("FOLIO_PAGES"))
+		folio *= atol(getenv("FOLIO_PAGES"));
 	if (count > 3) {
 		clone.flags = CLONE_INTO_CGROUP;
 		clone.cgroup = open(arguments[3], O_RDONLY);
