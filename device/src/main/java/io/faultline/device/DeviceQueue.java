@@ -5,6 +5,7 @@ import io.faultline.protocol.Span;
 import io.faultline.protocol.Tracepoints;
 import io.faultline.protocol.Tracepoints.Topic;
 import io.faultline.protocol.Writers;
+import io.faultline.protocol.table.SparseInts;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -58,7 +59,7 @@ public final class DeviceQueue<P> {
   private final @Nullable MqDeadline<P> deadline;
   private final DeviceStatistics statistics = new DeviceStatistics();
 
-  private int[] contents = new int[1024];
+  private final SparseInts contents = new SparseInts();
   private @Nullable WritebackThrottle<P> throttle;
   private final Tracepoints trace = new Tracepoints();
   private @Nullable Server server;
@@ -204,7 +205,7 @@ public final class DeviceQueue<P> {
    * @param page address on the device, at least 0
    */
   public int content(int page) {
-    return page < contents.length ? contents[page] : 0;
+    return contents.get(page);
   }
 
   /**
@@ -462,9 +463,8 @@ public final class DeviceQueue<P> {
         continue;
       }
       for (DeviceRequest<P> part = each; part != null; part = part.merged) {
-        if (part.contents != null && !isBlankBehindAll(part.firstPage, part.contents)) {
-          ensureContents(headPage);
-          System.arraycopy(part.contents, 0, contents, part.firstPage, part.pages);
+        for (int i = 0; part.contents != null && i < part.pages; i++) {
+          contents.set((long) part.firstPage + i, part.contents[i]);
         }
       }
     }
@@ -491,19 +491,7 @@ public final class DeviceQueue<P> {
    * @param page address on the device, at least 0
    */
   public void layOut(int page, int tag) {
-    ensureContents(page + 1);
-    contents[page] = tag;
-  }
-
-  /** Files lie behind the swap areas and write no tags: they take no room here. */
-  private boolean isBlankBehindAll(int firstPage, int[] tags) {
-    return firstPage >= contents.length && Arrays.stream(tags).allMatch(tag -> tag == 0);
-  }
-
-  private void ensureContents(int pages) {
-    if (pages > contents.length) {
-      contents = Arrays.copyOf(contents, Math.max(pages, 2 * contents.length));
-    }
+    contents.set(page, tag);
   }
 
   private DeviceRequest<P> takeNext(long now) {

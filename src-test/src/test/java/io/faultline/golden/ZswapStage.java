@@ -80,7 +80,7 @@ final class ZswapStage implements AutoCloseable {
                     CompressionTimes.of(spec),
                     content -> ContentSpec.Kind.PROGRAM,
                     content -> bytes)),
-            new ZswapEntries(new int[] {AREA_PAGES}),
+            new ZswapEntries(1),
             new Zsmalloc(8),
             PoolLimit.since610(100_000, 20, 90),
             new ZswapPool.GroupLimit[] {group},

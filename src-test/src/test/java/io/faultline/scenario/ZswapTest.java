@@ -128,7 +128,7 @@ class ZswapTest {
             spec,
             new PageCompression(
                 CompressionTimes.of(spec), content -> ContentSpec.Kind.PROGRAM, content -> 1000)),
-        new ZswapEntries(new int[] {AREA_PAGES}),
+        new ZswapEntries(1),
         new Zbud(),
         limit,
         new ZswapPool.GroupLimit[] {groupLimit},

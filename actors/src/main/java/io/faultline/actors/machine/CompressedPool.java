@@ -23,12 +23,8 @@ final class CompressedPool {
 
   private CompressedPool() {}
 
-  /**
-   * An empty pool.
-   *
-   * @param areaPages size of each swap area in pages, header included
-   */
-  static ZswapPool of(Experiment experiment, ZswapSpec spec, int[] areaPages) {
+  /** An empty pool. */
+  static ZswapPool of(Experiment experiment, ZswapSpec spec) {
     Kernel kernel = experiment.kernel();
     PageContents contents = new PageContents(experiment);
     ZswapPool.Rules rules =
@@ -41,7 +37,7 @@ final class CompressedPool {
             : new Zsmalloc(KernelRule.ZSMALLOC_CHAIN.in(kernel));
     return new ZswapPool(
         rules,
-        new ZswapEntries(areaPages),
+        new ZswapEntries(experiment.swapAreas().size()),
         zpool,
         limit,
         limits(experiment),

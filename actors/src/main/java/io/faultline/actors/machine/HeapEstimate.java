@@ -1,6 +1,8 @@
 package io.faultline.actors.machine;
 
 import io.faultline.actors.memory.Watermarks;
+import io.faultline.actors.swap.ClusterLists;
+import io.faultline.actors.swap.SlotTable;
 import io.faultline.config.BuildSpec;
 import io.faultline.config.DeviceSpec;
 import io.faultline.config.Experiment;
@@ -12,6 +14,7 @@ import io.faultline.config.ProcessSpec;
 import io.faultline.config.SwapAreaSpec;
 import io.faultline.config.TaskSpec;
 import io.faultline.config.TracedObjects;
+import io.faultline.config.UsedSwapSpec;
 import io.faultline.config.VmaSpec;
 import io.faultline.device.Zram;
 import java.util.Map;
@@ -23,7 +26,7 @@ import java.util.TreeMap;
  * The Java heap that a machine needs, computed from its experiment without allocating a table.
  *
  * @param leastBytes the tables that every run allocates, so a smaller heap cannot work
- * @param enoughBytes with all tables that grow at their largest, and with a reserve
+ * @param enoughBytes with all tables that grow at their largest expected size, and with a reserve
  * @param fitsArrays false if a table may exceed the size of a Java array, whatever the heap
  */
 public record HeapEstimate(long leastBytes, long enoughBytes, boolean fitsArrays) {
@@ -31,8 +34,8 @@ public record HeapEstimate(long leastBytes, long enoughBytes, boolean fitsArrays
   /** The flags and two words of {@code PageTable}. */
   private static final int PTE = 1 + 2 * Long.BYTES;
 
-  /** A row of {@code SlotRows}, and a number in {@link PlacementSurvey}. */
-  private static final int SLOT = 5 * Integer.BYTES;
+  /** A row of {@code SlotRows}. */
+  private static final int ROW = 4 * Integer.BYTES;
 
   /** A row of {@code Frames}, its position, and its place among the released frames. */
   private static final int FRAME = 6 * Integer.BYTES;
@@ -40,8 +43,22 @@ public record HeapEstimate(long leastBytes, long enoughBytes, boolean fitsArrays
   /** {@code CachedFrames} (16), LRU rings (16), and {@link Invariants} (4). */
   private static final int MORE_PER_FRAME = 36;
 
-  /** A device's contents while they double (12), and {@link Invariants} (8). */
-  private static final int MORE_PER_SLOT = 20;
+  /**
+   * A used slot has a row, and a number in its device, {@link PlacementSurvey}, {@link SlotOwners}
+   * and {@link Invariants}. A tenth is added for their blocks.
+   */
+  private static final int USED_SLOT = 36;
+
+  /** The tables by slot of zswap or, if larger, of zram. */
+  private static final int COMPRESSED_SLOT = 22;
+
+  /** A cluster, used or not, is in the allocator's lists and in the indexes of locks and tables. */
+  private static final int CLUSTER = 80;
+
+  /**
+   * A chosen allowance for the accesses that an experiment does not state, for each that it does.
+   */
+  private static final int UNSTATED_ACCESSES = 64;
 
   /** An entry of zswap (31) or zram (19), in arrays that may be half empty. */
   private static final int COMPRESSED_PAGE = 62;
@@ -84,18 +101,20 @@ public record HeapEstimate(long leastBytes, long enoughBytes, boolean fitsArrays
     for (SwapAreaSpec area : experiment.swapAreas()) {
       slots += area.pages();
     }
-    boolean zswap = experiment.zswap().isPresent();
-    boolean compresses = zswap;
+    boolean compresses = experiment.zswap().isPresent();
     for (DeviceSpec device : experiment.devices()) {
       compresses |= device.figures() instanceof Zram;
     }
-    long fixed = ptes * PTE + slots * (SLOT + (zswap ? Integer.BYTES : 0));
+    long used = usedSlots(experiment, touched, slots);
+    long fixed = ptes * PTE;
     long memory = experiment.machine().memoryPages();
     long frames = Math.min(memory, touched);
     long growing =
         capacity(frames, memory) * FRAME
             + frames * MORE_PER_FRAME
-            + slots * MORE_PER_SLOT
+            + Math.min(slots - used, SlotTable.SMALL_AREA) * ROW
+            + used * (USED_SLOT + (compresses ? COMPRESSED_SLOT : 0))
+            + slots / ClusterLists.CLUSTER * CLUSTER
             + touched * TOUCHED_PAGE
             + (compresses ? Math.min(slots, touched) * COMPRESSED_PAGE : 0);
     for (BuildSpec build : experiment.builds()) {
@@ -103,7 +122,7 @@ public record HeapEstimate(long leastBytes, long enoughBytes, boolean fitsArrays
     }
     if (experiment.readahead().clairvoyant()) {
       growing +=
-          slots * 2 * Long.BYTES + Math.min(frames, UpcomingPages.MOST_ACCESSES) * UPCOMING_PAGE;
+          used * 2 * Long.BYTES + Math.min(frames, UpcomingPages.MOST_ACCESSES) * UPCOMING_PAGE;
     }
     long filled = filledFrames(experiment);
     // Invariants counts the mappings of every frame at the end.
@@ -111,6 +130,22 @@ public record HeapEstimate(long leastBytes, long enoughBytes, boolean fitsArrays
         fixed + capacity(filled, memory) * FRAME + filled * Integer.BYTES,
         fixed + growing + tasks * TASK + RESERVE,
         frames < 1 << 28 && ptes < Integer.MAX_VALUE);
+  }
+
+  /**
+   * The slots whose blocks are ever used. Most allocators go through the whole area before they
+   * reuse a cluster, and a page can get a new slot after each access. A block may be half empty.
+   */
+  private static long usedSlots(Experiment experiment, long touched, long slots) {
+    boolean unstated = !experiment.builds().isEmpty();
+    for (ProcessSpec process : experiment.processes()) {
+      for (TaskSpec task : process.tasks()) {
+        unstated |= task.background();
+      }
+    }
+    long earlier = experiment.usedSwap().map(UsedSwapSpec::peakPages).orElse(0);
+    long swapOuts = earlier + touched + Math.min(slots, experiment.foregroundAccesses());
+    return Math.min(slots, swapOuts * (unstated ? UNSTATED_ACCESSES : 2));
   }
 
   /** The arrays of {@code Frames} double until they cover the memory. */

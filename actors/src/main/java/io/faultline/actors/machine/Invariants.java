@@ -16,12 +16,15 @@ import io.faultline.actors.zswap.ZswapPool;
 import io.faultline.config.GroupSpec;
 import io.faultline.config.GroupTree;
 import io.faultline.protocol.SwapEntry;
+import io.faultline.protocol.table.SparseBits;
+import io.faultline.protocol.table.SparseInts;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.function.IntToLongFunction;
 
 /**
  * Conservation: what can be checked of a machine whenever no message is under way. Every check
@@ -31,10 +34,8 @@ final class Invariants {
 
   private static final int NOWHERE = -1;
 
-  /** Free slots are checked in blocks of this many. */
+  /** Free slots are skipped in blocks of this many. */
   private static final int BLOCK = 64;
-
-  private static final int[] NO_REFERENCES = new int[BLOCK];
 
   private final MachineState machine;
   private final GroupTree tree;
@@ -200,29 +201,27 @@ final class Invariants {
 
   private void checkSlots() {
     machine.swapDevices.zram.forEach(pool -> pool.violation().ifPresent(this::violated));
-    int[][] references = new int[machine.areas.size()][];
-    int[][] inFault = new int[machine.areas.size()][];
-    for (int area = 0; area < references.length; area++) {
-      int allocated = machine.slots.areas().slots(area).bound();
-      references[area] = new int[Math.max(slotTable.bound(area), allocated)];
-      inFault[area] = new int[references[area].length];
-    }
+    int[] bounds = new int[machine.areas.size()];
+    Arrays.setAll(
+        bounds, area -> Math.max(slotTable.bound(area), machine.slots.areas().slots(area).bound()));
+    SparseInts[] references = SparseInts.tables(bounds.length);
+    SparseInts[] inFault = SparseInts.tables(bounds.length);
     for (VmaState vma : machine.vmas) {
-      if (!countReferences(vma.table(), references, inFault)) {
+      if (!countReferences(vma.table(), bounds, references, inFault)) {
         return;
       }
     }
     long[] ofGroups = new long[tree.size()];
-    BitSet[] withCpu = new BitSet[references.length];
-    Arrays.setAll(withCpu, area -> new BitSet());
+    SparseBits[] withCpu = new SparseBits[references.length];
+    Arrays.setAll(withCpu, area -> new SparseBits());
     machine.slots.forEachCached(e -> withCpu[SwapEntry.area(e)].set(SwapEntry.slot(e)));
     machine.slots.forEachReturning(e -> withCpu[SwapEntry.area(e)].set(SwapEntry.slot(e)));
     for (int area = 0; area < references.length; area++) {
-      if (withCpu[area].length() > references[area].length) {
+      if (withCpu[area].length() > bounds[area]) {
         violated(
             SwapEntry.of(area, withCpu[area].length() - 1), " is with a CPU but not allocated");
       }
-      checkArea(area, references[area], inFault[area], withCpu[area], ofGroups);
+      checkArea(area, bounds[area], references[area], inFault[area], withCpu[area], ofGroups);
     }
     long[] ofSubtrees = new long[ofGroups.length];
     for (int group = 0; group < ofGroups.length; group++) {
@@ -234,19 +233,20 @@ final class Invariants {
   }
 
   /** Counts the ptes that refer to each slot. Returns false if one refers to an unknown slot. */
-  private boolean countReferences(PageTable table, int[][] references, int[][] inFault) {
+  private boolean countReferences(
+      PageTable table, int[] bounds, SparseInts[] references, SparseInts[] inFault) {
     for (int page = 0, pages = table.pages(); page < pages; page++) {
       if (table.swapped(page)) {
         long entry = table.entry(page);
         int area = SwapEntry.area(entry);
         int slot = SwapEntry.slot(entry);
-        if (slot >= references[area].length) {
+        if (slot >= bounds[area]) {
           violated(entry, " was never used, but a pte refers to it");
           return false;
         }
-        references[area][slot]++;
+        references[area].add(slot, 1);
         if (table.inFault(page)) {
-          inFault[area][slot]++;
+          inFault[area].add(slot, 1);
         }
       }
     }
@@ -258,49 +258,60 @@ final class Invariants {
    * only on swap, and the loop accepts these two states without a call.
    */
   private void checkArea(
-      int area, int[] references, int[] inFault, BitSet withCpu, long[] ofGroups) {
+      int area,
+      int bound,
+      SparseInts references,
+      SparseInts inFault,
+      SparseBits withCpu,
+      long[] ofGroups) {
     AreaSlots allocator = machine.slots.areas().slots(area);
     SwapCharges charges = machine.swapCache.charges();
     long header = SwapEntry.of(area, 0);
-    int nextWithCpu = withCpu.nextSetBit(1);
-    for (int slot = 1; slot < references.length; slot++) {
-      long entry = header + slot;
-      if (slot % BLOCK == 0
-          && slot <= references.length - BLOCK
-          && (nextWithCpu < 0 || nextWithCpu >= slot + BLOCK)
-          && isUnused(entry, references, allocator)) {
-        slot += BLOCK - 1;
-        continue;
-      }
-      boolean isWithCpu = slot == nextWithCpu;
-      boolean allocated = allocator.isAllocated(slot);
-      boolean plain;
-      if (slotTable.free(entry)) {
-        plain = references[slot] == 0 && allocated == isWithCpu && !charges.inZram(entry);
-      } else {
-        plain =
-            slotTable.count(entry) == references[slot]
-                && !slotTable.cached(entry)
-                && allocated
-                && !isWithCpu;
-        ofGroups[slotTable.group(entry)]++;
-      }
-      if (!plain) {
-        checkSlot(entry, references[slot] - inFault[slot], references[slot], isWithCpu, allocator);
-      }
-      if (isWithCpu) {
-        nextWithCpu = withCpu.nextSetBit(slot + 1);
+    BitSet blocks =
+        usedBlocks(
+            bound,
+            allocator::nextAllocated,
+            withCpu::nextSetBit,
+            slot -> references.next(slot, bound),
+            slot -> slotTable.nextInUse(header + slot, header + bound) - header,
+            slot -> charges.nextInZram(header + slot, header + bound) - header);
+    for (int block = blocks.nextSetBit(0); block >= 0; block = blocks.nextSetBit(block + 1)) {
+      int end = (int) Math.min(bound, (block + 1L) * BLOCK);
+      for (int slot = Math.max(1, block * BLOCK); slot < end; slot++) {
+        long entry = header + slot;
+        int ptes = references.get(slot);
+        boolean isWithCpu = withCpu.get(slot);
+        boolean allocated = allocator.isAllocated(slot);
+        boolean plain;
+        if (slotTable.free(entry)) {
+          plain = ptes == 0 && allocated == isWithCpu && !charges.inZram(entry);
+        } else {
+          plain =
+              slotTable.count(entry) == ptes && !slotTable.cached(entry) && allocated && !isWithCpu;
+          ofGroups[slotTable.group(entry)]++;
+        }
+        if (!plain) {
+          checkSlot(entry, ptes - inFault.get(slot), ptes, isWithCpu, allocator);
+        }
       }
     }
   }
 
-  /** Whether every table agrees that a block of slots is free. */
-  private boolean isUnused(long first, int[] references, AreaSlots allocator) {
-    int slot = SwapEntry.slot(first);
-    return allocator.lastUsed(slot, slot + BLOCK - 1) < slot
-        && slotTable.nextInUse(first, first + BLOCK) == first + BLOCK
-        && Arrays.equals(references, slot, slot + BLOCK, NO_REFERENCES, 0, BLOCK)
-        && !machine.swapCache.charges().anyInZram(first, BLOCK);
+  /**
+   * The blocks in which any table has a slot that is not free.
+   *
+   * @param tables each gives its first such slot from a given one on, or else -1 or the bound
+   */
+  private static BitSet usedBlocks(int bound, IntToLongFunction... tables) {
+    BitSet blocks = new BitSet();
+    for (IntToLongFunction next : tables) {
+      long slot = next.applyAsLong(1);
+      while (slot >= 0 && slot < bound) {
+        blocks.set((int) (slot / BLOCK));
+        slot = next.applyAsLong((int) Math.min(bound, (slot / BLOCK + 1) * BLOCK));
+      }
+    }
+    return blocks;
   }
 
   /**
@@ -405,15 +416,16 @@ final class Invariants {
     int found = 0;
     for (int area = 0; area < machine.areas.size(); area++) {
       int max = slotTable.bound(area);
-      for (int slot = 1; slot < max; slot++) {
+      ZswapEntries entries = pool.entries();
+      for (int slot = entries.nextSlot(area, 1, max);
+          slot < max;
+          slot = entries.nextSlot(area, slot + 1, max)) {
         long swapEntry = SwapEntry.of(area, slot);
-        int entry = pool.entries().find(swapEntry);
-        if (entry != ZswapEntries.NONE) {
-          found++;
-          bytes[pool.entries().group(entry)] += pool.entries().bytes(entry);
-          if (slotTable.free(swapEntry)) {
-            violated("zswap has slot " + SwapEntry.toString(swapEntry) + ", which is free");
-          }
+        int entry = entries.find(swapEntry);
+        found++;
+        bytes[entries.group(entry)] += entries.bytes(entry);
+        if (slotTable.free(swapEntry)) {
+          violated("zswap has slot " + SwapEntry.toString(swapEntry) + ", which is free");
         }
       }
     }

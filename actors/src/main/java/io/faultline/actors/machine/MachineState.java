@@ -194,11 +194,7 @@ final class MachineState {
     }
     psi = Cgroups.psi(experiment, daemons);
     scopes = new ReadaheadScopes(experiment, ledgerRows, runnables(), workers.size(), vmas.size());
-    zswap =
-        experiment
-            .zswap()
-            .map(spec -> CompressedPool.of(experiment, spec, swapDevices.areaPages()))
-            .orElse(null);
+    zswap = experiment.zswap().map(spec -> CompressedPool.of(experiment, spec)).orElse(null);
     if (zswap != null) {
       zswap.locks(new ZswapLocks(newLocks(), kernel, lockScale, areaPages));
     }
@@ -549,7 +545,7 @@ final class MachineState {
 
   SlotPages slotPages() {
     if (slotPages == null) {
-      slotPages = new SlotPages(vmas, swapCache.slots());
+      slotPages = new SlotPages(vmas);
     }
     return slotPages;
   }

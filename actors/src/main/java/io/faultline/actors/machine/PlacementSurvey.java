@@ -3,6 +3,7 @@ package io.faultline.actors.machine;
 import io.faultline.actors.vma.PageTable;
 import io.faultline.actors.vma.VmaState;
 import io.faultline.protocol.SwapEntry;
+import io.faultline.protocol.table.SparseInts;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -14,6 +15,7 @@ import java.util.List;
 final class PlacementSurvey {
 
   private static final int NO_PAGE = 0;
+  private static final long END = Integer.MAX_VALUE;
 
   private final List<VmaState> vmas;
   private final int ofWorkload;
@@ -24,8 +26,7 @@ final class PlacementSurvey {
    */
   private final int[] firstNumber;
 
-  private final int[][] numberOnSlot;
-  private final int[] slotsMet;
+  private final SparseInts[] numberOnSlot;
   private final long[] pages;
   private final long[] runs;
 
@@ -41,17 +42,12 @@ final class PlacementSurvey {
       firstNumber[vma] = next;
       next = Math.addExact(next, vmas.get(vma).table().rowPages() + 1);
     }
-    numberOnSlot = new int[machine.areas.size()][];
-    slotsMet = new int[numberOnSlot.length];
-    for (int area = 0; area < numberOnSlot.length; area++) {
-      numberOnSlot[area] = new int[machine.slots.areas().slots(area).size()];
-    }
+    numberOnSlot = SparseInts.tables(machine.areas.size());
   }
 
   private void look() {
-    for (int area = 0; area < numberOnSlot.length; area++) {
-      Arrays.fill(numberOnSlot[area], 0, slotsMet[area], NO_PAGE);
-      slotsMet[area] = 0;
+    for (SparseInts numbers : numberOnSlot) {
+      numbers.clear();
     }
     for (int vma = 0; vma < firstNumber.length; vma++) {
       PageTable table = vmas.get(vma).table();
@@ -77,12 +73,7 @@ final class PlacementSurvey {
         before = SwapEntry.NONE;
         continue;
       }
-      int area = SwapEntry.area(entry);
-      int slot = SwapEntry.slot(entry);
-      numberOnSlot[area][slot] = number;
-      if (slot >= slotsMet[area]) {
-        slotsMet[area] = slot + 1;
-      }
+      numberOnSlot[SwapEntry.area(entry)].set(SwapEntry.slot(entry), number);
       if (table.swapped(page)) {
         swapped++;
         if (before == SwapEntry.NONE || entry != before + 1) {
@@ -104,19 +95,18 @@ final class PlacementSurvey {
     look();
     long pairs = 0;
     long adjacent = 0;
-    for (int area = 0; area < numberOnSlot.length; area++) {
-      int[] numbers = numberOnSlot[area];
-      int before = NO_PAGE;
-      for (int slot = 1; slot < slotsMet[area]; slot++) {
-        int here = numbers[slot];
-        if (before != NO_PAGE && here != NO_PAGE && Math.min(before, here) < firstEarlier) {
-          pairs++;
-          int apart = here - before;
-          if (apart == 1 || apart == -1) {
-            adjacent++;
+    for (SparseInts numbers : numberOnSlot) {
+      long slot = numbers.next(0, END);
+      while (slot < END) {
+        int before = numbers.get(slot++);
+        for (int here = numbers.get(slot); here != NO_PAGE; here = numbers.get(++slot)) {
+          if (Math.min(before, here) < firstEarlier) {
+            pairs++;
+            adjacent += Math.abs(here - before) == 1 ? 1 : 0;
           }
+          before = here;
         }
-        before = here;
+        slot = numbers.next(slot, END);
       }
     }
     return placement(
@@ -131,13 +121,12 @@ final class PlacementSurvey {
     look();
     long[] pairs = new long[firstNumber.length];
     long[] adjacent = new long[firstNumber.length];
-    for (int area = 0; area < numberOnSlot.length; area++) {
-      int[] numbers = numberOnSlot[area];
+    for (SparseInts numbers : numberOnSlot) {
       int vma = 0;
-      for (int slot = 1; slot < slotsMet[area]; slot++) {
-        int before = numbers[slot - 1];
-        int here = numbers[slot];
-        if (before != NO_PAGE && here != NO_PAGE) {
+      for (long slot = numbers.next(0, END); slot < END; slot = numbers.next(slot + 1, END)) {
+        int before = numbers.get(slot);
+        int here = numbers.get(slot + 1);
+        if (here != NO_PAGE) {
           int vmaBefore = vmaOf(before, vma);
           vma = vmaOf(here, vmaBefore);
           pairs[vmaBefore]++;

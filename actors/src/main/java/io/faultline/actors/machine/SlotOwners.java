@@ -3,8 +3,8 @@ package io.faultline.actors.machine;
 import io.faultline.actors.vma.PageTable;
 import io.faultline.actors.vma.VmaState;
 import io.faultline.protocol.SwapEntry;
+import io.faultline.protocol.table.SparseInts;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -12,8 +12,6 @@ import java.util.List;
  * its slot counts; a slot that several processes of a fork family share counts once.
  */
 public final class SlotOwners {
-
-  private static final int FREE = -1;
 
   /**
    * A swap area.
@@ -42,25 +40,22 @@ public final class SlotOwners {
   }
 
   static SlotOwners of(String moment, MachineState machine) {
-    int[][] owners = new int[machine.areas.size()][];
-    for (int area = 0; area < owners.length; area++) {
-      owners[area] = new int[machine.slots.areas().slots(area).size()];
-      Arrays.fill(owners[area], FREE);
-    }
+    SparseInts[] owners = SparseInts.tables(machine.areas.size());
     List<VmaState> vmas = MachineWiring.those(ReportOrder.vmas(machine), machine.vmas);
     for (int vma = 0; vma < vmas.size(); vma++) {
       PageTable table = vmas.get(vma).table();
       for (int page = 0; page < table.pages(); page++) {
         long entry = table.entry(page);
         if (entry != SwapEntry.NONE) {
-          owners[SwapEntry.area(entry)][SwapEntry.slot(entry)] = vma;
+          owners[SwapEntry.area(entry)].set(SwapEntry.slot(entry), vma + 1);
         }
       }
     }
     List<Area> areas = new ArrayList<>();
     for (int area = 0; area < owners.length; area++) {
       String name = machine.areas.get(area).spec().name();
-      areas.add(new Area(name, owners[area].length, extents(owners[area])));
+      int size = machine.slots.areas().slots(area).size();
+      areas.add(new Area(name, size, extents(owners[area], size)));
     }
     return new SlotOwners(
         moment,
@@ -68,18 +63,18 @@ public final class SlotOwners {
         ReportOrder.byName(areas, Area::name));
   }
 
-  private static List<Extent> extents(int[] owners) {
+  /** {@code owners} has one more than the VMA of each slot. */
+  private static List<Extent> extents(SparseInts owners, int size) {
     List<Extent> extents = new ArrayList<>();
-    int slot = 0;
-    while (slot < owners.length) {
+    int slot = (int) owners.next(0, size);
+    while (slot < size) {
+      int owner = owners.get(slot);
       int end = slot + 1;
-      while (end < owners.length && owners[end] == owners[slot]) {
+      while (owners.get(end) == owner) {
         end++;
       }
-      if (owners[slot] != FREE) {
-        extents.add(new Extent(slot, end - slot, owners[slot]));
-      }
-      slot = end;
+      extents.add(new Extent(slot, end - slot, owner - 1));
+      slot = (int) owners.next(end, size);
     }
     return List.copyOf(extents);
   }

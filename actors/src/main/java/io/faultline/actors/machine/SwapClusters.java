@@ -7,8 +7,8 @@ import io.faultline.actors.swap.SwapMap;
 import io.faultline.actors.vma.PageTable;
 import io.faultline.actors.vma.VmaState;
 import io.faultline.protocol.SwapEntry;
+import io.faultline.protocol.table.SparseBits;
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
 import java.util.SortedMap;
@@ -82,7 +82,7 @@ public record SwapClusters(List<String> vmas, List<Area> areas) {
     private static final int SINGLE = 2;
 
     private final AreaSlots slots;
-    private final BitSet counted = new BitSet();
+    private final SparseBits counted = new SparseBits();
 
     /** By cluster, VMA and kind. */
     private final SortedMap<Integer, SortedMap<Integer, int[]>> pages = new TreeMap<>();

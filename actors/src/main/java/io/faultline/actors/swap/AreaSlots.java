@@ -1,6 +1,7 @@
 package io.faultline.actors.swap;
 
 import io.faultline.protocol.PolicyFailure;
+import io.faultline.protocol.table.SparseBits;
 import java.lang.reflect.Method;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntConsumer;
@@ -22,7 +23,7 @@ public final class AreaSlots implements SwapMap {
   static final int ORDERS = MAX_ORDER + 1;
 
   private final SlotAllocator allocator;
-  private final long[] bits;
+  private final SparseBits bits = new SparseBits();
   private final int max;
   private final int cpus;
   private final boolean rotational;
@@ -54,7 +55,6 @@ public final class AreaSlots implements SwapMap {
     if (cpus < 1) {
       throw new IllegalArgumentException("a machine has at least one CPU, got " + cpus);
     }
-    this.bits = new long[((max - 1) >>> 6) + 1];
     this.max = max;
     this.cpus = cpus;
     this.rotational = rotational;
@@ -198,7 +198,7 @@ public final class AreaSlots implements SwapMap {
     if (!isUsed(slot)) {
       throw new IllegalStateException("slot " + slot + " is freed but was not allocated");
     }
-    bits[slot >>> 6] &= ~(1L << slot);
+    bits.clear(slot);
     inUse--;
     lowest = Math.min(lowest, slot);
     highest = Math.max(highest, slot);
@@ -255,7 +255,12 @@ public final class AreaSlots implements SwapMap {
 
   /** One past the highest slot that is allocated. */
   public int bound() {
-    return lastUsed(1, max - 1) + 1;
+    return Math.max(1, bits.length());
+  }
+
+  /** The first allocated slot from a given one on; -1 if there is none. */
+  public int nextAllocated(int slot) {
+    return bits.nextSetBit(slot);
   }
 
   /** See {@link SlotAllocator#keepsCpu}. */
@@ -340,12 +345,12 @@ public final class AreaSlots implements SwapMap {
   }
 
   private boolean isUsed(int slot) {
-    return (bits[slot >>> 6] & (1L << slot)) != 0;
+    return bits.get(slot);
   }
 
   /** The kernel's {@code swap_range_alloc}: bounds move by one slot only, they are hints. */
   private void markUsed(int slot) {
-    bits[slot >>> 6] |= 1L << slot;
+    bits.set(slot);
     if (slot == lowest) {
       lowest++;
     }
@@ -380,12 +385,12 @@ public final class AreaSlots implements SwapMap {
     }
     int word = from >>> 6;
     int lastWord = to >>> 6;
-    long free = ~bits[word] & (-1L << from);
+    long free = ~bits.word(word) & (-1L << from);
     while (free == 0) {
       if (++word > lastWord) {
         return NONE;
       }
-      free = ~bits[word];
+      free = ~bits.word(word);
     }
     int slot = (word << 6) + Long.numberOfTrailingZeros(free);
     return slot <= to ? slot : NONE;
@@ -432,7 +437,7 @@ public final class AreaSlots implements SwapMap {
     int slot = from;
     while (slot >= downTo && isUsed(slot)) {
       // a whole word of allocated slots is passed at once
-      slot = bits[slot >>> 6] == -1L ? (slot & -64) - 1 : slot - 1;
+      slot = bits.word(slot >>> 6) == -1L ? (slot & -64) - 1 : slot - 1;
     }
     return slot;
   }
@@ -446,12 +451,12 @@ public final class AreaSlots implements SwapMap {
     }
     int word = to >>> 6;
     int firstWord = from >>> 6;
-    long used = bits[word] & (-1L >>> (63 - (to & 63)));
+    long used = bits.word(word) & (-1L >>> (63 - (to & 63)));
     while (used == 0) {
       if (--word < firstWord) {
         return NONE;
       }
-      used = bits[word];
+      used = bits.word(word);
     }
     int slot = (word << 6) + 63 - Long.numberOfLeadingZeros(used);
     return slot >= from ? slot : NONE;

@@ -13,8 +13,8 @@ import io.faultline.protocol.ReadaheadMessage.SwappedOut;
 import io.faultline.protocol.SwapCacheMessage;
 import io.faultline.protocol.SwapEntry;
 import io.faultline.protocol.Writers;
+import io.faultline.protocol.table.SparseBits;
 import java.util.Arrays;
-import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,7 +35,7 @@ final class PageIo {
   private final ActorRef<SwapCacheMessage> self;
 
   /** By area: the slots whose latest content went to zswap, and has not been written since. */
-  private final BitSet[] inZswap;
+  private final SparseBits[] inZswap;
 
   PageIo(
       SwapCacheState state,
@@ -49,8 +49,8 @@ final class PageIo {
     this.readahead = outside.readahead();
     this.zram = zram;
     this.self = self;
-    this.inZswap = new BitSet[areas.length];
-    Arrays.setAll(inZswap, area -> new BitSet());
+    this.inZswap = new SparseBits[areas.length];
+    Arrays.setAll(inZswap, area -> new SparseBits());
   }
 
   void offeredToZswap(long entry) {

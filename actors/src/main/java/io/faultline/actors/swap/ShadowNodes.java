@@ -7,7 +7,7 @@ import io.faultline.config.Kernel;
 import io.faultline.config.KernelRule;
 import io.faultline.config.KernelRule.LockScope;
 import io.faultline.protocol.SwapEntry;
-import java.util.Arrays;
+import io.faultline.protocol.table.SparseInts;
 
 /**
  * The lock of {@code shadow_nodes}. A node of the swap cache's tree is on that list while it has no
@@ -25,7 +25,7 @@ final class ShadowNodes {
   private final LockScope scope;
 
   /** The cached folios, by area and node. */
-  private final int[][] folios = new int[SwapEntry.MAX_AREAS][0];
+  private final SparseInts[] folios = SparseInts.tables(SwapEntry.MAX_AREAS);
 
   /** The folios of one node that have passed through, but have not been deleted yet. */
   private int passed;
@@ -39,7 +39,7 @@ final class ShadowNodes {
   }
 
   void added(long entry) {
-    if (scope != LockScope.NONE && nodes(entry)[node(entry)]++ == 0) {
+    if (scope != LockScope.NONE && nodes(entry).add(node(entry), 1) == 1) {
       take(entry);
     }
   }
@@ -48,8 +48,8 @@ final class ShadowNodes {
   void deleted(long entry) {
     passed = 0;
     if (scope != LockScope.NONE
-        && nodes(entry)[node(entry)] > 0
-        && --nodes(entry)[node(entry)] == 0) {
+        && nodes(entry).get(node(entry)) > 0
+        && nodes(entry).add(node(entry), -1) == 0) {
       take(entry);
     }
   }
@@ -61,7 +61,7 @@ final class ShadowNodes {
   void passedThrough(long entry) {
     passed = entry >> NODE_SHIFT == passedNode ? passed + 1 : 1;
     passedNode = entry >> NODE_SHIFT;
-    if (scope != LockScope.NONE && nodes(entry)[node(entry)] > passed) {
+    if (scope != LockScope.NONE && nodes(entry).get(node(entry)) > passed) {
       take(entry);
       account.pass(Work.RECLAIM_PAGE, 25);
       take(entry);
@@ -72,12 +72,8 @@ final class ShadowNodes {
     account.take(Hold.SHADOW_LIST, scope == LockScope.CGROUP ? slots.group(entry) : 0);
   }
 
-  private int[] nodes(long entry) {
-    int area = SwapEntry.area(entry);
-    if (node(entry) >= folios[area].length) {
-      folios[area] = Arrays.copyOf(folios[area], 2 * node(entry) + 1);
-    }
-    return folios[area];
+  private SparseInts nodes(long entry) {
+    return folios[SwapEntry.area(entry)];
   }
 
   private static int node(long entry) {

@@ -1,53 +1,46 @@
 package io.faultline.actors.swap;
 
 import io.faultline.protocol.SwapEntry;
-import java.util.Arrays;
+import io.faultline.protocol.table.SparseInts;
 
 /**
  * Four numbers for each slot of all areas, side by side: a fault wants most of them, and finds them
- * in one cache line. An area of 4 TiB has more than an array can hold, so areas are in parts.
+ * in one cache line.
  */
 final class SlotRows {
 
-  private static final int PART_SHIFT = 26;
-  private static final int PART_SLOTS = 1 << PART_SHIFT;
-  private static final int PARTS_AN_AREA = 1 << (Integer.SIZE - 1 - PART_SHIFT);
   private static final int ROW = 4;
 
-  private final int[][] parts;
+  private final SparseInts[] areas;
 
-  /** The first part of the first area once more: most machines have no other. */
+  /** The rows of the first area if it is small. Most machines have no other, and this is faster. */
   private final int[] first;
+
+  private final long firstSlots;
 
   /** Rows of zeros for areas of so many pages. */
   SlotRows(int[] areaPages) {
-    parts = new int[Math.max(1, areaPages.length * PARTS_AN_AREA)][];
-    Arrays.fill(parts, new int[0]);
-    for (int area = 0; area < areaPages.length; area++) {
-      int part = area * PARTS_AN_AREA;
-      for (int left = areaPages[area]; left > 0; left -= PART_SLOTS) {
-        parts[part++] = new int[Math.min(left, PART_SLOTS) * ROW];
-      }
-    }
-    first = parts[0];
+    areas = SparseInts.tables(areaPages.length);
+    firstSlots = areaPages.length > 0 && areaPages[0] <= SlotTable.SMALL_AREA ? areaPages[0] : 0;
+    first = new int[(int) firstSlots * ROW];
   }
 
-  /** The array that has the row of a slot. */
+  /** The array in which the row of a slot can be written, until another row is. */
   int[] part(long entry) {
-    return entry < PART_SLOTS ? first : laterPart(entry);
-  }
-
-  private int[] laterPart(long entry) {
-    return parts[SwapEntry.area(entry) * PARTS_AN_AREA + (SwapEntry.slot(entry) >> PART_SHIFT)];
+    return entry < firstSlots ? first : area(entry).part(index(entry));
   }
 
   /** Where the row of a slot begins in its part. */
-  static int row(long entry) {
-    return ((int) entry & (PART_SLOTS - 1)) * ROW;
+  int row(long entry) {
+    return entry < firstSlots ? (int) entry * ROW : SparseInts.offset(index(entry));
   }
 
   int get(long entry, int field) {
-    return part(entry)[row(entry) + field];
+    return entry < firstSlots ? first[(int) entry * ROW + field] : getSparse(entry, field);
+  }
+
+  private int getSparse(long entry, int field) {
+    return area(entry).get(index(entry) + field);
   }
 
   void set(long entry, int field, int value) {
@@ -59,17 +52,23 @@ final class SlotRows {
    * end}.
    */
   long nextWith(long entry, long end, int field, int bits) {
-    for (long next = entry; next < end; ) {
-      int[] part = part(next);
-      int from = row(next);
-      int to = (int) Math.min(part.length, from + (end - next) * ROW);
-      for (int at = from + field; at < to; at += ROW) {
-        if ((part[at] & bits) != 0) {
-          return next + (at - from) / ROW;
-        }
+    if (entry >= firstSlots) {
+      long found = area(entry).next(index(entry) + field, index(end), ROW, bits);
+      return entry - SwapEntry.slot(entry) + found / ROW;
+    }
+    for (int slot = (int) entry, to = (int) end; slot < to; slot++) {
+      if ((first[slot * ROW + field] & bits) != 0) {
+        return slot;
       }
-      next += (to - from) / ROW;
     }
     return end;
+  }
+
+  private SparseInts area(long entry) {
+    return areas[SwapEntry.area(entry)];
+  }
+
+  private static long index(long entry) {
+    return (long) SwapEntry.slot(entry) * ROW;
   }
 }

@@ -17,6 +17,9 @@ import java.util.stream.LongStream;
  */
 public final class SlotTable {
 
+  /** A first area of up to so many pages has all its rows from the start, which take 16 MiB. */
+  public static final int SMALL_AREA = 1 << 20;
+
   /** {@code SWAP_HAS_CACHE}: the swap cache refers to the slot. */
   private static final int HAS_CACHE = 1 << 15;
 
@@ -116,7 +119,7 @@ public final class SlotTable {
   }
 
   private void refer(long entry, int more) {
-    rows.part(entry)[SlotRows.row(entry) + MAP] += more;
+    rows.part(entry)[rows.row(entry) + MAP] += more;
   }
 
   /** Whether nothing refers to a slot. */
@@ -236,11 +239,11 @@ public final class SlotTable {
   }
 
   private void set(long entry, int flag) {
-    rows.part(entry)[SlotRows.row(entry) + FLAGS] |= flag;
+    rows.part(entry)[rows.row(entry) + FLAGS] |= flag;
   }
 
   private void clear(long entry, int flag) {
-    rows.part(entry)[SlotRows.row(entry) + FLAGS] &= ~flag;
+    rows.part(entry)[rows.row(entry) + FLAGS] &= ~flag;
   }
 
   /** Takes a slot into the cache that no fault asks for; it is locked and has no frame yet. */
@@ -265,7 +268,7 @@ public final class SlotTable {
 
   private void take(long entry, int reader, int flags) {
     int[] part = rows.part(entry);
-    int row = SlotRows.row(entry);
+    int row = rows.row(entry);
     part[row + MAP] |= HAS_CACHE;
     part[row + FLAGS] = (part[row + FLAGS] & OF_SLOT) | flags | ((reader + 1) << READER_SHIFT);
     cachedPages++;
@@ -288,7 +291,7 @@ public final class SlotTable {
   /** Leaves a taken slot that got no frame: it is on swap alone again. */
   void untake(long entry) {
     int[] part = rows.part(entry);
-    int row = SlotRows.row(entry);
+    int row = rows.row(entry);
     if ((part[row + FLAGS] & UNTOUCHED) != 0) {
       use.notReadAhead(readerIn(part[row + FLAGS]));
     }
@@ -377,7 +380,7 @@ public final class SlotTable {
   /** A pte maps the cached page and gives up its reference on the slot ({@code swap_free}). */
   void map(long entry, int vma, int page) {
     int[] part = rows.part(entry);
-    int row = SlotRows.row(entry);
+    int row = rows.row(entry);
     frames.mapped(~part[row + FRAME_OR_AGE], vma, page);
     part[row + MAP] -= 1;
     if (anyError) {
@@ -401,7 +404,7 @@ public final class SlotTable {
   /** Ptes of the cached page became swap entries ({@code swap_duplicate}). */
   void unmap(long entry, int ptes, int evictionAge) {
     int[] part = rows.part(entry);
-    int row = SlotRows.row(entry);
+    int row = rows.row(entry);
     part[row + MAP] += ptes;
     clear(entry, MAPPED);
     frames.unmapped(~part[row + FRAME_OR_AGE], evictionAge);
@@ -534,7 +537,7 @@ public final class SlotTable {
   private void delete(long entry, int evictionAge) {
     split(entry);
     int[] part = rows.part(entry);
-    int row = SlotRows.row(entry);
+    int row = rows.row(entry);
     if ((part[row + FLAGS] & UNTOUCHED) != 0) {
       use.dropped(readerIn(part[row + FLAGS]));
     }

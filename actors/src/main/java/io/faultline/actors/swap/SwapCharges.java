@@ -99,15 +99,12 @@ public final class SwapCharges {
     return pool != null && pool.holds(onDevice(entry));
   }
 
-  /** Whether zram has any of some adjacent slots. */
-  public boolean anyInZram(long first, int count) {
-    ZramPool pool = zramOfArea[SwapEntry.area(first)];
-    for (int i = 0; pool != null && i < count; i++) {
-      if (pool.holds(onDevice(first) + i)) {
-        return true;
-      }
-    }
-    return false;
+  /** The first slot of a range that zram has, or else the range's end. */
+  public long nextInZram(long from, long end) {
+    ZramPool pool = zramOfArea[SwapEntry.area(from)];
+    return pool == null
+        ? end
+        : from + pool.nextHeld(onDevice(from), onDevice(end)) - onDevice(from);
   }
 
   /** The size class of a slot's object in zram; -1 if it has none. */

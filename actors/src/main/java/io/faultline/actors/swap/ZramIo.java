@@ -7,8 +7,8 @@ import io.faultline.protocol.FaultStep;
 import io.faultline.protocol.SwapCacheMessage;
 import io.faultline.protocol.Tracepoints;
 import io.faultline.protocol.VirtualClock;
-import java.util.Arrays;
-import java.util.BitSet;
+import io.faultline.protocol.table.SparseBits;
+import io.faultline.protocol.table.SparseInts;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -45,10 +45,10 @@ final class ZramIo {
   private final VirtualClock clock;
   private final ActorRef<SwapCacheMessage> self;
   private final Map<Integer, Held> byAddress = new HashMap<>();
-  private final BitSet waiting = new BitSet();
+  private final SparseBits waiting = new SparseBits();
 
   /** {@code ac_time} by page. */
-  private long[] accessedAt = new long[1024];
+  private final SparseInts accessedAt = new SparseInts();
 
   ZramIo(ZramDevice zram, Tracepoints trace, VirtualClock clock, ActorRef<SwapCacheMessage> self) {
     this.zram = zram;
@@ -61,10 +61,7 @@ final class ZramIo {
   /** {@code zram_accessed}: pages are read or written. */
   void accessed(int[] pages) {
     for (int page : pages) {
-      if (page >= accessedAt.length) {
-        accessedAt = Arrays.copyOf(accessedAt, Math.max(page + 1, 2 * accessedAt.length));
-      }
-      accessedAt[page] = clock.now();
+      accessedAt.setLong(page, clock.now());
       pool.clear(page, ZramPool.IDLE | ZramPool.SELECTED);
     }
   }
@@ -73,7 +70,7 @@ final class ZramIo {
   void markIdle(long ageNanos) {
     boolean clears = KernelRule.ZRAM_AGE_CLEARS_IDLE.in(zram.kernel());
     for (int page = pool.nextObject(0); page >= 0; page = pool.nextObject(page + 1)) {
-      if (ageNanos == 0 || clock.now() - accessedAt[page] > ageNanos) {
+      if (ageNanos == 0 || clock.now() - accessedAt.getLong(page) > ageNanos) {
         pool.set(page, ZramPool.IDLE);
       } else if (clears) {
         pool.clear(page, ZramPool.IDLE);

@@ -3,7 +3,8 @@ package io.faultline.actors.swap;
 import io.faultline.actors.zswap.PageCompression;
 import io.faultline.actors.zswap.Zsmalloc;
 import io.faultline.protocol.ShrinkZsmalloc;
-import java.util.Arrays;
+import io.faultline.protocol.table.SparseBits;
+import io.faultline.protocol.table.SparseInts;
 import java.util.BitSet;
 import java.util.Optional;
 
@@ -55,6 +56,8 @@ public final class ZramPool {
   /** The priority of its algorithm is 1. */
   static final int RECOMPRESSED = 16;
 
+  private static final int SIZE_SHIFT = 8;
+
   private final String device;
   private final Zsmalloc zsmalloc;
   private final long limitPages;
@@ -62,14 +65,13 @@ public final class ZramPool {
   private final Optional<BackingBlocks> blocks;
 
   /** The pages that have an object in zsmalloc: neither same-filled nor written back. */
-  private final BitSet objects = new BitSet();
+  private final SparseBits objects = new SparseBits();
 
-  /** By page of the device: one more than its size, 0 where there is none; and its handle. */
-  private short[] sizes = new short[1024];
+  /** By page of the device: its flags, and above them one more than its size; 0 if it is free. */
+  private final SparseInts states = new SparseInts();
 
-  private int[] handles = new int[1024];
-  private int[] contents = new int[1024];
-  private byte[] flags = new byte[1024];
+  private final SparseInts handles = new SparseInts();
+  private final SparseInts contents = new SparseInts();
   private long stored;
   private long bytes;
   private long mostPages;
@@ -110,13 +112,7 @@ public final class ZramPool {
       failed++;
       return false;
     }
-    if (page >= sizes.length) {
-      sizes = Arrays.copyOf(sizes, Math.max(page + 1, 2 * sizes.length));
-      handles = Arrays.copyOf(handles, sizes.length);
-      contents = Arrays.copyOf(contents, sizes.length);
-      flags = Arrays.copyOf(flags, sizes.length);
-    }
-    contents[page] = content;
+    contents.set(page, content);
     put(page, size, handle, 0);
     return true;
   }
@@ -142,10 +138,11 @@ public final class ZramPool {
   }
 
   private void put(int page, int size, int handle, int flag) {
-    sizes[page] = (short) (size + 1);
-    handles[page] = handle;
-    flags[page] = (byte) flag;
-    objects.set(page, size > 0);
+    states.set(page, (size + 1) << SIZE_SHIFT | flag);
+    handles.set(page, handle);
+    if (size > 0) {
+      objects.set(page);
+    }
     count(page, 1);
   }
 
@@ -153,13 +150,12 @@ public final class ZramPool {
   void free(int page) {
     if (holds(page)) {
       if (has(page, WRITTEN_BACK)) {
-        blocks().free(handles[page]);
+        blocks().free(handles.get(page));
       } else if (size(page) > 0) {
-        zsmalloc.free(handles[page]);
+        zsmalloc.free(handles.get(page));
       }
       count(page, -1);
-      sizes[page] = 0;
-      flags[page] = 0;
+      states.set(page, 0);
       objects.clear(page);
     }
   }
@@ -198,16 +194,16 @@ public final class ZramPool {
 
   /** The bytes of a page that it holds. */
   int size(int page) {
-    return sizes[page] - 1;
+    return (states.get(page) >> SIZE_SHIFT) - 1;
   }
 
   int content(int page) {
-    return contents[page];
+    return contents.get(page);
   }
 
   /** The block of a page that was written back. */
   int block(int page) {
-    return handles[page];
+    return handles.get(page);
   }
 
   BackingBlocks blocks() {
@@ -215,22 +211,25 @@ public final class ZramPool {
   }
 
   boolean has(int page, int flag) {
-    return page < flags.length && (flags[page] & flag) != 0;
+    return (states.get(page) & flag) != 0;
   }
 
   void set(int page, int flag) {
-    flags[page] = (byte) (flags[page] | flag);
+    states.set(page, states.get(page) | flag);
   }
 
   void clear(int page, int flag) {
-    if (page < flags.length) {
-      flags[page] = (byte) (flags[page] & ~flag);
-    }
+    states.set(page, states.get(page) & ~flag);
   }
 
   /** Whether something is stored at a page of the device. */
   public boolean holds(int page) {
-    return page < sizes.length && sizes[page] > 0;
+    return size(page) >= 0;
+  }
+
+  /** The first page of a range that is not free, or else the range's end. */
+  int nextHeld(int from, int end) {
+    return (int) states.next(from, end);
   }
 
   /** Frames that it takes. */
@@ -243,12 +242,13 @@ public final class ZramPool {
     BitSet owned = new BitSet();
     long heldPages = 0;
     long heldBytes = 0;
-    for (int page = 0; page < sizes.length; page++) {
+    int end = Integer.MAX_VALUE;
+    for (int page = nextHeld(0, end); page < end; page = nextHeld(page + 1, end)) {
       if (has(page, WRITTEN_BACK)) {
-        if (owned.get(handles[page]) || size(page) != 0) {
+        if (owned.get(handles.get(page)) || size(page) != 0) {
           return Optional.of("page " + page + " of " + device + " shares a block or uses memory");
         }
-        owned.set(handles[page]);
+        owned.set(handles.get(page));
       }
       heldPages += holds(page) ? 1 : 0;
       heldBytes += holds(page) ? size(page) : 0;

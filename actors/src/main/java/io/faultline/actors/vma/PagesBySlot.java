@@ -1,7 +1,7 @@
 package io.faultline.actors.vma;
 
 import io.faultline.protocol.SwapEntry;
-import java.util.Arrays;
+import io.faultline.protocol.table.SparseInts;
 
 /**
  * Which page of a VMA is on which slot of one area: saves the emulation the search through the page
@@ -10,10 +10,10 @@ import java.util.Arrays;
  */
 final class PagesBySlot {
 
-  private static final int NOBODY = -1;
-
   private final int area;
-  private int[] pages = new int[0];
+
+  /** By slot: one more than the page. */
+  private final SparseInts pages = new SparseInts();
 
   /** The pages of a table, those mapped included whose slot is still kept. */
   PagesBySlot(PageTable table, int area) {
@@ -32,18 +32,11 @@ final class PagesBySlot {
     if (entry == SwapEntry.NONE || SwapEntry.area(entry) != area) {
       return;
     }
-    int slot = SwapEntry.slot(entry);
-    if (slot >= pages.length) {
-      int known = pages.length;
-      pages = Arrays.copyOf(pages, Math.max(slot + 1, 2 * known));
-      Arrays.fill(pages, known, pages.length, NOBODY);
-    }
-    pages[slot] = page;
+    pages.set(SwapEntry.slot(entry), page + 1);
   }
 
   /** The page that was last seen on a slot, -1 if none was. */
   int page(long entry) {
-    int slot = SwapEntry.slot(entry);
-    return slot < pages.length ? pages[slot] : NOBODY;
+    return pages.get(SwapEntry.slot(entry)) - 1;
   }
 }

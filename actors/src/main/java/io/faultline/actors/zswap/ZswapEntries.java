@@ -1,6 +1,7 @@
 package io.faultline.actors.zswap;
 
 import io.faultline.protocol.SwapEntry;
+import io.faultline.protocol.table.SparseInts;
 import java.util.Arrays;
 
 /**
@@ -12,7 +13,9 @@ public final class ZswapEntries {
   /** No entry. */
   public static final int NONE = -1;
 
-  private final int[][] bySlot;
+  /** By area and slot: one more than the entry. */
+  private final SparseInts[] bySlot;
+
   private final Numbers numbers = new Numbers();
   private long[] slots = new long[256];
   private int[] contents = new int[256];
@@ -20,22 +23,19 @@ public final class ZswapEntries {
   private short[] bytes = new short[256];
   private short[] groups = new short[256];
 
-  /**
-   * No entries.
-   *
-   * @param areaPages size of each area in pages, header included
-   */
-  public ZswapEntries(int[] areaPages) {
-    bySlot = new int[areaPages.length][];
-    for (int area = 0; area < areaPages.length; area++) {
-      bySlot[area] = new int[areaPages[area]];
-      Arrays.fill(bySlot[area], NONE);
-    }
+  /** No entries, for so many swap areas. */
+  public ZswapEntries(int areas) {
+    bySlot = SparseInts.tables(areas);
   }
 
   /** The entry of a slot; {@link #NONE} if there is none. */
   public int find(long slot) {
-    return bySlot[SwapEntry.area(slot)][SwapEntry.slot(slot)];
+    return bySlot[SwapEntry.area(slot)].get(SwapEntry.slot(slot)) - 1;
+  }
+
+  /** The first slot of a range within an area that has an entry, or else the range's end. */
+  public int nextSlot(int area, int from, int end) {
+    return (int) bySlot[area].next(from, end);
   }
 
   /**
@@ -46,7 +46,7 @@ public final class ZswapEntries {
    */
   int add(long slot, int content, int group, int size, int handle) {
     int entry = newEntry();
-    bySlot[SwapEntry.area(slot)][SwapEntry.slot(slot)] = entry;
+    bySlot[SwapEntry.area(slot)].set(SwapEntry.slot(slot), entry + 1);
     slots[entry] = slot;
     contents[entry] = content;
     groups[entry] = (short) group;
@@ -69,7 +69,7 @@ public final class ZswapEntries {
   }
 
   void remove(int entry) {
-    bySlot[SwapEntry.area(slots[entry])][SwapEntry.slot(slots[entry])] = NONE;
+    bySlot[SwapEntry.area(slots[entry])].set(SwapEntry.slot(slots[entry]), 0);
     numbers.giveBack(entry);
   }
 

@@ -7,10 +7,10 @@ import io.faultline.actors.observe.ReadaheadUse;
 import io.faultline.actors.swap.SlotTable;
 import io.faultline.actors.vma.ContentTags;
 import io.faultline.actors.vma.PageTable;
-import io.faultline.actors.zswap.ZswapEntries;
 import io.faultline.config.ContentSpec;
 import io.faultline.device.DeviceQueue;
 import io.faultline.device.NullBlk;
+import io.faultline.protocol.table.SparseInts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -56,22 +56,28 @@ class BytesOfAPageTest {
   }
 
   @Test
-  void ofASwapAreaWithWhatItsPlacementIsCountedBy() throws IOException {
-    int placement = Integer.BYTES;
-    assertThat(bytes(new SlotTable(new int[] {PAGES}, new ReadaheadUse())) + placement)
-        .isCloseTo(documented("of a swap area"), within(0.1));
-  }
-
-  @Test
-  void ofADevice() throws IOException {
+  void ofAUsedSlot() throws IOException {
+    SlotTable slots = new SlotTable(new int[] {Integer.MAX_VALUE}, new ReadaheadUse());
     DeviceQueue<Object> queue = new DeviceQueue<>(new NullBlk(1000), (at, nanos) -> nanos, 16);
-    queue.layOut(PAGES - 1, 1);
-    assertThat(bytes(queue)).isCloseTo(documented("of a device"), within(0.1));
+    for (int slot = PAGES; slot < 2 * PAGES; slot++) {
+      slots.layOut(slot, 0, 0);
+      queue.layOut(slot, 1);
+    }
+    double placement = bytesOfANumber();
+    assertThat(Math.round(bytes(slots) + bytes(queue) + placement))
+        .isEqualTo(Math.round(documented("of used swap")));
   }
 
   @Test
   void ofZswap() throws IOException {
-    assertThat(bytes(new ZswapEntries(new int[] {PAGES})))
-        .isCloseTo(documented("more with zswap"), within(0.1));
+    assertThat(Math.round(bytesOfANumber())).isEqualTo(Math.round(documented("more with zswap")));
+  }
+
+  private static double bytesOfANumber() {
+    SparseInts numbers = new SparseInts();
+    for (int slot = PAGES; slot < 2 * PAGES; slot++) {
+      numbers.set(slot, 1);
+    }
+    return bytes(numbers);
   }
 }

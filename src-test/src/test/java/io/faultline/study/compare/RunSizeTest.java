@@ -68,6 +68,15 @@ class RunSizeTest {
     assertThat(least("processes.p1.tasks.seq.start=1ms")).isEqualTo(empty);
   }
 
+  @Test
+  void aHugeAreaThatIsHardlyUsedNeedsNoWarning() {
+    Experiment wide = ExperimentReader.preset("mixed").set("swap.a.size=512GiB").read();
+
+    new RunSize(wide, GIB / 8).prepare(1, notes::add);
+
+    assertThat(notes).isEmpty();
+  }
+
   private static long least(String setting) {
     return HeapEstimate.of(ExperimentReader.preset("tebibyte").set(setting).read()).leastBytes();
   }
@@ -75,13 +84,17 @@ class RunSizeTest {
   @Test
   void theLowerBoundIsWhatTheTablesAllocate() {
     Experiment empty =
-        new Scaling(1.0 / 256).of(ExperimentReader.preset("tebibyte").set("init=none").read());
+        new Scaling(1.0 / 256)
+            .of(
+                ExperimentReader.preset("tebibyte")
+                    .set("init=none")
+                    .set("swap.a.size=2TiB")
+                    .read());
     ThreadMXBean thread = (ThreadMXBean) ManagementFactory.getThreadMXBean();
     new Machine(empty).accessesMade(); // loads the classes
     long before = thread.getCurrentThreadAllocatedBytes();
     new Machine(empty).accessesMade();
-    long survey = empty.swapAreas().get(0).pages() * Integer.BYTES; // allocated when the run starts
-    long allocated = thread.getCurrentThreadAllocatedBytes() - before + survey;
+    long allocated = thread.getCurrentThreadAllocatedBytes() - before;
 
     assertThat(HeapEstimate.of(empty).leastBytes()).isBetween(allocated * 95 / 100, allocated);
   }

@@ -18,24 +18,35 @@ import org.jfree.data.xy.XYIntervalSeriesCollection;
  */
 public final class SlotMap {
 
-  /** What a free slot's owner is. */
-  public static final int FREE = -1;
+  /** The colour of a free cell. */
+  private static final int FREE = -1;
 
-  private final int[] owners;
+  private final int size;
   private final int columns;
   private final int slotsPerCell;
 
+  /** The slots in use, by cell and colour. */
+  private final int[][] cells;
+
   /**
-   * A map.
+   * A map of free slots.
    *
-   * @param owners colour of each slot's owner, or {@link #FREE}
+   * @param size the number of slots
    * @param columns cells in a row
    * @param rows most rows
    */
-  public SlotMap(int[] owners, int columns, int rows) {
-    this.owners = owners.clone();
+  public SlotMap(int size, int columns, int rows) {
+    this.size = size;
     this.columns = columns;
-    this.slotsPerCell = Math.max(1, -Math.floorDiv(-owners.length, columns * rows));
+    this.slotsPerCell = Math.max(1, -Math.floorDiv(-size, columns * rows));
+    this.cells = new int[columns * rows][Palette.SERIES];
+  }
+
+  /** Gives adjacent free slots the colour of their owner. */
+  public void add(int firstSlot, int slots, int colour) {
+    for (int slot = firstSlot; slot < firstSlot + slots; slot++) {
+      cells[slot / slotsPerCell][colour]++;
+    }
   }
 
   /** The chart. */
@@ -52,15 +63,15 @@ public final class SlotMap {
           owner, owner == Palette.SERIES ? Palette.SEVERAL : Palette.series(owner));
     }
     int perRow = columns * slotsPerCell;
-    for (int row = 0; row < owners.length; row += perRow) {
-      addRow(series, row, Math.min(owners.length, row + perRow));
+    for (long row = 0; row < size; row += perRow) {
+      addRow(series, row, Math.min(size, row + perRow));
     }
     NumberAxis across = ChartFrame.axis("", true);
     across.setRange(0, perRow);
     across.setTickLabelsVisible(false);
     across.setTickMarksVisible(false);
     NumberAxis down = ChartFrame.axis("first slot of the row", true);
-    down.setRange(0, -Math.floorDiv(-owners.length, perRow) * (double) perRow);
+    down.setRange(0, -Math.floorDiv(-size, perRow) * (double) perRow);
     down.setInverted(true);
     JFreeChart chart = ChartFrame.around(new XYPlot(series, across, down, renderer));
     chart.getXYPlot().setRangeGridlinesVisible(false);
@@ -68,19 +79,20 @@ public final class SlotMap {
   }
 
   /** Neighbouring cells of one colour are one bar. */
-  private void addRow(XYIntervalSeriesCollection series, int from, int end) {
-    int start = from;
+  private void addRow(XYIntervalSeriesCollection series, long from, long end) {
+    long start = from;
     int colour = colour(from, Math.min(end, from + slotsPerCell));
-    for (int cell = from + slotsPerCell; cell < end + slotsPerCell; cell += slotsPerCell) {
+    for (long cell = from + slotsPerCell; cell < end + slotsPerCell; cell += slotsPerCell) {
       int next = cell < end ? colour(cell, Math.min(end, cell + slotsPerCell)) : FREE - 1;
       if (next != colour) {
         if (colour != FREE) {
-          double left = start - from;
-          double right = Math.min(cell, end) - from;
-          double bottom = from + columns * slotsPerCell;
+          double left = (double) (start - from);
+          double right = (double) (Math.min(cell, end) - from);
+          double top = (double) from;
+          double bottom = top + (double) columns * slotsPerCell;
           series
               .getSeries(colour)
-              .add((left + right) / 2, left, right, (from + bottom) / 2, from, bottom);
+              .add((left + right) / 2, left, right, (top + bottom) / 2, top, bottom);
         }
         start = cell;
         colour = next;
@@ -89,17 +101,11 @@ public final class SlotMap {
   }
 
   /** Free if half of the slots are; else the owner of two thirds of the others, if there is one. */
-  private int colour(int from, int end) {
-    int[] slots = new int[Palette.SERIES];
-    int used = 0;
-    for (int slot = from; slot < end; slot++) {
-      if (owners[slot] != FREE) {
-        slots[owners[slot]]++;
-        used++;
-      }
-    }
-    int all = end - from;
-    if (2 * used < all) {
+  private int colour(long from, long end) {
+    int[] slots = cells[(int) (from / slotsPerCell)];
+    int used = Arrays.stream(slots).sum();
+    long all = end - from;
+    if (2L * used < all) {
       return FREE;
     }
     int most = Arrays.stream(slots).max().orElse(0);

@@ -7,7 +7,6 @@ import io.faultline.study.chart.SlotMap;
 import io.faultline.study.output.CsvText;
 import io.faultline.study.output.Figure;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 
@@ -78,14 +77,12 @@ final class SlotsFigure {
 
   private static Figure.Drawing drawing(
       String moment, SlotOwners.Area area, int end, String id, Cast cast) {
-    int[] owners = new int[end];
-    Arrays.fill(owners, SlotMap.FREE);
+    SlotMap wide = new SlotMap(end, WIDE_COLUMNS, ROWS);
+    SlotMap narrow = new SlotMap(end, NARROW_COLUMNS, ROWS);
     for (SlotOwners.Extent extent : area.extents()) {
-      int to = extent.firstSlot() + extent.slots();
-      Arrays.fill(owners, extent.firstSlot(), to, cast.part(extent.vma()));
+      wide.add(extent.firstSlot(), extent.slots(), cast.part(extent.vma()));
+      narrow.add(extent.firstSlot(), extent.slots(), cast.part(extent.vma()));
     }
-    SlotMap wide = new SlotMap(owners, WIDE_COLUMNS, ROWS);
-    SlotMap narrow = new SlotMap(owners, NARROW_COLUMNS, ROWS);
     String caption =
         String.format(
             Locale.ROOT,
