@@ -6,6 +6,7 @@ import io.faultline.config.hocon.Schema;
 import io.faultline.config.hocon.Section;
 import io.faultline.device.DeviceFigures;
 import io.faultline.device.DeviceModel;
+import io.faultline.device.Disk;
 import io.faultline.device.IoScheduler;
 import io.faultline.device.Zram;
 import java.util.List;
@@ -57,6 +58,15 @@ public record DeviceSpec(
         Optional.empty(),
         ErrorRates.NONE,
         LatencySpread.NONE);
+  }
+
+  /**
+   * Whether {@code swapon --discard} applies. The kernel asks only {@code
+   * bdev_max_discard_sectors}, so a virtual drive that claims to rotate qualifies (mm/swapfile.c,
+   * 7.3.11 [V]).
+   */
+  public boolean supportsDiscard() {
+    return !(figures instanceof Disk);
   }
 
   /** Whether it compresses its pages into the machine's memory: zram, unless that is ideal. */

@@ -35,8 +35,8 @@ final class SlotAllocators {
     } else if (rotational
         ? KernelRule.ROTATIONAL_AREAS_HAVE_CLUSTER_LISTS.in(kernel)
         : KernelRule.CLUSTER_LISTS.in(kernel)) {
-      // swapon ignores the option on a device without discard, such as a hard disk.
-      boolean discards = area.discard().ofFreedClusters() && !rotational;
+      boolean discards =
+          area.discard().ofFreedClusters() && experiment.device(area.device()).supportsDiscard();
       return new ClusterLists(
           search(kernel, synchronous, discards),
           ClusterLists.CLUSTER,

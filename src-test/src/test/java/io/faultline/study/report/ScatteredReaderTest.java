@@ -70,6 +70,37 @@ class ScatteredReaderTest {
   }
 
   @Test
+  void discardWorksOnAVirtualDriveThatClaimsToRotate() {
+    Summary without = run("devices.d.rotational=true");
+
+    assertThat(without.kernelBugs())
+        .map(BugSummary::remedy)
+        .singleElement()
+        .asString()
+        .contains("--discard=pages");
+    assertThat(run("devices.d.rotational=true", "swap.s.discard=pages").verdicts()).isEmpty();
+  }
+
+  @Test
+  void aDiscardOptionThatIsSetIsNotAdvised() {
+    Summary summary = run("devices.d.model=hard-disk", "swap.s.discard=pages");
+
+    assertThat(summary.kernelBugs()).map(BugSummary::remedy).containsExactly("Use Linux 7.4.");
+  }
+
+  @Test
+  void discardIsAdvisedOnlyForTheAreaThatLacksIt() {
+    Summary summary =
+        run("swap.s.priority=2", "swap.t={device=d,size=1MiB,priority=1,discard=both}");
+
+    assertThat(summary.kernelBugs())
+        .map(BugSummary::remedy)
+        .singleElement()
+        .asString()
+        .contains("--discard=pages for swap.s if");
+  }
+
+  @Test
   void theBugIsNotNamedWhereNoClusterIsFree() {
     Summary summary = run("swap.s.size=30724KiB", "objects.index.pages=1");
     assertThat(summary.scattered()).hasSize(1);

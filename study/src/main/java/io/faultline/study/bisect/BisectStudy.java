@@ -265,7 +265,9 @@ public final class BisectStudy {
       suggestions.addAll(NextSteps.afterMiss(seen, symptom, others, before, after));
     }
     suggestions.addAll(
-        verdict.blames() ? NextSteps.remedies(blamed) : NextSteps.withoutBlame(upgrade));
+        verdict.blames()
+            ? NextSteps.remedies(blamed, bad.experiment())
+            : NextSteps.withoutBlame(upgrade));
     MglruArrival.suggestion(upgrade, verdict.blames()).ifPresent(suggestions::add);
     return new Bisection(
         good.experiment().name(),

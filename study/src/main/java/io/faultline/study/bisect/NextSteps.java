@@ -1,5 +1,6 @@
 package io.faultline.study.bisect;
 
+import io.faultline.config.Experiment;
 import io.faultline.config.hocon.Section;
 import io.faultline.study.compare.Unit;
 import io.faultline.study.compare.WorkloadRuns.Side;
@@ -70,14 +71,16 @@ final class NextSteps {
   }
 
   /** The remedies for those blamed commits that are known bugs. */
-  static List<String> remedies(List<Suspect> blamed) {
+  static List<String> remedies(List<Suspect> blamed, Experiment experiment) {
     return Upgrade.changes(blamed).stream()
         .filter(change -> !change.reverts())
         .flatMap(
             change ->
                 Stream.of(KnownBug.values())
                     .filter(bug -> bug.commit.equals(change.commit().hash())))
-        .map(bug -> "There is a known bug: %s. %s".formatted(bug.inWords(), bug.remedy))
+        .map(
+            bug ->
+                "There is a known bug: %s. %s".formatted(bug.inWords(), bug.remedyIn(experiment)))
         .toList();
   }
 }

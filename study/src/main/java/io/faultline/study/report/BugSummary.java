@@ -54,7 +54,7 @@ public record BugSummary(
                 name,
                 bug.commit,
                 bug.description,
-                bug.remedy,
+                bug.remedyIn(run.experiment()),
                 bug.setting(),
                 kills,
                 control.virtualNanos(),

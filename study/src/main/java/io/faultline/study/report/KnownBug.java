@@ -6,8 +6,10 @@ import io.faultline.config.Experiment;
 import io.faultline.config.Kernel;
 import io.faultline.config.KernelRule;
 import io.faultline.config.ObjectSpec;
+import io.faultline.config.SwapAreaSpec;
 import io.faultline.config.VmaSpec;
 import io.faultline.config.ZswapSpec;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -91,6 +93,22 @@ public enum KnownBug {
 
   static String inWords(String description, String commit) {
     return commit.equals(NO_COMMIT) ? description : description + " (commit " + commit + ")";
+  }
+
+  /** The {@link #remedy} without a discard option that an experiment already has. */
+  public String remedyIn(Experiment experiment) {
+    List<String> without =
+        experiment.swapAreas().stream()
+            .filter(area -> !area.discard().ofFreedClusters())
+            .map(SwapAreaSpec::name)
+            .toList();
+    if (this != NONFULL_CLUSTERS_FIRST || without.size() == experiment.swapAreas().size()) {
+      return remedy;
+    }
+    return without.isEmpty()
+        ? "Use Linux 7.4."
+        : "Use swapon --discard=pages for swap.%s if the drive supports it, or Linux 7.4."
+            .formatted(String.join(" and swap.", without));
   }
 
   /** Whether another bug that decides a run is a special case of this one. */
