@@ -18,7 +18,7 @@ import io.faultline.study.compare.WorkloadRuns;
 import io.faultline.study.compare.WorkloadRuns.Side;
 import io.faultline.study.known.Candidate;
 import io.faultline.study.known.KnownChanges;
-import io.faultline.study.output.Evidence;
+import io.faultline.study.runs.CheckedReplays;
 import io.faultline.study.runs.Runner;
 import io.faultline.study.runs.StudyListener;
 import java.util.ArrayList;
@@ -286,7 +286,7 @@ public final class BisectStudy {
         good.experiment().seed() + seeds.first(),
         seeds.count(),
         runs.count() + largerRuns.count(),
-        Evidence.of(List.of(good.experiment(), bad.experiment()), seeds.count()),
+        CheckedReplays.evidence(List.of(good.experiment(), bad.experiment()), seeds.count()),
         seen,
         named == null && seen == null,
         blamed.isEmpty() ? candidates(symptom) : List.of(),

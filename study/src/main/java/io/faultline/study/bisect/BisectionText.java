@@ -65,6 +65,7 @@ public final class BisectionText {
   public Document document() {
     List<Block> blocks = new ArrayList<>();
     String values = difference("The", result.good(), result.bad(), result.difference());
+    blocks.add(new Sentences(result.evidence().warnings()));
     blocks.add(sentences(values, symptom(), verdict()));
     result.causes().forEach(cause -> blocks.add(cause(cause)));
     Check applied = result.applied();

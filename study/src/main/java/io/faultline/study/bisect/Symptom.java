@@ -42,7 +42,9 @@ record Symptom(String metric, Sample good, Sample bad, Effect effect) {
     WorkloadRuns runs = new WorkloadRuns("", List.of(good, bad));
     List<String> metrics = new ArrayList<>(List.of(runs.elapsedTime(), PressureMetrics.KILLS));
     List<String> tasks = Metrics.selected(List.of(TASK_TIMES), runs.columns());
-    if (tasks.size() > 1 || !metrics.contains("slowest")) {
+    // The time of a captured thread includes its pauses, which the replay keeps.
+    if (!metrics.contains(ElapsedTime.OF_CAPTURE)
+        && (tasks.size() > 1 || !metrics.contains("slowest"))) {
       metrics.addAll(tasks);
     }
     return corrected(metrics, good, bad);

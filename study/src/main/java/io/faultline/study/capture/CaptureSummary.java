@@ -5,16 +5,17 @@ import static io.faultline.actors.observe.Measured.Quantity.COUNT;
 import static io.faultline.actors.observe.Measured.Quantity.NANOS;
 import static io.faultline.actors.observe.Measured.Quantity.SHARE;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.faultline.actors.machine.MachineReport;
 import io.faultline.actors.observe.Measured;
-import io.faultline.actors.workload.TaskRecord;
 import io.faultline.config.CaptureExperiment;
 import io.faultline.trace.Capture;
 import io.faultline.trace.SwapIn;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,18 +26,26 @@ import org.jspecify.annotations.Nullable;
  * @param sequentialNanos the same for the threads that read in order; null if there are none
  * @param threads the thread with the largest loss first, and then by their waits
  * @param lacks what is missing from the capture
+ * @param faithful 1 if the replay passes its {@link ReplayCheck}, and 0 if not; null without a
+ *     check
+ * @param answer null for one of the many runs of a study
  */
 public record CaptureSummary(
     @Measured(value = NANOS, better = LOWER, speed = true) long waitNanos,
     @Measured(value = NANOS, better = LOWER, speed = true) long threadNanos,
     @Measured(value = NANOS, better = LOWER, speed = true) @Nullable Long sequentialNanos,
     List<OfThread> threads,
-    List<String> lacks) {
+    List<String> lacks,
+    @Measured(SHARE) @Nullable Integer faithful,
+    @JsonUnwrapped @Nullable CaptureAnswer answer) {
+
+  /** The metric that carries the check into tables of runs. */
+  public static final String FAITHFUL = "capture.faithful";
 
   /**
    * One thread. Everything but {@code replayed} is from the capture.
    *
-   * @param verdict null if it has too few swap-ins
+   * @param verdict null if it has too few swap-ins, or if the capture lacks the facts
    * @param avoidableNanos what full windows in the order of its pages would have saved
    */
   public record OfThread(
@@ -51,7 +60,7 @@ public record CaptureSummary(
       Times replayed) {
 
     boolean suffers() {
-      return verdict == Verdict.TRAPPED || verdict == Verdict.SCATTERED;
+      return verdict != null && verdict.isLoss();
     }
 
     boolean isSequential() {
@@ -65,17 +74,25 @@ public record CaptureSummary(
    */
   public record Times(
       @Measured(value = NANOS, better = LOWER, speed = true) long elapsedNanos,
-      @Measured(value = NANOS, better = LOWER, speed = true) long waitNanos) {}
+      @Measured(value = NANOS, better = LOWER, speed = true) long waitNanos) {
+    static Times sum(Stream<Times> times) {
+      return times.reduce(
+          new Times(0, 0),
+          (a, b) -> new Times(a.elapsedNanos + b.elapsedNanos, a.waitNanos + b.waitNanos));
+    }
+  }
 
   /** Empty unless the run replayed a capture. */
   public static Optional<CaptureSummary> of(MachineReport report) {
-    return CaptureExperiment.in(report.experiment()).map(capture -> of(capture, report));
+    return CaptureExperiment.in(report.experiment())
+        .map(capture -> of(capture, Replay.of(report), Optional.empty(), null));
   }
 
-  private static CaptureSummary of(Capture capture, MachineReport report) {
+  /** The summary of a replay. See {@link #threads(Capture, Replay, Optional)} for the control. */
+  public static CaptureSummary of(
+      Capture capture, Replay replay, Optional<Replay> control, @Nullable CaptureAnswer answer) {
     List<OfThread> threads =
-        IntStream.range(0, capture.threads().size())
-            .mapToObj(thread -> of(capture, thread, report.tasks().get(thread).record()))
+        threads(capture, replay, control).stream()
             .sorted(
                 Comparator.comparingLong(
                         (OfThread each) -> each.suffers() ? each.avoidableNanos() : 0)
@@ -91,23 +108,40 @@ public record CaptureSummary(
             .reduce(Long::sum)
             .orElse(null),
         threads,
-        new CaptureExperiment(capture).lacks());
+        new CaptureExperiment(capture).lacks(),
+        answer == null ? null : answer.check().faithful() ? 1 : 0,
+        answer);
   }
 
-  private static OfThread of(Capture capture, int thread, TaskRecord replay) {
-    List<SwapIn> swapIns = capture.swapIns(thread);
-    ThreadDiagnosis diagnosis = new ThreadDiagnosis(capture, thread);
-    return new OfThread(
-        capture.threads().get(thread).name(),
-        diagnosis.verdict(),
-        swapIns.size(),
-        swapIns.stream().filter(SwapIn::missed).count(),
-        diagnosis.streams(),
-        diagnosis.sequentialShare(),
-        diagnosis.avoidableNanos(),
-        new Times(
-            swapIns.get(swapIns.size() - 1).endNanos() - swapIns.get(0).startNanos(),
-            swapIns.stream().mapToLong(SwapIn::nanos).sum()),
-        new Times(replay.virtualNanos(), Math.max(0, replay.virtualNanos() - replay.sleptNanos())));
+  /**
+   * The threads in the order of the capture.
+   *
+   * @param control a replay with a readahead state for each thread; without it, a thread that looks
+   *     scattered counts as scattered
+   */
+  public static List<OfThread> threads(Capture capture, Replay replay, Optional<Replay> control) {
+    boolean vmaReadahead = new CaptureExperiment(capture).usesVmaReadahead();
+    boolean judged = capture.doubts().isEmpty();
+    List<OfThread> threads = new ArrayList<>();
+    for (int thread = 0; thread < capture.threads().size(); thread++) {
+      List<SwapIn> swapIns = capture.swapIns(thread);
+      ThreadDiagnosis diagnosis = new ThreadDiagnosis(capture, thread, vmaReadahead);
+      long misses = swapIns.stream().filter(SwapIn::missed).count();
+      long saved = control.isEmpty() ? 0 : misses - control.get().misses().get(thread);
+      threads.add(
+          new OfThread(
+              capture.threads().get(thread).name(),
+              judged ? diagnosis.verdict(saved) : null,
+              swapIns.size(),
+              misses,
+              diagnosis.streams(),
+              diagnosis.sequentialShare(),
+              diagnosis.avoidableNanos(),
+              new Times(
+                  swapIns.get(swapIns.size() - 1).endNanos() - swapIns.get(0).startNanos(),
+                  swapIns.stream().mapToLong(SwapIn::nanos).sum()),
+              replay.times().get(thread)));
+    }
+    return threads;
   }
 }

@@ -1,36 +1,193 @@
 package io.faultline.study.capture;
 
-import io.faultline.study.capture.CaptureSummary.OfThread;
+import io.faultline.study.capture.CaptureAdvice.Best;
+import io.faultline.study.output.Block;
+import io.faultline.study.output.Block.Listing;
+import io.faultline.study.output.Block.Section;
 import io.faultline.study.output.Block.Sentences;
-import io.faultline.study.output.Document;
 import io.faultline.study.output.Figures;
 import io.faultline.study.output.TextTable;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/**
- * The verdicts of a capture in words.
- *
- * @param all whether every thread is listed
- */
-public record CaptureText(CaptureSummary capture, boolean all) {
-  private static final int MOST_SENTENCES = 2;
-  private static final int MOST_ROWS = 8;
+/** The answer to a capture in words: who waits, why, and what to do. */
+public final class CaptureText {
+  private static final int MOST_NAMED = 2;
+  private static final int MOST_ROWS = 4;
 
-  /** A replay that differs by more than this share gets a warning. */
-  private static final double CLOSE = 0.25;
+  private final CaptureSummary capture;
+  private final List<NamedThreads> groups;
+  private final ReplayCheck check;
+  private final Optional<CaptureAdvice> advice;
+  private final Optional<Best> best;
 
-  /** The threads, and what to keep in mind. */
-  public Document document() {
-    List<OfThread> shown =
-        all
-            ? capture.threads()
-            : capture.threads().stream()
-                .filter(each -> each.verdict() != null)
-                .limit(MOST_ROWS)
-                .toList();
+  /** The summary must have its {@link CaptureAnswer}. */
+  public CaptureText(CaptureSummary capture) {
+    CaptureAnswer answer = Objects.requireNonNull(capture.answer());
+    this.capture = capture;
+    groups = answer.groups();
+    check = answer.check();
+    advice = Optional.ofNullable(answer.advice());
+    best = advice.map(CaptureAdvice::best);
+  }
+
+  /** The statements, with a line for each. */
+  public List<String> sentences() {
+    List<String> lines = new ArrayList<>(List.of(whoWaits()));
+    if (advice.isEmpty()) {
+      lines.add(withOtherSettings());
+    } else if (!check.faithful()) {
+      lines.add(advice.get().reason() + " " + check.reason());
+      lines.add("A longer capture with this release's script and --cgroup / may replay better.");
+    } else {
+      lines.add(best.map(this::recommendation).orElse(String.valueOf(advice.get().reason())));
+      best.map(Best::cautions).ifPresent(cautions -> lines.add(String.join(" ", cautions)));
+      lines.addAll(advice.get().notes());
+    }
+    return lines;
+  }
+
+  private String whoWaits() {
+    NamedThreads first = groups.get(0);
+    String elapsed = Figures.duration(first.captured().elapsedNanos());
+    if (first.suffers()) {
+      long others =
+          groups.stream()
+              .skip(1)
+              .filter(NamedThreads::suffers)
+              .mapToLong(NamedThreads::threads)
+              .sum();
+      return "%s is %s: %s. That cost it about %s of its %s.%s"
+          .formatted(
+              first.name(),
+              first.verdict(),
+              why(first),
+              Figures.duration(first.avoidableNanos()),
+              elapsed,
+              others == 0
+                  ? ""
+                  : " Readahead also fails "
+                      + others
+                      + (others == 1 ? " other thread." : " other threads."));
+    }
+    return "%s waited for swap for %s of its %s: %s.%s"
+        .formatted(
+            first.name(),
+            Figures.duration(first.captured().waitNanos()),
+            elapsed,
+            why(first),
+            first.verdict() == null || groups.stream().anyMatch(NamedThreads::suffers)
+                ? ""
+                : " No thread is trapped or scattered.");
+  }
+
+  private String why(NamedThreads group) {
+    Verdict verdict = group.verdict();
+    if (verdict == null) {
+      return lacksFacts()
+          ? "the capture lacks the facts for a verdict"
+          : "a verdict needs " + Streams.SHORTEST + " swap-ins of one thread";
+    }
+    return switch (verdict) {
+      case HEALTHY -> "it reads swapped pages in order";
+      case RANDOM -> "it reads swapped pages in no clear order";
+      case TRAPPED -> "it reads in order, but its readahead window stays small";
+      case SCATTERED -> "it reads in order, but its pages lie apart on swap";
+      case CAPPED -> "it reads a drive in order, but vm.page-cluster limits its readahead";
+    };
+  }
+
+  private boolean lacksFacts() {
+    return capture.threads().stream()
+        .anyMatch(each -> each.verdict() == null && each.swapIns() >= Streams.SHORTEST);
+  }
+
+  private String withOtherSettings() {
+    return "With your settings, the threads wait %s in the replay. %s"
+        .formatted(
+            Figures.duration(capture.waitNanos()),
+            check.faithful()
+                ? "Leave them out to get advice."
+                : "Do not trust that, because the replay of the captured settings is not faithful. "
+                    + check.reason());
+  }
+
+  private String recommendation(Best best) {
+    Prediction chosen = best.prediction();
+    List<Prediction.OfGroup> losers = chosen.losers();
+    String loss =
+        losers.isEmpty()
+            ? "No captured thread loses, but"
+            : losers.stream()
+                    .limit(MOST_NAMED)
+                    .map(
+                        each ->
+                            each.name()
+                                + " would wait "
+                                + Figures.wholePercent(each.waitChange())
+                                + " longer")
+                    .collect(Collectors.joining(", "))
+                + (losers.size() > MOST_NAMED ? ", others lose less, and" : ", and");
+    String gain =
+        chosen.gainers().stream()
+            .filter(each -> groups.size() > 1 && each.name().equals(groups.get(0).name()))
+            .map(
+                each ->
+                    "%s would wait %s less, and all threads"
+                        .formatted(each.name(), Figures.wholePercent(-each.waitChange())))
+            .findFirst()
+            .orElse("The threads would wait");
+    return "Best change: %s. %s %s less, which saves %s of their time. %s the change also affects processes outside the capture."
+        .formatted(
+            chosen.change().words(),
+            gain,
+            Figures.wholePercent(-chosen.waitChange()),
+            Figures.wholePercent(-chosen.timeChange()),
+            loss);
+  }
+
+  /** The commands of the advice; empty if there are none. */
+  public Block commands() {
+    return best.map(
+            each ->
+                Section.of(
+                    Sentences.of("To try it until the next boot, run as root:"),
+                    new Listing(String.join("\n", each.commands()), true),
+                    Sentences.of("To undo it:"),
+                    new Listing(String.join("\n", each.undo()), true)))
+        .orElse(Section.of());
+  }
+
+  /** The same commands as scripts, by the names of their files. */
+  public Map<String, String> scripts() {
+    Map<String, String> scripts = new LinkedHashMap<>();
+    best.ifPresent(
+        each -> {
+          scripts.put("try.sh", script(each.cautions(), each.commands()));
+          scripts.put("undo.sh", script(each.cautions(), each.undo()));
+        });
+    return scripts;
+  }
+
+  /** A failure before {@code &&} would not stop the shell, so each line checks its own status. */
+  private static String script(List<String> cautions, List<String> commands) {
+    return Stream.concat(
+            cautions.stream().map(each -> "# " + each),
+            commands.stream().map(each -> each + " || exit"))
+        .collect(
+            Collectors.joining(
+                "\n", "#!/bin/sh\n# Run this as root on the captured machine.\n", "\n"));
+  }
+
+  /** The groups of threads, or only the first ones. */
+  public Block threads(boolean all) {
+    List<NamedThreads> shown = all ? groups : groups.stream().limit(MOST_ROWS).toList();
     TextTable table =
         new TextTable()
             .left("thread")
@@ -38,65 +195,70 @@ public record CaptureText(CaptureSummary capture, boolean all) {
             .right("swap-ins")
             .right("missed")
             .times("waited")
-            .times("avoidable")
+            .right("avoidable")
             .times("replayed");
-    for (OfThread each : shown) {
+    boolean unknown = lacksFacts();
+    for (NamedThreads each : shown) {
       table.row(
           each.name(),
-          Objects.toString(each.verdict(), "too few"),
+          Objects.toString(each.verdict(), unknown ? "unknown" : "too few"),
           each.swapIns(),
           Figures.percent(each.misses(), each.swapIns()),
           each.captured().waitNanos(),
-          each.avoidableNanos(),
+          each.verdict() == null ? "-" : Figures.duration(each.avoidableNanos()),
           each.replayed().waitNanos());
     }
-    return Document.of(table, Sentences.of(notes(capture.threads().size() - shown.size())));
+    int hidden = groups.size() - shown.size();
+    return Section.of(
+        table,
+        Sentences.of(
+            hidden == 0
+                ? ""
+                : "'faultline run --all' shows "
+                    + hidden
+                    + (hidden == 1 ? " more row." : " more rows.")));
   }
 
-  /** Who is trapped or scattered, with a line for each. */
-  public String answer() {
-    List<OfThread> suffering = capture.threads().stream().filter(OfThread::suffers).toList();
-    if (suffering.isEmpty()) {
-      return capture.threads().stream().allMatch(each -> each.verdict() == null)
-          ? "No thread has the " + Streams.SHORTEST + " swap-ins that a verdict needs."
-          : "No thread is trapped or scattered.";
-    }
-    return suffering.stream()
-            .limit(MOST_SENTENCES)
-            .map(CaptureText::sentences)
-            .collect(Collectors.joining("\n"))
-        + (suffering.size() > MOST_SENTENCES
-            ? "\nIn all, " + suffering.size() + " threads are trapped or scattered."
-            : "");
+  /** Every change that was replayed. */
+  public Block tried() {
+    TextTable table = new TextTable().left("tried").right("wait").right("time");
+    List<Prediction> tried = advice.map(CaptureAdvice::tried).orElse(List.of());
+    tried.forEach(
+        each ->
+            table.row(
+                each.setting(),
+                Figures.change(each.waitChange()),
+                Figures.change(each.timeChange())));
+    boolean passesOver = best.filter(each -> !each.prediction().equals(tried.get(0))).isPresent();
+    return Section.of(
+        table,
+        Sentences.of(
+            !passesOver
+                ? ""
+                : tried.get(0).helps()
+                    ? "The first row is a larger change, and saves only a little more."
+                    : "The first row loses in some replays, or delays the slowest thread."));
   }
 
-  private static String sentences(OfThread thread) {
-    return "%s is %s: it reads %sin order, but %s. That cost it about %s of its %s."
-        .formatted(
-            thread.name(),
-            thread.verdict(),
-            thread.streams() > 1 ? thread.streams() + " streams " : "",
-            thread.verdict() == Verdict.TRAPPED
-                ? "its readahead window stays small"
-                : "its pages lie apart on swap",
-            Figures.duration(thread.avoidableNanos()),
-            Figures.duration(thread.captured().elapsedNanos()));
+  /** How well the replay agrees; empty if it is not faithful, because the sentences say that. */
+  public Block agreement() {
+    Long replayed = check.replayedNanos();
+    return Sentences.of(
+        replayed == null || !check.faithful()
+            ? ""
+            : "The threads waited %s for swap in the capture, and %s in %s%s."
+                .formatted(
+                    Figures.duration(check.capturedNanos()),
+                    Figures.duration(replayed),
+                    check.seeds() == 1
+                        ? "the replay"
+                        : "the closest of " + check.seeds() + " replays",
+                    advice.isEmpty() ? " of its settings" : ""));
   }
 
-  private String notes(int hidden) {
-    long captured = capture.threads().stream().mapToLong(each -> each.captured().waitNanos()).sum();
-    List<String> notes = new ArrayList<>();
-    if (hidden > 0) {
-      notes.add("Use --all to see " + hidden + (hidden == 1 ? " more thread." : " more threads."));
-    }
-    notes.add(
-        "The threads waited %s for swap in the capture, and %s in the replay."
-            .formatted(Figures.duration(captured), Figures.duration(capture.waitNanos())));
-    if (Math.abs(capture.waitNanos() - captured) > CLOSE * captured) {
-      notes.add(
-          "Unless your settings explain that difference, do not trust predictions from this replay. The verdicts do not depend on it.");
-    }
-    notes.addAll(capture.lacks());
-    return String.join("\n", notes);
+  /** What is missing from the capture, unless the check has named it. */
+  public Block lacks() {
+    String named = Objects.requireNonNullElse(check.reason(), "");
+    return new Sentences(capture.lacks().stream().filter(each -> !named.contains(each)).toList());
   }
 }

@@ -1,15 +1,15 @@
 package io.faultline.study.capture;
 
-import io.faultline.config.CaptureExperiment;
-import io.faultline.config.KernelRule;
-import io.faultline.config.Release;
+import io.faultline.actors.observe.SlotOrder;
+import io.faultline.study.capture.Streams.Step;
 import io.faultline.trace.Capture;
-import io.faultline.trace.CaptureFacts;
+import io.faultline.trace.CapturedLayout.Place;
 import io.faultline.trace.SwapIn;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Judges a thread by its captured swap-ins alone. Nothing is emulated. */
+/** Judges a thread by its captured swap-ins. Only a scattered one also needs a control run. */
 final class ThreadDiagnosis {
   /**
    * A stream is judged in parts of this many full windows, because a trap can begin or end within
@@ -17,92 +17,122 @@ final class ThreadDiagnosis {
    */
   private static final int WINDOWS_OF_PART = 4;
 
-  private final CaptureFacts facts;
-  private final Release kernel;
+  /** The window of the kernel's default {@code vm.page-cluster}. */
+  private static final int DEFAULT_WINDOW = 8;
+
+  /** A thread is healthy if a smaller share of its wait is avoidable. */
+  private static final double NOTABLE = 0.1;
+
+  private final Capture capture;
+  private final int window;
   private final boolean vmaReadahead;
   private final List<SwapIn> swapIns;
-  private final List<List<SwapIn>> streams;
-
-  // These count only the swap-ins of the streams.
+  private final int streams;
   private long inOrder;
+
+  // These count only the swap-ins of the streams, and only those from a drive.
   private long misses;
   private long starvedMisses;
   private long missNanos;
-  private long fullWindows;
-  private long fullWindowsOfKernel;
+  private long idealMisses;
+
+  // Of those, these count the ones that the kernel reads ahead by slot.
+  private long bySlot;
+  private long missesBySlot;
   private long jumps;
 
-  ThreadDiagnosis(Capture capture, int thread) {
-    CaptureExperiment machine = new CaptureExperiment(capture);
-    facts = capture.facts();
-    kernel = machine.release();
-    vmaReadahead = machine.usesVmaReadahead();
+  ThreadDiagnosis(Capture capture, int thread, boolean vmaReadahead) {
+    this.capture = capture;
+    this.vmaReadahead = vmaReadahead;
+    window = capture.facts().window();
     swapIns = capture.swapIns(thread);
-    streams = Streams.of(swapIns);
-    streams.forEach(this::count);
+    List<List<Step>> found = Streams.of(swapIns);
+    streams = found.size();
+    for (List<Step> stream : found) {
+      inOrder += stream.size();
+      count(stream.stream().filter(step -> isFromDrive(step.swapIn())).toList());
+    }
   }
 
-  private void count(List<SwapIn> stream) {
-    int window = window(stream.get(0));
-    boolean bySlot = stream.get(0).region().shmem() || !vmaReadahead;
-    long byPage = fullWindows(stream, window);
-    inOrder += stream.size();
-    misses += misses(stream);
+  /** Readahead hides no latency of zram or zswap, because the thread itself decompresses. */
+  private boolean isFromDrive(SwapIn swapIn) {
+    return !capture.facts().isZram(swapIn.slot().area())
+        && !(swapIn.missed() && capture.layout().source(swapIn) == Place.ZSWAP);
+  }
+
+  private boolean goesBySlot(SwapIn swapIn) {
+    return swapIn.region().shmem() || !vmaReadahead;
+  }
+
+  private void count(List<Step> stream) {
+    misses += missed(stream).count();
+    missNanos += missed(stream).mapToLong(SwapIn::nanos).sum();
+    idealMisses += fullWindows(stream, Math.max(DEFAULT_WINDOW, window));
     for (int from = 0; from < stream.size(); from += WINDOWS_OF_PART * window) {
-      List<SwapIn> part =
+      List<Step> part =
           stream.subList(from, Math.min(stream.size(), from + WINDOWS_OF_PART * window));
-      boolean lacksHalfOfItsHits = 2 * misses(part) > part.size() + fullWindows(part, window);
-      starvedMisses += lacksHalfOfItsHits ? misses(part) : 0;
+      long ofPart = missed(part).count();
+      boolean lacksHalfOfItsHits = 2 * ofPart > part.size() + fullWindows(part, window);
+      starvedMisses += lacksHalfOfItsHits ? ofPart : 0;
     }
-    missNanos += stream.stream().filter(SwapIn::missed).mapToLong(SwapIn::nanos).sum();
-    fullWindows += byPage;
-    fullWindowsOfKernel +=
-        bySlot ? stream.stream().map(each -> each.slot().block(window)).distinct().count() : byPage;
-    for (int i = 1; bySlot && i < stream.size(); i++) {
-      jumps += jumps(stream.get(i - 1), stream.get(i)) ? 1 : 0;
+    if (!stream.isEmpty() && goesBySlot(stream.get(0).swapIn())) {
+      bySlot += stream.size();
+      missesBySlot += missed(stream).count();
+      for (int i = 1; i < stream.size(); i++) {
+        jumps += jumps(stream.get(i - 1).swapIn(), stream.get(i).swapIn()) ? 1 : 0;
+      }
     }
   }
 
-  private static long misses(List<SwapIn> some) {
-    return some.stream().filter(SwapIn::missed).count();
+  private static Stream<SwapIn> missed(List<Step> some) {
+    return some.stream().map(Step::swapIn).filter(SwapIn::missed);
   }
 
-  private static long fullWindows(List<SwapIn> some, int window) {
-    return some.stream().mapToLong(each -> each.page() / window).distinct().count();
+  private static long fullWindows(List<Step> some, int window) {
+    return some.stream().mapToLong(each -> each.position() / window).distinct().count();
   }
 
   /** Whether two pages lie further apart on swap than in their mapping. */
   private static boolean jumps(SwapIn from, SwapIn to) {
-    return from.slot().area() != to.slot().area()
-        || Math.abs(to.slot().offset() - from.slot().offset()) > Math.abs(to.page() - from.page());
+    return from.region().equals(to.region())
+        && (from.slot().area() != to.slot().area()
+            || Math.abs(to.slot().offset() - from.slot().offset())
+                > Math.abs(to.page() - from.page()));
   }
 
-  /** Nothing is read ahead from zram, where it would hide no latency. */
-  private int window(SwapIn first) {
-    boolean alone =
-        facts.isZram(first.slot().area())
-            && (!first.region().shmem() || KernelRule.OBJECTS_SKIP_SWAP_CACHE_TOO.in(kernel));
-    return alone ? 1 : facts.window();
-  }
-
-  /** Null if the thread has too few swap-ins to tell. */
-  @Nullable Verdict verdict() {
+  /**
+   * Null if the thread has too few swap-ins to tell.
+   *
+   * @param savedMisses the misses that a readahead state of its own avoids in a control run
+   */
+  @Nullable Verdict verdict(long savedMisses) {
     if (swapIns.size() < Streams.SHORTEST) {
       return null;
     }
     if (2 * inOrder < swapIns.size()) {
       return Verdict.RANDOM;
     }
-    if (2 * starvedMisses <= misses) {
+    if (looksScattered(missesBySlot) && looksScattered(missesBySlot - savedMisses)) {
+      return Verdict.SCATTERED;
+    }
+    if (avoidableNanos() <= NOTABLE * (double) swapIns.stream().mapToLong(SwapIn::nanos).sum()) {
       return Verdict.HEALTHY;
     }
-    // Without adjacent misses, a window does not open even where a full one would help.
-    boolean layoutExplainsMost = fullWindowsOfKernel - fullWindows > misses - fullWindowsOfKernel;
-    return layoutExplainsMost || 2 * jumps > inOrder ? Verdict.SCATTERED : Verdict.TRAPPED;
+    if (2 * starvedMisses > misses) {
+      return Verdict.TRAPPED;
+    }
+    return window < DEFAULT_WINDOW ? Verdict.CAPPED : Verdict.HEALTHY;
+  }
+
+  private boolean looksScattered(long withMisses) {
+    long all = swapIns.stream().filter(this::goesBySlot).count();
+    return Scattering.showsIn(
+        new SlotOrder.Counts(all, bySlot, bySlot - jumps, withMisses),
+        Integer.numberOfTrailingZeros(window));
   }
 
   int streams() {
-    return streams.size();
+    return streams;
   }
 
   double sequentialShare() {
@@ -111,6 +141,6 @@ final class ThreadDiagnosis {
 
   /** The time of the misses that full windows in the order of the pages would have avoided. */
   long avoidableNanos() {
-    return misses <= fullWindows ? 0 : missNanos / misses * (misses - fullWindows);
+    return misses <= idealMisses ? 0 : missNanos / misses * (misses - idealMisses);
   }
 }

@@ -12,7 +12,14 @@ public enum Verdict {
   /** It reads in order, and a full window would bring its pages, but its windows stay small. */
   TRAPPED,
   /** It reads in order, but its pages lie apart on swap, and the kernel reads ahead by slot. */
-  SCATTERED;
+  SCATTERED,
+  /** It reads a drive in order, but {@code vm.page-cluster} is below the kernel's default. */
+  CAPPED;
+
+  /** Whether better readahead would save much of the thread's wait. */
+  boolean isLoss() {
+    return this != HEALTHY && this != RANDOM;
+  }
 
   @JsonValue
   @Override

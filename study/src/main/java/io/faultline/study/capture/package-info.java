@@ -1,4 +1,4 @@
-/** Says what a capture shows about each thread, and how well its replay agrees. */
+/** Says what a capture shows about each thread, how well its replay agrees, and what to change. */
 @NullMarked
 package io.faultline.study.capture;
 

@@ -2,10 +2,10 @@ package io.faultline.study.compare;
 
 import io.faultline.config.Experiment;
 import io.faultline.config.ExperimentReader;
-import io.faultline.study.output.Evidence;
 import io.faultline.study.report.BottleneckSummary;
 import io.faultline.study.report.BottleneckSummary.Round;
 import io.faultline.study.report.BottleneckSummary.Row;
+import io.faultline.study.runs.CheckedReplays;
 import io.faultline.study.runs.JsonReduction;
 import io.faultline.study.runs.Plan;
 import io.faultline.study.runs.Results;
@@ -84,7 +84,11 @@ public final class BottleneckStudy {
     List<Trial> base = all.stream().filter(trial -> trial.problem() == null).toList();
     if (base.size() < 2) {
       return new BottleneckSummary(
-          null, base.size(), List.of(), problem(all), Evidence.of(List.of(experiment), all.size()));
+          null,
+          base.size(),
+          List.of(),
+          problem(all),
+          CheckedReplays.evidence(List.of(experiment), all.size()));
     }
     String metric = ElapsedTime.metric(base.get(0).reading().figures());
     Results<SharedResource, Trial> reruns = freeEach(reader, base, null);
@@ -103,7 +107,11 @@ public final class BottleneckStudy {
               freeEach(freed.freedIn(reader), relieved, freed.name())));
     }
     return new BottleneckSummary(
-        metric, base.size(), rounds, problem(all), Evidence.of(List.of(experiment), base.size()));
+        metric,
+        base.size(),
+        rounds,
+        problem(all),
+        CheckedReplays.evidence(List.of(experiment), base.size()));
   }
 
   /**

@@ -48,7 +48,11 @@ public record ComparisonResult(
 
   /** The sentences with which every view opens. */
   public List<String> headline() {
-    return Stream.concat(ComparedHeadline.of(this).stream(), warnings.stream()).toList();
+    List<String> lines = new ArrayList<>();
+    workloads.forEach(workload -> lines.addAll(workload.evidence().warnings()));
+    lines.addAll(ComparedHeadline.of(this));
+    lines.addAll(warnings);
+    return lines;
   }
 
   /** This result with its warnings, which can take a few more runs. */

@@ -2,6 +2,7 @@ package io.faultline.study.compare;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.faultline.config.ProcessSpec;
+import io.faultline.study.output.Block;
 import io.faultline.study.output.Json;
 import io.faultline.study.output.Terminal;
 import io.faultline.trace.Traces;
@@ -63,7 +64,8 @@ public final class CurveResult {
   }
 
   public String text(Terminal terminal) {
-    return (memory == null
+    return new Block.Sentences(curve.evidence().warnings()).in(terminal)
+        + (memory == null
             ? new CurveTables(curve).render(terminal)
             : memory.render(terminal) + lacks(program.orElseThrow()))
         + runs.workloads().get(0).absences(List.of(plan.metric())).stream()

@@ -5,6 +5,7 @@ import io.faultline.config.Experiment;
 import io.faultline.config.ExperimentReader;
 import io.faultline.config.ProcessSpec;
 import io.faultline.config.scaling.Scaling;
+import io.faultline.study.capture.CaptureSummary;
 import io.faultline.study.runs.Runner;
 import java.util.List;
 import java.util.Map;
@@ -50,7 +51,10 @@ public final class CurveStudy {
             ? new Sampling(1, 1)
             : Sampling.of(plan.seeds(), 1, combinations.size());
     overMemory = program.isPresent() && request.lines().isEmpty() && request.metric() == null;
-    metrics = overMemory ? MemoryCurve.METRICS : PressureMetrics.withKills(List.of(plan.metric()));
+    metrics =
+        overMemory
+            ? MemoryCurve.METRICS
+            : PressureMetrics.withKills(List.of(plan.metric(), CaptureSummary.FAITHFUL));
     MetricNames.checkSpelling(plan.metric(), combinations.get(0).experiment());
     runs =
         new ScaledCurve(

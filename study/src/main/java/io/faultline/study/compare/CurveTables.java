@@ -320,7 +320,8 @@ final class CurveTables {
   static String csv(Curve... curves) {
     CsvText text =
         CsvText.stamped(
-            List.of("x", "stated", "line", curves[0].average(), "low", "high", "seeds"));
+            List.of("x", "stated", "line", curves[0].average(), "low", "high", "seeds"),
+            curves[0].evidence().warnings());
     List<Curve.Line> lines = Arrays.stream(curves).flatMap(c -> c.lines().stream()).toList();
     for (Curve.Line line : lines) {
       for (Curve.Point point : line.points()) {

@@ -1,5 +1,6 @@
 package io.faultline.study.compare;
 
+import io.faultline.study.capture.CaptureSummary;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -12,14 +13,14 @@ public final class ElapsedTime {
   private static final String SLOWEST = "slowest";
   private static final String SWAPOFFS = "swapoffs.*.elapsedNanos";
   private static final String BUILDS = "builds.*.realNanos";
-  private static final String OF_CAPTURE = "capture.waitNanos";
+  public static final String OF_CAPTURE = "capture.waitNanos";
   private static final String SLOTS_LEFT = "swapoffs.*.slotsLeft";
 
   public static final String SWAPOFF_GAVE_UP = "swapoff gave up before the swap area was empty";
 
   /** The metrics that a run must keep for this. */
   public static final List<String> NEEDS =
-      List.of(SLOWEST, SWAPOFFS, BUILDS, SLOTS_LEFT, OF_CAPTURE);
+      List.of(SLOWEST, SWAPOFFS, BUILDS, SLOTS_LEFT, OF_CAPTURE, CaptureSummary.FAITHFUL);
 
   private static final Predicate<String> OF_SWAPOFF = Metrics.meantBy(List.of(SWAPOFFS));
   private static final Predicate<String> OF_BUILD = Metrics.meantBy(List.of(BUILDS));

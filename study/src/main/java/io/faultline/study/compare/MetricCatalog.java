@@ -7,6 +7,7 @@ import io.faultline.actors.observe.Measured.Better;
 import io.faultline.actors.observe.Measured.Quantity;
 import io.faultline.actors.observe.VmstatItem;
 import io.faultline.actors.swap.FolioStat;
+import io.faultline.study.capture.CaptureAnswer;
 import io.faultline.study.output.Evidence;
 import io.faultline.study.report.Summary;
 import java.lang.reflect.Field;
@@ -188,7 +189,7 @@ final class MetricCatalog {
   }
 
   private void addComponent(Place parent, RecordComponent component) {
-    if (component.getType() == Evidence.class) {
+    if (component.getType() == Evidence.class || component.getType() == CaptureAnswer.class) {
       return;
     }
     Method accessor = component.getAccessor();

@@ -10,9 +10,11 @@ import io.faultline.actors.machine.MachineReport;
 import io.faultline.config.ConfigError;
 import io.faultline.config.DeviceSpec;
 import io.faultline.config.hocon.NearestName;
+import io.faultline.study.capture.CaptureSummary;
 import io.faultline.study.output.Failures;
 import io.faultline.study.output.Figures;
 import io.faultline.study.report.Summary;
+import io.faultline.study.runs.CheckedReplays;
 import io.faultline.study.runs.RunResult;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -149,6 +151,10 @@ public final class Metrics {
       if (wanted.test(name)) {
         figures.put(name, MachineMetrics.value(name, report));
       }
+    }
+    if (wanted.test(CaptureSummary.FAITHFUL)) {
+      CheckedReplays.checkOf(report.experiment())
+          .ifPresent(check -> figures.put(CaptureSummary.FAITHFUL, check.faithful() ? 1.0 : 0.0));
     }
     NO_RESULTS.forEach(figures::remove);
     figures.keySet().removeIf(name -> name.startsWith("timeline.") || name.startsWith("evidence."));

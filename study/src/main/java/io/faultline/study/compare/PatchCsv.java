@@ -37,7 +37,8 @@ public final class PatchCsv {
                 "deterministic",
                 "result",
                 "regression",
-                "note"));
+                "note"),
+            table.evidence().warnings());
     for (PatchTable.Row row : table.rows()) {
       text.row(
           Stream.<Object>of(

@@ -1,12 +1,14 @@
 package io.faultline.study.compare;
 
 import io.faultline.study.output.Evidence;
+import io.faultline.study.runs.CheckedReplays;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -111,7 +113,8 @@ public record PatchTable(
         command,
         emulatedBy,
         rows(workloads, metrics),
-        Evidence.of(workloads.stream().flatMap(WorkloadRuns::experiments).toList(), seeds),
+        CheckedReplays.evidence(
+            workloads.stream().flatMap(WorkloadRuns::experiments).toList(), seeds),
         rows(workloads, counters),
         workloads.stream().flatMap(workload -> WorkloadSetup.of(workload).stream()).toList(),
         new ComparisonResult(workloads, 0, metrics, warnings).headline());
@@ -176,6 +179,6 @@ public record PatchTable(
         stored.withSeeds(seeds),
         counters,
         setups,
-        headline);
+        Stream.concat(stored.warnings().stream(), headline.stream()).toList());
   }
 }

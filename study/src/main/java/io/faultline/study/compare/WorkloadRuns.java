@@ -4,6 +4,7 @@ import io.faultline.actors.machine.Absence;
 import io.faultline.config.Experiment;
 import io.faultline.study.output.Evidence;
 import io.faultline.study.report.StartText;
+import io.faultline.study.runs.CheckedReplays;
 import io.faultline.study.runs.Reduction;
 import io.faultline.study.runs.Runner;
 import java.util.ArrayList;
@@ -272,6 +273,6 @@ public record WorkloadRuns(String name, List<Side> sides) {
   }
 
   Evidence evidence() {
-    return Evidence.of(experiments().toList(), seeds());
+    return CheckedReplays.evidence(experiments().toList(), seeds());
   }
 }

@@ -1,5 +1,6 @@
 package io.faultline.study.output;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -23,9 +24,20 @@ public final class CsvText {
 
   /** Starts a table with these columns. The header and every row end with the {@link Stamp}. */
   public static CsvText stamped(List<String> columns) {
-    CsvText table = new CsvText();
-    table.row(Stream.concat(columns.stream(), Stamp.columns().stream()).toList());
-    table.lastCells = Stamp.cells();
+    return stamped(columns, List.of());
+  }
+
+  /** The same, with a last column for the warnings about the table if there are any. */
+  public static CsvText stamped(List<String> columns, List<String> warnings) {
+    List<String> header = new ArrayList<>(columns);
+    header.addAll(Stamp.columns());
+    List<Object> cells = new ArrayList<>(Stamp.cells());
+    if (!warnings.isEmpty()) {
+      header.add("warning");
+      cells.add(String.join(" ", warnings));
+    }
+    CsvText table = new CsvText().row(header);
+    table.lastCells = cells;
     return table;
   }
 

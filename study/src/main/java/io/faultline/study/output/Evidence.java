@@ -10,11 +10,11 @@ import io.faultline.config.Kernel;
 import io.faultline.config.TaskSpec;
 import io.faultline.study.output.Block.Sentences;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a result rests on. The components and {@link #line} are the keys of {@code evidence} in
@@ -26,6 +26,7 @@ import java.util.stream.Stream;
  * @param fewGuestCpus whether the CPU model {@code guest} is used, but only beside the workloads
  *     that have many busy CPUs
  * @param kernelOverrides the rules and patches that any of the kernels sets, as {@code KEY=VALUE}
+ * @param replays the check of each capture that was replayed
  */
 public record Evidence(
     Source workload,
@@ -34,11 +35,16 @@ public record Evidence(
     List<String> unrecordedReleases,
     List<String> cpuModels,
     @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean fewGuestCpus,
-    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> kernelOverrides) {
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> kernelOverrides,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Replayed> replays) {
 
   /** The evidence of an answer that follows from a diagnosis alone. */
   public static final Evidence OF_DIAGNOSIS =
-      new Evidence(Source.NONE, 0, false, List.of(), List.of(), false, List.of());
+      new Evidence(Source.NONE, 0, false, List.of(), List.of(), false, List.of(), List.of());
+
+  /** The evidence of results whose experiments are not known. */
+  public static final Evidence UNKNOWN =
+      new Evidence(Source.UNKNOWN, 0, false, List.of(), List.of(), false, List.of(), List.of());
 
   private static final int MOST_NAMED = 2;
   private static final int RECORDED_CPUS = 8;
@@ -62,14 +68,22 @@ public record Evidence(
     }
   }
 
+  /**
+   * Whether a replay reproduces its capture.
+   *
+   * @param reason why it does not, in sentences
+   */
+  public record Replayed(String capture, boolean faithful, @Nullable String reason) {}
+
   /** Copies the lists. The evidence that an earlier version stored has no CPU models. */
   public Evidence {
     unrecordedReleases = List.copyOf(unrecordedReleases);
     cpuModels = List.copyOf(Objects.requireNonNullElse(cpuModels, List.of()));
     kernelOverrides = List.copyOf(Objects.requireNonNullElse(kernelOverrides, List.of()));
+    replays = List.copyOf(Objects.requireNonNullElse(replays, List.of()));
   }
 
-  /** The evidence of one run. */
+  /** The evidence of one run, without the check of a capture, which takes further runs. */
   public static Evidence of(Experiment experiment) {
     Kernel kernel = experiment.kernel();
     return new Evidence(
@@ -79,16 +93,33 @@ public record Evidence(
         kernel.base().isRecorded() ? List.of() : List.of(kernel.base().release()),
         List.of(experiment.machine().cpu().model().kind().word()),
         false,
-        kernel.settings());
+        kernel.settings(),
+        List.of());
   }
 
-  /** The evidence of some experiments, each of which ran with this many seeds. */
-  public static Evidence of(Collection<Experiment> experiments, int seeds) {
-    return experiments.stream()
-        .map(Evidence::of)
-        .reduce(Evidence::and)
-        .orElse(new Evidence(Source.UNKNOWN, seeds, false, List.of(), List.of(), false, List.of()))
-        .withSeeds(seeds);
+  /** The same with the check of its capture. */
+  public Evidence with(Replayed check) {
+    return new Evidence(
+        workload,
+        seeds,
+        manyBusyCpus,
+        unrecordedReleases,
+        cpuModels,
+        fewGuestCpus,
+        kernelOverrides,
+        List.of(check));
+  }
+
+  /** A line for each replay that has failed its check. A prediction begins with these. */
+  public List<String> warnings() {
+    return replays.stream()
+        .filter(each -> !each.faithful)
+        .map(
+            each ->
+                Failures.oneLine(
+                    "Do not trust predictions from the capture %s. %s"
+                        .formatted(each.capture, each.reason)))
+        .toList();
   }
 
   /** The evidence of a result that combines two others. It has the weaknesses of both. */
@@ -102,14 +133,15 @@ public record Evidence(
         union(unrecordedReleases, other.unrecordedReleases),
         union(cpuModels, other.cpuModels),
         many && guest && !hasManyGuestCpus() && !other.hasManyGuestCpus(),
-        union(kernelOverrides, other.kernelOverrides));
+        union(kernelOverrides, other.kernelOverrides),
+        union(replays, other.replays));
   }
 
   private boolean hasManyGuestCpus() {
     return manyBusyCpus && uses(CpuModel.Kind.GUEST) && !fewGuestCpus;
   }
 
-  private static List<String> union(List<String> some, List<String> others) {
+  private static <T> List<T> union(List<T> some, List<T> others) {
     return Stream.concat(some.stream(), others.stream()).distinct().toList();
   }
 
@@ -122,7 +154,8 @@ public record Evidence(
         unrecordedReleases,
         cpuModels,
         fewGuestCpus,
-        kernelOverrides);
+        kernelOverrides,
+        replays);
   }
 
   /** The line that every output shows, without a line end. */
@@ -147,13 +180,23 @@ public record Evidence(
     if (!kernelOverrides.isEmpty()) {
       gaps.add("changed kernel");
     }
-    return "Evidence: %s, %s %s%s%s."
+    return "Evidence: %s, %s %s%s%s%s."
         .formatted(
             workload == Source.UNKNOWN ? "unknown workload and machine" : workload + " workload",
             seeds,
             seeds == 1 ? "seed" : "seeds",
+            fidelity(),
             gaps.isEmpty() ? "" : "; not validated: " + String.join(", ", gaps),
             cpuAccuracy());
+  }
+
+  private String fidelity() {
+    if (!warnings().isEmpty()) {
+      return "; unfaithful replay, so do not trust predictions";
+    }
+    return replays.isEmpty()
+        ? ""
+        : replays.size() == 1 ? ", faithful replay" : ", faithful replays";
   }
 
   private String cpuAccuracy() {

@@ -44,7 +44,8 @@ public record BottleneckText(BottleneckSummary summary) {
           "No limit can be named, because fewer than two seeds give a time.",
           summary.problem() + ".");
     }
-    List<String> lines = new ArrayList<>(limits(rounds.get(0)));
+    List<String> lines = new ArrayList<>(summary.evidence().warnings());
+    lines.addAll(limits(rounds.get(0)));
     if (rounds.size() > 1) {
       lines.add(next(rounds.get(0), rounds.get(1)));
     }

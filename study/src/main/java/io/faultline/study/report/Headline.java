@@ -46,7 +46,7 @@ public record Headline(
       parts.add(summary.contention());
       parts.add(outcome(summary));
     } else {
-      parts.add(new CaptureText(summary.capture(), false).answer());
+      parts.addAll(new CaptureText(summary.capture()).sentences());
       kill(summary).ifPresent(kill -> parts.add("The replay had a kill. " + kill));
     }
     parts.add(victims(summary));

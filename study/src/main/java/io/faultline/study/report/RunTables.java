@@ -82,12 +82,18 @@ public final class RunTables {
         .and(Sentences.of(all ? "" : leftOut()), speed());
   }
 
-  /** The headline, and the threads of a capture. */
-  Document opening() {
+  /** The headline, and the commands and tables of a capture. */
+  public Document opening() {
     Document headline = Document.of(new Sentences(Headline.sentences(summary)));
-    return summary.capture() == null
-        ? headline
-        : headline.and(new CaptureText(summary.capture(), all).document());
+    if (summary.capture() == null) {
+      return headline;
+    }
+    CaptureText text = new CaptureText(summary.capture());
+    return headline.and(
+        text.commands(),
+        text.threads(all),
+        text.tried(),
+        Section.of(text.agreement(), text.lacks()));
   }
 
   /** What the figures refer to, if that is not the experiment as it is stated. */
@@ -97,10 +103,15 @@ public final class RunTables {
 
   /** The answer and the main numbers on one screen. Every killed process is named. */
   public Document screen() {
-    if (summary.capture() != null && summary.memory().killed().isEmpty()) {
-      return opening().and(invariants(), summary.evidence().block());
-    }
     Screen screen = new Screen().always(new Sentences(Headline.sentences(summary)));
+    if (summary.capture() != null) {
+      CaptureText text = new CaptureText(summary.capture());
+      screen.gap().always(text.commands());
+      screen.gap().ifRoom(text.threads(false));
+      screen.gap().ifRoom(text.tried());
+      screen.gap().ifRoom(text.agreement()).always(text.lacks()).always(invariants());
+      return screen.always(summary.evidence().block()).document();
+    }
     if (summary.answer() != null) {
       screen.ifRoom(new AnswerText(summary.answer()).bars());
     }

@@ -4,10 +4,10 @@ import static io.faultline.actors.observe.Measured.Quantity.SHARE;
 
 import io.faultline.actors.machine.MachineReport;
 import io.faultline.actors.observe.Measured;
-import io.faultline.actors.observe.SlotOrder;
 import io.faultline.config.CaptureExperiment;
 import io.faultline.config.Experiment;
 import io.faultline.config.ReadaheadSpec;
+import io.faultline.study.capture.Scattering;
 import io.faultline.study.output.Figures;
 import java.util.Comparator;
 import java.util.List;
@@ -28,10 +28,6 @@ public record ScatteredReader(
     @Measured(SHARE) double adjacentShare,
     @Measured(SHARE) double missShare,
     @Measured(SHARE) double privateMissShare) {
-  private static final int LEAST_SWAP_INS = 64;
-
-  /** Twice the misses of a healthy scan with the default window of eight pages. */
-  private static final double LEAST_SHARE = 0.25;
 
   /** The indexes of the tasks that look scattered, before any control. */
   static IntStream suspects(MachineReport run) {
@@ -49,12 +45,8 @@ public record ScatteredReader(
   }
 
   static boolean looksScattered(MachineReport run, int task) {
-    SlotOrder.Counts counts = run.tasks().get(task).slotOrder();
-    double least =
-        Math.max(LEAST_SHARE, Math.scalb(2.0, -run.experiment().machine().pageCluster()));
-    return counts.sequential() >= Math.max(LEAST_SWAP_INS, counts.swapIns() / 2)
-        && 1 - counts.adjacentShare() > least
-        && counts.missShare() > least;
+    return Scattering.showsIn(
+        run.tasks().get(task).slotOrder(), run.experiment().machine().pageCluster());
   }
 
   /** The control of a run; empty without a suspect, or if each task has its own state already. */

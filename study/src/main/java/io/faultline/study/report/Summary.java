@@ -361,7 +361,16 @@ public record Summary(
    * @param wallNanos real duration of the measured phase
    */
   public static Summary of(MachineReport report, long wallNanos) {
-    return of(report, wallNanos, null, null, null, List.of(), List.of(), null);
+    return of(
+        report,
+        wallNanos,
+        null,
+        null,
+        null,
+        List.of(),
+        List.of(),
+        null,
+        CaptureSummary.of(report).orElse(null));
   }
 
   /**
@@ -377,7 +386,8 @@ public record Summary(
       @Nullable ControlSummary control,
       List<BugSummary> kernelBugs,
       List<ScatteredReader> scattered,
-      @Nullable SharingSummary sharing) {
+      @Nullable SharingSummary sharing,
+      @Nullable CaptureSummary capture) {
     Experiment experiment = report.experiment();
     boolean hasFolios = !report.folios().isEmpty();
     return new Summary(
@@ -416,7 +426,9 @@ public record Summary(
         report.leftInMemory(),
         ReclaimSummary.of(report),
         report.invariants().stream().map(Summary::held).toList(),
-        Evidence.of(experiment),
+        capture == null || capture.answer() == null
+            ? Evidence.of(experiment)
+            : capture.answer().evidenceOf(experiment),
         TextTrace.of(experiment),
         scale,
         experiment.parameters().isEmpty() ? List.of() : ClassSummary.of(experiment),
@@ -426,7 +438,7 @@ public record Summary(
         kernelBugs,
         scattered,
         absent(report),
-        CaptureSummary.of(report).orElse(null),
+        capture,
         sharing);
   }
 

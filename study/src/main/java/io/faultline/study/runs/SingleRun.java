@@ -6,10 +6,12 @@ import io.faultline.actors.machine.MachineObserver;
 import io.faultline.actors.machine.MachineReport;
 import io.faultline.actors.virtualtime.Delivery;
 import io.faultline.actors.virtualtime.SpareRuntimes;
+import io.faultline.config.CaptureExperiment;
 import io.faultline.config.Experiment;
 import io.faultline.config.Footprint;
 import io.faultline.config.KernelRule;
 import io.faultline.config.scaling.Scaling;
+import io.faultline.study.capture.CaptureSummary;
 import io.faultline.study.report.Answer;
 import io.faultline.study.report.BugSummary;
 import io.faultline.study.report.ControlSummary;
@@ -18,6 +20,7 @@ import io.faultline.study.report.ScaleSummary;
 import io.faultline.study.report.ScatteredReader;
 import io.faultline.study.report.SharingSummary;
 import io.faultline.study.report.Summary;
+import io.faultline.trace.Capture;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -48,7 +51,7 @@ public final class SingleRun {
   private Delivery delivery = Delivery.FAST;
   private boolean eventHash;
   private @Nullable RunFiles files;
-  private boolean oneThread;
+  private int threads = Runtime.getRuntime().availableProcessors();
   private boolean textOnly;
   private SharingSummary.Commands commands = SharingSummary.Commands.UNKNOWN;
   private volatile @Nullable Machine running;
@@ -110,9 +113,14 @@ public final class SingleRun {
     return this;
   }
 
-  /** Uses no second thread, so that interrupting the caller stops all work. */
+  /** Makes one run at a time, and interrupting the caller stops all work. */
   public SingleRun onOneThread() {
-    oneThread = true;
+    return within(1);
+  }
+
+  /** Limits the number of further runs at a time. */
+  public SingleRun within(int cores) {
+    threads = cores;
     return this;
   }
 
@@ -175,7 +183,8 @@ public final class SingleRun {
   /**
    * Runs the experiment. A recorded program may also run with enough memory, on another thread. A
    * run with shared readahead state or a {@link ScatteredReader} is followed by a {@link
-   * SharingStudy}, and one with signs of a {@link KnownBug} by a run without it.
+   * SharingStudy}, and one with signs of a {@link KnownBug} by a run without it. A capture gets a
+   * {@link CaptureStudy}.
    *
    * @throws io.faultline.config.ConfigError if the experiment is refused
    * @throws io.faultline.actors.virtualtime.MachineFailure if an actor failed
@@ -237,8 +246,14 @@ public final class SingleRun {
             control,
             bugs(report, spares),
             scattered,
-            sharing.summary(commands)),
+            sharing.summary(commands),
+            CaptureExperiment.in(experiment).map(capture -> study(capture, report)).orElse(null)),
         wallNanos);
+  }
+
+  private CaptureSummary study(Capture capture, MachineReport report) {
+    return new CaptureStudy(capture, Runner.within(threads, next -> controls.incrementAndGet()))
+        .summary(report);
   }
 
   private List<BugSummary> bugs(MachineReport report, SpareRuntimes spares) {
@@ -270,6 +285,6 @@ public final class SingleRun {
 
   private Supplier<MachineReport> secondRun(Experiment other) {
     Supplier<MachineReport> run = () -> new Machine(other).deliveredBy(delivery).run();
-    return oneThread ? run : CompletableFuture.supplyAsync(run)::join;
+    return threads == 1 ? run : CompletableFuture.supplyAsync(run)::join;
   }
 }

@@ -1,5 +1,7 @@
 package io.faultline.sweep.results;
 
+import static io.faultline.study.output.Evidence.UNKNOWN;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -8,6 +10,7 @@ import io.faultline.config.sweep.SweepPoint;
 import io.faultline.config.sweep.SweepSpec;
 import io.faultline.study.output.Evidence;
 import io.faultline.study.output.Json;
+import io.faultline.study.runs.CheckedReplays;
 import io.faultline.sweep.SweepStatus;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -23,7 +26,6 @@ public final class SweepEvidence {
   private static final String KEY = "evidence";
   private static final String PARTS = "partsSha256";
   private static final ObjectMapper MAPPER = new ObjectMapper();
-  private static final Evidence UNKNOWN = Evidence.of(List.of(), 0);
 
   /**
    * These axes change neither the tasks, the CPUs, their model nor the release, so one value of
@@ -83,7 +85,7 @@ public final class SweepEvidence {
       try {
         found.computeIfAbsent(
             axes.stream().map(point.values()::get).toList(),
-            values -> Evidence.of(spec.experiment(point)));
+            values -> CheckedReplays.evidence(spec.experiment(point)));
       } catch (ConfigError refused) {
         // A refused combination has no results, and its rows say why.
       }

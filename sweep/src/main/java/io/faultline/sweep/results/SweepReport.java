@@ -207,7 +207,8 @@ public final class SweepReport {
     runs.absences(chosen).forEach(note -> text.append(note).append('\n'));
     text.append(PressureMetrics.notice(runsWithKill));
     text.append(startNote());
-    List<Block> blocks = new ArrayList<>(List.of(Sentences.of(text.toString())));
+    List<Block> blocks =
+        new ArrayList<>(List.of(new Sentences(stored.warnings()), Sentences.of(text.toString())));
     for (Compared.Metric metric : compared) {
       blocks.add(ComparedTables.table(metric, baseline, interleavings.size() > 1));
       if (along != null) {

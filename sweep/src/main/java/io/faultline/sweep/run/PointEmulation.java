@@ -5,6 +5,7 @@ import io.faultline.config.ConfigError;
 import io.faultline.config.Experiment;
 import io.faultline.config.sweep.SweepPoint;
 import io.faultline.config.sweep.SweepSpec;
+import io.faultline.study.capture.CaptureSummary;
 import io.faultline.study.compare.ElapsedTime;
 import io.faultline.study.compare.Metrics;
 import io.faultline.study.compare.PressureMetrics;
@@ -98,6 +99,7 @@ public final class PointEmulation implements PointRunner, AutoCloseable {
           new ArrayList<>(
               spec.metrics().isEmpty() ? Metrics.USUAL : PressureMetrics.withKills(spec.metrics()));
       metrics.add(Reading.LEFT_IN_MEMORY);
+      metrics.add(CaptureSummary.FAITHFUL);
       if (spec.variesExperiment()) {
         metrics.addAll(ElapsedTime.NEEDS);
       }

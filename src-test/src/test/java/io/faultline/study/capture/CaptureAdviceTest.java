@@ -1,0 +1,228 @@
+package io.faultline.study.capture;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.faultline.config.CaptureExperiment;
+import io.faultline.config.Experiment;
+import io.faultline.study.capture.CaptureSummary.Times;
+import io.faultline.study.report.ReadaheadHazards;
+import io.faultline.trace.Capture;
+import io.faultline.trace.CaptureWriter;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The rules that choose a change, and write its commands. */
+class CaptureAdviceTest {
+  @TempDir private Path directory;
+  private final CaptureWriter writer = new CaptureWriter();
+
+  private Capture scan() {
+    IntStream.range(1, 33).forEach(i -> writer.anon(1, i, i, i));
+    return writer.read(directory);
+  }
+
+  private static Experiment machine(Capture capture) {
+    return new CaptureExperiment(capture).asCaptured().read();
+  }
+
+  private List<Change> candidates() {
+    Capture capture = scan();
+    return Change.candidates(capture, machine(capture));
+  }
+
+  private Change clearingFlag(String area) {
+    writer.fact("area.0", "rotational=1 " + area);
+    return candidates().stream()
+        .filter(each -> each.keys().get(0).contains("rotational"))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  @Test
+  void theWindowAndTheKindOfReadaheadAreTriedAloneAndTogether() {
+    assertThat(candidates())
+        .extracting(each -> String.join(" ", each.keys()))
+        .containsExactly(
+            "vm.page-cluster=0",
+            "vm.page-cluster=5",
+            "machine.vma-ra-enabled=false",
+            "machine.vma-ra-enabled=false vm.page-cluster=5");
+  }
+
+  @Test
+  void aRealHardDiskKeepsItsFlag() {
+    writer.fact("area.0", "rotational=1").latency(9000);
+    assertThat(candidates())
+        .flatExtracting(Change::keys)
+        .allMatch(key -> key.startsWith("vm.page-cluster"));
+  }
+
+  @Test
+  void anAreaIsReopenedWithItsOptions() {
+    Change change =
+        clearingFlag("type=file path=/my\\040swap;x disk=vda priority=7 discard=pages used=512");
+
+    assertThat(change.commands())
+        .containsExactly(
+            "echo 0 > /sys/block/vda/queue/rotational",
+            "swapoff '/my swap;x' && swapon -p 7 --discard=pages '/my swap;x'");
+    assertThat(change.undo())
+        .containsExactly("echo 1 > /sys/block/vda/queue/rotational", change.commands().get(1));
+    assertThat(change.cautions())
+        .singleElement()
+        .asString()
+        .contains("swapoff reads 2 MiB", "OOM-killed");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "type=partition device=xvda2, xvda, /dev/xvda2",
+    "type=partition device=nvme0n1p3, nvme0n1, /dev/nvme0n1p3",
+    "type=partition device=dm-1, dm-1, /dev/dm-1",
+    "type=file device=sda1, sda, SWAP_AREA",
+    "type=partition device=../x disk=$(x) path=-a, DRIVE, SWAP_AREA"
+  })
+  void namesThatACaptureLacksAreDerivedOrLeftToTheUser(String area, String disk, String path) {
+    assertThat(clearingFlag(area).commands())
+        .containsExactly(
+            "echo 0 > /sys/block/" + disk + "/queue/rotational",
+            "swapoff " + path + " && swapon " + path);
+  }
+
+  @Test
+  void aSwapoffThatCannotFitSaysSo() {
+    writer.fact("before.meminfo.MemAvailable", 1024);
+    assertThat(clearingFlag("used=512").cautions().get(0))
+        .contains("only 1 MiB is available", "Stop the workload first");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "7.3.8, Y, max, 0",
+    "6.12.30, Y, max, 5",
+    "7.3.8, N, 16777216, 3",
+    "7.3.8, N, 67108864, 5",
+    "6.1.0, N, 16777216, 5",
+    "6.1.0, N, 524288, 3"
+  })
+  void knownBugsLimitTheWindow(String kernel, String zswap, String limit, int largest) {
+    writer
+        .fact("kernel", kernel)
+        .fact("/sys/module/zswap/parameters/enabled", zswap)
+        .fact("smallest-memory-max", limit);
+    Capture capture = scan();
+    ReadaheadHazards hazards = new ReadaheadHazards(capture.facts(), machine(capture));
+
+    assertThat(
+            Change.candidates(capture, machine(capture)).stream()
+                .filter(each -> hazards.against(each).isEmpty())
+                .mapToInt(Change::pageCluster)
+                .max())
+        .hasValue(largest);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "7.3.8, discard=none, true",
+    "7.3.8, discard=pages, false",
+    "7.3.8, discards=0, false",
+    "6.12.30, discard=none, false"
+  })
+  void discardIsMentionedWhereItChangesTheLayout(String kernel, String area, boolean mentioned) {
+    writer.fact("kernel", kernel).fact("area.0", area);
+    Capture capture = scan();
+
+    assertThat(
+            CaptureAdvice.onDiscard(
+                    capture, machine(capture), List.of(group(0, Verdict.SCATTERED, 1)))
+                .isPresent())
+        .isEqualTo(mentioned);
+    assertThat(
+            CaptureAdvice.onDiscard(
+                capture, machine(capture), List.of(group(0, Verdict.TRAPPED, 1))))
+        .isEmpty();
+  }
+
+  private static NamedThreads group(int thread, Verdict verdict, long wait) {
+    Times times = new Times(wait, wait);
+    return new NamedThreads("t" + thread, verdict, 1, 100, 100, 0, times, times, List.of(thread));
+  }
+
+  private static Replay waits(long first, long second) {
+    return new Replay(List.of(new Times(first, first), new Times(second, second)), List.of());
+  }
+
+  /** The threads waited 100 and 900 before the change. */
+  private static Prediction predicted(int disruption, Verdict ofFirst, Replay... after) {
+    Change change =
+        new Change(
+            List.of("change=" + disruption), "", 3, disruption, List.of(), List.of(), List.of());
+    return Prediction.of(
+        change,
+        List.of(group(0, ofFirst, 100), group(1, Verdict.RANDOM, 900)),
+        Collections.nCopies(after.length, waits(100, 900)),
+        List.of(after));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "HEALTHY, 100, 790, true",
+    "HEALTHY, 20, 900, false",
+    "TRAPPED, 20, 900, true",
+    "TRAPPED, 20, 960, false"
+  })
+  void aChangeMustSaveATenthOrCureAThreadWithoutDelayingTheSlowest(
+      Verdict verdict, long first, long second, boolean helps) {
+    assertThat(predicted(1, verdict, waits(first, second)).helps()).isEqualTo(helps);
+  }
+
+  @Test
+  void aChangeThatLosesWithOneSeedIsNotRecommended() {
+    CaptureAdvice advice =
+        CaptureAdvice.of(
+            List.of(predicted(1, Verdict.HEALTHY, waits(100, 300), waits(100, 1000))), List.of());
+
+    assertThat(advice.outcome()).isEqualTo(CaptureAdvice.Outcome.KEEP);
+    assertThat(advice.reason()).contains("reliably");
+  }
+
+  @Test
+  void theLoserIsNamed() {
+    assertThat(predicted(1, Verdict.HEALTHY, waits(150, 400)).losers())
+        .containsExactly(new Prediction.OfGroup("t0", 0.5));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"450, change=1", "500, change=3"})
+  void aMilderChangeWinsWithNearlyTheSameGain(long wait, String chosen) {
+    List<Prediction> both =
+        List.of(
+            predicted(3, Verdict.HEALTHY, waits(100, 400)),
+            predicted(1, Verdict.HEALTHY, waits(100, wait)));
+
+    assertThat(
+            Objects.requireNonNull(CaptureAdvice.of(both, List.of()).best()).prediction().setting())
+        .isEqualTo(chosen);
+  }
+
+  @Test
+  void errorsOfTwoGroupsDoNotCancelOut() {
+    IntStream.range(1, 33).forEach(i -> writer.thread(2).anon(2, 100L * i, 100L * i, 100L * i));
+    writer.thread(1);
+    Capture capture = scan();
+    long each = 32 * 48_000;
+
+    assertThat(ReplayCheck.of(capture, List.of(waits(each / 2, each * 3 / 2))).reason())
+        .startsWith("my-task-1 waited");
+    assertThat(
+            ReplayCheck.of(capture, List.of(waits(each / 2, each), waits(each, each))).faithful())
+        .isTrue();
+  }
+}

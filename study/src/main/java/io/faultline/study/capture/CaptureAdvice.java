@@ -1,0 +1,113 @@
+package io.faultline.study.capture;
+
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import com.fasterxml.jackson.annotation.JsonValue;
+import io.faultline.config.Experiment;
+import io.faultline.config.KernelRule;
+import io.faultline.study.output.Figures;
+import io.faultline.trace.Capture;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What to do on the captured machine.
+ *
+ * @param reason why no change is recommended; null if one is
+ * @param tried starting with the largest gain
+ * @param notes the changes that were not tried or cannot be predicted, in sentences
+ */
+public record CaptureAdvice(
+    Outcome outcome,
+    @Nullable String reason,
+    @Nullable Best best,
+    List<Prediction> tried,
+    List<String> notes) {
+
+  /**
+   * A setting also reaches what was not captured, so a milder one wins with this share of the gain.
+   */
+  private static final double NEARLY_ALL = 0.85;
+
+  /** The advice for a capture whose replay has failed its check. */
+  public static final CaptureAdvice WITHHELD =
+      new CaptureAdvice(
+          Outcome.WITHHELD,
+          "There is no advice, because the replay is not faithful.",
+          null,
+          List.of(),
+          List.of());
+
+  /** The kinds of advice. */
+  public enum Outcome {
+    CHANGE,
+    KEEP,
+    WITHHELD;
+
+    @JsonValue
+    @Override
+    public String toString() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+  }
+
+  /** The recommended change. Its commands are lines for a root shell. */
+  public record Best(
+      @JsonUnwrapped Prediction prediction,
+      List<String> commands,
+      List<String> undo,
+      List<String> cautions) {}
+
+  /** Chooses the mildest change that has nearly all of the largest gain. */
+  public static CaptureAdvice of(List<Prediction> predictions, List<String> notes) {
+    List<Prediction> tried =
+        predictions.stream().sorted(Comparator.comparingDouble(Prediction::waitChange)).toList();
+    List<Prediction> helping = tried.stream().filter(Prediction::helps).toList();
+    if (helping.isEmpty()) {
+      return new CaptureAdvice(Outcome.KEEP, whyNone(tried), null, tried, notes);
+    }
+    Prediction chosen =
+        helping.stream()
+            .filter(each -> each.waitChange() <= NEARLY_ALL * helping.get(0).waitChange())
+            .min(Comparator.comparingInt(each -> each.change().disruption()))
+            .orElseThrow();
+    Change change = chosen.change();
+    return new CaptureAdvice(
+        Outcome.CHANGE,
+        null,
+        new Best(chosen, change.commands(), change.undo(), change.cautions()),
+        tried,
+        notes);
+  }
+
+  private static String whyNone(List<Prediction> tried) {
+    if (tried.isEmpty()) {
+      return "Keep the readahead settings.";
+    }
+    return tried.get(0).waitChange() > -Prediction.LEAST_GAIN
+        ? "No readahead setting helps: none that was tried saves %s of the wait."
+            .formatted(Figures.wholePercent(Prediction.LEAST_GAIN))
+        : "No readahead setting helps reliably: those that save waiting also lose in some replays, or delay the slowest thread.";
+  }
+
+  /**
+   * Discard makes the kernel take free clusters first, which changes the layout that a replay
+   * keeps.
+   */
+  public static Optional<String> onDiscard(
+      Capture capture, Experiment captured, List<NamedThreads> groups) {
+    boolean applies =
+        groups.stream().anyMatch(each -> each.verdict() == Verdict.SCATTERED)
+            && KernelRule.CLUSTERS_WITH_ROOM_FIRST.in(captured.kernel())
+            && !KernelRule.DRIVES_TAKE_FREE_CLUSTERS.in(captured.kernel());
+    List<HostArea> areas =
+        HostArea.of(capture, captured).filter(area -> applies && area.mayLackDiscard()).toList();
+    return areas.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            "swapon --discard=pages can keep pages together on this kernel, but a capture cannot predict the gain. The necessary "
+                + HostArea.swapoffRisk(areas));
+  }
+}

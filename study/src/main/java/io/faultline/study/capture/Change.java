@@ -1,0 +1,135 @@
+package io.faultline.study.capture;
+
+import io.faultline.config.Experiment;
+import io.faultline.config.MachineSpec;
+import io.faultline.trace.Capture;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * A change that an administrator can make on the captured kernel.
+ *
+ * @param keys the same change in the replay, as arguments of {@code --set}
+ * @param words what to do, as a part of a sentence
+ * @param pageCluster the value of {@code vm.page-cluster} afterward
+ * @param disruption orders the changes, from the mildest
+ * @param cautions what to know before running the commands, in sentences
+ */
+public record Change(
+    List<String> keys,
+    String words,
+    int pageCluster,
+    int disruption,
+    List<String> commands,
+    List<String> undo,
+    List<String> cautions) {
+
+  private static final int DEFAULT_PAGE_CLUSTER = 3;
+
+  /** No readahead, the default, and the largest window of VMA readahead. */
+  private static final List<Integer> PAGE_CLUSTERS = List.of(0, DEFAULT_PAGE_CLUSTER, 5);
+
+  private static final int BACK_TO_DEFAULT = 1;
+  private static final int AWAY_FROM_DEFAULT = 2;
+  private static final int WITH_SWAPOFF = 3;
+
+  /** The changes that can make a difference to a capture, alone and in pairs. */
+  public static List<Change> candidates(Capture capture, Experiment captured) {
+    int now = captured.machine().pageCluster();
+    List<Change> windows =
+        PAGE_CLUSTERS.stream()
+            .filter(each -> each != now)
+            .map(each -> ofPageCluster(now, each))
+            .toList();
+    List<Change> all = new ArrayList<>(windows);
+    ofReadaheadKind(capture, captured).stream()
+        .flatMap(kind -> Stream.concat(Stream.of(kind), windows.stream().map(kind::and)))
+        .filter(each -> each.pageCluster > 0)
+        .forEach(all::add);
+    return all;
+  }
+
+  private static Change ofPageCluster(int now, int value) {
+    return new Change(
+        List.of("vm.page-cluster=" + value),
+        "set vm.page-cluster to " + value,
+        value,
+        value == DEFAULT_PAGE_CLUSTER ? BACK_TO_DEFAULT : AWAY_FROM_DEFAULT,
+        List.of("sysctl -w vm.page-cluster=" + value),
+        List.of("sysctl -w vm.page-cluster=" + now),
+        List.of());
+  }
+
+  /**
+   * Switches between readahead by slot and by address. The latter is only for anonymous memory, and
+   * one rotational area turns it off for all ({@code swap_use_vma_readahead}).
+   */
+  private static Optional<Change> ofReadaheadKind(Capture capture, Experiment captured) {
+    if (capture.swapIns().stream().allMatch(each -> each.region().shmem())) {
+      return Optional.empty();
+    }
+    MachineSpec machine = captured.machine();
+    List<HostArea> rotational =
+        HostArea.of(capture, captured).filter(HostArea::isRotational).toList();
+    if (rotational.isEmpty()) {
+      return Optional.of(ofVmaReadahead(machine));
+    }
+    if (!rotational.stream().allMatch(HostArea::answersLikeFlash)) {
+      return Optional.empty();
+    }
+    Change cleared =
+        new Change(
+            rotational.stream()
+                .map(area -> "devices." + area.drive() + ".rotational=false")
+                .toList(),
+            "clear the rotational flag of "
+                + rotational.stream()
+                    .map(HostArea::disk)
+                    .distinct()
+                    .collect(Collectors.joining(" and "))
+                + ", which lets the kernel read ahead by address",
+            machine.pageCluster(),
+            WITH_SWAPOFF,
+            rotational.stream().flatMap(area -> area.reopened(false)).distinct().toList(),
+            rotational.stream().flatMap(area -> area.reopened(true)).distinct().toList(),
+            HostArea.cautions(rotational));
+    return Optional.of(machine.vmaRaEnabled() ? cleared : cleared.and(ofVmaReadahead(machine)));
+  }
+
+  private static Change ofVmaReadahead(MachineSpec machine) {
+    boolean now = machine.vmaRaEnabled();
+    String file = " > /sys/kernel/mm/swap/vma_ra_enabled";
+    return new Change(
+        List.of("machine.vma-ra-enabled=" + !now),
+        "turn VMA readahead " + (now ? "off" : "on"),
+        machine.pageCluster(),
+        now ? AWAY_FROM_DEFAULT : BACK_TO_DEFAULT,
+        List.of("echo " + !now + file),
+        List.of("echo " + now + file),
+        List.of());
+  }
+
+  private Change and(Change next) {
+    return new Change(
+        joined(keys, next.keys),
+        words + ", and " + next.words,
+        next.pageCluster,
+        disruption + next.disruption,
+        joined(commands, next.commands),
+        joined(undo, next.undo),
+        joined(cautions, next.cautions));
+  }
+
+  /** The same change with a further caution. */
+  public Change cautioning(String sentence) {
+    return new Change(
+        keys, words, pageCluster, disruption, commands, undo, joined(cautions, List.of(sentence)));
+  }
+
+  private static List<String> joined(List<String> first, List<String> second) {
+    return Stream.concat(first.stream(), second.stream()).toList();
+  }
+}

@@ -1,0 +1,101 @@
+package io.faultline.study.capture;
+
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.ToLongFunction;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+
+/**
+ * What a change does to a capture's replays. Changes are relative, and compare the means of the
+ * seeds.
+ *
+ * @param setting its keys for {@code --set}, separated by spaces
+ * @param waitChange of the time that all threads spend in swap-ins
+ * @param timeChange of the threads' elapsed times, added up
+ * @param gainers the groups that wait less, starting with the largest gain
+ * @param losers the groups that wait longer, starting with the largest loss
+ * @param helps whether it is worth recommending
+ */
+public record Prediction(
+    String setting,
+    double waitChange,
+    double timeChange,
+    List<OfGroup> gainers,
+    List<OfGroup> losers,
+    boolean helps,
+    @JsonIgnore Change change) {
+
+  /** A smaller share of the wait is not worth a change to the whole machine. */
+  static final double LEAST_GAIN = 0.1;
+
+  /** This gain of a trapped, scattered or capped group is enough, if the total wait falls too. */
+  private static final double CURE = 0.25;
+
+  /** A smaller difference is within the error of a replay. */
+  private static final double NOTABLE = 0.05;
+
+  /** A group with less of the wait is left out. Its elapsed time is mostly that of the capture. */
+  private static final double LEAST_SHARE = 0.01;
+
+  /** The effect on some {@link NamedThreads}. */
+  public record OfGroup(String name, double waitChange) {}
+
+  /** Replays with the same seeds. */
+  private record Sides(List<Replay> before, List<Replay> after) {
+    double change(ToLongFunction<Replay> time) {
+      return mean(after, time) / mean(before, time) - 1;
+    }
+
+    OfGroup effectOn(NamedThreads group) {
+      return new OfGroup(group.name(), change(replay -> replay.timesOf(group).waitNanos()));
+    }
+
+    /** A seed in which a thread was lucky before the change is judged by the mean. */
+    boolean losesWithSomeSeed() {
+      double usual = mean(before, Replay::waitNanos);
+      return IntStream.range(0, before.size())
+          .anyMatch(
+              seed ->
+                  after.get(seed).waitNanos()
+                      > (1 + NOTABLE) * Math.max(usual, (double) before.get(seed).waitNanos()));
+    }
+
+    private static double mean(List<Replay> replays, ToLongFunction<Replay> time) {
+      return Math.max(1, replays.stream().mapToLong(time).average().orElseThrow());
+    }
+  }
+
+  /** Compares replays with the same seeds. */
+  public static Prediction of(
+      Change change, List<NamedThreads> groups, List<Replay> before, List<Replay> after) {
+    Sides sides = new Sides(before, after);
+    // Among very many groups, none need have that share.
+    List<NamedThreads> waiting =
+        NamedThreads.withShare(groups, Math.min(LEAST_SHARE, 0.5 / groups.size()));
+    Comparator<OfGroup> byChange = Comparator.comparingDouble(OfGroup::waitChange);
+    List<OfGroup> effects = waiting.stream().map(sides::effectOn).sorted(byChange).toList();
+    double waitChange = sides.change(Replay::waitNanos);
+    boolean cures = groups.get(0).suffers() && sides.effectOn(groups.get(0)).waitChange <= -CURE;
+    return new Prediction(
+        String.join(" ", change.keys()),
+        waitChange,
+        sides.change(replay -> elapsed(waiting, replay).sum()),
+        effects.stream().filter(each -> each.waitChange < -NOTABLE).toList(),
+        effects.stream()
+            .filter(each -> each.waitChange > NOTABLE)
+            .sorted(byChange.reversed())
+            .toList(),
+        waitChange <= (cures ? -LEAST_SHARE : -LEAST_GAIN)
+            && !sides.losesWithSomeSeed()
+            && sides.change(replay -> elapsed(waiting, replay).max().orElseThrow()) <= NOTABLE,
+        change);
+  }
+
+  private static LongStream elapsed(List<NamedThreads> groups, Replay replay) {
+    return groups.stream()
+        .flatMap(each -> each.members().stream())
+        .mapToLong(thread -> replay.times().get(thread).elapsedNanos());
+  }
+}

@@ -1,0 +1,62 @@
+package io.faultline.study.report;
+
+import io.faultline.config.Experiment;
+import io.faultline.config.KernelRule;
+import io.faultline.config.Sizes;
+import io.faultline.study.capture.Change;
+import io.faultline.trace.CaptureFacts;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Keeps the advice for a capture clear of the {@link KnownBug}s by which readahead gets a cgroup
+ * killed. A setting reaches every cgroup of the machine, so a replay without a kill proves nothing.
+ */
+public record ReadaheadHazards(CaptureFacts facts, Experiment captured) {
+  private static final long MIB = 1 << 20;
+  private static final int PAGE_SHIFT = 12;
+
+  /** Linux 7.3 killed cgroups of 16 MiB in its plug, and none of this size. */
+  private static final long SAFE_LIMIT = 64 * MIB;
+
+  /** Before commit e70c301faece, only a cgroup that fits into one request was killed. */
+  private static final long FORMER_SAFE_LIMIT = 4 * MIB;
+
+  /** Why a change must not be recommended, in a sentence; empty if it may be. */
+  public Optional<String> against(Change change) {
+    if (change.pageCluster() > 0
+        && captured.zswap().isPresent()
+        && !KernelRule.WRITES_UNMAPPED_SWAP_CACHE.in(captured.kernel())) {
+      return Optional.of(
+          "Only vm.page-cluster=0 is safe from OOM kills while zswap is on, because %s."
+              .formatted(KnownBug.UNUSED_ZSWAP_READAHEAD.inWords()));
+    }
+    return Stream.of("smallest-memory-max", "before.memory.max")
+        .flatMapToLong(key -> facts.number(key).stream())
+        .filter(limit -> limit < safeLimit() && plugsMore(change))
+        .sorted()
+        .mapToObj(
+            limit ->
+                "A higher vm.page-cluster was not tried, because a kernel bug can then OOM-kill a cgroup with a limit of only %s."
+                    .formatted(Sizes.inWords(limit >> PAGE_SHIFT)))
+        .findFirst();
+  }
+
+  /** Adds a caution if the capture does not state the limits of the other cgroups. */
+  public Change withCaution(Change change) {
+    return plugsMore(change) && facts.text("smallest-memory-max").isEmpty()
+        ? change.cautioning(
+            "Do not raise vm.page-cluster if a cgroup has a limit below %s MiB, because a kernel bug can then OOM-kill it."
+                .formatted(safeLimit() / MIB))
+        : change;
+  }
+
+  private boolean plugsMore(Change change) {
+    return change.pageCluster() > captured.machine().pageCluster()
+        && !facts.areas().stream().allMatch(facts::isZram);
+  }
+
+  private long safeLimit() {
+    return KernelRule.PLUG_TESTS_OLDEST.in(captured.kernel()) ? SAFE_LIMIT : FORMER_SAFE_LIMIT;
+  }
+}
