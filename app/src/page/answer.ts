@@ -1,4 +1,5 @@
 import type { Cure, Finished, Metric, Setting } from "./api";
+import { captureDetails } from "./capture";
 import { differs, doSameWork, haveSameSpan, ofKills, ofTimes, WHOLE_RUN } from "./contrast";
 import { button, type Child, h, Status } from "./dom";
 import { count, elapsed, percent, signed } from "./figures";
@@ -70,10 +71,16 @@ function compared(a: Finished, b: Finished, cause: string, { metrics, failure }:
   return metrics ? ofTimes(a, b, cause, metrics) : [`Comparing run B${cause} with run A over five seeds ...`];
 }
 
+function doubt(runs: Finished[]): string {
+  const faithful = runs.flatMap((run) => run.summary.evidence?.replays ?? []).every((replay) => replay.faithful);
+  return faithful ? "" : "Do not trust this prediction, because the replay of the captured settings is not faithful.";
+}
+
 /** The headline and four numbers, on top of the page. */
 export class Answer {
   private readonly sentence = h("h2", { "aria-live": "polite" });
   private readonly more = h("p", { class: "more" });
+  private readonly capture = h("div", { class: "capture" });
   private readonly changes = h("div", { class: "row" });
   private readonly numbers = h("dl", { class: "numbers" });
   private readonly evidence = h("p", { class: "hint" });
@@ -85,6 +92,7 @@ export class Answer {
     { class: "card answer", "aria-label": "Answer" },
     this.sentence,
     this.more,
+    this.capture,
     this.failure.element,
     this.changes,
     this.numbers,
@@ -117,7 +125,8 @@ export class Answer {
     const cures = (single?.cures ?? []).map((cure) =>
       button(cure.label, () => this.tryCure(cure), { class: "primary" }),
     );
-    if (first || failed) this.more.textContent = single?.headlineSentences.slice(1).join("\n") ?? "";
+    if (first || failed) this.more.textContent = single?.headlineSentences.slice(1).join("\n") ?? doubt(all);
+    this.capture.replaceChildren(...(single?.summary.capture ? captureDetails(single.summary.capture) : []));
     this.changes.replaceChildren(
       ...start,
       ...cures,

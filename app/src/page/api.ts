@@ -79,9 +79,28 @@ export type CollapseEpisode = {
   hiddenAdjacentMisses: number;
 };
 /** Results that an earlier version saved have no evidence. */
-export type WithEvidence = { evidence?: { line: string } | null };
+export type WithEvidence = { evidence?: { line: string; replays?: { faithful: boolean }[] } | null };
+
+type Waited = { waitNanos: number };
+export type CaptureAnswer = {
+  groups: {
+    name: string;
+    verdict: string | null;
+    swapIns: number;
+    misses: number;
+    captured: Waited;
+    replayed: Waited;
+  }[];
+  /** Null if the run has other settings than the captured ones. */
+  advice: {
+    best: { commands: string[]; undo: string[] } | null;
+    tried: { setting: string; waitChange: number; timeChange: number }[];
+  } | null;
+  lacks: string[];
+};
 
 export type Summary = WithEvidence & {
+  capture?: CaptureAnswer;
   version: string;
   eventHash: string | null;
   virtualNanos: number;

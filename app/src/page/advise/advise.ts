@@ -62,7 +62,7 @@ class AdviseView {
   readonly element: HTMLElement;
 
   constructor(private readonly entries: Entry[]) {
-    const offered = entries.filter((entry) => KINDS.includes(entry.kind));
+    const offered = entries.filter((entry) => KINDS.includes(entry.kind) || entry.source.startsWith("servers/"));
     const source = this.link.all().source ?? "";
     this.source = picker(offered, source, () => this.choose());
     if (source !== "") this.source.prepend(new Option("", ""));
@@ -124,8 +124,15 @@ class AdviseView {
     this.examining.begin(async (signal) => {
       if (source === "" && files.length === 0) return this.examined();
       if (pause > 0) await new Promise((resolve) => setTimeout(resolve, pause));
-      const preview = await get<Preview>("advise", { preview: "" }, signal, body({ source, files }));
+      const preview = await get<Preview | { capture: true }>(
+        "advise",
+        { preview: "" },
+        signal,
+        body({ source, files }),
+      );
       if (signal.aborted) return;
+      // The run of a capture begins with its advice.
+      if ("capture" in preview) return location.replace(`#${new URLSearchParams({ "a.source": source })}`);
       this.examined(preview);
       then?.();
     });

@@ -1,6 +1,7 @@
 /** The answer to a question: a sentence and its numbers, the candidates, the steps and the caveats. */
 
-import { button, type Child, h, Status, table } from "../dom";
+import { copyable } from "../copyable";
+import { type Child, h, table } from "../dom";
 import { count, duration, number, percent, signed } from "../figures";
 import { card, list, sentence } from "./parts";
 import { interval, ranking } from "./ranking";
@@ -35,36 +36,11 @@ function numbers({ set, overall, effects, why, goal, pressure: { now, advised } 
   return h("dl", { class: "numbers" }, ...tiles.slice(0, 4));
 }
 
-function copyable(title: string, hint: string, what: string, text: string): HTMLElement {
-  const status = new Status();
-  const copy = async () => {
-    try {
-      await navigator.clipboard.writeText(text);
-      status.say("Copied.");
-    } catch {
-      status.say("The browser blocked access to the clipboard. Select and copy the text instead.");
-    }
-  };
-  return h(
-    "div",
-    { class: "step" },
-    h(
-      "div",
-      { class: "heading" },
-      h("h4", {}, title),
-      h("p", { class: "hint" }, hint),
-      status.element,
-      button("Copy", copy, { "aria-label": `Copy ${what}` }),
-    ),
-    h("pre", { class: "command" }, text),
-  );
-}
-
 function steps({ commands }: Verdict): HTMLElement[] {
   if (!commands) return [];
   if (commands.tryNow.length === 0) return [card("Steps", h("p", {}, commands.audience))];
   const step = (title: string, hint: string, lines: string[]) =>
-    copyable(title, hint, `the ${title.replace(/.*: /, "")} step`, lines.join("\n"));
+    copyable(h("h4", {}, title), hint, `the ${title.replace(/.*: /, "")} step`, lines.join("\n"));
   return [
     card(
       "Steps",
@@ -96,7 +72,7 @@ function diagnosis({ sentences: [cause = "", ...figures], command }: Diagnosis):
     "Diagnosis",
     h("p", {}, h("b", {}, cause)),
     ...list(figures),
-    ...(command ? [copyable("More evidence", hint, "the command for more evidence", command)] : []),
+    ...(command ? [copyable(h("h4", {}, "More evidence"), hint, "the command for more evidence", command)] : []),
   );
 }
 
@@ -139,7 +115,7 @@ export function reply(question: Question, answered: Answered): HTMLElement[] {
     ...(verdict ? steps(verdict) : []),
     card(
       "On the command line",
-      copyable("Command", saved, "the command", command),
+      copyable(h("h4", {}, "Command"), saved, "the command", command),
       h("details", {}, h("summary", {}, "The answer as text"), h("pre", { class: "command" }, text)),
     ),
   ];

@@ -1,10 +1,10 @@
 /** The headline of a run, and the next steps that it offers. */
 
 import assert from "node:assert/strict";
-import { rmSync, writeFileSync } from "node:fs";
+import { copyFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import { copied, finished, folder, inspect, link, open, page, press, typed } from "./harness";
+import { checkout, copied, finished, folder, inspect, link, open, page, press, typed } from "./harness";
 
 const menu = page.getByRole("combobox", { name: "Experiment or results" });
 const words = (text: string) => text.replace(/\s+/g, " ").trim();
@@ -20,6 +20,22 @@ for (const source of ["servers/tar-limit", "contention/sharing-helps"])
     assert.equal(shown, words(typed(`faultline run ${source}`)).slice(0, shown.length));
     await inspect(source.replace("/", "-"));
   });
+
+test("asking for advice on a capture leads to its run, which has the commands", async () => {
+  const source = "work/grep.capture";
+  copyFileSync(join(checkout, "src-test/src/test/resources/captures/busy/grep-pc0.capture"), join(folder, source));
+  await link({ view: "advise", "q.source": source });
+  await page.locator(".answer h2", { hasText: "is capped" }).waitFor();
+  await finished();
+  assert.deepEqual(await page.locator(".capture .command").allTextContents(), [
+    "sysctl -w vm.page-cluster=3",
+    "sysctl -w vm.page-cluster=0",
+  ]);
+  await page.getByText("Threads and tried settings").click();
+  await page.locator(".capture table", { hasText: "vm.page-cluster=5" }).waitFor();
+  await inspect("capture-advice");
+  rmSync(join(folder, source));
+});
 
 test("a scattered reader is offered the cure for its kind of memory", async () => {
   writeFileSync(

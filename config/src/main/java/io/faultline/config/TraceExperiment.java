@@ -83,6 +83,12 @@ public final class TraceExperiment {
     return Files.exists(file) && !Files.isDirectory(file); // a pipe gives what it has only once
   }
 
+  /** Whether what somebody typed names a capture. Only its beginning is read. */
+  public static boolean isCapture(String typed) {
+    return isTrace(typed)
+        && (typed.startsWith(TraceReader.CAPTURE) || Traces.isCapture(Path.of(typed)));
+  }
+
   /** No experiment either: what is wrong with it as a trace says more. */
   private static boolean isBinaryOrBlank(Path file) {
     try (InputStream in = Files.newInputStream(file)) {

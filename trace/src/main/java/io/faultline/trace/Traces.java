@@ -1,5 +1,6 @@
 package io.faultline.trace;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -32,6 +33,9 @@ public final class Traces {
   /** What {@link Trace#lacks} says of a trace in version 1 of the own format. */
   public static final String LACKS_OF_FORMAT_1 =
       "The trace has format 1, which records no sleep and no system time, and its files use no memory. Record it again to include them.";
+
+  /** These bytes hold the first blocks of any compressed file. */
+  private static final int PACKED_HEAD = 1 << 20;
 
   /** A file as it was when it was read. */
   private record Version(
@@ -250,6 +254,16 @@ public final class Traces {
       byte[] head = TraceInput.of(file.toString(), Unpacked.of(from), TraceOptions.NONE).head();
       return CaptureFormat.recognises(head)
           || TraceFormats.ALL.stream().anyMatch(format -> format.recognises(head));
+    } catch (IOException | TraceError e) {
+      return false;
+    }
+  }
+
+  /** Whether a file or a pipe begins like a capture. A pipe keeps its content. */
+  public static boolean isCapture(Path file) {
+    try (InputStream from = new ByteArrayInputStream(Pipes.head(file, PACKED_HEAD))) {
+      return CaptureFormat.recognises(
+          TraceInput.of(file.toString(), Unpacked.of(from), TraceOptions.NONE).head());
     } catch (IOException | TraceError e) {
       return false;
     }

@@ -44,7 +44,7 @@ public record Subject(
   public static Subject of(ExperimentReader reader) {
     if (CaptureExperiment.isIn(reader)) {
       throw new ConfigError(
-          "advice needs to vary memory, swap and the load, which a capture cannot predict; use 'faultline compare CAPTURE --vary vm.page-cluster=0,3,5' for readahead, or run 'faultline advise' on the server");
+          "this advice needs to vary memory, swap and the load, which a capture cannot predict; run the capture by itself, because its run begins with the best readahead setting");
     }
     Optional<Observed> observed = reader.observed();
     return new Subject(

@@ -27,6 +27,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Callable;
@@ -53,6 +54,7 @@ import picocli.CommandLine.Spec;
           + " in the current directory. For a snapshot, it first compares the emulation with what"
           + " the machine did. A healthy machine gets its headroom, and no commands. An answer takes up to about a minute.",
       "For logs and pasted output, it starts from the diagnosis of 'faultline why'. It emulates three workloads that show the symptom, and recommends what helps all of them, which can be more swap or a higher limit.",
+      "A capture gets the answer of 'faultline run', which tries the settings of readahead.",
       "'faultline list' shows the bundled scenarios. If zstd compresses your pages 4 to 1, add"
           + " --set machine.compression-ratio=4. The ratios of the other compressors follow from it."
     },
@@ -66,6 +68,7 @@ import picocli.CommandLine.Spec;
 public final class AdviseCommand implements Callable<Integer> {
 
   private static final String JSON = "advice.json";
+  private static final List<String> FOR_CAPTURES = List.of("--out", "--all", "--format", "--cores");
 
   @Mixin private final ExperimentChoice choice = new ExperimentChoice();
 
@@ -151,6 +154,9 @@ public final class AdviseCommand implements Callable<Integer> {
       }
       directory = ResultDirectory.at(out, ResultFiles.ADVISE);
     }
+    if (choice.arguments().stream().anyMatch(CaptureReply::isFor)) {
+      return answerCapture();
+    }
     choice.skipUnrelatedFiles();
     Triage triage =
         new Triage(
@@ -165,6 +171,21 @@ public final class AdviseCommand implements Callable<Integer> {
     } finally {
       print(advice); // the search need not be repeated if the recording fails
     }
+    return CommandLine.ExitCode.OK;
+  }
+
+  private int answerCapture() {
+    for (CommandLine.Model.OptionSpec option :
+        Objects.requireNonNull(spec).commandLine().getParseResult().matchedOptions()) {
+      if (!option.inherited() && !FOR_CAPTURES.contains(option.longestName())) {
+        throw new ConfigError(
+            option.longestName()
+                + " does not apply to a capture, whose advice is for the captured machine and load; 'faultline compare' tries other settings");
+      }
+    }
+    CaptureReply reply = CaptureReply.to(choice.arguments(), cores.count(), err());
+    reply.print(printing, all);
+    save(reply::scripts, reply.summary());
     return CommandLine.ExitCode.OK;
   }
 
@@ -212,8 +233,12 @@ public final class AdviseCommand implements Callable<Integer> {
     printing.print(
         advice,
         Terminal.isScreen() && !all ? advice.screen(out != null) : advice.document(out != null));
+    save(advice::scripts, advice);
+  }
+
+  private void save(Supplier<Map<String, String>> scripts, Object advice) {
     if (directory != null) {
-      Map<String, String> files = new LinkedHashMap<>(advice.scripts());
+      Map<String, String> files = new LinkedHashMap<>(scripts.get());
       files.put(JSON, Json.text(advice));
       directory.write(files);
       tell("wrote " + String.join(", ", files.keySet()) + " to " + out);

@@ -181,6 +181,7 @@ public final class RunCommand implements Callable<Integer> {
             .selectedBy(commands(commandLine, checked))
             .forTextOnly(out == null && !printing.isJson())
             .deliveredBy(way)
+            .within(cores.count())
             .hashingEvents(eventHash);
     err.flush();
     RunFiles files =

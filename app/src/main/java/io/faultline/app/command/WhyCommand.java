@@ -39,7 +39,8 @@ import picocli.CommandLine.Spec;
     name = "why",
     description = {
       "Find out why a real machine is slow or killed a process.",
-      "Names the cause, and quotes the figures that show it. If the evidence does not decide, it prints the command whose output would. It only reads, and emulates nothing."
+      "Names the cause, and quotes the figures that show it. If the evidence does not decide, it prints the command whose output would. It changes nothing.",
+      "A capture gets the answer of 'faultline run'. Nothing else is emulated."
     },
     sortOptions = false,
     footerHeading = "%nExamples:%n",
@@ -57,7 +58,7 @@ public final class WhyCommand implements Callable<Integer> {
   @Parameters(
       paramLabel = "FILE",
       description =
-          "A snapshot, or "
+          "A capture, a snapshot, or "
               + ForeignFile.PASTABLE
               + ". - is standard input. Default: standard input if it has any text, and otherwise this machine.")
   private List<Path> files = new ArrayList<>();
@@ -69,6 +70,15 @@ public final class WhyCommand implements Callable<Integer> {
   @Override
   public Integer call() throws InterruptedException {
     List<Path> given = files.isEmpty() && hasInput() ? List.of(Pipes.STANDARD_INPUT) : files;
+    List<String> names = given.stream().map(Path::toString).toList();
+    if (names.stream().anyMatch(CaptureReply::isFor)) {
+      CaptureReply.to(
+              names,
+              Runtime.getRuntime().availableProcessors(),
+              Objects.requireNonNull(spec).commandLine().getErr())
+          .print(printing, false);
+      return CommandLine.ExitCode.OK;
+    }
     Diagnosis diagnosis = given.isEmpty() ? ofThisMachine() : of(given);
     if (given.isEmpty() && isRedirected()) {
       diagnosis =

@@ -150,7 +150,7 @@ public final class ExperimentChoice {
       boolean showsColumns = SHOW_COLUMNS.contains(Objects.requireNonNull(command).name());
       inputs =
           new Inputs(
-              Stream.concat(Stream.of(experiment), more.stream()).toList(),
+              arguments(),
               settings,
               new Inputs.ForTraces(options(), memory, !showsColumns),
               this::tell);
@@ -158,10 +158,14 @@ public final class ExperimentChoice {
     return inputs;
   }
 
+  /** The names of the experiment and the files. */
+  public List<String> arguments() {
+    return Stream.concat(Stream.of(experiment), more.stream()).toList();
+  }
+
   /** The files and settings as they were typed, for another command. */
   public List<String> words() {
-    List<String> words = new ArrayList<>(List.of(experiment));
-    words.addAll(more);
+    List<String> words = new ArrayList<>(arguments());
     settings.forEach(setting -> words.addAll(List.of("--set", setting)));
     return words;
   }

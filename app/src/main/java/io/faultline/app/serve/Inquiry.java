@@ -8,6 +8,7 @@ import io.faultline.admin.advise.Subject;
 import io.faultline.admin.advise.Triage;
 import io.faultline.admin.advise.Tuning;
 import io.faultline.admin.advise.workload.PastedMachine;
+import io.faultline.config.CaptureExperiment;
 import io.faultline.config.ConfigError;
 import io.faultline.config.Experiment;
 import io.faultline.config.ExperimentReader;
@@ -95,6 +96,11 @@ final class Inquiry implements Jobs.Job {
     if (!triage.assumesWorkload()) {
       check(triage.consultation().largestRun());
     }
+  }
+
+  static boolean isAboutCapture(Posted posted, Folders folders) {
+    String source = Choice.source(Objects.requireNonNullElse(posted.source(), ""), folders);
+    return !source.isEmpty() && CaptureExperiment.isIn(Choice.reader(source, folders));
   }
 
   private void check(Experiment run) {

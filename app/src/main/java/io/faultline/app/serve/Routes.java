@@ -67,14 +67,22 @@ record Routes(
         .addHeader(RawHeader.create("Cache-Control", "no-store"));
   }
 
+  /** The preview of a capture sends the page to its run, which has the advice. */
+  private HttpResponse advised(Posted posted, boolean preview)
+      throws IOException, InterruptedException {
+    if (preview && Inquiry.isAboutCapture(posted, folders)) {
+      return json(Map.of("capture", true));
+    }
+    Inquiry inquiry = new Inquiry(posted, folders, limits);
+    return preview ? json(inquiry.preview()) : events(inquiry);
+  }
+
   private HttpResponse servedOrRefused(HttpRequest request) {
     try {
       gate.check(request);
       if (request.getUri().path().equals(Gate.POSTED)) {
-        Inquiry inquiry = new Inquiry(Posted.read(request.entity()), folders, limits);
-        return request.getUri().query().get("preview").isPresent()
-            ? json(inquiry.preview())
-            : events(inquiry);
+        return advised(
+            Posted.read(request.entity()), request.getUri().query().get("preview").isPresent());
       }
       return served(request.getUri().path(), request.getUri().query());
     } catch (Refusal refusal) {

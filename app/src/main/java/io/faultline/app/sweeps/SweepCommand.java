@@ -358,6 +358,9 @@ public final class SweepCommand implements Callable<Integer> {
           .forEach((name, runs) -> text.println("  " + runs + " on node " + Printable.of(name)));
     }
     ModelCounts.mixture(totals.models()).forEach(text::println);
+    SweepEvidence.storedIn(directory.resolve(SweepDirectory.STATUS))
+        .warnings()
+        .forEach(text::println);
     text.println(
         "Wrote "
             + directory.resolve(SweepDirectory.CSV)

@@ -10,6 +10,9 @@ import io.faultline.app.Typed;
 import io.faultline.config.ExperimentReader;
 import io.faultline.config.InitialReadahead;
 import io.faultline.lab.Lab;
+import io.faultline.study.output.Screen;
+import io.faultline.study.report.RunTables;
+import io.faultline.study.runs.SingleRun;
 import io.faultline.trace.CaptureWriter;
 import java.nio.file.Path;
 import java.util.stream.IntStream;
@@ -47,14 +50,38 @@ class CaptureCommandsTest {
             });
   }
 
+  @Tag("integration")
   @Test
-  void runOpensWithTheVerdictAndWarnsOfAReplayThatDiffers() {
-    assertThat(typed("run", SCATTERED).out())
-        .startsWith("tar-983 is scattered")
-        .doesNotContain("do not trust");
+  void aRunWithOtherSettingsKeepsTheVerdictAndTheCheck() {
     assertThat(typed("run", SCATTERED, "--set", "devices.drive0.model=sd-card").out())
         .startsWith("tar-983 is scattered")
-        .contains("do not trust");
+        .contains("With your settings", ", faithful replay")
+        .doesNotContain("Best change");
+  }
+
+  @Tag("integration")
+  @Test
+  void whyAndAdviseGiveTheAnswerOfRun(@TempDir Path directory) {
+    String file = CAPTURES + "../busy/grep-pc0.capture";
+    String answer = typed("why", file).out();
+
+    assertThat(typed("run", file).out())
+        .startsWith(answer.substring(0, answer.indexOf("Evidence:")));
+    assertThat(typed("advise", file, "--out", directory.toString()).out()).isEqualTo(answer);
+    assertThat(directory.resolve("try.sh")).content().contains("sysctl -w vm.page-cluster=3");
+    assertThat(directory.resolve("undo.sh")).content().contains("sysctl -w vm.page-cluster=0");
+  }
+
+  @Tag("integration")
+  @Test
+  void theAnswerFitsOnOneScreen() {
+    SingleRun run = new SingleRun(ExperimentReader.of(CAPTURES + "../busy/virtio.capture").read());
+    String screen =
+        Screen.STANDARD.render(new RunTables(run.run().summary(), 0, false, false).screen());
+
+    assertThat(screen.lines()).hasSizeLessThan(24);
+    assertThat(screen)
+        .contains("is trapped", "Best change", "swapoff reads", "To undo it", "perl (2 threads)");
   }
 
   @Tag("integration")
@@ -105,7 +132,9 @@ class CaptureCommandsTest {
     "run --memory 50%, memory size",
     "run --scale 2, scale",
     "curve, choose another axis",
-    "advise, advice needs",
+    "advise --goal responsive, does not apply",
+    "advise --set vm.page-cluster=0, does not apply",
+    "why pom.xml, no other file",
     "run --set swap.area0.discard=pages, discard",
     "run --set swap.area0.priority=5, priorities",
     "run --set vm.watermark_scale_factor=200, watermark",
@@ -150,9 +179,9 @@ class CaptureCommandsTest {
   }
 
   @Test
-  void theLibraryRefusesAdviceToo() {
+  void theLibrarysAdviceLeadsToTheRun() {
     assertThatThrownBy(() -> new Lab(1).open(SCATTERED).advise())
-        .hasMessageContaining("advice needs");
+        .hasMessageContaining("run the capture");
   }
 
   @Test
