@@ -8,6 +8,7 @@ import io.faultline.trace.Capture;
 import io.faultline.trace.CaptureFacts;
 import io.faultline.trace.CapturedLayout;
 import io.faultline.trace.CapturedLayout.Place;
+import io.faultline.trace.CapturedMapping;
 import io.faultline.trace.SwapIn;
 import java.util.ArrayList;
 import java.util.List;
@@ -98,8 +99,7 @@ public final class CaptureExperiment {
    * swap_use_vma_readahead}).
    */
   public boolean usesVmaReadahead() {
-    return vmaRaEnabled().map(Boolean::parseBoolean).orElse(true)
-        && facts.areas().stream().noneMatch(facts::isRotational);
+    return facts.usesVmaReadahead();
   }
 
   /** What is missing from the capture, and where the replay's machine differs from its own. */
@@ -152,13 +152,20 @@ public final class CaptureExperiment {
       lines.add("machine.lru = " + lru());
     }
     if (hasZswap()) {
-      lines.add("zswap.enabled = true");
-      value(ZSWAP + "compressor", Syntax.COMPRESSOR)
-          .ifPresent(compressor -> lines.add("zswap.compressor = " + compressor));
+      List<SwapIn> loads =
+          capture.swapIns().stream()
+              .filter(each -> each.missed() && capture.layout().source(each) == Place.ZSWAP)
+              .toList();
+      lines.add(
+          "zswap { enabled = true%s }"
+              .formatted(
+                  new CapturedCompressor(capture, release(), loads)
+                      .keys(facts.text(ZSWAP + "compressor"))));
     }
     for (int area : facts.areas()) {
       lines.add(
-          "devices.%s { %s }".formatted(drive(area), new CapturedDrive(capture, area).keys()));
+          "devices.%s { %s }"
+              .formatted(drive(area), new CapturedDrive(capture, area).keys(release())));
 
       lines.add(
           "swap.%s { device = %s, size = %s, priority = %s }"
@@ -187,8 +194,20 @@ public final class CaptureExperiment {
     List<SwapIn> first =
         capture.swapIns().stream()
             .filter(each -> each.region().shmem() || !byAddress)
+            .filter(
+                each ->
+                    each.reads().size() != each.folioPages() || !facts.isZram(each.slot().area()))
             .limit(2L * facts.window())
             .toList();
+    if (first.isEmpty() || facts.window() == 1) {
+      return InitialReadahead.BOOT; // Nothing uses the counter.
+    }
+    if (first.stream()
+        .filter(SwapIn::missed)
+        .limit(1)
+        .anyMatch(miss -> miss.reads().size() > CapturedMapping.FRESH_WINDOW)) {
+      return InitialReadahead.HOT;
+    }
     boolean cold =
         first.stream()
             .filter(each -> !each.reads().isEmpty())
@@ -217,15 +236,13 @@ public final class CaptureExperiment {
   }
 
   private boolean hasZswap() {
-    return facts.zswapShare() > 0
+    return capture.layout().count(Place.ZSWAP) > 0
         || value(ZSWAP + "enabled", Syntax.Y_OR_N).map(Boolean::parseBoolean).orElse(false);
   }
 
   /** There is room for every page to be swapped out again. */
   private long areaPages(int area) {
-    long needed =
-        (area < capture.layout().areas() ? capture.layout().end(area) : 0)
-            + 2 * capture.peakPages();
+    long needed = capture.layout().end(area) + 2 * capture.peakPages();
     return Math.max(
         TraceExperiment.room(needed),
         Math.min(Capture.MOST_SLOTS, facts.numberOfArea(area, "pages").orElse(0) + 1));

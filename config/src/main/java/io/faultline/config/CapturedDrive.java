@@ -1,6 +1,5 @@
 package io.faultline.config;
 
-import io.faultline.config.hocon.Schema;
 import io.faultline.device.DeviceModel;
 import io.faultline.trace.Capture;
 import io.faultline.trace.CaptureFacts;
@@ -8,93 +7,91 @@ import io.faultline.trace.CapturedLayout.Place;
 import io.faultline.trace.SwapIn;
 import java.util.Comparator;
 import java.util.List;
-import java.util.stream.LongStream;
+import java.util.stream.IntStream;
 
 /** Chooses the drive of a captured swap area from the times that its misses took. */
 final class CapturedDrive {
   private static final List<DeviceModel> FLASH =
       List.of(
-          DeviceModel.NVME_PCIE4, DeviceModel.NVME, DeviceModel.SATA_SSD, DeviceModel.CLOUD_DISK);
+          DeviceModel.NVME_PCIE4,
+          DeviceModel.NVME,
+          DeviceModel.SATA_SSD,
+          DeviceModel.CLOUD_DISK,
+          DeviceModel.SD_CARD);
 
   /** Virtual drives often claim to rotate. One that does takes this long for its slower reads. */
   private static final long SEEK_NANOS = 2_000_000;
 
-  private static final int ENOUGH_MISSES = 16;
+  private static final int STRETCHES = 8;
+  private static final int STRETCH = 512;
 
+  private final Capture capture;
   private final CaptureFacts facts;
   private final int area;
   private final List<SwapIn> misses;
 
   CapturedDrive(Capture capture, int area) {
+    this.capture = capture;
     this.facts = capture.facts();
     this.area = area;
     this.misses =
         capture.swapIns().stream()
-            .filter(
-                each ->
-                    each.missed()
-                        && each.slot().area() == area
-                        && capture.layout().source(each) == Place.DEVICE)
-            .sorted(Comparator.comparingInt(each -> each.reads().size()))
+            .filter(each -> each.missed() && capture.layout().source(each) == Place.DEVICE)
             .toList();
   }
 
+  /**
+   * An SD card has the latency of a cloud disk but is rarer, so it needs its name or a better fit.
+   */
+  private double distance(CapturedFlash fit) {
+    boolean isCard = facts.ofArea(area, "device").orElse("").startsWith("mmcblk");
+    return fit.distance() + (isCard == (fit.model() == DeviceModel.SD_CARD) ? 0 : 1);
+  }
+
+  /** Evenly spaced stretches of the misses that read from the area. Each keeps its queues. */
+  private List<SwapIn> sample() {
+    List<SwapIn> own =
+        misses.stream()
+            .filter(
+                each ->
+                    each.slot().area() == area
+                        || each.reads().stream().anyMatch(slot -> slot.area() == area))
+            .toList();
+    int period = Math.max(STRETCH, own.size() / STRETCHES);
+    return IntStream.range(0, own.size())
+        .filter(i -> i % period < STRETCH)
+        .mapToObj(own::get)
+        .toList();
+  }
+
   /** The keys of the device. */
-  String keys() {
+  String keys(Kernel kernel) {
     if (facts.isZram(area)) {
+      List<SwapIn> own = misses.stream().filter(each -> each.slot().area() == area).toList();
       return "model = zram"
-          + facts
-              .ofArea(area, "compressor")
-              .flatMap(Syntax.COMPRESSOR::parse)
-              .map(name -> ", compressor = " + name)
-              .orElse("");
+          + new CapturedCompressor(capture, kernel, own).keys(facts.ofArea(area, "compressor"));
     }
     String rotational = facts.isRotational(area) ? ", rotational = true" : "";
-    if (misses.isEmpty()) {
+    List<CapturedRead> reads =
+        sample().stream()
+            .map(each -> CapturedRead.of(each, area))
+            .sorted(Comparator.comparingLong(CapturedRead::atNanos))
+            .toList();
+    if (reads.stream().allMatch(each -> each.own() < 0)) {
       return "model = nvme" + rotational;
     }
-    if (facts.isRotational(area)
-        && quantile(misses.stream().mapToLong(SwapIn::nanos), 0.9) >= SEEK_NANOS) {
+    CapturedFlash nearest =
+        FLASH.stream()
+            .map(model -> new CapturedFlash(model, reads))
+            .min(Comparator.comparingDouble(this::distance))
+            .orElseThrow();
+    if (facts.isRotational(area) && nearest.slowLatency() >= SEEK_NANOS) {
       return "model = hard-disk";
     }
-    DeviceModel nearest =
-        FLASH.stream().min(Comparator.comparingDouble(this::distance)).orElseThrow();
-    return "model = " + nearest.word() + rotational + ", read = " + latency(nearest) + "ns";
-  }
-
-  private double distance(DeviceModel model) {
-    return Math.abs(Math.log((double) latency(model) / nanos(model, "read")));
-  }
-
-  /**
-   * The smallest windows say most about it. Their lower quartile leaves out queues and reclaim,
-   * which the replay adds.
-   */
-  private long latency(DeviceModel model) {
-    int most = misses.get(Math.min(ENOUGH_MISSES, misses.size()) - 1).reads().size();
-    long ofPage = cost("allocate") + cost("swap-cache") + cost("end-read");
-    long first = cost("miss") + ofPage + cost("submit") + cost("wake-up");
-    long further = ofPage + nanos(model, "per-page");
-    return Math.max(
-        1,
-        quantile(
-            misses.stream()
-                .takeWhile(each -> each.reads().size() <= most)
-                .mapToLong(
-                    each -> each.nanos() - first - further * Math.max(0, each.reads().size() - 1)),
-            0.25));
-  }
-
-  private static long quantile(LongStream values, double share) {
-    long[] sorted = values.sorted().toArray();
-    return sorted[(int) (sorted.length * share)];
-  }
-
-  private static long nanos(DeviceModel model, String key) {
-    return Schema.CURRENT.getDuration("defaults.device." + model.word() + "." + key).toNanos();
-  }
-
-  private static long cost(String key) {
-    return Schema.CURRENT.getDuration("machine.cpu.costs." + key).toNanos();
+    boolean written = capture.reclaim().filter(reclaim -> reclaim.dirtyShare() > 0).isPresent();
+    return (misses.stream().allMatch(each -> each.reads().isEmpty())
+            ? nearest.keysOfFastReads()
+            : nearest.keys(written))
+        + rotational;
   }
 }

@@ -84,8 +84,12 @@ public final class CompressionTimes {
 
   /** The same on the kernel of an experiment, instead of Linux 6.12. */
   public CompressionTimes in(Experiment experiment) {
+    return with(ZstdCosts.of(experiment));
+  }
+
+  CompressionTimes with(ZstdCosts zstd) {
     return compressor == Compressor.ZSTD
-        ? new CompressionTimes(compressor, settings, extraStoreNanos, ZstdCosts.of(experiment))
+        ? new CompressionTimes(compressor, settings, extraStoreNanos, zstd)
         : this;
   }
 

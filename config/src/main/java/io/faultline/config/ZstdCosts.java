@@ -17,7 +17,10 @@ record ZstdCosts(double compress, double decompress, long zswapNanos) {
     if (experiment.machine().cpu().model().kind() != CpuModel.Kind.GUEST) {
       return OF_6_12;
     }
-    Kernel kernel = experiment.kernel();
+    return inGuest(experiment.kernel());
+  }
+
+  static ZstdCosts inGuest(Kernel kernel) {
     boolean debian13 = KernelRule.ZSTD_OF_DEBIAN_13.in(kernel);
     return new ZstdCosts(
         (KernelRule.ZSTD_IS_1_5_7.in(kernel) ? 1.11 : 1) * (debian13 ? 1.19 : 1),

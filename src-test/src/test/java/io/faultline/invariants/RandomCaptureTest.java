@@ -59,7 +59,14 @@ class RandomCaptureTest {
       int slot = 1 + (random.nextBoolean() ? page : random.nextInt(4000));
       long[] reads = LongStream.range(slot, slot + random.nextInt(4)).toArray();
       writer.thread(random.nextInt(4)).latency(3 + random.nextInt(90));
-      if (random.nextBoolean()) {
+      if (random.nextInt(30) == 0) {
+        int pages = 4 << random.nextInt(4);
+        writer.folio(
+            random.nextBoolean(),
+            page + 2000 * random.nextInt(3),
+            pages * (1 + random.nextInt(2000)),
+            pages);
+      } else if (random.nextBoolean()) {
         writer.shmem(random.nextInt(2), page, slot, reads);
       } else {
         writer.anon(random.nextInt(2), page, slot, reads);

@@ -14,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -93,16 +94,86 @@ class CaptureFormatTest {
   }
 
   @Test
-  void aForkFindsWhatItsParentHasRead() {
-    writer.anon(1, 4, 8, 8).anon(2, 4, 8);
+  void forksShareThePagesThatHaveTheSameSlots() {
+    Capture capture =
+        writer.anon(1, 4, 8, 8).thread(2).anon(2, 4, 8).thread(3).anon(3, 4, 9, 9).read(directory);
+    assertThat(capture.capturedMappings())
+        .extracting(CapturedMapping::processes)
+        .containsExactly(Map.of(0, 0, 1, 1), Map.of(2, 0));
     assertThat(layout())
-        .contains(page(4, 8, Place.DEVICE), new Page(1, 4, new Slot(0, 520), Place.SWAP_CACHE));
+        .contains(page(4, 8, Place.DEVICE), new Page(1, 4, new Slot(0, 9), Place.DEVICE));
   }
 
   @Test
-  void farPagesNeedNoRoomBetweenThem() {
-    writer.anon(1, 0, 8, 8).anon(1, 1L << 34, 9, 9);
-    assertThat(writer.read(directory).mappings().get(0).pages()).isEqualTo(1024);
+  void farPagesAndSmallFilesNeedLittleRoom() {
+    writer.anon(1, 0, 8, 8).anon(1, 1L << 34, 9, 9).shmem(1, 2, 10, 10);
+    assertThat(writer.read(directory).mappings())
+        .extracting(TraceMapping::pages)
+        .startsWith(17 + 32 + 17, 3);
+  }
+
+  @Test
+  void aRefaultGetsANewPageInItsNewSlot() {
+    writer.shmem(1, 0, 8, 8).shmem(1, 0, 700, 700);
+    assertThat(layout()).contains(page(0, 8, Place.DEVICE), page(33, 700, Place.DEVICE));
+  }
+
+  @Test
+  void theLoadsOfAnotherCgroupAreNotTheTargets() {
+    writer
+        .latency(9)
+        .shmem(1, 0, 8, 8)
+        .fact("before.vmstat.zswpin", 0)
+        .fact("after.vmstat.zswpin", 90);
+    writer.fact("before.memory.stat.zswpin", 3).fact("after.memory.stat.zswpin", 3);
+    assertThat(layout()).extracting(Page::place).containsOnly(Place.DEVICE);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "used=5, used=0, true, false",
+    "pages=99, pages=7, true, false",
+    "used=0, used=5, false, false",
+    "number=1, number=4, true, false",
+    "used=5, used=5, false, true",
+    "used=0, used=0, false, true"
+  })
+  void areasAreMatchedByTheEvidence(String zram, String drive, boolean isZram, boolean doubtful) {
+    writer.fact("area.0", "device=zram0 " + zram).fact("area.1", "device=sda " + drive);
+    writer.fact("before.vmstat.pswpout", 0).fact("after.vmstat.pswpout", 0);
+    writer
+        .event(1, "anon: mm=0x1 start=0x0 end=0x9000 address=0x1000 area=1 offset=8 flags=0x0")
+        .event(9, "anon_done: result=0x0");
+    Capture capture = writer.read(directory);
+    assertThat(capture.facts().isZram(1)).isEqualTo(isZram);
+    assertThat(capture.doubts()).hasSize(doubtful ? 1 : 0);
+  }
+
+  @Test
+  void aLargeEntryOfSharedMemoryIsNotTheSlotOfItsPage() {
+    List<SwapIn> swapIns =
+        writer.folio(true, 21, 64, 16).shmem(1, 600, 1024, 1112, 1113).read(directory).swapIns();
+    assertThat(swapIns).extracting(each -> each.slot().offset()).containsExactly(69, 1112);
+    assertThat(swapIns).extracting(SwapIn::folioPages).containsExactly(16, 1);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"32, 0, 16", "32, 5, 1", "20, 0, 1"})
+  void anUnrecordedFolioSizeIsCertainOrADoubt(int read, int others, int pages) {
+    writer.fact("area.0", "device=zram0").fact("other-swap-ins", others).fact("lost-events", 0);
+    writer.fact("before.vmstat.pswpin", 0).fact("after.vmstat.pswpin", read);
+    Capture capture = writer.anon(1, 16, 32, 32).anon(1, 32, 48, 48).read(directory);
+    assertThat(capture.swapIns()).extracting(SwapIn::folioPages).containsOnly(pages);
+    assertThat(capture.doubts()).hasSize(pages == 1 ? 1 : 0);
+  }
+
+  @Test
+  void aPreemptionInZramIsAPauseAndIsReported() {
+    writer.latency(3).shmem(1, 0, 8, 8).shmem(1, 1, 9, 9).latency(2000).shmem(1, 2, 10, 10);
+    assertThat(writer.read(directory).swapIns().get(2).nanos()).isEqualTo(2_000_000);
+    Capture capture = writer.fact("area.0", "device=zram0").read(directory);
+    assertThat(capture.swapIns().get(2).nanos()).isEqualTo(3000);
+    assertThat(capture.lacks()).singleElement().asString().contains("preempted");
   }
 
   @Tag("integration")

@@ -54,6 +54,17 @@ public final class CaptureWriter {
     return fault(mm, page, slot).finish("anon_done: result=0x0", reads);
   }
 
+  /** A swap-in that reads a large folio, which begins at a slot. */
+  public CaptureWriter folio(boolean shmem, long page, int first, int pages) {
+    if (shmem) {
+      event(2, "shmem: inode=0x1 page=%s entry=0x%x".formatted(page, first << 1 | 1));
+    } else {
+      fault(1, page, first + page % pages);
+    }
+    return event(1, "read: entry=0x%x pages=%s".formatted(first, pages))
+        .event(latency, shmem ? "done:" : "anon_done: result=0x4");
+  }
+
   public CaptureWriter fault(int mm, long page, long slot) {
     return event(
         2,

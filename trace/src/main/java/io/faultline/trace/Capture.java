@@ -1,12 +1,16 @@
 package io.faultline.trace;
 
 import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -29,6 +33,10 @@ public final class Capture implements Trace {
   private final List<List<SwapIn>> ofThreads;
   private final List<TraceThread> threads;
   private final List<String> doubts;
+  private final List<List<Integer>> indexes;
+  private final BitSet laterStores;
+  private final List<CapturedMapping> captured;
+  private final CapturedPreemptions preemptions;
   private final CapturedPages numbers;
   private final Optional<CapturedReclaim> reclaim;
   private final CapturedLayout layout;
@@ -39,32 +47,51 @@ public final class Capture implements Trace {
       CaptureFacts facts,
       List<SwapIn> listed,
       Map<Integer, String> names,
+      Map<SwapIn.Region, Long> ends,
       TraceReading reading) {
     this.sha256 = sha256;
     this.facts = facts;
     CapturedFolios folios = new CapturedFolios(facts, listed);
-    swapIns = folios.swapIns();
+    List<SwapIn> sized = folios.swapIns();
+    reclaim = CapturedReclaim.of(facts, sized);
+    preemptions = CapturedPreemptions.of(facts, sized, reclaim.isPresent());
+    swapIns = preemptions.swapIns();
     doubts = Stream.concat(facts.doubts().stream(), folios.doubts().stream()).toList();
-    ofThreads =
-        swapIns.stream()
-            .collect(
-                Collectors.groupingBy(
-                    SwapIn::thread, TreeMap::new, Collectors.toUnmodifiableList()))
-            .values()
-            .stream()
-            .toList();
+    indexes = grouped(i -> swapIns.get(i).thread());
+    ofThreads = indexes.stream().map(this::those).toList();
     threads =
         ofThreads.stream()
             .map(own -> new TraceThread(name(own.get(0).thread(), names), own.size(), 0))
             .toList();
-    numbers = new CapturedPages(swapIns, reading);
-    reclaim = CapturedReclaim.of(facts, swapIns);
-    layout = new CapturedLayout(facts, swapIns, numbers, reclaim);
+
+    laterStores = reclaim.map(each -> each.laterStores(swapIns)).orElseGet(BitSet::new);
+    CapturedRounds rounds = new CapturedRounds(facts, swapIns, reclaim.isPresent());
+    numbers = new CapturedPages(swapIns, rounds, ends, reading);
+    layout = new CapturedPlacing(facts, swapIns, rounds, numbers).layOut(reclaim);
+    Map<Integer, Integer> byId = new HashMap<>();
+    ofThreads.forEach(own -> byId.put(own.get(0).thread(), byId.size()));
+    captured =
+        grouped(numbers::mapping).stream()
+            .map(own -> CapturedMapping.of(facts, those(own), byId))
+            .toList();
     mappings =
         Stream.concat(
                 numbers.mappings().stream(),
                 Stream.of(TraceMapping.ofShmem("other", Math.max(1, layout.otherPages()))))
             .toList();
+  }
+
+  /** The indexes of the swap-ins, in groups with ascending keys. */
+  private List<List<Integer>> grouped(Function<Integer, Integer> key) {
+    return List.copyOf(
+        IntStream.range(0, swapIns.size())
+            .boxed()
+            .collect(Collectors.groupingBy(key, TreeMap::new, Collectors.toList()))
+            .values());
+  }
+
+  private List<SwapIn> those(List<Integer> some) {
+    return some.stream().map(swapIns::get).toList();
   }
 
   private static String name(int thread, Map<Integer, String> names) {
@@ -104,6 +131,11 @@ public final class Capture implements Trace {
   /** The time from the capture's first swap-in to that of a thread. */
   public long startNanos(int thread) {
     return swapIns(thread).get(0).startNanos() - swapIns.get(0).startNanos();
+  }
+
+  /** One for each of {@link #mappings} except the last, which no thread uses. */
+  public List<CapturedMapping> capturedMappings() {
+    return captured;
   }
 
   public CapturedLayout layout() {
@@ -157,6 +189,7 @@ public final class Capture implements Trace {
                 + ". The replay lacks the other reads, which may have disturbed the readahead.");
       }
     }
+    preemptions.note().ifPresent(lacks::add);
     return lacks;
   }
 
@@ -192,6 +225,6 @@ public final class Capture implements Trace {
 
   @Override
   public TraceCursor cursor(int thread) {
-    return new CaptureCursor(swapIns(thread), numbers);
+    return new CaptureCursor(swapIns(thread), indexes.get(thread), numbers, laterStores);
   }
 }

@@ -1,15 +1,22 @@
 package io.faultline.trace;
 
+import java.util.BitSet;
 import java.util.List;
 
 /** The steps of a captured thread: a swap-in, the pause after it, the next swap-in, and so on. */
 final class CaptureCursor implements TraceCursor {
   private final List<SwapIn> swapIns;
   private final CapturedPages numbers;
+  private final List<Integer> indexes;
+  private final BitSet laterStores;
   private int index = -1;
   private Step step = Step.SLEEPS;
 
-  CaptureCursor(List<SwapIn> swapIns, CapturedPages numbers) {
+  /** The indexes are those of the thread's swap-ins among all. */
+  CaptureCursor(
+      List<SwapIn> swapIns, List<Integer> indexes, CapturedPages numbers, BitSet laterStores) {
+    this.indexes = indexes;
+    this.laterStores = laterStores;
     this.swapIns = swapIns;
     this.numbers = numbers;
   }
@@ -27,17 +34,17 @@ final class CaptureCursor implements TraceCursor {
 
   @Override
   public int mapping() {
-    return numbers.mapping(swapIns.get(index));
+    return numbers.mapping(indexes.get(index));
   }
 
   @Override
   public int[] pages() {
-    return new int[] {numbers.page(swapIns.get(index))};
+    return new int[] {numbers.page(indexes.get(index))};
   }
 
   @Override
   public long[] costs() {
-    return new long[] {swapIns.get(index).write() ? 1 : 0};
+    return new long[] {swapIns.get(index).write() || laterStores.get(indexes.get(index)) ? 1 : 0};
   }
 
   /** The pauses already include what a fault on shared memory does around its swap-in. */

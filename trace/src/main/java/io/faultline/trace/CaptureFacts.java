@@ -14,6 +14,7 @@ public final class CaptureFacts {
 
   private final Map<String, String> values;
   private final CapturedAreas areas;
+  private final boolean usesVmaReadahead;
 
   CaptureFacts(Map<String, String> values, List<SwapIn> swapIns) {
     this.values = Map.copyOf(values);
@@ -25,6 +26,9 @@ public final class CaptureFacts {
                 .toList(),
             swapIns,
             growth("vmstat.pswpout").orElse(1) + growth("vmstat.zswpout").orElse(0) > 0);
+    usesVmaReadahead =
+        !text("/sys/kernel/mm/swap/vma_ra_enabled").orElse("").matches("(?i)false|0|n")
+            && areas().stream().noneMatch(this::isRotational);
   }
 
   public Optional<String> text(String key) {
@@ -88,9 +92,14 @@ public final class CaptureFacts {
     return 1 << Math.max(0, Math.min(MOST_PAGE_CLUSTER, order));
   }
 
-  /** The share of the machine's reads that zswap served. */
-  public double zswapShare() {
-    long loads = growth("vmstat.zswpin").orElse(0);
-    return loads == 0 ? 0 : (double) loads / (loads + growth("vmstat.pswpin").orElse(0));
+  /** Whether anonymous memory was read ahead by address ({@code swap_use_vma_readahead}). */
+  public boolean usesVmaReadahead() {
+    return usesVmaReadahead;
+  }
+
+  /** The growth of a counter in the target's cgroup, or else on the whole machine. */
+  OptionalLong ownGrowth(String counter) {
+    OptionalLong own = growth("memory.stat." + counter);
+    return own.isPresent() ? own : growth("vmstat." + counter);
   }
 }

@@ -51,10 +51,12 @@ final class CaptureFormat {
     final List<Slot> reads = new ArrayList<>();
     boolean missed;
     int folioPages = 1;
+    long readAt;
     long returnedAt = -1;
 
     Open(SwapIn begun) {
       this.begun = begun;
+      readAt = begun.startNanos();
     }
   }
 
@@ -67,6 +69,7 @@ final class CaptureFormat {
   private final Map<Integer, Long> lastStarts = new HashMap<>();
   private final Map<Integer, Open> open = new TreeMap<>();
   private final Map<Bound, Region> vmas = new HashMap<>();
+  private final Map<Region, Long> ends = new HashMap<>();
   private final List<SwapIn> swapIns = new ArrayList<>();
   private long reads;
   private long lost;
@@ -132,7 +135,7 @@ final class CaptureFormat {
       throw new TraceLimit(
           "the times of the capture span more than " + MOST_DAYS + " days, which is the limit");
     }
-    return new Capture(sha256, new CaptureFacts(facts, swapIns), swapIns, names, reading);
+    return new Capture(sha256, new CaptureFacts(facts, swapIns), swapIns, names, ends, reading);
   }
 
   private void lost(Matcher note) {
@@ -186,6 +189,7 @@ final class CaptureFormat {
     } else if (kind.equals("miss")) {
       present.missed = true;
     } else if (kind.equals("read")) {
+      present.readAt = nanos;
       addRead(present, fields);
     } else {
       present.returnedAt = nanos;
@@ -214,8 +218,12 @@ final class CaptureFormat {
   private SwapIn shmem(int thread, long nanos, String fields) {
     Region inode = new Region(true, field(fields, "inode"), 0);
     Slot slot = entry(field(fields, "entry") >>> 1); // xa_to_value
-    return new SwapIn(
-        thread, nanos, nanos, inode, field(fields, "page"), slot, false, false, List.of(), 1);
+    long page = field(fields, "page");
+    if (page >>> (Long.SIZE - PAGE_SHIFT) != 0) {
+      throw lines.wrong("expected the index of a page after 'page='");
+    }
+    ends.merge(inode, page + 1, Math::max);
+    return new SwapIn(thread, nanos, nanos, inode, page, slot, false, false, List.of(), 1, 0);
   }
 
   private SwapIn anon(int thread, long nanos, String fields) {
@@ -227,6 +235,7 @@ final class CaptureFormat {
         vmas.getOrDefault(start, vmas.getOrDefault(end, new Region(false, mm, start.page())));
     vmas.put(start, vma);
     vmas.put(end, vma);
+    ends.merge(vma, end.page(), Math::max);
     Slot slot =
         fields.contains(" area=")
             ? slot(field(fields, "area"), field(fields, "offset"))
@@ -242,7 +251,8 @@ final class CaptureFormat {
         write,
         false,
         List.of(),
-        1);
+        1,
+        0);
   }
 
   /** {@code __swp_type} and {@code __swp_offset} in arch/x86/include/asm/pgtable_64.h. */
@@ -304,7 +314,8 @@ final class CaptureFormat {
               begun.write(),
               ended.missed,
               List.copyOf(ended.reads),
-              ended.folioPages));
+              ended.folioPages,
+              Math.max(0, ended.returnedAt - ended.readAt)));
       limit(swapIns.size(), MOST_SWAP_INS, "swap-ins");
       reading.reached(swapIns.size(), 0);
     }

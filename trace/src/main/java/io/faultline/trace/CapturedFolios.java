@@ -11,8 +11,8 @@ import java.util.TreeSet;
 import java.util.stream.IntStream;
 
 /**
- * Finds the large folios of a capture in format 1, which lists only the first slot of each. The
- * kernel reads them only from synchronous devices such as zram, and counts all their pages.
+ * Finds the large folios of a capture that lists only the first slot of each. The kernel reads them
+ * only from synchronous devices such as zram, and counts all their pages.
  */
 final class CapturedFolios {
   static final int MOST_PAGES = 512;
@@ -31,7 +31,9 @@ final class CapturedFolios {
     this.listed = listed;
     long reads = listed.stream().mapToLong(each -> each.reads().size()).sum();
     long unlisted = facts.growth("vmstat.pswpin").orElse(reads) - reads;
-    if (facts.number(CaptureFormat.VERSION).orElse(1) == 1 && unlisted > Capture.NOTABLE * reads) {
+    boolean lacksSizes =
+        facts.number(CaptureFormat.VERSION).orElse(1) == 1 || facts.text("folio-sizes").isPresent();
+    if (lacksSizes && unlisted > Capture.NOTABLE * reads) {
       explain(unlisted);
     }
   }

@@ -1,12 +1,14 @@
 package io.faultline.trace;
 
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.IntStream;
 
 /**
  * The reclaim that went on during a capture. The replay keeps a cgroup at a limit, so that each
@@ -54,13 +56,31 @@ public record CapturedReclaim(int pages, double dirtyShare) {
       Collections.sort(distances);
       pages = Math.min(pages, distances.get((int) (distances.size() * OUTLIERS)));
     }
-    OptionalLong written = facts.growth("vmstat.pswpout");
+    OptionalLong written = facts.ownGrowth("pswpout");
     double dirty =
         stolen.isEmpty() || written.isEmpty()
             ? 1
-            : (double) (written.getAsLong() + facts.growth("vmstat.zswpout").orElse(0))
+            : (double) (written.getAsLong() + facts.ownGrowth("zswpout").orElse(0))
                 / stolen.getAsLong();
     return Optional.of(
         new CapturedReclaim((int) Math.max(FEWEST_PAGES, pages), Math.min(1, dirty)));
+  }
+
+  /**
+   * The swap-ins by loads whose pages are stored to later, which causes no swap-in. They are spread
+   * evenly, so that reclaim has to write the captured share of the pages.
+   */
+  BitSet laterStores(List<SwapIn> swapIns) {
+    int[] loads =
+        IntStream.range(0, swapIns.size())
+            .filter(i -> !swapIns.get(i).write() && !swapIns.get(i).region().shmem())
+            .toArray();
+    long reads = swapIns.stream().mapToLong(each -> each.reads().size()).sum();
+    double share = (dirtyShare * reads - (swapIns.size() - loads.length)) / loads.length;
+    BitSet stores = new BitSet();
+    for (int i = 0; i < loads.length; i++) {
+      stores.set(loads[i], (long) ((i + 1) * share) > (long) (i * share));
+    }
+    return stores;
   }
 }

@@ -10,6 +10,7 @@ import java.util.stream.IntStream;
  * @param missed whether it did not find its page in the swap cache
  * @param reads the slots that it read, including readahead; empty if the capture does not list them
  * @param folioPages the size of the folio that it read; the reads list all slots of a large one
+ * @param lastReadNanos the time from its last read to its end; all of its time if it lists none
  */
 public record SwapIn(
     int thread,
@@ -21,7 +22,8 @@ public record SwapIn(
     boolean write,
     boolean missed,
     List<Slot> reads,
-    int folioPages) {
+    int folioPages,
+    long lastReadNanos) {
 
   /**
    * A VMA or a shared memory object.
@@ -35,6 +37,17 @@ public record SwapIn(
   public record Slot(int area, int offset) {
     static Slot unpacked(long packed) {
       return new Slot((int) (packed >> Integer.SIZE), (int) packed);
+    }
+
+    /** The first slots of aligned blocks must not collide. */
+    @Override
+    public int hashCode() {
+      return Long.hashCode(packed() * 0x9e3779b97f4a7c15L);
+    }
+
+    @Override
+    public boolean equals(Object other) {
+      return other instanceof Slot slot && slot.packed() == packed();
     }
 
     long packed() {
@@ -57,7 +70,23 @@ public record SwapIn(
   }
 
   SwapIn reading(Slot own, List<Slot> all, int pages) {
-    return new SwapIn(thread, startNanos, endNanos, region, page, own, write, missed, all, pages);
+    return new SwapIn(
+        thread, startNanos, endNanos, region, page, own, write, missed, all, pages, lastReadNanos);
+  }
+
+  SwapIn lasting(long nanos) {
+    return new SwapIn(
+        thread,
+        startNanos,
+        startNanos + nanos,
+        region,
+        page,
+        slot,
+        write,
+        missed,
+        reads,
+        folioPages,
+        Math.min(lastReadNanos, nanos));
   }
 
   public long nanos() {

@@ -1,5 +1,6 @@
 package io.faultline.actors.machine;
 
+import io.faultline.actors.readahead.VmaReadahead;
 import io.faultline.actors.vma.VmaState;
 import io.faultline.actors.zswap.ZswapPool;
 import io.faultline.config.CaptureExperiment;
@@ -7,10 +8,12 @@ import io.faultline.protocol.SwapEntry;
 import io.faultline.trace.Capture;
 import io.faultline.trace.CapturedLayout.Page;
 import io.faultline.trace.CapturedLayout.Place;
+import io.faultline.trace.CapturedMapping;
 import io.faultline.trace.SwapIn;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.TreeSet;
 
 /** Puts the pages of a machine where they were when its capture began. */
 final class CapturedStart {
@@ -37,6 +40,9 @@ final class CapturedStart {
   void layOut() {
     capture.layout().pages().forEach(this::layOut);
     Layout.resumeScans(state);
+    for (int mapping = 0; mapping < capture.capturedMappings().size(); mapping++) {
+      setReadahead(ofMapping.get(mapping), capture.capturedMappings().get(mapping));
+    }
     int group = ofMapping.get(0).group();
     ZswapPool zswap = state.zswap;
     state.memory.layOutPools(
@@ -44,6 +50,16 @@ final class CapturedStart {
         zswap == null ? 0 : zswap.frames(),
         group,
         zswap == null ? 0 : zswap.chargedPages(group));
+  }
+
+  /** A first window of one page shows a state without hits, and a large one shows many. */
+  private static void setReadahead(VmaState vma, CapturedMapping mapping) {
+    for (int word : new TreeSet<>(mapping.processes().values())) {
+      int window = mapping.firstWindows().get(word);
+      if (window == 1 || window > CapturedMapping.FRESH_WINDOW) {
+        vma.revertReadahead(word, VmaReadahead.pack(0, 1, Math.max(0, window - 2)));
+      }
+    }
   }
 
   private void layOut(Page page) {

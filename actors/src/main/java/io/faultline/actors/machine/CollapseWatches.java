@@ -17,6 +17,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.ObjIntConsumer;
 import java.util.function.Supplier;
 
 /** Puts a {@link CollapseWatch} on each readahead state that several tasks can use. */
@@ -24,6 +25,8 @@ final class CollapseWatches {
 
   private static final int FEWEST_KEPT_PAGES = 64;
   private static final int MOST_KEPT_PAGES = 8192;
+
+  private record Word(int vma, int index) {}
 
   private final MachineState state;
   private final int keptPages;
@@ -52,30 +55,38 @@ final class CollapseWatches {
       return;
     }
     Map<Integer, BitSet> ofScope = new TreeMap<>();
-    Map<MachineState.Range, BitSet> ofWord =
-        new TreeMap<>(
-            Comparator.comparingInt(MachineState.Range::vma)
-                .thenComparingInt(MachineState.Range::first));
-    for (int task = 0; task < state.tasks.size(); task++) {
-      random.set(task, isRandom(task));
-      for (MachineState.Range range : ranges(state.tasks.get(task))) {
-        if (state.vmasDecide() && range.vma() < state.firstObject()) {
-          ofWord.computeIfAbsent(range, any -> new BitSet()).set(task);
-        } else if (range.vma() < state.vmas.size()) {
-          ofScope
-              .computeIfAbsent(state.scopes.of(task, range.vma()), any -> new BitSet())
-              .set(task);
-        }
-      }
+    Map<Word, BitSet> ofWord =
+        new TreeMap<>(Comparator.comparingInt(Word::vma).thenComparingInt(Word::index));
+    ObjIntConsumer<MachineState.Range> note =
+        (range, task) -> {
+          if (state.vmasDecide() && range.vma() < state.firstObject()) {
+            Word word =
+                new Word(range.vma(), state.vmas.get(range.vma()).word(range.first(), task));
+            ofWord.computeIfAbsent(word, any -> new BitSet()).set(task);
+          } else if (range.vma() < state.vmas.size()) {
+            ofScope
+                .computeIfAbsent(state.scopes.of(task, range.vma()), any -> new BitSet())
+                .set(task);
+          }
+        };
+    for (int process = 0; process < experiment.processes().size(); process++) {
+      state.tasksOf(process).forEach(task -> random.set(task, isRandom(task)));
+      forEachUse(process, note);
     }
     ofScope.forEach(this::watchScope);
     ofWord.forEach(this::watchWord);
   }
 
-  private List<MachineState.Range> ranges(MachineState.TaskPlace task) {
-    return experiment.processes().get(task.processIndex()).trace().isPresent()
-        ? state.swapBacked(task.processIndex())
-        : task.places();
+  private void forEachUse(int process, ObjIntConsumer<MachineState.Range> note) {
+    if (experiment.processes().get(process).trace().isPresent()) {
+      for (MachineState.Range range : state.swapBacked(process)) {
+        state.users(process, range.vma()).forEach(task -> note.accept(range, task));
+      }
+    } else {
+      for (int task : state.tasksOf(process)) {
+        state.tasks.get(task).places().forEach(range -> note.accept(range, task));
+      }
+    }
   }
 
   private void watchScope(int index, BitSet users) {
@@ -90,14 +101,14 @@ final class CollapseWatches {
     }
   }
 
-  private void watchWord(MachineState.Range range, BitSet users) {
+  private void watchWord(Word word, BitSet users) {
     int[] tasks = atRisk(users, false);
     if (tasks.length > 0) {
       watches.add(
           state
               .vmas
-              .get(range.vma())
-              .watch(range.first(), rules(() -> HitsHeuristic.BY_ADDRESSES, true), tasks));
+              .get(word.vma())
+              .watch(word.index(), rules(() -> HitsHeuristic.BY_ADDRESSES, true), tasks));
     }
   }
 

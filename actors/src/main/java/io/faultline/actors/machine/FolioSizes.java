@@ -6,6 +6,7 @@ import io.faultline.config.FolioSpec;
 import io.faultline.config.Kernel;
 import io.faultline.config.KernelRule;
 import io.faultline.config.VmaSpec;
+import io.faultline.trace.CapturedMapping;
 import java.util.List;
 
 /** The large folios that the settings and the kernel version allow each VMA. */
@@ -13,11 +14,13 @@ final class FolioSizes {
 
   private final Experiment experiment;
   private final PageContents contents;
+  private final CapturedVmas captured;
 
   /** Of the VMAs of processes. Those of builds follow them, and have no advice. */
   private final List<VmaSpec.Advice> advice;
 
-  FolioSizes(Experiment experiment, PageContents contents) {
+  FolioSizes(Experiment experiment, PageContents contents, CapturedVmas captured) {
+    this.captured = captured;
     this.experiment = experiment;
     this.contents = contents;
     this.advice =
@@ -29,15 +32,22 @@ final class FolioSizes {
 
   /** Whether the kernel version has any of the sizes that are enabled. */
   boolean any() {
-    return existing(experiment.machine().folios().anySizes()) != 0;
+    return existing(experiment.machine().folios().anySizes()) != 0 || captured.hasFolios();
   }
 
   private int existing(int sizes) {
     return sizes & -KernelRule.SMALLEST_LARGE_FOLIO.in(experiment.kernel());
   }
 
-  /** The rules of a VMA that is no tmpfs object. */
-  FolioRules of(int vma, boolean hasZswap) {
+  /** A tmpfs object has large folios only if a capture has read them. */
+  FolioRules of(int vma, boolean object, boolean hasZswap) {
+    int read = captured.of(vma).map(CapturedMapping::folioSizes).orElse(0);
+    if (read != 0 && !hasZswap) {
+      return new FolioRules(0, read, true, false, true, false, false, false, contents::isZero);
+    }
+    if (object) {
+      return FolioRules.NEVER;
+    }
     FolioSpec spec = experiment.machine().folios();
     VmaSpec.Advice own = vma < advice.size() ? advice.get(vma) : VmaSpec.Advice.NONE;
     int sizes = existing(spec.sizes(own));

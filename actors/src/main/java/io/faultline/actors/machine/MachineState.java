@@ -53,6 +53,7 @@ import io.faultline.config.TracedFiles;
 import io.faultline.config.TracedObjects;
 import io.faultline.config.VmaSpec;
 import io.faultline.protocol.KernelThreads;
+import io.faultline.trace.CapturedMapping;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collections;
@@ -135,6 +136,7 @@ final class MachineState {
 
   final ReadaheadScopes scopes;
   final FolioSizes folios;
+  final CapturedVmas captured;
   final SwapDevices swapDevices;
   final Observations observations = new Observations(this);
   private @Nullable SlotPages slotPages;
@@ -173,7 +175,8 @@ final class MachineState {
                 areaPages,
                 swapDevices.rotationalAreas()));
     PageContents contents = new PageContents(experiment);
-    folios = new FolioSizes(experiment, contents);
+    captured = new CapturedVmas(experiment);
+    folios = new FolioSizes(experiment, contents, captured);
     boolean zeroMap = KernelRule.ZERO_MAP.in(kernel) && (contents.anyZero() || folios.any());
     swapCache = zeroMap ? empty.withZeroMap(contents::isZero) : empty;
     memory =
@@ -298,7 +301,7 @@ final class MachineState {
       int firstVma = vmas.size();
       firstVmas.put(process.name(), firstVma);
       for (VmaSpec vma : process.vmas()) {
-        int rows = 1 + forks.getOrDefault(process.name(), 0);
+        int rows = 1 + forks.getOrDefault(process.name(), 0) + captured.parents(vmas.size());
         PageTable table = new PageTable(nextTags(vma.content()), vma.pages(), rows);
         addVma(process.name() + "." + vma.name(), group, table);
         vmas.get(vmas.size() - 1).joinMm(firstVma);
@@ -397,7 +400,13 @@ final class MachineState {
 
   private void addVma(String name, int group, PageTable table) {
     int vma = vmas.size();
-    vmas.add(new VmaState(vma, name, group, table, ledgerRows, VirtualPages.of(vma, 0)));
+    Map<Integer, Integer> forks =
+        captured
+            .of(vma)
+            .filter(CapturedMapping::forked)
+            .map(CapturedMapping::processes)
+            .orElse(Map.of());
+    vmas.add(new VmaState(vma, name, group, table, ledgerRows, VirtualPages.of(vma, 0), forks));
   }
 
   /**
@@ -467,16 +476,29 @@ final class MachineState {
 
   /** Notes in the records of recorded threads how long they waited for memory. */
   void noteMemoryWaits() {
-    for (int t = 0; t < tasks.size(); t++) {
-      TaskPlace task = tasks.get(t);
-      if (experiment.processes().get(task.processIndex()).trace().isPresent()) {
-        task.record().waitedForMemory(0, swapCache.use().memoryNanos(t));
-        for (Range range : swapBacked(task.processIndex())) {
+    for (int p = 0; p < experiment.processes().size(); p++) {
+      if (experiment.processes().get(p).trace().isPresent()) {
+        tasksOf(p)
+            .forEach(t -> tasks.get(t).record().waitedForMemory(0, swapCache.use().memoryNanos(t)));
+        for (Range range : swapBacked(p)) {
           VmaState vma = vmas.get(range.vma());
-          task.record().waitedForMemory(vma.newPageMemoryNanos(t), vma.swappedInMemoryNanos(t));
+          for (int t : users(p, range.vma())) {
+            tasks
+                .get(t)
+                .record()
+                .waitedForMemory(vma.newPageMemoryNanos(t), vma.swappedInMemoryNanos(t));
+          }
         }
       }
     }
+  }
+
+  /** The threads of a recorded program that may use one of its VMAs or objects. */
+  List<Integer> users(int process, int vma) {
+    return captured
+        .of(vma)
+        .map(mapping -> List.copyOf(mapping.processes().keySet()))
+        .orElseGet(() -> tasksOf(process));
   }
 
   /** VMAs that processes have a copy of once the measured phase begins. */

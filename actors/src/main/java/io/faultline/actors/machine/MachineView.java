@@ -152,13 +152,9 @@ public final class MachineView {
   public Counter counter(int thread, String name) {
     VmaState vma = state.vmas.get(vmaIndexes.of(name));
     if (state.vmasDecide() && !vma.object()) {
-      int page = vma.pageInFault(thread);
+      int word = vma.word(vma.pageInFault(thread), thread);
       return new Counter(
-          "vma-" + name,
-          page / vma.table().rowPages(),
-          true,
-          () -> Optional.of(vma.readahead(page)),
-          Optional::empty);
+          "vma-" + name, word, true, () -> Optional.of(vma.readahead(word)), Optional::empty);
     }
     int scope = state.scopes.of(thread, vma.vma());
     return new Counter(

@@ -20,7 +20,6 @@ import io.faultline.actors.swap.SwapCache;
 import io.faultline.actors.swap.SwapLocks;
 import io.faultline.actors.swapoff.Swapoff;
 import io.faultline.actors.virtualtime.VirtualRuntime;
-import io.faultline.actors.vma.FolioRules;
 import io.faultline.actors.vma.Vma;
 import io.faultline.actors.vma.VmaState;
 import io.faultline.actors.work.WorkAccount;
@@ -188,9 +187,7 @@ record MachineWiring(
                             machine.cpus() > 1,
                             KernelRule.PAGEVEC_SIZE.in(experiment.kernel()),
                             machine.cpu().lockScale(),
-                            vma.object()
-                                ? FolioRules.NEVER
-                                : state.folios.of(vma.vma(), state.zswap != null),
+                            state.folios.of(vma.vma(), vma.object(), state.zswap != null),
                             mms.locksFor(vma.vma()),
                             byAddresses(routes, vma),
                             swapCache,

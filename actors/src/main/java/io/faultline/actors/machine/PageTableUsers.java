@@ -30,18 +30,30 @@ final class PageTableUsers implements Tlb.AddressSpaces {
         threadsWith[task] = threads;
       }
       for (MachineState.Range range : state.rangesOfProcess.get(process)) {
-        tasks[range.vma()][range.first() / rowPages(state, range.vma())] = threads;
+        tasks[range.vma()][range.first() / rowPages(state, range.vma())] =
+            users(state, range.vma(), threads);
       }
       Arrays.stream(threads)
           .flatMap(task -> mappedObjects(state.tasks.get(task)))
           .distinct()
           .forEach(object -> add(object, threads));
-      state.tracedObjects(process).forEach(object -> add(object.vma(), threads));
+      state
+          .tracedObjects(process)
+          .forEach(object -> add(object.vma(), users(state, object.vma(), threads)));
     }
     int firstWorker = state.tasks.size() + state.swapoffs.size();
     for (int worker = 0; worker < state.workers.size(); worker++) {
       add(state.workers.get(worker).vma(), new int[] {firstWorker + worker});
     }
+  }
+
+  /** The threads of a capture are one process here, although they come from many. */
+  private static int[] users(MachineState state, int vma, int[] threads) {
+    return state
+        .captured
+        .of(vma)
+        .map(mapping -> mapping.processes().keySet().stream().mapToInt(Integer::intValue).toArray())
+        .orElse(threads);
   }
 
   private static int rowPages(MachineState state, int vma) {

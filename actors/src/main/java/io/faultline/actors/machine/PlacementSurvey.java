@@ -116,9 +116,8 @@ final class PlacementSurvey {
         pairs);
   }
 
-  /** Of each VMA, as it is now. */
+  /** Of each VMA, as it was at the last call of {@link #whole}. */
   List<Placement> byVma() {
-    look();
     long[] pairs = new long[firstNumber.length];
     long[] adjacent = new long[firstNumber.length];
     for (SparseInts numbers : numberOnSlot) {

@@ -10,10 +10,12 @@ import io.faultline.actors.swap.ZramDevice;
 import io.faultline.actors.swap.ZramPool;
 import io.faultline.actors.work.WorkAccount;
 import io.faultline.actors.zswap.Zsmalloc;
+import io.faultline.config.CaptureExperiment;
 import io.faultline.config.CompressionTimes;
 import io.faultline.config.DeviceSpec;
 import io.faultline.config.Experiment;
 import io.faultline.config.FileSpec;
+import io.faultline.config.FolioSpec;
 import io.faultline.config.JitterSource;
 import io.faultline.config.KernelRule;
 import io.faultline.config.PostProcessingSpec;
@@ -23,6 +25,7 @@ import io.faultline.config.SwapAreaSpec;
 import io.faultline.config.TracedFiles;
 import io.faultline.config.pattern.SplitMix64;
 import io.faultline.device.DeviceQueue;
+import io.faultline.device.IoScheduler;
 import io.faultline.device.PlugRules;
 import io.faultline.device.RamDisk;
 import io.faultline.device.ServiceTimeModel;
@@ -150,7 +153,11 @@ final class SwapDevices {
   private DeviceQueue<BlockDeviceMessage> queue(
       DeviceSpec spec, ServiceTimeModel model, JitterSource jitter) {
     PlugRules plugs = spec.queue().plugRules(experiment.kernel());
-    if (!spec.model().queued()) {
+    if (!spec.model().queued() && CaptureExperiment.in(experiment).isPresent()) {
+      // Requests are served in parallel, but one CPU decompresses all of a captured huge page.
+      PlugRules whole = new PlugRules(plugs.requests(), false, false, FolioSpec.LARGEST);
+      return new DeviceQueue<>(model, jitter::apply, whole, IoScheduler.NONE);
+    } else if (!spec.model().queued()) {
       return new DeviceQueue<>(model, jitter::apply, plugs.requests());
     }
     DeviceQueue<BlockDeviceMessage> queue =

@@ -81,7 +81,10 @@ final class VmaWordSplit implements Split {
     VmaState vma = state.vmas.get(fault.vma());
     reads.put(
         fault.task(),
-        new Read(vma.readaheadWord(fault.page()), onMiss, vma.accessedAt(fault.task())));
+        new Read(
+            vma.readaheadWord(vma.word(fault.page(), fault.task())),
+            onMiss,
+            vma.accessedAt(fault.task())));
     return false;
   }
 
@@ -96,9 +99,9 @@ final class VmaWordSplit implements Split {
       return false;
     }
     VmaState vma = state.vmas.get(fault.vma());
-    if (vma.readaheadWord(fault.page()) != read.word()) {
+    if (vma.readaheadWord(vma.word(fault.page(), fault.task())) != read.word()) {
       holds.updateLost();
-      vma.revertReadahead(fault.page(), read.word());
+      vma.revertReadahead(vma.word(fault.page(), fault.task()), read.word());
     }
     return true;
   }

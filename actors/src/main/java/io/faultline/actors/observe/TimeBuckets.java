@@ -45,25 +45,31 @@ final class TimeBuckets {
     if (first == NOT_BEGUN) {
       first = bucket;
     }
-    while (bucket - first >= MOST) {
-      widen();
+    if (bucket - first >= MOST) {
+      widenFor(bucket);
       bucket = nanos >> shift;
     }
     return (int) (bucket - first);
   }
 
-  private void widen() {
-    long newFirst = first >> 1;
+  private void widenFor(long bucket) {
+    int steps = 1;
+    while ((bucket >> steps) - (first >> steps) >= MOST) {
+      steps++;
+    }
+    long newFirst = first >> steps;
     for (int used = used(0); used >= 0; used = used(used + 1)) {
       long[] lane = Objects.requireNonNull(counts(used));
       for (int i = 0; i < MOST; i++) {
         long count = lane[i];
-        lane[i] = 0;
-        lane[(int) (((first + i) >> 1) - newFirst)] += count;
+        if (count != 0) {
+          lane[i] = 0;
+          lane[(int) (((first + i) >> steps) - newFirst)] += count;
+        }
       }
     }
     first = newFirst;
-    shift++;
+    shift += steps;
   }
 
   /**
@@ -97,11 +103,15 @@ final class TimeBuckets {
 
   /** The first lane from a given one on in which anything was counted; -1 if there is none. */
   int used(int from) {
-    int lane = lanes.next(from);
-    while (lane >= 0 && counts(lane) == null) {
-      lane = lanes.next(lane + 1);
+    for (int lane = lanes.next(from); lane >= 0; lane = lanes.next(lane)) {
+      long[] @Nullable [] block = Objects.requireNonNull(lanes.of(lane));
+      for (int i = lane & (Blocks.SIZE - 1); i < Blocks.SIZE; i++, lane++) {
+        if (block[i] != null) {
+          return lane;
+        }
+      }
     }
-    return lane;
+    return -1;
   }
 
   /** Base-2 logarithm of the width of a bucket in nanoseconds. */

@@ -34,7 +34,8 @@ final class SwapVmaReadahead {
     this.state = state;
     this.trace =
         new ReadaheadTracepoints(
-            state.trace(), fault -> Optional.of(state.readahead(fault.page())));
+            state.trace(),
+            fault -> Optional.of(state.readahead(state.word(fault.page(), fault.task()))));
     this.table = state.table();
     this.clock = outside.clock();
     this.pageCluster = outside.pageCluster();
@@ -63,6 +64,16 @@ final class SwapVmaReadahead {
     }
   }
 
+  /** A captured fork finds in the swap cache what another one has mapped or is reading. */
+  void entered(int task) {
+    if (decides && state.hasCapturedForks()) {
+      int page = state.fault(task).page();
+      if (table.present(page) || table.inFault(page)) {
+        state.noteRetry(page, task);
+      }
+    }
+  }
+
   private static boolean countsHit(@Nullable UnuseWalk walk) {
     return walk == null || walk.rules.countsHit();
   }
@@ -70,7 +81,8 @@ final class SwapVmaReadahead {
   /** Decides the window of a miss from the VMA's own readahead word. */
   void missed(SwapFault fault) {
     trace.begin(fault);
-    long word = state.readaheadWord(fault.page());
+    int index = state.word(fault.page(), fault.task());
+    long word = state.readaheadWord(index);
     int hits = VmaReadahead.hits(VmaReadahead.fresh(word));
     readahead.decide(
         word,
@@ -78,7 +90,7 @@ final class SwapVmaReadahead {
         pageCluster,
         state.virtualPage(0),
         state.virtualEnd());
-    state.readaheadWord(fault.page(), readahead.word());
+    state.readaheadWord(index, readahead.word());
     boolean stolen = false;
     if (pageCluster > 0) {
       state.windows().count(fault.task(), fault.entry(), readahead.window(), hits);

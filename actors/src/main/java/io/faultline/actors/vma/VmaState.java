@@ -17,7 +17,9 @@ import io.faultline.protocol.observation.ReadaheadEvent;
 import io.faultline.protocol.observation.VmaEvent;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.function.ObjIntConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -41,6 +43,7 @@ public final class VmaState {
   private final HitLedger ledger;
   private final long firstVirtualPage;
   private final Vmstat vmstat = new Vmstat();
+  private final Map<Integer, Integer> forks;
   private final long[] readaheadWords;
   private final @Nullable CollapseWatch[] watches;
 
@@ -63,13 +66,34 @@ public final class VmaState {
    */
   public VmaState(
       int vma, String name, int group, PageTable table, LedgerRows rows, long firstVirtualPage) {
+    this(vma, name, group, table, rows, firstVirtualPage, Map.of());
+  }
+
+  /**
+   * The same for the forks of a capture, which use one row but have their own readahead words.
+   *
+   * @param forks the index of each task's word
+   */
+  public VmaState(
+      int vma,
+      String name,
+      int group,
+      PageTable table,
+      LedgerRows rows,
+      long firstVirtualPage,
+      Map<Integer, Integer> forks) {
+    this.forks = forks;
     this.firstVirtualPage = firstVirtualPage;
     this.vma = vma;
     this.mm = vma;
     this.name = name;
     this.group = group;
     this.table = table;
-    this.readaheadWords = new long[table.pages() / table.rowPages()];
+    this.readaheadWords =
+        new long
+            [Math.max(
+                table.pages() / table.rowPages(),
+                forks.isEmpty() ? 0 : 1 + Collections.max(forks.values()))];
     this.watches = new CollapseWatch[readaheadWords.length];
     this.windows = new WindowHistogram(rows.tasks());
     this.ledger = new HitLedger(rows, readaheadWords.length);
@@ -130,10 +154,9 @@ public final class VmaState {
 
   /** An address space is gone, and its readahead word. */
   void forgetReadahead(int page) {
-    int unspent = VmaReadahead.hits(VmaReadahead.fresh(readaheadWord(page)));
-    hitsLost += unspent - VmaReadahead.hits(VmaReadahead.fresh(0));
-    readaheadWord(page, 0);
-    int word = word(page);
+    int word = table.row(page);
+    hitsLost += hits(word) - VmaReadahead.hits(VmaReadahead.fresh(0));
+    readaheadWords[word] = 0;
     ledger.restarted(word, hits(word));
   }
 
@@ -184,11 +207,10 @@ public final class VmaState {
     }
   }
 
-  /** The fields of the readahead word of the process that has a page. */
-  public ReadaheadEvent.State readahead(int page) {
-    long word = readaheadWord(page);
-    return new ReadaheadEvent.State(
-        hits(word(page)), word >>> PAGE_SHIFT, VmaReadahead.window(word));
+  /** The fields of a readahead word. */
+  public ReadaheadEvent.State readahead(int index) {
+    long word = readaheadWords[index];
+    return new ReadaheadEvent.State(hits(index), word >>> PAGE_SHIFT, VmaReadahead.window(word));
   }
 
   /** Its page table. */
@@ -216,9 +238,14 @@ public final class VmaState {
     return readaheadWords.clone();
   }
 
-  /** Index of the word of the process that has a page. */
-  private int word(int page) {
-    return table.row(page);
+  /** Index of the word of the process in which a task faults on a page. */
+  public int word(int page, int task) {
+    return forks.isEmpty() ? table.row(page) : forks.getOrDefault(task, 0);
+  }
+
+  /** Whether a page that is mapped here may still be on swap for the process of a task. */
+  boolean hasCapturedForks() {
+    return !forks.isEmpty();
   }
 
   /** Hits that a word holds. */
@@ -226,39 +253,38 @@ public final class VmaState {
     return VmaReadahead.hits(VmaReadahead.fresh(readaheadWords[word]));
   }
 
-  /** The word of the process that has a page, as it is stored. */
-  public long readaheadWord(int page) {
-    return readaheadWords[word(page)];
+  /** A word as it is stored. */
+  public long readaheadWord(int word) {
+    return readaheadWords[word];
   }
 
   /**
    * Goes back to the word that a held thread has read. Hits that were earned since are forgotten,
    * and hits that were spent since return without an earner.
    */
-  public void revertReadahead(int page, long earlier) {
-    int word = word(page);
+  public void revertReadahead(int word, long earlier) {
     int before = hits(word);
     readaheadWords[word] = earlier;
     hitsLost += before - hits(word);
     ledger.changed(word, hits(word));
   }
 
-  void readaheadWord(int page, long word) {
-    readaheadWords[word(page)] = word;
+  void readaheadWord(int index, long word) {
+    readaheadWords[index] = word;
   }
 
-  /** Watches some tasks for a collapse from now on, at the word of the process that has a page. */
-  public CollapseWatch watch(int page, CollapseWatch.Rules rules, int[] tasks) {
-    ReadaheadEvent.State now = readahead(page);
+  /** Watches some tasks for a collapse from now on, at a word. */
+  public CollapseWatch watch(int word, CollapseWatch.Rules rules, int[] tasks) {
+    ReadaheadEvent.State now = readahead(word);
     ReadaheadState start = new ReadaheadState(now.hits(), now.position(), now.window());
     CollapseWatch watch = new CollapseWatch(rules, start, ledger, tasks);
-    watches[word(page)] = watch;
+    watches[word] = watch;
     return watch;
   }
 
   /** A window was decided by the word, which has been stored; says whether it is stolen. */
   boolean noteDecision(int page, int task, int window) {
-    int word = word(page);
+    int word = word(page, task);
     CollapseWatch watch = watches[word];
     if (watch != null) {
       watch.missed(task, virtualPage(page), window, 0, 0, virtualPage(page));
@@ -267,7 +293,7 @@ public final class VmaState {
   }
 
   void noteHit(int page, int task, int provider, boolean flagged, long at) {
-    int word = word(page);
+    int word = word(page, task);
     long before = readaheadWords[word];
     if (flagged && VmaReadahead.hits(VmaReadahead.fresh(before)) == VmaReadahead.MAX_HITS) {
       hitsLost++;
@@ -282,11 +308,11 @@ public final class VmaState {
 
   /** Stores the address of a retried fault in the word. The hits and the window stay. */
   void noteRetry(int page, int task) {
-    CollapseWatch watch = watches[word(page)];
+    CollapseWatch watch = watches[word(page, task)];
     if (watch != null) {
       watch.retried(task, virtualPage(page));
     }
-    int word = word(page);
+    int word = word(page, task);
     readaheadWords[word] =
         VmaReadahead.onHit(readaheadWords[word], virtualPage(page) << PAGE_SHIFT, false);
   }
