@@ -239,9 +239,15 @@ public final class Main implements Callable<Integer> {
    *     whoever read the output has left
    */
   static int execute(CommandLine commandLine, String... arguments) {
+    String[] words = withHelpAsAnOption(arguments);
+    if (words.length > 0 && words[0].equals("capture")) {
+      commandLine.getErr().println("faultline: " + Help.captureScript());
+      commandLine.getErr().flush();
+      return CommandLine.ExitCode.USAGE;
+    }
     int exitCode;
     try {
-      exitCode = commandLine.execute(withHelpAsAnOption(arguments));
+      exitCode = commandLine.execute(words);
     } catch (OutOfMemoryError e) {
       exitCode = FailureReport.report(e, commandLine);
     }

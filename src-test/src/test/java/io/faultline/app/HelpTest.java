@@ -64,6 +64,20 @@ class HelpTest {
   }
 
   @Test
+  void whoeverLooksForCapturesIsSentToTheScript() {
+    assertThat(typed("--help").out()).contains("faultline-capture");
+    for (String words :
+        List.of("capture", "capture --help", "help capture", "capture --pid 1 out")) {
+      Typed answer = typed(words.split(" ", -1));
+
+      assertThat(answer.exitCode()).isEqualTo(2);
+      assertThat(answer.err())
+          .hasLineCount(1)
+          .contains("tools/capture/capture", "faultline-capture");
+    }
+  }
+
+  @Test
   void explainAlsoLooksUpATerm() {
     assertThat(typed("explain", "readahead", "window"))
         .isEqualTo(typed("explain-term", "readahead", "window"));

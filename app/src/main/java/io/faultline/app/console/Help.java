@@ -1,5 +1,6 @@
 package io.faultline.app.console;
 
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -37,12 +38,21 @@ public final class Help {
             "  faultline sweep page-cluster-sweep --out results",
             "  faultline help run",
             "",
+            "To capture the swap-ins of a slow program, run the script faultline-capture",
+            "(tools/capture/capture in a clone). Give its file to faultline run.",
             "With FAULTLINE_RESIDENT=1, later commands reuse the JVM.",
             "faultline --stop-resident ends it.",
             "To write deterministic tests in Java, see docs/java-tests.md.");
     program
         .getHelpSectionMap()
         .put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, help -> list(program, groups));
+  }
+
+  /** The answer to {@code faultline capture}, which is not a command. */
+  public static String captureScript() {
+    Path script = Path.of(System.getProperty("faultline.home", ""), "tools", "capture", "capture");
+    return "to make a capture, run the script %s as root; the packages install it as faultline-capture"
+        .formatted(script);
   }
 
   /** Puts the examples above the options, and the command's own options above the shared ones. */
