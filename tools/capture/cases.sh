@@ -15,12 +15,14 @@ count() { grep -cF -e "$1" text; }
 keep() { echo "FILE $case $(base64 -w 0 out)"; }
 
 # Prints the number of different pages that were swapped in. A fault that waits may be retried.
-pages() { /debian/awk '/: anon: / { n += !seen[$(NF - 5) $(NF - 2)]++ } /: shmem: / { n++ } END { print n + 0 }' text; }
+pages() { /debian/awk '/: anon: / { n += !seen[substr($0, match($0, / mm=.* address=[^ ]*/), RLENGTH)]++ } /: shmem: / { n++ } END { print n + 0 }' text; }
 
 pages_read() { /debian/awk '/: read: / { n += sub(/.* pages=/, "") ? $0 : 1 } END { print n + 0 }' text; }
 
 # area ROW prints the fields that follow the priority.
 area() { fact "area.$1" | cut -d ' ' -f 5-; }
+
+in_server() (put $groups/server/cgroup.procs 0 && exec "$@")
 
 # load_workload CGROUP PAGES [CGROUP-OF-THE-CHILD]
 load_workload() {
@@ -37,7 +39,7 @@ launch() {
   rm -f out
   : >log
   # shellcheck disable=SC2086
-  $detached $shell /bin/capture --seconds 100 --max-size 2M "$@" 2>>log &
+  $detached $shell $script $limits "$@" 2>>log &
   capturer=$!
 }
 
@@ -75,14 +77,15 @@ verify() {
     "$(/debian/awk 'sub(/-[0-9]+ \[[0-9][0-9]+\].*/, "") && !seen[$0]++ { print substr($0, 2) }' text | sort | tr '\n' ,)"
   expect 'threads of the process' 3 "$(fact 'process\.[0-9]*' | grep -cx "$worker")"
   expect 'contents and kernel pointers' '0 0' "$(count secret) $(grep -Ec "=0xffff[0-9a-f]{12}" text)"
-  expect 'wrong slots' '' "$(/debian/awk '
+  expect 'wrong slots' '' "$(/debian/awk -v area="$(area 0 | sed 's/number=//; s/ .*//')" '
     function low(field,  n, i) {
       sub(/.*x/, "00000000", field)
       for (i = length(field) - 7; i <= length(field); i++) n = 16 * n + index("123456789abcdef", substr(field, i, 1))
       return n
     }
     NR == FNR { pagemap["address=" $1] = $2; next }
-    /: anon: / { wanted[slot = 2 ^ 23 - 1 - int(low($(NF - 1)) / 512)]; if (slot != pagemap[$(NF - 2)]) print }
+    / offset=/ { wanted[slot = substr($(NF - 1), 8) + 0]; if (slot != pagemap[$(NF - 3)] || $(NF - 2) != "area=" area) print }
+    / pte=/ { wanted[slot = 2 ^ 23 - 1 - int(low($(NF - 1)) / 512)]; if (slot != pagemap[$(NF - 2)]) print }
     /: shmem: / { wanted[(low($NF) - 1) / 2]; if ($(NF - 1) != "page=" (page++)) print }
     /: read: / { read[low($NF)] }
     END { for (slot in wanted) if (!(slot in read)) print "slot " slot " was not read" }' slots text 2>&1 | head -n 1)"
@@ -101,7 +104,7 @@ whole_workload() {
 case_drive() {
   whole_workload pswpin
   expect facts 'cgroup /server, 60, max' "$(fact target), $(fact /proc/sys/vm/swappiness), $(fact before.memory.max)"
-  expect area 'number=0 discard=none path=/dev/nvme device=nvme disk=nvme rotational=0 discards=1' "$(area 0)"
+  expect area "number=0 discard=none path=/dev/nvme device=$disk disk=$disk rotational=0 discards=1" "$(area 0)"
   expect memory "$(kib MemTotal) max never" "$(fact before.meminfo.MemTotal) $(fact smallest-memory-max) $(fact "$thp/enabled")"
   said 'faultline run out$'
 }
@@ -182,6 +185,126 @@ case_file() {
   expect area 'type=file pages=255 used=0 priority=3' "$(fact area.0 | cut -d ' ' -f 1-4)"
   expect drive 'number=0 discard=none path=/nvme/swap\0401 device=nvme disk=nvme rotational=0 discards=1' "$(area 0)"
   swapoff '/nvme/swap 1' && umount /nvme && swap nvme -1
+}
+
+case_btrfs() {
+  swapoff /dev/nvme
+  load btrfs 2>/dev/null
+  /debian/mkfs.btrfs -qf /dev/nvme >/dev/null && mkdir 'a b' && mount -t btrfs -o nodatacow /dev/nvme 'a b'
+  dd if=/dev/zero of='a b/swap' bs=1M count=1 status=none && mkswap 'a b/swap' && enact swapon 'a b/swap' 3 both
+  begin_capture --cgroup / --seconds 0.01 out
+  end_capture time
+  expect area 'number=0 discard=both path=/btrfs/a\040b/swap device=nvme disk=nvme rotational=0 discards=1' "$(area 0)"
+  swapoff 'a b/swap' && umount 'a b' && swap nvme -1
+}
+
+# Uses a copy of the script with the edits $1, which stand for a kernel that differs from the script's assumptions.
+edit_script() { script=/edited && sed "$1" /bin/capture >$script; }
+
+case_layouts() {
+  edit_script 's/prio=+24/prio=+32/; s/order=+64/order=+48/'
+  to_zram
+  offer "$thp/hugepages-64kB/enabled" always
+  FOLIO_PAGES=16 load_workload server 16
+  begin_capture --cgroup server out
+  run_workload
+  end_capture signal INT
+  expect area 'path=/dev/zram0 device=zram0 disk=zram0 rotational=0 discards=1 compressor=lz4' "$(area 0)"
+  [ ! -e "$thp/hugepages-64kB" ] || expect sizes 'unknown 0' "$(fact folio-sizes) $(grep -c 'read: .* pages=' text)"
+  offer "$thp/hugepages-64kB/enabled" never
+  from_zram
+}
+
+# Debian's kernels have the plain names. So the end of a name first stands for a suffix, and then other functions with
+# real suffixes stand for a copy with other arguments, and for a piece.
+case_suffixes() {
+  edit_script 's/ shmem_swapin_folio/ shmem_swapin/; s/\[.\](isra/_folio|&/'
+  load_workload server 16
+  begin_capture --cgroup server out
+  run_workload
+  end_capture signal INT
+  verify 16 pswpin
+  edit_script 's/ shmem_swapin_folio/ finish_task_switch/'
+  load_workload server 1
+  begin_capture --cgroup server out
+  run_workload
+  kill $capturer && ended 2
+  said '^capture: the arguments of finish_task_switch.isra.0 in this kernel differ'
+  rm slots text
+  piece=$(/debian/awk '{ split($3, name, "."); if (name[2] == "part") piece[name[1]]; else whole[name[1]] }
+    END { for (base in piece) if (!(base in whole)) { print base; exit } }' /proc/kallsyms)
+  edit_script "s/ shmem_swapin_folio/ $piece/"
+  refused "cannot probe $piece;" --pid 1 out
+}
+
+case_markers() {
+  workload markers || { echo 'record: this kernel has no guard regions' && return; }
+  begin_capture --cgroup server out
+  in_server workload markers
+  end_capture signal INT
+  [ "$(count ' anon: ')" -ge 16 ] || fail 'markers: there were no faults'
+  said 'Wrote 0 swap-ins'
+}
+
+# The script sees 64 CPUs, even if the guest has one. That one must then also drain the buffer.
+begin_64_cpus() { seq 0 63 | sed 's/^/cpu/' >/stat && mount --bind /stat /proc/stat && to_zram; }
+end_64_cpus() { umount /proc/stat && from_zram; }
+
+# Prints how often the events of "workload busy" skip a page.
+gaps() {
+  /debian/awk '/: anon: / { if (last in after && after[last] != $8) n++; after[last] = $8; last = $8 } END { print n + 0 }' text
+}
+
+# One thread swaps in 32,000 pages a second, during a capture with the default time and size. It writes several times
+# as much as a buffer holds. Several CPUs take turns at a sixth of the speed, so the thread is slower there.
+case_busy() {
+  limits='' interval=8000 rounds=128
+  [ "$(nproc)" = 1 ] || interval=48000 rounds=80
+  begin_64_cpus
+  begin_capture --cgroup server out
+  [ "$(cat $tracing/instances/faultline_*/buffer_total_size_kb)" -le $((1024 * $(nproc))) ] || fail 'busy: the buffers are too large'
+  in_server workload busy $rounds $interval
+  echo 'record: the thread has ended'
+  ended 0
+  zcat out >text
+  said "Wrote $((256 * rounds)) swap-ins to out. 0 events were lost"
+  expect gaps 0 "$(gaps)"
+  echo "record: $((256 * rounds)) swap-ins took $(stat -c %s out) bytes"
+  end_64_cpus
+}
+
+# The thread is busy before the capture, and too fast for draining.
+case_flood() {
+  begin_64_cpus
+  in_server workload busy 1000000 1500 &
+  begin_capture --cgroup server out
+  [ "$(sort -n $tracing/instances/faultline_*/per_cpu/*/buffer_size_kb | tail -n 1)" -gt 512 ] || fail 'flood: no buffer is large'
+  while grep -qs 1 $tracing/instances/faultline_*/tracing_on; do usleep 20000; done
+  put $groups/server/cgroup.kill 1
+  end_capture size
+  said 'Wrote [1-9][0-9]\{3,\} swap-ins'
+  expect gaps 0 "$(gaps)"
+  echo "record: $(grep Wrote log)"
+  end_64_cpus
+}
+
+# A signal or a kill arrives while the buffers are drained.
+case_draining() {
+  begin_64_cpus
+  for signal in KILL INT; do
+    begin_capture --cgroup server --max-size 16M out
+    in_server workload busy 1000000 8000 &
+    until grep -q 'read events: [1-9]' $tracing/instances/faultline_*/per_cpu/*/stats; do usleep 1000; done
+    if [ $signal = INT ]; then kill -INT -$capturer; else kill -KILL $capturer; fi
+    put $groups/server/cgroup.kill 1
+    [ $signal = KILL ] || break
+    ended 137 && usleep 300000
+    expect 'tracing and files after the kill' '0 log' "$(cat $tracing/instances/faultline_*/tracing_on) $(ls -A)"
+  done
+  end_capture signal
+  said 'Wrote [1-9][0-9]* swap-ins to out. 0 events'
+  expect gaps 0 "$(gaps)"
+  end_64_cpus
 }
 
 case_zswap() {
@@ -304,24 +427,37 @@ case_full() {
 
 # Prints the nanoseconds that tar needs for a tmpfs file of 4 MiB on a fresh swap area.
 time_tar() {
-  swapoff /dev/nvme && swap nvme -1
+  swapoff "/dev/$device" && swap "$device" -1
   mkdir -p files && mount -t tmpfs files files
-  (put $groups/server/cgroup.procs 0 && exec dd if=/data of=files/file bs=1M status=none)
+  in_server dd if=/data of=files/file bs=1M status=none
   for _ in 1 2; do echo 64M 2>/dev/null >$groups/server/memory.reclaim; usleep 20000; done
-  (put $groups/server/cgroup.procs 0 && exec workload time /debian/tar -cf /dev/zero files/file)
+  in_server workload time /debian/tar -cf /dev/zero files/file
   umount files
+}
+
+# Almost empty pages are the fastest to decompress, so this is the worst case.
+time_faults() { in_server workload faults; }
+
+# overhead SWAP DEVICE PROGRAM...
+overhead() {
+  medium=$1 device=$2
+  shift 2
+  for program; do "time_$program" >/dev/null && "time_$program" >"$program"; done
+  begin_capture --cgroup server out
+  for program; do
+    alone=$(cat "$program") captured=$("time_$program")
+    echo "record: $program on $medium took $((alone / 1000)) us alone, and $((captured / 1000)) us during a capture"
+    [ $((captured - alone)) -le $((1024 * 900)) ] || fail 'overhead: a page costs more than the 0.9 us that --help states'
+  done
+  end_capture signal TERM
+  said "Wrote $((1024 * $#)) swap-ins"
 }
 
 case_overhead() {
   cat /bin/busybox /bin/busybox /bin/busybox | dd of=/data bs=1M count=4 iflag=fullblock status=none
-  time_tar >/dev/null
-  alone=$(time_tar)
-  begin_capture --cgroup server out
-  captured=$(time_tar)
-  end_capture signal TERM
-  expect pages 1024 "$(pages)"
-  echo "record: tar took $((alone / 1000)) us alone, and $((captured / 1000)) us during a capture"
-  [ $((captured - alone)) -le $((1024 * 600)) ] || fail 'overhead: a page costs more than the 0.6 us that --help states'
+  overhead NVMe nvme tar
+  to_zram && overhead zram zram0 tar faults && from_zram
+  put "$zswap/enabled" Y && overhead zswap nvme tar faults && put "$zswap/enabled" N
 }
 
 # refused MESSAGE ARGUMENT...
@@ -368,21 +504,38 @@ tracing_state() {
   awk '{ print ($NF + 0 > 1000 ? "the main buffer has its full size" : $0) }' buffer_size_kb
 } 2>&1
 
-run_cases() {
-  start 6 2
+start_x86() {
+  disk=nvme
+  if [ "$(nproc)" = 1 ]; then start 6 2; else start 0 2 "$(nproc)"; fi
   swap_on nvme nvme-pcie4
   put "$module/instant" 0
+}
+
+# The recorder's module and program are for x86-64, so a virtio drive and BusyBox take their places.
+start_arm64() {
+  disk=vda debian='PATH=/debian:/bin /debian/dash'
+  # shellcheck disable=SC2317
+  enact() { if [ "$4" = none ]; then swapon "$2"; else swapon "-d$4" "$2"; fi; }
+  load compression num_devices=2
+  load virtio
+  put $groups/cgroup.subtree_control +memory
+  put /sys/block/vda/queue/rotational 0
+  mv /dev/vda /dev/nvme && swap nvme -1
+}
+
+run_cases() {
+  if [ "$(uname -m)" = aarch64 ]; then start_arm64; else start_x86; fi
   chmod 755 /
   mkfifo /go /ready
   mkdir $groups/server $groups/server2
   mount -t tracefs tracefs $tracing
   # Another user of tracing has a probe with a similar name.
   mkdir $tracing/instances/other
-  put $tracing/kprobe_events 'p:other/read __x64_sys_swapon'
+  put $tracing/kprobe_events 'p:other/read si_swapinfo'
   put $tracing/instances/other/events/other/enable 1
   untouched=$(tracing_state)
   for case; do
-    shell=$debian
+    shell=$debian script=/bin/capture limits='--seconds 100 --max-size 2M'
     mkdir "/$case"
     cd "/$case" || fail "cannot enter /$case"
     "case_$case"

@@ -3,6 +3,9 @@
  *
  *   workload PAGES SLOTS-FILE [CGROUP]
  *   workload time PROGRAM [ARGUMENT]...    prints how many nanoseconds the program takes
+ *   workload busy ROUNDS MICROSECONDS      swaps 256 pages out and in at that interval, and often moves to another CPU
+ *   workload faults                        prints how many nanoseconds it takes to swap in 1024 anonymous pages
+ *   workload markers                       causes 16 swap faults that are no swap-ins, if the kernel has guard regions
  *
  * Four threads read PAGES pages each: "sequential" and "random" from anonymous memory, "tmpfs" from a file, and a child
  * process with an awkward name from inherited memory. The child starts in CGROUP, if that is given.
@@ -103,18 +106,70 @@ static void *read_file(void *buffer)
 	return NULL;
 }
 
+static long now(void)
+{
+	struct timespec time;
+
+	clock_gettime(CLOCK_MONOTONIC, &time);
+	return time.tv_sec * 1000000000 + time.tv_nsec;
+}
+
 static int time_program(char **command)
 {
-	struct timespec from, to;
+	long from = now();
 	int status;
 
-	clock_gettime(CLOCK_MONOTONIC, &from);
 	if (fork() == 0)
 		_exit(execv(command[0], command));
 	wait(&status);
-	clock_gettime(CLOCK_MONOTONIC, &to);
-	printf("%ld\n", (to.tv_sec - from.tv_sec) * 1000000000 + to.tv_nsec - from.tv_nsec);
+	printf("%ld\n", now() - from);
 	return status != 0;
+}
+
+static int time_faults(void)
+{
+	pages = 1024;
+	char *memory = swapped(MAP_PRIVATE | MAP_ANONYMOUS, -1);
+	long from = now();
+
+	scan(memory);
+	printf("%ld\n", now() - from);
+	return 0;
+}
+
+static int stay_busy(long rounds, long interval)
+{
+	pages = 256;
+	char *memory = swapped(MAP_PRIVATE | MAP_ANONYMOUS, -1);
+	long cpus = sysconf(_SC_NPROCESSORS_ONLN), from = now();
+
+	for (long round = 0; round < rounds; round++) {
+		long early = round * interval - (now() - from) / 1000;
+		cpu_set_t one;
+
+		if (early > 0)
+			usleep(early);
+		CPU_ZERO(&one);
+		CPU_SET((1 + round / 40 * 7) % cpus, &one);
+		sched_setaffinity(0, sizeof(one), &one);
+		scan(memory);
+		if (madvise(memory, pages * PAGE, MADV_PAGEOUT))
+			err(1, "madvise");
+	}
+	return 0;
+}
+
+static int touch_markers(void)
+{
+	enum { GUARD_INSTALL = 102 };
+	char *memory = mmap(NULL, 16 * PAGE, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
+
+	if (madvise(memory, 16 * PAGE, GUARD_INSTALL))
+		return 1;
+	for (int page = 0; page < 16; page++)
+		if (access(memory + page * PAGE, F_OK) == 0)
+			errx(1, "a guard page is readable");
+	return 0;
 }
 
 int main(int count, char **arguments)
@@ -127,6 +182,12 @@ int main(int count, char **arguments)
 
 	if (count > 2 && !strcmp(arguments[1], "time"))
 		return time_program(arguments + 2);
+	if (count > 3 && !strcmp(arguments[1], "busy"))
+		return stay_busy(atol(arguments[2]), atol(arguments[3]));
+	if (count > 1 && !strcmp(arguments[1], "faults"))
+		return time_faults();
+	if (count > 1 && !strcmp(arguments[1], "markers"))
+		return touch_markers();
 	if (mlockall(MCL_CURRENT | MCL_FUTURE | MCL_ONFAULT))
 		err(1, "mlockall");
 	if (count < 3 || (pages = atol(arguments[1])) < 1 || !(slots = fopen(arguments[2], "w")))

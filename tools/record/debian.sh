@@ -6,7 +6,7 @@ export LC_ALL=C # what apt prints is read
 settings=$work/apt.conf
 printf 'Dir::Cache "%s"; Dir::Cache::pkgcache "pkgcache.bin";\n' "$work" >"$settings"
 
-# Makes a suite apt's only source.
+# read_suite SUITE [ARCHITECTURE] makes a suite apt's only source.
 read_suite() {
   label=Debian
   [ "${1%-security}" = "$1" ] || label=Debian-Security
@@ -14,14 +14,15 @@ read_suite() {
   mirror=$(apt-get indextargets --format '$(REPO_URI)' "Label: $label" | head -n 1)
   [ -n "$mirror" ] || fail "apt knows no $label mirror: add one to its sources, and run apt-get update"
   mkdir -p "$work/lists/partial" "$work/none"
-  printf 'deb [arch=amd64 target=Packages signed-by=%s] %s %s main\n' \
-    /usr/share/keyrings/debian-archive-keyring.gpg "$mirror" "$1" >"$work/sources.list"
+  printf 'deb [arch=%s target=Packages signed-by=%s] %s %s main\n' \
+    "${2:-amd64}" /usr/share/keyrings/debian-archive-keyring.gpg "$mirror" "$1" >"$work/sources.list"
   # Proxies and the like stay in force; the hooks of an update are for the machine's own lists.
   cat >>"$settings" <<END
 Dir::Etc::SourceList "$work/sources.list";
 Dir::Etc::SourceParts "$work/none";
 Dir::State::Lists "$work/lists";
 Dir::State::status "/dev/null";
+APT::Architecture "${2:-amd64}";
 #clear APT::Update;
 END
   apt-get -c "$settings" -q --error-on=any update >"$work/log" 2>&1 || {

@@ -54,6 +54,17 @@ class CaptureFormatTest {
   }
 
   @Test
+  void eachFaultOfARealArm64KernelNamesTheSlotThatItReadsFromZram() {
+    Path file = Path.of("src/test/resources/captures/6.12-arm64-removed.capture");
+    assertThat(((Capture) Traces.read(file, null)).swapIns())
+        .hasSize(1024)
+        .allMatch(swapIn -> swapIn.slot().area() == 1)
+        .filteredOn(SwapIn::missed)
+        .hasSizeGreaterThan(512)
+        .allMatch(swapIn -> swapIn.reads().contains(swapIn.slot()));
+  }
+
+  @Test
   void halvesOfSwapInsAndMigrationEntriesAreDropped() {
     writer
         .event(1, "read: entry=0x5")
