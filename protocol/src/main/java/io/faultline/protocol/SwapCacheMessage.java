@@ -48,6 +48,7 @@ public sealed interface SwapCacheMessage
         SwapCacheMessage.Loaded,
         SwapCacheMessage.InZswap,
         SwapCacheMessage.Neighbors,
+        SwapCacheMessage.NotInZswap,
         SwapCacheMessage.WriteBack,
         SwapCacheMessage.WalkEnded,
         SwapCacheMessage.DropWritten,
@@ -347,6 +348,9 @@ public sealed interface SwapCacheMessage
    * Answers {@link VmaMessage.ListNeighbors} with the entries that are in the fault's swap area.
    */
   record Neighbors(SwapFault fault, long[] entries) implements SwapCacheMessage {}
+
+  /** Answers {@link ZswapMessage.WhichAreAbsent}. */
+  record NotInZswap(SwapFault fault, long[] entries) implements SwapCacheMessage {}
 
   /**
    * Zswap asks the swap cache to take a page and write it to its slot, unless the page is already

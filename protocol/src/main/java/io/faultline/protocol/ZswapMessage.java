@@ -67,6 +67,11 @@ public sealed interface ZswapMessage {
   record IsPresent(SwapFault fault, ActorRef<? super SwapCacheMessage.InZswap> replyTo)
       implements ZswapMessage {}
 
+  /** The swap cache asks which neighbors of a fault's page have no entry. This takes no time. */
+  record WhichAreAbsent(
+      SwapFault fault, long[] entries, ActorRef<? super SwapCacheMessage.NotInZswap> replyTo)
+      implements ZswapMessage {}
+
   /**
    * The swap cache reports that a slot's content is no longer needed. Zswap discards its entry for
    * the slot ({@code zswap_invalidate}).

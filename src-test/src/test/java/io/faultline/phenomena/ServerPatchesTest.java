@@ -72,6 +72,56 @@ class ServerPatchesTest {
         .isLessThanOrEqualTo(PAGES / 8 + 3);
   }
 
+  /** Linux 6.12 sends the pages that do not compress to the drive. The odd pages are never used. */
+  @Test
+  void aMissOnTheDriveLeavesItsNeighborsInZswap() {
+    String workload =
+        SCATTERED.formatted("strided, stride = 2, accesses = 64")
+            + """
+            kernel = "6.12"
+            zswap { enabled = true, shrinker-enabled = false }
+            machine.compression-ratio = 1.25
+            objects.file.pages = 1024
+            objects.other.content = index
+            groups.g.memory-max = 4MiB
+            """;
+    MachineReport base = Runs.text(workload);
+    MachineReport patched = Runs.text(workload, BY_INDEX);
+
+    assertThat(patched.vmstat().get(VmstatItem.PSWPIN))
+        .isGreaterThan(base.vmstat().get(VmstatItem.PSWPIN));
+    assertThat(patched.vmstat().get(VmstatItem.ZSWPIN))
+        .isPositive()
+        .isLessThanOrEqualTo(base.vmstat().get(VmstatItem.ZSWPIN));
+  }
+
+  /** A cgroup that is full of dirty pages reaches its limit at different places of a window. */
+  @ParameterizedTest
+  @ValueSource(ints = {0, 2, 4, 6})
+  void reclaimForANeighborDoesNotLeaveItsWritesInAPlug(int slack) {
+    String workload =
+        SCATTERED.formatted("sequential")
+            + """
+            machine.lru = mglru
+            objects.file.pages = 1024
+            memory-reclaim.cold { group = g, amount = 8MiB, at = 20ms }
+            memory-reclaim.again { group = g, amount = 8MiB, at = 700ms }
+            processes.p.vmas.dirty.pages = 128
+            processes.p.tasks.t.phases = [
+              { object = file, pattern = shuffled, write = true, sleep = 500ms }
+              # These misses close the cluster window, whose unused pages would be easy to reclaim.
+              { object = file, first-page = 512, pattern = random, accesses = 16, sleep = 500ms }
+              { vma = dirty, pattern = sequential, write = true }
+              { object = file, access = map, pattern = sequential, accesses = 128, write = true }
+            ]
+            """;
+    MachineReport patched =
+        Runs.text(workload, BY_INDEX, "groups.g.memory-max=" + 4 * (192 + slack) + "KiB");
+
+    assertThat(patched.vmstat().get(VmstatItem.PSWPOUT)).isGreaterThan(1024);
+    assertThat(patched.killed()).isEmpty();
+  }
+
   @Test
   void sortedBatchesSeparateTwoFilesThatWereWrittenInTurns() {
     String workload =

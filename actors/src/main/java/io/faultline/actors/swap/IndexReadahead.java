@@ -12,7 +12,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the slots that {@code patches.shmem-index-readahead} adds to the window of a miss in a
+ * Finds the slots that {@code patches.shmem-index-readahead} reads after the window of a miss in a
  * tmpfs object. It asks zswap and the object, and then lets the statistics choose the cluster
  * window. None of that takes time.
  */
@@ -22,7 +22,6 @@ final class IndexReadahead {
 
   private static final class OfTask {
     final IndexWindow window = new IndexWindow();
-    int reach;
     long[] entries = NONE;
   }
 
@@ -43,16 +42,14 @@ final class IndexReadahead {
 
   void lookedUp(SwapFault fault) {
     if (serves(fault)) {
-      of(fault).window.step(fault.page());
+      OfTask task = of(fault);
+      task.window.step(fault.page());
+      task.entries = NONE; // A miss that got no memory has left them.
     }
   }
 
   void missed(SwapFault fault) {
-    OfTask task = of(fault);
-    task.reach = task.window.missed(readahead.indexOrder());
-    if (task.reach == 0) {
-      listed(fault, NONE);
-    } else if (zswap == null) {
+    if (zswap == null) {
       inZswap(fault, false);
     } else {
       zswap.tell(new ZswapMessage.IsPresent(fault, self));
@@ -60,14 +57,23 @@ final class IndexReadahead {
   }
 
   void inZswap(SwapFault fault, boolean present) {
-    if (present) {
-      listed(fault, NONE);
+    int reach = present ? 0 : of(fault).window.missed(readahead.indexOrder());
+    if (reach == 0) {
+      chosen(fault, NONE);
     } else {
-      fault.replyTo().tell(new VmaMessage.ListNeighbors(fault, of(fault).reach));
+      fault.replyTo().tell(new VmaMessage.ListNeighbors(fault, reach));
     }
   }
 
   void listed(SwapFault fault, long[] entries) {
+    if (zswap == null) {
+      chosen(fault, entries);
+    } else {
+      zswap.tell(new ZswapMessage.WhichAreAbsent(fault, entries, self));
+    }
+  }
+
+  void chosen(SwapFault fault, long[] entries) {
     of(fault).entries = entries;
     readahead.statistics().of(fault).tell(new ReadaheadMessage.ChooseWindow(fault, false, self));
   }

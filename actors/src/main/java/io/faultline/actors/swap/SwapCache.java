@@ -354,6 +354,8 @@ public final class SwapCache extends MachineActor<SwapCacheMessage> {
       swapin.prefetch(asked);
     } else if (message instanceof SwapCacheMessage.Neighbors listed) {
       byIndex.listed(listed.fault(), listed.entries());
+    } else if (message instanceof SwapCacheMessage.NotInZswap absent) {
+      byIndex.chosen(absent.fault(), absent.entries());
     } else {
       onError(message);
     }

@@ -136,8 +136,7 @@ final class Swapin {
       count = getOrTake(first + i * step, fault, count);
     }
     countWindow(read.stolen(), fault);
-    long[] neighbors = byIndex.take(fault);
-    readTaken(fault, takeUnmarked(neighbors, fault, count), visited + neighbors.length);
+    readTaken(fault, count, visited);
   }
 
   /** Counts the pages that a window has taken beside the missed one. */
@@ -168,12 +167,10 @@ final class Swapin {
       count = getOrTake(entry, fault, count);
     }
     countWindow(read.stolen(), fault);
-    long[] neighbors = byIndex.take(fault);
-    count = takeUnmarked(neighbors, fault, count);
     if (asleep) {
       readTaken(fault, count, 0, true, false);
     } else {
-      readTaken(fault, count, read.entries().length + neighbors.length);
+      readTaken(fault, count, read.entries().length);
     }
   }
 
@@ -189,10 +186,7 @@ final class Swapin {
       count = getOrTake(entry, fault, count);
     }
     countWindow(part.stolen(), fault);
-    long[] neighbors = byIndex.take(fault);
-    count = takeUnmarked(neighbors, fault, count);
-    long nanos =
-        work.add(Work.WINDOW_SLOT, part.entries().length + neighbors.length).settleExactly();
+    long nanos = work.add(Work.WINDOW_SLOT, part.entries().length).settleExactly();
     readTaken(fault, count, nanos, false, false);
   }
 
@@ -230,7 +224,8 @@ final class Swapin {
     locks.runsOn(fault.cpu(), clock.now());
     locks.claimedPastCache(first);
     ChargeFolio charge =
-        new ChargeFolio(open(PlugInFlight.ofFolio(entries, lookup), fault), lookup.reclaims());
+        new ChargeFolio(
+            open(PlugInFlight.ofFolio(entries, lookup), fault, false), lookup.reclaims());
     long lost = locks.settle();
     if (trace.isOn()) {
       traceCharge(fault, entries, lost, Hop.CHARGE_FOLIO, lookup.reclaims());
@@ -263,16 +258,29 @@ final class Swapin {
     return append(entry, count);
   }
 
-  /** Takes the slots of readahead by file index, which are neither flagged nor counted. */
-  private int takeUnmarked(long[] entries, SwapFault fault, int taken) {
-    int count = taken;
+  /**
+   * {@code swap_index_readahead}, which follows the issue of the fault's own read. Its pages are
+   * neither flagged nor counted, and are allocated before its block plug starts.
+   */
+  private void readByIndex(long[] entries, SwapFault fault, long cpuNanos, boolean asleep) {
+    int count = 0;
     for (long entry : entries) {
       if (!slots.free(entry) && !slots.cached(entry)) {
         slots.take(entry, fault.task());
         count = append(entry, count);
       }
     }
-    return count;
+    long nanos =
+        cpuNanos + (asleep ? 0 : work.add(Work.WINDOW_SLOT, entries.length).settleExactly());
+    if (count == 0) {
+      waitForTarget(fault, nanos, asleep);
+    } else {
+      charge(
+          new PlugInFlight(Arrays.copyOf(window, count), fault, asleep, false),
+          fault,
+          nanos,
+          false);
+    }
   }
 
   private int append(long entry, int count) {
@@ -299,9 +307,13 @@ final class Swapin {
       return;
     }
     PlugInFlight plug = new PlugInFlight(Arrays.copyOf(window, count), fault, asleep, alone);
+    charge(plug, fault, cpuNanos, !alone && !(asleep && count == 1));
+  }
+
+  private void charge(PlugInFlight plug, SwapFault fault, long cpuNanos, boolean plugged) {
     claim(plug, fault);
     long delay = cpuNanos + locks.settle();
-    Charge charge = open(plug, fault);
+    Charge charge = open(plug, fault, plugged);
     if (trace.isOn()) {
       traceCharge(fault, plug.entries(), delay, Hop.CHARGE, charge.pastCache());
     }
@@ -327,8 +339,12 @@ final class Swapin {
     }
   }
 
-  /** Opens a plug, and returns the charge for its frames. */
-  private Charge open(PlugInFlight plug, SwapFault fault) {
+  /**
+   * Opens a plug, and returns the charge for its frames.
+   *
+   * @param plugged whether the kernel allocates them under its block plug
+   */
+  private Charge open(PlugInFlight plug, SwapFault fault, boolean plugged) {
     long[] entries = plug.entries();
     int count = entries.length;
     boolean asleep = plug.asleep();
@@ -355,9 +371,7 @@ final class Swapin {
         true,
         fault.cause() == SwapFault.Cause.STORE && !pastCache,
         asleep || fault.unuse() ? MemoryMessage.NO_TASK : fault.task(),
-        plug.alone() || plug.folio() != null || (asleep && count == 1)
-            ? Charge.NO_PLUG
-            : readsFromDrives(entries),
+        plugged ? readsFromDrives(entries) : Charge.NO_PLUG,
         self);
   }
 
@@ -542,7 +556,10 @@ final class Swapin {
   /** The end of a miss: the target is being read, or another task has read it. */
   private void waitForTarget(SwapFault fault, long cpuNanos, boolean asleep) {
     long entry = fault.entry();
-    if (fault.prefetches()) {
+    long[] neighbors = byIndex.take(fault);
+    if (neighbors.length > 0) {
+      readByIndex(neighbors, fault, cpuNanos, asleep);
+    } else if (fault.prefetches()) {
       prefetches.submitted(fault);
     } else if (fault.isOvertaken()) {
       PageReady nothing =

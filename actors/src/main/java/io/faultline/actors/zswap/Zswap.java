@@ -16,6 +16,7 @@ import io.faultline.protocol.MemoryMessage.ZswapUses;
 import io.faultline.protocol.ShrinkZsmalloc;
 import io.faultline.protocol.SwapCacheMessage.InZswap;
 import io.faultline.protocol.SwapCacheMessage.Loaded;
+import io.faultline.protocol.SwapCacheMessage.NotInZswap;
 import io.faultline.protocol.SwapCacheMessage.Stored;
 import io.faultline.protocol.Tracepoints;
 import io.faultline.protocol.VirtualClock;
@@ -34,6 +35,7 @@ import io.faultline.protocol.ZswapMessage.WorkerGoesOn;
 import io.faultline.protocol.ZswapMessage.WrittenBack;
 import io.faultline.protocol.observation.SwapPage;
 import io.faultline.protocol.observation.ZswapEvent;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
@@ -152,6 +154,12 @@ public final class Zswap extends MachineActor<ZswapMessage> {
     } else if (message instanceof ZswapMessage.IsPresent asked) {
       boolean present = pool.entries().find(asked.fault().entry()) != ZswapEntries.NONE;
       asked.replyTo().tell(new InZswap(asked.fault(), present));
+    } else if (message instanceof ZswapMessage.WhichAreAbsent asked) {
+      long[] absent =
+          Arrays.stream(asked.entries())
+              .filter(entry -> pool.entries().find(entry) == ZswapEntries.NONE)
+              .toArray();
+      asked.replyTo().tell(new NotInZswap(asked.fault(), absent));
     } else if (message instanceof AddSwapCache added) {
       writebacks.swapCache(added.replyTo());
     } else if (message instanceof ZswapMessage.WritebackResumes resumed) {
