@@ -2,7 +2,7 @@
  *
  *   client now                                 prints CLOCK_MONOTONIC in microseconds
  *   client fill SERVER FIRST-KEY KEYS BYTES    stores values of that size
- *   client get SERVER KEYS SEED                for each number on its input, reads so many random keys and prints "done"
+ *   client get SERVER KEYS SEED PAUSE-MS       for each number on its input, reads so many random keys and prints "done"
  *   client ask REQUEST ENDING                  sends a line, and prints the number of lines in the answer
  */
 #include <err.h>
@@ -64,12 +64,13 @@ static void fill(int redis, int first, int keys, int bytes) {
   }
 }
 
-static void get(int redis, int keys, int seed) {
+static void get(int redis, int keys, int seed, int pause_ms) {
   srandom(seed);
   for (int count; scanf("%d", &count) == 1;) {
     while (count--) {
       int length = sprintf(text, "get k%06ld\r\n", random() % keys);
       if (ask(length, redis ? "" : "END").bytes <= LONGEST_MISS) errx(1, "a key is missing");
+      if (pause_ms) usleep(1000 * pause_ms);
     }
     puts("done");
     fflush(stdout);
@@ -84,9 +85,9 @@ int main(int argc, char **argv) {
   } else if (argc == 6 && !strcmp(argv[1], "fill")) {
     connect_to_server();
     fill(!strcmp(argv[2], "redis"), atoi(argv[3]), atoi(argv[4]), atoi(argv[5]));
-  } else if (argc == 5 && !strcmp(argv[1], "get")) {
+  } else if (argc == 6 && !strcmp(argv[1], "get")) {
     connect_to_server();
-    get(!strcmp(argv[2], "redis"), atoi(argv[3]), atoi(argv[4]));
+    get(!strcmp(argv[2], "redis"), atoi(argv[3]), atoi(argv[4]), atoi(argv[5]));
   } else if (argc == 4 && !strcmp(argv[1], "ask")) {
     connect_to_server();
     printf("%ld\n", ask(sprintf(text, "%.999s\r\n", argv[2]), argv[3]).lines);

@@ -4,7 +4,7 @@
 #
 #   install_program   On the host, copies the program and its data into the guest.
 #   start_server      Starts the server in the cgroup, and loads the data of the lookups.
-#   run_client N      For each number on its input, does so many lookups and prints "done".
+#   run_client N      For each number on its input, does so many lookups with their pauses, and prints "done".
 #   write_data        Creates the data of the sequential part.
 #   before_trial      Optional. Runs when the swap layout is complete.
 #   run_sequential    Does the sequential part.
@@ -149,7 +149,7 @@ print_row() {
       printf "ROW %d %.3f,%s", number, (s[2] - s[1]) / 1000, l[2] ? sprintf("%.3f", (l[2] - l[1]) / 1000) : ""
       n = split("pgmajfault pswpin pswpout swap_ra swap_ra_hit", names)
       for (i = 1; i <= n; i++) printf ",%d", change[names[i]]
-      printf ",%s,%.6f\n", threads, s[1] / 1000000
+      printf ",%s,%.6f,%s\n", threads, s[1] / 1000000, change["zswpin"]
     }' /tmp/sequential /tmp/lookups /tmp/before /tmp/after
 }
 
@@ -166,6 +166,7 @@ trial() {
   mount -t tmpfs shm /dev/shm
   mkdir "$group" "$outside"
   [ "$limit" = none ] || put "$group/memory.max" "${limit}M"
+  [ "$zswap_max" = off ] || { put "$zswap/enabled" Y && put "$group/memory.zswap.max" "${zswap_max}M"; }
   start_server || fail "cannot start $program"
   start_clients
   if [ "$limit" = none ]; then make_fresh_layout; else make_used_layout; fi
@@ -195,4 +196,5 @@ clean_up() {
   done
   umount -l /tmp /dev/shm
   swapoff "/dev/$drive"
+  [ "$zswap_max" = off ] || put "$zswap/enabled" N
 }

@@ -22,6 +22,8 @@ expand_workload() {
       size | data | clients | lookups | history) check "$key" "$value" "$positive" ;;
       swap) check "$key" "$value" "$positive"; [ "$value" -le 256 ] || fail 'swap can be at most 256' ;;
       limit) check "$key" "$value" "none|$positive" ;;
+      pause) check "$key" "$value" '0|[1-9][0-9]?' ;;
+      zswap) check "$key" "$value" "off|$positive" ;;
       page-cluster) check "$key" "$value" '[0-8]' ;;
       drive) choose "$key" "$value" nvme-pcie4 sata-ssd cloud-disk sd-card ;;
       spread) choose "$key" "$value" 0 1 2 ;;
@@ -36,7 +38,8 @@ expand_workload() {
 
 # Prints the settings of WORKLOAD[,KEY=VALUE]... as assignments, of which the last for a key counts.
 settings_of() {
-  echo "$(sed -nE "s/^(defaults|${1%%,*}) +//p" "$here/workloads") workload=$1" | tr ',\n' '  ' | sed 's/page-cluster/page_cluster/g'
+  echo "$(sed -nE "s/^(defaults|${1%%,*}) +//p" "$here/workloads") workload=$1" | tr ',\n' '  ' |
+    sed 's/page-cluster/page_cluster/g; s/zswap=/zswap_max=/g'
 }
 
 # install_data NAME FILE... provides /data/NAME. The program's make_data fills it, unless it is cached for these files.

@@ -19,7 +19,7 @@ start_server() {
 }
 
 # A thread of the server takes the client's orders.
-run_client() { echo "client $1 $((seed * 100 + $1))" >&3 && sleep 100000; }
+run_client() { echo "client $1 $((seed * 100 + $1)) $pause" >&3 && sleep 100000; }
 
 write_data() { tell "records $size"; }
 

@@ -1,5 +1,5 @@
 // The server of go.sh. It holds values without pointers, which clients read, and records, which the collector marks.
-// Each line of its input is "values MIB", "records MIB", "client NUMBER SEED" or "collect".
+// Each line of its input is "values MIB", "records MIB", "client NUMBER SEED PAUSE-MS" or "collect".
 package main
 
 import (
@@ -9,6 +9,7 @@ import (
 	"os"
 	"runtime"
 	"runtime/debug"
+	"time"
 )
 
 // A record takes 256 bytes.
@@ -31,7 +32,7 @@ func check(err error) {
 // The main thread must not become a client's, because its name is that of the process.
 func init() { runtime.LockOSThread() }
 
-func client(number, seed int) {
+func client(number, seed, pause int) {
 	runtime.LockOSThread()
 	check(os.WriteFile("/proc/thread-self/comm", []byte("lookups"), 0))
 	orders, err := os.Open(fmt.Sprint("/tmp/orders", number))
@@ -47,6 +48,7 @@ func client(number, seed int) {
 			if key := random.Intn(len(values)); values[key][0] != byte(key) {
 				panic("a value is wrong")
 			}
+			time.Sleep(time.Duration(pause) * time.Millisecond)
 		}
 		fmt.Fprintln(finished, "done")
 	}
@@ -56,8 +58,8 @@ func main() {
 	debug.SetGCPercent(-1) // so that a trial has exactly one collection
 	for lines := bufio.NewScanner(os.Stdin); lines.Scan(); {
 		var command string
-		var number, seed int
-		fmt.Sscan(lines.Text(), &command, &number, &seed)
+		var number, seed, pause int
+		fmt.Sscan(lines.Text(), &command, &number, &seed, &pause)
 		switch command {
 		case "values":
 			for key := 0; key < number*1024; key++ {
@@ -69,7 +71,7 @@ func main() {
 				records = append(records, &record{value: values[key%len(values)]})
 			}
 		case "client":
-			go client(number, seed)
+			go client(number, seed, pause)
 			continue
 		case "collect":
 			runtime.GC()

@@ -16,7 +16,7 @@ start_server() {
   client fill memcached 0 "$keys" 1000
 }
 
-run_client() { client get memcached "$keys" $((seed * 100 + $1)); }
+run_client() { client get memcached "$keys" $((seed * 100 + $1)) "$pause"; }
 
 write_data() { client fill memcached "$keys" "$crawled" 800 || fail "cannot fill memcached"; }
 

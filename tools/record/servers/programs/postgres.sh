@@ -76,6 +76,7 @@ print_script() {
     FROM generate_series(1, 25) i WHERE i <= :rows;
 \\endif
 END
+  [ "$pause" = 0 ] || printf '\\sleep %d ms\n' "$pause"
 }
 
 run_client() {

@@ -17,7 +17,7 @@ start_server() {
   client fill redis 0 "$keys" 1000
 }
 
-run_client() { client get redis "$keys" $((seed * 100 + $1)); }
+run_client() { client get redis "$keys" $((seed * 100 + $1)) "$pause"; }
 
 write_data() { :; }
 

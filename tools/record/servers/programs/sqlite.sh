@@ -29,10 +29,12 @@ write_data() {
 run_client() {
   RANDOM=$((seed * 100 + $1))
   state=$((RANDOM * 32768 + RANDOM + 1))
+  sleep=''
+  [ "$pause" = 0 ] || sleep=" + 0 * usleep(${pause}000)"
   while read -r count; do
     state=$((state * 16807 % 2147483647))
     echo "with recursive n(k) as (select $state union all select k * 48271 % 2147483647 from n limit $count)
-      select iif(sum((select length(v) from t where id = 1 + k % $rows)) = 300 * $count, 'done', 'a row is missing') from n;"
+      select iif(sum((select length(v) from t where id = 1 + k % $rows)$sleep) = 300 * $count, 'done', 'a row is missing') from n;"
   done | inside /usr/bin/sqlite3 -readonly -cmd 'pragma cache_size = 100' /dev/shm/db
 }
 
