@@ -71,10 +71,12 @@ class CaptureAdviceTest {
 
     assertThat(change.commands())
         .containsExactly(
-            "echo 0 > /sys/block/vda/queue/rotational",
-            "swapoff '/my swap;x' && swapon -p 7 --discard=pages '/my swap;x'");
+            "swapoff '/my swap;x' && echo 0 > /sys/block/vda/queue/rotational",
+            "swapon -p 7 --discard=pages '/my swap;x'");
     assertThat(change.undo())
-        .containsExactly("echo 1 > /sys/block/vda/queue/rotational", change.commands().get(1));
+        .containsExactly(
+            "swapoff '/my swap;x' && echo 1 > /sys/block/vda/queue/rotational",
+            change.commands().get(1));
     assertThat(change.cautions())
         .singleElement()
         .asString()
@@ -92,8 +94,8 @@ class CaptureAdviceTest {
   void namesThatACaptureLacksAreDerivedOrLeftToTheUser(String area, String disk, String path) {
     assertThat(clearingFlag(area).commands())
         .containsExactly(
-            "echo 0 > /sys/block/" + disk + "/queue/rotational",
-            "swapoff " + path + " && swapon " + path);
+            "swapoff " + path + " && echo 0 > /sys/block/" + disk + "/queue/rotational",
+            "swapon " + path);
   }
 
   @Test
@@ -156,7 +158,7 @@ class CaptureAdviceTest {
   }
 
   private static Replay waits(long first, long second) {
-    return new Replay(List.of(new Times(first, first), new Times(second, second)), List.of());
+    return new Replay(List.of(new Times(first, first), new Times(second, second)), List.of(), 100);
   }
 
   /** The threads waited 100 and 900 before the change. */
@@ -191,6 +193,13 @@ class CaptureAdviceTest {
 
     assertThat(advice.outcome()).isEqualTo(CaptureAdvice.Outcome.KEEP);
     assertThat(advice.reason()).contains("reliably");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"120, false", "130, true"})
+  void aGainThatNeedsAQuarterMoreReadsIsMarked(long pages, boolean wasteful) {
+    Replay after = new Replay(waits(100, 400).times(), List.of(), pages);
+    assertThat(predicted(1, Verdict.HEALTHY, after).gainsByWaste()).isEqualTo(wasteful);
   }
 
   @Test

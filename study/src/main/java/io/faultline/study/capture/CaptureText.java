@@ -175,14 +175,16 @@ public final class CaptureText {
     return scripts;
   }
 
-  /** A failure before {@code &&} would not stop the shell, so each line checks its own status. */
+  /** It continues after a failure, so that no swap area stays off. */
   private static String script(List<String> cautions, List<String> commands) {
     return Stream.concat(
             cautions.stream().map(each -> "# " + each),
-            commands.stream().map(each -> each + " || exit"))
+            commands.stream().map(each -> each + " || status=1"))
         .collect(
             Collectors.joining(
-                "\n", "#!/bin/sh\n# Run this as root on the captured machine.\n", "\n"));
+                "\n",
+                "#!/bin/sh\n# Run this as root on the captured machine.\nstatus=0\n",
+                "\nexit $status\n"));
   }
 
   /** The groups of threads, or only the first ones. */

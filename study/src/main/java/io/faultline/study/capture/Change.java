@@ -93,8 +93,8 @@ public record Change(
                 + ", which lets the kernel read ahead by address",
             machine.pageCluster(),
             WITH_SWAPOFF,
-            rotational.stream().flatMap(area -> area.reopened(false)).distinct().toList(),
-            rotational.stream().flatMap(area -> area.reopened(true)).distinct().toList(),
+            HostArea.reopened(rotational, false),
+            HostArea.reopened(rotational, true),
             HostArea.cautions(rotational));
     return Optional.of(machine.vmaRaEnabled() ? cleared : cleared.and(ofVmaReadahead(machine)));
   }

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -87,8 +88,25 @@ record HostArea(Capture capture, Experiment captured, int number) {
         .orElse(UNKNOWN_PATH);
   }
 
-  /** The commands that set the flag. The kernel reads it only in swapon. */
-  Stream<String> reopened(boolean rotational) {
+  /**
+   * The commands that set the flag of some areas. Linux 6.1 reads it in swapoff too, to count the
+   * rotational areas, so it may change only while they are off. Each swapon runs even after a
+   * failure.
+   */
+  static List<String> reopened(List<HostArea> areas, boolean rotational) {
+    Stream<String> off =
+        areas.stream().map(area -> ShellWords.line(List.of("swapoff", area.path())));
+    Stream<String> flags =
+        areas.stream()
+            .map(
+                area -> ShellWords.line(List.of("/sys/block/" + area.disk() + "/queue/rotational")))
+            .distinct()
+            .map(file -> "echo %s > %s".formatted(rotational ? 1 : 0, file));
+    String change = Stream.concat(off, flags).collect(Collectors.joining(" && "));
+    return Stream.concat(Stream.of(change), areas.stream().map(HostArea::swapon)).toList();
+  }
+
+  private String swapon() {
     List<String> swapon = new ArrayList<>(List.of("swapon"));
     capture.facts().numberOfArea(number, "priority").stream()
         .filter(priority -> priority >= 0)
@@ -98,12 +116,7 @@ record HostArea(Capture capture, Experiment captured, int number) {
         .ifPresent(
             policy -> swapon.add(policy.equals("both") ? "--discard" : "--discard=" + policy));
     swapon.add(path());
-    return Stream.of(
-        "echo %s > %s"
-            .formatted(
-                rotational ? 1 : 0,
-                ShellWords.line(List.of("/sys/block/" + disk() + "/queue/rotational"))),
-        ShellWords.line(List.of("swapoff", path())) + " && " + ShellWords.line(swapon));
+    return ShellWords.line(swapon);
   }
 
   /** What to know before some areas are {@link #reopened}. */

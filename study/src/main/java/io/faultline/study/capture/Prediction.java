@@ -14,6 +14,7 @@ import java.util.stream.LongStream;
  * @param setting its keys for {@code --set}, separated by spaces
  * @param waitChange of the time that all threads spend in swap-ins
  * @param timeChange of the threads' elapsed times, added up
+ * @param readChange of the pages read from swap
  * @param gainers the groups that wait less, starting with the largest gain
  * @param losers the groups that wait longer, starting with the largest loss
  * @param helps whether it is worth recommending
@@ -22,6 +23,7 @@ public record Prediction(
     String setting,
     double waitChange,
     double timeChange,
+    double readChange,
     List<OfGroup> gainers,
     List<OfGroup> losers,
     boolean helps,
@@ -32,6 +34,8 @@ public record Prediction(
 
   /** This gain of a trapped, scattered or capped group is enough, if the total wait falls too. */
   private static final double CURE = 0.25;
+
+  private static final double WASTE = 0.25;
 
   /** A smaller difference is within the error of a replay. */
   private static final double NOTABLE = 0.05;
@@ -82,6 +86,7 @@ public record Prediction(
         String.join(" ", change.keys()),
         waitChange,
         sides.change(replay -> elapsed(waiting, replay).sum()),
+        sides.change(Replay::pagesRead),
         effects.stream().filter(each -> each.waitChange < -NOTABLE).toList(),
         effects.stream()
             .filter(each -> each.waitChange > NOTABLE)
@@ -91,6 +96,14 @@ public record Prediction(
             && !sides.losesWithSomeSeed()
             && sides.change(replay -> elapsed(waiting, replay).max().orElseThrow()) <= NOTABLE,
         change);
+  }
+
+  /**
+   * Whether a gain is bought with many further reads. During reclaim, those evict pages that are in
+   * use, and a capture does not show these.
+   */
+  public boolean gainsByWaste() {
+    return helps && readChange > WASTE;
   }
 
   private static LongStream elapsed(List<NamedThreads> groups, Replay replay) {

@@ -1,11 +1,12 @@
 package io.faultline.study.capture;
 
 import io.faultline.actors.machine.MachineReport;
+import io.faultline.actors.observe.VmstatItem;
 import io.faultline.study.capture.CaptureSummary.Times;
 import java.util.List;
 
 /** What one replay of a capture gave. The lists have an element for each captured thread. */
-public record Replay(List<Times> times, List<Long> misses) {
+public record Replay(List<Times> times, List<Long> misses, long pagesRead) {
   /** Keeps what the verdicts and the advice need of a report. */
   public static Replay of(MachineReport report) {
     return new Replay(
@@ -16,7 +17,8 @@ public record Replay(List<Times> times, List<Long> misses) {
                     new Times(
                         task.virtualNanos(), Math.max(0, task.virtualNanos() - task.sleptNanos())))
             .toList(),
-        report.tasks().stream().map(MachineReport.TaskReport::misses).toList());
+        report.tasks().stream().map(MachineReport.TaskReport::misses).toList(),
+        report.vmstat().get(VmstatItem.PSWPIN) + report.vmstat().get(VmstatItem.ZSWPIN));
   }
 
   long waitNanos() {

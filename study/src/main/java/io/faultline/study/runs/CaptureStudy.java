@@ -112,6 +112,10 @@ final class CaptureStudy {
                   predictions.add(
                       Prediction.of(change, groups, base.replays(), Attempt.replays(attempts))));
     }
+    if (capture.reclaim().isPresent() && predictions.removeIf(Prediction::gainsByWaste)) {
+      notes.add(
+          "Changes that read many more pages are left out, because memory was short, and a capture cannot predict what they would evict.");
+    }
     CaptureAdvice.onDiscard(capture, captured, groups).ifPresent(notes::add);
     return CaptureAdvice.of(predictions, List.copyOf(notes));
   }
