@@ -255,11 +255,10 @@ gaps() {
   /debian/awk '/: anon: / { if (last in after && after[last] != $8) n++; after[last] = $8; last = $8 } END { print n + 0 }' text
 }
 
-# One thread swaps in 32,000 pages a second, during a capture with the default time and size. It writes several times
-# as much as a buffer holds. Several CPUs take turns at a sixth of the speed, so the thread is slower there.
+# One thread swaps in 32,000 pages a second, during a capture with the default time and size. With other CPUs for
+# draining, it swaps in 100,000 a second. On each CPU, it writes more than a buffer holds.
 case_busy() {
-  limits='' interval=8000 rounds=128
-  [ "$(nproc)" = 1 ] || interval=48000 rounds=80
+  limits='' interval=$(($(nproc) == 1 ? 8000 : 2560)) rounds=80
   begin_64_cpus
   begin_capture --cgroup server out
   [ "$(cat $tracing/instances/faultline_*/buffer_total_size_kb)" -le $((1024 * $(nproc))) ] || fail 'busy: the buffers are too large'
