@@ -514,7 +514,7 @@ start_x86() {
 start_arm64() {
   disk=vda debian='PATH=/debian:/bin /debian/dash'
   # shellcheck disable=SC2317
-  enact() { if [ "$4" = none ]; then swapon "$2"; else swapon "-d$4" "$2"; fi; }
+  enact() { if [ "$4" = none ]; then workload swapon "$2" $(($3 < 0 ? 0 : 0x8000 | $3)); else swapon "-d$4" "$2"; fi; }
   load compression num_devices=2
   load virtio
   put $groups/cgroup.subtree_control +memory

@@ -6,6 +6,7 @@
  *   workload busy ROUNDS MICROSECONDS      swaps 256 pages out and in at that interval, and often moves to another CPU
  *   workload faults                        prints how many nanoseconds it takes to swap in 1024 anonymous pages
  *   workload markers                       causes 16 swap faults that are no swap-ins, if the kernel has guard regions
+ *   workload swapon DEVICE FLAGS           calls swapon(), as BusyBox cannot set a priority
  *
  * Four threads read PAGES pages each: "sequential" and "random" from anonymous memory, "tmpfs" from a file, and a child
  * process with an awkward name from inherited memory. The child starts in CGROUP, if that is given.
@@ -23,6 +24,7 @@
 #include <string.h>
 #include <sys/mman.h>
 #include <sys/prctl.h>
+#include <sys/swap.h>
 #include <sys/syscall.h>
 #include <sys/wait.h>
 #include <time.h>
@@ -188,6 +190,8 @@ int main(int count, char **arguments)
 		return time_faults();
 	if (count > 1 && !strcmp(arguments[1], "markers"))
 		return touch_markers();
+	if (count > 3 && !strcmp(arguments[1], "swapon"))
+		return swapon(arguments[2], atoi(arguments[3])) != 0;
 	if (mlockall(MCL_CURRENT | MCL_FUTURE | MCL_ONFAULT))
 		err(1, "mlockall");
 	if (count < 3 || (pages = atol(arguments[1])) < 1 || !(slots = fopen(arguments[2], "w")))
