@@ -22,6 +22,9 @@ final class CapturedDrive {
   /** Virtual drives often claim to rotate. One that does takes this long for its slower reads. */
   private static final long SEEK_NANOS = 2_000_000;
 
+  /** A disk answers sooner from its cache. A busy cloud disk has most of its reads in between. */
+  private static final long CACHE_NANOS = 300_000;
+
   private static final int STRETCHES = 8;
   private static final int STRETCH = 512;
 
@@ -85,7 +88,8 @@ final class CapturedDrive {
             .map(model -> new CapturedFlash(model, reads))
             .min(Comparator.comparingDouble(this::distance))
             .orElseThrow();
-    if (facts.isRotational(area) && nearest.slowLatency() >= SEEK_NANOS) {
+    double seeks = nearest.shareFrom(SEEK_NANOS);
+    if (facts.isRotational(area) && seeks >= 0.1 && nearest.shareFrom(CACHE_NANOS) - seeks < 0.5) {
       return "model = hard-disk";
     }
     boolean written = capture.reclaim().filter(reclaim -> reclaim.dirtyShare() > 0).isPresent();

@@ -132,7 +132,7 @@ final class CapturedFlash {
         reads.stream().mapToLong(each -> firstPage(each, each.read().nanos())).sorted().toArray();
     double longest =
         Math.max(
-            (double) queues[Math.min(ENOUGH_READS, queues.length) - 1],
+            (1 + DEVIATION / 2) * queues[Math.min(ENOUGH_READS, queues.length) - 1],
             (1 - DEVIATION) * CapturedRead.quantile(times, 0.1));
     List<Sample> chosen = new ArrayList<>();
     for (Bounded each : reads) {
@@ -156,9 +156,10 @@ final class CapturedFlash {
     return undisturbed.stream().mapToLong(Sample::latency).average().orElseThrow();
   }
 
-  /** The latency that a tenth of the reads exceed, without their queues. */
-  long slowLatency() {
-    return CapturedRead.quantile(latencies(samples), 0.9);
+  /** The share of the reads that took at least so long, without their queues. */
+  double shareFrom(long nanos) {
+    return (double) samples.stream().filter(each -> each.latency() >= nanos).count()
+        / samples.size();
   }
 
   /** The squared deviations of the latency, the ceilings and the time for each further page. */

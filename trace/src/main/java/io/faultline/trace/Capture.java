@@ -5,6 +5,7 @@ import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
@@ -37,6 +38,7 @@ public final class Capture implements Trace {
   private final BitSet laterStores;
   private final List<CapturedMapping> captured;
   private final CapturedPreemptions preemptions;
+  private final NavigableMap<Long, Integer> byEnd = new TreeMap<>();
   private final CapturedPages numbers;
   private final Optional<CapturedReclaim> reclaim;
   private final CapturedLayout layout;
@@ -64,12 +66,16 @@ public final class Capture implements Trace {
             .map(own -> new TraceThread(name(own.get(0).thread(), names), own.size(), 0))
             .toList();
 
-    laterStores = reclaim.map(each -> each.laterStores(swapIns)).orElseGet(BitSet::new);
+    laterStores = reclaim.map(each -> each.laterStores(facts, swapIns)).orElseGet(BitSet::new);
     CapturedRounds rounds = new CapturedRounds(facts, swapIns, reclaim.isPresent());
     numbers = new CapturedPages(swapIns, rounds, ends, reading);
     layout = new CapturedPlacing(facts, swapIns, rounds, numbers).layOut(reclaim);
     Map<Integer, Integer> byId = new HashMap<>();
-    ofThreads.forEach(own -> byId.put(own.get(0).thread(), byId.size()));
+    for (int thread = 0; thread < ofThreads.size(); thread++) {
+      SwapIn last = ofThreads.get(thread).get(ofThreads.get(thread).size() - 1);
+      byId.put(last.thread(), thread);
+      byEnd.put(last.endNanos(), thread);
+    }
     captured =
         grouped(numbers::mapping).stream()
             .map(own -> CapturedMapping.of(facts, those(own), byId))
@@ -128,9 +134,20 @@ public final class Capture implements Trace {
     return ofThreads.get(thread);
   }
 
-  /** The time from the capture's first swap-in to that of a thread. */
-  public long startNanos(int thread) {
-    return swapIns(thread).get(0).startNanos() - swapIns.get(0).startNanos();
+  /**
+   * When a thread has its first swap-in.
+   *
+   * @param after the thread that ended last before that; empty if the delay counts from the start
+   */
+  public record Start(Optional<Integer> after, long delayNanos) {}
+
+  /** Threads that followed each other must not overlap in a slower replay. */
+  public Start start(int thread) {
+    long first = swapIns(thread).get(0).startNanos();
+    Map.Entry<Long, Integer> ended = byEnd.lowerEntry(first);
+    return ended == null
+        ? new Start(Optional.empty(), first - swapIns.get(0).startNanos())
+        : new Start(Optional.of(ended.getValue()), first - ended.getKey());
   }
 
   /** One for each of {@link #mappings} except the last, which no thread uses. */

@@ -17,6 +17,7 @@ import java.util.OptionalLong;
 import java.util.Random;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.stream.IntStream;
 
 /**
  * Works out a {@link CapturedLayout}. A swap-in shows the slot of its page, and whether that was in
@@ -38,6 +39,9 @@ final class CapturedPlacing {
   /** For each mapping, the pages that have a place or are known to need none. */
   private final List<BitSet> settled = new ArrayList<>();
 
+  /** The swap-ins in the order of their pages, in which a replay fills its tables fastest. */
+  private final List<Integer> byPage;
+
   private final SlotSet taken = new SlotSet();
   private final Map<Slot, Integer> owners = new HashMap<>();
   private final Map<Slot, Integer> spares = new HashMap<>();
@@ -51,6 +55,11 @@ final class CapturedPlacing {
     this.swapIns = swapIns;
     this.rounds = rounds;
     this.numbers = numbers;
+    byPage =
+        IntStream.range(0, swapIns.size())
+            .boxed()
+            .sorted(Comparator.comparingInt(numbers::mapping).thenComparingInt(numbers::page))
+            .toList();
     sources = new CapturedSources(facts, swapIns);
     layout = new CapturedLayout(sources);
     numbers.mappings().forEach(any -> settled.add(new BitSet()));
@@ -161,7 +170,7 @@ final class CapturedPlacing {
   private SlotSet neighborsBySlot() {
     SlotSet used = new SlotSet();
     SlotSet holes = new SlotSet();
-    for (int i = 0; i < swapIns.size(); i++) {
+    for (int i : byPage) {
       SwapIn each = swapIns.get(i);
       Slot own = slot(i);
       blocks.add(own.block(NEIGHBORS));
@@ -253,7 +262,7 @@ final class CapturedPlacing {
     double ordered = orderedShare();
     boolean hasFolios = swapIns.stream().anyMatch(each -> each.folioPages() > 1);
     List<Page> elsewhere = new PageList();
-    for (int i = 0; i < swapIns.size(); i++) {
+    for (int i : byPage) {
       int mapping = numbers.mapping(i);
       Slot own = slot(i);
       // Neighbors in order would turn a single page on zram into a large folio.

@@ -68,12 +68,14 @@ public record CapturedReclaim(int pages, double dirtyShare) {
 
   /**
    * The swap-ins by loads whose pages are stored to later, which causes no swap-in. They are spread
-   * evenly, so that reclaim has to write the captured share of the pages.
+   * evenly, so that reclaim has to write the captured share of the pages. Pages of shared memory or
+   * from zram lose their slots anyway.
    */
-  BitSet laterStores(List<SwapIn> swapIns) {
+  BitSet laterStores(CaptureFacts facts, List<SwapIn> swapIns) {
     int[] loads =
         IntStream.range(0, swapIns.size())
             .filter(i -> !swapIns.get(i).write() && !swapIns.get(i).region().shmem())
+            .filter(i -> !facts.isZram(swapIns.get(i).slot().area()))
             .toArray();
     long reads = swapIns.stream().mapToLong(each -> each.reads().size()).sum();
     double share = (dirtyShare * reads - (swapIns.size() - loads.length)) / loads.length;

@@ -113,9 +113,11 @@ record ProcessWiring(
 
   /** A capture is the only process, so its threads have the numbers of the tasks. */
   private static Task.Timing timing(TraceSpec recorded, int task) {
-    return recorded.trace() instanceof Capture capture
-        ? new Task.Timing(Optional.empty(), capture.startNanos(task), false, new long[0])
-        : Task.Timing.AT_ONCE;
+    if (!(recorded.trace() instanceof Capture capture)) {
+      return Task.Timing.AT_ONCE;
+    }
+    Capture.Start start = capture.start(task);
+    return new Task.Timing(start.after(), start.delayNanos(), false, new long[0]);
   }
 
   private Program generated(int index) {

@@ -86,7 +86,9 @@ class ReplayedControlsTest {
         "busy/zram-and-nvme",
         "busy/zswap",
         "noisy/cycle",
-        "noisy/lookup"
+        "noisy/lookup",
+        "noisy/requests",
+        "noisy/full-zswap"
       })
   void theReplayWaitsReadsAndWritesAsCaptured(String name) {
     Capture capture = capture(name);
@@ -119,7 +121,9 @@ class ReplayedControlsTest {
         "busy/zram-and-nvme",
         "busy/zswap",
         "noisy/cycle",
-        "noisy/lookup"
+        "noisy/lookup",
+        "noisy/requests",
+        "noisy/full-zswap"
       })
   void eachControlIsPredictedWithin15Percent(String name) throws IOException {
     List<String[]> rows =
@@ -156,7 +160,7 @@ class ReplayedControlsTest {
     LongStream times = replay.tasks().stream().mapToLong(task -> task.record().virtualNanos());
     return switch (name) {
       case "busy/virtio" -> times.findFirst().orElseThrow() / 1e6;
-      case "busy/requests" -> times.skip(1).sum() / 1e6;
+      case "busy/requests", "noisy/requests" -> times.skip(1).sum() / 1e6;
       case "busy/prefork4-sata" -> times.skip(1).max().orElseThrow() / 1e6;
       default -> times.max().orElseThrow() / 1e6;
     };
