@@ -16,6 +16,7 @@ import java.util.List;
  */
 record CapturedRead(long atNanos, List<Integer> requests, int own, long nanos) {
   private static final long AROUND = cost("submit") + cost("wake-up") + cost("map");
+  private static final long BEFORE_READ = cost("miss") + cost("allocate") + cost("swap-cache");
   private static final long END_READ = cost("end-read");
 
   static CapturedRead of(SwapIn miss, int area) {
@@ -30,6 +31,7 @@ record CapturedRead(long atNanos, List<Integer> requests, int own, long nanos) {
     }
     List<Integer> requests = runs.stream().map(run -> run[1] - run[0] + 1).toList();
     long nanos = miss.lastReadNanos() - AROUND - (own < 0 ? 0 : END_READ * requests.get(own));
+    nanos -= miss.reads().isEmpty() ? BEFORE_READ : 0; // Its time then counts from the fault.
     return new CapturedRead(
         miss.endNanos() - miss.lastReadNanos(), requests, nanos > AROUND ? own : -1, nanos);
   }
