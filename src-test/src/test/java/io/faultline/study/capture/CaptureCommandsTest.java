@@ -6,9 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.faultline.actors.machine.Machine;
 import io.faultline.app.Typed;
 import io.faultline.config.ExperimentReader;
 import io.faultline.config.InitialReadahead;
+import io.faultline.config.TaskSpec;
 import io.faultline.lab.Lab;
 import io.faultline.study.output.Screen;
 import io.faultline.study.report.RunTables;
@@ -45,9 +47,24 @@ class CaptureCommandsTest {
         .satisfies(
             scan -> {
               assertThat(scan.get("verdict").asText()).isEqualTo(verdict);
-              assertThat(scan.at("/replayed/waitNanos").asLong())
+              assertThat(medianWait(CAPTURES + file + ".txt.xz", name))
                   .isCloseTo(scan.at("/captured/waitNanos").asLong(), withinPercentage(15));
             });
+  }
+
+  /** A trap can begin or end by chance in a single replay. */
+  private static long medianWait(String file, String thread) {
+    ExperimentReader reader = ExperimentReader.of(file);
+    int index =
+        reader.read().processes().get(0).tasks().stream()
+            .map(TaskSpec::name)
+            .toList()
+            .indexOf(thread);
+    return LongStream.rangeClosed(1, 5)
+        .mapToObj(seed -> new Machine(reader.seed(seed).read()).run().tasks().get(index).record())
+        .mapToLong(replay -> replay.virtualNanos() - replay.sleptNanos())
+        .sorted()
+        .toArray()[2];
   }
 
   @Tag("integration")
