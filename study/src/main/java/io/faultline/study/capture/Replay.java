@@ -2,6 +2,7 @@ package io.faultline.study.capture;
 
 import io.faultline.actors.machine.MachineReport;
 import io.faultline.actors.observe.VmstatItem;
+import io.faultline.actors.workload.TaskRecord;
 import io.faultline.study.capture.CaptureSummary.Times;
 import java.util.List;
 
@@ -12,13 +13,15 @@ public record Replay(List<Times> times, List<Long> misses, long pagesRead) {
     return new Replay(
         report.tasks().stream()
             .map(MachineReport.TaskReport::record)
-            .map(
-                task ->
-                    new Times(
-                        task.virtualNanos(), Math.max(0, task.virtualNanos() - task.sleptNanos())))
+            .map(task -> new Times(task.virtualNanos(), inFaults(task)))
             .toList(),
         report.tasks().stream().map(MachineReport.TaskReport::misses).toList(),
         report.vmstat().get(VmstatItem.PSWPIN) + report.vmstat().get(VmstatItem.ZSWPIN));
+  }
+
+  /** A capture counts the wait for a CPU between two faults as a pause. */
+  private static long inFaults(TaskRecord task) {
+    return task.readingNanos() + task.swapCacheNanos() + task.memoryNanos() + task.minorNanos();
   }
 
   long waitNanos() {
