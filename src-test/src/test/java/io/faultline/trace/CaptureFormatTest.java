@@ -224,6 +224,16 @@ class CaptureFormatTest {
         "capture: 1; capture: 3; reads only",
         "cpus: 4; architecture: riscv64; reads only",
         "cpus: 4; faultline-capture: 1; second capture",
+        "cpus: 4; /proc/sys/vm/page-cluster: x; :3: expected a whole number from 0 to 31",
+        "cpus: 4; /proc/sys/vm/page-cluster: 32; from 0 to 31",
+        "cpus: 4; /sys/kernel/mm/swap/vma_ra_enabled: off; true or false",
+        "cpus: 4; smallest-memory-max: 16M; bytes or max",
+        "cpus: 4; before.memory.max: -1; bytes or max",
+        "cpus: 4; before.meminfo.MemAvailable: 12 kB; without a unit",
+        "cpus: 4; area.0: used=-5; number of pages",
+        "cpus: 4; area.0: priority=40000; to 32767",
+        "cpus: 4; area.0: rotational=yes; 0 or 1",
+        "cpus: 4; area.0: discard=all; pages or both",
         "page=0; page=x; after 'page='",
         "done:; dine:; expected an event",
         "done:; miss:; no swap-ins",
@@ -238,6 +248,23 @@ class CaptureFormatTest {
     assertThatThrownBy(() -> Traces.read(file, null))
         .isInstanceOf(TraceError.class)
         .hasMessageContaining(message);
+  }
+
+  @Test
+  void anEmptyValueIsUnknown() {
+    writer.fact("smallest-memory-max", "").fact("area.0", "number= discard= used=1");
+    Capture capture = writer.shmem(1, 0, 8, 8).read(directory);
+
+    assertThat(capture.facts().text("smallest-memory-max")).isEmpty();
+    assertThat(capture.facts().ofArea(0, "discard")).isEmpty();
+    assertThat(capture.doubts()).isEmpty();
+  }
+
+  @Test
+  void twoDescriptionsOfOneAreaAreRefused() {
+    writer.fact("area.0", "path=/a").fact("area.0", "path=/b").shmem(1, 0, 8, 8);
+
+    assertThatThrownBy(() -> writer.read(directory)).hasMessageContaining("only one description");
   }
 
   @Test

@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
@@ -166,6 +167,16 @@ final class CaptureFormat {
       throw lines.wrong(
           "this version of Faultline reads only '# %s: %s'"
               .formatted(key, String.join("' or '", known)));
+    }
+    if (value.isEmpty()) {
+      return;
+    }
+    Optional<String> problem = CaptureValues.problem(key, value);
+    if (problem.isPresent()) {
+      throw lines.wrong(problem.get());
+    }
+    if (CaptureValues.isArea(key) && !facts.getOrDefault(key, value).equals(value)) {
+      throw lines.wrong("expected only one description of each swap area");
     }
     facts.put(key, value);
     limit(facts.size(), MOST_FACTS, "facts");

@@ -51,11 +51,12 @@ final class CapturedAreas {
     highestSlots.keySet().forEach(number -> matched.putIfAbsent(number, Map.of()));
   }
 
-  private static Map<String, String> fields(String line) {
+  /** A field without a value is left out. */
+  static Map<String, String> fields(String line) {
     Map<String, String> fields = new HashMap<>();
     for (String word : line.split("\\s+", -1)) {
       int equals = word.indexOf('=');
-      if (equals > 0) {
+      if (equals > 0 && equals < word.length() - 1) {
         fields.putIfAbsent(word.substring(0, equals), word.substring(equals + 1));
       }
     }
