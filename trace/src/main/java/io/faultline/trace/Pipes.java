@@ -1,6 +1,7 @@
 package io.faultline.trace;
 
 import java.io.BufferedInputStream;
+import java.io.ByteArrayInputStream;
 import java.io.FileDescriptor;
 import java.io.FileInputStream;
 import java.io.IOException;
@@ -61,8 +62,13 @@ public final class Pipes {
     BufferedInputStream in = WAITING.get(file);
     if (in != null) {
       in.mark(bytes);
-      SEEN.put(file, in.readNBytes(bytes));
+      byte[] read = in.readNBytes(bytes);
+      SEEN.put(file, read);
       in.reset();
+      if (read.length < bytes && file.equals(STANDARD_INPUT)) {
+        // A terminal would wait for another Ctrl-D.
+        WAITING.put(file, new BufferedInputStream(new ByteArrayInputStream(read)));
+      }
     }
     byte[] seen = SEEN.getOrDefault(file, new byte[0]);
     return Arrays.copyOf(seen, Math.min(bytes, seen.length));

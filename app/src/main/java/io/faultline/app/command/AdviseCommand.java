@@ -54,7 +54,7 @@ import picocli.CommandLine.Spec;
           + " in the current directory. For a snapshot, it first compares the emulation with what"
           + " the machine did. A healthy machine gets its headroom, and no commands. An answer takes up to about a minute.",
       "For logs and pasted output, it starts from the diagnosis of 'faultline why'. It emulates three workloads that show the symptom, and recommends what helps all of them, which can be more swap or a higher limit.",
-      "A capture gets the answer of 'faultline run', which tries the settings of readahead.",
+      "A capture gets the answer of 'faultline run', which tries the settings of readahead. It always prints its commands, and has no persist.sh.",
       "'faultline list' shows the bundled scenarios. If zstd compresses your pages 4 to 1, add"
           + " --set machine.compression-ratio=4. The ratios of the other compressors follow from it."
     },
@@ -180,7 +180,7 @@ public final class AdviseCommand implements Callable<Integer> {
       if (!option.inherited() && !FOR_CAPTURES.contains(option.longestName())) {
         throw new ConfigError(
             option.longestName()
-                + " does not apply to a capture, whose advice is for the captured machine and load; 'faultline compare' tries other settings");
+                + " does not apply to the advice for a capture; 'faultline run' and 'faultline compare' can replay it with other options");
       }
     }
     CaptureReply reply = CaptureReply.to(choice.arguments(), cores.count(), err());

@@ -70,7 +70,7 @@ final class Pace {
     double rate = lately == 0 ? overall : Math.min(overall, lately);
     String done = Figures.percent(count, total) + " of " + total + " " + what;
     boolean warm = workedNanos >= WARM_NANOS || count - before >= WARM_SHARE * (total - before);
-    if (!warm || workedNanos < FIRST_ESTIMATE_NANOS || rate == 0) {
+    if (!warm || workedNanos < FIRST_ESTIMATE_NANOS || rate == 0 || count >= total) {
       return done;
     }
     return done

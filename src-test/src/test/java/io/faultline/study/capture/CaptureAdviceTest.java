@@ -64,6 +64,18 @@ class CaptureAdviceTest {
         .allMatch(key -> key.startsWith("vm.page-cluster"));
   }
 
+  @ParameterizedTest
+  @CsvSource({"vda, true", "sdb, false"})
+  void anIdleAreaIsJudgedByItsDisk(String disk, boolean tried) {
+    writer
+        .fact("area.0", "number=0 rotational=1 disk=vda")
+        .fact("area.1", "number=1 rotational=1 disk=" + disk);
+    assertThat(
+            candidates().stream()
+                .anyMatch(each -> each.keys().contains("devices.drive1.rotational=false")))
+        .isEqualTo(tried);
+  }
+
   @Test
   void anAreaIsReopenedWithItsOptions() {
     Change change =

@@ -73,7 +73,7 @@ class SuppliedCapturesTest {
     "python-limit, random, keep",
     "zswap, healthy, keep",
     "perl-mthp-zram, healthy, keep",
-    "huge-tmpfs, null, keep",
+    "huge-tmpfs, null, withheld",
     "three, random, keep",
     "removed, healthy, keep",
     "quiet, random, keep",

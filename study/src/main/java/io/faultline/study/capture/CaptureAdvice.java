@@ -31,15 +31,6 @@ public record CaptureAdvice(
    */
   private static final double NEARLY_ALL = 0.85;
 
-  /** The advice for a capture whose replay has failed its check. */
-  public static final CaptureAdvice WITHHELD =
-      new CaptureAdvice(
-          Outcome.WITHHELD,
-          "There is no advice, because the replay is not faithful.",
-          null,
-          List.of(),
-          List.of());
-
   /** The kinds of advice. */
   public enum Outcome {
     CHANGE,
@@ -59,6 +50,28 @@ public record CaptureAdvice(
       List<String> commands,
       List<String> undo,
       List<String> cautions) {}
+
+  /** The answer to a capture on which no advice can rest; empty for any other. */
+  public static Optional<CaptureAdvice> withheld(Capture capture, ReplayCheck check) {
+    if (check.faithful() && capture.accesses() >= Streams.SHORTEST) {
+      return Optional.empty();
+    }
+    String reason =
+        check.faithful()
+            ? "the capture has fewer than " + Streams.SHORTEST + " swap-ins."
+            : "the replay is not faithful. " + check.reason();
+    String next =
+        capture.doubts().isEmpty()
+            ? "Try a longer capture, with --cgroup / if other processes swap too."
+            : "Try a new capture with this release's script.";
+    return Optional.of(
+        new CaptureAdvice(
+            Outcome.WITHHELD,
+            "There is no advice, because " + reason,
+            null,
+            List.of(),
+            List.of(next)));
+  }
 
   /** Chooses the mildest change that has nearly all of the largest gain. */
   public static CaptureAdvice of(List<Prediction> predictions, List<String> notes) {
@@ -82,14 +95,26 @@ public record CaptureAdvice(
         notes);
   }
 
+  /** Explains why a thread can miss every page and still be healthy. */
+  public static Optional<String> onCompression(Capture capture) {
+    long margin =
+        capture.swapIns().stream()
+            .mapToLong(
+                each -> ThreadDiagnosis.isFromDrive(capture, each) ? -each.nanos() : each.nanos())
+            .sum();
+    return margin > 0
+        ? Optional.of("Most of the wait is for zram or zswap, where readahead hides no latency.")
+        : Optional.empty();
+  }
+
   private static String whyNone(List<Prediction> tried) {
     if (tried.isEmpty()) {
       return "Keep the readahead settings.";
     }
     return tried.get(0).waitChange() > -Prediction.LEAST_GAIN
-        ? "No readahead setting helps: none that was tried saves %s of the wait."
+        ? "None of the tried readahead settings helps: each saves less than %s of the wait."
             .formatted(Figures.wholePercent(Prediction.LEAST_GAIN))
-        : "No readahead setting helps reliably: those that save waiting also lose in some replays, or delay the slowest thread.";
+        : "None of the tried readahead settings helps reliably: those that save waiting also lose in some replays, or delay the slowest thread.";
   }
 
   /**

@@ -8,6 +8,7 @@ import io.faultline.study.output.Block.Sentences;
 import io.faultline.study.output.Figures;
 import io.faultline.study.output.TextTable;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +21,9 @@ import java.util.stream.Stream;
 public final class CaptureText {
   private static final int MOST_NAMED = 2;
   private static final int MOST_ROWS = 4;
+
+  /** A gain is given with its range if the seeds differ by this much. */
+  private static final double WIDE = 0.1;
 
   private final CaptureSummary capture;
   private final List<NamedThreads> groups;
@@ -42,13 +46,13 @@ public final class CaptureText {
     List<String> lines = new ArrayList<>(List.of(whoWaits()));
     if (advice.isEmpty()) {
       lines.add(withOtherSettings());
-    } else if (!check.faithful()) {
-      lines.add(advice.get().reason() + " " + check.reason());
-      lines.add("A longer capture with this release's script and --cgroup / may replay better.");
     } else {
       lines.add(best.map(this::recommendation).orElse(String.valueOf(advice.get().reason())));
       best.map(Best::cautions).ifPresent(cautions -> lines.add(String.join(" ", cautions)));
       lines.addAll(advice.get().notes());
+      if (advice.get().outcome() == CaptureAdvice.Outcome.KEEP) {
+        lines.add("For memory, limits and compression, run 'faultline advise' on that machine.");
+      }
     }
     return lines;
   }
@@ -143,12 +147,22 @@ public final class CaptureText {
                         .formatted(each.name(), Figures.wholePercent(-each.waitChange())))
             .findFirst()
             .orElse("The threads would wait");
-    return "Best change: %s. %s %s less, which saves %s of their time. %s the change also affects processes outside the capture."
+    double most = Collections.min(chosen.waitChangeBySeed());
+    double least = Collections.max(chosen.waitChangeBySeed());
+    String range =
+        least - most < WIDE
+            ? ""
+            : " That varies by chance: single replays change the total wait by %s to %s."
+                .formatted(Figures.change(most), Figures.change(least));
+    String wait = Figures.wholePercent(-chosen.waitChange());
+    String time = Figures.wholePercent(-chosen.timeChange());
+    return "Best change: %s. %s %s less%s.%s %s the change also affects processes outside the capture."
         .formatted(
             chosen.change().words(),
             gain,
-            Figures.wholePercent(-chosen.waitChange()),
-            Figures.wholePercent(-chosen.timeChange()),
+            wait,
+            time.equals(wait) ? "" : ", which saves " + time + " of their time",
+            range,
             loss);
   }
 
@@ -207,7 +221,7 @@ public final class CaptureText {
           each.swapIns(),
           Figures.percent(each.misses(), each.swapIns()),
           each.captured().waitNanos(),
-          each.verdict() == null ? "-" : Figures.duration(each.avoidableNanos()),
+          each.suffers() ? Figures.duration(each.avoidableNanos()) : "-",
           each.replayed().waitNanos());
     }
     int hidden = groups.size() - shown.size();
@@ -238,7 +252,7 @@ public final class CaptureText {
             !passesOver
                 ? ""
                 : tried.get(0).helps()
-                    ? "The first row is a larger change, and saves only a little more."
+                    ? "The advice is milder than the first row, and has nearly the same gain."
                     : "The first row loses in some replays, or delays the slowest thread."));
   }
 

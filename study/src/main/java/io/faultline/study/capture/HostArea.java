@@ -53,6 +53,15 @@ record HostArea(Capture capture, Experiment captured, int number) {
 
   /** Whether the capture shows a drive without seeks. An idle one may be a real hard disk. */
   boolean answersLikeFlash() {
+    return of(capture, captured)
+        .filter(
+            other ->
+                other.number == number
+                    || (other.disk().equals(disk()) && !disk().equals(UNKNOWN_DISK)))
+        .anyMatch(HostArea::hasFastReads);
+  }
+
+  private boolean hasFastReads() {
     long reads =
         capture.swapIns().stream()
             .filter(each -> each.missed() && each.slot().area() == number)
@@ -129,7 +138,7 @@ record HostArea(Capture capture, Experiment captured, int number) {
       cautions.add("Replace " + UNKNOWN_DISK + " with the drive's name in lsblk.");
     }
     if (areas.stream().anyMatch(area -> area.field("discard").isEmpty())) {
-      cautions.add("If the area has a discard option, add it to swapon.");
+      cautions.add("If /etc/fstab has a discard option, add it to swapon.");
     }
     return cautions;
   }

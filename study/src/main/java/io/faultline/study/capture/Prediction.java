@@ -22,6 +22,7 @@ import java.util.stream.LongStream;
 public record Prediction(
     String setting,
     double waitChange,
+    List<Double> waitChangeBySeed,
     double timeChange,
     double readChange,
     List<OfGroup> gainers,
@@ -50,6 +51,15 @@ public record Prediction(
   private record Sides(List<Replay> before, List<Replay> after) {
     double change(ToLongFunction<Replay> time) {
       return mean(after, time) / mean(before, time) - 1;
+    }
+
+    List<Double> bySeed() {
+      return IntStream.range(0, before.size())
+          .mapToObj(
+              seed ->
+                  new Sides(List.of(before.get(seed)), List.of(after.get(seed)))
+                      .change(Replay::waitNanos))
+          .toList();
     }
 
     OfGroup effectOn(NamedThreads group) {
@@ -85,6 +95,7 @@ public record Prediction(
     return new Prediction(
         String.join(" ", change.keys()),
         waitChange,
+        sides.bySeed(),
         sides.change(replay -> elapsed(waiting, replay).sum()),
         sides.change(Replay::pagesRead),
         effects.stream().filter(each -> each.waitChange < -NOTABLE).toList(),

@@ -23,7 +23,6 @@ final class ThreadDiagnosis {
   /** A thread is healthy if a smaller share of its wait is avoidable. */
   private static final double NOTABLE = 0.1;
 
-  private final Capture capture;
   private final int window;
   private final boolean vmaReadahead;
   private final List<SwapIn> swapIns;
@@ -42,7 +41,6 @@ final class ThreadDiagnosis {
   private long jumps;
 
   ThreadDiagnosis(Capture capture, int thread, boolean vmaReadahead) {
-    this.capture = capture;
     this.vmaReadahead = vmaReadahead;
     window = capture.facts().window();
     swapIns = capture.swapIns(thread);
@@ -50,12 +48,12 @@ final class ThreadDiagnosis {
     streams = found.size();
     for (List<Step> stream : found) {
       inOrder += stream.size();
-      count(stream.stream().filter(step -> isFromDrive(step.swapIn())).toList());
+      count(stream.stream().filter(step -> isFromDrive(capture, step.swapIn())).toList());
     }
   }
 
   /** Readahead hides no latency of zram or zswap, because the thread itself decompresses. */
-  private boolean isFromDrive(SwapIn swapIn) {
+  static boolean isFromDrive(Capture capture, SwapIn swapIn) {
     return !capture.facts().isZram(swapIn.slot().area())
         && !(swapIn.missed() && capture.layout().source(swapIn) == Place.ZSWAP);
   }

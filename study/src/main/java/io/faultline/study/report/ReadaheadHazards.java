@@ -37,7 +37,7 @@ public record ReadaheadHazards(CaptureFacts facts, Experiment captured) {
         .sorted()
         .mapToObj(
             limit ->
-                "A higher vm.page-cluster was not tried, because a kernel bug can then OOM-kill a cgroup with a limit of only %s."
+                "A higher vm.page-cluster was not tried, because a cgroup on this machine has a limit of only %s, and a kernel bug could then OOM-kill it."
                     .formatted(Sizes.inWords(limit >> PAGE_SHIFT)))
         .findFirst();
   }
@@ -46,7 +46,7 @@ public record ReadaheadHazards(CaptureFacts facts, Experiment captured) {
   public Change withCaution(Change change) {
     return plugsMore(change) && facts.text("smallest-memory-max").isEmpty()
         ? change.cautioning(
-            "Do not raise vm.page-cluster if a cgroup has a limit below %s MiB, because a kernel bug can then OOM-kill it."
+            "Do not raise vm.page-cluster if a cgroup has a limit below %s MiB, because a kernel bug can then OOM-kill it. 'grep -rvx max --include=memory.max /sys/fs/cgroup' lists the limits."
                 .formatted(safeLimit() / MIB))
         : change;
   }

@@ -82,8 +82,9 @@ final class CaptureStudy {
 
   private CaptureAdvice advice(CheckedReplays base, List<NamedThreads> groups)
       throws InterruptedException {
-    if (!base.check().faithful()) {
-      return CaptureAdvice.WITHHELD;
+    Optional<CaptureAdvice> withheld = CaptureAdvice.withheld(capture, base.check());
+    if (withheld.isPresent()) {
+      return withheld.get();
     }
     ReadaheadHazards hazards = new ReadaheadHazards(capture.facts(), captured);
     Set<String> notes = new LinkedHashSet<>();
@@ -116,6 +117,7 @@ final class CaptureStudy {
       notes.add(
           "Changes that read many more pages are left out, because memory was short, and a capture cannot predict what they would evict.");
     }
+    CaptureAdvice.onCompression(capture).ifPresent(notes::add);
     CaptureAdvice.onDiscard(capture, captured, groups).ifPresent(notes::add);
     return CaptureAdvice.of(predictions, List.copyOf(notes));
   }
