@@ -120,6 +120,7 @@ class CaptureAdviceTest {
   @ParameterizedTest
   @CsvSource({
     "7.3.8, Y, max, 0",
+    "7.3.9, Y, max, 5",
     "6.12.30, Y, max, 5",
     "7.3.8, N, 16777216, 3",
     "7.3.8, N, 67108864, 5",
@@ -145,6 +146,7 @@ class CaptureAdviceTest {
   @ParameterizedTest
   @CsvSource({
     "7.3.8, discard=none, true",
+    "7.3.10, discard=none, false",
     "7.3.8, discard=pages, false",
     "7.3.8, discards=0, false",
     "6.12.30, discard=none, false"
