@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.faultline.app.Typed;
-import io.faultline.study.output.Evidence;
+import io.faultline.study.runs.CheckedReplays;
 import io.faultline.testkit.RunAssert;
 import io.faultline.testkit.Scenario;
 import io.faultline.validation.record.Recorder;
@@ -211,7 +211,7 @@ class KernelOverridesTest {
   void aChangedKernelIsNotValidatedAndCannotBeRecorded(String setting) {
     Experiment changed = reader("7.3", setting).read();
 
-    assertThat(Evidence.of(List.of(reader("7.3").read(), changed), 2).line())
+    assertThat(CheckedReplays.evidence(List.of(reader("7.3").read(), changed), 2).line())
         .endsWith("not validated: changed kernel.");
     assertThat(Recorder.obstacle(changed).orElseThrow()).contains("try-patch");
   }

@@ -8,7 +8,7 @@ import io.faultline.admin.advise.Verdict.Alternative;
 import io.faultline.admin.advise.Verdict.Change;
 import io.faultline.admin.advise.Verdict.Outcome;
 import io.faultline.admin.advise.Verdict.Shift;
-import io.faultline.study.output.Evidence;
+import io.faultline.study.runs.CheckedReplays;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -78,7 +78,9 @@ class ReplyTest {
     List<Candidate> ranked =
         Reply.of(
                 new Advice.Timed(
-                    Grounds.of(List.of(), Evidence.of(List.of(), 2)), verdict, Optional.empty()))
+                    Grounds.of(List.of(), CheckedReplays.evidence(List.of(), 2)),
+                    verdict,
+                    Optional.empty()))
             .candidates();
     assertThat(ranked)
         .extracting(Candidate::settings, Candidate::tie)
@@ -96,7 +98,9 @@ class ReplyTest {
     Headroom headroom = new Headroom(1 << 30, 1.5, 2.0, null, null, 4);
     Advice advice =
         new Advice.Calm(
-            Grounds.of(List.of(), Evidence.of(List.of(), 2)), verdict(null, null, null), headroom);
+            Grounds.of(List.of(), CheckedReplays.evidence(List.of(), 2)),
+            verdict(null, null, null),
+            headroom);
     assertThat(Reply.of(advice).sentence()).isEqualTo("Nothing needs to change now.");
     assertThat(Reply.of(advice).findings())
         .contains("Swapping begins at 1.5 times the load (1.50 GiB).");
@@ -108,7 +112,8 @@ class ReplyTest {
     SelfCheck check = new SelfCheck(10, true, false, List.of(), List.of("db"), 0);
     Reply reply =
         Reply.of(
-            new Advice.Refused(Grounds.of(List.of(), Evidence.of(List.of(), 2)).checked(check)));
+            new Advice.Refused(
+                Grounds.of(List.of(), CheckedReplays.evidence(List.of(), 2)).checked(check)));
     assertThat(reply.sentence()).startsWith("No recommendation");
     assertThat(reply.findings()).contains("The emulation kills db.");
     assertThat(reply.candidates()).isEmpty();

@@ -11,7 +11,7 @@ import io.faultline.config.PageContent;
 import io.faultline.config.ZswapSpec;
 import io.faultline.protocol.OomMessage.Killer;
 import io.faultline.study.compare.Scales;
-import io.faultline.study.output.Evidence;
+import io.faultline.study.runs.CheckedReplays;
 import io.faultline.study.runs.Observation;
 import io.faultline.study.runs.Runner;
 import java.util.List;
@@ -79,7 +79,9 @@ class StressCheckTest {
     Reply reply =
         Reply.of(
             new Advice.Timed(
-                Grounds.of(List.of(), Evidence.of(List.of(), 2)), verdict, Optional.empty()));
+                Grounds.of(List.of(), CheckedReplays.evidence(List.of(), 2)),
+                verdict,
+                Optional.empty()));
 
     assertThat(verdict.set()).isNotEmpty();
     assertThat(reply.candidates())

@@ -10,6 +10,7 @@ import io.faultline.config.sweep.SweepReader;
 import io.faultline.config.sweep.Workload;
 import io.faultline.study.output.Evidence;
 import io.faultline.study.output.Figures;
+import io.faultline.study.runs.CheckedReplays;
 import io.faultline.testkit.Scenario;
 import io.faultline.testkit.SteppedMachine;
 import java.io.IOException;
@@ -335,7 +336,7 @@ class CompareWorkloadsTest {
         .contains("kernel-build", "swapoff", "zram", "zswap", "hard-disk");
     assertThat(experiments).allMatch(one -> one.kernel().release().equals("7.3"));
     assertThat(experiments).filteredOn(one -> one.zswap().isPresent()).hasSize(1);
-    assertThat(Evidence.of(experiments, 10))
+    assertThat(CheckedReplays.evidence(experiments, 10))
         .matches(Evidence::manyBusyCpus)
         .matches(evidence -> !evidence.line().contains("guest"), "many CPUs have the model server");
     assertThat(type("list").out()).contains("Suites, for faultline compare:\n standard ");

@@ -8,6 +8,7 @@ import io.faultline.config.ExperimentReader;
 import io.faultline.study.output.Block.Notes;
 import io.faultline.study.output.Block.Section;
 import io.faultline.study.output.Block.Sentences;
+import io.faultline.study.runs.CheckedReplays;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -61,9 +62,9 @@ class DocumentTest {
     ExperimentReader nineTasks = ExperimentReader.of("mixed").set("processes.p2.copies=8");
     Experiment eightCpus = nineTasks.set("machine.cpus=8").read();
     Experiment old = nineTasks.set("machine.cpus=9").set("kernel=\"5.8\"").read();
-    assertThat(Evidence.of(List.of(idleCpus, eightCpus), 1).line())
+    assertThat(CheckedReplays.evidence(List.of(idleCpus, eightCpus), 1).line())
         .isEqualTo("Evidence: assumed workload, 1 seed.");
-    assertThat(Evidence.of(List.of(eightCpus, old), 3).line())
+    assertThat(CheckedReplays.evidence(List.of(eightCpus, old), 3).line())
         .isEqualTo(
             "Evidence: assumed workload, 3 seeds; not validated: over 8 busy CPUs, Linux 5.8;"
                 + " CPU model guest ignores caches, so use machine.cpu.model=server.");
