@@ -91,6 +91,7 @@ class ReadaheadClaimsTest {
             ControlSummary.of(report, report).orElseThrow(),
             List.of(),
             List.of(),
+            null,
             null);
     Summary untested = Summary.of(report, 0);
 
