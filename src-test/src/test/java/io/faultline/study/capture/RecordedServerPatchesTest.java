@@ -11,17 +11,21 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.commons.math3.stat.StatUtils;
 import org.junit.jupiter.api.Test;
 
 /**
- * Computes {@code results.txt} from the predictions and the recordings of the patches for servers.
- * {@code -Dfaultline.test.update=true} rewrites it.
+ * Checks the recordings of the patches for servers. {@code results.txt} compares blind predictions
+ * with drives of constant latency, for the earlier patch by index. The manual's table has the
+ * present patch on noisy drives. {@code -Dfaultline.test.update=true} rewrites both.
  */
 class RecordedServerPatchesTest {
   private static final Path DIRECTORY = Path.of("src/test/resources/recordings/servers/patches");
+  private static final double SIGNIFICANCE = 0.05;
   private static final List<String> PARTS = List.of("sequential", "lookups", "both");
 
   /** The changes of one part of a workload, in percent. */
@@ -33,7 +37,7 @@ class RecordedServerPatchesTest {
       double p,
       double predicted) {
     boolean significant() {
-      return p < 0.05;
+      return p < SIGNIFICANCE;
     }
 
     double error() {
@@ -60,6 +64,73 @@ class RecordedServerPatchesTest {
       Files.writeString(DIRECTORY.resolve("results.txt"), results);
     }
     assertThat(DIRECTORY.resolve("results.txt")).hasContent(results);
+  }
+
+  @Test
+  void theTableOfTheFindingFollowsFromTheNoisyDrives() throws IOException {
+    List<Map<String, String>> trials = read("noisy.csv");
+    String head =
+        """
+        | Workload | Sequential part, baseline in ms | Sequential part | Lookups | Sum |
+        |---|---:|---:|---:|---:|
+        """;
+    String rows =
+        trials.stream()
+            .map(RecordedServerPatchesTest::name)
+            .distinct()
+            .sorted()
+            .map(workload -> row(trials, workload))
+            .collect(Collectors.joining());
+    Path findings = Path.of("../docs/findings.md");
+    if (Boolean.getBoolean("faultline.test.update")) {
+      Files.writeString(
+          findings,
+          Files.readString(findings)
+              .replaceFirst(
+                  Pattern.quote(head) + "(\\|.*\n)*", Matcher.quoteReplacement(head + rows)));
+    }
+
+    assertThat(Files.readString(findings)).contains(head + rows + "\n");
+    assertThat(trials)
+        .allMatch(trial -> name(trial).contains("zswap") != "0".equals(trial.get("zswpin")));
+  }
+
+  private static String row(List<Map<String, String>> trials, String workload) {
+    StringBuilder row =
+        new StringBuilder(
+            String.format(
+                Locale.ROOT,
+                "| `%s` | %.1f |",
+                workload.replace(' ', ','),
+                StatUtils.mean(times(trials, workload, "baseline", "sequential"))));
+    for (String part : PARTS) {
+      double[] base = times(trials, workload, "baseline", part);
+      double[] patched = times(trials, workload, "index", part);
+      row.append(
+          String.format(
+              Locale.ROOT,
+              " %+.1f %%%s |",
+              percent(base, patched),
+              Statistics.welch(base, patched).p() < SIGNIFICANCE ? "\\*" : ""));
+    }
+    return row + "\n";
+  }
+
+  private static double percent(double[] base, double[] patched) {
+    return 100 * StatUtils.mean(patched) / StatUtils.mean(base) - 100;
+  }
+
+  @Test
+  void onlyTheEarlierPatchAddsLoadsFromZswapHeldReadsAndKills() throws IOException {
+    assertThat(checked("index")).hasSize(5).isEqualTo(checked("baseline"));
+    assertThat(checked("earlier")).hasSize(5).noneMatch(line -> line.endsWith("kills 0"));
+  }
+
+  private static List<String> checked(String kernel) throws IOException {
+    return Files.readAllLines(DIRECTORY.resolve("check.txt")).stream()
+        .filter(line -> line.startsWith(kernel))
+        .map(line -> line.substring(kernel.length()))
+        .toList();
   }
 
   private static String table(String patch) throws IOException {
@@ -97,7 +168,7 @@ class RecordedServerPatchesTest {
                 name(prediction),
                 part,
                 StatUtils.mean(base),
-                100 * StatUtils.mean(patched) / StatUtils.mean(base) - 100,
+                percent(base, patched),
                 Statistics.welch(base, patched).p(),
                 100 * millis(prediction, "predicted_", part) / millis(prediction, "captured_", part)
                     - 100));
@@ -144,7 +215,7 @@ class RecordedServerPatchesTest {
   }
 
   @Test
-  void readaheadByIndexWinsAsPredicted() throws IOException {
+  void theEarlierPatchByIndexWonAsPredicted() throws IOException {
     List<Change> all = changes("index");
     List<Change> significant = all.stream().filter(Change::significant).toList();
     assertThat(significant).isNotEmpty().allMatch(each -> each.recorded() * each.predicted() > 0);
