@@ -10,6 +10,7 @@ import io.faultline.config.hocon.HoconFile;
 import io.faultline.config.hocon.Section;
 import io.faultline.config.pattern.Recorded;
 import io.faultline.trace.Capture;
+import io.faultline.trace.OpenCaptures;
 import io.faultline.trace.Trace;
 import io.faultline.trace.TraceError;
 import io.faultline.trace.TraceMapping;
@@ -24,7 +25,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.WeakHashMap;
 
 /** Reads a process that is a recorded program. */
 public final class TraceReader {
@@ -41,8 +41,6 @@ public final class TraceReader {
   private static final List<String> EXAMPLES = List.of("sort", "database", "compiler", "python");
 
   private static final double MOST_SLOWDOWN = 1000;
-
-  private static final Map<Capture, String> NAMED = new WeakHashMap<>();
 
   private TraceReader() {}
 
@@ -149,20 +147,15 @@ public final class TraceReader {
 
   /** A name by which this process finds a capture for as long as that is in use. */
   static String nameOf(Capture capture) {
-    synchronized (NAMED) {
-      return NAMED.computeIfAbsent(capture, any -> CAPTURE + capture.sha256());
-    }
+    return CAPTURE + OpenCaptures.remember(capture);
   }
 
   static Trace bundledCapture(String stated) {
-    synchronized (NAMED) {
-      for (Map.Entry<Capture, String> named : NAMED.entrySet()) {
-        if (named.getValue().equals(stated)) {
-          return named.getKey();
-        }
-      }
-    }
     String name = stated.substring(CAPTURE.length());
+    Optional<Capture> open = OpenCaptures.find(name);
+    if (open.isPresent()) {
+      return open.get();
+    }
     URL resource =
         name.matches("[a-z0-9-]+")
             ? TraceReader.class.getResource("captures/" + name + ".capture")

@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
@@ -18,7 +19,10 @@ import java.util.TreeMap;
  * @param folioSizes the sum of the sizes of the large folios that were read, in pages
  */
 public record CapturedMapping(
-    Map<Integer, Integer> processes, List<Integer> firstWindows, boolean forked, int folioSizes) {
+    SortedMap<Integer, Integer> processes,
+    List<Integer> firstWindows,
+    boolean forked,
+    int folioSizes) {
   /** The window that the four hits of an unused readahead state allow. */
   public static final int FRESH_WINDOW = 8;
 
@@ -26,7 +30,7 @@ public record CapturedMapping(
   static CapturedMapping of(
       CaptureFacts facts, List<SwapIn> swapIns, Map<Integer, Integer> threads) {
     Map<Region, Integer> regions = new HashMap<>();
-    Map<Integer, Integer> processes = new TreeMap<>();
+    SortedMap<Integer, Integer> processes = new TreeMap<>();
     List<Integer> windows = new ArrayList<>();
     boolean readsAhead = facts.usesVmaReadahead() && facts.window() > 1;
     int folioSizes = 0;
@@ -49,7 +53,7 @@ public record CapturedMapping(
       }
     }
     return new CapturedMapping(
-        Collections.unmodifiableMap(processes),
+        Collections.unmodifiableSortedMap(processes),
         List.copyOf(windows),
         forked || regions.size() > 1,
         folioSizes);

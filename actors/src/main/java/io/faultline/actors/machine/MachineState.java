@@ -62,6 +62,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -400,12 +401,12 @@ final class MachineState {
 
   private void addVma(String name, int group, PageTable table) {
     int vma = vmas.size();
-    Map<Integer, Integer> forks =
+    SortedMap<Integer, Integer> forks =
         captured
             .of(vma)
             .filter(CapturedMapping::forked)
             .map(CapturedMapping::processes)
-            .orElse(Map.of());
+            .orElse(Collections.emptySortedMap());
     vmas.add(new VmaState(vma, name, group, table, ledgerRows, VirtualPages.of(vma, 0), forks));
   }
 

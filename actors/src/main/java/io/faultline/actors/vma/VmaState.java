@@ -20,6 +20,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
 import java.util.function.ObjIntConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -66,7 +67,7 @@ public final class VmaState {
    */
   public VmaState(
       int vma, String name, int group, PageTable table, LedgerRows rows, long firstVirtualPage) {
-    this(vma, name, group, table, rows, firstVirtualPage, Map.of());
+    this(vma, name, group, table, rows, firstVirtualPage, Collections.emptySortedMap());
   }
 
   /**
@@ -81,7 +82,7 @@ public final class VmaState {
       PageTable table,
       LedgerRows rows,
       long firstVirtualPage,
-      Map<Integer, Integer> forks) {
+      SortedMap<Integer, Integer> forks) {
     this.forks = forks;
     this.firstVirtualPage = firstVirtualPage;
     this.vma = vma;
