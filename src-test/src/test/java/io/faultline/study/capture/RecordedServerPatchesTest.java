@@ -71,8 +71,8 @@ class RecordedServerPatchesTest {
     List<Map<String, String>> trials = read("noisy.csv");
     String head =
         """
-        | Workload | Sequential part, baseline in ms | Sequential part | Lookups | Sum |
-        |---|---:|---:|---:|---:|
+        | Workload | Sequential part, baseline in ms | Index: sequential part | Index: lookups | Index: sum | Thread: sequential part | Thread: lookups | Thread: sum |
+        |---|---:|---:|---:|---:|---:|---:|---:|
         """;
     String rows =
         trials.stream()
@@ -103,15 +103,17 @@ class RecordedServerPatchesTest {
                 "| `%s` | %.1f |",
                 workload.replace(' ', ','),
                 StatUtils.mean(times(trials, workload, "baseline", "sequential"))));
-    for (String part : PARTS) {
-      double[] base = times(trials, workload, "baseline", part);
-      double[] patched = times(trials, workload, "index", part);
-      row.append(
-          String.format(
-              Locale.ROOT,
-              " %+.1f %%%s |",
-              percent(base, patched),
-              Statistics.welch(base, patched).p() < SIGNIFICANCE ? "\\*" : ""));
+    for (String patch : List.of("index", "thread")) {
+      for (String part : PARTS) {
+        double[] base = times(trials, workload, "baseline", part);
+        double[] patched = times(trials, workload, patch, part);
+        row.append(
+            String.format(
+                Locale.ROOT,
+                " %+.1f %%%s |",
+                percent(base, patched),
+                Statistics.welch(base, patched).p() < SIGNIFICANCE ? "\\*" : ""));
+      }
     }
     return row + "\n";
   }
