@@ -110,7 +110,7 @@ class CaptureFormatTest {
         writer.anon(1, 4, 8, 8).thread(2).anon(2, 4, 8).thread(3).anon(3, 4, 9, 9).read(directory);
     assertThat(capture.capturedMappings())
         .extracting(CapturedMapping::processes)
-        .containsExactly(Map.of(0, 0, 1, 1), Map.of(2, 0));
+        .isEqualTo(List.of(Map.of(0, 0, 1, 1), Map.of(2, 0)));
     assertThat(layout())
         .contains(page(4, 8, Place.DEVICE), new Page(1, 4, new Slot(0, 9), Place.DEVICE));
   }
