@@ -157,6 +157,7 @@ abstract class SwappedProcess implements AutoCloseable {
                     0,
                     Map.of(),
                     false,
+                    1,
                     DirtyRatios.DEFAULT,
                     FreeBlocks.ALWAYS,
                     WorkAccount.withoutJitter(COSTS),

@@ -118,6 +118,7 @@ class MemoryTest {
                     0,
                     Map.of(),
                     false,
+                    1,
                     DirtyRatios.DEFAULT,
                     FreeBlocks.ALWAYS,
                     WorkAccount.withoutJitter(COSTS),

@@ -120,6 +120,7 @@ record MachineWiring(
                         .map(KubeletSpec::withoutSwap)
                         .orElse(Collections.emptySortedMap()),
                     machine.cpu().switchesInAging(),
+                    experiment.seed(),
                     machine.dirty(),
                     new FreeBlocks(
                         machine.folios().freeBlock(),

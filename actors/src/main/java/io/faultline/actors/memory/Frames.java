@@ -427,7 +427,7 @@ public final class Frames {
   }
 
   /** Folios that are being written. */
-  int underWriteback() {
+  public int underWriteback() {
     return underWriteback;
   }
 

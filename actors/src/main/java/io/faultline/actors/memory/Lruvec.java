@@ -15,6 +15,9 @@ public interface Lruvec {
   /** Notes that pages were evicted before the machine started. */
   default void evictedBeforeStart() {}
 
+  /** The push-out is over. The experiment's seed decides what it has left to chance. */
+  default void pushedOut(long seed) {}
+
   /**
    * Continues from the lists of another machine, whose pages were all pushed out.
    *

@@ -46,6 +46,7 @@ final class ProactiveReclaim {
   private final Reclaim reclaim;
   private final Kernel kernel;
   private final LruTraits lru;
+  private final long seed;
   private final Neighbours neighbours;
   private final ActorRef<CpusMessage> cpus;
   private final VirtualClock clock;
@@ -78,6 +79,7 @@ final class ProactiveReclaim {
     this.reclaim = reclaim;
     this.kernel = outside.kernel();
     this.lru = outside.lru();
+    this.seed = outside.seed();
     this.neighbours = neighbours;
     this.cpus = outside.cpus();
     this.clock = outside.clock();
@@ -209,6 +211,7 @@ final class ProactiveReclaim {
   private void end(ReclaimJob job, ActorRef<? super PushedOut> replyTo) {
     LOG.info("swapped out {} pages", job.reclaimed());
     jobs.end(job);
+    groups.forEach(group -> group.lruvec().pushedOut(seed));
     if (hasZswap()) {
       cpus.tell(new Sleep(KernelThreads.PUSH_OUT, Reason.IDLE));
       writtenInPause = false;

@@ -55,6 +55,11 @@ final class GenerationLruvec implements Lruvec {
   }
 
   @Override
+  public void pushedOut(long seed) {
+    anon.chooseFilter(seed);
+  }
+
+  @Override
   public void resume(Lruvec pushedOut, boolean even) {
     GenerationLruvec other = (GenerationLruvec) pushedOut;
     anon.resume(other.anon, even);

@@ -279,6 +279,9 @@ final class GenerationScan {
   }
 
   private void beginGeneration(ReclaimJob job) {
+    if (job.isProactive() && frames.underWriteback() > 0) {
+      anon(job.group()).racedWithWrites();
+    }
     anon(job.group()).walking(false);
     anon(job.group()).begin();
     file(job.group()).begin();

@@ -31,6 +31,8 @@ final class Generations {
   private long minSeqBeforeScan;
   private long maxSeqBeforeScan;
   private final @Nullable PmdFilter[] filters = new PmdFilter[2];
+  private int filterOffset;
+  private boolean racedWithWrites;
 
   /** Generations that belong to no cgroup. */
   Generations(Frames frames) {
@@ -210,13 +212,37 @@ final class Generations {
    * before ({@code lruvec->mm_state.filters}); null for all.
    */
   @Nullable BitSet toWalk(int vma) {
-    PmdFilter filter = filters[(int) (maxSeq & 1)];
+    PmdFilter filter = filters[filterOf(maxSeq)];
     return filter == null ? null : filter.of(vma);
+  }
+
+  /** {@code filter_gen_from_seq}. */
+  private int filterOf(long seq) {
+    return (int) ((seq + filterOffset) & 1);
+  }
+
+  /** Notes that proactive reclaim has begun a generation while writes were pending. */
+  void racedWithWrites() {
+    racedWithWrites = true;
+  }
+
+  /**
+   * Decides which filter the first walk after a push-out uses. Linux keeps aging until the last
+   * writes end. It skips the sleeping processes, so the two filters alternate without being reset,
+   * and timing decides which comes next. An even seed takes that of the even generations. The
+   * generations keep their numbers, because shadow entries refer to them.
+   *
+   * <p>Source: {@code iterate_mm_list} in mm/vmscan.c, 7.3 [V]; traces of 6.12.122 and 7.3.8 [R].
+   */
+  void chooseFilter(long seed) {
+    if (racedWithWrites) {
+      filterOffset = (int) ((seed - maxSeq) & 1);
+    }
   }
 
   /** Begins the filter of the aging after the next one. */
   void beginFilter() {
-    filters[(int) ((maxSeq + 1) & 1)] = new PmdFilter();
+    filters[filterOf(maxSeq + 1)] = new PmdFilter();
   }
 
   /**
@@ -250,7 +276,7 @@ final class Generations {
    * @param next whether a walk found them, for the one that follows it; else the next walk comes by
    */
   void dense(int vma, int[] pmds, boolean next) {
-    PmdFilter filter = filters[(int) ((maxSeq + (next ? 1 : 0)) & 1)];
+    PmdFilter filter = filters[filterOf(maxSeq + (next ? 1 : 0))];
     if (filter != null) {
       for (int pmd : pmds) {
         filter.of(vma).set(pmd);
