@@ -1680,6 +1680,16 @@ public final class KernelRule<V> {
           .since(6, 11, false, "starts a new window")
           .from("ondemand_readahead 6.1, page_cache_sync_ra 6.12, 7.3 [V]");
 
+  /** Only the CPU time of {@code write()} follows the folios. Reclaim still takes single pages. */
+  public static final KernelRule<Boolean> WRITE_ALLOCATES_LARGE_FOLIOS =
+      rule(
+              "write-allocates-large-folios",
+              "write() of several new pages of a file",
+              false,
+              "allocates single pages")
+          .since(6, 16, true, "allocates large folios")
+          .from("__filemap_get_folio 7.3, commit 7ac67301e82f [V]");
+
   public static final KernelRule<Boolean> ROTATIONAL_READAHEAD_FOLLOWS_REQUESTS =
       rule(
               "large-rotational-readahead",

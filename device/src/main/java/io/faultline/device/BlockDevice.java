@@ -92,6 +92,8 @@ public final class BlockDevice extends MachineActor<BlockDeviceMessage> {
       queue.rested(clock.now());
     } else if (message instanceof SetReadTime time) {
       queue.setReadNanos(time.page(), time.nanos());
+    } else if (message instanceof BlockDeviceMessage.WatchFileWrites file) {
+      queue.watchFile(file.firstPage(), file.replyTo()::tell);
     } else if (message instanceof WatchCongestion watch) {
       queue.watchCongestion(watch.replyTo()::tell);
     } else {

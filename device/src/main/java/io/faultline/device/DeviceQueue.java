@@ -4,6 +4,7 @@ import io.faultline.protocol.MemoryMessage;
 import io.faultline.protocol.Span;
 import io.faultline.protocol.Tracepoints;
 import io.faultline.protocol.Tracepoints.Topic;
+import io.faultline.protocol.VmaMessage.WriteHeld;
 import io.faultline.protocol.Writers;
 import io.faultline.protocol.table.SparseInts;
 import java.util.ArrayList;
@@ -147,6 +148,12 @@ public final class DeviceQueue<P> {
   void watchCongestion(Consumer<MemoryMessage.Congested> watcher) {
     if (throttle != null) {
       throttle.watch(watcher);
+    }
+  }
+
+  void watchFile(int firstPage, Consumer<WriteHeld> watcher) {
+    if (throttle != null) {
+      throttle.watchFile(firstPage, watcher);
     }
   }
 

@@ -1,6 +1,7 @@
 package io.faultline.device;
 
 import io.faultline.protocol.MemoryMessage.Congested;
+import io.faultline.protocol.VmaMessage.WriteHeld;
 import io.faultline.protocol.Writers;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -84,6 +85,10 @@ public final class WritebackThrottle<P> {
   private final Lane<P> others = new Lane<>();
   private final Map<Integer, Writer<P>> writers = new TreeMap<>();
   private final ArrayDeque<Merged<P>> recent = new ArrayDeque<>();
+
+  /** By the address of each file. Files lie behind everything else on a drive. */
+  private final TreeMap<Integer, Consumer<WriteHeld>> files = new TreeMap<>();
+
   private WritebackDepth depth;
   private Consumer<Congested> watcher = change -> {};
   private @Nullable DeviceRequest<P> watchedRead;
@@ -125,6 +130,10 @@ public final class WritebackThrottle<P> {
 
   void watch(Consumer<Congested> added) {
     watcher = added;
+  }
+
+  void watchFile(int firstPage, Consumer<WriteHeld> file) {
+    files.put(firstPage, file);
   }
 
   void rested() {
@@ -244,6 +253,7 @@ public final class WritebackThrottle<P> {
       writer.lane.inFlight++;
     } else {
       writer.lane.waiting.add(request);
+      reportToFile(firstPage, true);
       if (writer.waiting++ == 0) {
         report(writer);
       }
@@ -267,6 +277,13 @@ public final class WritebackThrottle<P> {
       flush(request.writer, now, queue);
     }
     plug.add(request);
+  }
+
+  private void reportToFile(int address, boolean isHeld) {
+    Map.Entry<Integer, Consumer<WriteHeld>> file = files.floorEntry(address);
+    if (file != null) {
+      file.getValue().accept(new WriteHeld(address, isHeld));
+    }
   }
 
   private void report(Writer<P> writer) {
@@ -370,6 +387,7 @@ public final class WritebackThrottle<P> {
   private void wake(Lane<P> lane, long now, Consumer<DeviceRequest<P>> queue) {
     while (!lane.waiting.isEmpty() && hasRoom(lane.waiting.element().writer, now)) {
       Merged<P> request = lane.waiting.remove();
+      reportToFile(request.held.get(0).firstPage, false);
       request.admitted = true;
       lane.inFlight++;
       insert(request, queue);

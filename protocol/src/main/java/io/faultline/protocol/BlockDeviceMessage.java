@@ -78,6 +78,14 @@ public sealed interface BlockDeviceMessage {
   record DirtyingPaused() implements BlockDeviceMessage {}
 
   /**
+   * A page cache subscribes to the throttling of its own writes, before it sends the first one.
+   *
+   * @param firstPage the address of its file
+   */
+  record WatchFileWrites(int firstPage, ActorRef<? super VmaMessage.WriteHeld> replyTo)
+      implements BlockDeviceMessage {}
+
+  /**
    * Memory resets the device to the state that it has after a long idle time. This is sent at the
    * end of the setup phase.
    */

@@ -59,6 +59,8 @@ public sealed interface VmaMessage
         VmaMessage.Reap,
         VmaMessage.DirtyLevel,
         VmaMessage.WriterPaused,
+        VmaMessage.WriteHeld,
+        VmaMessage.WritesPrepared,
         VmaMessage.Sync,
         SwapCacheMessage.ReadCompleted,
         SwapCacheMessage.WriteCompleted,
@@ -544,6 +546,17 @@ public sealed interface VmaMessage
    * The task may not write during the pause.
    */
   record WriterPaused(int task, boolean paused) implements VmaMessage {}
+
+  /**
+   * A drive tells a page cache that writeback throttling holds back one of its requests, or has
+   * admitted it. Requests are admitted in the order in which they were held back.
+   *
+   * @param address the first page of the request on the drive
+   */
+  record WriteHeld(int address, boolean held) implements VmaMessage {}
+
+  /** A page cache's own timer for the CPU time in which its flusher prepares so many pages. */
+  record WritesPrepared(int pages) implements VmaMessage {}
 
   /**
    * Makes a page cache write back the pages that are dirty now. It comes from memory or from the

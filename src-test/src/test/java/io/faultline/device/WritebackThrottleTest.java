@@ -2,6 +2,7 @@ package io.faultline.device;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.faultline.protocol.VmaMessage.WriteHeld;
 import io.faultline.protocol.Writers;
 import java.util.ArrayList;
 import java.util.List;
@@ -70,6 +71,17 @@ class WritebackThrottleTest {
     assertThat(sleeping).isNotEmpty();
     device.until(millis * MILLI);
     assertThat(sleeping).isEmpty();
+  }
+
+  @Test
+  void aFileHearsWhenItsOwnWritesAreHeldBackAndAdmitted() {
+    List<WriteHeld> heard = new ArrayList<>();
+    device.queue.watchFile(100, heard::add);
+    scatteredWrites(Writers.OTHER, 20);
+    write(Writers.OTHER, 100, 2);
+    assertThat(heard).containsExactly(new WriteHeld(100, true));
+    device.until(30 * MILLI);
+    assertThat(heard).containsExactly(new WriteHeld(100, true), new WriteHeld(100, false));
   }
 
   @Test

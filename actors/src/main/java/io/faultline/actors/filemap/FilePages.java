@@ -31,8 +31,11 @@ public final class FilePages {
   /** It refaulted as part of the working set ({@code PG_workingset}). */
   static final int WORKINGSET = 128;
 
-  private static final int FRAME = 256;
-  private static final int SHADOW = 512;
+  /** {@code write()} allocated it in one folio with the page before it. */
+  static final int TAIL = 256;
+
+  private static final int FRAME = 512;
+  private static final int SHADOW = 1024;
   private static final int CHUNK = 128;
 
   /** Flags, and frame or shadow, in chunks that are there once a page of theirs was read. */

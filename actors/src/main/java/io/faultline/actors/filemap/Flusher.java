@@ -2,8 +2,10 @@ package io.faultline.actors.filemap;
 
 import akka.actor.typed.ActorRef;
 import io.faultline.actors.observe.VmstatItem;
+import io.faultline.actors.work.Work;
 import io.faultline.protocol.BlockDeviceMessage;
 import io.faultline.protocol.BlockDeviceMessage.Write;
+import io.faultline.protocol.CpusMessage;
 import io.faultline.protocol.MemoryMessage.Cleaned;
 import io.faultline.protocol.MemoryMessage.Dirtied;
 import io.faultline.protocol.MemoryMessage.FileWrites;
@@ -11,6 +13,7 @@ import io.faultline.protocol.VmaMessage;
 import io.faultline.protocol.VmaMessage.DirtyLevel;
 import io.faultline.protocol.VmaMessage.Sync;
 import io.faultline.protocol.Writers;
+import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Objects;
@@ -36,6 +39,12 @@ final class Flusher {
   private final BitSet dirtiers = new BitSet();
   private final BitSet payers = new BitSet();
   private final BitSet aboveThreshold = new BitSet();
+
+  /** The first page of each request behind the one that the drive makes the flusher wait for. */
+  private final ArrayDeque<Integer> notSubmitted = new ArrayDeque<>();
+
+  private boolean sleeps;
+  private boolean runnable;
   private int last = -1;
   private int atDevice;
   private int due;
@@ -80,6 +89,24 @@ final class Flusher {
     }
   }
 
+  void held(VmaMessage.WriteHeld write) {
+    if (!write.held()) {
+      sleeps = notSubmitted.poll() != null;
+    } else if (sleeps) {
+      notSubmitted.add(write.address() - outside.firstPage());
+    } else {
+      sleeps = true;
+    }
+  }
+
+  /**
+   * Whether the flusher sleeps with the lock of a page. Ext4 submits a request when it has locked a
+   * page that does not continue it ({@code io_submit_add_bh}, 7.3).
+   */
+  boolean locks(int page) {
+    return !notSubmitted.isEmpty() && notSubmitted.element() == page;
+  }
+
   /** A group pays for pages of the file. */
   void chargedTo(int group) {
     payers.set(group);
@@ -98,12 +125,49 @@ final class Flusher {
   }
 
   private void goOn() {
-    if (atDevice > CHUNK / 2
-        || dirty.isEmpty()
-        || (due <= 0 && !aboveThreshold.intersects(payers))) {
+    if (due > 0 && forReclaim) {
+      // A charge that waits for these writes keeps its CPU, which the flusher would never get.
+      submit(wanted());
+    } else if (!runnable && wanted() > 0) {
+      runnable = true;
+      outside.cpus().tell(CpusMessage.Ready.inKernel(outside.flusher(), self));
+    }
+  }
+
+  /** The number of pages to submit next. */
+  private int wanted() {
+    return atDevice <= CHUNK / 2 && (due > 0 || aboveThreshold.intersects(payers)) ? possible() : 0;
+  }
+
+  private int possible() {
+    return Math.min(dirty.size(), CHUNK - atDevice);
+  }
+
+  /** The flusher has got a CPU. */
+  void runs() {
+    int count = wanted();
+    if (count == 0) {
+      runnable = false;
+      outside.cpus().tell(new CpusMessage.Sleep(outside.flusher(), CpusMessage.Reason.IDLE));
+    } else {
+      long nanos = outside.work().add(Work.FLUSH_PAGE, count).settle(outside.clock().now());
+      outside.clock().tellAfter(nanos, self, new VmaMessage.WritesPrepared(count));
+    }
+  }
+
+  void prepared(int count) {
+    submit(Math.min(count, possible()));
+    outside.cpus().tell(new CpusMessage.CondResched(outside.flusher(), self));
+  }
+
+  private void submit(int count) {
+    if (count == 0) {
       return;
     }
-    int[] plug = new int[Math.min(dirty.size(), CHUNK - atDevice)];
+    if (last < 0) {
+      outside.device().tell(new BlockDeviceMessage.WatchFileWrites(outside.firstPage(), self));
+    }
+    int[] plug = new int[count];
     for (int i = 0; i < plug.length; i++) {
       last = Objects.requireNonNullElse(dirty.higher(last), dirty.first());
       dirty.remove(last);

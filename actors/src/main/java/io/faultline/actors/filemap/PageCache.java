@@ -67,11 +67,13 @@ public final class PageCache extends MachineActor<VmaMessage> {
    *
    * @param file its index, behind those of VMAs and objects
    * @param firstPage its first page on the device
+   * @param flusher the kernel thread that writes its dirty pages
    * @param groups the group of each task
    */
   public record Surroundings(
       int file,
       int firstPage,
+      int flusher,
       List<Integer> groups,
       Kernel kernel,
       VirtualClock clock,
@@ -95,6 +97,8 @@ public final class PageCache extends MachineActor<VmaMessage> {
     boolean waited;
     boolean readAhead;
     boolean made;
+    boolean allocated;
+    long writeNanos;
 
     Access(Touch run, int index, long since) {
       this.run = run;
@@ -107,7 +111,7 @@ public final class PageCache extends MachineActor<VmaMessage> {
 
     /** {@code write()} of a whole page does not read it first. */
     boolean overwrites() {
-      return run.file() && run.write();
+      return isWriteCall(run);
     }
   }
 
@@ -116,6 +120,7 @@ public final class PageCache extends MachineActor<VmaMessage> {
   private final WorkAccount work;
   private final ActorRef<VmaMessage> self;
   private final Flusher flusher;
+  private final BufferedWrites writes;
   private final FileRmap rmap;
   private final FaultAround around;
   private final Map<Integer, FileReadahead> readaheads = new TreeMap<>();
@@ -129,6 +134,7 @@ public final class PageCache extends MachineActor<VmaMessage> {
     this.work = outside.work();
     this.self = self;
     flusher = new Flusher(pages, outside, self);
+    writes = new BufferedWrites(pages, outside);
     rmap = new FileRmap(pages, outside);
     around = new FaultAround(pages, rmap, outside.kernel());
     outside.memory().tell(new AddFile(outside.file(), self));
@@ -181,6 +187,13 @@ public final class PageCache extends MachineActor<VmaMessage> {
       rmap.count(count);
     } else if (message instanceof WriteCompleted written) {
       flusher.written(written.pages());
+    } else if (message instanceof VmaMessage.WriteHeld write) {
+      flusher.held(write);
+      wake();
+    } else if (message instanceof Dispatched) {
+      flusher.runs();
+    } else if (message instanceof VmaMessage.WritesPrepared prepared) {
+      flusher.prepared(prepared.pages());
     } else if (message instanceof DirtyLevel level) {
       flusher.level(level);
     } else if (message instanceof WriterPaused writer) {
@@ -217,7 +230,8 @@ public final class PageCache extends MachineActor<VmaMessage> {
     long spent = 0;
     int next = run.from();
     while (next < run.to() && spent < budget && isPlain(run, run.pages()[next])) {
-      spent += work.estimateAccess(run, next++);
+      spent += isWriteCall(run) ? writes.write(run, next, false) : work.estimateAccess(run, next);
+      next++;
     }
     work.addNanos(spent);
     endRun(run, next, next < run.to() && spent < budget);
@@ -259,12 +273,19 @@ public final class PageCache extends MachineActor<VmaMessage> {
                   Touched.NO_FAULTS));
     } else {
       underWay.put(run.task(), new Access(run, next, now + owed));
-      long entry = work.add(Work.FAULT_ENTRY).settleExactly();
+      long entry = isWriteCall(run) ? 0 : work.add(Work.FAULT_ENTRY).settleExactly();
       outside.clock().tellAfter(owed + entry, self, new FaultEntered(run.task()));
     }
   }
 
+  private static boolean isWriteCall(Touch run) {
+    return run.file() && run.write();
+  }
+
   private boolean isPlain(Touch run, int page) {
+    if (isWriteCall(run) && (writes.hasSeveralWriters() || flusher.locks(page))) {
+      return false;
+    }
     return (run.file() ? pages.has(page, FilePages.UPTODATE) : rmap.isMapped(run.task(), page))
         && !pages.has(page, FilePages.READAHEAD)
         && (!run.write() || flusher.isDirty(page));
@@ -291,6 +312,13 @@ public final class PageCache extends MachineActor<VmaMessage> {
   }
 
   private void make(Access access) {
+    if (access.run.write()) {
+      access.writeNanos =
+          (flusher.isDirty(access.page) ? 0 : work.estimate(Work.DIRTY_PAGE))
+              + (access.overwrites()
+                  ? writes.write(access.run, access.index, access.allocated)
+                  : work.estimate(Work.PAGE_MKWRITE));
+    }
     make(access.run, access.index, access.index + 1);
     access.made = true;
   }
@@ -342,7 +370,8 @@ public final class PageCache extends MachineActor<VmaMessage> {
   }
 
   private boolean mustWait(Access access) {
-    return pages.locked(access.page) || (access.run.write() && paused.get(access.run.task()));
+    return pages.locked(access.page)
+        || (access.run.write() && (paused.get(access.run.task()) || flusher.locks(access.page)));
   }
 
   private boolean isCached(int page) {
@@ -398,6 +427,7 @@ public final class PageCache extends MachineActor<VmaMessage> {
       }
     }
     if (access.overwrites()) {
+      access.allocated = true;
       unlock(access.page);
       make(access);
     } else {
@@ -450,7 +480,11 @@ public final class PageCache extends MachineActor<VmaMessage> {
   private void answer(Access access) {
     Touch run = access.run;
     long now = outside.clock().now();
-    long owed = work.add(Work.ACCESS).add(run.file() ? Work.COPY : Work.MAP).settle(now);
+    work.addNanos(access.writeNanos);
+    long owed =
+        access.overwrites()
+            ? writes.lockInode(now, work.settle(now))
+            : work.add(Work.ACCESS).add(run.file() ? Work.COPY : Work.MAP).settle(now);
     Served served = access.waited ? Served.FILE : Served.RESIDENT;
     if (!run.file()) {
       served = access.missed ? Served.MAJOR : Served.MINOR;

@@ -115,6 +115,10 @@ final class MachineState {
   final List<Inaction> inactions = new ArrayList<>();
   final CpuTime cpuTime = new CpuTime();
   final Psi psi;
+
+  /** The index among the daemons of the first file's flusher. Those of the other files follow. */
+  final int firstFlusher;
+
   final Tlb tlb;
 
   /** The locks of each actor that has any. */
@@ -196,7 +200,8 @@ final class MachineState {
     for (int i = 1; i < KernelRule.KSWAPD_THREADS.in(experiment.kernel()); i++) {
       memory.addKswapdThread(KernelThreads.daemon(daemons++));
     }
-    psi = Cgroups.psi(experiment, daemons);
+    firstFlusher = daemons;
+    psi = Cgroups.psi(experiment, daemons + swapDevices.files.size());
     scopes = new ReadaheadScopes(experiment, ledgerRows, runnables(), workers.size(), vmas.size());
     zswap = experiment.zswap().map(spec -> CompressedPool.of(experiment, spec)).orElse(null);
     if (zswap != null) {

@@ -38,6 +38,7 @@ import io.faultline.config.Seeds;
 import io.faultline.device.BlockDevice;
 import io.faultline.protocol.BlockDeviceMessage;
 import io.faultline.protocol.CpusMessage;
+import io.faultline.protocol.KernelThreads;
 import io.faultline.protocol.MemoryMessage;
 import io.faultline.protocol.OomMessage;
 import io.faultline.protocol.ProcessMessage;
@@ -196,12 +197,14 @@ record MachineWiring(
                             cpus)),
                     "vma-" + vma.name())));
     List<Integer> groupsOfTasks = Cgroups.ofRunnables(experiment);
+    int flusher = state.firstFlusher;
     for (SwapDevices.FilePlace file : state.swapDevices.files) {
       String name = "file-" + file.spec().name();
       PageCache.Surroundings outside =
           new PageCache.Surroundings(
               vmas.size(),
               file.firstPage(),
+              KernelThreads.daemon(flusher++),
               groupsOfTasks,
               experiment.kernel(),
               runtime,

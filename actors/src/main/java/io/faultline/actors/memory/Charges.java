@@ -147,7 +147,7 @@ final class Charges {
   void charge(Charge charge) {
     if (hasRoomForAll(charge)) {
       int[] charged = allocate(charge);
-      answer(charge, charged, addToLists(charge, charged), 0, false);
+      answer(charge, charged, addToLists(charge, charged), 0, null);
       return;
     }
     beginWithFiles(PendingCharge.of(charge, chargesWhenAllocated));
@@ -463,7 +463,7 @@ final class Charges {
     } else {
       addToPageCache(charge.file, charged);
     }
-    answer(charge.request, charged, restored, charge.readNanos(), charge.file != null);
+    answer(charge.request, charged, restored, charge.readNanos(), charge.file);
   }
 
   private void reclaimFor(ReclaimJob job, int pages) {
@@ -522,14 +522,17 @@ final class Charges {
   }
 
   private void answer(
-      Charge charge, int[] charged, int[] restored, long readNanos, boolean ofFile) {
+      Charge charge, int[] charged, int[] restored, long readNanos, @Nullable ChargeFile file) {
+    boolean ofFile = file != null;
     int folios = charged.length / frames.pages(charged[0]);
+    // Only the page cache knows the folios of a write(), so it adds their time.
+    int timed = file == null || file.reads() ? folios : 0;
     Work uncached = charge.swapIn() || ofFile ? Work.ALLOCATE_UNCACHED : Work.ALLOCATE_NEW;
     Work allocation = charge.pastCache() ? uncached : Work.ALLOCATE;
     outside.work().add(Work.MISS, charge.swapIn() && !charge.pastCache() ? 1 : 0);
     long now = outside.clock().now();
     long delay =
-        outside.work().add(allocation, folios).addNanos(readNanos).settle(now)
+        outside.work().add(allocation, timed).addNanos(readNanos).settle(now)
             + lockLru(charge, folios, now);
     lastAnswerAt = Math.max(lastAnswerAt, now + delay);
     outside

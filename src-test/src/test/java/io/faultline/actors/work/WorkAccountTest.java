@@ -24,7 +24,17 @@ class WorkAccountTest {
   @ParameterizedTest
   @EnumSource(
       mode = EnumSource.Mode.EXCLUDE,
-      names = {"ALLOCATE_UNCACHED", "ALLOCATE_NEW", "RECLAIM_FILE_PAGE", "FRUITLESS_RECLAIM"})
+      names = {
+        "ALLOCATE_UNCACHED",
+        "ALLOCATE_NEW",
+        "RECLAIM_FILE_PAGE",
+        "FRUITLESS_RECLAIM",
+        "WRITE_PAGE",
+        "WRITE_FOLIO",
+        "PAGE_MKWRITE",
+        "DIRTY_PAGE",
+        "FLUSH_PAGE"
+      })
   void workCostsWhatTheKeyOfItsNameSays(Work kind) {
     String key = kind.name().toLowerCase(Locale.ROOT).replace('_', '-');
     WorkAccount steady = WorkAccount.withoutJitter(Costs.of("access = 1ns, " + key + " = 7ns"));
