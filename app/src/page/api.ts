@@ -94,7 +94,7 @@ export type CaptureAnswer = {
   /** Null if the run has other settings than the captured ones. */
   advice: {
     best: { commands: string[]; undo: string[] } | null;
-    tried: { setting: string; waitChange: number; timeChange: number }[];
+    tried: { setting: string; waitChange: number; timeChange: number; grade?: Grade }[];
   } | null;
   lacks: string[];
 };
@@ -142,6 +142,8 @@ export type Finished = {
   experiment: string;
   settings: Record<string, string>;
 };
+/** How far a verdict can be trusted. The files of earlier releases have none. */
+export type Grade = { level: string; explanation: string };
 export type Change = {
   relative: number | null;
   low: number | null;
@@ -152,6 +154,7 @@ export type Change = {
   deterministic?: boolean;
   /** A lock is contended, and the change is too small for the lock model to establish. */
   withinLockError?: boolean;
+  grade?: Grade | null;
 };
 export type Metric = {
   name: string;

@@ -4,6 +4,7 @@ import type { CaptureAnswer } from "./api";
 import { copyable } from "./copyable";
 import { h, table } from "./dom";
 import { count, duration, percent, signed } from "./figures";
+import { gradeCell } from "./grade";
 
 export function captureDetails({ groups, advice, lacks }: CaptureAnswer): HTMLElement[] {
   const { best, tried = [] } = advice ?? {};
@@ -30,7 +31,12 @@ export function captureDetails({ groups, advice, lacks }: CaptureAnswer): HTMLEl
       duration(replayed.waitNanos),
     ]),
   );
-  const changes = tried.map(({ setting, waitChange, timeChange }) => [setting, signed(waitChange), signed(timeChange)]);
+  const changes = tried.map(({ setting, waitChange, timeChange, grade }) => [
+    setting,
+    signed(waitChange),
+    signed(timeChange),
+    gradeCell(grade),
+  ]);
   return [
     ...steps,
     ...lacks.map((lack) => h("p", { class: "hint" }, lack)),
@@ -39,7 +45,7 @@ export function captureDetails({ groups, advice, lacks }: CaptureAnswer): HTMLEl
       {},
       h("summary", {}, changes.length > 0 ? "Threads and tried settings" : "Threads"),
       threads,
-      ...(changes.length > 0 ? [table("Tried settings", ["Setting", "Wait", "Time"], changes)] : []),
+      ...(changes.length > 0 ? [table("Tried settings", ["Setting", "Wait", "Time", "Grade"], changes)] : []),
     ),
   ];
 }

@@ -95,7 +95,11 @@ export function ofTimes(a: Finished, b: Finished, cause: string, metrics: Metric
   const all = times(a, b, metrics);
   const [largest] = all.sort((x, y) => size(y) - size(x));
   if (!largest) return ["The runs have no task in common, so their times cannot be compared.", ""];
-  const basis = (...told: Timed[]) => `Over five seeds, ${told.map(measured).join(", and ")}.`;
+  const basis = (...told: Timed[]) =>
+    [
+      `Over five seeds, ${told.map(measured).join(", and ")}.`,
+      ...new Set(told.flatMap(({ change }) => change.grade?.explanation ?? [])),
+    ].join(" ");
   const found = established(all);
   const [first] = found;
   if (!first) {

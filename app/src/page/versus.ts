@@ -3,6 +3,7 @@ import { type Change, type Finished, job, Latest, type Metric, type Parameters }
 import { WHOLE_RUN } from "./contrast";
 import { button, h, Status, save, table } from "./dom";
 import { figure, signed } from "./figures";
+import { gradeCell } from "./grade";
 import { paired, type Run } from "./run";
 import type { Pane } from "./tabs";
 import { term } from "./terms";
@@ -95,8 +96,11 @@ export class Versus implements Pane {
         name === WHOLE_RUN ? "elapsed time" : term(name.replace(/^tasks\.(.*)\.virtualNanos$/, "$1: time")),
         ...combinations.map((run) => figure(run.average, unit)),
         ...changeCells(combinations[1]?.difference),
+        gradeCell(combinations[1]?.difference?.grade),
       ]);
-      this.element.prepend(table("Means of five seeds", ["mean of five seeds", "A", "B", ...changeHeads()], rows));
+      this.element.prepend(
+        table("Means of five seeds", ["mean of five seeds", "A", "B", ...changeHeads(), "grade"], rows),
+      );
       this.element.prepend(
         h(
           "div",

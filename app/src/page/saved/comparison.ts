@@ -4,6 +4,7 @@ import type { Change, Unit } from "../api";
 import { bars, type Tone } from "../bars";
 import { h } from "../dom";
 import { figure, percent } from "../figures";
+import { gradeCell } from "../grade";
 import { term } from "../terms";
 import {
   answer,
@@ -13,6 +14,7 @@ import {
   counted,
   distinct,
   legend,
+  notes,
   panel,
   pValue,
   range,
@@ -41,12 +43,21 @@ export type Comparison = {
   failures: unknown[];
   /** Missing in the files of earlier releases. */
   headline?: string[];
+  grades?: string[];
 };
 
 /** As in the findings of compare, smaller changes come last. */
 const ALIKE = 0.01;
 
-export function comparison({ experiment, seeds, baseline, metrics, failures, headline }: Comparison): HTMLElement[] {
+export function comparison({
+  experiment,
+  seeds,
+  baseline,
+  metrics,
+  failures,
+  headline,
+  grades,
+}: Comparison): HTMLElement[] {
   const isBaseline = (each: Combination) => assigned(each.values) === assigned(baseline);
   const base = (metric: Metric) => metric.combinations.find(isBaseline);
   const rise = (metric: Metric, each: Combination) => (each.average ?? 0) - (base(metric)?.average ?? 0);
@@ -113,10 +124,18 @@ export function comparison({ experiment, seeds, baseline, metrics, failures, hea
           figure(each.average, unit),
           isBaseline(each) ? "" : change(each.difference?.relative),
           h("span", { class: "verdict" }, word),
+          ...(grades ? [gradeCell(each.difference?.grade)] : []),
         ],
       };
     });
-    const heads = [keys, "mean with its 95 % confidence interval", "mean", "change", "result"];
+    const heads = [
+      keys,
+      "mean with its 95 % confidence interval",
+      "mean",
+      "change",
+      "result",
+      ...(grades ? ["grade"] : []),
+    ];
     return panel(
       term(name),
       caption,
@@ -154,7 +173,7 @@ export function comparison({ experiment, seeds, baseline, metrics, failures, hea
     h("span", { class: "chip" }, term(name), h("b", {}, figure(combinations[0]?.average, unit))),
   );
   return [
-    answer(headline?.join(" ") || sentence(), basis.filter(Boolean).join(" · ")),
+    answer(headline?.join(" ") || sentence(), basis.filter(Boolean).join(" · "), notes(grades ?? [])),
     ...(first ? [wide(card(first, marks))] : []),
     ...others.filter((metric) => !isEqual(metric)).map((metric) => card(metric, "")),
     ...(same.length ? [wide(panel("Equal in all combinations", "", h("div", { class: "row" }, ...same)))] : []),

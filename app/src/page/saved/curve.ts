@@ -1,9 +1,10 @@
 /** What curve wrote: lines with their confidence intervals and crossovers. */
 
-import type { Unit } from "../api";
+import type { Grade, Unit } from "../api";
 import { bars } from "../bars";
 import { table } from "../dom";
 import { figure, number } from "../figures";
+import { gradeSuffix } from "../grade";
 import { isVersion } from "./axes";
 import { type Line, lineChart } from "./chart";
 import { answer, counted, legend, notes, panel, spoken, tick, wide } from "./parts";
@@ -29,6 +30,7 @@ type Lead = {
   small: boolean;
   wins: number;
   notSignificantAt: string[];
+  grade?: Grade | null;
 };
 
 export type Curve = {
@@ -42,6 +44,7 @@ export type Curve = {
   seeds: number;
   lines: { name: string; points: Point[]; course?: { endsDiffer: boolean } }[];
   leads?: Lead[];
+  grades?: string[];
   crossovers: { lowerBefore: string; lowerAfter: string; x: number; from: number; to: number }[];
   failedRuns: number;
 };
@@ -78,11 +81,11 @@ export function curve({
       `Up to ${x} = ${place(each.x)}, ${spoken(metric)} is lower with “${named(each.lowerBefore)}”; above that, with “${named(each.lowerAfter)}”.`,
   );
 
-  const leads = (saved.leads ?? []).flatMap(({ line, highest, from, to, small, wins, notSignificantAt }) => {
+  const leads = (saved.leads ?? []).flatMap(({ line, highest, from, to, small, wins, notSignificantAt, grade }) => {
     const open = notSignificantAt.join(", ");
     const how = `${open && `, in all ${wins} paired runs`}${small ? ", but by less than 1 %" : ""}`;
     return [
-      `At ${x} = ${from === to ? from : `${from} to ${to}`}, ${spoken(metric)} is ${highest ? "highest" : "lowest"} with “${named(line)}”${how}.`,
+      `At ${x} = ${from === to ? from : `${from} to ${to}`}, ${spoken(metric)} is ${highest ? "highest" : "lowest"} with “${named(line)}”${how}${gradeSuffix(grade)}.`,
       ...(open ? [`Taken alone, the lead at ${open} is not significant with ${counted(seeds, "seed")}.`] : []),
     ];
   });
@@ -145,7 +148,7 @@ export function curve({
   ];
   const [headline = sentence(), ...more] = [...crossings, ...leads];
   return [
-    answer(headline, basis.filter(Boolean).join(" · "), notes([...more, ...split])),
+    answer(headline, basis.filter(Boolean).join(" · "), notes([...more, ...split, ...(saved.grades ?? [])])),
     wide(
       panel(
         title,

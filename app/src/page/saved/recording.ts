@@ -1,12 +1,13 @@
 /** What record wrote, beside its emulation. The server runs validate, and each setting appears when it is done. */
 
-import { job } from "../api";
+import { type Grade, job } from "../api";
 import { type Bar, bars } from "../bars";
-import { h, Status } from "../dom";
+import { h, Status, table } from "../dom";
 import { count, duration, mebibytes, number, percent } from "../figures";
+import { gradeCell } from "../grade";
 import type { Link } from "../link";
 import { term } from "../terms";
-import { answer, change, counted, distinct, legend, notes, numbers, panel, tick } from "./parts";
+import { answer, change, counted, distinct, legend, notes, numbers, panel, tick, wide } from "./parts";
 
 type Pair = { recorded: number; emulated: number };
 type Victim = { process: string; atNanos: number | null };
@@ -33,9 +34,22 @@ type Setting = {
   victims: { recorded: Victim[]; emulated: Victim[] }[];
 };
 
+type Means = { before: number; after: number } | null;
+type RecordedChange = {
+  setting: string;
+  kernel: string;
+  subject: string;
+  name: string;
+  recorded: Means;
+  emulated: Means;
+  grade: Grade | null;
+  outcome: string;
+};
+
 /** What `validate --format json` prints. */
 export type Validation = {
   rows: Setting[];
+  changes: RecordedChange[];
   summary: {
     settings: number;
     times: number;
@@ -148,6 +162,23 @@ function details({ counters, pressure, groups, folios, victims }: Setting): HTML
   ];
 }
 
+/** The verdict on each time, beside what the kernel did. It is empty with one setting. */
+function verdicts({ changes }: Validation): HTMLElement[] {
+  const relative = (means: Means) => change(means?.before ? means.after / means.before - 1 : null);
+  const rows = changes
+    .filter(({ subject }) => subject === "time")
+    .map((each) => [
+      each.setting || each.kernel,
+      each.name,
+      relative(each.recorded),
+      relative(each.emulated),
+      gradeCell(each.grade),
+      each.outcome,
+    ]);
+  const heads = ["setting", "process", "kernel", "emulated", "grade", "outcome"];
+  return rows.length ? [wide(panel("Changes from the first setting", "", table("Changes", heads, rows)))] : [];
+}
+
 function sentence({ rows, summary }: Validation): string {
   const kernels = `Linux ${distinct(rows.map((row) => /^\d+\.\d+/.exec(row.kernel)?.[0] ?? row.kernel)).join(" and ")}`;
   return summary.medianError === null
@@ -218,4 +249,5 @@ export async function showRecording(source: string, place: HTMLElement, link: Li
     notes(remarks),
   );
   lead.replaceChildren(...result.childNodes);
+  place.append(...verdicts(last.validation));
 }

@@ -1,9 +1,10 @@
 /** What compare wrote for base against patched: a forest plot of the change in each workload. */
 
-import type { Unit } from "../api";
+import type { Grade, Unit } from "../api";
 import { bars, type Tone } from "../bars";
 import { h } from "../dom";
 import { figure, number } from "../figures";
+import { gradeCell } from "../grade";
 import { term } from "../terms";
 import {
   answer,
@@ -36,6 +37,7 @@ type Row = {
   regression: boolean;
   note: string;
   changes?: number[];
+  grade?: Grade | null;
   /** The sign of an improvement, or 0 if the metric has none. */
   better: number;
 };
@@ -47,6 +49,7 @@ export type Suite = {
   rows: Row[];
   /** Missing in the files of earlier releases. */
   headline?: string[];
+  grades?: string[];
 };
 
 function tone({ regression, result }: Row): Tone {
@@ -55,7 +58,7 @@ function tone({ regression, result }: Row): Tone {
   return ["higher", "lower"].includes(result) ? "plain" : "unsure";
 }
 
-export function suite({ seeds, base, variants, rows, headline }: Suite): HTMLElement[] {
+export function suite({ seeds, base, variants, rows, headline, grades }: Suite): HTMLElement[] {
   /** A variant is named by the settings that tell it from the others. */
   const variant = (row: Row) =>
     assigned(
@@ -100,7 +103,8 @@ export function suite({ seeds, base, variants, rows, headline }: Suite): HTMLEle
         figure(row.base, row.unit),
         figure(row.patched, row.unit),
         change(row.change),
-        h("span", { class: "verdict" }, row.result),
+        h("span", { class: "verdict" }, row.result.replace("within model error", "too small")),
+        ...(grades ? [gradeCell(row.grade)] : []),
       ],
     }));
     return panel(
@@ -120,6 +124,7 @@ export function suite({ seeds, base, variants, rows, headline }: Suite): HTMLEle
           "patched",
           "change",
           "result",
+          ...(grades ? ["grade"] : []),
         ],
         dots: true,
         ratios: true,
@@ -144,6 +149,7 @@ export function suite({ seeds, base, variants, rows, headline }: Suite): HTMLEle
       headline?.join(" ") ||
         `${subject} ${some("better", "improvement")} and ${some("worse", "regression")} in ${workloads}${undecided}${most}.${risk}`,
       `${counted(seeds, "seed")} · base ${assigned(base) || "unchanged"} · patched ${variants.map(assigned).join("; ")}`,
+      notes(grades ?? []),
     ),
     ...distinct(rows.map((row) => row.measure)).map((measure) => wide(card(measure))),
   ];

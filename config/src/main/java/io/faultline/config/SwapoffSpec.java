@@ -150,6 +150,12 @@ public record SwapoffSpec(
         order);
   }
 
+  /** Whether it works as the swapoff of this kernel does. */
+  public boolean isAsIn(Kernel kernel) {
+    return order == KernelRule.SWAPOFF_ORDER.in(kernel)
+        && (order == Order.SLOTS || variant == KernelRule.SWAPOFF_VARIANT.in(kernel));
+  }
+
   void print(Node node) {
     node.text("area", area);
     after.ifPresent(other -> node.text("after", other));

@@ -212,9 +212,17 @@ public record ZswapSpec(
               + section.shown(PROTECTION)
               + Section.meant(word, words));
     }
-    if (!word.equals(KERNEL)) {
-      return new Protection(word);
-    } else if (!KernelRule.ZSWAP_SECOND_CHANCE.in(kernel)) {
+    return word.equals(KERNEL) ? protectionOf(kernel) : new Protection(word);
+  }
+
+  /** Whether it uses only what this kernel has. */
+  public boolean isAsIn(Kernel kernel) {
+    return protection.equals(protectionOf(kernel))
+        && exclusiveLoads == KernelRule.ZSWAP_LOADS_EXCLUSIVELY.in(kernel);
+  }
+
+  private static Protection protectionOf(Kernel kernel) {
+    if (!KernelRule.ZSWAP_SECOND_CHANCE.in(kernel)) {
       return Protection.COUNTER;
     }
     return KernelRule.ZSWAP_COUNTS_EVERY_SWAPIN.in(kernel)

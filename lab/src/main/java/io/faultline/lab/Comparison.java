@@ -2,6 +2,7 @@ package io.faultline.lab;
 
 import io.faultline.config.ConfigError;
 import io.faultline.study.compare.Compared;
+import io.faultline.study.grade.Grade;
 import io.faultline.study.output.Json;
 import java.util.Collections;
 import java.util.List;
@@ -50,6 +51,19 @@ public final class Comparison implements Result {
     /** Whether the difference is statistically significant, or is the same with every seed. */
     public boolean differs() {
       return difference().map(Compared.Change::differs).orElse(false);
+    }
+
+    /**
+     * How far the difference can be trusted on a real kernel: {@code firm}, {@code tentative} or
+     * {@code not validated}. It is empty for the baseline, and if too few runs have a value.
+     */
+    public Optional<String> grade() {
+      return difference().map(Compared.Change::grade).map(Grade::cell);
+    }
+
+    /** Says how often real kernels confirmed that grade, and what would raise it. */
+    public Optional<String> gradeExplanation() {
+      return difference().map(Compared.Change::grade).map(Grade::explanation);
     }
 
     @Override

@@ -108,7 +108,7 @@ class ArchitectureTest {
 
   @ParameterizedTest
   @CsvSource({
-    "study, chart output events perfetto capture report runs fault compare search known bisect hunt",
+    "study, chart output grade events perfetto capture report runs fault compare search known bisect hunt",
     "validation, record validate reproduce measure",
     "admin, host diagnosis log pasted snapshot advise"
   })

@@ -8,8 +8,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.faultline.actors.machine.LockMetrics;
 import io.faultline.config.ConfigError;
 import io.faultline.study.compare.Along;
+import io.faultline.study.compare.Compared;
 import io.faultline.study.compare.Metrics;
 import io.faultline.study.compare.Reading;
+import io.faultline.study.compare.SideGrades;
 import io.faultline.study.compare.Unit;
 import io.faultline.study.compare.WorkloadRuns;
 import io.faultline.study.output.CsvFile;
@@ -17,6 +19,7 @@ import io.faultline.study.output.Evidence;
 import io.faultline.study.output.Failures;
 import io.faultline.sweep.ModelCounts;
 import io.faultline.sweep.results.ResultTable;
+import io.faultline.sweep.results.SweepCoverage;
 import io.faultline.sweep.results.SweepDirectory;
 import io.faultline.sweep.results.SweepEvidence;
 import io.faultline.sweep.results.SweepReport;
@@ -53,7 +56,8 @@ record FinishedWork(String kind, Object content) {
       @Nullable Evidence evidence,
       @JsonIgnore List<String> seeds,
       @JsonIgnore List<ModelCounts.Model> models,
-      @JsonIgnore Optional<String> otherBuild) {
+      @JsonIgnore Optional<String> otherBuild,
+      @JsonIgnore SweepCoverage coverage) {
 
     /** What {@code report --along} says about a metric. */
     List<String> findings(String axis, String metric) {
@@ -70,7 +74,7 @@ record FinishedWork(String kind, Object content) {
         Map<String, String> settings = new LinkedHashMap<>();
         axes.forEach(each -> settings.put(each, String.valueOf(row.get(axes.indexOf(each)))));
         Map<String, Double> figures = new LinkedHashMap<>();
-        for (String name : List.of(metric, LockMetrics.WAIT_SHARE)) {
+        for (String name : List.of(metric, LockMetrics.WAIT_SHARE, SideGrades.LENGTH)) {
           if (metrics.contains(name)
               && row.get(axes.size() + metrics.indexOf(name)) instanceof Double value) {
             figures.put(name, value);
@@ -81,10 +85,14 @@ record FinishedWork(String kind, Object content) {
             .add(Reading.stored(seed, "", figures, null));
       }
       List<WorkloadRuns.Side> sides = new ArrayList<>();
-      runs.forEach((settings, own) -> sides.add(new WorkloadRuns.Side(settings, null, own, null)));
-      List<String> findings =
-          new ArrayList<>(
-              Along.parse(axis, runs.keySet()).findings(new WorkloadRuns("", sides), metric));
+      runs.forEach(
+          (settings, own) ->
+              sides.add(
+                  new WorkloadRuns.Side(settings, null, own, null, coverage.at(settings, models))));
+      Along along = Along.parse(axis, runs.keySet());
+      WorkloadRuns all = new WorkloadRuns("", sides);
+      List<String> findings = new ArrayList<>(along.findings(all, metric));
+      findings.addAll(Compared.gradeLines(List.of(along.metric(all, metric))));
       List<String> doubt = ModelCounts.doubt(models);
       findings.addAll(doubt.isEmpty() ? otherBuild.stream().toList() : doubt);
       return findings;
@@ -267,7 +275,10 @@ record FinishedWork(String kind, Object content) {
         seeds,
         models.models(),
         // Only a status that has given evidence is known to be safe to read.
-        evidence == null ? Optional.empty() : ThisBuild.notice(directory));
+        evidence == null ? Optional.empty() : ThisBuild.notice(directory),
+        evidence == null
+            ? SweepCoverage.UNKNOWN
+            : SweepEvidence.coverageIn(directory.resolve(SweepDirectory.STATUS)));
   }
 
   private static @Nullable Double figure(CsvFile.Row row, String metric) {

@@ -187,17 +187,21 @@ final class Jobs {
    * of the tasks that both have.
    */
   static Job chance(Choice one, Choice other, ResultCache cache) {
-    return progress -> compared(measure(one, other, cache)).metrics();
+    return progress ->
+        compared(checkedWithNoise(measure(one, other, cache)).workloads().get(0)).metrics();
   }
 
   /** The same comparison as {@code comparison.html}. */
   static Job comparison(Choice one, Choice other, ResultCache cache) {
     return progress -> {
-      WorkloadRuns runs = measure(one, other, cache);
-      ComparisonResult result = checkedWithNoise(runs);
+      ComparisonResult result = checkedWithNoise(measure(one, other, cache));
+      WorkloadRuns runs = result.workloads().get(0);
       List<Block> blocks =
           new ArrayList<>(
-              new ComparedTables(compared(runs).headed(result.headline()), false, true)
+              new ComparedTables(
+                      compared(runs).headed(result.headline(), result.gradeLines(runs)),
+                      false,
+                      true)
                   .document()
                   .blocks());
       Block commands = new Block.Listing("A: " + one.command() + "\nB: " + other.command(), true);

@@ -123,7 +123,8 @@ public final class SweepReportCommand implements Callable<Integer> {
                   csv
                       + " has been edited, so it is not replaced; this report shows the edited table"));
     }
-    SweepReport report = new SweepReport();
+    SweepReport report =
+        new SweepReport(SweepEvidence.coverageIn(path.resolve(SweepDirectory.STATUS)));
     new CsvFile(csv).forEach(SweepReport.COLUMNS, report::add);
     PrintWriter out = commandLine.getOut();
     out.print(text(report, String.valueOf(path.getFileName()), commandLine));

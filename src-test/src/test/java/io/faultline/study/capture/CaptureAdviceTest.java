@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -184,7 +185,8 @@ class CaptureAdviceTest {
         change,
         List.of(group(0, ofFirst, 100), group(1, Verdict.RANDOM, 900)),
         Collections.nCopies(after.length, waits(100, 900)),
-        List.of(after));
+        List.of(after),
+        Set.of());
   }
 
   @ParameterizedTest

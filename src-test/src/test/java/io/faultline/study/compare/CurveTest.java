@@ -64,7 +64,8 @@ class CurveTest {
   @Test
   void aFewWinsAreNoLead() {
     assertThat(curve("40 90", "50 50.1", "40 90", "35 35", "35 35", "35 35").leads())
-        .containsExactly(new Curve.Lead("b", false, "1", "1", 1, false, 2, List.of()));
+        .usingRecursiveFieldByFieldElementComparatorIgnoringFields("grade")
+        .containsExactly(new Curve.Lead("b", false, "1", "1", 1, false, 2, List.of(), null));
   }
 
   @Test
@@ -102,6 +103,8 @@ class CurveTest {
     Curve curve = curve("1 1", "1 1", "1 1", "2 2", "1 1", "3 3");
     assertThat(curve.passings()).isZero();
     assertThat(curve.crossovers()).isEmpty();
-    assertThat(curve.lines().get(1).course()).isEqualTo(new Curve.Course(true, true, false));
+    assertThat(curve.lines().get(1).course())
+        .extracting(Curve.Course::endsDiffer, Curve.Course::dips, Curve.Course::peaks)
+        .containsExactly(true, true, false);
   }
 }

@@ -71,7 +71,8 @@ class CaseChoiceTest {
         new Bisection.Difference(2, 1, 3, 0.001, false),
         new Regression.Means(1e9, largeRatio * 1e9),
         List.of(),
-        Double.isNaN(largeRatio) ? "a process was killed" : null);
+        Double.isNaN(largeRatio) ? "a process was killed" : null,
+        null);
   }
 
   private String chosen(String scripts) throws InterruptedException {

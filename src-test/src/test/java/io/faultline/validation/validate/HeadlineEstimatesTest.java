@@ -14,6 +14,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.DoubleStream;
@@ -128,7 +129,8 @@ class HeadlineEstimatesTest {
         new Stall(seconds / 10, 0),
         Map.of(),
         Map.of(),
-        null);
+        null,
+        Set.of());
   }
 
   private static List<TimedOutcome> runs(Supplier<TimedOutcome> kernel, int count) {

@@ -292,7 +292,8 @@ public final class BisectStudy {
         blamed.isEmpty() ? candidates(symptom) : List.of(),
         suggestions,
         scales.search(),
-        second);
+        second,
+        after.grade(before, symptom.metric(), symptom.effect()));
   }
 
   private List<Candidate> candidates(Symptom symptom) {

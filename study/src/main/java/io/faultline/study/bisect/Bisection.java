@@ -9,6 +9,7 @@ import io.faultline.study.compare.Sample;
 import io.faultline.study.compare.Statistics.Interval;
 import io.faultline.study.compare.TwoOutcomes;
 import io.faultline.study.compare.WorkloadRuns.Side;
+import io.faultline.study.grade.Grade;
 import io.faultline.study.known.Candidate;
 import io.faultline.study.output.Evidence;
 import java.util.List;
@@ -34,6 +35,7 @@ import org.jspecify.annotations.Nullable;
  * @param suggestions sentences on what to try next
  * @param scale one part in so many of the workload was emulated
  * @param secondSize null at full size
+ * @param grade of the difference between the two sides; null if one has no value
  */
 public record Bisection(
     String experiment,
@@ -58,7 +60,8 @@ public record Bisection(
     List<Candidate> candidates,
     List<String> suggestions,
     int scale,
-    @Nullable SecondSize secondSize) {
+    @Nullable SecondSize secondSize,
+    @Nullable Grade grade) {
 
   /** The commits and patches among the causes. */
   public List<KernelChange> blamedChanges() {

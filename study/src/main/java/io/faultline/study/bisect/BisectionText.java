@@ -66,7 +66,12 @@ public final class BisectionText {
     List<Block> blocks = new ArrayList<>();
     String values = difference("The", result.good(), result.bad(), result.difference());
     blocks.add(new Sentences(result.evidence().warnings()));
-    blocks.add(sentences(values, symptom(), verdict()));
+    blocks.add(
+        sentences(
+            values,
+            result.grade() == null ? "" : result.grade().explanation(),
+            symptom(),
+            verdict()));
     result.causes().forEach(cause -> blocks.add(cause(cause)));
     Check applied = result.applied();
     Check reverted = result.reverted();
@@ -195,12 +200,10 @@ public final class BisectionText {
           result.secondSize() != null && result.secondSize().applied() != null
               ? "The causes that were found do not hold at a larger size, so no change is blamed."
               : "There is no significant difference that holds with new seeds, although the first seeds showed one. More --seeds may settle it.";
+      case WITHIN_MODEL_ERROR -> "That difference is too small to count, so no change is blamed.";
       case TOO_SMALL ->
           "A difference below %s is too small to bisect, so no change is blamed."
               .formatted(Figures.wholePercent(Gap.SMALLEST_CHANGE));
-      case WITHIN_MODEL_ERROR ->
-          "That is within the error of the model (%s), so no change is blamed."
-              .formatted(Figures.percent(Rule.MODEL_ERROR));
       case WITHIN_LOCK_ERROR ->
           "That is within the error of the lock model (%s), so no change is blamed."
               .formatted(Figures.wholePercent(Rule.LOCK_ERROR));
@@ -318,8 +321,7 @@ public final class BisectionText {
                       ? " and " + (others.size() - MOST_METRICS) + " more"
                       : ""));
     }
-    notes.add(
-        "bisect can blame only the changes that Faultline models. A real kernel can differ for other reasons.");
+    notes.add("bisect can blame only the changes that Faultline models.");
     notes.add(result.evidence().line());
     return notes;
   }

@@ -12,6 +12,7 @@ import io.faultline.study.compare.Metrics;
 import io.faultline.study.compare.MetricsReduction;
 import io.faultline.study.compare.Reading;
 import io.faultline.study.compare.WorkloadRuns.Side;
+import io.faultline.study.grade.Unrecorded;
 import io.faultline.study.output.Failures;
 import io.faultline.study.runs.Runner;
 import io.faultline.study.runs.StudyListener;
@@ -22,6 +23,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -115,9 +117,10 @@ public final class KernelRuns {
     run(List.of(variant), seeds, "runs", note -> {});
     return new Side(
         Map.of(),
-        null,
+        experiments.get(variant),
         runs(variant, seeds).map(run -> Objects.requireNonNull(readings.get(run))).toList(),
-        null);
+        null,
+        divisor == 1 ? Set.of() : Set.of(Unrecorded.SCALED));
   }
 
   /** Whether the workload is valid on a kernel. */

@@ -1,6 +1,7 @@
 package io.faultline.study.capture;
 
 import io.faultline.study.capture.CaptureAdvice.Best;
+import io.faultline.study.grade.Grade;
 import io.faultline.study.output.Block;
 import io.faultline.study.output.Block.Listing;
 import io.faultline.study.output.Block.Section;
@@ -48,6 +49,7 @@ public final class CaptureText {
       lines.add(withOtherSettings());
     } else {
       lines.add(best.map(this::recommendation).orElse(String.valueOf(advice.get().reason())));
+      best.ifPresent(each -> lines.add(each.prediction().grade().explanation()));
       best.map(Best::cautions).ifPresent(cautions -> lines.add(String.join(" ", cautions)));
       lines.addAll(advice.get().notes());
       if (advice.get().outcome() == CaptureAdvice.Outcome.KEEP) {
@@ -237,14 +239,15 @@ public final class CaptureText {
 
   /** Every change that was replayed. */
   public Block tried() {
-    TextTable table = new TextTable().left("tried").right("wait").right("time");
+    TextTable table = new TextTable().left("tried").right("wait").right("time").left("grade");
     List<Prediction> tried = advice.map(CaptureAdvice::tried).orElse(List.of());
     tried.forEach(
         each ->
             table.row(
                 each.setting(),
                 Figures.change(each.waitChange()),
-                Figures.change(each.timeChange())));
+                Figures.change(each.timeChange()),
+                Grade.cell(each.grade())));
     boolean passesOver = best.filter(each -> !each.prediction().equals(tried.get(0))).isPresent();
     return Section.of(
         table,

@@ -1,8 +1,13 @@
 package io.faultline.study.capture;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
+import io.faultline.study.grade.Grade;
+import io.faultline.study.grade.Grading;
+import io.faultline.study.grade.Shift;
+import io.faultline.study.grade.Unrecorded;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -18,6 +23,7 @@ import java.util.stream.LongStream;
  * @param gainers the groups that wait less, starting with the largest gain
  * @param losers the groups that wait longer, starting with the largest loss
  * @param helps whether it is worth recommending
+ * @param grade of the change of the wait
  */
 public record Prediction(
     String setting,
@@ -28,6 +34,7 @@ public record Prediction(
     List<OfGroup> gainers,
     List<OfGroup> losers,
     boolean helps,
+    Grade grade,
     @JsonIgnore Change change) {
 
   /** A smaller share of the wait is not worth a change to the whole machine. */
@@ -62,6 +69,17 @@ public record Prediction(
           .toList();
     }
 
+    Grade grade(ToLongFunction<Replay> time, Set<Unrecorded> unrecorded) {
+      return Grading.of(
+          Grade.Subject.TIME,
+          Math.abs(change(time)) <= NOTABLE ? Grade.Claim.UNCHANGED : Grade.Claim.CHANGED,
+          Shift.between(
+              before.stream().mapToDouble(time::applyAsLong).toArray(),
+              after.stream().mapToDouble(time::applyAsLong).toArray(),
+              true),
+          unrecorded);
+    }
+
     OfGroup effectOn(NamedThreads group) {
       return new OfGroup(group.name(), change(replay -> replay.timesOf(group).waitNanos()));
     }
@@ -83,7 +101,11 @@ public record Prediction(
 
   /** Compares replays with the same seeds. */
   public static Prediction of(
-      Change change, List<NamedThreads> groups, List<Replay> before, List<Replay> after) {
+      Change change,
+      List<NamedThreads> groups,
+      List<Replay> before,
+      List<Replay> after,
+      Set<Unrecorded> unrecorded) {
     Sides sides = new Sides(before, after);
     // Among very many groups, none need have that share.
     List<NamedThreads> waiting =
@@ -106,6 +128,7 @@ public record Prediction(
         waitChange <= (cures ? -LEAST_SHARE : -LEAST_GAIN)
             && !sides.losesWithSomeSeed()
             && sides.change(replay -> elapsed(waiting, replay).max().orElseThrow()) <= NOTABLE,
+        sides.grade(Replay::waitNanos, unrecorded),
         change);
   }
 

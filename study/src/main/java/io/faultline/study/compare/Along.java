@@ -3,6 +3,7 @@ package io.faultline.study.compare;
 import io.faultline.config.ConfigError;
 import io.faultline.config.hocon.SysctlNames;
 import io.faultline.config.sweep.SweepSpec;
+import io.faultline.study.grade.Grade;
 import io.faultline.study.output.Failures;
 import io.faultline.study.output.Figures;
 import java.util.ArrayList;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A comparison along one axis of a sweep. Each combination is compared with the one that has the
@@ -28,7 +30,8 @@ public record Along(String axis, String base) {
   private static final int MOST_TOLD = 5;
 
   /** One combination against its base. */
-  private record Row(Map<String, String> settings, Effect effect, double[] changes) {
+  private record Row(
+      Map<String, String> settings, Effect effect, double[] changes, @Nullable Grade grade) {
     boolean differs() {
       return effect.isBeyondChance() && !effect.isWithinLockError();
     }
@@ -134,7 +137,8 @@ public record Along(String axis, String base) {
                 new Row(
                     side.settings(),
                     effects.get(i),
-                    side.changes(runs.side(baseOf.applyAsInt(i)), metric)));
+                    side.changes(runs.side(baseOf.applyAsInt(i)), metric),
+                    side.grade(runs.side(baseOf.applyAsInt(i)), metric, effects.get(i))));
       }
     }
     if (byValue.isEmpty()) {
@@ -198,7 +202,7 @@ public record Along(String axis, String base) {
     if (effect.isWithinLockError()) {
       return size + ", which is within " + LockFindings.ERROR;
     }
-    return row.differs() ? size : size + ", which is not significant";
+    return row.differs() ? size + Grade.suffix(row.grade()) : size + ", which is not significant";
   }
 
   private static String wins(List<Row> rows) {

@@ -1,6 +1,8 @@
 package io.faultline.study.compare;
 
 import io.faultline.study.compare.Statistics.Interval;
+import io.faultline.study.grade.Grade;
+import io.faultline.study.grade.GradeText;
 import io.faultline.study.output.Evidence;
 import java.util.ArrayList;
 import java.util.List;
@@ -8,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param failures what went wrong
  * @param absent notes on the metrics that have no value in some runs
  * @param headline the sentences on the time with which every view opens; may be empty
+ * @param grades the lines that explain the grades of the main metrics
  */
 public record Compared(
     String experiment,
@@ -33,10 +37,11 @@ public record Compared(
     List<Failure> failures,
     Evidence evidence,
     List<String> absent,
-    List<String> headline) {
+    List<String> headline,
+    List<String> grades) {
 
-  /** The same comparison with a headline. */
-  public Compared headed(List<String> sentences) {
+  /** The same comparison with a headline, and with the grades of other metrics explained. */
+  public Compared headed(List<String> sentences, List<String> gradeLines) {
     return new Compared(
         experiment,
         seeds,
@@ -47,7 +52,8 @@ public record Compared(
         failures,
         evidence,
         absent,
-        sentences);
+        sentences,
+        gradeLines);
   }
 
   /**
@@ -110,12 +116,13 @@ public record Compared(
       @Nullable Double adjustedP,
       boolean significant,
       boolean deterministic,
-      boolean withinLockError) {
+      boolean withinLockError,
+      @Nullable Grade grade) {
 
-    static Change of(Effect effect, boolean paired) {
+    static Change of(Effect effect, WorkloadRuns.Side base, WorkloadRuns.Side side, String metric) {
       Optional<Interval> interval = effect.interval();
       return new Change(
-          paired ? "paired" : "welch",
+          side.pairsWith(base) ? "paired" : "welch",
           finite(effect.change()),
           finite(interval.map(Interval::low).orElse(Double.NaN)),
           finite(interval.map(Interval::high).orElse(Double.NaN)),
@@ -123,7 +130,8 @@ public record Compared(
           finite(effect.rankingP()),
           effect.isSignificant(),
           effect.isDeterministic(),
-          effect.isWithinLockError());
+          effect.isWithinLockError(),
+          side.grade(base, metric, effect));
     }
 
     /** Whether the two sides differ by more than chance and the error of the lock model. */
@@ -169,7 +177,18 @@ public record Compared(
         failures,
         measurement.evidence(),
         measurement.absences(metrics),
-        List.of());
+        List.of(),
+        gradeLines(rows.stream().limit(1).toList()));
+  }
+
+  /** Explains the grades in the tables of some metrics. */
+  public static List<String> gradeLines(List<Metric> metrics) {
+    return GradeText.lines(
+        metrics.stream()
+            .flatMap(metric -> metric.combinations().stream())
+            .flatMap(column -> Stream.ofNullable(column.difference()))
+            .flatMap(change -> Stream.ofNullable(change.grade()))
+            .toList());
   }
 
   /** Compares each side with the side whose index {@code baseOf} gives. */
@@ -192,7 +211,7 @@ public record Compared(
       Change change =
           effects.get(i).basis() == Effect.Basis.TOO_FEW_SEEDS
               ? null
-              : Change.of(effects.get(i), side.pairsWith(measurement.side(baseOf.applyAsInt(i))));
+              : Change.of(effects.get(i), measurement.side(baseOf.applyAsInt(i)), side, name);
       Sample sample = side.sample(name);
       Optional<Interval> interval = sample.interval();
       all.add(

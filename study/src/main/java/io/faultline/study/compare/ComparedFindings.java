@@ -1,5 +1,6 @@
 package io.faultline.study.compare;
 
+import io.faultline.study.grade.Grade;
 import io.faultline.study.output.Figures;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -37,7 +38,8 @@ final class ComparedFindings {
     return compared.headline().stream().map(line -> line + "\n").collect(Collectors.joining())
         + differences()
         + withinLockError()
-        + locks();
+        + locks()
+        + compared.grades().stream().map(line -> line + "\n").collect(Collectors.joining());
   }
 
   private String differences() {
@@ -220,7 +222,9 @@ final class ComparedFindings {
         if (relative != null && Math.abs(relative) < ComparedTables.ALIKE) {
           small++;
         } else {
-          parts.add(change(metric, column, relative));
+          parts.add(
+              change(metric, column, relative)
+                  + Grade.suffix(change == null ? null : change.grade()));
         }
       }
     }

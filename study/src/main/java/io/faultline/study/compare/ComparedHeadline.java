@@ -1,6 +1,7 @@
 package io.faultline.study.compare;
 
 import io.faultline.study.compare.WorkloadRuns.Side;
+import io.faultline.study.grade.Grade;
 import io.faultline.study.output.Failures;
 import io.faultline.study.output.Figures;
 import java.util.Comparator;
@@ -38,7 +39,7 @@ public final class ComparedHeadline {
     return Stream.concat(
             changed.stream().filter(i -> effects.get(i).change() < 0).min(byChange).stream(),
             changed.stream().filter(i -> effects.get(i).change() > 0).max(byChange).stream())
-        .map(i -> sentence(workload, workload.side(i)))
+        .map(i -> sentence(workload, workload.side(i), effects.get(i)))
         .toList();
   }
 
@@ -51,7 +52,7 @@ public final class ComparedHeadline {
         && sample.average() > 0;
   }
 
-  private static String sentence(WorkloadRuns workload, Side side) {
+  private static String sentence(WorkloadRuns workload, Side side, Effect effect) {
     double before = workload.side(0).sample(workload.elapsedTime()).average();
     double after = side.sample(workload.elapsedTime()).average();
     String settings =
@@ -67,13 +68,14 @@ public final class ComparedHeadline {
                 : "takes "
                     + Figures.percent(Math.abs(after / before - 1))
                     + (after < before ? " less time" : " more time");
-    return "%s %s with %s: %s instead of %s."
+    return "%s %s with %s: %s instead of %s%s."
         .formatted(
             subject(workload),
             change,
             Failures.oneLine(settings.isEmpty() ? "the patched settings" : settings),
             Figures.duration(after),
-            Figures.duration(before));
+            Figures.duration(before),
+            Grade.suffix(side.grade(workload.side(0), workload.elapsedTime(), effect)));
   }
 
   private static String subject(WorkloadRuns workload) {

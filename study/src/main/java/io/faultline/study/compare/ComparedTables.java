@@ -1,5 +1,6 @@
 package io.faultline.study.compare;
 
+import io.faultline.study.grade.Grade;
 import io.faultline.study.output.Block;
 import io.faultline.study.output.Block.Section;
 import io.faultline.study.output.Block.Sentences;
@@ -126,7 +127,7 @@ public final class ComparedTables {
     int others = shown.isEmpty() ? 0 : shown.get(0).combinations().size() - 1;
     StringBuilder text =
         new StringBuilder(legend(all || compared.interleavings() > 1 || others == 0));
-    if (tests.contains("paired")) {
+    if (all && tests.contains("paired")) {
       text.append(PAIRED).append('\n');
     }
     if (tests.contains("welch")) {
@@ -147,10 +148,9 @@ public final class ComparedTables {
     return text.toString();
   }
 
-  /** Defines the averages and the abbreviations in the headings, one line each. */
+  /** Defines the averages and the abbreviations in the headings. */
   public static String legend(boolean withVariation) {
-    return "Means are taken over seeds. Rates use the harmonic mean.\nCI is the"
-        + " confidence interval.\n"
+    return "Means are taken over seeds. CI is the confidence interval.\n"
         + (withVariation
             ? "CV is the coefficient of variation (standard deviation / mean).\n"
             : "");
@@ -223,7 +223,7 @@ public final class ComparedTables {
       table.right("CV between interleavings");
     }
     if (several) {
-      table.right("difference").right("95 % CI").left("").bars();
+      table.right("difference").right("95 % CI").left("").left("grade").bars();
     }
     List<Double> averages = averages(metric);
     DoubleFunction<String> printed = metric.unit().column(averages);
@@ -245,6 +245,7 @@ public final class ComparedTables {
         cells.add(isBase ? "baseline" : change == null ? "-" : Figures.change(change.relative()));
         cells.add(change == null ? "" : certainty(change));
         cells.add(ComparedFindings.isStarred(column) ? "*" : "");
+        cells.add(change == null ? "" : Grade.cell(change.grade()));
         cells.add(Objects.requireNonNullElse(column.average(), 0.0) / most);
       }
       table.row(cells.toArray());

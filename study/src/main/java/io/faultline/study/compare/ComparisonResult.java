@@ -43,7 +43,18 @@ public record ComparisonResult(
                     baseline,
                     metrics,
                     workloads.size() == 1 ? warnings : List.of())
-                .headline());
+                .headline(),
+            gradeLines(workload));
+  }
+
+  /** Explains the grades of the metrics that were asked for, or else of the time. */
+  public List<String> gradeLines(WorkloadRuns workload) {
+    List<String> main =
+        metrics.isEmpty()
+            ? List.of(workload.elapsedTime())
+            : Metrics.selected(patterns(workload), workload.columns());
+    return Compared.gradeLines(
+        main.stream().map(name -> Compared.metric(workload, side -> baseline, name)).toList());
   }
 
   /** The sentences with which every view opens. */
@@ -57,8 +68,7 @@ public record ComparisonResult(
 
   /** This result with its warnings, which can take a few more runs. */
   public ComparisonResult checkedWithNoise(Runner runner) throws InterruptedException {
-    return new ComparisonResult(
-        workloads, baseline, metrics, new NoiseWarnings(this, runner).sentences());
+    return new NoiseWarnings(this, runner).checked();
   }
 
   /** The metrics that were asked for, or the usual ones. */

@@ -3,10 +3,13 @@ package io.faultline.study.compare;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.faultline.study.compare.Statistics.Interval;
+import io.faultline.study.grade.Grade;
+import io.faultline.study.grade.GradeText;
 import io.faultline.study.output.Evidence;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,6 +55,7 @@ public record Curve(
    * @param small whether it leads by less than 1 %
    * @param wins the number of paired runs if it wins them all, and otherwise 0
    * @param notSignificantAt the labels of the points at which the test does not confirm the lead
+   * @param grade the weakest one against any other line at any of these points
    */
   public record Lead(
       String line,
@@ -61,15 +65,17 @@ public record Curve(
       int points,
       boolean small,
       int wins,
-      List<String> notSignificantAt) {}
+      List<String> notSignificantAt,
+      @Nullable Grade grade) {}
 
   /**
    * The significant changes along a line.
    *
    * @param dips whether its minimum is below both ends
    * @param peaks whether its maximum is above both ends
+   * @param grade of the change from the first point to the last
    */
-  public record Course(boolean endsDiffer, boolean dips, boolean peaks) {}
+  public record Course(boolean endsDiffer, boolean dips, boolean peaks, @Nullable Grade grade) {}
 
   /** A line. */
   public record Line(String name, List<Point> points, Course course) {
@@ -117,6 +123,21 @@ public record Curve(
    */
   public record Crossover(
       String lowerBefore, String lowerAfter, double x, double from, double to) {}
+
+  /** The lines that explain the grades. */
+  @JsonProperty
+  public List<String> grades() {
+    List<Grade> all = new ArrayList<>();
+    leads.forEach(lead -> Stream.ofNullable(lead.grade()).forEach(all::add));
+    for (Line line : lines) {
+      Stream.ofNullable(line.course().grade()).forEach(all::add);
+      line.points().stream()
+          .flatMap(point -> Stream.ofNullable(point.difference()))
+          .flatMap(change -> Stream.ofNullable(change.grade()))
+          .forEach(all::add);
+    }
+    return GradeText.lines(all);
+  }
 
   /** What a measurement of a plan's combinations says. */
   public static Curve of(CurvePlan plan, WorkloadRuns measurement, Unit unit) {

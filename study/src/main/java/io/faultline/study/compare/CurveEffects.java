@@ -1,5 +1,6 @@
 package io.faultline.study.compare;
 
+import io.faultline.study.grade.Grade;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -30,7 +31,8 @@ final class CurveEffects {
   private record Pair(int base, int line, int point) {}
 
   /** The line that is ahead at a point. */
-  private record Leader(int line, boolean large, boolean significant, boolean unanimous) {}
+  private record Leader(
+      int line, boolean large, boolean significant, boolean unanimous, List<Grade> grades) {}
 
   CurveEffects(CurvePlan plan, WorkloadRuns runs) {
     this.plan = plan;
@@ -62,7 +64,8 @@ final class CurveEffects {
   Compared.@Nullable Change fromFirstLine(int line, int point) {
     return line == 0 || effect(0, line, point).basis() == Effect.Basis.TOO_FEW_SEEDS
         ? null
-        : Compared.Change.of(effect(0, line, point), side(line, point).pairsWith(side(0, point)));
+        : Compared.Change.of(
+            effect(0, line, point), side(0, point), side(line, point), plan.metric());
   }
 
   /** The ranges in which one line is ahead. Those with a lead of less than 1 % come last. */
@@ -115,7 +118,9 @@ final class CurveEffects {
         IntStream.range(0, range.size())
             .filter(i -> !range.get(i).significant())
             .mapToObj(i -> label(from + i))
-            .toList());
+            .toList(),
+        Grade.weakest(range.stream().flatMap(each -> each.grades().stream()).toList())
+            .orElse(null));
   }
 
   private Optional<Leader> leader(int point) {
@@ -132,11 +137,14 @@ final class CurveEffects {
     boolean large = true;
     boolean significant = true;
     boolean unanimous = true;
+    List<Grade> grades = new ArrayList<>();
     for (int rival : ranked.subList(1, ranked.size())) {
       Effect effect = effect(Math.min(best, rival), Math.max(best, rival), point);
       if (effect.isWithinLockError()) {
         return Optional.empty();
       }
+      Stream.ofNullable(side(best, point).grade(side(rival, point), plan.metric(), effect))
+          .forEach(grades::add);
       large &= effect.isLarge();
       significant &= direction(effect) == (best > rival ? sign : -sign);
       unanimous &=
@@ -146,7 +154,7 @@ final class CurveEffects {
               == runs.seeds();
     }
     return significant || unanimous
-        ? Optional.of(new Leader(best, large, significant, unanimous))
+        ? Optional.of(new Leader(best, large, significant, unanimous, grades))
         : Optional.empty();
   }
 
@@ -158,7 +166,7 @@ final class CurveEffects {
             .boxed()
             .toList();
     if (known.size() < 2) {
-      return new Curve.Course(false, false, false);
+      return new Curve.Course(false, false, false, null);
     }
     WorkloadRuns.Side first = side(line, known.get(0));
     WorkloadRuns.Side last = side(line, known.get(known.size() - 1));
@@ -171,10 +179,12 @@ final class CurveEffects {
                         Stream.of(first, last)
                             .map(end -> side(line, point).effect(end, plan.metric())))
                 .toList());
+    Effect whole = last.effect(first, plan.metric());
     return new Curve.Course(
-        direction(last.effect(first, plan.metric())) != 0,
+        direction(whole) != 0,
         fromEnds.stream().limit(2).allMatch(effect -> direction(effect) < 0),
-        fromEnds.stream().skip(fromEnds.size() - 2L).allMatch(effect -> direction(effect) > 0));
+        fromEnds.stream().skip(fromEnds.size() - 2L).allMatch(effect -> direction(effect) > 0),
+        last.grade(first, plan.metric(), whole));
   }
 
   /** The sign of a change, or 0 if it may be chance. A curve with one seed has no randomness. */

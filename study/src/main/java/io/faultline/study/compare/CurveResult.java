@@ -73,6 +73,7 @@ public final class CurveResult {
             .collect(Collectors.joining())
         + (error == null ? "" : "\n" + error.text())
         + "\n"
+        + (memory == null ? new Block.Sentences(curve.grades()).in(terminal) : "")
         + curve.evidence().block().in(terminal);
   }
 

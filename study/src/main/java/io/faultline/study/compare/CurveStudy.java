@@ -62,7 +62,12 @@ public final class CurveStudy {
             combinations,
             scales(plan, combinations, scale, tell),
             runner,
-            new MetricsReduction<>(metrics::contains, this::reading));
+            new MetricsReduction<>(this::keeps, this::reading));
+  }
+
+  private boolean keeps(String metric) {
+    return metrics.contains(metric)
+        || (metric.equals(SideGrades.LENGTH) && Metrics.unit(plan.metric()) == Unit.RATE);
   }
 
   /** The work of all runs, counted in runs at the smaller scale. */

@@ -1,5 +1,6 @@
 package io.faultline.study.compare;
 
+import io.faultline.study.grade.Grade;
 import io.faultline.study.output.CsvText;
 import io.faultline.study.output.Figures;
 import io.faultline.study.output.Terminal;
@@ -97,7 +98,9 @@ final class CurveTables {
                       lead.from()))
           .append(lead.points() == 1 ? "" : " to " + lead.to())
           .append(significant ? "" : ", in all " + lead.wins() + " paired runs")
-          .append(lead.small() ? ", but by less than 1 %.\n" : ".\n");
+          .append(lead.small() ? ", but by less than 1 %" : "")
+          .append(Grade.suffix(lead.grade()))
+          .append(".\n");
       if (!significant) {
         text.append(
             "  Taken alone, the lead at %s is not significant with %d seeds.\n"
@@ -130,7 +133,13 @@ final class CurveTables {
 
   private TextTable differences() {
     TextTable table =
-        new TextTable().left("line").right(curve.x()).right("difference").right("95 % CI").left("");
+        new TextTable()
+            .left("line")
+            .right(curve.x())
+            .right("difference")
+            .right("95 % CI")
+            .left("")
+            .left("grade");
     for (Curve.Line line : curve.lines()) {
       for (Curve.Point point : line.points()) {
         Compared.Change change = point.difference();
@@ -140,7 +149,8 @@ final class CurveTables {
               point.label(),
               Figures.change(change.relative()),
               ComparedTables.certainty(change),
-              change.significant() && change.differs() ? "*" : "");
+              change.significant() && change.differs() ? "*" : "",
+              Grade.cell(change.grade()));
         }
       }
     }
@@ -170,6 +180,7 @@ final class CurveTables {
         + told(first, curve.lines().size() > 1 ? "" : curve.x() + " ")
         + " to "
         + told(last, "")
+        + Grade.suffix(course.grade())
         + (course.dips() ? ". Its minimum is " + told(least, "") : "")
         + (course.peaks() ? ". Its maximum is " + told(most, "") : "")
         + (course.endsDiffer() || course.dips() || course.peaks()

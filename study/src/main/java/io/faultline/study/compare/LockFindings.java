@@ -1,5 +1,6 @@
 package io.faultline.study.compare;
 
+import io.faultline.study.grade.Unrecorded;
 import io.faultline.study.output.Figures;
 import java.util.Map;
 
@@ -25,7 +26,7 @@ final class LockFindings {
   /** Whether a side removes or splits a lock in another way than the base. */
   static boolean patchesLock(Map<String, String> base, Map<String, String> side) {
     return side.entrySet().stream()
-        .filter(setting -> setting.getKey().matches("(patches|rules)\\.locks.*"))
+        .filter(setting -> Unrecorded.patchesLock(setting.getKey()))
         .anyMatch(setting -> !setting.getValue().equals(base.getOrDefault(setting.getKey(), "1")));
   }
 }

@@ -2,6 +2,7 @@ package io.faultline.study.compare;
 
 import io.faultline.config.BuildSpec;
 import io.faultline.config.Experiment;
+import io.faultline.study.grade.Unrecorded;
 import io.faultline.study.output.Failures;
 import io.faultline.study.report.NoiseCheck;
 import io.faultline.study.report.SharingVerdict;
@@ -32,18 +33,22 @@ final class NoiseWarnings {
     this.runner = runner;
   }
 
-  /** Repeats the sides in question with noise. */
-  List<String> sentences() throws InterruptedException {
+  /** Repeats the sides in question with noise, and returns the result with its warnings. */
+  ComparisonResult checked() throws InterruptedException {
     List<String> warnings = new ArrayList<>();
+    List<WorkloadRuns> workloads = new ArrayList<>();
     for (WorkloadRuns workload : result.workloads()) {
       readings.clear();
-      for (int side = 0; side < workload.sides().size(); side++) {
-        if (side != result.baseline()) {
-          warning(workload, workload.side(side)).ifPresent(warnings::add);
-        }
+      List<WorkloadRuns.Side> sides = new ArrayList<>();
+      for (WorkloadRuns.Side side : workload.sides()) {
+        Optional<String> warning =
+            sides.size() == result.baseline() ? Optional.empty() : warning(workload, side);
+        warning.ifPresent(warnings::add);
+        sides.add(warning.isPresent() ? side.with(Unrecorded.CONSTANT_DRIVE) : side);
       }
+      workloads.add(new WorkloadRuns(workload.name(), sides));
     }
-    return warnings;
+    return new ComparisonResult(workloads, result.baseline(), result.metrics(), warnings);
   }
 
   private Optional<String> warning(WorkloadRuns workload, WorkloadRuns.Side side)

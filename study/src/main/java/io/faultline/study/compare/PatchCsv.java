@@ -1,5 +1,6 @@
 package io.faultline.study.compare;
 
+import io.faultline.study.grade.Grade;
 import io.faultline.study.output.CsvText;
 import io.faultline.study.output.Stamp;
 import java.util.ArrayList;
@@ -38,6 +39,7 @@ public final class PatchCsv {
                 "result",
                 "regression",
                 "note"),
+            List.of("grade"),
             table.evidence().warnings());
     for (PatchTable.Row row : table.rows()) {
       text.row(
@@ -58,7 +60,8 @@ public final class PatchCsv {
                   row.result(),
                   row.regression(),
                   row.note())
-              .toList());
+              .toList(),
+          List.of(Grade.cell(row.grade())));
     }
     return text.render();
   }

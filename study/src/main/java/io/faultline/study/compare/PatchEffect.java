@@ -3,6 +3,7 @@ package io.faultline.study.compare;
 import io.faultline.actors.machine.Absence;
 import io.faultline.study.compare.Statistics.Interval;
 import io.faultline.study.compare.WorkloadRuns.Side;
+import io.faultline.study.grade.Grade;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -152,7 +153,15 @@ final class PatchEffect {
             : Arrays.stream(patched.changes(base, metric))
                 .filter(Double::isFinite)
                 .boxed()
-                .toList());
+                .toList(),
+        grade(effect, result));
+  }
+
+  private @Nullable Grade grade(Effect effect, String result) {
+    SideGrades grades = new SideGrades(base, patched);
+    return obstacle.isEmpty()
+        ? grades.of(metric, effect)
+        : result.endsWith(KILL) ? grades.ofKill() : null;
   }
 
   private static @Nullable Double finite(double figure) {

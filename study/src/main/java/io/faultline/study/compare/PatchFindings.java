@@ -1,7 +1,6 @@
 package io.faultline.study.compare;
 
 import io.faultline.study.compare.PatchTable.Row;
-import io.faultline.study.output.Figures;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -89,8 +88,11 @@ final class PatchFindings {
     }
     boolean lock = row.result().equals(LockFindings.WITHIN_ERROR);
     if (lock || row.result().equals(PatchEffect.WITHIN_MODEL_ERROR)) {
-      return "the difference on %s (%s) is within %s."
-          .formatted(row.workload(), change(row), lock ? LockFindings.ERROR : "the model error");
+      return "the difference on %s (%s) is %s."
+          .formatted(
+              row.workload(),
+              change(row),
+              lock ? "within " + LockFindings.ERROR : "too small to count");
     }
     return "%s (%s) on %s.".formatted(row.result(), change(row), row.workload());
   }
@@ -100,13 +102,18 @@ final class PatchFindings {
     Map<String, Integer> counts = new LinkedHashMap<>();
     List.of(direction.gain(), direction.loss(), PatchEffect.UNCHANGED)
         .forEach(result -> counts.put(result, 0));
-    rows.forEach(row -> counts.merge(row.result(), 1, Integer::sum));
+    rows.forEach(row -> counts.merge(result(row), 1, Integer::sum));
     return counts.entrySet().stream()
             .map(count -> count.getValue() + " " + count.getKey())
             .collect(Collectors.joining(", "))
         + " of "
         + rows.size()
         + " workloads.";
+  }
+
+  /** The result as a reader sees it. JSON and CSV keep the word that scripts expect. */
+  static String result(Row row) {
+    return row.result().equals(PatchEffect.WITHIN_MODEL_ERROR) ? "too small" : row.result();
   }
 
   /** Names the largest regression. */
@@ -285,25 +292,8 @@ final class PatchFindings {
           "An untested row had the same difference with every seed. That is one deterministic"
               + " outcome, not statistical evidence.");
     }
-    List<Row> compared = table.rows().stream().filter(row -> row.note().isEmpty()).toList();
-    if (compared.stream().anyMatch(row -> row.unit().isTimed())) {
-      lines.add(
-          ("A time must change by more than the model error of %s, which is the median error"
-                  + " against real kernels. One time in ten is wrong by more than %s.")
-              .formatted(
-                  Figures.percent(Rule.MODEL_ERROR),
-                  Figures.wholePercent(Rule.MODEL_ERROR_NINETIETH)));
-    }
-    if (compared.stream().anyMatch(row -> !row.unit().isTimed())) {
-      lines.add("A count or a share must change by at least 1 %.");
-    }
     if (table.rows().stream().anyMatch(PatchFindings::isLimited)) {
       lines.add(LockFindings.RULE);
-    }
-    if (tested.stream().anyMatch(PatchFindings::isInconclusive)) {
-      lines.add(
-          "In an inconclusive row, the change is large enough but not significant. More seeds may"
-              + " decide it.");
     }
     if (table.seeds() == 1) {
       lines.add("One seed allows no significance test, so no change counts. Use more seeds.");

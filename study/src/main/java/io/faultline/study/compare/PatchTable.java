@@ -1,5 +1,8 @@
 package io.faultline.study.compare;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
+import io.faultline.study.grade.Grade;
+import io.faultline.study.grade.GradeText;
 import io.faultline.study.output.Evidence;
 import io.faultline.study.runs.CheckedReplays;
 import java.util.ArrayList;
@@ -58,6 +61,7 @@ public record PatchTable(
    * @param baseLimit the lock that limits the base; null if none does
    * @param patchedLimit the same for the variant
    * @param changes the change with each seed whose base is not 0
+   * @param grade null if the row has no verdict
    */
   public record Row(
       String workload,
@@ -81,7 +85,17 @@ public record PatchTable(
       @Nullable TwoOutcomes patchedOutcomes,
       @Nullable LockLimit baseLimit,
       @Nullable LockLimit patchedLimit,
-      List<Double> changes) {}
+      List<Double> changes,
+      @Nullable Grade grade) {}
+
+  /** The lines that explain the grades of the times, or of all rows if there is no time. */
+  @JsonProperty
+  public List<String> grades() {
+    List<Row> times = rows.stream().filter(row -> row.measure().equals(TIME)).toList();
+    return GradeText.lines(
+        (times.isEmpty() ? rows : times)
+            .stream().flatMap(row -> Stream.ofNullable(row.grade())).toList());
+  }
 
   /**
    * Compares each variant with the base on each workload.

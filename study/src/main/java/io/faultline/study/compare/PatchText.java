@@ -1,6 +1,7 @@
 package io.faultline.study.compare;
 
 import io.faultline.study.compare.PatchTable.Row;
+import io.faultline.study.grade.Grade;
 import io.faultline.study.output.Block;
 import io.faultline.study.output.Block.Notes;
 import io.faultline.study.output.Block.Section;
@@ -69,7 +70,11 @@ final class PatchText {
 
   private Block method(List<String> remarks, String last) {
     return Section.of(
-        new Notes(printable(Stream.concat(findings.method().stream(), remarks.stream()).toList())),
+        new Notes(
+            printable(
+                Stream.of(table.grades(), findings.method(), remarks)
+                    .flatMap(List::stream)
+                    .toList())),
         table.evidence().block(),
         Sentences.of(last));
   }
@@ -96,7 +101,7 @@ final class PatchText {
     TextTable rows = new TextTable();
     names.keySet().forEach(rows::left);
     rows.right("base").right("patched").right("change");
-    (narrow ? rows.right("+/-") : rows.right("95 % CI").right("p")).left("result");
+    (narrow ? rows.right("+/-") : rows.right("95 % CI").right("p")).left("result").left("grade");
     for (Row row : table.rows()) {
       List<Object> cells = new ArrayList<>();
       names.values().forEach(name -> cells.add(Failures.oneLine(name.apply(row))));
@@ -104,6 +109,7 @@ final class PatchText {
           List.of(mean(row, row.base()), mean(row, row.patched()), PatchFindings.change(row)));
       cells.addAll(narrow ? List.of(margin(row)) : List.of(interval(row), p(row)));
       cells.add(row.regression() ? new TextTable.Strong(result(row)) : result(row));
+      cells.add(Grade.cell(row.grade()));
       rows.row(cells.toArray());
     }
     return rows;
@@ -165,7 +171,7 @@ final class PatchText {
 
   private static String result(Row row) {
     return !row.regression()
-        ? row.result()
+        ? PatchFindings.result(row)
         : row.note().isEmpty() ? "REGRESSION" : row.result().toUpperCase(Locale.ROOT);
   }
 }

@@ -2,6 +2,7 @@ package io.faultline.study.compare;
 
 import io.faultline.config.Experiment;
 import io.faultline.config.scaling.Scaling;
+import io.faultline.study.grade.Unrecorded;
 import io.faultline.study.output.Figures;
 import io.faultline.study.runs.QueuedRun;
 import io.faultline.study.runs.Runner;
@@ -94,7 +95,11 @@ record ScaledCurve(
         runner.await(Stream.of(first, others, larger).flatMap(List::stream).toList());
     WorkloadRuns searched = WorkloadRuns.of(small, all.subList(0, runs.size()));
     return new Measurement(
-        searched,
+        scales.isFull()
+            ? searched
+            : new WorkloadRuns(
+                searched.name(),
+                searched.sides().stream().map(side -> side.with(Unrecorded.SCALED)).toList()),
         large.isEmpty()
             ? null
             : error(searched, WorkloadRuns.of(large, all.subList(runs.size(), all.size()))));

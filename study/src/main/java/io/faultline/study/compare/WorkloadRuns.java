@@ -2,6 +2,8 @@ package io.faultline.study.compare;
 
 import io.faultline.actors.machine.Absence;
 import io.faultline.config.Experiment;
+import io.faultline.study.grade.Grade;
+import io.faultline.study.grade.Unrecorded;
 import io.faultline.study.output.Evidence;
 import io.faultline.study.report.StartText;
 import io.faultline.study.runs.CheckedReplays;
@@ -33,12 +35,34 @@ public record WorkloadRuns(String name, List<Side> sides) {
    *
    * @param experiment null if the settings were refused, or the runs were read from a file
    * @param refusal why the settings do not apply to the workload; null if they do
+   * @param unrecorded what no recording covers, besides what the experiment and the runs show
    */
   public record Side(
       Map<String, String> settings,
       @Nullable Experiment experiment,
       List<Reading> runs,
-      @Nullable String refusal) {
+      @Nullable String refusal,
+      Set<Unrecorded> unrecorded) {
+
+    /** A side that its experiment describes in full. */
+    public Side(
+        Map<String, String> settings,
+        @Nullable Experiment experiment,
+        List<Reading> runs,
+        @Nullable String refusal) {
+      this(
+          settings,
+          experiment,
+          runs,
+          refusal,
+          experiment == null ? Set.of(Unrecorded.UNKNOWN) : Set.of());
+    }
+
+    /** The same side with a further reason why its verdicts are not validated. */
+    public Side with(Unrecorded reason) {
+      return new Side(
+          settings, experiment, runs, refusal, Unrecorded.union(unrecorded, Set.of(reason)));
+    }
 
     /** The settings as {@code KEY=VALUE}, or "base" if there are none. */
     String label() {
@@ -133,6 +157,11 @@ public record WorkloadRuns(String name, List<Side> sides) {
               .withLockLimit(limit() != null || base.limit() != null)
               .withModelError(Metrics.unit(metric).isTimed() ? Rule.MODEL_ERROR : 0);
       return Effect.between(base.sample(metric), sample(metric), pairsWith(base), rule);
+    }
+
+    /** See {@link SideGrades#of}. */
+    public @Nullable Grade grade(Side base, String metric, Effect effect) {
+      return new SideGrades(base, this).of(metric, effect);
     }
 
     /** The relative change of a metric with each seed; empty unless the runs are pairs. */

@@ -3,6 +3,8 @@ package io.faultline.study.hunt;
 import io.faultline.study.bisect.Bisection;
 import io.faultline.study.compare.Metrics;
 import io.faultline.study.compare.Unit;
+import io.faultline.study.grade.Grade;
+import io.faultline.study.grade.GradeText;
 import io.faultline.study.output.Block;
 import io.faultline.study.output.Block.Sentences;
 import io.faultline.study.output.Document;
@@ -208,7 +210,8 @@ final class HuntReport {
             .right("workloads")
             .right("when small")
             .right("at " + Investigation.LARGE_MIB + " MiB")
-            .left("remains");
+            .left("remains")
+            .left("grade");
     for (int i = 0; i < byCause.size(); i++) {
       for (Regression each : byCause.get(i)) {
         Lead lead = each.lead();
@@ -221,7 +224,8 @@ final class HuntReport {
             cases.getOrDefault(lead.subject(), List.of()).size(),
             change(lead.kind(), each.small()),
             change(lead.kind(), each.large()),
-            each.remains().name().toLowerCase(Locale.ROOT));
+            each.remains().name().toLowerCase(Locale.ROOT),
+            Grade.cell(each.grade()));
       }
     }
     return table;
@@ -382,9 +386,11 @@ final class HuntReport {
                 settings.search().seeds(),
                 Investigation.LARGE_SEEDS.count(),
                 Investigation.LARGE_MIB));
+    notes.addAll(
+        GradeText.lines(
+            log.regressions().stream().flatMap(each -> Stream.ofNullable(each.grade())).toList()));
     if (!byCause.isEmpty()) {
-      notes.add(
-          "A loss can be an intended trade-off or an error of the model. Check it with 'faultline record' before you report it.");
+      notes.add("A loss can be an intended trade-off.");
     }
     return new Sentences(notes);
   }

@@ -104,7 +104,8 @@ final class Investigation implements CaseChoice.Candidate<KernelWorkload> {
                 .filter(other -> !other.equals(blame.change()))
                 .map(KernelChange::heading)
                 .toList(),
-            whyUnknown));
+            whyUnknown,
+            bisection.grade()));
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.faultline.study.hunt;
 
 import io.faultline.study.bisect.Bisection;
+import io.faultline.study.grade.Grade;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param large the same at a realistic size
  * @param together the other commits that the bisection names
  * @param whyUnknown why {@code large} lacks a value; null if it does not, and in older logs
+ * @param grade of the loss in the shrunk workload; null in older logs
  */
 record Regression(
     Lead lead,
@@ -32,7 +34,8 @@ record Regression(
     Bisection.Difference difference,
     Means large,
     List<String> together,
-    @Nullable String whyUnknown) {
+    @Nullable String whyUnknown,
+    @Nullable Grade grade) {
 
   /** Whether a loss remains at a realistic size. The most serious answer comes first. */
   enum Remains {

@@ -29,6 +29,14 @@ public final class CsvText {
 
   /** The same, with a last column for the warnings about the table if there are any. */
   public static CsvText stamped(List<String> columns, List<String> warnings) {
+    return stamped(columns, List.of(), warnings);
+  }
+
+  /**
+   * The same with columns that a later release has added. They follow the stamp, so that no column
+   * moves.
+   */
+  public static CsvText stamped(List<String> columns, List<String> added, List<String> warnings) {
     List<String> header = new ArrayList<>(columns);
     header.addAll(Stamp.columns());
     List<Object> cells = new ArrayList<>(Stamp.cells());
@@ -36,6 +44,7 @@ public final class CsvText {
       header.add("warning");
       cells.add(String.join(" ", warnings));
     }
+    header.addAll(added);
     CsvText table = new CsvText().row(header);
     table.lastCells = cells;
     return table;
@@ -46,8 +55,13 @@ public final class CsvText {
    * apostrophe before it, which makes it a text there.
    */
   public CsvText row(List<?> cells) {
+    return row(cells, List.of());
+  }
+
+  /** The same with the cells of the added columns. */
+  public CsvText row(List<?> cells, List<?> added) {
     Object[] line =
-        Stream.concat(cells.stream(), lastCells.stream()).map(CsvText::printed).toArray();
+        Stream.of(cells, lastCells, added).flatMap(List::stream).map(CsvText::printed).toArray();
     text.append(FORMAT.format(line)).append('\n');
     return this;
   }

@@ -111,7 +111,12 @@ final class CaptureStudy {
                           .formatted(String.join(" ", change.keys()), problem)),
               () ->
                   predictions.add(
-                      Prediction.of(change, groups, base.replays(), Attempt.replays(attempts))));
+                      Prediction.of(
+                          change,
+                          groups,
+                          base.replays(),
+                          Attempt.replays(attempts),
+                          CheckedReplays.unrecorded(captured))));
     }
     if (capture.reclaim().isPresent() && predictions.removeIf(Prediction::gainsByWaste)) {
       notes.add(

@@ -4,6 +4,7 @@ import io.faultline.config.CaptureExperiment;
 import io.faultline.config.Experiment;
 import io.faultline.study.capture.Replay;
 import io.faultline.study.capture.ReplayCheck;
+import io.faultline.study.grade.Unrecorded;
 import io.faultline.study.output.Evidence;
 import io.faultline.trace.Capture;
 import java.util.Collection;
@@ -11,6 +12,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.atomic.AtomicReference;
@@ -80,6 +82,11 @@ public record CheckedReplays(List<Replay> replays, ReplayCheck check) {
     return checkOf(experiment)
         .map(check -> check.evidenceOf(experiment))
         .orElseGet(() -> Evidence.of(experiment));
+  }
+
+  /** What an experiment has that no recording covers, including a replay that is not faithful. */
+  public static Set<Unrecorded> unrecorded(Experiment experiment) {
+    return Unrecorded.in(experiment, evidence(experiment));
   }
 
   /** The evidence of some experiments, each of which ran with this many seeds. */

@@ -6,8 +6,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.faultline.config.ConfigError;
+import io.faultline.config.Experiment;
+import io.faultline.config.sweep.SweepAxis;
 import io.faultline.config.sweep.SweepPoint;
 import io.faultline.config.sweep.SweepSpec;
+import io.faultline.study.grade.Unrecorded;
 import io.faultline.study.output.Evidence;
 import io.faultline.study.output.Json;
 import io.faultline.study.runs.CheckedReplays;
@@ -15,10 +18,11 @@ import io.faultline.sweep.SweepStatus;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 
 /** Keeps the evidence of a finished sweep in its status file, because the rows do not tell it. */
 public final class SweepEvidence {
@@ -27,13 +31,13 @@ public final class SweepEvidence {
   private static final String PARTS = "partsSha256";
   private static final ObjectMapper MAPPER = new ObjectMapper();
 
-  /**
-   * These axes change neither the tasks, the CPUs, their model nor the release, so one value of
-   * each is read.
-   */
+  private static final String COVERAGE = "coverage";
+
+  /** These axes change neither the evidence nor the coverage, so one value of each is read. */
   private static final Pattern TUNING =
       Pattern.compile(
-          "(vm|readahead|zswap|devices|swap|groups|jitter)\\b.*|machine\\.(?!cpus|cpu\\.model|cpu$).*");
+          "(vm|swap|groups|jitter)\\b.*|zswap\\.(?!shrinker-protection|exclusive-loads|enabled).*"
+              + "|devices\\.[^.]*\\.(?!actor|recomp|.*error).*|machine\\.(?!cpus|cpu\\.model|cpu$|memory|lru|slot-allocator).*");
 
   private SweepEvidence() {}
 
@@ -46,6 +50,18 @@ public final class SweepEvidence {
       return stored.hasNonNull("workload") ? MAPPER.treeToValue(stored, Evidence.class) : UNKNOWN;
     } catch (IOException e) {
       return UNKNOWN;
+    }
+  }
+
+  /** The coverage is unknown in the same cases as the evidence. */
+  public static SweepCoverage coverageIn(Path status) {
+    try {
+      JsonNode stored = MAPPER.readTree(status.toFile()).path(COVERAGE);
+      return stored.isObject()
+          ? MAPPER.treeToValue(stored, SweepCoverage.class)
+          : SweepCoverage.UNKNOWN;
+    } catch (IOException e) {
+      return SweepCoverage.UNKNOWN;
     }
   }
 
@@ -65,31 +81,35 @@ public final class SweepEvidence {
 
   /** The text of the status file of a finished sweep. */
   static String finished(SweepStatus status, SweepSpec spec, String parts) throws IOException {
-    ObjectNode content =
-        MAPPER.readValue(Json.text(status), ObjectNode.class).putPOJO(KEY, of(spec));
+    ObjectNode content = MAPPER.readValue(Json.text(status), ObjectNode.class);
+    describe(spec, content);
     return Json.text(parts.isEmpty() ? content : content.put(PARTS, parts));
   }
 
-  private static Evidence of(SweepSpec spec) {
+  private static void describe(SweepSpec spec, ObjectNode status) {
     int seeds = Math.max(1, spec.seeds().size());
-    List<Integer> axes =
-        IntStream.range(0, spec.axes().size())
-            .filter(axis -> !TUNING.matcher(spec.axes().get(axis).key()).matches())
-            .boxed()
-            .toList();
-    Map<List<String>, Evidence> found = new LinkedHashMap<>();
+    List<String> keys = spec.axes().stream().map(SweepAxis::key).toList();
+    List<String> axes = keys.stream().filter(TUNING.asMatchPredicate().negate()).toList();
+    Set<Evidence> evidence = new LinkedHashSet<>();
+    Map<Map<String, String>, Set<Unrecorded>> unrecorded = new LinkedHashMap<>();
     for (int number = 0;
         number < spec.points();
         number += seeds * Math.max(1, spec.interleavings().size())) {
       SweepPoint point = spec.point(number);
+      Map<String, String> settings = new LinkedHashMap<>();
+      axes.forEach(
+          axis -> settings.put(axis, SweepAxis.plain(point.values().get(keys.indexOf(axis)))));
       try {
-        found.computeIfAbsent(
-            axes.stream().map(point.values()::get).toList(),
-            values -> CheckedReplays.evidence(spec.experiment(point)));
+        if (!unrecorded.containsKey(settings)) {
+          Experiment experiment = spec.experiment(point);
+          evidence.add(CheckedReplays.evidence(experiment));
+          unrecorded.put(settings, CheckedReplays.unrecorded(experiment));
+        }
       } catch (ConfigError refused) {
         // A refused combination has no results, and its rows say why.
       }
     }
-    return found.values().stream().reduce(Evidence::and).orElse(UNKNOWN).withSeeds(seeds);
+    status.putPOJO(KEY, evidence.stream().reduce(Evidence::and).orElse(UNKNOWN).withSeeds(seeds));
+    status.putPOJO(COVERAGE, SweepCoverage.of(axes, unrecorded));
   }
 }

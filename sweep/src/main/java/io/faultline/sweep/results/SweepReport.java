@@ -9,6 +9,7 @@ import io.faultline.study.compare.ComparedTables;
 import io.faultline.study.compare.Metrics;
 import io.faultline.study.compare.PressureMetrics;
 import io.faultline.study.compare.Reading;
+import io.faultline.study.compare.SideGrades;
 import io.faultline.study.compare.Unit;
 import io.faultline.study.compare.WorkloadRuns;
 import io.faultline.study.output.Block;
@@ -29,6 +30,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The rows of a sweep, gathered by the values that were swept. */
@@ -60,8 +62,13 @@ public final class SweepReport {
 
   private final ModelCounts models = new ModelCounts();
   private final Set<String> versions = new TreeSet<>();
+  private final SweepCoverage coverage;
   private int points;
   private int runsWithKill;
+
+  public SweepReport(SweepCoverage coverage) {
+    this.coverage = coverage;
+  }
 
   /** Takes the next row. */
   public void add(CsvFile.Row row) {
@@ -171,13 +178,13 @@ public final class SweepReport {
   public Document document(List<String> chosen, @Nullable Along along, Evidence stored) {
     List<WorkloadRuns.Side> sides = new ArrayList<>();
     List<String> read = new ArrayList<>(chosen);
-    if (metrics.contains(LockMetrics.WAIT_SHARE)) {
-      read.add(LockMetrics.WAIT_SHARE);
-    }
+    Stream.of(LockMetrics.WAIT_SHARE, SideGrades.LENGTH)
+        .filter(metrics::contains)
+        .forEach(read::add);
     Map<String, Integer> columns = columns(read);
-    combinations().forEach((settings, rows) -> sides.add(side(settings, rows, columns)));
+    combinations().forEach((settings, rows) -> sides.add(side(settings, settings, rows, columns)));
     if (sides.isEmpty()) {
-      sides.add(side(Map.of(), List.of(), columns));
+      sides.add(side(Map.of(), Map.of(), List.of(), columns));
     }
     WorkloadRuns runs = new WorkloadRuns("", sides);
     List<Compared.Metric> compared =
@@ -195,8 +202,7 @@ public final class SweepReport {
               .filter(side -> !side.settings().entrySet().containsAll(baseline.entrySet()))
               .count();
       text.append(baselines(along))
-          .append(ComparedTables.PAIRED)
-          .append(paired ? "\n" : "\nWelch's t-test is used if their seeds differ.\n")
+          .append(paired ? "" : "Welch's t-test is used if their seeds differ.\n")
           .append(ComparedTables.marker((int) comparisons));
     }
     if (combinations.size() > 1 && seeds.size() < FEW_SEEDS) {
@@ -217,7 +223,11 @@ public final class SweepReport {
     }
     blocks.add(ComparedTables.outcomes(compared));
     blocks.add(failures());
-    return new Document(blocks).and(stored.withSeeds(runs.seeds()).block());
+    return new Document(blocks)
+        .and(
+            Section.of(
+                new Sentences(Compared.gradeLines(compared.stream().limit(1).toList())),
+                stored.withSeeds(runs.seeds()).block()));
   }
 
   /** The report on a mixture of models. Each model has its own means, and nothing is compared. */
@@ -238,7 +248,7 @@ public final class SweepReport {
                       .filter(run -> Objects.equals(run.results(), model.results()))
                       .toList();
               if (!runs.isEmpty()) {
-                double mean = side(Map.of(), runs, columns).sample(metric).average();
+                double mean = side(Map.of(), Map.of(), runs, columns).sample(metric).average();
                 List<Object> cells = new ArrayList<>(values);
                 cells.add(ModelCounts.label(model.results()));
                 cells.add(runs.size());
@@ -294,15 +304,23 @@ public final class SweepReport {
     return columns;
   }
 
-  static WorkloadRuns.Side side(
-      Map<String, String> settings, List<StoredRun> runs, Map<String, Integer> columns) {
+  /** The runs of a combination, which has these {@code values} of all axes. */
+  WorkloadRuns.Side side(
+      Map<String, String> settings,
+      Map<String, String> values,
+      List<StoredRun> runs,
+      Map<String, Integer> columns) {
     for (StoredRun run : runs) {
       if (run.refused()) {
         return new WorkloadRuns.Side(settings, null, List.of(), run.error());
       }
     }
     return new WorkloadRuns.Side(
-        settings, null, runs.stream().map(run -> run.reading(columns)).toList(), null);
+        settings,
+        null,
+        runs.stream().map(run -> run.reading(columns)).toList(),
+        null,
+        coverage.at(values, models()));
   }
 
   static Reading reading(CsvFile.Row row, List<String> metrics) {

@@ -16,9 +16,8 @@ import org.jspecify.annotations.Nullable;
 /** The rows of a sweep as base and patched: the first combination of the settings is the base. */
 public final class SweepWorkloads {
 
-  private final Map<String, Integer> columns;
   private final Set<Map<String, String>> settings = new LinkedHashSet<>();
-  private final Map<String, Map<Map<String, String>, List<StoredRun>>> workloads =
+  private final Map<String, Map<Map<String, String>, WorkloadRuns.Side>> workloads =
       new LinkedHashMap<>();
   private final String version;
 
@@ -29,7 +28,7 @@ public final class SweepWorkloads {
    * @param along if given, only this axis has variants, and the others name the workloads
    */
   public SweepWorkloads(SweepReport report, String name, @Nullable Along along) {
-    this.columns = report.columns(report.metrics());
+    Map<String, Integer> columns = report.columns(report.metrics());
     this.version = report.version();
     if (along != null) {
       settings.add(along.baseline());
@@ -47,7 +46,9 @@ public final class SweepWorkloads {
                 side.keySet().retainAll(Set.of(along.axis()));
               }
               settings.add(side);
-              workloads.computeIfAbsent(workload, first -> new LinkedHashMap<>()).put(side, rows);
+              workloads
+                  .computeIfAbsent(workload, first -> new LinkedHashMap<>())
+                  .put(side, report.side(side, values, rows, columns));
             });
   }
 
@@ -67,8 +68,8 @@ public final class SweepWorkloads {
                     settings.stream()
                         .map(
                             side ->
-                                SweepReport.side(
-                                    side, sides.getOrDefault(side, List.of()), columns))
+                                sides.getOrDefault(
+                                    side, new WorkloadRuns.Side(side, null, List.of(), null)))
                         .toList())));
     return new ComparisonResult(runs, 0, chosen).table(false, command, version);
   }

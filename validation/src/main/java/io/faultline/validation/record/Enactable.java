@@ -12,7 +12,6 @@ import io.faultline.config.MachineSpec;
 import io.faultline.config.ProcessSpec;
 import io.faultline.config.ReadaheadSpec;
 import io.faultline.config.SwapAreaSpec;
-import io.faultline.config.SwapoffSpec;
 import io.faultline.config.TaskSpec;
 import io.faultline.config.ZramRequestSpec;
 import io.faultline.device.RamDisk;
@@ -65,7 +64,7 @@ final class Enactable {
     add(reasons, processes.stream().anyMatch(ProcessSpec::warmsUp), "the key warm-up of a task");
     add(
         reasons,
-        experiment.swapoffs().stream().anyMatch(swapoff -> !isAsInKernel(swapoff, experiment)),
+        experiment.swapoffs().stream().anyMatch(swapoff -> !swapoff.isAsIn(experiment.kernel())),
         "the swapoff of another kernel (swapoff.NAME.order and variant)");
     add(reasons, experiment.hibernation().isPresent(), "hibernation");
     add(
@@ -163,12 +162,6 @@ final class Enactable {
               + wanted.words()
               + "'");
     }
-  }
-
-  private static boolean isAsInKernel(SwapoffSpec swapoff, Experiment experiment) {
-    return swapoff.order() == KernelRule.SWAPOFF_ORDER.in(experiment.kernel())
-        && (swapoff.order() == SwapoffSpec.Order.SLOTS
-            || swapoff.variant() == KernelRule.SWAPOFF_VARIANT.in(experiment.kernel()));
   }
 
   private static boolean hasSwapFile(Experiment experiment) {

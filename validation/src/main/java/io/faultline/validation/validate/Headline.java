@@ -24,7 +24,8 @@ record Headline(
     Figure pressureSomePoints,
     Figure pressureFullPoints,
     Figure constantPressureSomePoints,
-    Figure shareOfKillsAgreeing) {
+    Figure shareOfKillsAgreeing,
+    Figure shareOfLongWithin25Percent) {
 
   private static final int RESAMPLES = 2000;
 
@@ -60,7 +61,8 @@ record Headline(
         figure(
             rows,
             errors -> errors.killsAgree().stream().map(agree -> agree ? 1.0 : 0.0).toList(),
-            StatUtils::mean));
+            StatUtils::mean),
+        figure(rows, SettingErrors::longTimes, errors -> shareWithin(errors, 0.25)));
   }
 
   private static Figure figure(

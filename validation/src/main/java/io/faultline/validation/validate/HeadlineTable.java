@@ -1,6 +1,7 @@
 package io.faultline.validation.validate;
 
 import io.faultline.study.compare.Statistics.Interval;
+import io.faultline.study.grade.Grading;
 import io.faultline.study.output.Block;
 import io.faultline.study.output.Block.Section;
 import io.faultline.study.output.Block.Sentences;
@@ -60,6 +61,9 @@ final class HeadlineTable {
             percent("times: median error", all.medianError()),
             percent("times within 10 %", all.shareWithin10Percent()),
             percent("times within 25 %", all.shareWithin25Percent()),
+            percent(
+                "the same from " + Grading.LONG_MILLIS + " ms on",
+                all.shareOfLongWithin25Percent()),
             percent("nine in ten times are within", all.ninetiethPercentileError()),
             points("PSI some: median error", all.pressureSomePoints()),
             points("PSI full: median error", all.pressureFullPoints()),

@@ -38,11 +38,15 @@ final class PerfectModel {
       return SettingErrors.NONE;
     }
     PerfectModel model = new PerfectModel(recorded, modelRuns);
+    List<Double> all = new ArrayList<>();
+    List<Double> ofLong = new ArrayList<>();
+    for (String name : times) {
+      List<Double> errors = model.timeErrors(name).toList();
+      all.addAll(errors);
+      ofLong.addAll(SettingErrors.isLong(recorded, name) ? errors : List.of());
+    }
     return new SettingErrors(
-        times.stream().flatMap(model::timeErrors).toList(),
-        model.points(Stall::some),
-        model.points(Stall::full),
-        model.killsAgree());
+        all, ofLong, model.points(Stall::some), model.points(Stall::full), model.killsAgree());
   }
 
   /** Either half may stand for the model, so each ratio counts in both directions. */

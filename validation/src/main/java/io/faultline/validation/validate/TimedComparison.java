@@ -58,7 +58,9 @@ record TimedComparison(
     Map<String, Map<String, Counter>> folios,
     Map<String, Medians> medians,
     KernelSpread kernelSpread,
-    @JsonIgnore SettingErrors perfectModel) {
+    @JsonIgnore SettingErrors perfectModel,
+    @JsonIgnore List<TimedOutcome> recordedRuns,
+    @JsonIgnore List<TimedOutcome> emulatedRuns) {
 
   /**
    * One process. Its times are means over the runs in which it was not killed, or null.
@@ -130,7 +132,9 @@ record TimedComparison(
         KernelSpread.of(recorded),
         failure == null
             ? PerfectModel.errors(recorded, emulated.size(), compared)
-            : SettingErrors.NONE);
+            : SettingErrors.NONE,
+        recorded,
+        emulated);
   }
 
   private static Map<String, Medians> medians(

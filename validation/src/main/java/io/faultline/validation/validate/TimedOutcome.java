@@ -8,6 +8,8 @@ import io.faultline.actors.swap.FolioStat;
 import io.faultline.actors.swap.ZramPool;
 import io.faultline.config.FolioSpec;
 import io.faultline.config.ProcessSpec;
+import io.faultline.study.grade.Unrecorded;
+import io.faultline.study.runs.CheckedReplays;
 import io.faultline.study.runs.Observation;
 import io.faultline.study.runs.Observation.Stall;
 import io.faultline.study.runs.Observation.Victim;
@@ -36,6 +38,7 @@ import org.jspecify.annotations.Nullable;
  * @param groups the counters of each cgroup, with its pressure as shares of the measured phase
  * @param folios the counters of each enabled size of large folios, in ascending order
  * @param failure why the emulation failed; null if it did not
+ * @param unrecorded what keeps an emulated verdict from being validated
  */
 record TimedOutcome(
     long seed,
@@ -45,7 +48,8 @@ record TimedOutcome(
     @Nullable Stall stall,
     Map<String, Map<String, Number>> groups,
     Map<String, Map<String, Number>> folios,
-    @Nullable String failure) {
+    @Nullable String failure,
+    Set<Unrecorded> unrecorded) {
 
   static TimedOutcome recorded(TimedRun run) {
     Observation observed = run.observation();
@@ -66,7 +70,8 @@ record TimedOutcome(
         hasPressure(run, run.counters()) ? observed.pressure().machine() : null,
         groups,
         folios,
-        null);
+        null,
+        Set.of());
   }
 
   /** In mode aside the guest's one CPU stands for several, whereas PSI is computed per CPU. */
@@ -91,14 +96,17 @@ record TimedOutcome(
     }
     MachineReport report = result.report().orElse(null);
     long seed = result.experiment().seed();
+    Set<Unrecorded> unrecorded = CheckedReplays.unrecorded(result.experiment());
     if (report == null) {
       List<Victim> all =
           result.experiment().processes().stream()
               .map(ProcessSpec::name)
               .map(Victim::named)
               .toList();
-      return new TimedOutcome(seed, Map.of(), all, Map.of(), null, Map.of(), Map.of(), null);
+      return new TimedOutcome(
+          seed, Map.of(), all, Map.of(), null, Map.of(), Map.of(), null, unrecorded);
     }
+    report.locks().limit().ifPresent(lock -> unrecorded.add(Unrecorded.CONTENDED_LOCK));
     Observation observed = Observation.asRecorded(report);
     return new TimedOutcome(
         seed,
@@ -108,7 +116,8 @@ record TimedOutcome(
         observed.pressure().machine(),
         groups(report, observed.pressure()),
         folios(report),
-        null);
+        null,
+        unrecorded);
   }
 
   private static Map<String, Map<String, Number>> groups(
@@ -153,7 +162,8 @@ record TimedOutcome(
   }
 
   private static TimedOutcome failed(String why) {
-    return new TimedOutcome(0, Map.of(), List.of(), Map.of(), null, Map.of(), Map.of(), why);
+    return new TimedOutcome(
+        0, Map.of(), List.of(), Map.of(), null, Map.of(), Map.of(), why, Set.of());
   }
 
   private static Map<String, Long> counters(MachineReport report) {

@@ -73,7 +73,7 @@ final class TimedTables {
     this.pressure = new PressureTables(validation);
   }
 
-  /** The text, which ends with the totals and the headline figures. */
+  /** The text, which ends with the totals, the headline figures and the changes. */
   Document document() {
     List<Block> blocks = new ArrayList<>();
     FolioTables folios = new FolioTables(validation);
@@ -104,6 +104,7 @@ final class TimedTables {
     blocks.add(Section.of("Skipped settings", failed));
     blocks.add(new Sentences(totals().stream().map(line -> line + ".").toList()));
     blocks.addAll(HeadlineTable.blocks(validation.summary()));
+    blocks.addAll(new ChangeTables(validation).blocks());
     return new Document(blocks);
   }
 

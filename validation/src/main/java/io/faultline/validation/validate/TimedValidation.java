@@ -19,7 +19,11 @@ import org.jspecify.annotations.Nullable;
  * @param rows one for each machine and setting
  * @param machines one for each recording
  */
-record TimedValidation(List<TimedComparison> rows, List<Machine> machines, Summary summary) {
+record TimedValidation(
+    List<TimedComparison> rows,
+    List<Machine> machines,
+    Summary summary,
+    List<RecordedChange> changes) {
 
   private static final List<String> CSV_COLUMNS =
       List.of(
@@ -130,12 +134,14 @@ record TimedValidation(List<TimedComparison> rows, List<Machine> machines, Summa
       int asideLeftOut,
       Headline headline,
       long within25PercentOrRange,
-      long withKillsAgree) {}
+      long withKillsAgree,
+      ChangeTotals changes) {}
 
   /** The rows, their machines and the totals. */
   static TimedValidation of(List<TimedComparison> all) {
     List<TimedComparison> rows = counted(all);
     List<Machine> machines = byMachine(rows);
+    List<RecordedChange> changes = RecordedChange.among(rows);
     List<TimedComparison> unmarked = rows.stream().filter(row -> row.caveats().isEmpty()).toList();
     List<VictimComparison> runs = rows.stream().flatMap(row -> row.victims().stream()).toList();
     List<PressureComparison> pressures =
@@ -172,7 +178,9 @@ record TimedValidation(List<TimedComparison> rows, List<Machine> machines, Summa
                 .flatMap(row -> row.processes().stream())
                 .filter(TimedComparison.ProcessTime::withinQuarterOrRange)
                 .count(),
-            rows.stream().filter(row -> row.hasKills() && row.killsAgree()).count()));
+            rows.stream().filter(row -> row.hasKills() && row.killsAgree()).count(),
+            ChangeTotals.of(changes)),
+        changes);
   }
 
   /** Mode aside only approximates several CPUs, so it counts only if there is nothing else. */

@@ -1,0 +1,112 @@
+package io.faultline.app;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.faultline.lab.Comparison;
+import io.faultline.lab.Lab;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Every command gives one change the same grade. */
+@Tag("integration")
+class GradedCommandsTest {
+
+  private static final String TWO = "src/test/resources/baseline/inputs/two.conf";
+
+  private static String printed(String command) {
+    Typed typed = Typed.typed(command.replace("TWO", TWO).split(" ", -1));
+    assertThat(typed.out()).as(typed.err()).isNotEmpty();
+    return typed.out();
+  }
+
+  private static JsonNode json(String command) throws IOException {
+    return new ObjectMapper().readTree(printed(command + " --format json"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "machine.page-cluster, 3, 0, 5, firm",
+    "machine.page-cluster, 3, 0, 3, tentative",
+    "readahead.algorithm, none, fixed, 5, not validated"
+  })
+  void allCommandsAgree(
+      String key, String before, String after, int seeds, String level, @TempDir Path scratch)
+      throws Exception {
+    String common = " TWO --metric slowest --seeds " + seeds;
+    String varied = "%s=%s,%s".formatted(key, before, after);
+    JsonNode grade =
+        json("compare" + common + " --vary " + varied)
+            .at("/metrics/0/combinations/1/difference/grade");
+    assertThat(grade.path("level").asText()).isEqualTo(level);
+    Path sweep =
+        Files.writeString(
+            scratch.resolve("sweep.conf"),
+            "experiment = \"%s\", seeds = %s, axes.%s = [%s, %s]"
+                .formatted(Path.of(TWO).toAbsolutePath(), seeds, key, before, after));
+    Path swept = scratch.resolve("swept");
+    assertThat(
+            Typed.typed("sweep", sweep.toString(), "--cores", "1", "--out", swept.toString())
+                .exitCode())
+        .isZero();
+    Map<String, String> places =
+        Map.of(
+            "compare%1$s --base %2$s=%3$s --patched %2$s=%4$s"
+                .formatted(common, key, before, after),
+            "/rows/0/grade",
+            "bisect%1$s --good 6.12,%2$s=%3$s --bad 6.12,%2$s=%4$s"
+                .formatted(common, key, before, after),
+            "/grade",
+            "curve%1$s --x machine.swappiness=60,61 --line a:%2$s=%3$s --line b:%2$s=%4$s"
+                .formatted(common, key, before, after),
+            "/lines/1/points/0/difference/grade",
+            "report " + swept + " --metric slowest",
+            "/rows/0/grade");
+    for (Map.Entry<String, String> each : places.entrySet()) {
+      assertThat(json(each.getKey()).at(each.getValue())).as(each.getKey()).isEqualTo(grade);
+      assertThat(printed(each.getKey()))
+          .contains(grade.path("explanation").asText())
+          .doesNotContain("model error");
+    }
+    List<Comparison.Row> rows =
+        new Lab(1)
+            .open(TWO)
+            .vary(key, before, after)
+            .seeds(seeds)
+            .compare("slowest")
+            .rows("slowest");
+    assertThat(rows.get(0).grade()).isEmpty();
+    assertThat(rows.get(1).grade()).contains(level);
+    assertThat(rows.get(1).gradeExplanation()).contains(grade.path("explanation").asText());
+
+    Files.delete(swept.resolve("status.json"));
+    assertThat(printed("report " + swept + " --metric slowest"))
+        .contains("Not validated", "need a new sweep");
+  }
+
+  @Test
+  void aKillOnOneSideIsTentative() throws IOException {
+    JsonNode row = json("compare TWO --patched groups.g.swap-max=0 --seeds 5").at("/rows/0");
+    assertThat(row.at("/result").asText()).isEqualTo("OOM kill");
+    assertThat(row.at("/grade/level").asText()).isEqualTo("tentative");
+  }
+
+  @Test
+  void theColumnOfGradesMovesNoOtherColumn() {
+    assertThat(
+            printed("compare TWO --patched vm.page-cluster=0 --seeds 5 --metric time --format csv")
+                .lines())
+        .satisfiesExactly(
+            header -> assertThat(header).endsWith("note,version,format,grade"),
+            row -> assertThat(row).endsWith(",firm"));
+  }
+}

@@ -1,0 +1,90 @@
+package io.faultline.study.compare;
+
+import io.faultline.config.Experiment;
+import io.faultline.study.compare.WorkloadRuns.Side;
+import io.faultline.study.grade.Grade;
+import io.faultline.study.grade.Grade.Claim;
+import io.faultline.study.grade.Grade.Subject;
+import io.faultline.study.grade.Grading;
+import io.faultline.study.grade.Shift;
+import io.faultline.study.grade.Unrecorded;
+import io.faultline.study.runs.CheckedReplays;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Applies {@link Grading} to two sides of a comparison. */
+public record SideGrades(Side base, Side other) {
+
+  /** The metric that gives a rate its length. */
+  public static final String LENGTH = "slowest";
+
+  /**
+   * The grade of a verdict; null if a side has no value.
+   *
+   * @param effect after the correction for other comparisons
+   */
+  public @Nullable Grade of(String metric, Effect effect) {
+    if (Double.isNaN(effect.change())) {
+      return null;
+    }
+    Sample before = base.sample(metric);
+    Sample after = other.sample(metric);
+    boolean paired = other.pairsWith(base);
+    Shift shift =
+        Shift.between(
+            before.comparedWith(after, paired), after.comparedWith(before, paired), paired);
+    Set<Unrecorded> unrecorded = unrecorded();
+    Subject subject = subject(metric);
+    if (before.unit() == Unit.RATE) {
+      shift =
+          shift.lasting(Math.max(base.sample(LENGTH).average(), other.sample(LENGTH).average()));
+      subject = Double.isNaN(shift.nanos()) ? Subject.OTHER : subject;
+    }
+    if (subject != Subject.KILL && !(isWhole(base) && isWhole(other))) {
+      unrecorded.add(Unrecorded.SURVIVORS);
+    }
+    return Grading.of(subject, claim(effect), shift, unrecorded);
+  }
+
+  /** The grade of the verdict that only one side has a kill; null if that is not so. */
+  public @Nullable Grade ofKill() {
+    return (base.kills() == 0) == (other.kills() == 0) ? null : Grading.ofKill(unrecorded());
+  }
+
+  private Set<Unrecorded> unrecorded() {
+    return Unrecorded.union(unrecorded(base), unrecorded(other));
+  }
+
+  private static Set<Unrecorded> unrecorded(Side side) {
+    Experiment experiment = side.experiment();
+    Set<Unrecorded> found =
+        Unrecorded.union(
+            side.unrecorded(),
+            experiment == null ? Set.of() : CheckedReplays.unrecorded(experiment));
+    if (side.limit() != null) {
+      found.add(Unrecorded.CONTENDED_LOCK);
+    }
+    return found;
+  }
+
+  private static boolean isWhole(Side side) {
+    return side.runs().stream().noneMatch(run -> run.killed() || run.failure() != null);
+  }
+
+  private static Claim claim(Effect effect) {
+    if (Math.abs(effect.change()) <= Rule.MODEL_ERROR) {
+      return Claim.UNCHANGED;
+    }
+    return effect.counts() ? Claim.CHANGED : Claim.INCONCLUSIVE;
+  }
+
+  private static Subject subject(String metric) {
+    String last = metric.substring(metric.lastIndexOf('.') + 1);
+    if (metric.equals(PressureMetrics.KILLS) || metric.startsWith(PressureMetrics.KILLS + ".")) {
+      return Subject.KILL;
+    } else if (MetricCatalog.metric(metric).speed() && !last.equals("fault-latency")) {
+      return Subject.TIME;
+    }
+    return Grading.COUNTERS.contains(last) ? Subject.COUNTER : Subject.OTHER;
+  }
+}

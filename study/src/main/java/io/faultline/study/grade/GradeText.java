@@ -1,0 +1,63 @@
+package io.faultline.study.grade;
+
+import io.faultline.study.grade.Grade.Claim;
+import io.faultline.study.grade.Grade.Level;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** Says how often real kernels confirmed a grade, and what would raise it. */
+public final class GradeText {
+
+  private GradeText() {}
+
+  /** One line for each level. It covers the unchanged verdicts only if there are no others. */
+  public static List<String> lines(Collection<Grade> grades) {
+    List<Grade> changes = grades.stream().filter(each -> each.claim() != Claim.UNCHANGED).toList();
+    return (changes.isEmpty() ? grades : changes)
+        .stream()
+            .sorted(Comparator.comparing(Grade::claim).thenComparing(Grade::subject))
+            .collect(Collectors.groupingBy(Grade::level, TreeMap::new, Collectors.toList()))
+            .values()
+            .stream()
+            .map(GradeText::line)
+            .toList();
+  }
+
+  static String line(List<Grade> ofLevel) {
+    Grade first = ofLevel.get(0);
+    String word = first.level().toString();
+    return "%s: %s. %s"
+        .formatted(
+            word.substring(0, 1).toUpperCase(Locale.ROOT) + word.substring(1),
+            TrackRecord.BLIND.stream()
+                .filter(each -> each.includes(first) && each.level() != Level.NOT_VALIDATED)
+                .findFirst()
+                .map(GradeText::confirmed)
+                .orElse("no blind test on real kernels covers this"),
+            first.level() == Level.FIRM
+                ? "You can quote the direction, and the size as an estimate."
+                : ofLevel.stream()
+                    .flatMap(each -> each.needs().stream())
+                    .distinct()
+                    .collect(Collectors.joining(" ")));
+  }
+
+  private static String confirmed(TrackRecord record) {
+    String what = record.subject() + "s";
+    return switch (record.claim()) {
+      case CHANGED ->
+          "real kernels confirmed %s of %s such changes of %s"
+              .formatted(record.confirmed(), record.verdicts(), what);
+      case INCONCLUSIVE ->
+          "real kernels confirmed %s of %s inconclusive changes of %s"
+              .formatted(record.confirmed(), record.verdicts(), what);
+      case UNCHANGED ->
+          "real kernels had a large change in %s of %s %s that the emulation barely changed"
+              .formatted(record.contradicted(), record.verdicts(), what);
+    };
+  }
+}

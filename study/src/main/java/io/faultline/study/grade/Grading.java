@@ -1,0 +1,75 @@
+package io.faultline.study.grade;
+
+import io.faultline.study.grade.Grade.Claim;
+import io.faultline.study.grade.Grade.Level;
+import io.faultline.study.grade.Grade.Subject;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * The rule that grades every verdict. {@link TrackRecord} has the result of its blind test, so a
+ * changed threshold needs a new one.
+ */
+public final class Grading {
+
+  public static final double LARGE_FACTOR = 1.35;
+  public static final int LONG_MILLIS = 10;
+
+  /** The counters that timed recordings compare. */
+  public static final List<String> COUNTERS = List.of("pgmajfault", "pswpin", "pswpout");
+
+  private static final int FEWEST_SEEDS = 5;
+  private static final double STANDARD_ERRORS = 3;
+
+  static final String RECORD = "a real trial or 'faultline record'.";
+
+  private Grading() {}
+
+  /**
+   * Grades the verdict on one metric.
+   *
+   * @param unrecorded what either side has
+   */
+  public static Grade of(Subject subject, Claim claim, Shift shift, Set<Unrecorded> unrecorded) {
+    if (!unrecorded.isEmpty() || subject == Subject.OTHER) {
+      return notValidated(subject, claim, unrecorded);
+    }
+    List<String> needs = new ArrayList<>();
+    if (claim == Claim.UNCHANGED) {
+      needs.add("Ruling out a change needs " + RECORD);
+    } else if (subject != Subject.TIME) {
+      needs.add("A verdict on " + subject + "s needs " + RECORD);
+    } else {
+      if (shift.factor() < LARGE_FACTOR) {
+        needs.add("A change below a factor of " + LARGE_FACTOR + " needs " + RECORD);
+      }
+      if (shift.nanos() < LONG_MILLIS * 1e6) {
+        needs.add("Times below " + LONG_MILLIS + " ms need a longer run.");
+      }
+      if (shift.seeds() < FEWEST_SEEDS && !shift.isDeterministic()) {
+        needs.add("A firm verdict needs at least " + FEWEST_SEEDS + " seeds.");
+      } else if (claim == Claim.INCONCLUSIVE || shift.standardErrors() < STANDARD_ERRORS) {
+        needs.add("A change that varies widely needs more seeds.");
+      }
+    }
+    return new Grade(needs.isEmpty() ? Level.FIRM : Level.TENTATIVE, subject, claim, needs);
+  }
+
+  /** Grades the verdict that only one side has a kill. */
+  public static Grade ofKill(Set<Unrecorded> unrecorded) {
+    return of(Subject.KILL, Claim.CHANGED, Shift.UNKNOWN, unrecorded);
+  }
+
+  private static Grade notValidated(Subject subject, Claim claim, Set<Unrecorded> unrecorded) {
+    return new Grade(
+        Level.NOT_VALIDATED,
+        subject,
+        claim,
+        unrecorded.isEmpty()
+            ? List.of(
+                "Only changes of elapsed times, kills, %s were tested, so judge by those."
+                    .formatted(String.join(", ", COUNTERS).replaceFirst(", (\\w+)$", " and $1")))
+            : unrecorded.stream().sorted().map(Unrecorded::need).toList());
+  }
+}

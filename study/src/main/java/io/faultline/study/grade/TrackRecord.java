@@ -1,0 +1,29 @@
+package io.faultline.study.grade;
+
+import io.faultline.study.grade.Grade.Claim;
+import io.faultline.study.grade.Grade.Level;
+import io.faultline.study.grade.Grade.Subject;
+import java.util.List;
+
+/**
+ * How often real kernels confirmed one kind of verdict.
+ *
+ * @param confirmed the kernel changed in the same direction; for an unchanged verdict, it had no
+ *     large change
+ * @param contradicted it changed in the other direction; for an unchanged verdict, it had a large
+ *     change
+ */
+public record TrackRecord(
+    Subject subject, Claim claim, Level level, long verdicts, long confirmed, long contradicted) {
+
+  /**
+   * The first result of the blind test in {@code recordings/timed/changes}. {@code
+   * BlindChangesTest} compares it with the stored output of {@code validate}.
+   */
+  public static final List<TrackRecord> BLIND = List.of();
+
+  /** Whether a verdict is of this kind. */
+  public boolean includes(Grade grade) {
+    return subject == grade.subject() && claim == grade.claim() && level == grade.level();
+  }
+}
