@@ -34,7 +34,8 @@ import picocli.CommandLine.Spec;
           + " that was measured. Several such directories, or a directory that contains them, are"
           + " summarized. The error of a time is (emulated - recorded) / recorded, where both are"
           + " means over the runs. Pressure is a share of the measured phase, and its error is the"
-          + " difference in percentage points.",
+          + " difference in percentage points. The change from the first setting to each other"
+          + " one gets the verdict and the grade of compare, and is checked against the recording.",
       "",
       "A runs.csv written by tools/record/record, or its directory. Its counters are compared."
           + " windows.csv, hits.csv, per_thread.csv and layout.csv (or layout.csv.gz) are read from"

@@ -124,8 +124,7 @@ class CompareCommandTest {
         .startsWith("The slowest task takes ")
         .contains("\n3 of 3 combinations differ significantly from ")
         .contains("\ntiny: 4 seeds\n")
-        .contains(
-            "paired permutation test", "corrected for", "harmonic mean", "tasks.p1.seq.pgmajfault");
+        .contains("corrected for", "harmonic mean", "tasks.p1.seq.pgmajfault");
     assertThat(out.resolve("compare.txt")).hasContent(typed.out());
     assertThat(Files.readAllLines(out.resolve("runs.csv"))).hasSize(1 + 4 * 4);
     JsonNode json =

@@ -9,7 +9,6 @@ import io.faultline.config.sweep.SuiteReader;
 import io.faultline.config.sweep.SweepReader;
 import io.faultline.config.sweep.Workload;
 import io.faultline.study.output.Evidence;
-import io.faultline.study.output.Figures;
 import io.faultline.study.runs.CheckedReplays;
 import io.faultline.testkit.Scenario;
 import io.faultline.testkit.SteppedMachine;
@@ -128,7 +127,7 @@ class CompareWorkloadsTest {
     assertThat(typed.out())
         .as(typed.err())
         .startsWith("Patched (vm.page-cluster=0), pgmajfault: worse (+")
-        .containsPattern("(?m)seq.conf +2 .* untested +REGRESSION$")
+        .containsPattern("(?m)seq.conf +2 .* untested +REGRESSION +(firm|tentative)$")
         .contains("Patched: readahead=cluster; the variant is the value of vm.page-cluster.");
   }
 
@@ -226,9 +225,7 @@ class CompareWorkloadsTest {
         .containsPattern("old\\* +2 +512 KiB +1.00 MiB +nvme +5.6 +classic")
         .containsPattern("compiler +2 +3.36 MiB +- +nvme +6.1 +classic");
     assertThat(mail.replaceAll("\\s+", " "))
-        .contains(
-            "The mark * means a synthetic access pattern",
-            "the model error of " + Figures.percent(Rule.MODEL_ERROR))
+        .contains("The mark * means a synthetic access pattern", "Not validated: ")
         .contains("A recorded program makes the same accesses with every seed.");
     assertThat(mail.lines()).allMatch(line -> line.length() <= 72);
   }

@@ -41,8 +41,8 @@ class ComparedHeadlineTest {
 
     assertThat(result.byMetric().headline())
         .containsExactly(
-            "The slowest task is 5.0 times as fast with k=c: 10.0 ms instead of 50.0 ms.",
-            "The slowest task takes 20.0 % more time with k=d: 60.0 ms instead of 50.0 ms.")
+            "The slowest task is 5.0 times as fast with k=c: 10.0 ms instead of 50.0 ms (not validated).",
+            "The slowest task takes 20.0 % more time with k=d: 60.0 ms instead of 50.0 ms (not validated).")
         .isEqualTo(result.table(true, List.of(), "").headline());
   }
 

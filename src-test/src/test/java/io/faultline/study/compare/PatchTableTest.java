@@ -94,8 +94,8 @@ class PatchTableTest {
         .startsWith(
             "Patched: 1 faster, 2 slower, 0 unchanged, 1 inconclusive of 4 workloads."
                 + " It loses most on c (+40.0 %). Its largest inconclusive loss is on d (+13.0 %).\n")
-        .containsPattern("(?m)^ c +115 ns +161 ns +\\+40.0 % .* REGRESSION$")
-        .contains("In an inconclusive row, the change is large enough but not significant.");
+        .containsPattern("(?m)^ c +115 ns +161 ns +\\+40.0 % .* REGRESSION +not validated$")
+        .containsOnlyOnce("Not validated: ");
     assertThat(table.rows()).extracting(Row::regression).containsExactly(false, true, true, false);
   }
 
@@ -141,7 +141,7 @@ class PatchTableTest {
 
     assertThat(table.rows().get(0).significant()).isTrue();
     assertThat(table.rows().get(0).result()).isEqualTo(result);
-    assertThat(text(table, TableFormat.TABLE).contains("is within the model error."))
+    assertThat(text(table, TableFormat.TABLE).contains("is too small to count."))
         .isEqualTo(result.equals("within model error"));
   }
 

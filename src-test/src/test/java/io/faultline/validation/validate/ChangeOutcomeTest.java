@@ -2,11 +2,11 @@ package io.faultline.validation.validate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.faultline.actors.workload.OomKiller.Victim;
 import io.faultline.study.grade.Grade.Claim;
 import io.faultline.study.grade.Grade.Level;
 import io.faultline.study.grade.Grade.Subject;
 import io.faultline.study.grade.TrackRecord;
+import io.faultline.study.runs.Observation.Victim;
 import io.faultline.validation.validate.RecordedChange.Means;
 import io.faultline.validation.validate.RecordedChange.Outcome;
 import java.nio.file.Path;
