@@ -97,6 +97,9 @@ final class GuestDrives {
       filesystems.add((FIRST_PAGE + pages + size) * 4096 + ":" + mib + ":" + files.size());
       contents.add(words("enact partition /dev/" + name, number, size, mib * MIB));
       contents.add("files " + name + number);
+      // Take the first free extent. The best fit may lie far behind the stroke of a disk.
+      contents.add("put /sys/fs/ext4/" + name + number + "/mb_order2_req 64");
+      contents.add("put /sys/fs/ext4/" + name + number + "/mb_min_to_scan 0");
       for (FileSpec file : files) {
         boolean isNew = isOnlyAppendedTo(experiment, file);
         String path = "/" + name + number + (isNew ? "/new-" : "/old-") + file.name();
