@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import akka.actor.typed.javadsl.Behaviors;
 import io.faultline.actors.machine.Machine;
 import io.faultline.actors.machine.MachineReport;
+import io.faultline.actors.virtualtime.MachineFailure;
+import io.faultline.config.Experiment;
 import io.faultline.device.DriveActor;
 import io.faultline.protocol.observation.VmaEvent;
 import io.faultline.study.report.Findings;
@@ -20,8 +22,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What follows an I/O error on a swap device. */
@@ -125,15 +130,62 @@ class DriveErrorsTest {
   @ParameterizedTest
   @ValueSource(strings = {"6.12", "7.3"})
   void theEmulationAgreesWithTheGuest(String kernel) throws IOException {
-    List<String> lines =
-        Files.readAllLines(Path.of("src/test/resources/drive-errors", kernel + ".txt"));
-    List<String> recorded = lines.subList(1, lines.size());
+    List<String> recorded = recorded(kernel).filter(line -> !line.startsWith("writer")).toList();
     assertThat(
             recorded.stream()
                 .map(line -> line.substring(0, line.indexOf(':')))
                 .map(name -> name + ": " + outcome(kernel, workload(name))))
         .hasSize(7)
         .isEqualTo(recorded);
+  }
+
+  private static Stream<String> recorded(String kernel) throws IOException {
+    return Files.readAllLines(Path.of("src/test/resources/drive-errors", kernel + ".txt")).stream()
+        .skip(1);
+  }
+
+  @Tag("integration")
+  @ParameterizedTest
+  @CsvSource({"6.12, classic", "7.3, classic", "7.3, mglru"})
+  void aWriterWhoseWritesAllFailEndsAsInTheGuest(String kernel, String lru) throws IOException {
+    String machine = "kernel = \"%s\", machine.lru = %s\n".formatted(kernel, lru);
+    assertThat(recorded(kernel))
+        .contains(
+            "writer " + lru + " zswap=n: " + fateOfWriter(machine),
+            "writer "
+                + lru
+                + " zswap=y: "
+                + fateOfWriter(machine + "zswap.shrinker-enabled = true"));
+  }
+
+  /** This is a known error. The guest's writer finishes, although its pages exceed the limit. */
+  @Tag("integration")
+  @Test
+  void withMglruOnLinux612OnlyTheEmulatedWriterIsStuck() throws IOException {
+    assertThat(recorded("6.12"))
+        .contains(
+            "writer mglru zswap=n: " + fateOfWriter("machine.lru = mglru"),
+            "writer mglru zswap=y: finished");
+    assertThat(fateOfWriter("machine.lru = mglru, zswap.shrinker-enabled = true"))
+        .isEqualTo("stuck");
+  }
+
+  /** Returns what tools/record/errors/writer.c would print. */
+  private static String fateOfWriter(String settings) {
+    Experiment experiment =
+        CheckedRun.read(
+            WRITER + settings,
+            "machine.cpus=1",
+            "processes.p.vmas.v.pages=2048",
+            "devices.d.write-error-rate=1");
+    try {
+      return new Machine(experiment).run().killed().isEmpty() ? "finished" : "killed";
+    } catch (MachineFailure failure) {
+      RunResult result = RunResult.of(experiment, failure);
+      assertThat(result).isNotInstanceOf(RunResult.Killed.class);
+      assertThat(result.problem()).startsWith("livelock in cgroup g: writes to swap failed");
+      return "stuck";
+    }
   }
 
   @Test
@@ -171,8 +223,7 @@ class DriveErrorsTest {
         "machine.lru=mglru",
         "machine.lru=exact",
         "machine.lru=io.faultline.invariants.RandomEviction",
-        "machine.wait-for-swap-writes=true",
-        "zswap.shrinker-enabled=true"
+        "machine.wait-for-swap-writes=true"
       })
   void aRunEndsAlthoughEveryWriteFails(String setting) {
     MachineReport run = run(setting, "devices.d.write-error-rate=1");

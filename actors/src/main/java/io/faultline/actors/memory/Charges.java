@@ -50,13 +50,6 @@ final class Charges {
    */
   private static final int MOST_STALLS_IN_VAIN = 4096;
 
-  /**
-   * After so many reclaims with failed writes, a charge no longer waits for writes or other
-   * reclaims. It also ignores progress, because pages can circle between zswap and a failing drive.
-   * Linux has no such bound.
-   */
-  private static final int MOST_RECLAIMS_AFTER_FAILURE = 32;
-
   private final MemoryState state;
   private final Frames frames;
   private final List<Group> groups;
@@ -685,15 +678,18 @@ final class Charges {
       leaveHigh(charge);
       return;
     }
-    charge.noteFailedWrites(state.failedWrites().completions());
-    boolean patient = charge.reclaimsAfterFailure < MOST_RECLAIMS_AFTER_FAILURE;
-    boolean progress = patient && job.reclaimed() > 0;
+    boolean progress = job.reclaimed() > 0;
+    shortage.checkForLivelock(job, charge);
+    boolean patient = charge.failing.isWorthWaiting();
     if (charge.aboveHigh) {
       charge.reclaimedHigh |= progress;
       reclaimHigh(charge, job.target().high().nextAbove(), job.cpu);
       return;
     }
-    charge.nothingIsRead &= job.reclaimed() == 0;
+    charge.nothingIsRead &= !progress;
+    if (progress && job.isGlobal()) {
+      charge.restoreRetries();
+    }
     if (charge.isFolio) {
       charge.reclaimsLeft--;
       serve(charge);

@@ -1,7 +1,7 @@
 package io.faultline.actors.memory;
 
-/** Reclaim scanned everything it may and freed nothing: and no kill would help. */
-public final class OutOfMemory extends RuntimeException {
+/** Ends a run in which neither reclaim nor the OOM killer makes room. */
+public sealed class OutOfMemory extends RuntimeException permits Livelock {
 
   private static final long serialVersionUID = 1;
 

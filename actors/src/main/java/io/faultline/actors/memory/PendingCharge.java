@@ -85,11 +85,7 @@ final class PendingCharge implements Requester {
   /** Whether the swap cache has said so, since the last frame or kill. */
   boolean nothingIsRead;
 
-  /** Its reclaims since its last frame that followed a failed write to swap. */
-  int reclaimsAfterFailure;
-
-  private long failuresSeen = -1;
-  private int mostAllocated;
+  final FailingReclaims failing = new FailingReclaims();
 
   /** The task whose memory stall its reclaim is, or {@link MemoryMessage#NO_TASK}. */
   int task;
@@ -270,9 +266,8 @@ final class PendingCharge implements Requester {
 
   /** Reclaim may find what it has not found before: it gets all its attempts again. */
   void tryAfresh() {
-    fruitlessReclaims = 0;
+    restoreRetries();
     nothingIsRead = false;
-    lastAttempt = false;
   }
 
   /**
@@ -290,24 +285,15 @@ final class PendingCharge implements Requester {
     return !first;
   }
 
+  /** Progress does this in {@code should_reclaim_retry}, but not in {@code try_charge_memcg}. */
+  void restoreRetries() {
+    fruitlessReclaims = 0;
+    lastAttempt = false;
+  }
+
   /** Counts a reclaim that freed nothing. Returns whether one of so many retries is left. */
   boolean retries(int most) {
     lastAttempt = ++fruitlessReclaims >= most;
     return fruitlessReclaims <= most;
-  }
-
-  /** Notes {@link FailedWrites#completions} at the end of a reclaim. */
-  void noteFailedWrites(long failures) {
-    if (allocated() > mostAllocated) {
-      mostAllocated = allocated();
-      reclaimsAfterFailure = 0;
-    } else if (failuresSeen >= 0 && failures > failuresSeen) {
-      reclaimsAfterFailure++;
-    }
-    failuresSeen = failures;
-  }
-
-  boolean sawFailedWrites() {
-    return reclaimsAfterFailure > 0;
   }
 }

@@ -92,7 +92,7 @@ final class Shortage {
                     + Sizes.inWords(state.frames().total())
                     + " of the machine's memory was in use")
             + ", and "
-            + (charge.sawFailedWrites() ? "writes to swap failed" : cause(job, atLimit));
+            + (charge.failing.any() ? "writes to swap failed" : cause(job, atLimit));
     if (killer == null || charge.forced) {
       throw fatal();
     }
@@ -104,6 +104,31 @@ final class Shortage {
         atLimit
             ? new Invoke(group.index(), Killer.CGROUP, why)
             : new Invoke(0, Killer.MACHINE, why));
+  }
+
+  /**
+   * Notes the end of a direct reclaim. A page that zswap fails to write back is stored in zswap
+   * again, which counts as progress. Linux retries without limit while there is progress.
+   *
+   * <p>Source: {@code try_charge_memcg} and {@code should_reclaim_retry}, 7.3 [V]; the writers in
+   * tools/record/errors.
+   *
+   * @throws Livelock if the charge has done that for too long
+   */
+  void checkForLivelock(ReclaimJob job, PendingCharge charge) {
+    Frames frames = state.frames();
+    long usage = job.isGlobal() ? frames.total() - frames.free() : job.target().usage();
+    charge.failing.ended(
+        state.failedWrites().completions(), charge.allocated(), job.reclaimed() > 0, usage);
+    if (charge.failing.isLivelock()) {
+      throw new Livelock(
+          "livelock in "
+              + (job.isGlobal() ? "global reclaim" : "cgroup " + job.target().name())
+              + ": writes to swap failed, and "
+              + FailingReclaims.MOST_IN_CIRCLES
+              + " reclaims freed pages without making room. Linux would keep retrying;"
+              + " add memory, or let fewer writes fail");
+    }
   }
 
   /** kswapd found nothing older than {@code min_ttl_ms}. It does not wait for {@code oom_lock}. */

@@ -1,5 +1,6 @@
 package io.faultline.study.output;
 
+import io.faultline.actors.memory.Livelock;
 import io.faultline.actors.memory.OutOfMemory;
 import io.faultline.config.ConfigError;
 import io.faultline.protocol.PolicyFailure;
@@ -43,9 +44,11 @@ public final class Failures {
     return message.contains(cause) ? message : message + ": " + cause;
   }
 
-  /** Whether an emulated machine had no memory left, not this one. */
+  /** Whether an emulated machine had no memory left and called for the OOM killer. */
   public static boolean isOutOfMemory(@Nullable Throwable failure) {
-    return failure != null && root(failure) instanceof OutOfMemory;
+    return failure != null
+        && root(failure) instanceof OutOfMemory full
+        && !(full instanceof Livelock);
   }
 
   /** The innermost cause. */
