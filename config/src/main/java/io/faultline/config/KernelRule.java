@@ -168,6 +168,16 @@ public final class KernelRule<V> {
           .since(5, 3, true, "yes")
           .from("swapoff 6.12.117, 7.3.8 [V]");
 
+  public static final KernelRule<Boolean> RCU_REPORTS_OWN_CPU =
+      rule("rcu-reports-own-cpu", "RCU grace period on one CPU ends", false, "at the next tick")
+          .since(7, 0, true, "at once")
+          .from("rcu_gp_init 7.3 [V]; traces of 6.1, 6.12 and 7.3");
+
+  public static final KernelRule<Boolean> SWAPOFF_ACTIVATES =
+      rule("swapoff-activates", "page mapped by swapoff", true, "is activated")
+          .since(5, 10, false, "stays on its list")
+          .from("unuse_pte 7.3, the mail of commit cc2828b21c76 [V]");
+
   /** Before 5.1, which has no walk over page tables, an experiment that asks for one gets 5.1's. */
   public static final KernelRule<SwapoffSpec.Variant> SWAPOFF_VARIANT =
       rule(

@@ -205,8 +205,7 @@ public sealed interface MemoryMessage {
    * the order of the LRU lists depends on it. Otherwise, memory sends {@link
    * SwapCacheMessage.WhoMaps} when it wants to reclaim the page.
    *
-   * @param activate whether to put the page on the active list, regardless of what this kernel
-   *     version does at a fault
+   * @param activate whether swapoff has mapped it, which activates the page before Linux 5.10
    * @param slotGone whether the fault has freed the slot of a page from swap
    */
   record Mapped(int frame, int vma, int page, boolean activate, boolean slotGone)

@@ -32,7 +32,13 @@ final class UnusedProcess extends SwappedProcess {
                     "s", "a", Optional.empty(), 0, variant(row.text("variant")), Order.PAGE_TABLES),
                 record,
                 new Swapoff.Surroundings(
-                    scene.clock(), List.of(vma), swapCache, swapAreas, memory, cpus, 0)),
+                    scene.clock(),
+                    List.of(vma),
+                    swapCache,
+                    swapAreas,
+                    memory,
+                    cpus,
+                    sinceTick -> 0)),
             "swapoff");
     scene.tell(swapoff, new Begin(0, workload.ref()));
     scene.runUntilIdle();

@@ -83,6 +83,26 @@ class ShortTasksTest {
     assertThat(report.virtualNanos()).isGreaterThanOrEqualTo(nanos);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "5.2, 0, 0",
+    "6.1, 0, 11600",
+    "6.12, 3, 8600",
+    "6.19, 4, 11600",
+    "7.0, 0, 3600",
+    "7.3, 3, 600"
+  })
+  void onOneCpuTheWaitForRcuEndsAtATick(String kernel, int startMillis, long micros) {
+    MachineReport report =
+        Runs.text(
+            TMPFS,
+            "swapoff.s.area=a",
+            "swapoff.s.start=" + startMillis + "ms",
+            "machine.cpus=1",
+            "kernel=" + kernel);
+    assertThat(report.swapoffs().get(0).record().elapsedNanos()).isEqualTo(1000 * micros);
+  }
+
   @Test
   void reclaimOfAnEmptyCgroupTakesAsLongAsOnLinux() {
     MachineReport report =

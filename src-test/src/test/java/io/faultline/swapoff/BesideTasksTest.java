@@ -128,6 +128,7 @@ class BesideTasksTest {
             "processes.p1.tasks.r.background=true",
             "processes.p2.tasks.w.background=true",
             "processes.p2.tasks.w.think=5us",
+            "swapoff.s.start=100us", // after the staggered starts of the tasks
             "machine.cpus=1");
 
     long elapsed = emptied(report).record().elapsedNanos();

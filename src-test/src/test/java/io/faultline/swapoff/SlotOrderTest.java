@@ -62,7 +62,7 @@ class SlotOrderTest {
 
   @Test
   void alongThePageTablesTheLengthOfATableDoesNotCountTwice() {
-    String[] dear = {"machine.cpu.costs.pte-scan=1us", "machine.cpus=1"}; // no wait for RCU
+    String[] dear = {"machine.cpu.costs.pte-scan=1us", "rules.swapoff-waits-for-rcu=false"};
     long one = emptied(LaidOut.run(sequential(256), dear)).record().elapsedNanos();
     long two = emptied(LaidOut.run(sequential(512), dear)).record().elapsedNanos();
 

@@ -18,6 +18,7 @@ import io.faultline.actors.readahead.StatisticsRoutes;
 import io.faultline.actors.swap.SwapAreas;
 import io.faultline.actors.swap.SwapCache;
 import io.faultline.actors.swap.SwapLocks;
+import io.faultline.actors.swapoff.RcuWait;
 import io.faultline.actors.swapoff.Swapoff;
 import io.faultline.actors.virtualtime.VirtualRuntime;
 import io.faultline.actors.vma.Vma;
@@ -233,7 +234,7 @@ record MachineWiring(
                     swapAreas,
                     memory,
                     cpus,
-                    Swapoff.rcuNanos(experiment.kernel(), experiment.machine()))),
+                    new RcuWait(experiment.kernel(), experiment.machine())::nanos)),
             those(state.forked(), vmas),
             new DaemonWiring(
                     experiment, state, runtime, cpus, memory, swapAreas, workforce.killer())

@@ -362,11 +362,11 @@ final class Workload extends MachineActor<WorkloadMessage> {
     memory.tell(new MemoryMessage.SetupEnded(plan.waitsForSwapWrites()));
     measuring = true;
     daemons.forEach(daemon -> daemon.tell(new DaemonMessage.Start()));
+    swapoffsUnderWay = plan.swapoffsAfter().length;
+    beginSwapoffsAfter(NO_SWAPOFF); // before the tasks, as in the recorder
     run(false);
     zramRequestsOwed = zram.isPresent();
     zram.ifPresent(cache -> cache.tell(new BeginZramRequests(true, self)));
-    swapoffsUnderWay = plan.swapoffsAfter().length;
-    beginSwapoffsAfter(NO_SWAPOFF);
   }
 
   /** Has those processes run that prime, or the others. */

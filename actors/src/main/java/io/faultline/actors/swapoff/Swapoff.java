@@ -3,9 +3,6 @@ package io.faultline.actors.swapoff;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Behaviors;
-import io.faultline.config.Kernel;
-import io.faultline.config.KernelRule;
-import io.faultline.config.MachineSpec;
 import io.faultline.config.SwapoffSpec;
 import io.faultline.config.SwapoffSpec.Order;
 import io.faultline.config.SwapoffSpec.Variant;
@@ -44,6 +41,7 @@ import io.faultline.protocol.VmaMessage.UnuseSlot;
 import io.faultline.protocol.WorkloadMessage.SwapoffFinished;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,7 +56,7 @@ public final class Swapoff extends MachineActor<SwapoffMessage> {
    * The actors that a swapoff talks to.
    *
    * @param vmas all VMAs of the machine, in the order in which they are visited
-   * @param rcuNanos how long a successful swapoff sleeps at its end
+   * @param rcuNanos how long a successful swapoff sleeps at its end, as in {@link RcuWait#nanos}
    */
   public record Surroundings(
       VirtualClock clock,
@@ -67,14 +65,13 @@ public final class Swapoff extends MachineActor<SwapoffMessage> {
       ActorRef<SwapAreasMessage> swapAreas,
       ActorRef<MemoryMessage> memory,
       ActorRef<CpusMessage> cpus,
-      long rcuNanos) {}
+      LongUnaryOperator rcuNanos) {}
 
   /**
-   * The grace periods of {@code percpu_ref_kill} and {@code synchronize_rcu}. On Linux 6.12 and 7.3
-   * with several CPUs and 250 ticks per second, they take four to six ticks, of which the first has
-   * already begun.
+   * The measured phase begins this long after a timer tick. It is fitted to the recorder's guest,
+   * with the empty swapoffs 045 and 194 in timed/hunt.
    */
-  private static final long RCU_NANOS = 18_000_000;
+  private static final long TICK_PHASE_NANOS = 400_000;
 
   /** Pause between two passes, in which the holders of the last slots can make progress. */
   private static final long PASS_NANOS = 10_000;
@@ -97,6 +94,9 @@ public final class Swapoff extends MachineActor<SwapoffMessage> {
   private final ActorRef<SwapoffMessage> self;
   private @Nullable ActorRef<? super SwapoffFinished> employer;
   private int number;
+
+  /** A timer tick. A swapoff that follows another begins at the tick that ended it. */
+  private long tickAt;
 
   private boolean running;
   private boolean outOfMemory;
@@ -146,16 +146,6 @@ public final class Swapoff extends MachineActor<SwapoffMessage> {
                 task, area, spec, record, outside, outside.clock().shortcut(context.getSelf())));
   }
 
-  /**
-   * How long a swapoff waits for RCU. A reduced machine waits less, because its times are scaled
-   * up. The shorter wait of a single CPU is not emulated.
-   */
-  public static long rcuNanos(Kernel kernel, MachineSpec machine) {
-    return KernelRule.SWAPOFF_WAITS_FOR_RCU.in(kernel) && machine.cpus() > 1
-        ? Math.round(RCU_NANOS / machine.cpu().lockScale())
-        : 0;
-  }
-
   @Override
   protected void onMessage(SwapoffMessage message) {
     if (message instanceof Unused unused) {
@@ -173,7 +163,12 @@ public final class Swapoff extends MachineActor<SwapoffMessage> {
     } else if (message instanceof Begin begin) {
       employer = begin.replyTo();
       number = begin.swapoff();
-      outside.clock().tellAfter(spec.startNanos(), self, new Resume());
+      tickAt = outside.clock().now() - (spec.after().isEmpty() ? TICK_PHASE_NANOS : 0);
+      if (spec.startNanos() == 0) {
+        resume();
+      } else {
+        outside.clock().tellAfter(spec.startNanos(), self, new Resume());
+      }
     } else {
       throw unhandled(message);
     }
@@ -356,7 +351,7 @@ public final class Swapoff extends MachineActor<SwapoffMessage> {
   }
 
   private void finish(boolean emptied) {
-    long sleepNanos = emptied ? outside.rcuNanos() : 0;
+    long sleepNanos = emptied ? outside.rcuNanos().applyAsLong(outside.clock().now() - tickAt) : 0;
     record.finished(outside.clock().now() + sleepNanos, emptied);
     end(emptied);
     outside.cpus().tell(new Sleep(task, Reason.IDLE));
