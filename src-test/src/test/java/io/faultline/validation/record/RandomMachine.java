@@ -18,11 +18,15 @@ import java.util.Locale;
  *
  * <p>From {@link #FIRST_BUSY}, six in seven machines are busy: they lack more memory, and their
  * work comes in one wave. Every third machine also has a process that outgrows its memory and swap.
+ *
+ * <p>From {@link #FIRST_LARGE}, every machine is busy and has 1 GiB. Its anonymous pages exceed
+ * that by 5 to 15 %, and its files are those of a small machine. It has no leak.
  */
 final class RandomMachine {
 
   static final int FIRST_WIDE = 5001;
   static final int FIRST_BUSY = 7001;
+  static final int FIRST_LARGE = 1_000_000_000;
 
   private static final List<Integer> WIDE_MEBIBYTES =
       List.of(64, 128, 1024, 96, 256, 64, 192, 512, 128);
@@ -53,6 +57,7 @@ final class RandomMachine {
   private final boolean mglru;
   private final boolean wide;
   private final boolean busy;
+  private final boolean large;
   private final int processes;
   private final StringBuilder experiment = new StringBuilder();
   private final List<String> settings = new ArrayList<>();
@@ -61,11 +66,14 @@ final class RandomMachine {
     random = new SplitMix64(Seeds.derive(seed, "machine"));
     drive = DRIVES.get(seed % DRIVES.size());
     wide = seed >= FIRST_WIDE;
-    busy = seed >= FIRST_BUSY && seed % 7 != 0;
+    large = seed >= FIRST_LARGE;
+    busy = large || (seed >= FIRST_BUSY && seed % 7 != 0);
     mebibytes =
-        wide && !busy
-            ? WIDE_MEBIBYTES.get(seed % WIDE_MEBIBYTES.size())
-            : pick(busy ? BUSY_MEBIBYTES : List.of(32, 40, 48, 64));
+        large
+            ? 1024
+            : wide && !busy
+                ? WIDE_MEBIBYTES.get(seed % WIDE_MEBIBYTES.size())
+                : pick(busy ? BUSY_MEBIBYTES : List.of(32, 40, 48, 64));
     mglru = chance(0.5);
     String kernel = pick(List.of("6.12", "6.12", "6.12", "6.12", "6.1", "7.3"));
     line("# Generated from seed %d.", seed);
@@ -80,7 +88,7 @@ final class RandomMachine {
     line("swap.a { device = drive, size = %dMiB }", 2 * mebibytes);
     line("push-out = false");
     processes(processes);
-    if (seed >= FIRST_BUSY && seed % 3 == 0) {
+    if (seed >= FIRST_BUSY && !large && seed % 3 == 0) {
       leak();
     }
     alternatives();
@@ -99,10 +107,16 @@ final class RandomMachine {
     return List.copyOf(settings);
   }
 
+  private double overcommit() {
+    if (large) {
+      return between(1.05, 1.15);
+    }
+    return busy ? between(1.2, 1.5) : between(1.0, wide ? 1.25 : 1.4);
+  }
+
   private void processes(int count) {
     boolean cgroups = chance(0.5);
-    double anonymous =
-        mebibytes * 256 * (busy ? between(1.2, 1.5) : between(1.0, wide ? 1.25 : 1.4));
+    double anonymous = mebibytes * 256 * overcommit();
     double[] weights = new double[Math.max(3, count)];
     Arrays.setAll(weights, i -> i == 0 ? between(2, 4) : between(1, i == 1 ? 3 : 2));
     double sum = 0;
@@ -250,7 +264,7 @@ final class RandomMachine {
   }
 
   private int fileMebibytes() {
-    return wide ? Math.max(16, mebibytes / Math.max(3, processes)) : mebibytes;
+    return wide ? Math.max(16, (large ? 192 : mebibytes) / Math.max(3, processes)) : mebibytes;
   }
 
   private static String phases(int repeat, String first, String second) {
