@@ -65,7 +65,7 @@ class SchedulingTest {
             groups.g.memory-high = 4MiB
             processes.p { group = g, vmas.v.pages = 1090, tasks.t { vma = v, pattern = sequential, write = true } }
             """);
-    // one sleep, at the last batch of 64 pages: 64 s * (65 / 1024)^2
-    assertThat(report.virtualNanos()).isBetween(250_000_000L, 270_000_000L);
+    // two batches above the limit: 64 s * ((64 / 1024)^2 + (128 / 1024)^2)
+    assertThat(report.virtualNanos()).isBetween(1_250_000_000L, 1_270_000_000L);
   }
 }

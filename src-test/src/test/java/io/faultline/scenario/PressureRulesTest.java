@@ -65,7 +65,8 @@ class PressureRulesTest {
     MachineReport report = run(ABOVE_HIGH);
 
     Scope unit = report.pressure().scopes().get(1);
-    assertThat(report.virtualNanos()).isCloseTo(3_100_000_000L, withinPercentage(1));
+    // Batch n above the limit sleeps for 64 s * (n / 160)^2, from n = 3 to 16.
+    assertThat(report.virtualNanos()).isCloseTo(3_727_500_000L, withinPercentage(1));
     assertThat(unit.full().totalNanos())
         .isBetween(report.virtualNanos() * 9 / 10, report.virtualNanos());
     assertThat(unit.causes().of(Stall.MEMORY_HIGH)).isEqualTo(unit.some().totalNanos());

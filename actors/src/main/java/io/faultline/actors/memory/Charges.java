@@ -207,7 +207,7 @@ final class Charges {
     return chargesWhenAllocated
         && group.files() == null
         && group.hasRoomFor(payers.length)
-        && !group.high().isExceeded()
+        && !group.high().isExceededWith(payers.length + chargeBatch)
         && frames.free() - payers.length >= watermarks.low();
   }
 
@@ -224,6 +224,8 @@ final class Charges {
       group.charge();
       charged[i] = frames.allocate(charge.groups()[i]);
     }
+    group.high().consume(charge.cpu(), charged.length);
+    group.high().refill(charge.cpu(), 0, chargeBatch);
     return charged;
   }
 
@@ -270,7 +272,8 @@ final class Charges {
     MemoryHigh high = groups.get(charge.nextGroup()).high();
     boolean exempt = charge.request.mayFail() && charge.request.task() == MemoryMessage.NO_TASK;
     boolean later = charge.throttlesInside || inSystemCall.containsKey(charge.request.task());
-    charge.debt = exempt || later ? 0 : high.debt(charge.frames.length, chargeBatch);
+    // Later pages of a window overdraw the stock, and the next charge pays for them.
+    charge.debt = exempt || later ? 0 : high.refill(charge.request.cpu(), 1, chargeBatch);
     charge.aboveHigh = charge.debt > 0;
     if (charge.aboveHigh && charge.isFolio) {
       charge.debt = Math.max(charge.debt, charge.frames.length);
@@ -325,7 +328,7 @@ final class Charges {
 
   /**
    * Reclaims each cgroup on the way up that is above {@code memory.high}. Far above a limit, the
-   * task repeats that while it helps, and then has to sleep.
+   * task repeats that until its retries without progress are used up, and then has to sleep.
    *
    * @param next the next cgroup to reclaim; null if none is left
    */
@@ -343,12 +346,14 @@ final class Charges {
     long nanos = penalty.nanos();
     boolean helped = charge.reclaimedHigh;
     charge.reclaimedHigh = false;
-    if (nanos > 0 && helped) {
+    if (nanos > 0
+        && (helped || charge.highRetries++ < KernelRule.LIMIT_RETRIES.in(outside.kernel()))) {
       charge.retriesDebt = charge.paysDebt;
       reclaimHigh(charge, high.firstAbove(), cpu);
       return;
     }
     charge.debt = 0;
+    charge.highRetries = 0;
     if (nanos > 0) {
       penalty.slept();
       if (charge.throttlesInside || charge.paysDebt) {
@@ -433,8 +438,9 @@ final class Charges {
           charge.add(frame);
         }
       }
+      group.high().consume(charge.request.cpu(), pages);
       if (charge.throttlesInside && !charge.complete()) {
-        charge.debt += group.high().debt(pages, chargeBatch);
+        charge.debt += group.high().refill(charge.request.cpu(), 0, chargeBatch);
         if (charge.debt > chargeBatch) {
           charge.aboveHigh = true;
           reclaimHigh(charge, group.high().firstAbove(), charge.request.cpu());
@@ -588,6 +594,7 @@ final class Charges {
     Group payer = groups.get(index);
     before.uncharge();
     payer.charge();
+    payer.high().consume(charge.request.cpu(), 1);
     frames.group(frame, index);
     batches.moved(frame);
     if (frames.onList(frame)) {

@@ -18,7 +18,7 @@ final class HighDebt {
 
   /** Books a charge that has its frames. */
   void add(PendingCharge charge, MemoryHigh high, int batch) {
-    int owed = high.debt(charge.allocated(), batch);
+    int owed = high.refill(charge.request.cpu(), 0, batch);
     pages += owed == 0 ? 0 : Math.max(owed, charge.allocated());
     lastCharge = charge.request;
   }

@@ -1,5 +1,6 @@
 package io.faultline.actors.memory;
 
+import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,7 +40,13 @@ public final class MemoryHigh {
   private long pages = Group.UNLIMITED;
   private long swapPages = Group.UNLIMITED;
   private @Nullable MemoryHigh parent;
-  private int stock; // the rest of the last batch; the first charge above a limit is checked
+
+  /** {@code memcg_stock}: the rest of each CPU's last batch. It is negative if a batch is due. */
+  private int[] stocks = {};
+
+  /** The pages in the stocks of the cgroup and its descendants. */
+  private int stocked;
+
   private long events;
   private long sleptNanos;
   private long sleptForSwapNanos;
@@ -61,11 +68,44 @@ public final class MemoryHigh {
     return pages;
   }
 
-  /** Whether the cgroup or an ancestor is above one of the two limits. */
-  boolean isExceeded() {
-    return group.usage() > pages
+  /** Whether the cgroup or an ancestor is above one of the two limits with so many more pages. */
+  boolean isExceededWith(int more) {
+    return counted() + more > pages
         || group.swapUsed() > swapPages
-        || (parent != null && parent.isExceeded());
+        || (parent != null && parent.isExceededWith(more));
+  }
+
+  /** The kernel's page counter. It includes the stocks, unless {@code memory.max} drains them. */
+  private long counted() {
+    return group.usage() + (stocked > 0 && group.hasRoomFor(stocked) ? stocked : 0);
+  }
+
+  private boolean isLimited() {
+    return pages != Group.UNLIMITED
+        || swapPages != Group.UNLIMITED
+        || (parent != null && parent.isLimited());
+  }
+
+  /** {@code consume_stock}, for pages that have just become part of the cgroup's usage. */
+  void consume(int cpu, int charged) {
+    if (isLimited()) {
+      addToStock(cpu, -charged);
+    }
+  }
+
+  private int stock(int cpu) {
+    return cpu < stocks.length ? stocks[cpu] : 0;
+  }
+
+  private void addToStock(int cpu, int more) {
+    if (cpu >= stocks.length) {
+      stocks = Arrays.copyOf(stocks, cpu + 1);
+    }
+    int change = Math.max(0, stocks[cpu] + more) - Math.max(0, stocks[cpu]);
+    stocks[cpu] += more;
+    for (MemoryHigh at = this; at != null; at = at.parent) {
+      at.stocked += change;
+    }
   }
 
   private boolean swapIsExceeded() {
@@ -73,32 +113,31 @@ public final class MemoryHigh {
   }
 
   /**
-   * {@code memcg_nr_pages_over_high}: the pages for which a task has to reclaim or sleep before it
-   * charges more; 0 for none.
+   * Refills a CPU's stock if it lacks so many more pages. Returns {@code memcg_nr_pages_over_high}:
+   * the pages for which the task has to reclaim or sleep before it charges more; 0 for none.
    *
    * <p>A cgroup that swaps is usually at a {@code memory.max}. No batch fits there, so a task owes
    * only the pages that it charges ({@code try_charge_memcg}; confirmed by a recording of 6.12).
    */
-  int debt(int more, int batch) {
-    if (!isExceeded()) {
-      stock = 0;
-      return 0;
-    }
-    stock -= more;
-    if (stock > 0) {
+  int refill(int cpu, int more, int batch) {
+    int missing = more - stock(cpu);
+    if (missing <= 0 || !isLimited()) {
       return 0;
     }
     boolean unbatched = swapIsExceeded() && !group.hasRoomFor(batch);
-    stock = unbatched ? 0 : batch;
-    for (MemoryHigh at = this; at != null; at = at.parent) {
-      at.events += at.group.usage() > at.pages ? 1 : 0;
+    addToStock(cpu, unbatched ? missing : (missing + batch - 1) / batch * batch);
+    if (!isExceededWith(0)) {
+      return 0;
     }
-    return unbatched ? Math.min(more, batch) : batch;
+    for (MemoryHigh at = this; at != null; at = at.parent) {
+      at.events += at.counted() > at.pages ? 1 : 0;
+    }
+    return unbatched ? Math.min(missing, batch) : batch;
   }
 
   /** {@code reclaim_high}: the first cgroup from this one upwards above its {@code memory.high}. */
   @Nullable Group firstAbove() {
-    return group.usage() > pages ? group : nextAbove();
+    return counted() > pages ? group : nextAbove();
   }
 
   /** The same among the ancestors only. */
@@ -127,7 +166,7 @@ public final class MemoryHigh {
   }
 
   private double memoryExcess() {
-    return excess(group.usage(), pages);
+    return excess(counted(), pages);
   }
 
   private double swapExcess() {

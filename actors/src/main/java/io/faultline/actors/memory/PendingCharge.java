@@ -72,6 +72,9 @@ final class PendingCharge implements Requester {
   /** Whether the present round through the cgroups above {@code memory.high} freed a page. */
   boolean reclaimedHigh;
 
+  /** The rounds that it has repeated for its present debt, although they freed nothing. */
+  int highRetries;
+
   /**
    * Whether its retries were in vain while pages waited on other processors. Assumption: something
    * that is not emulated drains those, a page of another program or an munmap, before anybody is

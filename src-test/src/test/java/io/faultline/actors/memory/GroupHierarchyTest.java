@@ -100,18 +100,36 @@ class GroupHierarchyTest {
     assertThat(first.high().penalty(1.0).nanos()).isEqualTo(2_000_000_000);
   }
 
+  private static int debt(Group group, int cpu, int pages) {
+    int owed = group.high().refill(cpu, pages, 64);
+    charge(group, pages);
+    group.high().consume(cpu, pages);
+    return owed;
+  }
+
+  @Test
+  void theStockOfEachCpuCountsTowardsMemoryHigh() {
+    middle.limits(new GroupLimits(100, NONE, NONE));
+
+    assertThat(debt(first, 0, 1)).isZero();
+    assertThat(debt(first, 1, 1)).as("two batches exceed the limit").isEqualTo(64);
+    assertThat(first.high().firstAbove()).isSameAs(middle);
+    assertThat(debt(first, 0, 63)).as("from the stock").isZero();
+    assertThat(debt(first, 0, 1)).isEqualTo(64);
+  }
+
   @Test
   void atMemoryMaxATaskOwesOnlyThePagesThatItCharges() {
     middle.limits(new GroupLimits(NONE, NONE, 100));
-    assertThat(first.high().debt(1, 64)).isZero();
+    assertThat(debt(first, 0, 64)).isZero();
     middle.swapUsed(110);
-    charge(first, 1990);
+    charge(first, 1900);
 
-    assertThat(first.high().debt(1, 64)).isEqualTo(1);
-    assertThat(first.high().debt(8, 64)).isEqualTo(8);
+    assertThat(debt(first, 0, 1)).isEqualTo(1);
+    assertThat(debt(first, 0, 8)).isEqualTo(8);
     assertThat(first.high().penalty(8.0 / 64).nanos()).isCloseTo(80_000_000, within(1L));
-    assertThat(second.high().debt(64, 64)).isEqualTo(64);
-    assertThat(second.high().debt(1, 64)).as("from the stock").isZero();
+    assertThat(debt(second, 0, 63)).isEqualTo(64);
+    assertThat(debt(second, 0, 1)).as("from the stock").isZero();
   }
 
   @SuppressWarnings("NullAway") // The test takes the answer itself.
