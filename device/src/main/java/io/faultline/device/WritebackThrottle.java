@@ -42,6 +42,7 @@ public final class WritebackThrottle<P> {
   static final class Merged<P> {
     private final List<DeviceRequest<P>> held = new ArrayList<>(0);
     private final Writer<P> writer;
+    private final int beganAtPage;
     private int firstPage;
     private int pages;
     private int unfinished;
@@ -51,6 +52,7 @@ public final class WritebackThrottle<P> {
 
     private Merged(Writer<P> writer, int firstPage) {
       this.writer = writer;
+      this.beganAtPage = firstPage;
       this.firstPage = firstPage;
     }
   }
@@ -387,7 +389,7 @@ public final class WritebackThrottle<P> {
   private void wake(Lane<P> lane, long now, Consumer<DeviceRequest<P>> queue) {
     while (!lane.waiting.isEmpty() && hasRoom(lane.waiting.element().writer, now)) {
       Merged<P> request = lane.waiting.remove();
-      reportToFile(request.held.get(0).firstPage, false);
+      reportToFile(request.beganAtPage, false);
       request.admitted = true;
       lane.inFlight++;
       insert(request, queue);

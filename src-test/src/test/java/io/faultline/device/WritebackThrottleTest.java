@@ -185,8 +185,7 @@ class WritebackThrottleTest {
     assertThat(device.ended).hasSize(issued);
   }
 
-  @Test
-  void aWriteJoinsAnotherWritersRequestOnlyAfterBothPlugsHaveEnded() {
+  private static DeviceBench withScheduler() {
     DeviceBench disk = new DeviceBench(new VirtioBlk(MILLI, 0, 1, 1), IoScheduler.MQ_DEADLINE);
     disk.queue.throttleWrites(
         new WritebackThrottle<>(
@@ -197,6 +196,25 @@ class WritebackThrottleTest {
             WritebackThrottle.Mode.FAVORS_SWAP,
             1,
             new PlugRules(32, true, true, 320)));
+    return disk;
+  }
+
+  @Test
+  void aRequestCanBeAdmittedByTheFlushOfItsOwnWriter() {
+    DeviceBench disk = withScheduler();
+    List<WriteHeld> heard = new ArrayList<>();
+    disk.queue.watchFile(100, heard::add);
+    // These are 16 adjacent requests, which only the scheduler joins.
+    IntStream.range(0, 32).forEach(page -> disk.writeAs(RECLAIM, page ^ 1));
+
+    disk.writeAs(RECLAIM, 100);
+
+    assertThat(heard).containsExactly(new WriteHeld(100, true), new WriteHeld(100, false));
+  }
+
+  @Test
+  void aWriteJoinsAnotherWritersRequestOnlyAfterBothPlugsHaveEnded() {
+    DeviceBench disk = withScheduler();
     List<Boolean> congested = new ArrayList<>();
     disk.queue.watchCongestion(change -> congested.add(change.congested()));
     IntStream.range(0, 17).forEach(writer -> disk.writeAs(writer, 2 * writer, 2 * writer + 1));
