@@ -98,7 +98,13 @@ class CaptureCommandsTest {
 
     assertThat(screen.lines()).hasSizeLessThan(24);
     assertThat(screen)
-        .contains("is trapped", "Best change", "swapoff reads", "To undo it", "perl (2 threads)");
+        .contains(
+            "is trapped",
+            "Best change",
+            "Tentative: real kernels",
+            "swapoff reads",
+            "To undo it",
+            "perl (2 threads)");
   }
 
   @Tag("integration")

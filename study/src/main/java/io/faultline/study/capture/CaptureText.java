@@ -149,22 +149,14 @@ public final class CaptureText {
                         .formatted(each.name(), Figures.wholePercent(-each.waitChange())))
             .findFirst()
             .orElse("The threads would wait");
-    double most = Collections.min(chosen.waitChangeBySeed());
-    double least = Collections.max(chosen.waitChangeBySeed());
-    String range =
-        least - most < WIDE
-            ? ""
-            : " That varies by chance: single replays change the total wait by %s to %s."
-                .formatted(Figures.change(most), Figures.change(least));
     String wait = Figures.wholePercent(-chosen.waitChange());
     String time = Figures.wholePercent(-chosen.timeChange());
-    return "Best change: %s. %s %s less%s.%s %s the change also affects processes outside the capture."
+    return "Best change: %s. %s %s less%s. %s the change also affects other processes."
         .formatted(
             chosen.change().words(),
             gain,
             wait,
             time.equals(wait) ? "" : ", which saves " + time + " of their time",
-            range,
             loss);
   }
 
@@ -256,7 +248,17 @@ public final class CaptureText {
                 ? ""
                 : tried.get(0).helps()
                     ? "The advice is milder than the first row, and has nearly the same gain."
-                    : "The first row loses in some replays, or delays the slowest thread."));
+                    : "The first row loses in some replays, or delays the slowest thread."),
+        Sentences.of(best.map(each -> range(each.prediction())).orElse("")));
+  }
+
+  private static String range(Prediction chosen) {
+    double most = Collections.min(chosen.waitChangeBySeed());
+    double least = Collections.max(chosen.waitChangeBySeed());
+    return least - most < WIDE
+        ? ""
+        : "With the advice, single replays change the total wait by %s to %s."
+            .formatted(Figures.change(most), Figures.change(least));
   }
 
   /** How well the replay agrees; empty if it is not faithful, because the sentences say that. */

@@ -35,25 +35,31 @@ public final class Grading {
     if (!unrecorded.isEmpty() || subject == Subject.OTHER) {
       return notValidated(subject, claim, unrecorded);
     }
-    List<String> needs = new ArrayList<>();
-    if (claim == Claim.UNCHANGED) {
-      needs.add("Ruling out a change needs " + RECORD);
-    } else if (subject != Subject.TIME) {
-      needs.add("A verdict on " + subject + "s needs " + RECORD);
-    } else {
-      if (shift.factor() < LARGE_FACTOR) {
-        needs.add("A change below a factor of " + LARGE_FACTOR + " needs " + RECORD);
-      }
-      if (shift.nanos() < LONG_MILLIS * 1e6) {
-        needs.add("Times below " + LONG_MILLIS + " ms need a longer run.");
-      }
-      if (shift.seeds() < FEWEST_SEEDS && !shift.isDeterministic()) {
-        needs.add("A firm verdict needs at least " + FEWEST_SEEDS + " seeds.");
-      } else if (claim == Claim.INCONCLUSIVE || shift.standardErrors() < STANDARD_ERRORS) {
-        needs.add("A change that varies widely needs more seeds.");
-      }
-    }
+    List<String> needs = needs(subject, claim, shift);
     return new Grade(needs.isEmpty() ? Level.FIRM : Level.TENTATIVE, subject, claim, needs);
+  }
+
+  /** What keeps a verdict from being firm. More runs are asked for only if they can help. */
+  private static List<String> needs(Subject subject, Claim claim, Shift shift) {
+    if (claim == Claim.UNCHANGED) {
+      return List.of("Ruling out a change needs " + RECORD);
+    } else if (subject != Subject.TIME) {
+      return List.of("A verdict on " + subject + "s needs " + RECORD);
+    }
+    List<String> needs = new ArrayList<>();
+    if (shift.nanos() < LONG_MILLIS * 1e6) {
+      needs.add("Times below " + LONG_MILLIS + " ms need a longer run.");
+    }
+    if (claim == Claim.INCONCLUSIVE) {
+      needs.add("An inconclusive change needs more seeds.");
+    } else if (shift.factor() < LARGE_FACTOR) {
+      needs.add("A change below a factor of " + LARGE_FACTOR + " needs " + RECORD);
+    } else if (shift.seeds() < FEWEST_SEEDS && !shift.isDeterministic()) {
+      needs.add("A firm verdict needs at least " + FEWEST_SEEDS + " seeds.");
+    } else if (shift.standardErrors() < STANDARD_ERRORS) {
+      needs.add("A change that varies widely needs more seeds.");
+    }
+    return needs;
   }
 
   /** Grades the verdict that only one side has a kill. */

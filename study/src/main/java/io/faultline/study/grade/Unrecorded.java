@@ -133,7 +133,7 @@ public enum Unrecorded {
   private static long pages(ProcessSpec process) {
     return process
         .trace()
-        .map(spec -> (long) spec.trace().peakPages())
+        .map(spec -> spec.trace().peakPages())
         .orElseGet(() -> process.vmas().stream().mapToLong(VmaSpec::pages).sum());
   }
 }
