@@ -16,6 +16,7 @@ import io.faultline.study.runs.RunResult;
 import io.faultline.testkit.RunAssert;
 import io.faultline.testkit.Scenario;
 import io.faultline.testkit.SteppedMachine;
+import io.faultline.validation.validate.KnownErrors;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,7 +27,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What follows an I/O error on a swap device. */
@@ -145,29 +145,34 @@ class DriveErrorsTest {
   }
 
   @Tag("integration")
-  @ParameterizedTest
-  @CsvSource({"6.12, classic", "7.3, classic", "7.3, mglru"})
-  void aWriterWhoseWritesAllFailEndsAsInTheGuest(String kernel, String lru) throws IOException {
-    String machine = "kernel = \"%s\", machine.lru = %s\n".formatted(kernel, lru);
-    assertThat(recorded(kernel))
-        .contains(
-            "writer " + lru + " zswap=n: " + fateOfWriter(machine),
-            "writer "
-                + lru
-                + " zswap=y: "
-                + fateOfWriter(machine + "zswap.shrinker-enabled = true"));
+  @Test
+  void aWriterWhoseWritesAllFailEndsAsInTheGuest() throws IOException {
+    try (KnownErrors errors = KnownErrors.of("failed-writes")) {
+      for (String kernel : List.of("6.12", "7.3")) {
+        for (String lru : List.of("classic", "mglru")) {
+          compareWriter(errors, kernel, lru, "n");
+          compareWriter(errors, kernel, lru, "y");
+        }
+      }
+    }
   }
 
-  /** This is a known error. The guest's writer finishes, although its pages exceed the limit. */
-  @Tag("integration")
-  @Test
-  void withMglruOnLinux612OnlyTheEmulatedWriterIsStuck() throws IOException {
-    assertThat(recorded("6.12"))
-        .contains(
-            "writer mglru zswap=n: " + fateOfWriter("machine.lru = mglru"),
-            "writer mglru zswap=y: finished");
-    assertThat(fateOfWriter("machine.lru = mglru, zswap.shrinker-enabled = true"))
-        .isEqualTo("stuck");
+  private static void compareWriter(KnownErrors errors, String kernel, String lru, String zswap)
+      throws IOException {
+    String writer = "writer " + lru + " zswap=" + zswap;
+    String real =
+        recorded(kernel).filter(line -> line.startsWith(writer)).findFirst().orElseThrow();
+    String machine = "kernel = \"%s\", machine.lru = %s\n".formatted(kernel, lru);
+    String emulated =
+        fateOfWriter(machine + (zswap.equals("y") ? "zswap.shrinker-enabled = true" : ""));
+    for (String fate : List.of("stuck", "killed", "finished")) {
+      errors.within(
+          0,
+          "drive-errors on " + kernel + ", " + writer,
+          fate + " runs, of 1",
+          real.endsWith(fate) ? 1 : 0,
+          emulated.equals(fate) ? 1 : 0);
+    }
   }
 
   /** Returns what tools/record/errors/writer.c would print. */

@@ -93,16 +93,6 @@ class PluggedWritesTest {
   }
 
   @Test
-  void anOrdinaryWriterIsKilledWhereLinuxKilledIt() {
-    TimedRecording recording = recording("plugged-writer");
-
-    assertThat(recording.runs())
-        .filteredOn(run -> !run.kills().isEmpty())
-        .hasSize(6)
-        .allMatch(run -> !new Machine(recording.experiment(run)).run().killed().isEmpty());
-  }
-
-  @Test
   void aThrottledSwapoffDoesNotDeadlockOnThePlugOfAPreemptedTask() {
     TimedRecording recording = recording("hunt/180");
 

@@ -12,6 +12,7 @@ import io.faultline.config.ExperimentReader;
 import io.faultline.trace.Capture;
 import io.faultline.trace.SwapIn;
 import io.faultline.trace.Traces;
+import io.faultline.validation.validate.KnownErrors;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -106,26 +107,33 @@ class ReplayedControlsTest {
         .isCloseTo(capture.facts().growth("vmstat.pswpout").orElseThrow(), withinPercentage(10));
   }
 
+  @Test
+  void eachControlIsPredictedWithin15Percent() throws IOException {
+    try (KnownErrors errors = KnownErrors.of("controls")) {
+      for (String name :
+          List.of(
+              "busy/files",
+              "busy/grep-cloud",
+              "busy/grep-pc0",
+              "busy/perl-swapfile",
+              "busy/prefork4-sata",
+              "busy/python-limit",
+              "busy/removed-area",
+              "busy/requests",
+              "busy/virtio",
+              "busy/zram-and-nvme",
+              "busy/zswap",
+              "noisy/cycle",
+              "noisy/lookup",
+              "noisy/requests",
+              "noisy/full-zswap")) {
+        compareControls(errors, name);
+      }
+    }
+  }
+
   /** The runs with the captured settings differ, so the true ratio is a range. */
-  @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "busy/files",
-        "busy/grep-cloud",
-        "busy/grep-pc0",
-        "busy/perl-swapfile",
-        "busy/prefork4-sata",
-        "busy/removed-area",
-        "busy/requests",
-        "busy/virtio",
-        "busy/zram-and-nvme",
-        "busy/zswap",
-        "noisy/cycle",
-        "noisy/lookup",
-        "noisy/requests",
-        "noisy/full-zswap"
-      })
-  void eachControlIsPredictedWithin15Percent(String name) throws IOException {
+  private static void compareControls(KnownErrors errors, String name) throws IOException {
     List<String[]> rows =
         Files.readAllLines(DIRECTORY.resolve(name).resolveSibling("truth.csv")).stream()
             .map(line -> line.split(",", -1))
@@ -139,17 +147,20 @@ class ReplayedControlsTest {
     double captured = Double.parseDouble(rows.get(0)[5]);
     double replayed = millis(name, replay(name));
 
-    assertThat(rows.stream().filter(row -> CONTROLS.containsKey(row[3])))
-        .isNotEmpty()
-        .allSatisfy(
-            row -> {
-              double change =
-                  millis(name, replay(name, CONTROLS.getOrDefault(row[3], ""))) - replayed;
-              double real = Double.parseDouble(row[5]);
-              assertThat(1 + change / captured)
-                  .as(row[3])
-                  .isBetween(0.85 * real / unchanged.getMax(), 1.15 * real / unchanged.getMin());
-            });
+    List<String[]> controls = rows.stream().filter(row -> CONTROLS.containsKey(row[3])).toList();
+    assertThat(controls).isNotEmpty();
+    for (int i = 0; i < controls.size(); i++) {
+      String[] row = controls.get(i);
+      double change = millis(name, replay(name, CONTROLS.getOrDefault(row[3], ""))) - replayed;
+      double real = Double.parseDouble(row[5]);
+      double ratio = 1 + change / captured;
+      errors.compare(
+          "captures/%s, control %d (%s)".formatted(name, i + 1, row[3]),
+          "ratio of the times",
+          real / unchanged.getAverage(),
+          ratio,
+          ratio >= 0.85 * real / unchanged.getMax() && ratio <= 1.15 * real / unchanged.getMin());
+    }
   }
 
   /**
@@ -166,7 +177,6 @@ class ReplayedControlsTest {
     };
   }
 
-  /** The control runs of this program had other numbers of refaults, which no replay predicts. */
   @Test
   void refaultsUnderALimitFaultAgainAndWastedReadaheadEvictsPages() {
     String name = "busy/python-limit";

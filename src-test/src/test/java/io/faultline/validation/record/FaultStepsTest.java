@@ -11,15 +11,15 @@ import io.faultline.validation.record.FaultSteps.Step;
 import io.faultline.validation.record.GuestTrace.Access;
 import io.faultline.validation.record.GuestTrace.Counts;
 import io.faultline.validation.record.GuestTrace.Request;
+import io.faultline.validation.validate.KnownErrors;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /** The default CPU costs against the trace that tools/record/fault-steps has recorded. */
 class FaultStepsTest {
@@ -103,17 +103,18 @@ class FaultStepsTest {
             * (COSTS.reclaimPageNanos() + COSTS.unmapNanos() + COSTS.pageoutNanos());
   }
 
-  static Stream<String> settingsWithoutDriveWrites() {
-    return RECORDING.runs().stream()
-        .filter(run -> run.counter("drive_writes") == 0)
-        .map(TimedRun::setting);
+  @Tag("integration")
+  @Test
+  void theEmulatedFaultsTakeTheTracedCpuTime() throws IOException {
+    try (KnownErrors errors = KnownErrors.of("fault-steps")) {
+      for (TimedRun run : RECORDING.runs()) {
+        compareCpuTime(errors, run);
+      }
+    }
   }
 
   /** The drive's time is left out, because it would hide an error in the costs. */
-  @ParameterizedTest
-  @MethodSource("settingsWithoutDriveWrites")
-  void theEmulatedFaultsTakeTheTracedCpuTime(String setting) {
-    TimedRun run = runs(setting).get(0);
+  private static void compareCpuTime(KnownErrors errors, TimedRun run) throws IOException {
     long traced =
         TRACE.accesses().stream()
             .filter(access -> access.run().equals(run.id()))
@@ -127,8 +128,12 @@ class FaultStepsTest {
 
     TaskRecord task = new Machine(RECORDING.experiment(run)).run().tasks().get(0).record();
 
-    assertThat(task.virtualNanos() - task.thinkNanos() - drive)
-        .isCloseTo(traced - drive, withinPercentage(5));
+    errors.within(
+        0.05,
+        KnownErrors.caseOf("fault-steps", run),
+        "CPU time in ms",
+        (traced - drive) / 1e6,
+        (task.virtualNanos() - task.thinkNanos() - drive) / 1e6);
   }
 
   @Test

@@ -29,7 +29,6 @@ class HeadlineFiguresCampaignTest {
   private static final String PROGRAMS = "faultline.test.programs";
   private static final boolean UPDATE = Boolean.getBoolean("faultline.test.update");
   private static final String RECORDINGS = "src/test/resources/recordings/";
-  private static final String RUNS = RECORDINGS + "runs.csv";
   private static final List<String> RELEASES =
       List.of("6.12", "6.16", "6.17", "6.18", "7.2", "7.3");
 
@@ -93,35 +92,48 @@ class HeadlineFiguresCampaignTest {
   @Tag("counters")
   @Test
   void countersOfLinux612() throws IOException {
-    hindsight("Linux 6.12", counters(accuracy("### Linux 6.12"), RUNS, "--rows", "^6.12/"));
+    try (KnownErrors errors = KnownErrors.of("counters-6.12")) {
+      hindsight(
+          "Linux 6.12",
+          counters(accuracy("### Linux 6.12"), survivors(errors, "runs.csv", "--rows=^6.12/")));
+    }
   }
 
   @Tag("counters")
   @Test
   void countersOfLinux61() throws IOException {
-    hindsight("Linux 6.1", counters(notes("### Linux 6.1"), RUNS, "--rows", "^6.1/"));
+    try (KnownErrors errors = KnownErrors.of("counters-6.1")) {
+      hindsight(
+          "Linux 6.1",
+          counters(notes("### Linux 6.1"), survivors(errors, "runs.csv", "--rows=^6.1/")));
+    }
   }
 
   @Tag("counters")
   @Test
   void countersWithAnEmulatedSetup() throws IOException {
-    counters(notes("### Emulating the setup phase"), RUNS, "--emulate-setup");
+    try (KnownErrors errors = KnownErrors.of("counters-setup")) {
+      counters(
+          notes("### Emulating the setup phase"), survivors(errors, "runs.csv", "--emulate-setup"));
+    }
   }
 
   @Tag("counters")
   @Test
   void countersOfNewerKernels() throws IOException {
-    for (String release : RELEASES) {
-      JsonNode all = validate(RECORDINGS + "releases/" + release);
-      notes("### Newer kernels")
-          .hasRow(
-              release,
-              all.get("emulated"),
-              percent(all.get("medianRelativeError")),
-              sum(all, "relativeWithin5Percent"),
-              all.get("within5Percent"),
-              sum(all, "withinTolerance"));
-      hindsight("releases/" + release, all);
+    try (KnownErrors errors = KnownErrors.of("counters-releases")) {
+      for (String release : RELEASES) {
+        JsonNode all = survivors(errors, "releases/" + release);
+        notes("### Newer kernels")
+            .hasRow(
+                release,
+                all.get("emulated"),
+                percent(all.get("medianRelativeError")),
+                sum(all, "relativeWithin5Percent"),
+                all.get("within5Percent"),
+                sum(all, "withinTolerance"));
+        hindsight("releases/" + release, all);
+      }
     }
   }
 
@@ -194,8 +206,7 @@ class HeadlineFiguresCampaignTest {
     return String.format(Locale.ROOT, "%.1f", pressure.get("medianErrorPoints").asDouble());
   }
 
-  private static JsonNode counters(MarkdownTable table, String... arguments) throws IOException {
-    JsonNode all = validate(arguments);
+  private static JsonNode counters(MarkdownTable table, JsonNode all) throws IOException {
     for (JsonNode workload : all.get("workloads")) {
       table.hasRow(
           workload.get("workload").asText(),
@@ -240,12 +251,33 @@ class HeadlineFiguresCampaignTest {
     return new MarkdownTable(Path.of(RECORDINGS, "validation.md"), heading, UPDATE);
   }
 
-  private static JsonNode validate(String... arguments) {
-    List<String> words = new ArrayList<>(List.of("validate", "--format=json"));
-    words.addAll(List.of(arguments));
+  /** Every recorded run of these tables survived, so a row that needs a rerun is an error. */
+  private static JsonNode survivors(KnownErrors errors, String table, String... options)
+      throws IOException {
+    JsonNode result = result(RECORDINGS + table, options);
+    long reruns =
+        result.get("rows").findValues("notes").stream()
+            .filter(notes -> notes.toString().contains(RowEmulation.PLUG_KILL))
+            .count();
+    errors.within(
+        0,
+        (table + " " + String.join(" ", options)).strip(),
+        "rows with a kill",
+        0,
+        (double) reruns);
+    return result.get("summary");
+  }
+
+  private static JsonNode validate(String path) {
+    return result(path).get("summary");
+  }
+
+  private static JsonNode result(String path, String... options) {
+    List<String> words = new ArrayList<>(List.of("validate", "--format=json", path));
+    words.addAll(List.of(options));
     Typed typed = typed(words.toArray(String[]::new));
     assertThat(typed.exitCode()).as(typed.err()).isZero();
-    return typed.json().get("summary");
+    return typed.json();
   }
 
   private static Stream<JsonNode> workloads(JsonNode all) {

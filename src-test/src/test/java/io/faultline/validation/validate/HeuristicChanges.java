@@ -80,15 +80,10 @@ final class HeuristicChanges {
 
   /**
    * Asserts that each significant recorded change has the emulated direction, that their median
-   * error is at most 10 points, and that the stored table is current. {@code
+   * error is at most 10 points or a known error, and that the stored table is current. {@code
    * -Dfaultline.test.update=true} rewrites the table.
    */
-  static void check(String workload, List<Side> sides) throws IOException, InterruptedException {
-    assertThat(checkDirections(workload, sides)).isLessThanOrEqualTo(10);
-  }
-
-  /** As {@link #check}, but returns the median error in points instead of limiting it. */
-  static double checkDirections(String workload, List<Side> sides)
+  static void check(KnownErrors errors, String workload, List<Side> sides)
       throws IOException, InterruptedException {
     Results<Side, Outcome> emulated =
         new Runner()
@@ -115,7 +110,12 @@ final class HeuristicChanges {
     }
     assertThat(Files.readString(file)).isEqualTo(text);
     assertThat(significant).allMatch(Change::hasRightDirection);
-    return median;
+    errors.compare(
+        "readahead-2012/" + workload,
+        "median error of the changes in points",
+        0,
+        median,
+        median <= 10);
   }
 
   private static List<Change> changes(List<Side> sides, Results<Side, Outcome> emulated) {

@@ -70,16 +70,28 @@ class RecordedProtectionsTest {
       return TimedRecording.read(RECORDINGS.resolve(scheme).resolve(workload));
     }
 
-    List<Experiment> experiments() {
+    List<Experiment> experiments(boolean defaultCosts) {
       if (workload.equals(BUILD)) {
         ExperimentReader build = ExperimentReader.file(RECORDINGS.resolve("build.conf"));
         return Plan.seeded(
-            build.set(WRITEBACK).set("zswap.shrinker-protection=" + scheme).read(), 1, SEEDS);
+            (defaultCosts ? build : build.set(WRITEBACK))
+                .set("zswap.shrinker-protection=" + scheme)
+                .read(),
+            1,
+            SEEDS);
       }
       TimedRecording recording = recording();
       return recording.runs().stream()
-          .map(run -> onSmallKernel(recording.reader(run)).read())
+          .map(recording::reader)
+          .map(reader -> (defaultCosts ? reader : onSmallKernel(reader)).read())
           .toList();
+    }
+
+    /** The build has only rows of completed runs. */
+    long recordedKills() {
+      return workload.equals(BUILD)
+          ? 0
+          : recording().runs().stream().filter(run -> run.killed()).count();
     }
 
     Sample recorded(String counter) {
@@ -118,6 +130,10 @@ class RecordedProtectionsTest {
               .isPresent();
     }
 
+    boolean agrees() {
+      return hasRightDirection() && isClose();
+    }
+
     String verdict() {
       return !hasRightDirection() ? "WRONG DIRECTION" : isClose() ? "agrees" : "MISS";
     }
@@ -125,8 +141,11 @@ class RecordedProtectionsTest {
 
   @Test
   void theTableOfTheWorkloadsShowsWhichChangesAgree() throws IOException, InterruptedException {
-    try (Stream<Path> files = Files.list(TABLES.resolve("workloads"))) {
+    try (KnownErrors errors = KnownErrors.of("shrinker");
+        Stream<Path> files = Files.list(TABLES.resolve("workloads"))) {
       check(
+          errors,
+          "Synthetic workloads",
           files.map(file -> file.getFileName().toString().replace(".conf", "")).sorted().toList(),
           "results.txt");
     }
@@ -134,42 +153,71 @@ class RecordedProtectionsTest {
 
   @Test
   void theTableOfTheBuildShowsWhichChangesAgree() throws IOException, InterruptedException {
-    check(List.of(BUILD), "results-build.txt");
+    try (KnownErrors errors = KnownErrors.of("shrinker-build")) {
+      check(errors, "A real build", List.of(BUILD), "results-build.txt");
+    }
   }
 
-  private static void check(List<String> workloads, String table)
+  private static void check(KnownErrors errors, String label, List<String> workloads, String table)
       throws IOException, InterruptedException {
     List<Side> sides =
         workloads.stream()
             .flatMap(workload -> SCHEMES.stream().map(scheme -> new Side(workload, scheme)))
             .toList();
-    Results<Side, Optional<Vmstat>> runs =
-        new Runner()
-            .run(Plan.of(sides.stream(), Side::experiments), RecordedProtectionsTest::ofSurvivor);
+    Results<Side, Optional<Vmstat>> runs = emulate(sides, /* defaultCosts= */ true);
     List<Change> changes = changes(sides, runs);
     String text =
         Document.of(verdicts(changes), means(sides, runs)).text()
-            + "\n%d of %d changes agree.\n"
-                .formatted(
-                    changes.stream().filter(c -> c.hasRightDirection() && c.isClose()).count(),
-                    changes.size());
+            + "\n%d of %d changes agree with the default costs.\n"
+                .formatted(agreeing(changes), changes.size());
     for (Side side : sides) {
       long kills = runs.of(side).stream().filter(Optional::isEmpty).count();
+      errors.within(
+          0,
+          "zswap-shrinker/" + side.workload() + ", " + side.scheme(),
+          "runs with a kill, of " + runs.of(side).size(),
+          (double) side.recordedKills(),
+          (double) kills);
       if (kills > 0) {
         text +=
             "%s with %s: the means leave out an OOM kill in %d of %d emulated runs.\n"
                 .formatted(side.workload(), side.scheme(), kills, runs.of(side).size());
       }
     }
+    for (Change change : changes) {
+      errors.compare(
+          "zswap-shrinker/%s, %s to %s"
+              .formatted(change.from().workload(), change.from().scheme(), change.to().scheme()),
+          "change of " + change.counter() + " in %",
+          100 * change.recorded().change(),
+          100 * change.emulated().change(),
+          change.agrees());
+    }
     if (Boolean.getBoolean("faultline.test.update")) {
       Files.writeString(TABLES.resolve(table), text);
     }
     assertThat(Files.readString(TABLES.resolve(table))).isEqualTo(text);
-    // These have known errors of direction, which the README beside the tables describes.
-    assertThat(changes)
-        .filteredOn(change -> !change.hasRightDirection())
-        .map(change -> change.from().workload())
-        .isSubsetOf("found-135", "mglru");
+    new MarkdownTable(
+            Path.of("../docs/reference/zswap-and-zram.md"),
+            "### Protections from the shrinker",
+            Boolean.getBoolean("faultline.test.update"))
+        .hasRow(
+            label,
+            changes.size(),
+            agreeing(changes),
+            agreeing(changes(sides, emulate(sides, /* defaultCosts= */ false))));
+  }
+
+  private static long agreeing(List<Change> changes) {
+    return changes.stream().filter(Change::agrees).count();
+  }
+
+  private static Results<Side, Optional<Vmstat>> emulate(List<Side> sides, boolean defaultCosts)
+      throws InterruptedException {
+    return new Runner()
+        .run(
+            Plan.of(sides.stream(), side -> side.experiments(defaultCosts)),
+            RecordedProtectionsTest::ofSurvivor);
   }
 
   /** Empty for a run with a kill, which the table reports apart. */

@@ -2,33 +2,35 @@ package io.faultline.validation.validate;
 
 import static io.faultline.app.Typed.typed;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.withinPercentage;
 
 import io.faultline.study.runs.Plan;
 import io.faultline.study.runs.Results;
 import io.faultline.study.runs.Runner;
 import io.faultline.validation.record.TimedRecording;
 import io.faultline.validation.record.TimedRun;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("integration")
 class RecordedStridesTest {
 
-  /** A limit that reclaim.md states. */
-  private static final String NOT_EMULATED = "kernel=7.3,processes.a.tasks.work.stride=4";
+  @Test
+  void aStridedReaderTakesItsRecordedTime() throws IOException, InterruptedException {
+    try (KnownErrors errors = KnownErrors.of("strides")) {
+      for (String name : List.of("releases", "revert", "fix", "built", "built-revert")) {
+        compare(errors, name);
+      }
+    }
+  }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"releases", "revert", "fix", "built", "built-revert"})
-  void aStridedReaderTakesItsRecordedTime(String name) throws InterruptedException {
+  private static void compare(KnownErrors errors, String name)
+      throws IOException, InterruptedException {
     TimedRecording recording =
         TimedRecording.read(Path.of("src/test/resources/recordings/timed/strided-reads", name));
-    List<TimedRun> runs =
-        recording.runs().stream().filter(run -> !run.setting().equals(NOT_EMULATED)).toList();
+    List<TimedRun> runs = recording.runs();
 
     Results<TimedRun, Long> emulated =
         new Runner()
@@ -36,12 +38,15 @@ class RecordedStridesTest {
                 Plan.of(runs.stream(), run -> List.of(recording.experiment(run))),
                 run -> run.reportOrThrow().virtualNanos());
 
-    assertThat(runs)
-        .isNotEmpty()
-        .allSatisfy(
-            run ->
-                assertThat(emulated.of(run).get(0))
-                    .isCloseTo(run.slowestNanos(), withinPercentage(5)));
+    assertThat(runs).isNotEmpty();
+    for (TimedRun run : runs) {
+      errors.within(
+          0.05,
+          KnownErrors.caseOf("strided-reads/" + name, run),
+          "time in ms",
+          run.slowestNanos() / 1e6,
+          emulated.of(run).get(0) / 1e6);
+    }
   }
 
   @Test

@@ -24,16 +24,19 @@ class RecordedTmpfsBuildTest {
   @Test
   void theEmulationHasTheRecordedChangesBetweenTheHeuristics()
       throws IOException, InterruptedException {
-    HeuristicChanges.check(
-        "build", sides("build", 14, "fixed", "none", "dickins-2012-10", "li-2012"));
+    try (KnownErrors errors = KnownErrors.of("build-2012")) {
+      HeuristicChanges.check(
+          errors, "build", sides("build", 14, "fixed", "none", "dickins-2012-10", "li-2012"));
+    }
   }
 
-  /** The emulated changes are too small here, as the README beside the table says. */
   @Test
   void theTableOfTheThrashingBuildShowsTheErrorOfLisGain()
       throws IOException, InterruptedException {
-    HeuristicChanges.checkDirections(
-        "build-thrashing", sides("build-thrashing", 8, "fixed", "li-2012"));
+    try (KnownErrors errors = KnownErrors.of("thrashing-2012")) {
+      HeuristicChanges.check(
+          errors, "build-thrashing", sides("build-thrashing", 8, "fixed", "li-2012"));
+    }
   }
 
   private static List<Side> sides(String machine, int mib, String... heuristics) {

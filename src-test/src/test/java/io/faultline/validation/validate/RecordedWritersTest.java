@@ -8,21 +8,24 @@ import io.faultline.validation.validate.HeuristicChanges.Side;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.api.Test;
 
 /** Li's two workloads on a real kernel with the heuristics of 2012, against the emulation. */
 @Tag("readahead-2012")
 class RecordedWritersTest {
 
-  @ParameterizedTest
-  @ValueSource(strings = {"random", "mixed"})
-  void theEmulationHasTheRecordedChanges(String workload) throws IOException, InterruptedException {
-    TimedRecording recording = TimedRecording.read(HeuristicChanges.RECORDINGS.resolve(workload));
-
-    HeuristicChanges.check(
-        workload,
-        recording.bySetting().values().stream().map(runs -> side(recording, runs)).toList());
+  @Test
+  void theEmulationHasTheRecordedChanges() throws IOException, InterruptedException {
+    try (KnownErrors errors = KnownErrors.of("writers-2012")) {
+      for (String workload : List.of("random", "mixed")) {
+        TimedRecording recording =
+            TimedRecording.read(HeuristicChanges.RECORDINGS.resolve(workload));
+        HeuristicChanges.check(
+            errors,
+            workload,
+            recording.bySetting().values().stream().map(runs -> side(recording, runs)).toList());
+      }
+    }
   }
 
   private static Side side(TimedRecording recording, List<TimedRun> runs) {

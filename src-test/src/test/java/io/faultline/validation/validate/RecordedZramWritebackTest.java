@@ -1,19 +1,15 @@
 package io.faultline.validation.validate;
 
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.within;
-
 import io.faultline.actors.machine.Machine;
 import io.faultline.actors.machine.MachineReport;
 import io.faultline.actors.swap.BackingBlocks.BdStat;
 import io.faultline.actors.swap.ZramPool.MmStat;
 import io.faultline.validation.record.TimedRecording;
 import io.faultline.validation.record.TimedRun;
+import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.api.Test;
 
 /**
  * zram writeback on Linux 6.12. 2038 of the guest's pages are huge, and 2197 of the emulated ones.
@@ -27,32 +23,39 @@ class RecordedZramWritebackTest {
   /** The kernel tells zram of freed slots in batches of this size, and the emulation at once. */
   private static final int SLOT_CACHE = 64;
 
-  static List<TimedRun> runs() {
-    return RECORDING.runs();
+  @Test
+  void theEmulationAgrees() throws IOException {
+    try (KnownErrors errors = KnownErrors.of("zram-writeback")) {
+      for (TimedRun run : RECORDING.runs()) {
+        compare(errors, run);
+      }
+    }
   }
 
-  @ParameterizedTest(name = "run {index}")
-  @MethodSource("runs")
-  void theEmulationAgrees(TimedRun run) {
+  private static void compare(KnownErrors errors, TimedRun run) throws IOException {
     MachineReport report = new Machine(RECORDING.reader(run).read()).run();
     MmStat mmStat = report.zram().get(0);
     BdStat bdStat = mmStat.bdStat().orElseThrow();
 
-    assertClose(mmStat.memUsedTotal() / 4096, run.counter("zram_used_bytes") / 4096, SLOT_CACHE);
-    assertClose(bdStat.count(), run.counter("zram_bd_count"), 0);
-    if (!run.setting().contains("every")) {
-      // In that run the task and the writeback compete for one CPU. The emulated writeback gets it
-      // less often, so the task finds 317 pages on the drive instead of 602.
-      assertClose(bdStat.reads(), run.counter("zram_bd_reads"), 1);
-    }
-    assertClose(bdStat.writes(), run.counter("zram_bd_writes"), 0);
-    assertClose(report.virtualNanos(), run.measuredNanos(), 100_000);
+    compare(errors, run, "zram_used_bytes", mmStat.memUsedTotal(), SLOT_CACHE * 4096L);
+    compare(errors, run, "zram_bd_count", bdStat.count(), 0);
+    compare(errors, run, "zram_bd_reads", bdStat.reads(), 1);
+    compare(errors, run, "zram_bd_writes", bdStat.writes(), 0);
+    compare(errors, run, "measured_ns", report.virtualNanos(), 100_000);
   }
 
   /**
    * Within a tenth, or within a margin. The only page of a short run may be on the drive or not.
    */
-  private static void assertClose(long emulated, long recorded, long margin) {
-    assertThat(emulated).isCloseTo(recorded, within(Math.max(margin, recorded / 10)));
+  private static void compare(
+      KnownErrors errors, TimedRun run, String counter, long emulated, long margin)
+      throws IOException {
+    long recorded = run.counter(counter);
+    errors.compare(
+        KnownErrors.caseOf("zram-writeback", run),
+        counter,
+        (double) recorded,
+        (double) emulated,
+        Math.abs(emulated - recorded) <= Math.max(margin, recorded / 10));
   }
 }
