@@ -242,8 +242,8 @@ class BisectCommandTest {
     String arguments = SWAPOFF + "--good 6.12.10 --bad 6.12.48";
 
     assertThat(bisect(arguments).out())
-        .contains("Linux 6.12.48")
-        .doesNotContain("faultline record");
+        .contains("Linux 6.12.48", "There is no ready command")
+        .doesNotContain("faultline record ");
     assertThat(bisect(arguments + " --format json").json().at("/recordObstacle").asText())
         .contains("instead of 6.12.10");
   }

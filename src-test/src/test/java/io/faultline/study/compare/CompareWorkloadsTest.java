@@ -48,7 +48,7 @@ class CompareWorkloadsTest {
         workloads = [
           seq.conf
           { name = old, experiment = seq.conf, set { kernel = "5.6", seed = 40 } }
-          { name = off, experiment = swapoff-2025, set.processes.p.vmas.v.pages = 128 }
+          { name = off, experiment = swapoff-2025, set.processes.p.vmas.v.pages = 1024 }
         ]
         """);
   }
@@ -225,7 +225,8 @@ class CompareWorkloadsTest {
         .containsPattern("old\\* +2 +512 KiB +1.00 MiB +nvme +5.6 +classic")
         .containsPattern("compiler +2 +3.36 MiB +- +nvme +6.1 +classic");
     assertThat(mail.replaceAll("\\s+", " "))
-        .contains("The mark * means a synthetic access pattern", "Not validated: ")
+        .contains(
+            "The mark * means a synthetic access pattern", "REGRESSION?? off*", "Not validated: ")
         .contains("A recorded program makes the same accesses with every seed.");
     assertThat(mail.lines()).allMatch(line -> line.length() <= 72);
   }

@@ -54,7 +54,7 @@ final class PatchText {
     List<String> legend = new ArrayList<>(setups.legend());
     if (narrow) {
       legend.add(
-          "+/- is the margin of the 95 % confidence interval of the change, on the side toward 0.");
+          "+/- is the margin of the 95 % confidence interval of the change, on the side toward 0. ? means tentative, and ?? not validated.");
     }
     return Document.of(
             new Sentences(printable(findings.answer())),
@@ -101,18 +101,34 @@ final class PatchText {
     TextTable rows = new TextTable();
     names.keySet().forEach(rows::left);
     rows.right("base").right("patched").right("change");
-    (narrow ? rows.right("+/-") : rows.right("95 % CI").right("p")).left("result").left("grade");
+    if (narrow) {
+      rows.right("+/-").left("result");
+    } else {
+      rows.right("95 % CI").right("p").left("result").left("grade");
+    }
     for (Row row : table.rows()) {
       List<Object> cells = new ArrayList<>();
       names.values().forEach(name -> cells.add(Failures.oneLine(name.apply(row))));
       cells.addAll(
           List.of(mean(row, row.base()), mean(row, row.patched()), PatchFindings.change(row)));
       cells.addAll(narrow ? List.of(margin(row)) : List.of(interval(row), p(row)));
-      cells.add(row.regression() ? new TextTable.Strong(result(row)) : result(row));
-      cells.add(Grade.cell(row.grade()));
+      String result = result(row) + (narrow ? mark(row.grade()) : "");
+      cells.add(row.regression() ? new TextTable.Strong(result) : result);
+      cells.addAll(narrow ? List.of() : List.of(Grade.cell(row.grade())));
       rows.row(cells.toArray());
     }
     return rows;
+  }
+
+  /** A mail has no room for a column of grades. */
+  private static String mark(@Nullable Grade grade) {
+    return grade == null
+        ? ""
+        : switch (grade.level()) {
+          case FIRM -> "";
+          case TENTATIVE -> "?";
+          case NOT_VALIDATED -> "??";
+        };
   }
 
   /** The change of each counter, in a column of its own. */

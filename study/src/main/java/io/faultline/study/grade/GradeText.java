@@ -50,13 +50,13 @@ public final class GradeText {
     String what = record.subject() + "s";
     return switch (record.claim()) {
       case CHANGED ->
-          "real kernels confirmed %s of %s such changes of %s"
+          "real kernels confirmed %s of %s such verdicts on %s"
               .formatted(record.confirmed(), record.verdicts(), what);
       case INCONCLUSIVE ->
-          "real kernels confirmed %s of %s inconclusive changes of %s"
+          "real kernels confirmed %s of %s inconclusive verdicts on %s"
               .formatted(record.confirmed(), record.verdicts(), what);
       case UNCHANGED ->
-          "real kernels had a large change in %s of %s %s that the emulation barely changed"
+          "in %s of %s such verdicts on %s, real kernels had a large change instead"
               .formatted(record.contradicted(), record.verdicts(), what);
     };
   }
