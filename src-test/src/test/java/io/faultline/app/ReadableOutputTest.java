@@ -121,7 +121,7 @@ class ReadableOutputTest {
     assertThat(printed(0, same, "--metric", "slowest", "--metric", "pgmajfault"))
         .contains("\npgmajfault\n");
     assertThat(printed(0, COMPARE + "processes.p.tasks.seq.think=1ms,10ms"))
-        .containsPattern("^.*=10ms differs from .*:\n  slowest is [0-9.]+ % higher");
+        .containsPattern("^.*=10ms differs significantly from .*:\n  slowest is [0-9.]+ % higher");
   }
 
   @Test
@@ -132,7 +132,7 @@ class ReadableOutputTest {
                 0,
                 CURVE
                     + " --line slow:processes.p.tasks.seq.think=10ms --line fast:processes.p.tasks.seq.think=1ms"))
-        .startsWith("slowest is lowest with \"fast\" at page-cluster 0 to 3.")
+        .startsWith("slowest is lowest with \"fast\" at page-cluster 0 to 3 (not validated).")
         .contains("|a .", "|b .", "a=slow; b=fast");
   }
 

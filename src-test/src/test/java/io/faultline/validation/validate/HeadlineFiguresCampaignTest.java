@@ -32,9 +32,6 @@ class HeadlineFiguresCampaignTest {
   private static final List<String> RELEASES =
       List.of("6.12", "6.16", "6.17", "6.18", "7.2", "7.3");
 
-  private final MarkdownTable readme =
-      new MarkdownTable(Path.of("../README.md"), "## Accuracy", UPDATE);
-
   @Tag("system")
   @Test
   void timesOfTheHeldOutMachines() throws IOException {
@@ -59,22 +56,19 @@ class HeadlineFiguresCampaignTest {
         all.at("/headline/shareOfKillsAgreeing"),
         100,
         "%");
-    readme.hasRow(
-        "Elapsed times of generated machines that were held out",
-        all.get("times") + " times",
-        percent(all.get("medianError")),
-        share(all, "within25Percent", "times") + " within 25 %");
-    JsonNode some = all.get("pressureSome");
-    readme.hasRow(
-        "Memory pressure (PSI `some`) of those machines",
-        some.get("settings") + " settings",
-        points(some) + " points",
-        share(some, "within10Points", "settings") + " within 10 points");
+    BlindSets.has("`held-out`, current model", all, UPDATE);
     assertThat(List.of(Rule.MODEL_ERROR, Rule.MODEL_ERROR_NINETIETH))
         .as("Rule.MODEL_ERROR and Rule.MODEL_ERROR_NINETIETH must be those of the held-out set")
         .containsExactly(
             Precision.round(all.at("/headline/medianError/value").asDouble(), 3),
             Precision.round(all.at("/headline/ninetiethPercentileError/value").asDouble(), 2));
+  }
+
+  @Tag("times")
+  @Test
+  void timesOfTheHeldOutMachinesWithZswap() throws IOException {
+    BlindSets.has(
+        "`zswap-held-out`, current model", validate(RECORDINGS + "timed/zswap-held-out"), UPDATE);
   }
 
   @Tag("times")

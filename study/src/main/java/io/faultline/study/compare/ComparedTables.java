@@ -79,7 +79,15 @@ public final class ComparedTables {
     }
     boolean orders = compared.interleavings() > 1;
     List<Block> blocks = new ArrayList<>(List.of(Sentences.of(text.toString())));
-    shown.forEach(metric -> blocks.add(table(metric, compared.baseline(), orders, all)));
+    shown.forEach(
+        metric ->
+            blocks.add(
+                table(
+                    metric,
+                    compared.baseline(),
+                    orders,
+                    all,
+                    all || named || metric.equals(shown.get(0)))));
     blocks.add(outcomes(compared.metrics()));
     String method =
         compared.experiment()
@@ -205,11 +213,19 @@ public final class ComparedTables {
    * @param orders whether there were several interleavings
    */
   public static Block table(Compared.Metric metric, Map<String, String> baseline, boolean orders) {
-    return table(metric, baseline, orders, true);
+    return table(metric, baseline, orders, true, true);
   }
 
+  /**
+   * A table that is not {@code graded} is narrower. The findings have the grades of its
+   * differences.
+   */
   private static Block table(
-      Compared.Metric metric, Map<String, String> baseline, boolean orders, boolean all) {
+      Compared.Metric metric,
+      Map<String, String> baseline,
+      boolean orders,
+      boolean all,
+      boolean graded) {
     List<String> keys = new ArrayList<>(metric.combinations().get(0).values().keySet());
     TextTable table = new TextTable();
     keys.forEach(key -> table.left(shortest(key, keys)));
@@ -223,7 +239,8 @@ public final class ComparedTables {
       table.right("CV between interleavings");
     }
     if (several) {
-      table.right("difference").right("95 % CI").left("").left("grade").bars();
+      table.right("difference").right("95 % CI").left("");
+      (graded ? table.left("grade") : table).bars();
     }
     List<Double> averages = averages(metric);
     DoubleFunction<String> printed = metric.unit().column(averages);
@@ -245,7 +262,9 @@ public final class ComparedTables {
         cells.add(isBase ? "baseline" : change == null ? "-" : Figures.change(change.relative()));
         cells.add(change == null ? "" : certainty(change));
         cells.add(ComparedFindings.isStarred(column) ? "*" : "");
-        cells.add(change == null ? "" : Grade.cell(change.grade()));
+        if (graded) {
+          cells.add(change == null ? "" : Grade.cell(change.grade()));
+        }
         cells.add(Objects.requireNonNullElse(column.average(), 0.0) / most);
       }
       table.row(cells.toArray());

@@ -22,7 +22,7 @@ public final class Grading {
   private static final int FEWEST_SEEDS = 5;
   private static final double STANDARD_ERRORS = 3;
 
-  static final String RECORD = "a real trial or 'faultline record'.";
+  private static final String RECORD = "a real trial or 'faultline record'.";
 
   private Grading() {}
 

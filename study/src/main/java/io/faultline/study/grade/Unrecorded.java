@@ -26,7 +26,8 @@ public enum Unrecorded {
   CPUS("Over 8 busy CPUs, or a physical CPU model, need a measurement on such a machine."),
   CHANGED_KERNEL(
       "A policy or rule that this kernel lacks needs a recording of a real patch (tools/record/try-patch)."),
-  RELEASE("A release without recordings needs " + Grading.RECORD),
+  RELEASE(
+      "A release without recordings needs a real trial, or a repeat on Linux 6.1, 6.12 or 7.3."),
   MEMORY(
       "Over 2 GiB of memory in use needs a measurement on a real machine, or a smaller workload."),
   SCALED("A scaled-down run needs a repeat with --scale 1."),
