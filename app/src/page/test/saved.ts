@@ -83,7 +83,7 @@ test("a curve names the line that the paired runs favor", async () => {
     "faultline curve shared-counter --x vm.page-cluster=0,3 --line on:readahead=cluster --line off:readahead.algorithm=none --metric pswpin --seeds 6 --out work/paired",
   );
   await open("work/paired");
-  assert.equal(await answer(), "At page-cluster = 3, pswpin is lowest with “off”.");
+  assert.equal(await answer(), "At page-cluster = 3, pswpin is lowest with “off” (tentative).");
   await inspect("curve");
 });
 

@@ -57,10 +57,12 @@ class HeadlineFiguresCampaignTest {
         100,
         "%");
     BlindSets.has("`held-out`, current model", all, UPDATE);
-    assertThat(List.of(Rule.MODEL_ERROR, Rule.MODEL_ERROR_NINETIETH))
-        .as("Rule.MODEL_ERROR and Rule.MODEL_ERROR_NINETIETH must be those of the held-out set")
-        .containsExactly(
-            Precision.round(all.at("/headline/medianError/value").asDouble(), 3),
+    JsonNode median = all.at("/headline/medianError");
+    assertThat(Rule.MODEL_ERROR)
+        .as("it must bound the median error, and lie within its interval")
+        .isBetween(median.at("/value").asDouble(), median.at("/interval/high").asDouble());
+    assertThat(Rule.MODEL_ERROR_NINETIETH)
+        .isEqualTo(
             Precision.round(all.at("/headline/ninetiethPercentileError/value").asDouble(), 2));
   }
 

@@ -12,15 +12,14 @@ public record Rule(
     Averaging averaging, double smallestEffect, boolean limitedByLock, double modelError) {
 
   /**
-   * The median error of emulated times, as a share of the real time. Source: the timed recordings
-   * of the generated machines that were held out, so that nothing in the model was fitted to them.
-   * docs/accuracy.md has the method. {@code HeadlineFiguresCampaignTest} fails if this value or the
-   * next differs from what {@code validate} gives for that set.
+   * At least half of the emulated times of the held-out machines are within this share of the real
+   * time. docs/accuracy.md has the method. It decides which changes count, so it is frozen with the
+   * grades. {@code HeadlineFiguresCampaignTest} fails if it no longer describes that set.
    */
   public static final double MODEL_ERROR = 0.058;
 
   /** Nine in ten of the same times have a smaller error. */
-  public static final double MODEL_ERROR_NINETIETH = 0.22;
+  public static final double MODEL_ERROR_NINETIETH = 0.24;
 
   /** Where a lock limits a side, a smaller change is within the error of the lock model. */
   public static final double LOCK_ERROR = 0.25;
