@@ -54,7 +54,7 @@ final class PatchText {
     List<String> legend = new ArrayList<>(setups.legend());
     if (narrow) {
       legend.add(
-          "+/- is the margin of the 95 % confidence interval of the change, on the side toward 0. ? means tentative, and ?? not validated.");
+          "+/- is the margin of the 95 % confidence interval of the change, on the side toward 0. A result is firm unless it has ? (tentative) or ?? (not validated).");
     }
     return Document.of(
             new Sentences(printable(findings.answer())),

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * How far a verdict can be trusted. {@link Grading} has the rule. The components and {@link
  * #explanation} are the keys of {@code grade} in JSON.
  *
- * @param needs a sentence for each reason why it is not firm, which also says what to do
+ * @param needs sentences that say why it is not firm, and what to do next
  */
 public record Grade(Level level, Subject subject, Claim claim, List<String> needs) {
 

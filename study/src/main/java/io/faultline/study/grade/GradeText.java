@@ -39,7 +39,7 @@ public final class GradeText {
                 .map(GradeText::confirmed)
                 .orElse("no blind test on real kernels covers this"),
             first.level() == Level.FIRM
-                ? "You can quote the direction, and the size as an estimate."
+                ? "The direction can be quoted, but the size is an estimate."
                 : ofLevel.stream()
                     .flatMap(each -> each.needs().stream())
                     .distinct()
@@ -53,7 +53,7 @@ public final class GradeText {
           "real kernels confirmed %s of %s such verdicts on %s"
               .formatted(record.confirmed(), record.verdicts(), what);
       case INCONCLUSIVE ->
-          "real kernels confirmed %s of %s inconclusive verdicts on %s"
+          "real kernels moved the same way in %s of %s inconclusive verdicts on %s"
               .formatted(record.confirmed(), record.verdicts(), what);
       case UNCHANGED ->
           "in %s of %s such verdicts on %s, real kernels had a large change instead"

@@ -48,15 +48,17 @@ public final class Grading {
     }
     List<String> needs = new ArrayList<>();
     if (shift.nanos() < LONG_MILLIS * 1e6) {
-      needs.add("Times below " + LONG_MILLIS + " ms need a longer run.");
+      needs.add(
+          "Times below " + LONG_MILLIS + " ms need a longer run, with more accesses or pages.");
     }
     if (claim == Claim.INCONCLUSIVE) {
-      needs.add("An inconclusive change needs more seeds.");
-    } else if (shift.factor() < LARGE_FACTOR) {
+      needs.add("An inconclusive time needs more seeds.");
+    }
+    if (shift.factor() < LARGE_FACTOR) {
       needs.add("A change below a factor of " + LARGE_FACTOR + " needs " + RECORD);
     } else if (shift.seeds() < FEWEST_SEEDS && !shift.isDeterministic()) {
       needs.add("A firm verdict needs at least " + FEWEST_SEEDS + " seeds.");
-    } else if (shift.standardErrors() < STANDARD_ERRORS) {
+    } else if (claim == Claim.CHANGED && shift.standardErrors() < STANDARD_ERRORS) {
       needs.add("A change that varies widely needs more seeds.");
     }
     return needs;
