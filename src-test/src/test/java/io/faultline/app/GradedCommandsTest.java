@@ -94,6 +94,28 @@ class GradedCommandsTest {
   }
 
   @Test
+  void aReportSeesKillsThatItWasNotAskedFor(@TempDir Path sweep) throws IOException {
+    Files.writeString(
+        sweep.resolve("results.csv"),
+        """
+        run.point,x,run.seed,run.interleaving,run.error,slowest,kills
+        0,a,1,fifo,,100,0
+        1,a,2,fifo,,100,0
+        2,a,3,fifo,,,1
+        3,b,1,fifo,,200,0
+        4,b,2,fifo,,200,0
+        5,b,3,fifo,,200,0
+        """);
+    assertThat(printed("report " + sweep + " --metric slowest"))
+        .contains("without the killed or failed runs");
+
+    Files.writeString(
+        sweep.resolve("results.csv"),
+        "run.seed,x,run.point,run.interleaving,run.error,slowest\n1,a,0,fifo,,1\n");
+    assertThat(Typed.typed("report", sweep.toString()).err()).contains("renamed or reordered");
+  }
+
+  @Test
   void aKillOnOneSideIsTentative() throws IOException {
     JsonNode row = json("compare TWO --patched groups.g.swap-max=0 --seeds 5").at("/rows/0");
     assertThat(row.at("/result").asText()).isEqualTo("OOM kill");

@@ -10,6 +10,7 @@ import io.faultline.config.ConfigError;
 import io.faultline.study.compare.Along;
 import io.faultline.study.compare.Compared;
 import io.faultline.study.compare.Metrics;
+import io.faultline.study.compare.PressureMetrics;
 import io.faultline.study.compare.Reading;
 import io.faultline.study.compare.SideGrades;
 import io.faultline.study.compare.Unit;
@@ -74,7 +75,8 @@ record FinishedWork(String kind, Object content) {
         Map<String, String> settings = new LinkedHashMap<>();
         axes.forEach(each -> settings.put(each, String.valueOf(row.get(axes.indexOf(each)))));
         Map<String, Double> figures = new LinkedHashMap<>();
-        for (String name : List.of(metric, LockMetrics.WAIT_SHARE, SideGrades.LENGTH)) {
+        for (String name :
+            List.of(metric, LockMetrics.WAIT_SHARE, SideGrades.LENGTH, PressureMetrics.KILLS)) {
           if (metrics.contains(name)
               && row.get(axes.size() + metrics.indexOf(name)) instanceof Double value) {
             figures.put(name, value);

@@ -30,7 +30,8 @@ public enum Unrecorded {
       "A release without recordings needs a real trial, or a repeat on Linux 6.1, 6.12 or 7.3."),
   MEMORY(
       "Over 2 GiB of memory in use needs a measurement on a real machine, or a smaller workload."),
-  SCALED("A scaled-down run needs a repeat with --scale 1."),
+  SCALED(
+      "A scaled-down machine needs a repeat with --scale 1, and without lock-scale or wait-for-swap-writes."),
   SURVIVORS("Means without the killed or failed runs need a workload that always completes."),
   CONSTANT_DRIVE("An effect of constant latencies needs a repeat with devices.NAME.spread=1."),
   CAPTURED_RECLAIM("A capture of a machine that is short of memory needs a trial on that machine."),
@@ -95,7 +96,9 @@ public enum Unrecorded {
                           || each.postProcessing().secondary().isPresent());
       case HIBERNATION -> experiment.hibernation().isPresent();
       case SCHEDULE -> !experiment.schedule().isEmpty();
-      case CONTENDED_LOCK, SCALED, SURVIVORS, CONSTANT_DRIVE, UNKNOWN -> false;
+      case SCALED ->
+          experiment.machine().cpu().lockScale() > 1 || experiment.machine().waitsForSwapWrites();
+      case CONTENDED_LOCK, SURVIVORS, CONSTANT_DRIVE, UNKNOWN -> false;
     };
   }
 

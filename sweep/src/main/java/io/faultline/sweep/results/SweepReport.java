@@ -132,6 +132,11 @@ public final class SweepReport {
 
   static List<String> axesOf(CsvFile.Row row) {
     List<String> columns = row.cells().getParser().getHeaderNames();
+    if (!columns.contains(POINT) || columns.indexOf(SEED) < columns.indexOf(POINT)) {
+      throw new ConfigError(
+          "the columns of results.csv were renamed or reordered; the axes must stand between %s and %s"
+              .formatted(POINT, SEED));
+    }
     return columns.subList(columns.indexOf(POINT) + 1, columns.indexOf(SEED));
   }
 
@@ -178,7 +183,7 @@ public final class SweepReport {
   public Document document(List<String> chosen, @Nullable Along along, Evidence stored) {
     List<WorkloadRuns.Side> sides = new ArrayList<>();
     List<String> read = new ArrayList<>(chosen);
-    Stream.of(LockMetrics.WAIT_SHARE, SideGrades.LENGTH)
+    Stream.of(LockMetrics.WAIT_SHARE, SideGrades.LENGTH, PressureMetrics.KILLS)
         .filter(metrics::contains)
         .forEach(read::add);
     Map<String, Integer> columns = columns(read);

@@ -31,7 +31,7 @@ record ChangeTables(TimedValidation validation) {
    * settings.
    */
   List<Block> blocks() {
-    if (validation.changes().isEmpty()) {
+    if (validation.changes().stream().allMatch(each -> each.subject() == Subject.COUNTER)) {
       return List.of();
     }
     Block method =
