@@ -3,7 +3,7 @@ import { type Change, type Finished, job, Latest, type Metric, type Parameters }
 import { WHOLE_RUN } from "./contrast";
 import { button, h, Status, save, table } from "./dom";
 import { figure, signed } from "./figures";
-import { gradeCell } from "./grade";
+import { gradeSuffix } from "./grade";
 import { paired, type Run } from "./run";
 import type { Pane } from "./tabs";
 import { term } from "./terms";
@@ -26,7 +26,7 @@ export function changeCells(change: Change | null | undefined): string[] {
   const share = (value: number | null) => (value === null ? "-" : signed(value));
   return change
     ? [
-        share(change.relative),
+        share(change.relative) + gradeSuffix(change.grade),
         significance(change),
         change.low === null ? "-" : `${share(change.low)} to ${share(change.high)}`,
       ]
@@ -96,11 +96,8 @@ export class Versus implements Pane {
         name === WHOLE_RUN ? "elapsed time" : term(name.replace(/^tasks\.(.*)\.virtualNanos$/, "$1: time")),
         ...combinations.map((run) => figure(run.average, unit)),
         ...changeCells(combinations[1]?.difference),
-        gradeCell(combinations[1]?.difference?.grade),
       ]);
-      this.element.prepend(
-        table("Means of five seeds", ["mean of five seeds", "A", "B", ...changeHeads(), "grade"], rows),
-      );
+      this.element.prepend(table("Means of five seeds", ["mean of five seeds", "A", "B", ...changeHeads()], rows));
       this.element.prepend(
         h(
           "div",

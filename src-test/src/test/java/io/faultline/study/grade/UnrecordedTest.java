@@ -53,7 +53,7 @@ class UnrecordedTest {
         "machine.slot-allocator = \"6.1\" | CHANGED_KERNEL",
         "zswap.shrinker-protection = counter | CHANGED_KERNEL",
         "kernel = \"6.8\" | RELEASE",
-        "machine.wait-for-swap-writes = true | SCALED",
+        "machine.cpu.lock-scale = 32 | SCALED",
         "machine.cpu.model = server | CPUS",
         "machine.cpus = 16, processes.a.tasks.t.copies = 9 | CPUS",
         "machine.memory = 4GiB, swap.a.size = 8GiB, processes.a.vmas.v.pages = 800000 | MEMORY",

@@ -30,8 +30,7 @@ public enum Unrecorded {
       "A release without recordings needs a real trial, or a repeat on Linux 6.1, 6.12 or 7.3."),
   MEMORY(
       "Over 2 GiB of memory in use needs a measurement on a real machine, or a smaller workload."),
-  SCALED(
-      "A scaled-down machine needs a repeat with --scale 1, and without lock-scale or wait-for-swap-writes."),
+  SCALED("A scaled-down machine needs a repeat with --scale 1, and without lock-scale."),
   SURVIVORS("Means without the killed or failed runs need a workload that always completes."),
   CONSTANT_DRIVE("An effect of constant latencies needs a repeat with devices.NAME.spread=1."),
   CAPTURED_RECLAIM("A capture of a machine that is short of memory needs a trial on that machine."),
@@ -96,8 +95,7 @@ public enum Unrecorded {
                           || each.postProcessing().secondary().isPresent());
       case HIBERNATION -> experiment.hibernation().isPresent();
       case SCHEDULE -> !experiment.schedule().isEmpty();
-      case SCALED ->
-          experiment.machine().cpu().lockScale() > 1 || experiment.machine().waitsForSwapWrites();
+      case SCALED -> experiment.machine().cpu().lockScale() > 1;
       case CONTENDED_LOCK, SURVIVORS, CONSTANT_DRIVE, UNKNOWN -> false;
     };
   }

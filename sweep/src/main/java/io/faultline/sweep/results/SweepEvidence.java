@@ -37,7 +37,7 @@ public final class SweepEvidence {
   private static final Pattern TUNING =
       Pattern.compile(
           "(vm|swap|groups|jitter)\\b.*|zswap\\.(?!shrinker-protection|exclusive-loads|enabled).*"
-              + "|devices\\.[^.]*\\.(?!actor|recomp|.*error).*|machine\\.(?!cpus|cpu\\.model|cpu$|cpu\\.lock|wait-for|memory|lru|slot-allocator).*");
+              + "|devices\\.[^.]*\\.(?!actor|recomp|.*error).*|machine\\.(?!cpus|cpu\\.model|cpu$|cpu\\.lock|memory|lru|slot-allocator).*");
 
   private SweepEvidence() {}
 
