@@ -3,13 +3,17 @@ package io.faultline.validation.record;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.config.Experiment;
+import io.faultline.config.ExperimentReader;
 import io.faultline.device.Disk;
 import io.faultline.device.Zram;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -74,5 +78,31 @@ class ChangePairTest {
         .map(ChangePair::reserve)
         .doesNotHaveDuplicates()
         .doesNotContainAnyElementsOf(PAIRS);
+  }
+
+  @Test
+  void theStoredRecordingsAreThoseOfTheirSeeds() throws IOException {
+    List<Path> expected = new ArrayList<>();
+    for (ChangePair first : PAIRS) {
+      ChangePair pair = new ChangeRecordings(STORED).current(first);
+      expected.add(STORED.resolve(pair.name()));
+      TimedRecording recording = TimedRecording.read(STORED.resolve(pair.name()));
+      Experiment base = recording.experiment().read();
+      ChangePair.Sides sides = pair.sides();
+
+      // A recording names the stable update that it ran on.
+      Experiment drawn =
+          ExperimentReader.text(base.name(), sides.base().stated())
+              .set("kernel=\"" + base.kernel() + "\"")
+              .read();
+      assertThat(base.kernel().base()).isEqualTo(sides.base().read().kernel().base());
+      assertThat(base.render()).as(pair.name()).isEqualTo(drawn.render());
+      assertThat(recording.bySetting().keySet()).containsExactly("", sides.setting());
+      assertThat(recording.bySetting().values())
+          .allSatisfy(runs -> assertThat(runs).map(TimedRun::seed).isEqualTo(ChangePair.SEEDS));
+    }
+    try (Stream<Path> stored = Files.list(STORED)) {
+      assertThat(stored.filter(Files::isDirectory)).containsExactlyInAnyOrderElementsOf(expected);
+    }
   }
 }
