@@ -20,7 +20,16 @@ public record TrackRecord(
    * The first result of the blind test in {@code recordings/timed/changes}. {@code
    * BlindChangesTest} compares it with the stored output of {@code validate}.
    */
-  public static final List<TrackRecord> BLIND = List.of();
+  public static final List<TrackRecord> BLIND =
+      List.of(
+          new TrackRecord(Subject.TIME, Claim.CHANGED, Level.FIRM, 19, 17, 1),
+          new TrackRecord(Subject.TIME, Claim.CHANGED, Level.TENTATIVE, 24, 17, 1),
+          new TrackRecord(Subject.TIME, Claim.INCONCLUSIVE, Level.TENTATIVE, 44, 27, 9),
+          new TrackRecord(Subject.TIME, Claim.UNCHANGED, Level.TENTATIVE, 88, 84, 4),
+          new TrackRecord(Subject.COUNTER, Claim.CHANGED, Level.TENTATIVE, 44, 39, 1),
+          new TrackRecord(Subject.COUNTER, Claim.INCONCLUSIVE, Level.TENTATIVE, 32, 23, 4),
+          new TrackRecord(Subject.COUNTER, Claim.UNCHANGED, Level.TENTATIVE, 114, 108, 6),
+          new TrackRecord(Subject.KILL, Claim.CHANGED, Level.TENTATIVE, 2, 1, 1));
 
   /** Whether a verdict is of this kind. */
   public boolean includes(Grade grade) {
