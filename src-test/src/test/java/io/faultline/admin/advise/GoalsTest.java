@@ -156,8 +156,11 @@ class GoalsTest {
   @Tag("integration")
   @Test
   void aLooserBoundGivesASmallerLimit() throws InterruptedException {
-    Verdict tight = small(0.01, "devices.d.model = nvme-pcie4");
-    Verdict loose = small(0.2, "devices.d.model = nvme-pcie4");
+    // In 4 MiB, one charge batch is larger than the difference between the two limits.
+    String larger =
+        "devices.d.model = nvme-pcie4, machine.memory = 16MiB, swap.a.size = 8MiB, processes.p.vmas.v.pages = 1600";
+    Verdict tight = small(0.01, larger);
+    Verdict loose = small(0.2, larger);
     assertThat(percent(tight)).isBetween(1.1 * 400 / 1024 * 100, 50.0);
     assertThat(percent(loose)).isLessThan(percent(tight) - 3);
     Outcome advised = loose.pressure().advised();
@@ -165,7 +168,7 @@ class GoalsTest {
     assertThat(loose.sizes()).anyMatch(size -> Objects.requireNonNull(size.some()) > 0);
     assertThat(loose.sizes()).anyMatch(size -> Objects.requireNonNull(size.addedWait()) > 0.2);
     assertThat(new VerdictText(tight).document().text())
-        .contains("p does not wait, with or without", "The percentage refers to 4 MiB of memory.");
+        .contains("p does not wait, with or without", "The percentage refers to 16 MiB of memory.");
   }
 
   @Test
