@@ -18,10 +18,11 @@ class KernelReportsTest {
 
   private static final Path TOOLS = Path.of("../tools/record");
   private static final Path REPORTS = TOOLS.resolve("reports");
+  private static final Path FINDINGS = Path.of("../docs/findings");
   private static final String PERSONAL_TAG = "(?m)^(Signed-off|Reviewed|Tested|Acked)-by:";
 
   static List<Path> findings() throws IOException {
-    try (Stream<Path> files = Files.list(REPORTS)) {
+    try (Stream<Path> files = Files.list(FINDINGS)) {
       return files
           .filter(
               file ->
@@ -34,10 +35,9 @@ class KernelReportsTest {
 
   static List<Path> patches() throws IOException {
     List<Path> patches = new ArrayList<>();
-    patches.add(TOOLS.resolve("empty-inactive/fix.patch"));
     patches.add(TOOLS.resolve("proposed-readahead/swap-readahead.patch"));
     patches.add(TOOLS.resolve("servers/patches/shmem-index-readahead.patch"));
-    try (Stream<Path> files = Files.walk(REPORTS, 2)) {
+    try (Stream<Path> files = Files.walk(FINDINGS, 2)) {
       patches.addAll(files.filter(file -> file.toString().endsWith(".patch")).sorted().toList());
     }
     return patches;
@@ -76,7 +76,7 @@ class KernelReportsTest {
     String source = Files.readString(finding.resolve("reproducer.c"));
 
     assertThat(new String(print.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
-        .contains(Files.readString(REPORTS.resolve("scratch.h")))
+        .contains(Files.readString(FINDINGS.resolve("scratch.h")))
         .containsSubsequence(source.split("#include \".*\n", -1))
         .doesNotContain("#include \"");
     assertThat(print.waitFor()).isZero();

@@ -49,7 +49,7 @@ class SwapoffFixTest {
         "from %d to %d ms on %s"
             .formatted(medianMillis("base", firstRun), medianMillis("patched", firstRun), drive);
 
-    for (String page : List.of("docs/findings.md", "tools/record/reports/swapoff/report.txt")) {
+    for (String page : List.of("docs/findings.md", "docs/findings/swapoff/report.txt")) {
       assertThat(Files.readString(Path.of("..", page))).containsIgnoringWhitespaces(claim);
     }
   }

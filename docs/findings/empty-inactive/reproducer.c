@@ -9,7 +9,7 @@
 #include <sys/utsname.h>
 
 #define main provoke
-#include "../../empty-inactive/reproducer.c"
+#include "provoke.c"
 #undef main
 
 static char *mode, *lru;
