@@ -18,7 +18,7 @@ public final class QueueDepth {
   private static final int FINEST_SHIFT = 10;
 
   private final long[] requestNanos = new long[MOST_BUCKETS];
-  private volatile long beginAt; // the one field that another thread may write
+  private long beginAt;
   private long from;
   private int shift = FINEST_SHIFT;
   private long countedTo;

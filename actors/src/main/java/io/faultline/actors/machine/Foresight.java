@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Tells {@link Clairvoyant} what the neighbors of a miss are worth. It only reads the machine's
- * tables. All scopes share it, and with the interleaving {@code parallel} they may ask at once.
+ * tables. All scopes share it, and ask only while no other actor runs.
  */
 final class Foresight {
 
@@ -43,7 +43,7 @@ final class Foresight {
     }
   }
 
-  private synchronized int bySlot(FaultContext fault, long position, int distance) {
+  private int bySlot(FaultContext fault, long position, int distance) {
     long slot = position + distance;
     long owner = owners.of(fault.area(), slot);
     return owner == 0
@@ -52,7 +52,7 @@ final class Foresight {
             fault, SwapEntry.of(fault.area(), (int) slot), VirtualPages.vma(owner), (int) owner);
   }
 
-  private synchronized int byAddress(FaultContext fault, long position, int distance) {
+  private int byAddress(FaultContext fault, long position, int distance) {
     PageTable table = state.vmas.get(fault.vma()).table();
     int missed = (int) (position - VirtualPages.of(fault.vma(), 0));
     int page = missed + distance;

@@ -73,7 +73,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * All that the actors of one machine own, made from an experiment before the actors are. Each part
- * has one owner. docs/reference/architecture.md lists where other actors read or reset it.
+ * has one owner. A class that uses this one can reach every part, so {@code ArchitectureTest} and
+ * docs/reference/architecture.md name each such class, and say when it may do so.
  */
 final class MachineState {
 

@@ -218,8 +218,7 @@ record MachineWiring(
       vmas.add(actor(context, PageCache.create(file.pages(), outside), name));
     }
     Workforce workforce = workforce(context, memory, vmas, statistics, cpus);
-    return actor(
-        context,
+    Behavior<WorkloadMessage> workload =
         Workload.create(
             plan,
             runtime,
@@ -240,8 +239,8 @@ record MachineWiring(
                     experiment, state, runtime, cpus, memory, swapAreas, workforce.killer())
                 .spawn(context),
             Optional.of(swapCache).filter(any -> state.swapDevices.anyZramRequests()),
-            memory),
-        "workload");
+            memory);
+    return actor(context, runtime.exclusive(WorkloadMessage.class, workload), "workload");
   }
 
   private @Nullable ActorRef<ZswapMessage> zswap(
@@ -274,12 +273,12 @@ record MachineWiring(
       String name = state.scopes.name(statistics.size());
       ReadaheadStatistics builtIn =
           ReadaheadStatistics.create(scope, experiment.machine().pageCluster(), byAddresses, line);
-      statistics.add(
-          holdable(
-              context,
-              arrivals::atSwap,
-              userActors.around(runtime, context, name, builtIn, scope, faults),
-              name));
+      Behavior<ReadaheadMessage> behavior =
+          userActors.around(runtime, context, name, builtIn, scope, faults);
+      if (state.scopes.useSharedState()) {
+        behavior = runtime.exclusive(ReadaheadMessage.class, behavior);
+      }
+      statistics.add(holdable(context, arrivals::atSwap, behavior, name));
     }
     return statistics;
   }

@@ -166,6 +166,15 @@ final class ReadaheadScopes {
         : all.stream().skip(objectScope).mapToLong(scope -> scope.windows().decisions()).sum();
   }
 
+  /**
+   * Whether the statistics use state that is not theirs alone. {@link Foresight} reads other
+   * actors' tables. The proposed heuristic has a state for each task, and one scope may still be
+   * counting a task's hit while another handles its next miss.
+   */
+  boolean useSharedState() {
+    return experiment.readahead().clairvoyant() || (proposed != null && all.size() > 1);
+  }
+
   /** Whether a scope's windows lie around addresses. */
   boolean byAddresses(int scope) {
     return experiment.readahead().placement() == ReadaheadSpec.Placement.ADDRESSES

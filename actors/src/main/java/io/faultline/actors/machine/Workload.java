@@ -52,7 +52,10 @@ final class Workload extends MachineActor<WorkloadMessage> {
 
   private static final Logger LOG = LoggerFactory.getLogger(Workload.class);
 
-  /** The moments that the machine takes note of. */
+  /**
+   * The moments that the machine takes note of. It reads and resets the state of other actors then,
+   * so a workload must be spawned with exclusive turns.
+   */
   interface Milestones {
 
     /** Memory has been filled and pushed out. Priming and warm-ups follow. */

@@ -3,6 +3,7 @@ package io.faultline.actors.virtualtime;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
@@ -22,6 +23,12 @@ final class ParallelCarriers extends Carriers {
 
   /** Turns queued and running; the clock moves only at 0. */
   private int pending;
+
+  /** Carriers that are taking turns, without those that wait for an exclusive one. */
+  private int working;
+
+  /** Exclusive turns that wait or run; another turn begins only at 0. */
+  private final AtomicInteger exclusiveTurns = new AtomicInteger();
 
   private int holds;
   private long turns;
@@ -158,7 +165,7 @@ final class ParallelCarriers extends Carriers {
     lock.lock();
     try {
       while (!ended && rest == null) {
-        Runnable task = queue.pollFirst();
+        Runnable task = exclusiveTurns.get() == 0 ? queue.pollFirst() : null;
         if (task != null) {
           turns += unlocked(carrier, task);
           if (turns > tasksPerInstant && !closing()) {
@@ -197,9 +204,12 @@ final class ParallelCarriers extends Carriers {
   private long unlocked(Carrier carrier, Runnable task) {
     long taken = 0;
     carrier.next = task;
+    working++;
     lock.unlock();
     try {
-      for (Runnable turn = task; turn != null && !ended; turn = carrier.next) {
+      for (Runnable turn = task;
+          turn != null && !ended && exclusiveTurns.get() == 0;
+          turn = carrier.next) {
         carrier.next = null;
         carrier.running = turn;
         turn.run();
@@ -210,6 +220,9 @@ final class ParallelCarriers extends Carriers {
       carrier.running = null;
     } finally {
       lock.lock();
+      if (--working == 0 && exclusiveTurns.get() > 0) {
+        changed.signalAll();
+      }
       if (carrier.next == null) {
         pending--;
       } else {
@@ -218,6 +231,29 @@ final class ParallelCarriers extends Carriers {
       }
     }
     return taken;
+  }
+
+  /**
+   * Waits until all other turns have ended, and lets none begin until {@link #endExclusiveTurn}.
+   * The turn does not keep the lock, so the watchdog can still end a run that is stuck in it.
+   */
+  void beginExclusiveTurn() {
+    lock.lock();
+    try {
+      exclusiveTurns.incrementAndGet();
+      working--;
+      while (working > 0) {
+        changed.awaitUninterruptibly();
+      }
+      working++;
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  void endExclusiveTurn() {
+    exclusiveTurns.decrementAndGet();
+    wake();
   }
 
   @Override

@@ -6,6 +6,7 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.ActorContext;
+import akka.actor.typed.javadsl.Behaviors;
 import akka.dispatch.Envelope;
 import akka.dispatch.Mailbox;
 import io.faultline.config.Interleaving;
@@ -295,6 +296,16 @@ public final class VirtualRuntime implements VirtualClock, AutoCloseable {
    */
   public <T> ActorRef<T> spawn(Behavior<T> behavior, String name) {
     return wire(context -> context.spawn(behavior, name));
+  }
+
+  /**
+   * Makes an actor handle each message while no other actor handles one, so that it may use their
+   * state. They may still have messages waiting. With one carrier, every turn is exclusive already.
+   */
+  public <T> Behavior<T> exclusive(Class<T> messages, Behavior<T> behavior) {
+    return carriers instanceof ParallelCarriers parallel
+        ? Behaviors.intercept(() -> new ExclusiveTurns<>(messages, parallel), behavior)
+        : behavior;
   }
 
   /**
