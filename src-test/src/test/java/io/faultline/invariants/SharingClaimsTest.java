@@ -2,8 +2,6 @@ package io.faultline.invariants;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.faultline.actors.machine.Machine;
-import io.faultline.actors.virtualtime.SpareRuntimes;
 import io.faultline.config.Experiment;
 import io.faultline.study.compare.Effect;
 import io.faultline.study.compare.Rule;
@@ -14,12 +12,13 @@ import io.faultline.study.report.SharingSummary;
 import io.faultline.study.report.SharingVerdict;
 import io.faultline.study.report.Summary;
 import io.faultline.study.runs.Plan;
+import io.faultline.study.runs.RunResult;
+import io.faultline.study.runs.Runner;
 import io.faultline.study.runs.SingleRun;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -36,13 +35,14 @@ class SharingClaimsTest {
 
   @Tag("sharing")
   @Test
-  void otherSeedsRarelyRefuteTheFirstSentence() {
+  void otherSeedsRarelyRefuteTheFirstSentence() throws Exception {
     int mixtures = Integer.getInteger("faultline.test.seeds", MIXTURES);
     long first = Long.getLong("faultline.test.first-seed", 10_000);
     long seed = first;
     List<String> outcomes = new ArrayList<>();
     Map<String, Integer> ofOneSeed = new TreeMap<>();
-    try (SpareRuntimes spares = new SpareRuntimes()) {
+    Runner runner = new Runner();
+    try (AutoCloseable runtimes = runner.keepRuntimes()::run) {
       while (outcomes.size() < mixtures) {
         Experiment mixture = CheckedRun.read(mixture(seed++));
         Summary summary = new SingleRun(mixture).run().summary();
@@ -51,7 +51,7 @@ class SharingClaimsTest {
           String outcome = "no control";
           if (summary.sharing().obstacle() == null) {
             SharingSummary.Effect subject = summary.sharing().effects().get(0);
-            Effect compared = compare(mixture, subject, spares);
+            Effect compared = compare(mixture, subject, runner);
             outcome = judge(verdictOf(sentence), compared);
             SharingVerdict alone =
                 SharingVerdict.of(
@@ -110,22 +110,24 @@ class SharingClaimsTest {
     return "undecided";
   }
 
-  private static Effect compare(
-      Experiment mixture, SharingSummary.Effect subject, SpareRuntimes spares) {
-    Function<Experiment, Sample> times =
-        side ->
-            Sample.of(
-                Unit.TIME,
-                Plan.seeded(side, 5000, SEEDS).stream()
-                    .map(each -> new Machine(each).run(spares))
-                    .mapToDouble(
-                        run ->
-                            run.killed().isEmpty() ? PrintedClaims.nanos(subject, run) : Double.NaN)
-                    .toArray());
+  private static Effect compare(Experiment mixture, SharingSummary.Effect subject, Runner runner)
+      throws InterruptedException {
     return Effect.between(
-        times.apply(mixture.withPrivateReadahead().orElseThrow()),
-        times.apply(mixture),
+        times(mixture.withPrivateReadahead().orElseThrow(), subject, runner),
+        times(mixture, subject, runner),
         Rule.COMPARE);
+  }
+
+  private static Sample times(Experiment side, SharingSummary.Effect subject, Runner runner)
+      throws InterruptedException {
+    List<Double> nanos =
+        runner.run(
+            Plan.seeded(side, 5000, SEEDS),
+            run ->
+                run instanceof RunResult.Killed
+                    ? Double.NaN
+                    : PrintedClaims.nanos(subject, run.reportOrThrow()));
+    return Sample.of(Unit.TIME, nanos.stream().mapToDouble(Double::doubleValue).toArray());
   }
 
   /** Adds noisy drives, background tasks, copies and a memory limit to a generated contention. */
