@@ -85,6 +85,21 @@ class ValidateScriptTest {
   }
 
   @Test
+  void anEditOutsideTheNamedPartOfAFileOutdatesNothing() throws Exception {
+    Files.writeString(
+        repository.resolve("guide.md"), "# Linux 6.1\n| own |\n# Other\n```sh slow\ntrue\n```\n");
+    shell(
+        0, "printf '[c]\\ninputs = c.sh\\ntables = guide.md#linux-61 rows#c' >>.ci/campaigns.ini");
+    shell(0, "touch c.sh rows; .ci/validate");
+
+    assertThat(staleAfter("echo '| other |' >>guide.md; echo d 1 >>rows")).isEmpty();
+    assertThat(staleAfter("echo c 1 >>rows")).isEqualTo("c");
+    assertThat(staleAfter(".ci/validate; sed -i s/own/new/ guide.md")).isEqualTo("c");
+    assertThat(staleAfter(".ci/validate; sed -i s/true/date/ guide.md")).isEqualTo("guide.md");
+    assertThat(shell(2, "sed -i 1d guide.md; .ci/validate")).contains("guide.md#linux-61");
+  }
+
+  @Test
   void aRewrittenTableOutdatesNothing() throws Exception {
     assertThat(shell(0, "echo 'echo \"| $UPDATE |\" >page.md' >a.sh; .ci/validate"))
         .contains("It rewrote page.md");
