@@ -43,6 +43,7 @@ class DocumentedCommandsCampaignTest {
 
   private static final boolean UPDATE = Boolean.getBoolean("faultline.test.update");
   private static final String PAGES = System.getProperty("faultline.test.pages", ".*");
+  private static final String PRINTED = "faultline.test.printed";
 
   private static final String LAUNCHER =
       """
@@ -76,6 +77,25 @@ class DocumentedCommandsCampaignTest {
     return everyCommandRunsAsItIsWritten();
   }
 
+  @Tag("hunt")
+  @Test
+  void theGuideShowsWhatTheHuntPrinted() throws IOException {
+    assertThat(System.getProperty(PRINTED)).as("run .ci/validate hunt").isNotNull();
+    String printed = Files.readString(Path.of(System.getProperty(PRINTED)));
+    String guide = "docs/compare-and-sweep.md";
+    DocumentedPage page = DocumentedPage.of(guide, Files.readString(CHECKOUT.resolve(guide)));
+    Shown shown =
+        page.steps().stream()
+            .filter(step -> step.commands().get(0).fence().equals("campaign=hunt"))
+            .findFirst()
+            .flatMap(Step::shown)
+            .orElseThrow();
+
+    Excerpt excerpt = UPDATE ? refresh(page, shown, printed) : shown.excerpt();
+
+    assertThat(excerpt.mismatches(printed)).isEmpty();
+  }
+
   @Tag("system")
   @TestFactory
   List<DynamicTest> everyCommandRunsAsItIsWritten() throws IOException {
@@ -100,6 +120,14 @@ class DocumentedCommandsCampaignTest {
         .singleElement()
         .asString()
         .contains("status 2", "sh -c 'exit 2'");
+  }
+
+  @Tag("system")
+  @Test
+  void theBlocksAfterAFailureAreStillChecked() throws Exception {
+    assertThat(problems("```sh\nfalse\n```\n```sh\necho a\n```\n```text\nb\n```\n"))
+        .contains("not printed: b")
+        .anyMatch(problem -> problem.startsWith("status 1"));
   }
 
   @Tag("system")
@@ -129,28 +157,16 @@ class DocumentedCommandsCampaignTest {
   private List<String> problems(DocumentedPage page, boolean update) throws Exception {
     Path folder = checkout(page);
     List<Step> steps = page.steps();
-    List<String> script = new ArrayList<>();
-    for (int step = 0; step < steps.size(); step++) {
-      script.add("exec > '%s' 2>&1".formatted(output(folder, step)));
-      steps.get(step).commands().stream()
-          .filter(this::isChosen)
-          .map(Command::script)
-          .forEach(script::add);
-    }
-    int status = run(Files.write(folder.resolve(".typed"), script), withSlowBlocks);
+    int[] statuses = type(steps, folder);
 
     List<String> problems = new ArrayList<>();
     // From the end, so that a refreshed excerpt does not move those that are still to come.
     for (int index = steps.size() - 1; index >= 0; index--) {
-      if (!Files.exists(output(folder, index))) {
-        continue;
-      }
       Step step = steps.get(index);
       String printed = Files.readString(output(folder, index));
-      String typed = String.join("\n", step.commands().stream().map(Command::line).toList());
-      if (status != 0) {
-        problems.add("status %d from%n%s%n%s".formatted(status, typed, printed));
-        status = 0;
+      String typed = typed(step);
+      if (statuses[index] != 0) {
+        problems.add("status %d from%n%s%n%s".formatted(statuses[index], typed, printed));
       } else if (step.shown().isPresent() && step.commands().stream().allMatch(this::isChosen)) {
         Shown shown = step.shown().get();
         Excerpt excerpt = update ? refresh(page, shown, printed) : shown.excerpt();
@@ -163,6 +179,36 @@ class DocumentedCommandsCampaignTest {
       }
     }
     return problems;
+  }
+
+  /** Returns the exit status of each step. After a failure, a new shell takes the next step. */
+  private int[] type(List<Step> steps, Path folder) throws Exception {
+    int[] statuses = new int[steps.size()];
+    int next = 0;
+    while (next < steps.size()) {
+      List<String> script = new ArrayList<>();
+      for (int step = next; step < steps.size(); step++) {
+        script.add("exec > '%s' 2>&1".formatted(output(folder, step)));
+        steps.get(step).commands().stream()
+            .filter(this::isChosen)
+            .map(Command::script)
+            .forEach(script::add);
+      }
+      int status = run(Files.write(folder.resolve(".typed"), script), withSlowBlocks);
+      do {
+        if (withSlowBlocks) { // The campaign's log is the source of the figures in the prose.
+          System.out.printf(
+              "$ %s%n%s%n", typed(steps.get(next)), Files.readString(output(folder, next)));
+        }
+        next++;
+      } while (Files.exists(output(folder, next)));
+      statuses[next - 1] = status;
+    }
+    return statuses;
+  }
+
+  private static String typed(Step step) {
+    return String.join("\n", step.commands().stream().map(Command::line).toList());
   }
 
   private static Path output(Path folder, int step) {

@@ -48,6 +48,10 @@ record DocumentedPage(String name, List<Step> steps, Map<String, String> files, 
     /** By the page's campaign in .ci/validate: the fence is {@code sh slow}. */
     LONG,
     /**
+     * Only parsed, because a campaign makes the same runs: the fence is {@code sh campaign=NAME}.
+     */
+    CAMPAIGN,
+    /**
      * Never: "needs" root, a guest, a drive or several hosts; or serves the page, which has its own
      * test.
      */
@@ -56,8 +60,8 @@ record DocumentedPage(String name, List<Step> steps, Map<String, String> files, 
     BUILD
   }
 
-  /** A line for the shell, with its comment. */
-  record Command(String line, boolean slow) {
+  /** A line for the shell with its comment, and the word that follows {@code sh} in its fence. */
+  record Command(String line, String fence) {
 
     Kind kind() {
       if (line.matches("(mvn |git clone |packaging/).*")) {
@@ -66,7 +70,10 @@ record DocumentedPage(String name, List<Step> steps, Map<String, String> files, 
       if (line.matches(".* # (needs |runs until Ctrl-C).*")) {
         return Kind.NEEDS_MORE;
       }
-      return slow ? Kind.LONG : Kind.QUICK;
+      if (fence.startsWith("campaign=")) {
+        return Kind.CAMPAIGN;
+      }
+      return fence.equals("slow") ? Kind.LONG : Kind.QUICK;
     }
 
     /** The line, made to succeed only with the exit status that its comment announces. */
@@ -109,16 +116,15 @@ record DocumentedPage(String name, List<Step> steps, Map<String, String> files, 
     Matcher code = CODE.matcher(text);
     while (code.find()) {
       if (code.group("inline") != null) {
-        Command command = new Command(code.group("inline").replace('\n', ' '), false);
+        Command command = new Command(code.group("inline").replace('\n', ' '), "");
         steps.add(new Step(List.of(command), Optional.empty()));
         code.appendReplacement(rest, "");
       } else if (code.group("language").equals("sh")) {
-        boolean slow = code.group("file").equals("slow");
         List<Command> commands =
             code.group("block")
                 .replace("\\\n", "")
                 .lines()
-                .map(line -> new Command(line, slow))
+                .map(line -> new Command(line, code.group("file")))
                 .toList();
         steps.add(new Step(commands, shownAt(text, code.end())));
         code.appendReplacement(rest, "");

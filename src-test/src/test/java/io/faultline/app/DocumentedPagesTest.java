@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import io.faultline.app.DocumentedPage.Command;
 import io.faultline.app.DocumentedPage.Kind;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -74,12 +75,23 @@ class DocumentedPagesTest {
     for (Command command : page.commands()) {
       if (command.line().matches("\\w+=\\S+")) {
         variables.append(command.line()).append('\n');
-      } else if (command.kind() == Kind.LONG || command.kind() == Kind.NEEDS_MORE) {
+      } else if (command.kind() != Kind.QUICK && command.kind() != Kind.BUILD) {
         printed("sh", "-n", "-c", command.line());
         String call = command.line().replaceAll("^(\\w+=\\S+ )+|[#<>|&;].*", "");
         isUnderstood(printed("sh", "-uc", variables + "printf '%s\\n' " + call).lines().toList());
       }
     }
+  }
+
+  @Test
+  void aCampaignThatAFenceNamesExists() throws IOException {
+    assertThat(
+            DocumentedPage.all().stream()
+                .flatMap(page -> page.commands().stream())
+                .filter(command -> command.kind() == Kind.CAMPAIGN)
+                .map(command -> command.fence().replace("campaign=", "[") + "]"))
+        .isNotEmpty()
+        .isSubsetOf(Files.readAllLines(CHECKOUT.resolve(".ci/campaigns.ini")));
   }
 
   private static void isUnderstood(List<String> words) throws IOException, InterruptedException {

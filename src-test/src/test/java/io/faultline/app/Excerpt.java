@@ -28,7 +28,14 @@ record Excerpt(String text, boolean varies) {
 
   private static final Pattern NUMBER =
       Pattern.compile(
-          "\\b[0-9a-f]{12,}\\b|[-+±]?\\d+(\\.\\d+)?( ?(ns|us|µs|ms|s|min|h|[KMGT]iB|[kMG]?B|k|M)\\b)?");
+          "\\b[0-9a-f]{12,}\\b|[-+±<]?\\d+(\\.\\d+)?( ?(ns|us|µs|ms|s|min|h|[KMGT]iB|[kMG]?B|k|M)\\b)?");
+
+  /** A verdict or a grade, as a cell of a table or in parentheses. */
+  private static final Pattern VERDICT =
+      Pattern.compile(
+          "(?<=  |\\()(faster|slower|better|worse|higher|lower|REGRESSION|unchanged|inconclusive"
+              + "|too small|within lock error|reproduced|direction only|undecided|contradicted"
+              + "|firm|tentative|not validated)\\?{0,2}(?=  |[,)]|$)");
 
   /** What is wrong with this excerpt of the output; empty if nothing is. */
   List<String> mismatches(String output) {
@@ -47,8 +54,8 @@ record Excerpt(String text, boolean varies) {
   }
 
   /**
-   * The same lines with the numbers and spacing of the output, and with every omission marked. A
-   * line that has no counterpart in the output stays as it is.
+   * The same lines with the numbers, verdicts and spacing of the output, and with every omission
+   * marked. A line that has no counterpart in the output stays as it is.
    */
   Excerpt refreshed(String output) {
     if (mismatches(output).isEmpty()) {
@@ -56,7 +63,7 @@ record Excerpt(String text, boolean varies) {
     }
     List<String> shown = text.lines().toList();
     List<String> printed = nonBlank(output);
-    int[] places = align(shown, printed, Excerpt::shape);
+    int[] places = align(shown, printed, line -> shape(VERDICT.matcher(line).replaceAll("")));
     StringBuilder fresh = new StringBuilder();
     for (int line = 0; line < shown.size(); line++) {
       if (followsGap(shown, places, line)) {

@@ -50,6 +50,22 @@ class ExcerptTest {
     assertThat(fresh.mismatches(OUTPUT)).containsExactly("not printed: Bye.");
   }
 
+  @Test
+  void verdictsAndGradesAreComparedAndRefreshed() {
+    String output = "A wins (firm).\nzram  <0.001  faster  firm\ndisk  +9 %  REGRESSION\n";
+    String stale = "A wins (tentative).\nzram  0.2  too small  tentative\ndisk  0 %  unchanged??\n";
+
+    assertThat(new Excerpt(stale, true).mismatches(output)).hasSize(3);
+    assertThat(new Excerpt(stale, false).refreshed(output).text()).isEqualTo(output);
+  }
+
+  @Test
+  void aReversedSentenceIsNotRefreshed() {
+    Excerpt stale = new Excerpt("A is faster, by 2 %.\n", false);
+
+    assertThat(stale.refreshed("A is slower, by 2 %.\n")).isEqualTo(stale);
+  }
+
   private static String mismatches(String shown) {
     return String.join("\n", new Excerpt(shown, false).mismatches(OUTPUT));
   }
