@@ -25,7 +25,12 @@ public sealed interface ReadaheadMessage {
    * @param times the virtual time of each hit, in nanoseconds
    */
   record Hits(SwapCacheMessage.LookupRun run, long[] times, int provider)
-      implements ReadaheadMessage {}
+      implements ReadaheadMessage {
+
+    public Hit get(int index) {
+      return new Hit(run.fault(index), true, provider);
+    }
+  }
 
   /**
    * The swap cache asks for the window of a fault that missed. The receiver calls the heuristic.

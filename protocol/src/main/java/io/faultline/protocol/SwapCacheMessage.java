@@ -79,7 +79,13 @@ public sealed interface SwapCacheMessage
    * @param fault the fault on the first page
    * @param entries the swap entries of that page and of the following ones
    */
-  record LookupRun(SwapFault fault, long[] entries) implements SwapCacheMessage {}
+  record LookupRun(SwapFault fault, long[] entries) implements SwapCacheMessage {
+
+    /** One of the faults, counted from 0. */
+    public SwapFault fault(int index) {
+      return fault.on(fault.page() + index, entries[index]);
+    }
+  }
 
   /**
    * A {@link Lookup} whose miss may read a large folio.

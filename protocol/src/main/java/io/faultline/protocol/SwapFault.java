@@ -83,6 +83,10 @@ public record SwapFault(
 
   /** Returns a copy for another page of the same large folio. */
   public SwapFault neighbour(int other) {
-    return new SwapFault(task, cpu, vma, other, entry + other - page, cause, replyTo);
+    return on(other, entry + other - page);
+  }
+
+  SwapFault on(int otherPage, long otherEntry) {
+    return new SwapFault(task, cpu, vma, otherPage, otherEntry, cause, replyTo);
   }
 }

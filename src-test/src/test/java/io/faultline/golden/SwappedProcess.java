@@ -10,7 +10,6 @@ import io.faultline.actors.memory.Memory;
 import io.faultline.actors.memory.MemoryState;
 import io.faultline.actors.memory.Watermarks;
 import io.faultline.actors.memory.lru.Lrus;
-import io.faultline.actors.observe.HitLedger;
 import io.faultline.actors.observe.LedgerRows;
 import io.faultline.actors.observe.Vmstat;
 import io.faultline.actors.observe.VmstatItem;
@@ -85,7 +84,7 @@ abstract class SwappedProcess implements AutoCloseable {
   final Scene scene = new Scene().watchedBy(this::note);
   private final List<List<Integer>> reads = new ArrayList<>();
   private final List<Integer> windows = new ArrayList<>();
-  private final WindowHistogram clusterWindows = new WindowHistogram(1);
+  private final WindowHistogram clusterWindows;
 
   private final int firstPage;
   private final boolean vmaReadahead;
@@ -164,15 +163,10 @@ abstract class SwappedProcess implements AutoCloseable {
                     swapAreas,
                     cpus)),
             "memory");
+    ReadaheadScope scope = new ReadaheadScope(HitsHeuristic.BY_SLOTS, readahead, false, rows);
+    clusterWindows = scope.observed().windows();
     ActorRef<ReadaheadMessage> statistics =
-        scene.spawn(
-            ReadaheadStatistics.create(
-                new ReadaheadScope(
-                    HitsHeuristic.BY_SLOTS, readahead, clusterWindows, new HitLedger(rows, 1)),
-                pageCluster,
-                false,
-                null),
-            "readahead");
+        scene.spawn(new ReadaheadStatistics(scope, pageCluster, () -> 0, null), "readahead");
     ActorRef<BlockDeviceMessage> device =
         scene.spawn(BlockDevice.create(disk, scene.clock()), "device");
     swapCache =
@@ -269,7 +263,7 @@ abstract class SwappedProcess implements AutoCloseable {
   private SortedMap<Integer, Long> decided() {
     WindowHistogram all = new WindowHistogram(1);
     all.add(clusterWindows);
-    all.add(vmaState.windows());
+    all.add(vmaState.observed().windows());
     return all.calls();
   }
 
@@ -295,7 +289,7 @@ abstract class SwappedProcess implements AutoCloseable {
 
   /** The VMA's readahead word as it is stored. */
   long readaheadWord() {
-    return vmaState.readaheadWords()[0];
+    return vmaState.readaheadWord(0);
   }
 
   /** A counter of {@code /proc/vmstat}. */

@@ -32,7 +32,7 @@ class LedgerOfAScopeTest {
 
   private void hits(int task, int count) {
     for (int i = 0; i < count; i++) {
-      ledger.found(0, task, task, true, ledger.pending(0) + 1);
+      ledger.found(0, task, task, true, ledger.pending(0) + 1, ledger.now());
     }
   }
 
@@ -99,7 +99,7 @@ class LedgerOfAScopeTest {
 
   @Test
   void aHitThatTheHeuristicDoesNotCountIsForgotten() {
-    ledger.found(0, 0, 1, true, 0);
+    ledger.found(0, 0, 1, true, 0, ledger.now());
 
     LedgerReport report = report();
     assertThat(report.earned(FIRST)).isEqualTo(1);
@@ -134,7 +134,7 @@ class LedgerOfAScopeTest {
 
   @Test
   void aHitWithoutAFlagIsNobodysAsWell() {
-    ledger.found(0, 0, LedgerRows.NOBODY, false, 1);
+    ledger.found(0, 0, LedgerRows.NOBODY, false, 1, ledger.now());
 
     assertThat(report().earned(FIRST)).isZero();
     assertThat(report().pending(report().boot())).isEqualTo(1);

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.testkit.typed.javadsl.BehaviorTestKit;
 import akka.actor.testkit.typed.javadsl.TestInbox;
-import io.faultline.actors.observe.HitLedger;
 import io.faultline.actors.observe.LedgerRows;
 import io.faultline.actors.observe.WindowHistogram;
 import io.faultline.actors.readahead.HitsHeuristic;
@@ -32,12 +31,13 @@ class ReadaheadStatisticsTest {
 
   private final TestInbox<ReadWindow> swapCache = TestInbox.create();
   private final TestInbox<VmaMessage> vma = TestInbox.create();
-  private final WindowHistogram windows = new WindowHistogram(2);
+  private WindowHistogram windows = new WindowHistogram(2);
 
   private BehaviorTestKit<ReadaheadMessage> statistics(ReadaheadState state, int pageCluster) {
-    HitLedger ledger = new HitLedger(new LedgerRows(List.of("seq", "rnd"), new int[] {0, 1}), 1);
-    ReadaheadScope scope = new ReadaheadScope(HitsHeuristic.BY_SLOTS, state, windows, ledger);
-    return BehaviorTestKit.create(ReadaheadStatistics.create(scope, pageCluster, false, null));
+    LedgerRows rows = new LedgerRows(List.of("seq", "rnd"), new int[] {0, 1});
+    ReadaheadScope scope = new ReadaheadScope(HitsHeuristic.BY_SLOTS, state, false, rows);
+    windows = scope.observed().windows();
+    return BehaviorTestKit.create(new ReadaheadStatistics(scope, pageCluster, () -> 0, null));
   }
 
   private SwapFault fault(int task, int slot) {

@@ -642,7 +642,7 @@ class VmaTest {
     assertThat(window.fault()).isEqualTo(first);
     assertThat(window.entries())
         .containsExactly(LongStream.rangeClosed(slot(27), slot(34)).toArray());
-    assertThat(state.windows().calls(0)).containsOnlyKeys(8);
+    assertThat(state.observed().windows().calls(0)).containsOnlyKeys(8);
   }
 
   @Test

@@ -94,10 +94,8 @@ final class CollapseWatches {
     if (tasks.length > 0) {
       ReadaheadScope scope = state.scopes.all.get(index);
       boolean byAddresses = state.scopes.byAddresses(index);
-      watches.add(
-          scope.watch(
-              rules(Heuristics.copies(experiment, scope.heuristic(), byAddresses), byAddresses),
-              tasks));
+      var rules = rules(Heuristics.copies(experiment, scope.heuristic(), byAddresses), byAddresses);
+      watches.add(scope.observed().watch(0, rules, tasks).seeingFaultsOf(scope));
     }
   }
 
@@ -108,6 +106,7 @@ final class CollapseWatches {
           state
               .vmas
               .get(word.vma())
+              .observed()
               .watch(word.index(), rules(() -> HitsHeuristic.BY_ADDRESSES, true), tasks));
     }
   }

@@ -6,14 +6,15 @@ import io.faultline.actors.observe.ReadaheadUse;
 import io.faultline.actors.observe.Vmstat;
 import io.faultline.actors.observe.VmstatItem;
 import io.faultline.actors.observe.WindowHistogram;
+import io.faultline.actors.readahead.ReadaheadObserver;
 import io.faultline.actors.readahead.ReadaheadScope;
-import io.faultline.actors.readahead.VmaReadahead;
 import io.faultline.actors.swap.SlotTable;
 import io.faultline.actors.vma.VmaState;
 import io.faultline.config.ReadaheadSpec;
 import io.faultline.protocol.SwapEntry;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 
 /**
  * The invariant of readahead: counters, ledger and swap cache agree on every hit and every page
@@ -36,26 +37,17 @@ record HitsBalance(MachineState machine, Consumer<String> violations) {
     WindowHistogram windows = machine.windows();
     long earned = vmstat.get(VmstatItem.SWAP_RA_HIT);
     long spent = windows.hitsSpent();
-    long start = 0;
-    long pending = 0;
-    if (machine.vmasDecide()) {
-      for (VmaState vma : machine.vmas.subList(0, machine.firstObject())) {
-        start -= vma.hitsLost();
-        for (long word : vma.readaheadWords()) {
-          start += VmaReadahead.hits(VmaReadahead.fresh(0));
-          pending += VmaReadahead.hits(VmaReadahead.fresh(word));
-        }
-      }
-    }
     if (countsEveryHit()) {
-      for (ReadaheadScope scope : machine.scopes.all) {
-        start += scope.unearnedHits();
-        pending += scope.state().hits();
-      }
+      long start = machine.readaheadObservers().mapToLong(ReadaheadObserver::unearnedHits).sum();
+      long pending = machine.ledgers().stream().mapToLong(HitsBalance::pending).sum();
       checkHits(start, earned, spent, pending);
     } // what other heuristics do with a hit is their own affair, but the ledger follows them
     checkLedger(earned, windows);
     checkReadahead(vmstat.get(VmstatItem.SWAP_RA));
+  }
+
+  private static long pending(HitLedger ledger) {
+    return IntStream.range(0, ledger.counters()).mapToLong(ledger::pending).sum();
   }
 
   /**
@@ -82,12 +74,12 @@ record HitsBalance(MachineState machine, Consumer<String> violations) {
       violations.accept("the ledger has " + earnedByTasks + " hits, and swap_ra_hit is " + earned);
     }
     for (ReadaheadScope scope : machine.scopes.all) {
-      checkCounter(scope.ledger(), 0, scope.state().hits());
+      checkCounter(scope.observed().ledger(), 0, scope.state().hits());
     }
     if (machine.vmasDecide()) {
       for (VmaState vma : machine.vmas.subList(0, machine.firstObject())) {
-        for (int word = 0; word < vma.ledger().counters(); word++) {
-          checkCounter(vma.ledger(), word, vma.hits(word));
+        for (int word = 0; word < vma.observed().ledger().counters(); word++) {
+          checkCounter(vma.observed().ledger(), word, vma.hits(word));
         }
       }
     }

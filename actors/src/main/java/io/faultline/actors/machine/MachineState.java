@@ -16,6 +16,7 @@ import io.faultline.actors.observe.LedgerSums;
 import io.faultline.actors.observe.Vmstat;
 import io.faultline.actors.observe.VmstatItem;
 import io.faultline.actors.observe.WindowHistogram;
+import io.faultline.actors.readahead.ReadaheadObserver;
 import io.faultline.actors.readahead.ReadaheadScope;
 import io.faultline.actors.readahead.VirtualPages;
 import io.faultline.actors.swap.FolioCounters;
@@ -555,14 +556,15 @@ final class MachineState {
         .toArray();
   }
 
-  /** The ledgers of all that decides windows. */
+  /** The observers of all actors that decide windows. */
+  Stream<ReadaheadObserver> readaheadObservers() {
+    return Stream.concat(
+        scopes.all.stream().map(ReadaheadScope::observed),
+        vmas.stream().limit(vmasDecide() ? firstObject : 0).map(VmaState::observed));
+  }
+
   List<HitLedger> ledgers() {
-    List<HitLedger> ledgers = new ArrayList<>();
-    scopes.all.forEach(scope -> ledgers.add(scope.ledger()));
-    if (vmasDecide()) {
-      vmas.subList(0, firstObject).forEach(vma -> ledgers.add(vma.ledger()));
-    }
-    return ledgers;
+    return readaheadObservers().map(ReadaheadObserver::ledger).toList();
   }
 
   /** All ledgers added up, as they stand. */
@@ -581,8 +583,7 @@ final class MachineState {
 
   /** Has every window decision noted from now on. */
   void noteDecisions(DecisionLog log) {
-    scopes.all.forEach(scope -> scope.windows().logTo(log));
-    vmas.forEach(vma -> vma.windows().logTo(log));
+    readaheadObservers().forEach(observed -> observed.windows().logTo(log));
   }
 
   /** Has ledgers count in time from now on. */
@@ -634,12 +635,7 @@ final class MachineState {
   /** All window decisions, whoever made them. */
   WindowHistogram windows() {
     WindowHistogram all = new WindowHistogram(runnables());
-    for (ReadaheadScope scope : scopes.all) {
-      all.add(scope.windows());
-    }
-    for (VmaState vma : vmas) {
-      all.add(vma.windows());
-    }
+    readaheadObservers().map(ReadaheadObserver::windows).forEach(all::add);
     return all;
   }
 

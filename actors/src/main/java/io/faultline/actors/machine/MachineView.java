@@ -157,12 +157,13 @@ public final class MachineView {
           "vma-" + name, word, true, () -> Optional.of(vma.readahead(word)), Optional::empty);
     }
     int scope = state.scopes.of(thread, vma.vma());
+    var shared = state.scopes.all.get(scope);
     return new Counter(
         state.scopes.name(scope),
         0,
         state.scopes.byAddresses(scope),
-        state.scopes.all.get(scope)::observed,
-        () -> state.scopes.all.get(scope).own(thread));
+        () -> shared.observed().shown(shared.readahead(0)),
+        () -> state.scopes.own(scope, thread));
   }
 
   /** The position of a readahead state in words, such as {@code slot 5} or {@code page 5}. */

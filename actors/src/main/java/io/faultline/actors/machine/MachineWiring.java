@@ -11,6 +11,7 @@ import io.faultline.actors.hold.Holds;
 import io.faultline.actors.memory.FreeBlocks;
 import io.faultline.actors.memory.LruTraits;
 import io.faultline.actors.memory.Memory;
+import io.faultline.actors.readahead.Heuristics;
 import io.faultline.actors.readahead.HitCounterLine;
 import io.faultline.actors.readahead.ReadaheadScope;
 import io.faultline.actors.readahead.ReadaheadStatistics;
@@ -264,15 +265,16 @@ record MachineWiring(
     List<ActorRef<ReadaheadMessage>> statistics = new ArrayList<>();
     for (ReadaheadScope scope : state.scopes.all) {
       FaultDescriptions faults = new FaultDescriptions(state);
-      scope.describeFaultsWith(faults);
+      if (Heuristics.seesFaults(scope.heuristic())) {
+        scope.describeFaultsWith(faults);
+      }
       HitCounterLine line =
           statistics.size() == state.scopes.global()
               ? new HitCounterLine(state.hitCounter, runtime)
               : null;
-      boolean byAddresses = state.scopes.byAddresses(statistics.size());
       String name = state.scopes.name(statistics.size());
       ReadaheadStatistics builtIn =
-          ReadaheadStatistics.create(scope, experiment.machine().pageCluster(), byAddresses, line);
+          new ReadaheadStatistics(scope, experiment.machine().pageCluster(), runtime::now, line);
       Behavior<ReadaheadMessage> behavior =
           userActors.around(runtime, context, name, builtIn, scope, faults);
       if (state.scopes.useSharedState()) {

@@ -82,7 +82,7 @@ final class Observations implements Tracepoints.Sink {
   Map<String, Tracepoints> actors(Topic topic) {
     Map<String, Tracepoints> all = new TreeMap<>(byActor);
     for (int scope = 0; scope < state.scopes.all.size(); scope++) {
-      all.put(state.scopes.name(scope), state.scopes.all.get(scope).ledger().trace());
+      all.put(state.scopes.name(scope), state.scopes.all.get(scope).observed().ledger().trace());
     }
     for (VmaState vma : state.vmas) {
       if (topic != Topic.LEDGER || (state.vmasDecide() && !vma.object())) {

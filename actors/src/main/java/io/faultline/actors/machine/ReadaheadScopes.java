@@ -1,8 +1,6 @@
 package io.faultline.actors.machine;
 
-import io.faultline.actors.observe.HitLedger;
 import io.faultline.actors.observe.LedgerRows;
-import io.faultline.actors.observe.WindowHistogram;
 import io.faultline.actors.readahead.Heuristics;
 import io.faultline.actors.readahead.ProposedReadahead;
 import io.faultline.actors.readahead.ReadaheadHeuristic;
@@ -17,6 +15,7 @@ import io.faultline.config.TracedObjects;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -163,7 +162,10 @@ final class ReadaheadScopes {
   long objectDecisions() {
     return objectScope < 0 || ofObjects().equals(experiment.readahead())
         ? 0
-        : all.stream().skip(objectScope).mapToLong(scope -> scope.windows().decisions()).sum();
+        : all.stream()
+            .skip(objectScope)
+            .mapToLong(scope -> scope.observed().windows().decisions())
+            .sum();
   }
 
   /**
@@ -195,8 +197,7 @@ final class ReadaheadScopes {
 
   private ReadaheadScope newScope(ReadaheadHeuristic heuristic) {
     ReadaheadState state = initialState(heuristic);
-    return new ReadaheadScope(
-        heuristic, state, new WindowHistogram(runnables), new HitLedger(ledgerRows, 1));
+    return new ReadaheadScope(heuristic, state, byAddresses(all.size()), ledgerRows);
   }
 
   private ReadaheadState initialState(ReadaheadHeuristic heuristic) {
@@ -246,6 +247,11 @@ final class ReadaheadScopes {
     } else {
       scope.restart(initial);
     }
+  }
+
+  /** The state that the proposed patch keeps for a thread in a scope; empty if there is none. */
+  Optional<ProposedReadahead.Own> own(int scope, int thread) {
+    return proposed == null ? Optional.empty() : proposed.own(all.get(scope).state(), thread);
   }
 
   /** Name of the actor that has a scope's statistics. */

@@ -70,6 +70,7 @@ final class SwapinNrPagesSplit implements Split {
       if (loaded != null) {
         ReadaheadState shared = scope(miss.fault()).state();
         shared.set(shared.hits(), loaded.offset(), loaded.window());
+        scope(miss.fault()).observed().changed(0);
       }
     }
   }
@@ -98,6 +99,7 @@ final class SwapinNrPagesSplit implements Split {
     }
     long offset = storesOffset ? SwapEntry.slot(read.fault().entry()) : shared.previousPosition();
     shared.set(shared.hits(), offset, read.window());
+    scope(read.fault()).observed().changed(0);
   }
 
   private ReadaheadScope scope(SwapFault fault) {

@@ -137,12 +137,8 @@ public final class HitLedger {
    * @param provider whose miss read the page; {@link LedgerRows#NOBODY} if none did
    * @param flagged whether the page carried the readahead flag: a hit
    * @param left what the counter holds now
+   * @param at the virtual time, which may lie ahead, with nothing else before it
    */
-  public void found(int counter, int task, int provider, boolean flagged, int left) {
-    found(counter, task, provider, flagged, left, now.getAsLong());
-  }
-
-  /** The same at a virtual time that may lie ahead, with nothing else before it. */
   public void found(int counter, int task, int provider, boolean flagged, int left, long at) {
     HitQueue queue = counters[counter];
     int more = left - queue.hits();

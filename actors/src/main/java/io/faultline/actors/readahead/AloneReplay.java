@@ -68,10 +68,10 @@ final class AloneReplay {
   }
 
   /** Replays a fault that really missed, and that read the given window. */
-  Outcome missed(long position, long page, long previous, int window, long stride, int behind) {
+  Outcome missed(long position, long page, long previous, ReadaheadWindow window) {
     // If a real window had the page, it was lost to reclaim and not to the shared state.
     boolean reclaimed = real.take(page);
-    place(real, position, page, previous, window, stride, behind);
+    place(real, position, page, previous, window.pages(), window.stride(), window.behind());
     boolean covered = alone.take(page);
     if (covered && reclaimed && heuristic.hearsOfEvictions()) {
       heuristic.unusedDropped(state, 1);

@@ -10,7 +10,9 @@ import io.faultline.config.ConfigError;
 import io.faultline.protocol.FaultStep.Hop;
 import io.faultline.protocol.PolicyFailure;
 import io.faultline.protocol.SwapEntry;
+import io.faultline.protocol.observation.ReadaheadEvent.State;
 import java.util.Arrays;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -59,6 +61,7 @@ public final class CollapseWatch {
   private final Rules rules;
   private final ReadaheadState start;
   private final HitLedger ledger;
+  private final LongSupplier swappedOut;
   private final long beganAt;
   private final int[] tasks;
   private final @Nullable Watched[] watched;
@@ -71,21 +74,22 @@ public final class CollapseWatch {
   private boolean isShared;
   private boolean failed;
   private long previous;
-  private long swappedOut;
-  private @Nullable FaultContext fault;
+  private @Nullable ReadaheadScope described;
 
   /**
    * Begins with the measured phase.
    *
    * @param state the shared state, from whose present values each replay starts
+   * @param swappedOut how many pages were written to swap, if the heuristic hears of that
    * @param tasks the tasks to watch, in ascending order
    */
-  public CollapseWatch(Rules rules, ReadaheadState state, HitLedger ledger, int[] tasks) {
+  CollapseWatch(Rules rules, State state, HitLedger ledger, LongSupplier swappedOut, int[] tasks) {
+    this.swappedOut = swappedOut;
     this.rules = rules;
     this.ledger = ledger;
     this.tasks = tasks.clone();
-    start = new ReadaheadState(state.hits(), state.previousPosition(), state.lastWindow());
-    previous = state.previousPosition();
+    start = new ReadaheadState(state.hits(), state.position(), state.window());
+    previous = state.position();
     beganAt = ledger.now();
     watched = new Watched[tasks.length];
     try {
@@ -111,7 +115,7 @@ public final class CollapseWatch {
    * @param page the virtual page number, or the swap entry if windows lie around slots
    * @param previousAfter the previous position of the shared state after the fault
    */
-  public void found(int task, long page, boolean flagged, long previousAfter, long nanos) {
+  void found(int task, long page, boolean flagged, long previousAfter, long nanos) {
     try {
       Watched one = watched(task);
       if (one != null) {
@@ -127,17 +131,17 @@ public final class CollapseWatch {
   }
 
   /** Notes a miss and its window. The other parameters are those of {@link #found}. */
-  public void missed(int task, long page, int window, long stride, int behind, long previousAfter) {
+  void missed(int task, long page, ReadaheadWindow window, long previousAfter) {
     try {
       Watched one = watched(task);
       if (one != null) {
         long position = position(page);
         boolean hidden =
             rewardsAdjacency
-                && window == 1
+                && window.pages() == 1
                 && isAdjacent(position, one.ownPrevious)
                 && !isAdjacent(position, previous);
-        Outcome alone = one.replay.missed(position, page, previous, window, stride, behind);
+        Outcome alone = one.replay.missed(position, page, previous, window);
         // Until a second task comes, this one really is alone.
         boolean lost = isShared && alone == Outcome.HIT;
         one.episodes.fault(ledger.now() - beganAt, false, lost, hidden);
@@ -163,20 +167,16 @@ public final class CollapseWatch {
     }
   }
 
-  /** Announces the fault that is noted next, for a {@link FaultAwareHeuristic}. */
-  void handles(FaultContext next) {
-    fault = next;
+  /** Lets each replay see the {@link FaultContext} that the heuristic of a scope has just seen. */
+  public CollapseWatch seeingFaultsOf(ReadaheadScope scope) {
+    described = scope;
+    return this;
   }
 
   /** Notes that the second lookup of a fault has set the previous position. */
-  public void retried(int task, long position) {
+  void retried(int task, long position) {
     positionWriters.add(ledger.rows().of(task));
     previous = position;
-  }
-
-  /** Notes pages that were written to swap, for a heuristic that hears of evictions. */
-  void swappedOut(long pages) {
-    swappedOut += pages;
   }
 
   private void fail(RuntimeException cause) {
@@ -226,9 +226,9 @@ public final class CollapseWatch {
       one.rivals.add(Cause.STATE_CHANGED, users);
       watched[index] = one;
     }
-    one.replay.swappedOut(swappedOut);
-    if (fault != null) {
-      one.replay.handles(fault);
+    one.replay.swappedOut(swappedOut.getAsLong());
+    if (described != null) {
+      one.replay.handles(described.state().currentFault());
     }
     return one;
   }

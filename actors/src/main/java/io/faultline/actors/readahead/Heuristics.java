@@ -92,6 +92,11 @@ public final class Heuristics {
     return UserClasses.implementsType(experiment.readahead().algorithm(), StatisticsActor.class);
   }
 
+  /** Whether a heuristic wants the {@link FaultContext} of each fault. */
+  public static boolean seesFaults(ReadaheadHeuristic heuristic) {
+    return GuardedHeuristic.author(heuristic) instanceof FaultAwareHeuristic;
+  }
+
   private static Named builtIn(String name) {
     for (Named named : ALL) {
       if (named.name().equals(name)) {

@@ -21,8 +21,8 @@ public final class HitCounterLine {
     this.hits = new int[account.cpus()];
   }
 
-  void hit(int cpu, int count) {
-    hits[cpu] += count;
+  void hit(int cpu) {
+    hits[cpu]++;
   }
 
   /** Books the writes of a miss and of the hits before it. The answer follows the lost time. */

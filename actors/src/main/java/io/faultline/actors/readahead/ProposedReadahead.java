@@ -85,17 +85,23 @@ public final class ProposedReadahead implements FaultAwareHeuristic {
   }
 
   /** The thread's own state; empty unless its last miss used this shared state. */
-  Optional<Own> own(ReadaheadState state, int task) {
+  public Optional<Own> own(ReadaheadState state, int task) {
     OfTask own = tasks.get(task);
     return own.shared == state
         ? Optional.of(new Own(own.hits, own.previous, own.window, own.debt >= DEBT_LIMIT))
         : Optional.empty();
   }
 
-  /** The position from which a task's direction is judged. */
-  long comesFrom(ReadaheadState state, int task) {
-    OfTask own = tasks.get(task);
-    return own.shared == state ? own.previous : state.previousPosition();
+  /** A task's direction is judged from its own position. */
+  @Override
+  public ReadaheadState newState(int hits, long previousPosition, int lastWindow) {
+    return new ReadaheadState(hits, previousPosition, lastWindow) {
+      @Override
+      long comesFrom() {
+        OfTask own = tasks.get(currentFault().task());
+        return own.shared == this ? own.previous : previousPosition();
+      }
+    };
   }
 
   @Override

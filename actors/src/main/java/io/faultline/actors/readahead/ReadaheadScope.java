@@ -1,44 +1,27 @@
 package io.faultline.actors.readahead;
 
-import io.faultline.actors.observe.HitLedger;
-import io.faultline.actors.observe.WindowHistogram;
-import io.faultline.protocol.ReadaheadMessage;
+import io.faultline.actors.observe.LedgerRows;
+import io.faultline.protocol.SwapEntry;
 import io.faultline.protocol.SwapFault;
 import io.faultline.protocol.observation.ReadaheadEvent;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** What the tasks of one scope share: a heuristic, what it remembers, and what it decided. */
-public final class ReadaheadScope {
+/** What the tasks of one scope share: a heuristic, and what it remembers. */
+public final class ReadaheadScope implements ReadaheadObserver.States {
 
   private final ReadaheadHeuristic heuristic;
   private ReadaheadState state;
-  private final WindowHistogram windows;
-  private final HitLedger ledger;
+  private final boolean byAddresses;
+  private final ReadaheadObserver observed;
   private @Nullable FaultContexts contexts;
-  private long unearnedHits;
-  private long swappedOut;
-  private @Nullable CollapseWatch watch;
 
-  /**
-   * A scope in a given state.
-   *
-   * @param heuristic decides the windows
-   * @param state what it remembers
-   * @param windows counts the decisions
-   * @param ledger follows the hits, in its one counter
-   */
+  /** A scope in a given state, whose windows lie around addresses or around slots. */
   public ReadaheadScope(
-      ReadaheadHeuristic heuristic,
-      ReadaheadState state,
-      WindowHistogram windows,
-      HitLedger ledger) {
+      ReadaheadHeuristic heuristic, ReadaheadState state, boolean byAddresses, LedgerRows rows) {
     this.heuristic = heuristic;
     this.state = state;
-    this.windows = windows;
-    this.ledger = ledger;
-    this.unearnedHits = state.hits();
-    ledger.restarted(0, state.hits());
+    this.byAddresses = byAddresses;
+    this.observed = new ReadaheadObserver(rows, this, 1);
   }
 
   /** Decides the windows. */
@@ -51,102 +34,50 @@ public final class ReadaheadScope {
     return state;
   }
 
-  /** The state as observers get it; empty if a user's actor keeps it. */
-  public Optional<ReadaheadEvent.State> observed() {
-    return heuristic instanceof RelayedWindows
-        ? Optional.empty()
-        : Optional.of(
-            new ReadaheadEvent.State(state.hits(), state.previousPosition(), state.lastWindow()));
+  public ReadaheadObserver observed() {
+    return observed;
   }
 
-  /** The state that the proposed patch keeps for a thread in this scope; empty if there is none. */
-  public Optional<ProposedReadahead.Own> own(int thread) {
-    return heuristic instanceof ProposedReadahead proposed
-        ? proposed.own(state, thread)
-        : Optional.empty();
+  boolean byAddresses() {
+    return byAddresses;
   }
 
-  /** Counts the decisions. */
-  public WindowHistogram windows() {
-    return windows;
-  }
-
-  /** Who earned and who spent the hits. */
-  public HitLedger ledger() {
-    return ledger;
-  }
-
-  /** Hits that no task earned: those at the start, and what swapoff's variants made of them. */
-  public long unearnedHits() {
-    return unearnedHits;
-  }
-
-  /** Describes each fault to the heuristic from now on, if it wants to see them. */
+  /** Describes each fault to the heuristic from now on. */
   public void describeFaultsWith(FaultContexts source) {
-    contexts = GuardedHeuristic.author(heuristic) instanceof FaultAwareHeuristic ? source : null;
+    contexts = source;
   }
 
-  /** Announces the fault for which the heuristic is called next. */
-  void handles(SwapFault fault) {
+  /** The state for the next call of the heuristic, which can find the fault's context there. */
+  ReadaheadState stateFor(SwapFault fault, long nanos) {
     if (contexts != null) {
-      handles(contexts.of(fault, ledger.now()));
+      state.currentFault(contexts.of(fault, nanos));
     }
+    return state;
   }
 
-  /** The same for one of several hits in a row. */
-  void handles(ReadaheadMessage.Hits hits, int index) {
-    if (contexts != null) {
-      SwapFault first = hits.run().fault();
-      SwapFault fault =
-          new SwapFault(
-              first.task(),
-              first.cpu(),
-              first.vma(),
-              first.page() + index,
-              hits.run().entries()[index],
-              first.cause(),
-              first.replyTo());
-      handles(contexts.of(fault, hits.times()[index]));
-    }
+  long position(SwapFault fault) {
+    return byAddresses ? pageOf(fault) : SwapEntry.slot(fault.entry());
   }
 
-  private void handles(FaultContext fault) {
-    state.currentFault(fault);
-    if (watch != null) {
-      watch.handles(fault);
-    }
+  @Override
+  public long pageOf(SwapFault fault) {
+    return byAddresses ? VirtualPages.of(fault.vma(), fault.page()) : fault.entry();
   }
 
-  /** Watches some tasks for a collapse from now on. */
-  public CollapseWatch watch(CollapseWatch.Rules rules, int[] tasks) {
-    watch = new CollapseWatch(rules, state, ledger, tasks);
-    watch.swappedOut(swappedOut);
-    return watch;
+  @Override
+  public int indexOf(SwapFault fault) {
+    return 0;
   }
 
-  @Nullable CollapseWatch watch() {
-    return watch;
-  }
-
-  /** Notes that the heuristic was told of pages that were written to swap. */
-  void swappedOut(int pages) {
-    swappedOut += pages;
-    if (watch != null) {
-      watch.swappedOut(pages);
-    }
-  }
-
-  /** Forgets everything but what it decided. */
-  void forget() {
-    restart(heuristic.newState());
+  @Override
+  public ReadaheadEvent.State readahead(int index) {
+    return new ReadaheadEvent.State(state.hits(), state.previousPosition(), state.lastWindow());
   }
 
   /** Replaces the state with a new one of the same heuristic. No fault may be under way. */
   public void restart(ReadaheadState fresh) {
-    unearnedHits += fresh.hits() - state.hits();
     state = fresh;
-    swappedOut = 0;
-    ledger.restarted(0, fresh.hits());
+    observed.restarted(0);
   }
 
   /**
@@ -157,15 +88,13 @@ public final class ReadaheadScope {
    * @param lastWindow last window in pages, at least 0
    */
   public void startFrom(int hits, long previousPosition, int lastWindow) {
-    unearnedHits += hits - state.hits();
     state.set(hits, previousPosition, lastWindow);
-    ledger.restarted(0, hits);
+    observed.restarted(0);
   }
 
   /** Makes the hits a given number, whatever was earned. */
   void give(int hits) {
-    unearnedHits += hits - state.hits();
     state.set(hits, state.previousPosition(), state.lastWindow());
-    ledger.changed(0, hits);
+    observed.changed(0);
   }
 }

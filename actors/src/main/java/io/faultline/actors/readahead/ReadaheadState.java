@@ -109,6 +109,11 @@ public class ReadaheadState {
     return lastWindow;
   }
 
+  /** The position from which the direction of the current fault is judged. */
+  long comesFrom() {
+    return previousPosition;
+  }
+
   /** The fault that is being handled. It is set only for a {@link FaultAwareHeuristic}. */
   FaultContext currentFault() {
     return currentFault;

@@ -27,6 +27,7 @@ public final class UserStatistics extends MachineActor<ReadaheadMessage> {
     this.scope = scope;
     this.user = user;
     this.contexts = contexts;
+    scope.observed().hideStates();
   }
 
   /** Ends the work of the kernel's heuristic in a scope, and returns the state that it leaves. */
@@ -47,7 +48,7 @@ public final class UserStatistics extends MachineActor<ReadaheadMessage> {
       builtIn.receive(hit);
       user.tell(
           new StatisticsActor.Hit(
-              contexts.of(hit.fault(), user.now()), builtIn.position(hit.fault())));
+              contexts.of(hit.fault(), user.now()), scope.position(hit.fault())));
     } else if (!(message instanceof ReadaheadMessage.Hits)) {
       builtIn.receive(message);
     } else {
@@ -61,7 +62,7 @@ public final class UserStatistics extends MachineActor<ReadaheadMessage> {
             new StatisticsActor.Miss(
                 id,
                 contexts.of(miss.fault(), user.now()),
-                builtIn.position(miss.fault()),
+                scope.position(miss.fault()),
                 scope.state().previousPosition(),
                 builtIn.pageCluster(),
                 replyTo),

@@ -8,8 +8,8 @@ package io.faultline.actors.readahead;
  * <p>The word holds the page address of the previous access in bits 63 to 12, the window in bits 11
  * to 6 and the hits in bits 5 to 0. Read as stored, a word of 0 means: never used, 4 hits.
  *
- * <p>The static functions are pure. An instance decides windows and holds the last result, so that
- * a miss allocates nothing; it has one owner.
+ * <p>The static functions are pure. An instance decides windows and holds the last result; it has
+ * one owner.
  */
 public final class VmaReadahead {
 
@@ -92,7 +92,8 @@ public final class VmaReadahead {
    * @param vmaFirst first virtual page number of the VMA
    * @param vmaEnd one past the last virtual page number of the VMA
    */
-  public void decide(long stored, long faultPage, int pageCluster, long vmaFirst, long vmaEnd) {
+  public ReadaheadWindow decide(
+      long stored, long faultPage, int pageCluster, long vmaFirst, long vmaEnd) {
     long before = fresh(stored);
     long previousPage = before >>> PAGE_SHIFT;
     state.set(hits(before), previousPage, window(before));
@@ -102,6 +103,7 @@ public final class VmaReadahead {
             ? stored
             : pack(state.previousPosition() << PAGE_SHIFT, state.lastWindow(), state.hits());
     place(pages, 0, 0, previousPage, faultPage, vmaFirst, vmaEnd);
+    return new ReadaheadWindow(pages, 0, 0, previousPage, pageCluster);
   }
 
   /**

@@ -595,22 +595,27 @@ public final class SlotTable {
 
   /** The slots of a window, in the order in which they are read. */
   public long[] entriesOf(SwapCacheMessage.ReadWindow read) {
-    long entry = read.fault().entry();
-    int slot = SwapEntry.slot(entry);
-    int size = areaPages(entry);
-    long stride = read.stride();
-    long step = Math.max(1, Math.abs(stride));
-    long first =
-        stride == 0
-            ? ClusterWindow.start(slot, read.window())
-            : StridedWindow.first(slot, read.window(), stride, read.behind(), 1);
-    long last =
-        stride == 0
-            ? ClusterWindow.end(slot, read.window(), size)
-            : StridedWindow.last(slot, read.window(), stride, read.behind(), size - 1L);
-    return LongStream.rangeClosed(0, (last - first) / step)
-        .map(i -> entry - slot + first + i * step)
+    long last = lastOf(read);
+    long step = Math.max(1, Math.abs(read.stride()));
+    return LongStream.iterate(firstOf(read), entry -> entry <= last, entry -> entry + step)
         .toArray();
+  }
+
+  long firstOf(SwapCacheMessage.ReadWindow read) {
+    int slot = SwapEntry.slot(read.fault().entry());
+    long header = read.fault().entry() - slot;
+    return read.stride() == 0
+        ? header + ClusterWindow.start(slot, read.window())
+        : header + StridedWindow.first(slot, read.window(), read.stride(), read.behind(), 1);
+  }
+
+  long lastOf(SwapCacheMessage.ReadWindow read) {
+    int slot = SwapEntry.slot(read.fault().entry());
+    long header = read.fault().entry() - slot;
+    int size = areaPages(header);
+    return read.stride() == 0
+        ? header + ClusterWindow.end(slot, read.window(), size)
+        : header + StridedWindow.last(slot, read.window(), read.stride(), read.behind(), size - 1L);
   }
 
   /** The first slot of a range that is not free, or else its end. */

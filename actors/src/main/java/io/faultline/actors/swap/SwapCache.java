@@ -3,7 +3,6 @@ package io.faultline.actors.swap;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Behaviors;
-import io.faultline.actors.observe.SlotOrder;
 import io.faultline.actors.observe.Vmstat;
 import io.faultline.actors.observe.VmstatItem;
 import io.faultline.actors.readahead.StatisticsRoutes;
@@ -14,7 +13,6 @@ import io.faultline.protocol.BlockDeviceMessage;
 import io.faultline.protocol.Charged;
 import io.faultline.protocol.CpusMessage;
 import io.faultline.protocol.Dispatched;
-import io.faultline.protocol.FaultStep;
 import io.faultline.protocol.FaultStep.Hop;
 import io.faultline.protocol.MachineActor;
 import io.faultline.protocol.MemoryMessage;
@@ -76,6 +74,7 @@ import io.faultline.protocol.VmaMessage.Missed;
 import io.faultline.protocol.VmaMessage.PageReady;
 import io.faultline.protocol.ZswapMessage;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.IntToLongFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -169,9 +168,8 @@ public final class SwapCache extends MachineActor<SwapCacheMessage> {
       @Nullable ActorRef<ZswapMessage> zswap) {}
 
   private final Tracepoints trace;
-  private final LookupTracepoints received;
+  private final SwapinObserver observed;
   private final SlotTable slots;
-  private final SlotOrder order;
   private final PlugTable plugs;
   private final SwapCharges charges;
   private final SwapLocks locks;
@@ -199,9 +197,8 @@ public final class SwapCache extends MachineActor<SwapCacheMessage> {
 
   private SwapCache(SwapCacheState state, Surroundings outside, ActorRef<SwapCacheMessage> self) {
     this.slots = state.slots();
-    this.order = state.use().slotOrder();
     this.trace = slots.trace();
-    this.received = new LookupTracepoints(slots, trace);
+    this.observed = new SwapinObserver(slots, state.use(), trace);
     this.plugs = state.plugs();
     this.charges = state.charges();
     this.locks = state.locks();
@@ -216,7 +213,7 @@ public final class SwapCache extends MachineActor<SwapCacheMessage> {
     io = new PageIo(state, zram, outside, self);
     races = new SwapinRaces(state, outside, self);
     byIndex = new IndexReadahead(outside, self);
-    swapin = new Swapin(state, races, byIndex, references, lock, io, outside, self);
+    swapin = new Swapin(state, observed, races, byIndex, references, lock, io, outside, self);
     pageout = new Pageout(state, references, lock, io, outside, self);
     letGo = new PagesLetGo(slots, references, outside.memory());
     writeback = new ZswapWriteback(state, references, lock, io, swapin, outside, self);
@@ -244,10 +241,10 @@ public final class SwapCache extends MachineActor<SwapCacheMessage> {
   @Override
   protected void onMessage(SwapCacheMessage message) {
     if (message instanceof Lookup lookup) {
-      received.lookup(lookup.fault());
+      observed.lookedUp(lookup.fault());
       lookup(lookup.fault());
     } else if (message instanceof ReadWindow read) {
-      received.window(read);
+      observed.window(read);
       swapin.readWindow(read);
     } else if (message instanceof Charged charged) {
       charged(charged);
@@ -260,10 +257,10 @@ public final class SwapCache extends MachineActor<SwapCacheMessage> {
     } else if (message instanceof LookupRun run) {
       lookup(run);
     } else if (message instanceof ReadEntries read) {
-      received.window(read.fault(), read.entries(), read.stolen());
+      observed.window(read.fault(), read.entries(), read.stolen());
       swapin.readEntries(read);
     } else if (message instanceof Unuse unuse) {
-      received.lookup(unuse.fault());
+      observed.lookedUp(unuse.fault());
       unuse(unuse.fault(), unuse.rules());
     } else if (message instanceof Evict evict) {
       pageout.evict(evict);
@@ -311,9 +308,7 @@ public final class SwapCache extends MachineActor<SwapCacheMessage> {
     } else if (message instanceof SwapFull full) {
       references.swapFull(full.full());
     } else if (message instanceof LookupFolio lookup) {
-      trace.step(
-          lookup.fault().task(), Hop.FOLIO_WANTED, Integer.highestOneBit(lookup.sizes()), false);
-      received.lookup(lookup.fault());
+      observed.lookedUp(lookup);
       lookup(lookup);
     } else if (message instanceof MapFolio asked) {
       folios.map(asked);
@@ -348,7 +343,7 @@ public final class SwapCache extends MachineActor<SwapCacheMessage> {
     } else if (message instanceof SwapCacheMessage.DropWritten written) {
       writeback.drop(written.frame(), written.evictionAge());
     } else if (message instanceof SwapCacheMessage.ReadPart part) {
-      received.window(part.fault(), part.entries(), part.stolen());
+      observed.window(part.fault(), part.entries(), part.stolen());
       swapin.readPart(part);
     } else if (message instanceof SwapCacheMessage.Prefetch asked) {
       swapin.prefetch(asked);
@@ -381,7 +376,6 @@ public final class SwapCache extends MachineActor<SwapCacheMessage> {
   /** {@code swap_cache_get_folio} for a fault. */
   private void lookup(SwapFault fault) {
     byIndex.lookedUp(fault);
-    order.lookedUp(fault.task(), fault.vma(), fault.page(), fault.entry());
     if (fault.isOvertaken()) {
       lookupStale(fault);
     } else if (races.mayMeetCharge(fault.entry())) {
@@ -434,6 +428,7 @@ public final class SwapCache extends MachineActor<SwapCacheMessage> {
   /** The same where a miss may read a large folio. */
   private void lookup(LookupFolio asked) {
     if (!folios.read(asked)) {
+      observed.wantsPage(asked.fault());
       lookup(asked.fault());
     }
   }
@@ -449,6 +444,7 @@ public final class SwapCache extends MachineActor<SwapCacheMessage> {
         && !references.freesWhenMapped(entries[hits])) {
       hits++;
     }
+    observed.lookedUp(run, Math.max(1, hits));
     if (hits == 0) {
       lookup(fault);
       return;
@@ -459,7 +455,6 @@ public final class SwapCache extends MachineActor<SwapCacheMessage> {
       frames[i] = slots.frame(entries[i]);
       contents[i] = slots.content(entries[i]);
       slots.clearReadahead(entries[i]);
-      order.lookedUp(fault.task(), fault.vma(), fault.page() + i, entries[i]);
       slots.map(entries[i], fault.vma(), fault.page() + i);
     }
     locks.mapped(fault.cpu(), entries[hits - 1], hits);
@@ -547,10 +542,10 @@ public final class SwapCache extends MachineActor<SwapCacheMessage> {
   /** {@code swapin_readahead}. */
   private void readAhead(SwapFault fault) {
     if (byIndex.serves(fault)) {
-      order.missed(fault.task(), fault.entry());
+      observed.asksStatistics(fault);
       byIndex.missed(fault);
     } else if (!vmaDecides(fault)) {
-      order.missed(fault.task(), fault.entry());
+      observed.asksStatistics(fault);
       statistics(fault).tell(new ChooseWindow(fault, false, self));
     } else if (readahead.off()) {
       swapin.readAlone(fault);
@@ -606,10 +601,7 @@ public final class SwapCache extends MachineActor<SwapCacheMessage> {
       return;
     }
     races.chargeEnds();
-    if (trace.isOn() && plug.fault() != null) {
-      trace.step(
-          plug.fault().task(), new FaultStep.Allocated(frames.length, charged.restored().length));
-    }
+    observed.charged(Objects.requireNonNull(plug.fault()), charged);
     if (frames.length == 0 && plug.folio() != null) {
       swapin.giveUp(plug, request);
       lookup(plug.folio().below(plug.entries().length));

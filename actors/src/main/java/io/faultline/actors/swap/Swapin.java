@@ -4,15 +4,12 @@ import akka.actor.typed.ActorRef;
 import io.faultline.actors.observe.ReadaheadUse;
 import io.faultline.actors.observe.Vmstat;
 import io.faultline.actors.observe.VmstatItem;
-import io.faultline.actors.readahead.ClusterWindow;
-import io.faultline.actors.readahead.StridedWindow;
 import io.faultline.actors.swap.PageWaiters.Waiter;
 import io.faultline.actors.swap.SwapCache.Surroundings;
 import io.faultline.actors.work.Work;
 import io.faultline.actors.work.WorkAccount;
 import io.faultline.config.KernelRule;
 import io.faultline.config.ReadaheadSpec.Marking;
-import io.faultline.protocol.FaultStep;
 import io.faultline.protocol.FaultStep.Hop;
 import io.faultline.protocol.MemoryMessage;
 import io.faultline.protocol.MemoryMessage.Charge;
@@ -25,13 +22,11 @@ import io.faultline.protocol.SwapCacheMessage.ReadWindow;
 import io.faultline.protocol.SwapCacheMessage.Unplugged;
 import io.faultline.protocol.SwapEntry;
 import io.faultline.protocol.SwapFault;
-import io.faultline.protocol.Tracepoints;
 import io.faultline.protocol.VirtualClock;
 import io.faultline.protocol.VmaMessage.NoMemory;
 import io.faultline.protocol.VmaMessage.PageReady;
 import io.faultline.protocol.ZswapMessage;
 import io.faultline.protocol.ZswapMessage.Load;
-import io.faultline.protocol.observation.SwapCacheEvent;
 import java.util.Arrays;
 import java.util.Objects;
 import java.util.function.IntPredicate;
@@ -44,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Swapin {
 
-  private final Tracepoints trace;
+  private final SwapinObserver observed;
   private final SlotTable slots;
   private final SwapCharges charges;
   private final SwapLocks locks;
@@ -75,6 +70,7 @@ final class Swapin {
 
   Swapin(
       SwapCacheState state,
+      SwapinObserver observed,
       SwapinRaces races,
       IndexReadahead byIndex,
       SlotReferences references,
@@ -83,7 +79,7 @@ final class Swapin {
       Surroundings outside,
       ActorRef<SwapCacheMessage> self) {
     this.slots = state.slots();
-    this.trace = slots.trace();
+    this.observed = observed;
     this.charges = state.charges();
     this.locks = state.locks();
     this.plugs = state.plugs();
@@ -111,24 +107,12 @@ final class Swapin {
   /** Reads a window of slots. */
   void readWindow(ReadWindow read) {
     SwapFault fault = read.fault();
-    int pages = read.window();
-    long stride = read.stride();
-    long entry = fault.entry();
-    int slot = SwapEntry.slot(entry);
-    long first = entry - slot;
-    long last = entry - slot;
-    if (stride == 0) {
-      first += ClusterWindow.start(slot, pages);
-      last += ClusterWindow.end(slot, pages, slots.areaPages(entry));
-    } else {
-      first += StridedWindow.first(slot, pages, stride, read.behind(), 1);
-      last += StridedWindow.last(slot, pages, stride, read.behind(), slots.areaPages(entry) - 1L);
-    }
-    long step = first == last ? 1 : Math.max(1, Math.abs(stride));
+    long first = slots.firstOf(read);
+    long last = slots.lastOf(read);
+    long step = first == last ? 1 : Math.max(1, Math.abs(read.stride()));
     int visited = (int) ((last - first) / step) + 1;
     if (races.mayMeetCharge(first, last, step)) {
-      long[] entries = LongStream.iterate(first, each -> each + step).limit(visited).toArray();
-      readEntries(new SwapCacheMessage.ReadEntries(fault, entries, read.stolen()));
+      readEntries(new SwapCacheMessage.ReadEntries(fault, slots.entriesOf(read), read.stolen()));
       return;
     }
     int count = 0;
@@ -227,9 +211,7 @@ final class Swapin {
         new ChargeFolio(
             open(PlugInFlight.ofFolio(entries, lookup), fault, false), lookup.reclaims());
     long lost = locks.settle();
-    if (trace.isOn()) {
-      traceCharge(fault, entries, lost, Hop.CHARGE_FOLIO, lookup.reclaims());
-    }
+    observed.charges(fault, entries, lost, Hop.CHARGE_FOLIO, lookup.reclaims());
     if (lost > 0) {
       clock.tellAfter(lost, memory, charge);
     } else {
@@ -314,17 +296,8 @@ final class Swapin {
     claim(plug, fault);
     long delay = cpuNanos + locks.settle();
     Charge charge = open(plug, fault, plugged);
-    if (trace.isOn()) {
-      traceCharge(fault, plug.entries(), delay, Hop.CHARGE, charge.pastCache());
-    }
+    observed.charges(fault, plug.entries(), delay, Hop.CHARGE, charge.pastCache());
     clock.tellAfter(delay, memory, charge);
-  }
-
-  private void traceCharge(SwapFault fault, long[] entries, long delay, Hop hop, boolean flag) {
-    trace.emit(
-        new SwapCacheEvent.SwapIn(
-            trace.now(), trace.actor(), trace.task(fault.task()), trace.pages(entries)));
-    trace.stepAfter(delay, fault.task(), new FaultStep.Plain(hop, entries.length, flag));
   }
 
   /** Takes the locks for the slots of a plug. */
@@ -355,9 +328,6 @@ final class Swapin {
     }
     int request = plugs.open(plug, count);
     boolean mayFail = fault.unuse() && !asleep; // a sleeping task cannot give up
-    if (!fault.prefetches()) {
-      use.asksForMemory(fault.task());
-    }
     races.chargeBegins();
     boolean pastCache =
         plug.alone() && (slots.pastCache(entries[0]) || references.isAlone(fault, entries[0]));
@@ -392,9 +362,6 @@ final class Swapin {
     if (frames.length == 0) {
       chargeFailed(plug, request);
       return;
-    }
-    if (plug.fault() != null && !plug.fault().prefetches()) {
-      use.hasMemory(plug.fault().task());
     }
     for (int i = 0; i < entries.length; i++) {
       slots.assign(entries[i], frames[i]);
@@ -461,7 +428,7 @@ final class Swapin {
 
   /** A task that has its page by now does not sleep, and so keeps its processor. */
   void unplugged(SwapFault fault) {
-    trace.step(fault.task(), Hop.UNPLUGGED);
+    slots.trace().step(fault.task(), Hop.UNPLUGGED);
     waitForTarget(fault, 0, false);
   }
 
@@ -524,9 +491,6 @@ final class Swapin {
   /** Leaves the slots of a plug that has got no frames. */
   void giveUp(PlugInFlight plug, int request) {
     SwapFault fault = Objects.requireNonNull(plug.fault());
-    if (!fault.prefetches()) {
-      use.hasMemory(fault.task());
-    }
     plugs.completed(request, plug.entries().length);
     for (long entry : plug.entries()) {
       slots.untake(entry);

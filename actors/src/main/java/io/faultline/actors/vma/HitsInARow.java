@@ -122,9 +122,10 @@ final class HitsInARow {
       statistics.tell(new Hits(found.run(), times, found.provider()));
       return;
     }
-    SwapFault first = found.run().fault();
     for (int i = 0; i < times.length; i++) {
-      state.noteHit(first.page() + i, first.task(), found.provider(), true, times[i]);
+      SwapFault fault = found.run().fault(i);
+      state.updateReadahead(fault.page(), fault.task(), true);
+      state.observed().hit(fault, true, found.provider(), times[i]);
     }
   }
 }

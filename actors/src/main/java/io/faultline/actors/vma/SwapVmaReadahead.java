@@ -1,7 +1,8 @@
 package io.faultline.actors.vma;
 
 import akka.actor.typed.ActorRef;
-import io.faultline.actors.readahead.ReadaheadTracepoints;
+import io.faultline.actors.readahead.ReadaheadObserver;
+import io.faultline.actors.readahead.ReadaheadWindow;
 import io.faultline.actors.readahead.StatisticsRoutes;
 import io.faultline.actors.readahead.VmaReadahead;
 import io.faultline.protocol.FaultStep.Hop;
@@ -13,7 +14,6 @@ import io.faultline.protocol.SwapFault;
 import io.faultline.protocol.VirtualClock;
 import io.faultline.protocol.VmaMessage.PlaceWindow;
 import java.util.Arrays;
-import java.util.Optional;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 final class SwapVmaReadahead {
 
   private final VmaState state;
-  private final ReadaheadTracepoints trace;
+  private final ReadaheadObserver observed;
   private final PageTable table;
   private final VirtualClock clock;
   private final int pageCluster;
@@ -32,10 +32,7 @@ final class SwapVmaReadahead {
 
   SwapVmaReadahead(VmaState state, Vma.Surroundings outside) {
     this.state = state;
-    this.trace =
-        new ReadaheadTracepoints(
-            state.trace(),
-            fault -> Optional.of(state.readahead(state.word(fault.page(), fault.task()))));
+    this.observed = state.observed();
     this.table = state.table();
     this.clock = outside.clock();
     this.pageCluster = outside.pageCluster();
@@ -47,18 +44,16 @@ final class SwapVmaReadahead {
   /** Counts a fault that found its page in the swap cache, if the VMA decides its own windows. */
   void noteHit(SwapFault fault, boolean flagged, int provider) {
     if (decides && (!fault.unuse() || countsHit(state.fault(fault.task()).walk()))) {
-      trace.begin(fault);
-      state.noteHit(fault.page(), fault.task(), provider, flagged, clock.now());
-      trace.hit(fault, flagged);
+      state.updateReadahead(fault.page(), fault.task(), flagged);
+      observed.hit(fault, flagged, provider, clock.now());
     }
   }
 
   /** The second lookup of a fault that slept makes its address the previous position again. */
   void lookedUpAgain(SwapFault fault) {
     if (decides) {
-      trace.begin(fault);
-      state.noteRetry(fault.page(), fault.task());
-      trace.retried(fault);
+      state.updateReadahead(fault.page(), fault.task(), false);
+      observed.retried(fault);
     } else if (byAddresses != null) {
       byAddresses.of(fault).tell(new ReadaheadMessage.Retried(fault));
     }
@@ -69,7 +64,8 @@ final class SwapVmaReadahead {
     if (decides && state.hasCapturedForks()) {
       int page = state.fault(task).page();
       if (table.present(page) || table.inFault(page)) {
-        state.noteRetry(page, task);
+        state.updateReadahead(page, task, false);
+        observed.moved(state.word(page, task), task);
       }
     }
   }
@@ -80,23 +76,18 @@ final class SwapVmaReadahead {
 
   /** Decides the window of a miss from the VMA's own readahead word. */
   void missed(SwapFault fault) {
-    trace.begin(fault);
-    int index = state.word(fault.page(), fault.task());
-    long word = state.readaheadWord(index);
-    int hits = VmaReadahead.hits(VmaReadahead.fresh(word));
-    readahead.decide(
-        word,
-        state.virtualPage(fault.page()),
-        pageCluster,
-        state.virtualPage(0),
-        state.virtualEnd());
-    state.readaheadWord(index, readahead.word());
-    boolean stolen = false;
-    if (pageCluster > 0) {
-      state.windows().count(fault.task(), fault.entry(), readahead.window(), hits);
-      stolen = state.noteDecision(fault.page(), fault.task(), readahead.window());
+    if (pageCluster == 0) {
+      observed.tookLargest(fault, 1);
+      swapCache.tell(new ReadEntries(fault, new long[] {fault.entry()}, false));
+      return;
     }
-    trace.chose(fault, readahead.window(), stolen);
+    int index = state.indexOf(fault);
+    long word = state.readaheadWord(index);
+    ReadaheadWindow window =
+        readahead.decide(
+            word, state.pageOf(fault), pageCluster, state.virtualPage(0), state.virtualEnd());
+    state.readaheadWord(index, readahead.word());
+    boolean stolen = observed.chose(fault, window);
     swapCache.tell(new ReadEntries(fault, windowEntries(fault), stolen));
   }
 

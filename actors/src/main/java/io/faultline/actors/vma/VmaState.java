@@ -1,15 +1,13 @@
 package io.faultline.actors.vma;
 
 import io.faultline.actors.observe.Blocks;
-import io.faultline.actors.observe.HitLedger;
 import io.faultline.actors.observe.LedgerRows;
 import io.faultline.actors.observe.Vmstat;
-import io.faultline.actors.observe.WindowHistogram;
-import io.faultline.actors.readahead.CollapseWatch;
-import io.faultline.actors.readahead.ReadaheadState;
+import io.faultline.actors.readahead.ReadaheadObserver;
 import io.faultline.actors.readahead.VmaReadahead;
 import io.faultline.protocol.MemoryMessage;
 import io.faultline.protocol.Span;
+import io.faultline.protocol.SwapFault;
 import io.faultline.protocol.TaskMessage.Served;
 import io.faultline.protocol.Tracepoints;
 import io.faultline.protocol.Tracepoints.Topic;
@@ -25,7 +23,7 @@ import java.util.function.ObjIntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** What a VMA owns: its page table, its readahead word, the faults of its tasks, its counters. */
-public final class VmaState {
+public final class VmaState implements ReadaheadObserver.States {
 
   private static final int PAGE_SHIFT = 12;
 
@@ -40,17 +38,14 @@ public final class VmaState {
   /** The same in one, without gaps. */
   private final List<FaultInProgress> allFaults = new ArrayList<>();
 
-  private final WindowHistogram windows;
-  private final HitLedger ledger;
+  private final ReadaheadObserver observed;
   private final long firstVirtualPage;
   private final Vmstat vmstat = new Vmstat();
   private final Map<Integer, Integer> forks;
   private final long[] readaheadWords;
-  private final @Nullable CollapseWatch[] watches;
 
   private @Nullable ObjIntConsumer<Long> slotListener;
   private int mm;
-  private long hitsLost;
   private boolean beingCharged;
   private boolean poisons;
   private @Nullable PagesBySlot pagesBySlot;
@@ -95,14 +90,7 @@ public final class VmaState {
             [Math.max(
                 table.pages() / table.rowPages(),
                 forks.isEmpty() ? 0 : 1 + Collections.max(forks.values()))];
-    this.watches = new CollapseWatch[readaheadWords.length];
-    this.windows = new WindowHistogram(rows.tasks());
-    this.ledger = new HitLedger(rows, readaheadWords.length);
-    if (!table.object()) {
-      for (int word = 0; word < readaheadWords.length; word++) {
-        ledger.restarted(word, hits(word));
-      }
-    }
+    this.observed = new ReadaheadObserver(rows, this, readaheadWords.length);
   }
 
   /** Index of the VMA in the machine. */
@@ -156,13 +144,12 @@ public final class VmaState {
   /** An address space is gone, and its readahead word. */
   void forgetReadahead(int page) {
     int word = table.row(page);
-    hitsLost += hits(word) - VmaReadahead.hits(VmaReadahead.fresh(0));
     readaheadWords[word] = 0;
-    ledger.restarted(word, hits(word));
+    observed.restarted(word);
   }
 
   public Tracepoints trace() {
-    return ledger.trace();
+    return observed.ledger().trace();
   }
 
   /** Tells observers that a task's access faults. */
@@ -209,6 +196,7 @@ public final class VmaState {
   }
 
   /** The fields of a readahead word. */
+  @Override
   public ReadaheadEvent.State readahead(int index) {
     long word = readaheadWords[index];
     return new ReadaheadEvent.State(hits(index), word >>> PAGE_SHIFT, VmaReadahead.window(word));
@@ -219,14 +207,9 @@ public final class VmaState {
     return table;
   }
 
-  /** Windows that VMA readahead opened here; nothing in cluster readahead. */
-  public WindowHistogram windows() {
-    return windows;
-  }
-
-  /** Who earned and who spent the hits of each word; empty where others decide. */
-  public HitLedger ledger() {
-    return ledger;
+  /** Measures VMA readahead here. It stays empty where others decide. */
+  public ReadaheadObserver observed() {
+    return observed;
   }
 
   /** Events counted here. */
@@ -234,9 +217,14 @@ public final class VmaState {
     return vmstat;
   }
 
-  /** {@code vma->swap_readahead_info} of every process that has the VMA. */
-  public long[] readaheadWords() {
-    return readaheadWords.clone();
+  @Override
+  public int indexOf(SwapFault fault) {
+    return word(fault.page(), fault.task());
+  }
+
+  @Override
+  public long pageOf(SwapFault fault) {
+    return virtualPage(fault.page());
   }
 
   /** Index of the word of the process in which a task faults on a page. */
@@ -254,7 +242,7 @@ public final class VmaState {
     return VmaReadahead.hits(VmaReadahead.fresh(readaheadWords[word]));
   }
 
-  /** A word as it is stored. */
+  /** {@code vma->swap_readahead_info} of one process, as it is stored. */
   public long readaheadWord(int word) {
     return readaheadWords[word];
   }
@@ -264,63 +252,19 @@ public final class VmaState {
    * and hits that were spent since return without an earner.
    */
   public void revertReadahead(int word, long earlier) {
-    int before = hits(word);
     readaheadWords[word] = earlier;
-    hitsLost += before - hits(word);
-    ledger.changed(word, hits(word));
+    observed.changed(word);
   }
 
   void readaheadWord(int index, long word) {
     readaheadWords[index] = word;
   }
 
-  /** Watches some tasks for a collapse from now on, at a word. */
-  public CollapseWatch watch(int word, CollapseWatch.Rules rules, int[] tasks) {
-    ReadaheadEvent.State now = readahead(word);
-    ReadaheadState start = new ReadaheadState(now.hits(), now.position(), now.window());
-    CollapseWatch watch = new CollapseWatch(rules, start, ledger, tasks);
-    watches[word] = watch;
-    return watch;
-  }
-
-  /** A window was decided by the word, which has been stored; says whether it is stolen. */
-  boolean noteDecision(int page, int task, int window) {
-    int word = word(page, task);
-    CollapseWatch watch = watches[word];
-    if (watch != null) {
-      watch.missed(task, virtualPage(page), window, 0, 0, virtualPage(page));
-    }
-    return ledger.decided(word, task, window, hits(word));
-  }
-
-  void noteHit(int page, int task, int provider, boolean flagged, long at) {
-    int word = word(page, task);
-    long before = readaheadWords[word];
-    if (flagged && VmaReadahead.hits(VmaReadahead.fresh(before)) == VmaReadahead.MAX_HITS) {
-      hitsLost++;
-    }
-    readaheadWords[word] = VmaReadahead.onHit(before, virtualPage(page) << PAGE_SHIFT, flagged);
-    ledger.found(word, task, provider, flagged, hits(word), at);
-    CollapseWatch watch = watches[word];
-    if (watch != null) {
-      watch.found(task, virtualPage(page), flagged, virtualPage(page), at);
-    }
-  }
-
-  /** Stores the address of a retried fault in the word. The hits and the window stay. */
-  void noteRetry(int page, int task) {
-    CollapseWatch watch = watches[word(page, task)];
-    if (watch != null) {
-      watch.retried(task, virtualPage(page));
-    }
+  /** {@code swap_update_readahead}: stores the address of a lookup, and counts a flagged page. */
+  void updateReadahead(int page, int task, boolean flagged) {
     int word = word(page, task);
     readaheadWords[word] =
-        VmaReadahead.onHit(readaheadWords[word], virtualPage(page) << PAGE_SHIFT, false);
-  }
-
-  /** Hits that the word had no room for. */
-  public long hitsLost() {
-    return hitsLost;
+        VmaReadahead.onHit(readaheadWords[word], virtualPage(page) << PAGE_SHIFT, flagged);
   }
 
   /** Page that a task waits for in a fault on this VMA; -1 if it is in none. */

@@ -181,7 +181,7 @@ class InvariantsTest {
 
   @Test
   void aHitThatIsSpentWithoutHavingBeenEarned() {
-    state.scopes.all.get(0).windows().count(0, 8, 1);
+    state.scopes.all.get(0).observed().windows().count(0, 8, 1);
     assertThat(violated()).containsExactly(HITS);
     assertThat(detail(HITS)).isEqualTo("4 at start + 0 earned is not 1 spent + 4 pending");
   }

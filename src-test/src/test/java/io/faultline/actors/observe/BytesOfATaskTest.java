@@ -26,9 +26,9 @@ class BytesOfATaskTest {
     VmaState vma =
         new VmaState(
             0, "p.v", 0, new PageTable(new ContentTags(ContentSpec.PROGRAM, 0), 8, 1), rows, 0);
-    vma.windows().count(TASK, 8, 7);
-    vma.ledger().found(0, TASK, TASK, true, vma.hits(0) + 1);
-    vma.ledger().decided(0, TASK, 8, 0);
+    vma.observed().windows().count(TASK, 8, 7);
+    vma.observed().ledger().found(0, TASK, TASK, true, vma.hits(0) + 1, 0);
+    vma.observed().ledger().decided(0, TASK, 8, 0);
     return GraphLayout.parseInstance(vma).totalSize() - GraphLayout.parseInstance(rows).totalSize();
   }
 

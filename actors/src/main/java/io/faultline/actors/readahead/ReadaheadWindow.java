@@ -1,0 +1,50 @@
+package io.faultline.actors.readahead;
+
+import io.faultline.protocol.PolicyFailure;
+import io.faultline.protocol.SwapCacheMessage.ReadWindow;
+import io.faultline.protocol.SwapFault;
+import io.faultline.protocol.VmaMessage.PlaceWindow;
+
+/**
+ * The window of a miss. {@link ReadaheadHeuristic} defines the components.
+ *
+ * @param comesFrom the earlier position, from which a VMA judges the task's direction
+ */
+public record ReadaheadWindow(int pages, long stride, int behind, long comesFrom, int pageCluster) {
+
+  /** Lets a heuristic choose, which changes the state. An impossible window fails the run. */
+  static ReadaheadWindow choose(
+      ReadaheadHeuristic heuristic, ReadaheadState state, long position, int pageCluster) {
+    long comesFrom = state.comesFrom();
+    int pages = heuristic.window(state, position, pageCluster);
+    return new ReadaheadWindow(
+            pages, heuristic.stride(state), heuristic.behind(state), comesFrom, pageCluster)
+        .checked(GuardedHeuristic.author(heuristic));
+  }
+
+  ReadWindow toRead(SwapFault fault, boolean stolen) {
+    return new ReadWindow(fault, pages, stride, behind, stolen);
+  }
+
+  PlaceWindow toPlace(SwapFault fault, boolean stolen) {
+    return new PlaceWindow(fault, pages, comesFrom, stride, behind, stolen);
+  }
+
+  private ReadaheadWindow checked(Object author) {
+    int largest = 1 << pageCluster;
+    if (pages < 1 || pages > largest || (stride == 0 && Integer.bitCount(pages) != 1)) {
+      String allowed = (stride == 0 ? "a power of two " : "") + "from 1 to " + largest;
+      throw new PolicyFailure(
+          author, "window", "chose a window of " + pages + " pages, but it must be " + allowed);
+    }
+    if (stride != 0 && (behind < 0 || behind >= pages)) {
+      String put = "put " + behind + " pages of a window of " + pages + " behind the faulting page";
+      throw new PolicyFailure(author, "behind", put + ", but that must be 0 to " + (pages - 1));
+    }
+    if (stride < -ReadaheadHeuristic.LARGEST_STRIDE || stride > ReadaheadHeuristic.LARGEST_STRIDE) {
+      throw new PolicyFailure(
+          author, "stride", "chose a stride of " + stride + " pages, but it must be at most 2^62");
+    }
+    return this;
+  }
+}
