@@ -1,6 +1,8 @@
 package io.faultline.protocol;
 
 import akka.actor.typed.ActorRef;
+import java.util.List;
+import java.util.Optional;
 
 /**
  * Messages to the actor that owns a shared readahead state, including its hit counter. The kernel's
@@ -16,19 +18,24 @@ public sealed interface ReadaheadMessage {
    * @param fault the fault; its task earns the hit
    * @param flagged whether readahead had brought the page in
    * @param provider the task whose miss read the page; -1 if none did
+   * @param holder what has the content of the slot; empty unless the heuristic wants to know
    */
-  record Hit(SwapFault fault, boolean flagged, int provider) implements ReadaheadMessage {}
+  record Hit(SwapFault fault, boolean flagged, int provider, Optional<SlotHolder> holder)
+      implements ReadaheadMessage {}
 
   /**
    * A VMA reports a flagged {@link Hit} for each of several consecutive faults of one task.
    *
    * @param times the virtual time of each hit, in nanoseconds
+   * @param holders the {@link Hit#holder} of each, if they have one
    */
-  record Hits(SwapCacheMessage.LookupRun run, long[] times, int provider)
+  record Hits(SwapCacheMessage.LookupRun run, long[] times, int provider, List<SlotHolder> holders)
       implements ReadaheadMessage {
 
     public Hit get(int index) {
-      return new Hit(run.fault(index), true, provider);
+      Optional<SlotHolder> holder =
+          holders.isEmpty() ? Optional.empty() : Optional.of(holders.get(index));
+      return new Hit(run.fault(index), true, provider, holder);
     }
   }
 
@@ -37,11 +44,15 @@ public sealed interface ReadaheadMessage {
    *
    * @param largest whether to use the maximum window and leave the state unchanged, as one variant
    *     of swapoff does
+   * @param holder as in {@link Hit}
    * @param replyTo the swap cache, which receives {@link SwapCacheMessage.ReadWindow}; with {@code
    *     placement = addresses}, the faulting VMA receives {@link VmaMessage.PlaceWindow} instead
    */
   record ChooseWindow(
-      SwapFault fault, boolean largest, ActorRef<? super SwapCacheMessage.ReadWindow> replyTo)
+      SwapFault fault,
+      boolean largest,
+      Optional<SlotHolder> holder,
+      ActorRef<? super SwapCacheMessage.ReadWindow> replyTo)
       implements ReadaheadMessage {}
 
   /**

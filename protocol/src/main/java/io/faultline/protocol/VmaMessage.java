@@ -1,6 +1,7 @@
 package io.faultline.protocol;
 
 import akka.actor.typed.ActorRef;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -196,6 +197,7 @@ public sealed interface VmaMessage
       int[] frames,
       int provider,
       int[] contents,
+      List<SlotHolder> holders,
       @Nullable ActorRef<? super ReadaheadMessage.Hits> statistics)
       implements VmaMessage {}
 

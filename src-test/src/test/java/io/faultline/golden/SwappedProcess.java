@@ -184,6 +184,7 @@ abstract class SwappedProcess implements AutoCloseable {
                         false,
                         false,
                         false,
+                        false,
                         0,
                         0),
                     swapAreas,

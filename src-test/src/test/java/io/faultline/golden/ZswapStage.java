@@ -108,6 +108,7 @@ final class ZswapStage implements AutoCloseable {
                         false,
                         false,
                         false,
+                        false,
                         0,
                         0),
                     swapAreas.ref(),

@@ -6,6 +6,9 @@ import akka.actor.testkit.typed.javadsl.BehaviorTestKit;
 import akka.actor.testkit.typed.javadsl.TestInbox;
 import io.faultline.actors.observe.LedgerRows;
 import io.faultline.actors.observe.WindowHistogram;
+import io.faultline.actors.readahead.FaultAwareHeuristic;
+import io.faultline.actors.readahead.FaultContext;
+import io.faultline.actors.readahead.FaultContext.Backing;
 import io.faultline.actors.readahead.HitsHeuristic;
 import io.faultline.actors.readahead.ReadaheadScope;
 import io.faultline.actors.readahead.ReadaheadState;
@@ -15,12 +18,14 @@ import io.faultline.protocol.ReadaheadMessage.AddHit;
 import io.faultline.protocol.ReadaheadMessage.ChooseWindow;
 import io.faultline.protocol.ReadaheadMessage.Hit;
 import io.faultline.protocol.ReadaheadMessage.SetHitsToLastWindow;
+import io.faultline.protocol.SlotHolder;
 import io.faultline.protocol.SwapCacheMessage.ReadWindow;
 import io.faultline.protocol.SwapEntry;
 import io.faultline.protocol.SwapFault;
 import io.faultline.protocol.SwapFault.Cause;
 import io.faultline.protocol.VmaMessage;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** One counter for everybody: who feeds it and who drains it. */
@@ -46,16 +51,42 @@ class ReadaheadStatisticsTest {
 
   private void hits(BehaviorTestKit<ReadaheadMessage> statistics, int task, int count) {
     for (int i = 0; i < count; i++) {
-      statistics.run(new Hit(fault(task, 100 + i), true, task));
+      statistics.run(new Hit(fault(task, 100 + i), true, task, Optional.empty()));
     }
   }
 
   private int window(BehaviorTestKit<ReadaheadMessage> statistics, int task, int slot) {
     SwapFault fault = fault(task, slot);
-    statistics.run(new ChooseWindow(fault, false, swapCache.getRef()));
+    statistics.run(new ChooseWindow(fault, false, Optional.empty(), swapCache.getRef()));
     ReadWindow answer = swapCache.receiveMessage();
     assertThat(answer.fault()).isEqualTo(fault);
     return answer.window();
+  }
+
+  @Test
+  void aHeuristicLearnsAboutZswapFromTheMessage() {
+    FaultAwareHeuristic notFromZswap =
+        (state, position, limit, fault) -> fault.backing() == Backing.ZSWAP ? 1 : 8;
+    var scope =
+        new ReadaheadScope(
+            notFromZswap, ReadaheadState.cold(), false, new LedgerRows(List.of("t"), new int[1]));
+    scope.describeFaultsWith(
+        (fault, holder, nanos) ->
+            new FaultContext(
+                0,
+                0,
+                0,
+                false,
+                0,
+                0,
+                9,
+                nanos,
+                holder == SlotHolder.ZSWAP ? Backing.ZSWAP : Backing.ROTATING));
+    var statistics = BehaviorTestKit.create(new ReadaheadStatistics(scope, 3, () -> 0, null));
+    for (SlotHolder holder : List.of(SlotHolder.ZSWAP, SlotHolder.DEVICE)) {
+      statistics.run(new ChooseWindow(fault(0, 9), false, Optional.of(holder), swapCache.getRef()));
+    }
+    assertThat(swapCache.getAllReceived()).map(ReadWindow::window).containsExactly(1, 8);
   }
 
   @Test
@@ -137,7 +168,8 @@ class ReadaheadStatisticsTest {
     ReadaheadState state = new ReadaheadState(5, 99, 2);
     BehaviorTestKit<ReadaheadMessage> statistics = statistics(state, 4);
 
-    statistics.run(new ChooseWindow(fault(RANDOM, 100), true, swapCache.getRef()));
+    statistics.run(
+        new ChooseWindow(fault(RANDOM, 100), true, Optional.empty(), swapCache.getRef()));
 
     assertThat(swapCache.receiveMessage().window()).isEqualTo(16);
     assertThat(state.hits()).isEqualTo(5);

@@ -63,6 +63,7 @@ import io.faultline.testkit.Probe;
 import io.faultline.testkit.Scene;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -117,6 +118,7 @@ class SwapCacheTest {
                         1,
                         new StatisticsRoutes(List.of(readahead.ref()), (task, vma) -> 0),
                         marking,
+                        false,
                         false,
                         false,
                         false,
@@ -475,7 +477,8 @@ class SwapCacheTest {
     scene.tell(swapCache, new Lookup(read(0, 17)));
     assertThat(vma.next(Found.class))
         .isEqualTo(new Found(read(0, 17), 117, true, true, 0, 7 * 1017, 1));
-    assertThat(readahead.next(Hit.class)).isEqualTo(new Hit(read(0, 17), true, 0));
+    assertThat(readahead.next(Hit.class))
+        .isEqualTo(new Hit(read(0, 17), true, 0, Optional.empty()));
     assertThat(state.vmstat().get(VmstatItem.SWAP_RA_HIT)).isEqualTo(1);
 
     scene.tell(swapCache, evict(1, 17, true));

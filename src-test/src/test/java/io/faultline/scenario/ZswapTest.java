@@ -165,6 +165,7 @@ class ZswapTest {
                         false,
                         false,
                         false,
+                        false,
                         0,
                         0),
                     swapAreas.ref(),

@@ -77,6 +77,7 @@ final class CapturedStart {
     if (page.place() == Place.ZSWAP
         && state.zswap != null
         && state.zswap.layOut(entry, content, vma.group())) {
+      state.swapCache.slots().setInZswap(entry, true);
       return;
     }
     state.swapCache.charges().layOut(entry, content);

@@ -3,49 +3,49 @@ package io.faultline.actors.machine;
 import io.faultline.actors.readahead.FaultContext;
 import io.faultline.actors.readahead.FaultContext.Backing;
 import io.faultline.actors.readahead.FaultContexts;
-import io.faultline.actors.vma.VmaState;
-import io.faultline.actors.zswap.ZswapEntries;
 import io.faultline.config.DeviceSpec;
+import io.faultline.protocol.SlotHolder;
 import io.faultline.protocol.SwapEntry;
 import io.faultline.protocol.SwapFault;
-import java.util.function.IntPredicate;
+import java.util.List;
 
-/**
- * Reads the context of a fault from the machine's tables. Each read is a lookup without a lock in
- * Linux too.
- */
-record FaultDescriptions(MachineState state) implements FaultContexts {
+/** Completes what a message says about a fault with the machine's layout, which never changes. */
+record FaultDescriptions(List<Mapping> mappings, List<Backing> areas) implements FaultContexts {
 
   private static final int PAGE_SHIFT = 12;
 
-  @Override
-  public FaultContext of(SwapFault fault, long nanos) {
-    VmaState vma = state.vmas.get(fault.vma());
-    return new FaultContext(
-        fault.task(),
-        fault.cpu(),
-        fault.vma(),
-        vma.object(),
-        vma.virtualPage(fault.page()) << PAGE_SHIFT,
-        SwapEntry.area(fault.entry()),
-        SwapEntry.slot(fault.entry()),
-        nanos,
-        backing(fault.entry()));
-  }
+  /**
+   * A VMA or a tmpfs object. The pages of its forks follow its own, and have the same addresses.
+   */
+  record Mapping(boolean tmpfs, long firstVirtualPage, int pages) {}
 
-  /** Asks in the order of {@code swap_read_folio} in mm/page_io.c. */
-  Backing backing(long entry) {
-    IntPredicate isZero = state.swapCache.zeroMap();
-    if (isZero != null && state.swapCache.slots().inZeroMap(entry, isZero)) {
-      return Backing.ZERO_MAP;
-    }
-    if (state.zswap != null && state.zswap.entries().find(entry) != ZswapEntries.NONE) {
-      return Backing.ZSWAP;
-    }
-    DeviceSpec device = state.devices.get(state.areas.get(SwapEntry.area(entry)).device()).spec();
+  static Backing backing(DeviceSpec device) {
     if (!device.model().queued()) {
       return Backing.SYNCHRONOUS;
     }
     return device.rotational() ? Backing.ROTATING : Backing.SOLID_STATE;
+  }
+
+  Backing backing(long entry, SlotHolder holder) {
+    return switch (holder) {
+      case ZERO_MAP -> Backing.ZERO_MAP;
+      case ZSWAP -> Backing.ZSWAP;
+      case DEVICE -> areas.get(SwapEntry.area(entry));
+    };
+  }
+
+  @Override
+  public FaultContext of(SwapFault fault, SlotHolder holder, long nanos) {
+    Mapping mapping = mappings.get(fault.vma());
+    return new FaultContext(
+        fault.task(),
+        fault.cpu(),
+        fault.vma(),
+        mapping.tmpfs(),
+        (mapping.firstVirtualPage() + fault.page() % mapping.pages()) << PAGE_SHIFT,
+        SwapEntry.area(fault.entry()),
+        SwapEntry.slot(fault.entry()),
+        nanos,
+        backing(fault.entry(), holder));
   }
 }

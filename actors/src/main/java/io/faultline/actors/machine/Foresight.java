@@ -23,20 +23,20 @@ final class Foresight {
 
   private @Nullable FaultContext lastFault;
 
-  private Foresight(MachineState state) {
+  private Foresight(MachineState state, FaultDescriptions descriptions) {
     this.state = state;
     slots = state.swapCache.slots();
     owners = state.slotPages();
-    descriptions = new FaultDescriptions(state);
+    this.descriptions = descriptions;
     upcoming = new UpcomingPages(state);
   }
 
   /** Connects the scopes of a machine that is about to start, if its algorithm is clairvoyant. */
-  static void connect(MachineState state) {
+  static void connect(MachineState state, FaultDescriptions descriptions) {
     if (!state.experiment.readahead().clairvoyant()) {
       return;
     }
-    Foresight foresight = new Foresight(state);
+    Foresight foresight = new Foresight(state, descriptions);
     for (int scope = 0; scope < state.scopes.all.size(); scope++) {
       ((Clairvoyant) state.scopes.all.get(scope).heuristic())
           .foresee(state.scopes.byAddresses(scope) ? foresight::byAddress : foresight::bySlot);
@@ -71,7 +71,8 @@ final class Foresight {
       upcoming.update();
     }
     return Clairvoyant.worth(
-        descriptions.backing(entry), swapoffNeeds(fault, entry) || taskNeeds(entry, vma, page));
+        descriptions.backing(entry, state.swapCache.holder(entry)),
+        swapoffNeeds(fault, entry) || taskNeeds(entry, vma, page));
   }
 
   private boolean swapoffNeeds(FaultContext fault, long entry) {

@@ -411,6 +411,19 @@ final class Invariants {
     }
   }
 
+  /** What the swap cache would tell a heuristic about a miss must be true. */
+  private void checkHolders(ZswapEntries entries, long header, int slots) {
+    long end = header + slots;
+    for (long entry = slotTable.nextInUse(header + 1, end);
+        entry < end;
+        entry = slotTable.nextInUse(entry + 1, end)) {
+      boolean present = entries.find(entry) != ZswapEntries.NONE;
+      if (!slotTable.cached(entry) && slotTable.inZswap(entry) != present) {
+        violated("zswap and the swap cache disagree on who has slot " + SwapEntry.toString(entry));
+      }
+    }
+  }
+
   private void checkZswap(ZswapPool pool) {
     long[] bytes = new long[pool.groups()];
     int found = 0;
@@ -428,6 +441,7 @@ final class Invariants {
           violated("zswap has slot " + SwapEntry.toString(swapEntry) + ", which is free");
         }
       }
+      checkHolders(entries, SwapEntry.of(area, 0), max);
     }
     long all = 0;
     for (int group = 0; group < bytes.length; group++) {

@@ -8,6 +8,7 @@ import io.faultline.actors.cpu.Turn;
 import io.faultline.actors.filemap.PageCache;
 import io.faultline.actors.hold.Arrival;
 import io.faultline.actors.hold.Holds;
+import io.faultline.actors.machine.FaultDescriptions.Mapping;
 import io.faultline.actors.memory.FreeBlocks;
 import io.faultline.actors.memory.LruTraits;
 import io.faultline.actors.memory.Memory;
@@ -261,10 +262,10 @@ record MachineWiring(
   }
 
   private List<ActorRef<ReadaheadMessage>> statistics(ActorContext<?> context) {
-    Foresight.connect(state);
+    FaultDescriptions faults = faultDescriptions();
+    Foresight.connect(state, faults);
     List<ActorRef<ReadaheadMessage>> statistics = new ArrayList<>();
     for (ReadaheadScope scope : state.scopes.all) {
-      FaultDescriptions faults = new FaultDescriptions(state);
       if (Heuristics.seesFaults(scope.heuristic())) {
         scope.describeFaultsWith(faults);
       }
@@ -285,6 +286,16 @@ record MachineWiring(
     return statistics;
   }
 
+  private FaultDescriptions faultDescriptions() {
+    return new FaultDescriptions(
+        state.vmas.stream()
+            .map(vma -> new Mapping(vma.object(), vma.virtualPage(0), vma.table().rowPages()))
+            .toList(),
+        state.areas.stream()
+            .map(area -> FaultDescriptions.backing(state.devices.get(area.device()).spec()))
+            .toList());
+  }
+
   private @Nullable StatisticsRoutes byAddresses(StatisticsRoutes routes, VmaState vma) {
     return !state.vmasDecide() && !vma.object() && state.scopes.byAddresses(0) ? routes : null;
   }
@@ -293,9 +304,11 @@ record MachineWiring(
     ReadaheadSpec spec = experiment.readahead();
     boolean everyHit = false;
     boolean evictions = false;
+    boolean holders = Heuristics.isActor(experiment);
     for (ReadaheadScope scope : state.scopes.all) {
       everyHit |= scope.heuristic().seesEveryHit();
       evictions |= scope.heuristic().hearsOfEvictions();
+      holders |= Heuristics.seesFaults(scope.heuristic());
     }
     return new SwapCache.Readahead(
         state.vmasDecide(),
@@ -304,6 +317,7 @@ record MachineWiring(
         spec.marking(),
         everyHit,
         evictions,
+        holders,
         experiment.machine().pageCluster() == 0,
         KernelRule.ZSWAP_READAHEAD_BYPASS.in(experiment.kernel()),
         KernelRule.SWAPIN_RACE_SLEEPS.in(experiment.kernel()) && !experiment.groups().isEmpty()

@@ -12,7 +12,7 @@ package io.faultline.actors.readahead;
  * @param slot the page's slot in that area ({@code swp_offset})
  * @param nanos the virtual time
  * @param backing where a read of the slot would get the page now. If zswap has dropped its copy of
- *     a page that it loaded, a hit on that page names the device.
+ *     a page that it loaded, a hit after the end of that load names the device.
  */
 public record FaultContext(
     int task,

@@ -1,9 +1,11 @@
 package io.faultline.actors.readahead;
 
 import io.faultline.actors.observe.LedgerRows;
+import io.faultline.protocol.SlotHolder;
 import io.faultline.protocol.SwapEntry;
 import io.faultline.protocol.SwapFault;
 import io.faultline.protocol.observation.ReadaheadEvent;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** What the tasks of one scope share: a heuristic, and what it remembers. */
@@ -48,9 +50,9 @@ public final class ReadaheadScope implements ReadaheadObserver.States {
   }
 
   /** The state for the next call of the heuristic, which can find the fault's context there. */
-  ReadaheadState stateFor(SwapFault fault, long nanos) {
+  ReadaheadState stateFor(SwapFault fault, Optional<SlotHolder> holder, long nanos) {
     if (contexts != null) {
-      state.currentFault(contexts.of(fault, nanos));
+      state.currentFault(contexts.of(fault, holder.orElseThrow(), nanos));
     }
     return state;
   }

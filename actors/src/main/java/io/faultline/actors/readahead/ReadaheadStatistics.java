@@ -88,7 +88,8 @@ public final class ReadaheadStatistics extends MachineActor<ReadaheadMessage> {
   /** {@code atomic_inc(&swapin_readahead_hits)} in {@code swap_update_readahead}. */
   private void onHit(Hit hit, long nanos) {
     SwapFault fault = hit.fault();
-    heuristic.hit(scope.stateFor(fault, nanos), scope.position(fault), hit.flagged());
+    ReadaheadState state = scope.stateFor(fault, hit.holder(), nanos);
+    heuristic.hit(state, scope.position(fault), hit.flagged());
     if (line != null && hit.flagged()) {
       line.hit(fault.cpu());
     }
@@ -98,7 +99,7 @@ public final class ReadaheadStatistics extends MachineActor<ReadaheadMessage> {
   /** {@code swapin_nr_pages}. */
   private void onMiss(ChooseWindow miss) {
     SwapFault fault = miss.fault();
-    ReadaheadState state = scope.stateFor(fault, now.getAsLong());
+    ReadaheadState state = scope.stateFor(fault, miss.holder(), now.getAsLong());
     var window = ReadaheadWindow.choose(heuristic, state, scope.position(fault), pageCluster);
     boolean stolen = observed.chose(fault, window);
     reply(miss, window, stolen);

@@ -48,7 +48,8 @@ public final class UserStatistics extends MachineActor<ReadaheadMessage> {
       builtIn.receive(hit);
       user.tell(
           new StatisticsActor.Hit(
-              contexts.of(hit.fault(), user.now()), scope.position(hit.fault())));
+              contexts.of(hit.fault(), hit.holder().orElseThrow(), user.now()),
+              scope.position(hit.fault())));
     } else if (!(message instanceof ReadaheadMessage.Hits)) {
       builtIn.receive(message);
     } else {
@@ -61,7 +62,7 @@ public final class UserStatistics extends MachineActor<ReadaheadMessage> {
         (id, replyTo) ->
             new StatisticsActor.Miss(
                 id,
-                contexts.of(miss.fault(), user.now()),
+                contexts.of(miss.fault(), miss.holder().orElseThrow(), user.now()),
                 scope.position(miss.fault()),
                 scope.state().previousPosition(),
                 builtIn.pageCluster(),

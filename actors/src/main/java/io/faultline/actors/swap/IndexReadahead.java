@@ -2,7 +2,6 @@ package io.faultline.actors.swap;
 
 import akka.actor.typed.ActorRef;
 import io.faultline.actors.readahead.IndexWindow;
-import io.faultline.protocol.ReadaheadMessage;
 import io.faultline.protocol.SwapCacheMessage;
 import io.faultline.protocol.SwapFault;
 import io.faultline.protocol.VmaMessage;
@@ -26,12 +25,15 @@ final class IndexReadahead {
   }
 
   private final SwapCache.Readahead readahead;
+  private final ToStatistics toStatistics;
   private final @Nullable ActorRef<ZswapMessage> zswap;
   private final ActorRef<SwapCacheMessage> self;
   private final Map<Integer, OfTask> tasks = new TreeMap<>();
 
-  IndexReadahead(SwapCache.Surroundings outside, ActorRef<SwapCacheMessage> self) {
+  IndexReadahead(
+      SwapCache.Surroundings outside, ToStatistics toStatistics, ActorRef<SwapCacheMessage> self) {
     this.readahead = outside.readahead();
+    this.toStatistics = toStatistics;
     this.zswap = outside.zswap();
     this.self = self;
   }
@@ -75,7 +77,7 @@ final class IndexReadahead {
 
   void chosen(SwapFault fault, long[] entries) {
     of(fault).entries = entries;
-    readahead.statistics().of(fault).tell(new ReadaheadMessage.ChooseWindow(fault, false, self));
+    toStatistics.chooseWindow(fault, false);
   }
 
   /** Returns the slots that were found for a miss, and forgets them. */

@@ -319,6 +319,7 @@ final class Pageout {
     slots.endWriteback(entry);
     references.leaveCache(entry);
     if (zswap != null) {
+      slots.setInZswap(entry, false);
       zswap.tell(new Invalidate(locks.account().cpu(), entry));
     }
   }
@@ -386,6 +387,7 @@ final class Pageout {
       int index = indexOf(slots.frame(first), eviction.frames(), 0);
       for (int i = from; i < to; i++) {
         slots.endStore(entries[i]);
+        slots.setInZswap(entries[i], stored.stored()[from]);
       }
       AtOnce atOnce = io.atOnce(first);
       if (stored.stored()[from]) {

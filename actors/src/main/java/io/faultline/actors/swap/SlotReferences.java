@@ -208,6 +208,7 @@ final class SlotReferences {
     swapAreas.tell(new Free(cpu, entry));
     charges.free(entry, slots.group(entry));
     if (zswap != null) {
+      slots.setInZswap(entry, false);
       zswap.tell(new Invalidate(locks.account().cpu(), entry));
     }
   }

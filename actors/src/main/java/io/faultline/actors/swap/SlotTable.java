@@ -6,6 +6,8 @@ import io.faultline.actors.readahead.StridedWindow;
 import io.faultline.protocol.SwapCacheMessage;
 import io.faultline.protocol.SwapEntry;
 import io.faultline.protocol.Tracepoints;
+import io.faultline.protocol.table.SparseBits;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.function.IntPredicate;
 import java.util.stream.LongStream;
@@ -76,6 +78,7 @@ public final class SlotTable {
   private final int[] areaPages;
   private final int[] bounds;
   private final SlotRows rows;
+  private final SparseBits[] inZswap;
   private final ReadaheadUse use;
   private final Tracepoints trace = new Tracepoints();
   private final CachedFrames frames = new CachedFrames();
@@ -101,6 +104,8 @@ public final class SlotTable {
     this.areaPages = areaPages.clone();
     this.bounds = new int[areaPages.length];
     this.rows = new SlotRows(areaPages);
+    this.inZswap = new SparseBits[areaPages.length];
+    Arrays.setAll(inZswap, area -> new SparseBits());
   }
 
   /** Size of the area that an entry lies in, in pages, header included. */
@@ -520,6 +525,21 @@ public final class SlotTable {
   /** Whether the zero map has a slot ({@code swap_zeromap_batch}). */
   public boolean inZeroMap(long entry, IntPredicate isZero) {
     return !flag(entry, NOT_IN_ZERO_MAP) && isZero.test(content(entry));
+  }
+
+  /** Notes that zswap has taken the content of a slot, or has given it up. */
+  public void setInZswap(long entry, boolean present) {
+    SparseBits ofArea = inZswap[SwapEntry.area(entry)];
+    if (present) {
+      ofArea.set(SwapEntry.slot(entry));
+    } else {
+      ofArea.clear(SwapEntry.slot(entry));
+    }
+  }
+
+  /** What zswap's replies imply. It can lag behind zswap only while the page is in the cache. */
+  public boolean inZswap(long entry) {
+    return inZswap[SwapEntry.area(entry)].get(SwapEntry.slot(entry));
   }
 
   /** {@link #unmap} and {@link #delete} in one. */

@@ -19,10 +19,9 @@ import io.faultline.protocol.MemoryMessage;
 import io.faultline.protocol.MemoryMessage.AddSwapCache;
 import io.faultline.protocol.ReadaheadMessage;
 import io.faultline.protocol.ReadaheadMessage.AddHit;
-import io.faultline.protocol.ReadaheadMessage.ChooseWindow;
-import io.faultline.protocol.ReadaheadMessage.Hit;
 import io.faultline.protocol.ReadaheadMessage.SetHitsToLastWindow;
 import io.faultline.protocol.ShrinkZsmalloc;
+import io.faultline.protocol.SlotHolder;
 import io.faultline.protocol.SwapAreasMessage;
 import io.faultline.protocol.SwapAreasMessage.CountFree;
 import io.faultline.protocol.SwapAreasMessage.WatchFull;
@@ -132,6 +131,7 @@ public final class SwapCache extends MachineActor<SwapCacheMessage> {
    * @param marking which pages of a window are flagged
    * @param everyHit whether the statistics hear of every hit, not only of flagged pages
    * @param evictions whether they hear of pages that are written to swap or dropped unused
+   * @param holders whether they hear what holds the slot of each hit and miss
    * @param off whether {@code page-cluster} is 0: then {@code swap_vma_readahead} reads the page
    *     alone, without asking the VMA
    * @param bypassesZswap whether a fault on an anonymous page in zswap reads the page alone
@@ -146,6 +146,7 @@ public final class SwapCache extends MachineActor<SwapCacheMessage> {
       Marking marking,
       boolean everyHit,
       boolean evictions,
+      boolean holders,
       boolean off,
       boolean bypassesZswap,
       long raceTickNanos,
@@ -184,6 +185,7 @@ public final class SwapCache extends MachineActor<SwapCacheMessage> {
   private final PageLock lock;
   private final PageIo io;
   private final SwapinRaces races;
+  private final ToStatistics toStatistics;
   private final IndexReadahead byIndex;
   private final Swapin swapin;
   private final Pageout pageout;
@@ -212,7 +214,8 @@ public final class SwapCache extends MachineActor<SwapCacheMessage> {
     zram = new ZramPostProcessing(charges, trace, outside, self);
     io = new PageIo(state, zram, outside, self);
     races = new SwapinRaces(state, outside, self);
-    byIndex = new IndexReadahead(outside, self);
+    toStatistics = new ToStatistics(state, readahead, self);
+    byIndex = new IndexReadahead(outside, toStatistics, self);
     swapin = new Swapin(state, observed, races, byIndex, references, lock, io, outside, self);
     pageout = new Pageout(state, references, lock, io, outside, self);
     letGo = new PagesLetGo(slots, references, outside.memory());
@@ -460,7 +463,8 @@ public final class SwapCache extends MachineActor<SwapCacheMessage> {
     locks.mapped(fault.cpu(), entries[hits - 1], hits);
     vmstat.count(VmstatItem.SWAP_RA_HIT, hits);
     ActorRef<ReadaheadMessage> statistics = vmaDecides(fault) ? null : statistics(fault);
-    fault.replyTo().tell(new FoundRun(run, frames, provider, contents, statistics));
+    List<SlotHolder> holders = toStatistics.holders(entries, hits);
+    fault.replyTo().tell(new FoundRun(run, frames, provider, contents, holders, statistics));
   }
 
   /** Counts a lookup that found its page; returns whether readahead had read it. */
@@ -473,7 +477,7 @@ public final class SwapCache extends MachineActor<SwapCacheMessage> {
       vmstat.count(VmstatItem.SWAP_RA_HIT);
     }
     if (!vmaDecides(fault) && (flagged || readahead.everyHit())) {
-      statistics(fault).tell(new Hit(fault, flagged, slots.reader(fault.entry())));
+      toStatistics.hit(fault, flagged);
     }
     return flagged;
   }
@@ -546,7 +550,7 @@ public final class SwapCache extends MachineActor<SwapCacheMessage> {
       byIndex.missed(fault);
     } else if (!vmaDecides(fault)) {
       observed.asksStatistics(fault);
-      statistics(fault).tell(new ChooseWindow(fault, false, self));
+      toStatistics.chooseWindow(fault, false);
     } else if (readahead.off()) {
       swapin.readAlone(fault);
     } else {
@@ -587,7 +591,7 @@ public final class SwapCache extends MachineActor<SwapCacheMessage> {
       byIndex.missed(fault);
     } else {
       boolean largest = rules.reads() == Reads.LARGEST_WINDOW;
-      statistics(fault).tell(new ChooseWindow(fault, largest, self));
+      toStatistics.chooseWindow(fault, largest);
     }
   }
 

@@ -2,6 +2,7 @@ package io.faultline.actors.swap;
 
 import io.faultline.actors.observe.ReadaheadUse;
 import io.faultline.actors.observe.Vmstat;
+import io.faultline.protocol.SlotHolder;
 import io.faultline.protocol.SwapFault;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
@@ -46,6 +47,13 @@ public record SwapCacheState(
         charges,
         SwapLocks.none(slots, charges),
         null);
+  }
+
+  public SlotHolder holder(long entry) {
+    if (zeroMap != null && slots.inZeroMap(entry, zeroMap)) {
+      return SlotHolder.ZERO_MAP;
+    }
+    return slots.inZswap(entry) ? SlotHolder.ZSWAP : SlotHolder.DEVICE;
   }
 
   /** The slots of a request that is under way. The caller must not change them. */

@@ -445,6 +445,7 @@ final class Swapin {
         slots.unlock(entries[i], contents[i]);
         if (dirty) {
           slots.setDirty(entries[i]);
+          slots.setInZswap(entries[i], false);
         }
         lock.wakeWaiters(entries[i]);
       } else {

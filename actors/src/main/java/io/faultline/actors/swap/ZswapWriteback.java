@@ -118,6 +118,7 @@ final class ZswapWriteback {
     slots.unlock(entry, asked.content());
     slots.beginWriteback(entry, asked.content());
     memory.tell(new WritebackBegan(frames[0], asked.writer()));
+    slots.setInZswap(entry, false);
     tellZswap(new WrittenBack(asked.writeback()));
     charges.write(entry, asked.content(), false);
     batches.add(asked);

@@ -119,7 +119,7 @@ final class HitsInARow {
   private void countHits(FoundRun found, long[] times) {
     ActorRef<? super Hits> statistics = found.statistics();
     if (statistics != null) {
-      statistics.tell(new Hits(found.run(), times, found.provider()));
+      statistics.tell(new Hits(found.run(), times, found.provider(), found.holders()));
       return;
     }
     for (int i = 0; i < times.length; i++) {
