@@ -1,0 +1,122 @@
+package io.faultline.testkit;
+
+import akka.actor.testkit.typed.javadsl.TestInbox;
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.Behavior;
+import akka.actor.typed.javadsl.Behaviors;
+import io.faultline.actors.observe.LedgerRows;
+import io.faultline.actors.readahead.FaultContext;
+import io.faultline.actors.readahead.HitsHeuristic;
+import io.faultline.actors.readahead.ReadaheadHeuristic;
+import io.faultline.actors.readahead.ReadaheadScope;
+import io.faultline.actors.readahead.ReadaheadState;
+import io.faultline.actors.readahead.ReadaheadStatistics;
+import io.faultline.actors.readahead.StatisticsActor;
+import io.faultline.actors.readahead.StatisticsActor.Hit;
+import io.faultline.actors.readahead.StatisticsActor.Message;
+import io.faultline.actors.readahead.StatisticsActor.Miss;
+import io.faultline.actors.readahead.StatisticsActor.Window;
+import io.faultline.protocol.ReadaheadMessage;
+import io.faultline.protocol.ReadaheadMessage.ChooseWindow;
+import io.faultline.protocol.SlotHolder;
+import io.faultline.protocol.SwapCacheMessage.ReadWindow;
+import io.faultline.protocol.SwapEntry;
+import io.faultline.protocol.SwapFault;
+import io.faultline.protocol.VmaMessage;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A machine's global readahead statistics without the machine, for Akka's {@code ActorTestKit} or
+ * {@code BehaviorTestKit}. They take the messages of a {@link StatisticsActor}, whose positions
+ * must be slots. They keep their own previous position, and ignore that of a {@link Miss}.
+ */
+public final class TestStatistics {
+
+  private static final int DEFAULT_PAGE_CLUSTER = 3;
+
+  /** Nobody reads the ledger here, so one row serves all tasks. */
+  private static final LedgerRows ROWS = new LedgerRows(List.of("all"), new int[] {0});
+
+  private final ReadaheadScope scope;
+  private final TestInbox<ReadWindow> swapCache = TestInbox.create();
+  private final TestInbox<VmaMessage> vma = TestInbox.create();
+
+  private TestStatistics(ReadaheadHeuristic heuristic, ReadaheadState start) {
+    ReadaheadState own =
+        heuristic.newState(start.hits(), start.previousPosition(), start.lastWindow());
+    scope = new ReadaheadScope(heuristic, own, false, ROWS);
+  }
+
+  /** Statistics with the kernel's heuristic, which begin with a copy of a state's values. */
+  public static Behavior<Message> create(ReadaheadState start) {
+    return create(HitsHeuristic.BY_SLOTS, start);
+  }
+
+  /** The same with your own heuristic. The actor fails if it chooses an impossible window. */
+  public static Behavior<Message> create(ReadaheadHeuristic heuristic, ReadaheadState start) {
+    return Behaviors.setup(
+        context -> Behaviors.receiveMessage(new TestStatistics(heuristic, start)::onMessage));
+  }
+
+  /** Returns the message that a task has found a page that was read ahead from an SSD. */
+  public static Hit hit(int task, int slot) {
+    return new Hit(onSsd(task, slot), slot);
+  }
+
+  /**
+   * Returns the message that a task has missed a page on an SSD, with {@code vm.page-cluster} 3.
+   */
+  public static Miss miss(int task, int slot, ActorRef<Window> replyTo) {
+    return miss(task, slot, DEFAULT_PAGE_CLUSTER, replyTo);
+  }
+
+  /** The same with another {@code vm.page-cluster}. The ID of the miss is its slot. */
+  public static Miss miss(int task, int slot, int pageCluster, ActorRef<Window> replyTo) {
+    return new Miss(slot, onSsd(task, slot), slot, 0, natural("pageCluster", pageCluster), replyTo);
+  }
+
+  private static FaultContext onSsd(int task, int slot) {
+    return new FaultContext(
+        natural("task", task),
+        0,
+        0,
+        false,
+        0,
+        0,
+        natural("slot", slot),
+        0,
+        FaultContext.Backing.SOLID_STATE);
+  }
+
+  private static int natural(String name, long value) {
+    if (value < 0 || value > Integer.MAX_VALUE) {
+      throw new IllegalArgumentException(name + " must be from 0 to 2^31 - 1, but is " + value);
+    }
+    return (int) value;
+  }
+
+  private Behavior<Message> onMessage(Message message) {
+    scope.describeFaultsWith((fault, holder, nanos) -> message.fault());
+    Optional<SlotHolder> holder = Optional.of(SlotHolder.DEVICE);
+    if (message instanceof Miss miss) {
+      statistics(natural("pageCluster", miss.pageCluster()))
+          .receive(new ChooseWindow(fault(miss.position()), false, holder, swapCache.getRef()));
+      miss.replyTo().tell(miss.window(swapCache.receiveMessage().window()));
+    } else {
+      statistics(DEFAULT_PAGE_CLUSTER)
+          .receive(new ReadaheadMessage.Hit(fault(((Hit) message).position()), true, 0, holder));
+    }
+    return Behaviors.same();
+  }
+
+  /** All that the statistics remember is in the scope, so each miss can bring its own limit. */
+  private ReadaheadStatistics statistics(int pageCluster) {
+    return new ReadaheadStatistics(scope, pageCluster, () -> 0, null);
+  }
+
+  private SwapFault fault(long slot) {
+    long entry = SwapEntry.of(0, natural("slot", slot));
+    return new SwapFault(0, 0, 0, 0, entry, SwapFault.Cause.LOAD, vma.getRef());
+  }
+}
