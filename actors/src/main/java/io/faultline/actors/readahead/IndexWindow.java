@@ -3,7 +3,7 @@ package io.faultline.actors.readahead;
 /**
  * One task's readahead window by file index, for {@code patches.shmem-index-readahead}.
  *
- * <p>This class mirrors tools/record/servers/patches/shmem-index-readahead.patch.
+ * <p>This class mirrors docs/findings/index-readahead/shmem-index-readahead.patch.
  */
 public final class IndexWindow {
 

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * heuristic on its own faults too. It uses the shared window if that is larger, as long as its
  * readahead pays off. With one thread, the two windows are equal.
  *
- * <p>This class mirrors tools/record/proposed-readahead/swap-readahead.patch.
+ * <p>This class mirrors docs/findings/thread-window/swap-readahead.patch.
  */
 public final class ProposedReadahead implements FaultAwareHeuristic {
 

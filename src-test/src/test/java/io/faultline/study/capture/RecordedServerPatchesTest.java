@@ -81,7 +81,7 @@ class RecordedServerPatchesTest {
             .sorted()
             .map(workload -> row(trials, workload))
             .collect(Collectors.joining());
-    Path findings = Path.of("../docs/findings.md");
+    Path findings = Path.of("../docs/findings/index-readahead/README.md");
     if (Boolean.getBoolean("faultline.test.update")) {
       Files.writeString(
           findings,

@@ -12,7 +12,7 @@ import org.apache.commons.csv.CSVParser;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Holds the table of docs/findings.md to the recordings of a kernel with and without the fix. */
+/** Holds the table of docs/findings/swapoff/README.md to the recordings of a kernel with and without the fix. */
 class SwapoffFixTest {
 
   @ParameterizedTest
@@ -33,7 +33,7 @@ class SwapoffFixTest {
             .get("vmstat");
     long predicted = vmstat.get("pswpin").asLong() - vmstat.get("swap_ra").asLong();
 
-    assertThat(Files.readString(Path.of("../docs/findings.md")))
+    assertThat(Files.readString(Path.of("../docs/findings/swapoff/README.md")))
         .containsIgnoringCase(
             "| %s | %d | %d | %d | %d |"
                 .formatted(readahead, pageCluster, medianReads("base", job), predicted, patched));
@@ -49,7 +49,7 @@ class SwapoffFixTest {
         "from %d to %d ms on %s"
             .formatted(medianMillis("base", firstRun), medianMillis("patched", firstRun), drive);
 
-    for (String page : List.of("docs/findings.md", "docs/findings/swapoff/report.txt")) {
+    for (String page : List.of("docs/findings/swapoff/README.md", "docs/findings/swapoff/report.txt")) {
       assertThat(Files.readString(Path.of("..", page))).containsIgnoringWhitespaces(claim);
     }
   }

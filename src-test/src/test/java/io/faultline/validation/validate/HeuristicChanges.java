@@ -28,7 +28,7 @@ import java.util.function.ToDoubleFunction;
 final class HeuristicChanges {
 
   static final Path RECORDINGS = Path.of("src/test/resources/recordings/readahead-2012");
-  private static final Path TABLES = Path.of("../tools/record/readahead-2012");
+  private static final Path TABLES = Path.of("../docs/findings/readahead-2012");
 
   record Outcome(long nanos, long majorFaults, long swapIns) {
 

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 class RecordedPatchTest {
   private static final Path RECORDINGS =
       Path.of("src/test/resources/recordings/proposed-readahead");
-  private static final Path PROPOSAL = Path.of("../tools/record/proposed-readahead");
+  private static final Path PROPOSAL = Path.of("../docs/findings/thread-window");
   private static final List<KernelPair.Row> ROWS = KernelPair.read(RECORDINGS).rows();
   private static final Map<String, CsvFile.Row> PREDICTED = predictions();
 
@@ -104,7 +104,7 @@ class RecordedPatchTest {
 
   @Test
   void theFindingHasTheseFigures() {
-    assertThat(Path.of("../docs/findings.md"))
+    assertThat(Path.of("../docs/findings/thread-window/README.md"))
         .content()
         .containsIgnoringWhitespaces(
             "saves " + Figures.wholePercent(savingWhereTroubled()),
@@ -127,7 +127,7 @@ class RecordedPatchTest {
               recorded.change(),
               recorded.interval().orElseThrow()));
     }
-    assertStored(Path.of("../docs/proposed-readahead.svg"), PredictionChart.svg(points));
+    assertStored(Path.of("../docs/findings/thread-window/predictions.svg"), PredictionChart.svg(points));
   }
 
   @Test

@@ -40,7 +40,7 @@ import org.junit.jupiter.api.Test;
 class RecordedProtectionsTest {
 
   private static final Path RECORDINGS = Path.of("src/test/resources/recordings/zswap-shrinker");
-  private static final Path TABLES = Path.of("../tools/record/zswap-shrinker");
+  private static final Path TABLES = Path.of("../docs/findings/shrinker-counting");
   private static final List<String> SCHEMES =
       List.of("counter", "second-chance", "second-chance-all");
   private static final String BUILD = "build";

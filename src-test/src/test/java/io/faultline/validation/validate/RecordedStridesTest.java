@@ -51,7 +51,7 @@ class RecordedStridesTest {
 
   @Test
   void bisectNamesTheCommitThatTheRevertConfirms() {
-    String experiment = "../tools/record/strided-reads/strided.conf";
+    String experiment = "../docs/findings/strided-reads/experiment.conf";
 
     assertThat(typed("bisect", experiment, "--good", "6.1", "--bad", "6.12").out())
         .contains("8051b82a0be0", "--set rules.file-miss-continues-window=true");

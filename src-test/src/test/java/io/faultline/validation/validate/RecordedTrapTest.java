@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 class RecordedTrapTest {
 
   private static final Path RECORDINGS = Path.of("src/test/resources/recordings/timed");
-  private static final Path FINDINGS = Path.of("../docs/findings.md");
+  private static final Path FINDINGS = Path.of("../docs/findings/readahead-trap/README.md");
   private static final boolean UPDATE = Boolean.getBoolean("faultline.test.update");
   private static final List<String> SETTINGS =
       List.of("The preset", "The scan alone", "Half the spread", "Twice the spread", "One lookup");

@@ -60,7 +60,7 @@ record ScanOutcome(
         separateFaults);
   }
 
-  /** Whether the boundary of docs/findings.md expects a trap. */
+  /** Whether the boundary of docs/findings/readahead-trap/README.md expects a trap. */
   boolean isPastBoundary() {
     return waiting >= 3;
   }

@@ -6,7 +6,7 @@ import io.faultline.config.ReadaheadSpec.Placement;
 import io.faultline.config.ReadaheadSpec.Scope;
 import java.util.List;
 
-/** The choice of heuristics in a kernel with tools/record/readahead-2012/heuristics.patch. */
+/** The choice of heuristics in a kernel with docs/findings/readahead-2012/heuristics.patch. */
 final class ReadaheadSwitch {
 
   private static final List<ReadaheadSpec> CHOICES =

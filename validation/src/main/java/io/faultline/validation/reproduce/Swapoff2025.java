@@ -55,7 +55,7 @@ public final class Swapoff2025 implements Reproduction {
   @Override
   public List<String> remarks() {
     return List.of(
-        "The kernels were recorded with tools/record. docs/findings.md explains the"
+        "The kernels were recorded with tools/record. docs/findings/swapoff/README.md explains the"
             + " cause, and the cost on each kind of drive",
         "A row with the fix is the median of three runs on 7.3-rc7 with the missing call added");
   }

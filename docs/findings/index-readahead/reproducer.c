@@ -5,7 +5,7 @@
  *
  *   ./reproducer SSD-DEVICE
  */
-#include "../../../reports/scratch.h"
+#include "../scratch.h"
 #include <sys/mount.h>
 
 #define TRACING "/sys/kernel/tracing/"
