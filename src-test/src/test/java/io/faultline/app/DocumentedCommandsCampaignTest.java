@@ -218,7 +218,7 @@ class DocumentedCommandsCampaignTest {
   private static Path keep(DocumentedPage page, int step, String printed) throws IOException {
     Path folder = Files.createDirectories(CHECKOUT.resolve("src-test/target/documented"));
     return Files.writeString(
-        folder.resolve(Path.of(page.name()).getFileName() + "." + step + ".txt"), printed);
+        folder.resolve(page.name().replace('/', '-') + "." + step + ".txt"), printed);
   }
 
   private static Excerpt refresh(DocumentedPage page, Shown shown, String printed)

@@ -50,6 +50,7 @@ class ManualLinksTest {
     Path index = CHECKOUT.resolve("docs/README.md");
     List<Path> pages = files(".*\\.md", "docs");
     pages.remove(index);
+    pages.removeAll(files(".*\\.md", "docs/findings")); // They have an index of their own.
 
     assertThat(found(LINK, prose(index)).map(index::resolveSibling)).containsAll(pages);
   }

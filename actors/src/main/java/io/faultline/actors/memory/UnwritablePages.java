@@ -3,8 +3,8 @@ package io.faultline.actors.memory;
 import java.util.BitSet;
 
 /**
- * The unused readahead from zswap that reclaim has met and could not write. Only Linux 6.16 to 7.3
- * have such pages; see {@link io.faultline.config.KernelRule#WRITES_UNMAPPED_SWAP_CACHE}.
+ * The unused readahead from zswap that reclaim has met and could not write. Only Linux 6.16 to
+ * 7.3.8 have such pages; see {@link io.faultline.config.KernelRule#WRITES_UNMAPPED_SWAP_CACHE}.
  */
 public final class UnwritablePages {
 

@@ -23,7 +23,7 @@ enum KillRisk {
       "zswap can get any cgroup with a memory limit OOM-killed, because it keeps incompressible pages (commit dca4437a5861) and its shrinker can start 2 s late (commit 1f2b4b28aafe). "
           + KnownBug.LIMIT_ZSWAP),
   UNUSED_READAHEAD(
-      "Linux 6.16 to 7.3 cannot reclaim unused readahead from zswap, which can end in an OOM kill (commit 84798514db50). Keep vm.page-cluster at 0 while zswap is on."),
+      "Linux 6.16 to 7.3.8 cannot reclaim unused readahead from zswap, which can end in an OOM kill (commit 84798514db50). Keep vm.page-cluster at 0 while zswap is on."),
   EMPTY_INACTIVE_LIST(
       "The classic LRU can OOM-kill any cgroup at its memory limit while swap is free (commit 90a6f2a8f442). MGLRU avoids that."),
   PLUGGED_WRITES(

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Keeps advice clear of two bugs of zswap. Linux 6.16 to 7.3 cannot reclaim unused readahead from
+ * Keeps advice clear of two bugs of zswap. Linux 6.16 to 7.3.8 cannot reclaim unused readahead from
  * it. Since 6.18, only the shrinker frees a cgroup of its incompressible pages. Whether either ends
  * in a kill depends on accesses and cgroups that a search only assumes. {@link KillRisk} names the
  * risks that remain.

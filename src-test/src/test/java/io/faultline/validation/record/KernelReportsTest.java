@@ -16,39 +16,44 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Checks the form of the mails and patches for kernel maintainers, without a kernel tree. */
 class KernelReportsTest {
 
-  private static final Path TOOLS = Path.of("../tools/record");
-  private static final Path REPORTS = TOOLS.resolve("reports");
+  private static final Path REPORTS = Path.of("../tools/record/reports");
   private static final Path FINDINGS = Path.of("../docs/findings");
   private static final String PERSONAL_TAG = "(?m)^(Signed-off|Reviewed|Tested|Acked)-by:";
 
-  static List<Path> findings() throws IOException {
-    try (Stream<Path> files = Files.list(FINDINGS)) {
-      return files
-          .filter(
-              file ->
-                  Files.exists(file.resolve("reproducer.c"))
-                      || Files.exists(file.resolve("report.txt")))
-          .sorted()
-          .toList();
+  private static List<Path> having(String file) throws IOException {
+    try (Stream<Path> all = Files.list(FINDINGS)) {
+      return all.filter(finding -> Files.exists(finding.resolve(file))).sorted().toList();
     }
   }
 
+  static List<Path> reported() throws IOException {
+    return having("report.txt");
+  }
+
+  static List<Path> findings() throws IOException {
+    return having("reproducer.c");
+  }
+
+  /** The patches for maintainers. The others are only for measurements. */
   static List<Path> patches() throws IOException {
     List<Path> patches = new ArrayList<>();
-    patches.add(TOOLS.resolve("proposed-readahead/swap-readahead.patch"));
-    patches.add(TOOLS.resolve("servers/patches/shmem-index-readahead.patch"));
-    try (Stream<Path> files = Files.walk(FINDINGS, 2)) {
-      patches.addAll(files.filter(file -> file.toString().endsWith(".patch")).sorted().toList());
+    patches.add(FINDINGS.resolve("thread-window/swap-readahead.patch"));
+    patches.add(FINDINGS.resolve("index-readahead/shmem-index-readahead.patch"));
+    for (Path finding : reported()) {
+      try (Stream<Path> files = Files.list(finding)) {
+        patches.addAll(files.filter(file -> file.toString().endsWith(".patch")).sorted().toList());
+      }
     }
     return patches;
   }
 
   @ParameterizedTest
-  @MethodSource("findings")
+  @MethodSource("reported")
   void aReportIsAShortPlainMailThatStatesItsOriginAndLimits(Path finding) throws IOException {
     String mail = Files.readString(finding.resolve("report.txt"));
     String headers = mail.substring(0, mail.indexOf("\n\n"));
 
+    assertThat(finding.resolve("reproducer.c")).exists();
     assertThat(mail.lines()).hasSizeLessThan(90).allMatch(line -> line.matches("[ -~]{0,72}"));
     assertThat(headers).startsWith("Subject: ").contains("\nTo: ");
     assertThat(headers.contains("\nIn-Reply-To:")).isEqualTo(headers.startsWith("Subject: Re: "));

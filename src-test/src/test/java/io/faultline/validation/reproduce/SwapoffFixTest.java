@@ -12,7 +12,10 @@ import org.apache.commons.csv.CSVParser;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Holds the table of docs/findings/swapoff/README.md to the recordings of a kernel with and without the fix. */
+/**
+ * Holds the table of docs/findings/swapoff/README.md to the recordings of a kernel with and without
+ * the fix.
+ */
 class SwapoffFixTest {
 
   @ParameterizedTest
@@ -49,7 +52,8 @@ class SwapoffFixTest {
         "from %d to %d ms on %s"
             .formatted(medianMillis("base", firstRun), medianMillis("patched", firstRun), drive);
 
-    for (String page : List.of("docs/findings/swapoff/README.md", "docs/findings/swapoff/report.txt")) {
+    for (String page :
+        List.of("docs/findings/swapoff/README.md", "docs/findings/swapoff/report.txt")) {
       assertThat(Files.readString(Path.of("..", page))).containsIgnoringWhitespaces(claim);
     }
   }

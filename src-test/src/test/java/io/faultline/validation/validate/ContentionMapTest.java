@@ -15,14 +15,15 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * The map of contention in docs/findings/readahead-trap/README.md, and the tables that follow it. The campaign emulates
- * them again, and {@code -Dfaultline.test.update=true} rewrites them.
+ * The map of contention in docs/findings/readahead-trap/README.md, and the tables that follow it.
+ * The campaign emulates them again, and {@code -Dfaultline.test.update=true} rewrites them.
  */
 class ContentionMapTest {
 
   private static final Path FINDINGS = Path.of("../docs/findings/readahead-trap/README.md");
   private static final Path TABLE = Path.of("../docs/findings/readahead-trap/contention.csv");
-  private static final Path HELD_OUT = Path.of("../docs/findings/readahead-trap/contention-held-out.csv");
+  private static final Path HELD_OUT =
+      Path.of("../docs/findings/readahead-trap/contention-held-out.csv");
   private static final Path MAP = Path.of("../docs/findings/readahead-trap/contention.svg");
   private static final boolean UPDATE = Boolean.getBoolean("faultline.test.update");
   private static final int SEEDS = 10;
@@ -101,7 +102,8 @@ class ContentionMapTest {
   /** A hard disk has no spread, so jitter stands in for it. */
   private static void hasCase(String label, String... settings)
       throws IOException, InterruptedException {
-    ExperimentReader reader = ExperimentReader.file(Path.of("../docs/findings/readahead-trap/experiment.conf"));
+    ExperimentReader reader =
+        ExperimentReader.file(Path.of("../docs/findings/readahead-trap/experiment.conf"));
     for (String setting : settings) {
       reader = reader.set(setting);
     }

@@ -127,7 +127,8 @@ class RecordedPatchTest {
               recorded.change(),
               recorded.interval().orElseThrow()));
     }
-    assertStored(Path.of("../docs/findings/thread-window/predictions.svg"), PredictionChart.svg(points));
+    assertStored(
+        Path.of("../docs/findings/thread-window/predictions.svg"), PredictionChart.svg(points));
   }
 
   @Test

@@ -19,8 +19,8 @@ public enum KnownBug {
       KernelRule.WRITES_UNMAPPED_SWAP_CACHE,
       true,
       "84798514db50",
-      "Linux 6.16 to 7.3 cannot reclaim unused readahead from zswap",
-      "Set vm.page-cluster=0, or use a kernel with commit 4436e171b0a4, such as 7.4."),
+      "Linux 6.16 to 7.3.8 cannot reclaim unused readahead from zswap",
+      "Set vm.page-cluster=0, or use a kernel with commit 4436e171b0a4, such as 7.3.9 or 7.4."),
   EMPTY_INACTIVE_LIST(
       KernelRule.RECLAIM_STATISTICS_LAG,
       false,
@@ -44,8 +44,8 @@ public enum KnownBug {
       KernelRule.CLUSTERS_WITH_ROOM_FIRST,
       false,
       "9a42aed48421",
-      "Linux 6.18 to 7.3 fills the holes of a used swap area before its free clusters",
-      "Use swapon --discard=pages if the drive supports it, or Linux 7.4."),
+      "Linux 6.18 to 7.3.9 fills the holes of a used swap area before its free clusters",
+      "Use swapon --discard=pages if the drive supports it, or Linux 7.3.10 or later."),
   PLUG_TESTS_OLDEST(
       KernelRule.PLUG_TESTS_OLDEST,
       false,
@@ -107,7 +107,7 @@ public enum KnownBug {
     }
     return without.isEmpty()
         ? "Use Linux 7.4."
-        : "Use swapon --discard=pages for swap.%s if the drive supports it, or Linux 7.4."
+        : "Use swapon --discard=pages for swap.%s if the drive supports it, or Linux 7.3.10 or later."
             .formatted(String.join(" and swap.", without));
   }
 

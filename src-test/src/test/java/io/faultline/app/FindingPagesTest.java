@@ -1,0 +1,105 @@
+package io.faultline.app;
+
+import static io.faultline.app.DocumentedPage.CHECKOUT;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Each finding has one directory in docs/findings, and all have the same layout. */
+@DisabledOnOs(OS.WINDOWS)
+class FindingPagesTest {
+
+  private static final Path FINDINGS = CHECKOUT.resolve("docs/findings");
+  private static final Map<String, String> PARTS =
+      Map.of("patch", ".patch", "reproducer", "reproducer.c", "mail", "report.txt");
+
+  static List<String> findings() throws IOException {
+    return names(FINDINGS).stream()
+        .filter(name -> Files.isDirectory(FINDINGS.resolve(name)))
+        .toList();
+  }
+
+  private static List<String> names(Path directory) throws IOException {
+    try (Stream<Path> files = Files.list(directory)) {
+      return files.map(file -> file.getFileName().toString()).sorted().toList();
+    }
+  }
+
+  private static String page(String finding) throws IOException {
+    return Files.readString(FINDINGS.resolve(finding).resolve("README.md"));
+  }
+
+  @ParameterizedTest
+  @MethodSource("findings")
+  void aFindingHasOneRowInTheIndexAndTheFiveHeadings(String finding) throws IOException {
+    assertThat(Files.readAllLines(CHECKOUT.resolve("docs/findings.md")))
+        .filteredOn(
+            row -> row.startsWith("|") && row.contains("(findings/" + finding + "/README.md)"))
+        .hasSize(1);
+    assertThat(page(finding).lines().filter(line -> line.startsWith("## ")))
+        .containsExactly(
+            "## Effect", "## Affected releases", "## Remedy", "## Evidence", "## Limits");
+  }
+
+  @ParameterizedTest
+  @MethodSource("findings")
+  void aFindingHasAnExperimentAndShowsOutput(String finding) throws IOException {
+    assertThat(FINDINGS.resolve(finding).resolve("experiment.conf")).isRegularFile();
+    assertThat(DocumentedPage.of(finding, page(finding)).steps())
+        .anyMatch(step -> step.shown().isPresent());
+  }
+
+  @ParameterizedTest
+  @MethodSource("findings")
+  void aPageNamesEachPartOrSaysThatThereIsNone(String finding) throws IOException {
+    List<String> files = names(FINDINGS.resolve(finding));
+    String page = page(finding);
+
+    assertThat(files).filteredOn(file -> file.endsWith(".c")).isSubsetOf("reproducer.c");
+    PARTS.forEach(
+        (part, suffix) -> {
+          List<String> present = files.stream().filter(file -> file.endsWith(suffix)).toList();
+          if (present.isEmpty()) {
+            assertThat(page).containsPattern("\\b[Nn]o\\b[^.]*" + part);
+          } else {
+            assertThat(page).contains(present);
+          }
+        });
+  }
+
+  @Test
+  void theToolsHaveOnlyLinksToPatchesReproducersAndMails() throws IOException {
+    try (Stream<Path> files = Files.walk(CHECKOUT.resolve("tools/record"))) {
+      assertThat(files.filter(file -> PARTS.values().stream().anyMatch(file.toString()::endsWith)))
+          .allMatch(Files::isSymbolicLink);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "docs, contention.conf swapoff.conf samples/holes.conf samples/unused.conf",
+    "tools/record/proposed-readahead, swap-readahead.patch Ideas.java StreamRatio.java",
+    "tools/record/proposed-readahead, trade-offs.conf huge-table.conf workloads/01-scan-alone.conf",
+    "tools/record/reports, scratch.h",
+    "tools/record/servers/patches, task-field.patch baseline.patch shmem-index-readahead.patch",
+    "tools/record/servers/patches, sorted-swap-out.patch thread-window.patch",
+    "tools/record/zswap-questions, bypass.patch fix.patch fix-bypass.patch plug.patch sorted.patch"
+  })
+  void thePathsOfReleasedCommandsLeadToTheFindings(String directory, String files)
+      throws IOException {
+    for (String file : files.split(" ", -1)) {
+      assertThat(CHECKOUT.resolve(directory).resolve(file).toRealPath()).startsWith(FINDINGS);
+    }
+  }
+}
