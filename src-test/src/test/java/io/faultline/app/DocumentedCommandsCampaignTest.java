@@ -54,6 +54,10 @@ class DocumentedCommandsCampaignTest {
         -Dfaultline.home="$PWD" -cp "$TESTED_CLASSES" io.faultline.app.Main "$@"
       """;
 
+  /** A page that fails must not leave its nodes running. */
+  private static final String END_JOBS =
+      "trap 'cd \"${0%/*}\"; jobs -p >.jobs; kill $(cat .jobs) 2>/dev/null || :' EXIT";
+
   private final ExecutorService shells = Executors.newFixedThreadPool(2);
 
   @TempDir private Path directory;
@@ -186,7 +190,7 @@ class DocumentedCommandsCampaignTest {
     int[] statuses = new int[steps.size()];
     int next = 0;
     while (next < steps.size()) {
-      List<String> script = new ArrayList<>();
+      List<String> script = new ArrayList<>(List.of(END_JOBS));
       for (int step = next; step < steps.size(); step++) {
         script.add("exec > '%s' 2>&1".formatted(output(folder, step)));
         steps.get(step).commands().stream()
