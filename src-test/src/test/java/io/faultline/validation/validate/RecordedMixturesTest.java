@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import io.faultline.actors.machine.MachineReport.TaskReport;
+import io.faultline.app.Baseline;
 import io.faultline.study.runs.Runner;
 import io.faultline.validation.record.TimedRun;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,6 +18,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -57,22 +60,32 @@ class RecordedMixturesTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"seq1-rnd3-tmpfs", "seq1-rnd4-nvme", "seq1-rnd4-tmpfs", "seq2-rnd5-sata"})
-  void theShareOfCollapsedRunsIsWithin15Points(String mixture) throws InterruptedException {
+  @CsvSource({
+    "seq1-rnd4-nvme, '1 scan and 4 lookups, NVMe', yes",
+    "seq2-rnd5-sata, '2 scans and 5 lookups, SATA SSD', yes",
+    "seq1-rnd4-tmpfs, '1 scan and 4 lookups, tmpfs on a SATA SSD', yes",
+    "seq1-rnd3-tmpfs, '1 scan and 3 lookups, tmpfs on NVMe', no"
+  })
+  void theShareOfCollapsedRunsIsWithin15Points(String mixture, String label, String heldOut)
+      throws IOException, InterruptedException {
     TimedSetting setting = read("two-outcomes/" + mixture).get(0);
     List<List<TaskReport>> emulated =
         new Runner()
             .run(setting.experiments(null, null), run -> run.report().orElseThrow().tasks());
     double recorded = share(setting.runs(), RecordedMixturesTest::looksCollapsed);
+    double byFaults =
+        share(emulated, tasks -> tasks.stream().anyMatch(RecordedMixturesTest::looksCollapsed));
 
     assertThat(setting.runs()).hasSize(100);
-    assertThat(
-            share(emulated, tasks -> tasks.stream().anyMatch(RecordedMixturesTest::looksCollapsed)))
-        .as("judged by major faults")
-        .isCloseTo(recorded, within(SHARE_TOLERANCE));
+    assertThat(byFaults).as("judged by major faults").isCloseTo(recorded, within(SHARE_TOLERANCE));
     assertThat(share(emulated, tasks -> tasks.stream().anyMatch(t -> t.collapse().collapsed())))
         .as("the metric collapsed")
         .isCloseTo(recorded, within(SHARE_TOLERANCE));
+    new MarkdownTable(
+            Path.of("../docs/reference/readahead.md"),
+            "### Threads that share readahead state",
+            Baseline.UPDATE)
+        .hasRow(label, Math.round(100 * recorded), Math.round(100 * byFaults), heldOut);
   }
 
   @Test
