@@ -7,6 +7,9 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static io.faultline.architecture.CompiledClasses.PRODUCTION;
 import static io.faultline.architecture.CompiledClasses.TESTS;
+import static io.faultline.architecture.StateAccess.When.BEFORE_THE_RUN;
+import static io.faultline.architecture.StateAccess.When.IN_ANOTHER_ACTORS_TURN;
+import static io.faultline.architecture.StateAccess.When.WHILE_NO_OWNER_RUNS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClass;
@@ -15,17 +18,29 @@ import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
+import io.faultline.actors.cpu.Psi;
+import io.faultline.actors.cpu.Tlb;
+import io.faultline.actors.filemap.FilePages;
 import io.faultline.actors.machine.Machine;
 import io.faultline.actors.memory.Frames;
+import io.faultline.actors.memory.Group;
 import io.faultline.actors.memory.MemoryState;
+import io.faultline.actors.readahead.ReadaheadScope;
 import io.faultline.actors.swap.SlotTable;
 import io.faultline.actors.swap.SwapCacheState;
+import io.faultline.actors.swap.SwapCharges;
+import io.faultline.actors.swap.SwapSlots;
+import io.faultline.actors.swap.ZramPool;
 import io.faultline.actors.vma.PageTable;
 import io.faultline.actors.vma.VmaState;
 import io.faultline.actors.zswap.ZswapEntries;
 import io.faultline.actors.zswap.ZswapPool;
 import io.faultline.admin.diagnosis.Diagnosis;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -34,11 +49,76 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Where things lie, what may use what, and what things are called. */
 @Tag("integration")
 class ArchitectureTest {
+
+  /** The main tables that actors own. */
+  private static final List<Class<?>> TABLES =
+      List.of(
+          VmaState.class,
+          PageTable.class,
+          SwapCacheState.class,
+          SlotTable.class,
+          SwapCharges.class,
+          SwapSlots.class,
+          ZramPool.class,
+          MemoryState.class,
+          Frames.class,
+          Group.class,
+          ZswapPool.class,
+          ZswapEntries.class,
+          ReadaheadScope.class,
+          FilePages.class,
+          Psi.class,
+          Tlb.class);
+
+  private static final List<StateAccess> EXCEPTIONS =
+      List.of(
+          BEFORE_THE_RUN.allow(
+              "Cgroups CompressedPool KernelMemory PageTableUsers", "They build the tables."),
+          BEFORE_THE_RUN.allow(
+              "CapturedStart Layout UsedSwap", "They put pages where the run finds them."),
+          BEFORE_THE_RUN.allow(
+              "BuildWiring DaemonWiring MachineWiring MmWiring ProcessWiring TestStatistics",
+              "They give each actor its state."),
+          WHILE_NO_OWNER_RUNS.allow(
+              "CollapseWatches Machine Measurement ReadaheadScopes",
+              "They reset state and start the measurement at the end of the setup phase."),
+          WHILE_NO_OWNER_RUNS.allow(
+              "PlacementSamples PlacementSurvey PushOutSurvey SlotOwners SwapClusters",
+              "They survey where the pages are."),
+          WHILE_NO_OWNER_RUNS.allow(
+              "FolioInvariant HitsBalance Invariants WhoWaits",
+              "They check the invariants, or explain a deadlock."),
+          WHILE_NO_OWNER_RUNS.allow(
+              "GroupReports LockReport ReclaimReport ReportOrder", "They collect the results."),
+          IN_ANOTHER_ACTORS_TURN.allow(
+              "MachineState", "It holds all state for the other classes in this table."),
+          IN_ANOTHER_ACTORS_TURN.allow(
+              "SwapDevices",
+              "A zram device asks the swap cache's pool for the time of a read, which"
+                  + " depends only on constants."),
+          IN_ANOTHER_ACTORS_TURN.allow(
+              "Foresight UpcomingPages",
+              "With `clairvoyant`, the statistics read page tables, slots, limits and each"
+                  + " task's progress. Their turns are exclusive."),
+          IN_ANOTHER_ACTORS_TURN.allow(
+              "SlotPages",
+              "With `clairvoyant` or an observer, all VMAs write one synchronized table."),
+          IN_ANOTHER_ACTORS_TURN.allow(
+              "MachineView Observations",
+              "An observer may read any table when it gets a record. Observers need one"
+                  + " host thread."),
+          IN_ANOTHER_ACTORS_TURN.allow(
+              "Arrivals BatchSplit Inspection SwapinNrPagesSplit VmaWordSplit WindowSplit",
+              "To hold a thread, interceptors read tables, and undo and repeat stores to"
+                  + " the readahead state. A parallel run is refused."),
+          IN_ANOTHER_ACTORS_TURN.allow(
+              "UserActors",
+              "The reply of a user's actor changes a drive's queue, or calls the"
+                  + " statistics' handler. A parallel run is refused."));
 
   @Test
   void aModuleUsesOnlyWhatStandsBeforeIt() {
@@ -191,40 +271,39 @@ class ArchitectureTest {
     classes().should(lieInTheModuleOfTheirPackage()).check(PRODUCTION);
   }
 
-  @ParameterizedTest
-  @ValueSource(
-      classes = {
-        VmaState.class,
-        PageTable.class,
-        SwapCacheState.class,
-        SlotTable.class,
-        MemoryState.class,
-        Frames.class,
-        ZswapPool.class,
-        ZswapEntries.class
-      })
-  void anActorsTablesAreUsedOnlyInItsPackageAndByTheMachine(Class<?> table) {
-    usedOnlyIn(table, table.getPackageName() + "..", "io.faultline.actors.machine")
-        .check(PRODUCTION);
+  @Test
+  void onlyTheListedClassesUseTheStateOfOtherActorsAndEachStillDoes() {
+    assertThat(usersOfForeignState())
+        .map(name -> name.substring(name.lastIndexOf('.') + 1))
+        .containsExactlyInAnyOrderElementsOf(
+            EXCEPTIONS.stream().flatMap(access -> access.classes().stream()).toList());
   }
 
   @Test
-  void aTableThatIsUsedElsewhereIsNoticed() {
+  void theArchitecturePageListsTheSameExceptions() throws IOException {
     assertThat(
-            usedOnlyIn(VmaState.class, "io.faultline.actors.vma")
-                .evaluate(PRODUCTION)
-                .getFailureReport()
-                .toString())
-        .contains("SlotPages");
+            Files.readAllLines(Path.of("../docs/reference/architecture.md")).stream()
+                .dropWhile(line -> !line.equals("| When | Classes | Reason |"))
+                .skip(2)
+                .takeWhile(line -> !line.isEmpty()))
+        .containsExactlyElementsOf(EXCEPTIONS.stream().map(StateAccess::row).toList());
   }
 
-  private static ArchRule usedOnlyIn(Class<?> table, String... packages) {
-    return classes()
-        .that()
-        .haveFullyQualifiedName(table.getName())
-        .should()
-        .onlyHaveDependentClassesThat()
-        .resideInAnyPackage(packages);
+  /** The top-level classes that use {@code MachineState}, or a table outside its package. */
+  private static Set<String> usersOfForeignState() {
+    Set<String> users = new TreeSet<>();
+    usersOf(PRODUCTION.get("io.faultline.actors.machine.MachineState")).forEach(users::add);
+    for (Class<?> table : TABLES) {
+      usersOf(PRODUCTION.get(table))
+          .filter(user -> !user.startsWith(table.getPackageName() + "."))
+          .forEach(users::add);
+    }
+    return users;
+  }
+
+  private static Stream<String> usersOf(JavaClass used) {
+    return used.getDirectDependenciesToSelf().stream()
+        .map(dependency -> dependency.getOriginClass().getName().replaceFirst("\\$.*", ""));
   }
 
   @Test
