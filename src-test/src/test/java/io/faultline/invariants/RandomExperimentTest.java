@@ -105,9 +105,9 @@ class RandomExperimentTest {
     }
   }
 
-  static void checkSeed(long seed, String text, boolean thoroughly) {
+  static Optional<MachineReport> checkSeed(long seed, String text, boolean thoroughly) {
     try {
-      check(CheckedRun.read(text), thoroughly);
+      return check(CheckedRun.read(text), thoroughly);
     } catch (RuntimeException | AssertionError e) {
       throw new AssertionError("seed " + seed + ": " + e + "\n" + text, e);
     }
@@ -156,7 +156,7 @@ class RandomExperimentTest {
     assertThat(roomy).isBetween(RandomExperiment.BATCH / 3L, RandomExperiment.BATCH * 3L / 4);
   }
 
-  static void check(Experiment experiment, boolean thoroughly) {
+  static Optional<MachineReport> check(Experiment experiment, boolean thoroughly) {
     assertThat(CheckedRun.read(experiment.render()).render()).isEqualTo(experiment.render());
     Machine machine = new Machine(experiment);
     if (thoroughly && Room.pages(experiment) <= MOST_PAGES_CHECKED_ALWAYS) {
@@ -179,6 +179,7 @@ class RandomExperimentTest {
           .as("the event hash of a second run, through Akka's own mailboxes")
           .isEqualTo(report.map(MachineReport::eventHash));
     }
+    return report;
   }
 
   /** Empty if memory ran out with no process to kill, as it may where there is no room. */
