@@ -1,11 +1,14 @@
 package io.faultline.testkit;
 
+import static java.util.Objects.requireNonNull;
+
 import akka.actor.testkit.typed.javadsl.TestInbox;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Behaviors;
 import io.faultline.actors.observe.LedgerRows;
 import io.faultline.actors.readahead.FaultContext;
+import io.faultline.actors.readahead.Heuristics;
 import io.faultline.actors.readahead.HitsHeuristic;
 import io.faultline.actors.readahead.ReadaheadHeuristic;
 import io.faultline.actors.readahead.ReadaheadScope;
@@ -25,6 +28,7 @@ import io.faultline.protocol.SwapFault;
 import io.faultline.protocol.VmaMessage;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * A machine's global readahead statistics without the machine, for Akka's {@code ActorTestKit} or
@@ -42,21 +46,32 @@ public final class TestStatistics {
   private final TestInbox<ReadWindow> swapCache = TestInbox.create();
   private final TestInbox<VmaMessage> vma = TestInbox.create();
 
-  private TestStatistics(ReadaheadHeuristic heuristic, ReadaheadState start) {
-    ReadaheadState own =
-        heuristic.newState(start.hits(), start.previousPosition(), start.lastWindow());
-    scope = new ReadaheadScope(heuristic, own, false, ROWS);
+  private TestStatistics(ReadaheadHeuristic heuristic, ReadaheadState state) {
+    scope = new ReadaheadScope(heuristic, state, false, ROWS);
   }
 
-  /** Statistics with the kernel's heuristic, which begin with a copy of a state's values. */
+  /** Statistics with the kernel's heuristic, which begin with a copy of a state. */
   public static Behavior<Message> create(ReadaheadState start) {
-    return create(HitsHeuristic.BY_SLOTS, start);
+    int hits = start.hits();
+    long position = start.previousPosition();
+    int window = start.lastWindow();
+    return behavior(HitsHeuristic.BY_SLOTS, () -> new ReadaheadState(hits, position, window));
   }
 
-  /** The same with your own heuristic. The actor fails if it chooses an impossible window. */
-  public static Behavior<Message> create(ReadaheadHeuristic heuristic, ReadaheadState start) {
+  /**
+   * Statistics with your own heuristic, which begin with its {@link ReadaheadHeuristic#newState()}.
+   * The actor fails if it chooses an impossible window. A reply has the size of a window, which
+   * need not be a power of two if it has a stride.
+   */
+  public static Behavior<Message> create(ReadaheadHeuristic heuristic) {
+    ReadaheadHeuristic guarded = Heuristics.guarded(requireNonNull(heuristic, "heuristic"));
+    return behavior(guarded, guarded::newState);
+  }
+
+  private static Behavior<Message> behavior(
+      ReadaheadHeuristic heuristic, Supplier<ReadaheadState> start) {
     return Behaviors.setup(
-        context -> Behaviors.receiveMessage(new TestStatistics(heuristic, start)::onMessage));
+        context -> Behaviors.receiveMessage(new TestStatistics(heuristic, start.get())::onMessage));
   }
 
   /** Returns the message that a task has found a page that was read ahead from an SSD. */
@@ -71,8 +86,12 @@ public final class TestStatistics {
     return miss(task, slot, DEFAULT_PAGE_CLUSTER, replyTo);
   }
 
-  /** The same with another {@code vm.page-cluster}. The ID of the miss is its slot. */
+  /**
+   * The same with another {@code vm.page-cluster}, where more than 30 counts as 30. The ID of the
+   * miss is its slot.
+   */
   public static Miss miss(int task, int slot, int pageCluster, ActorRef<Window> replyTo) {
+    requireNonNull(replyTo, "replyTo");
     return new Miss(slot, onSsd(task, slot), slot, 0, natural("pageCluster", pageCluster), replyTo);
   }
 

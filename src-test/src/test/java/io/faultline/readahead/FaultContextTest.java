@@ -80,6 +80,22 @@ class FaultContextTest {
   }
 
   @Test
+  void aHeldMissSeesThatItsPageHasLeftZswap() {
+    Scenario two =
+        READER
+            .set("patches.proposed-readahead=true")
+            .set("zswap.enabled=true")
+            .set("processes.p.vmas.v.pages=64")
+            .set("processes.p.tasks.b={vma=v, pattern=random, accesses=64}");
+    try (var machine = two.start()) {
+      machine.runUntil("p.b", "swapin_readahead", 3).hold("p.b").runOthers();
+      machine.release("p.b").runOthers();
+      assertThat(machine.window("p.b")).as("the borrowed window").isEqualTo(8);
+      machine.finish().keepsInvariants();
+    }
+  }
+
+  @Test
   void threadsOfOneVmaAreToldApart() {
     List<FaultContext> faults =
         seen(

@@ -42,13 +42,15 @@ class TestStatisticsTest {
     }
     statistics.run(miss(1, 900, 0, windows.getRef()));
     statistics.run(miss(1, 500, 5, windows.getRef()));
-    assertThat(windows.getAllReceived()).map(Window::pages).containsExactly(1, 32);
+    statistics.run(
+        miss(1, 700, 1, windows.getRef())); // Linux halves the window, whatever the limit.
+    assertThat(windows.getAllReceived()).map(Window::pages).containsExactly(1, 32, 16);
   }
 
   @Test
   void aHeuristicSeesTheTaskAndItsWindowIsChecked() {
     FaultAwareHeuristic byTask = (state, position, pageCluster, fault) -> fault.task();
-    var statistics = BehaviorTestKit.create(TestStatistics.create(byTask, ReadaheadState.boot()));
+    var statistics = BehaviorTestKit.create(TestStatistics.create(byTask));
     statistics.run(miss(4, 7, windows.getRef()));
     windows.expectMessage(new Window(7, 4));
     assertThatThrownBy(() -> statistics.run(miss(3, 7, windows.getRef())))

@@ -3,6 +3,7 @@ package io.faultline.actors.machine;
 import io.faultline.actors.hold.Arrival;
 import io.faultline.actors.hold.Arrival.Page;
 import io.faultline.actors.hold.Holds;
+import io.faultline.actors.hold.Letter;
 import io.faultline.actors.memory.Frames;
 import io.faultline.actors.swap.CachedFrames;
 import io.faultline.actors.vma.PageTable;
@@ -56,8 +57,18 @@ final class Arrivals {
     this.lookedUpInShmem = lookedUp.clone();
   }
 
+  /** While a miss was held, its page may have left zswap. */
+  private Object withPresentHolder(Letter letter) {
+    if (letter.message() instanceof ChooseWindow miss) {
+      var holder = miss.holder().map(earlier -> state.swapCache.holder(miss.fault().entry()));
+      return new ChooseWindow(miss.fault(), miss.largest(), holder, miss.replyTo());
+    }
+    return letter.message();
+  }
+
   /** Adds the inner points that this machine has. */
   void addInnerPoints(Holds holds) {
+    holds.add(this::withPresentHolder);
     if (state.experiment.machine().pageCluster() > 0) {
       holds.add(new WindowSplit(state, this, holds));
       holds.add(new SwapinNrPagesSplit(state, this, holds));

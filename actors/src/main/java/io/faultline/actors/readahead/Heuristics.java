@@ -64,6 +64,11 @@ public final class Heuristics {
     }
     ReadaheadHeuristic user =
         UserClasses.create(experiment, "readahead.algorithm", KIND, name, ReadaheadHeuristic.class);
+    return guarded(user);
+  }
+
+  /** A user's heuristic, whose failures name its class and whose windows are checked. */
+  public static ReadaheadHeuristic guarded(ReadaheadHeuristic user) {
     return new GuardedHeuristic(user, user);
   }
 
@@ -82,7 +87,7 @@ public final class Heuristics {
     return () -> {
       ReadaheadHeuristic user =
           UserClasses.isolatedCopy(experiment, guarded.user(), ReadaheadHeuristic.class);
-      ReadaheadHeuristic copy = new GuardedHeuristic(user, user);
+      ReadaheadHeuristic copy = guarded(user);
       return byAddresses ? copy.byAddresses() : copy;
     };
   }

@@ -23,7 +23,8 @@ public enum HitsHeuristic implements ReadaheadHeuristic {
       int pages =
           SwapinNrPages.pages(
               state.previousPosition(), position, hits, maxPages, state.lastWindow());
-      state.set(0, hits == 0 ? position : state.previousPosition(), pages);
+      long prevOffset = hits == 0 ? position : state.previousPosition();
+      state.set(/* hits= */ 0, prevOffset, /* lastWindow= */ pages);
       return pages;
     }
 

@@ -49,8 +49,8 @@ public final class ReadaheadScope implements ReadaheadObserver.States {
     contexts = source;
   }
 
-  /** The state for the next call of the heuristic, which can find the fault's context there. */
-  ReadaheadState stateFor(SwapFault fault, Optional<SlotHolder> holder, long nanos) {
+  /** Makes a fault the current one, and returns the state for the heuristic's next call. */
+  ReadaheadState enter(SwapFault fault, Optional<SlotHolder> holder, long nanos) {
     if (contexts != null) {
       state.currentFault(contexts.of(fault, holder.orElseThrow(), nanos));
     }

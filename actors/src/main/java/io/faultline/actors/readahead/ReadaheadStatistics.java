@@ -85,10 +85,10 @@ public final class ReadaheadStatistics extends MachineActor<ReadaheadMessage> {
     }
   }
 
-  /** {@code atomic_inc(&swapin_readahead_hits)} in {@code swap_update_readahead}. */
+  /** {@code atomic_inc(&swapin_readahead_hits)}. The swap cache has cleared the page's flag. */
   private void onHit(Hit hit, long nanos) {
     SwapFault fault = hit.fault();
-    ReadaheadState state = scope.stateFor(fault, hit.holder(), nanos);
+    ReadaheadState state = scope.enter(fault, hit.holder(), nanos);
     heuristic.hit(state, scope.position(fault), hit.flagged());
     if (line != null && hit.flagged()) {
       line.hit(fault.cpu());
@@ -99,18 +99,22 @@ public final class ReadaheadStatistics extends MachineActor<ReadaheadMessage> {
   /** {@code swapin_nr_pages}. */
   private void onMiss(ChooseWindow miss) {
     SwapFault fault = miss.fault();
-    ReadaheadState state = scope.stateFor(fault, miss.holder(), now.getAsLong());
-    var window = ReadaheadWindow.choose(heuristic, state, scope.position(fault), pageCluster);
+    ReadaheadState state = scope.enter(fault, miss.holder(), now.getAsLong());
+    long from = state.comesFrom();
+    int pages = heuristic.window(state, scope.position(fault), pageCluster);
+    var window = ReadaheadWindow.of(heuristic, state, pages, from, pageCluster);
     boolean stolen = observed.chose(fault, window);
     reply(miss, window, stolen);
   }
 
+  /** With VMA readahead, the lookup after {@code VM_FAULT_RETRY} stores its address again. */
   private void onRetry(SwapFault fault) {
     ReadaheadState state = scope.state();
     state.set(state.hits(), scope.position(fault), state.lastWindow());
     observed.retried(fault);
   }
 
+  /** A variant of swapoff takes the largest window, and leaves the state alone. */
   private void onLargest(ChooseWindow miss) {
     long previous = scope.state().previousPosition();
     var window = new ReadaheadWindow(1 << pageCluster, 0, 0, previous, pageCluster);

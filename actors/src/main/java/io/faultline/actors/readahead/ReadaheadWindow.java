@@ -12,14 +12,13 @@ import io.faultline.protocol.VmaMessage.PlaceWindow;
  */
 public record ReadaheadWindow(int pages, long stride, int behind, long comesFrom, int pageCluster) {
 
-  /** Lets a heuristic choose, which changes the state. An impossible window fails the run. */
-  static ReadaheadWindow choose(
-      ReadaheadHeuristic heuristic, ReadaheadState state, long position, int pageCluster) {
-    long comesFrom = state.comesFrom();
-    int pages = heuristic.window(state, position, pageCluster);
-    return new ReadaheadWindow(
-            pages, heuristic.stride(state), heuristic.behind(state), comesFrom, pageCluster)
-        .checked(GuardedHeuristic.author(heuristic));
+  /** The window that a heuristic has just sized. A user's impossible window fails the run. */
+  static ReadaheadWindow of(
+      ReadaheadHeuristic heuristic, ReadaheadState state, int pages, long from, int pageCluster) {
+    var window =
+        new ReadaheadWindow(
+            pages, heuristic.stride(state), heuristic.behind(state), from, pageCluster);
+    return heuristic instanceof GuardedHeuristic guarded ? window.checked(guarded.user()) : window;
   }
 
   ReadWindow toRead(SwapFault fault, boolean stolen) {

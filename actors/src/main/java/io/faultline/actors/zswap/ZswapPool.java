@@ -149,7 +149,7 @@ public final class ZswapPool {
     Arrays.setAll(shrinkers, group -> new GroupShrinker(protections.get()));
   }
 
-  Rules rules() {
+  public Rules rules() {
     return rules;
   }
 
