@@ -122,7 +122,8 @@ class RandomExperimentTest {
         "exact-lru-under-writeback",
         "exact-lru-during-reads",
         "kswapd-without-watermarks",
-        "paid-by-its-owner"
+        "paid-by-its-owner",
+        "push-out-behind-plug"
       })
   void anEarlierFailureStaysFixed(String name) {
     check(read(name), true);

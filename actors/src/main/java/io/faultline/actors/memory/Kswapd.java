@@ -136,6 +136,12 @@ final class Kswapd {
     return (int) Arrays.stream(workers).filter(each -> each.run != null && !each.onCpu).count();
   }
 
+  /** Whether a thread without a CPU may have writes in its plug. */
+  boolean waitsWithPlug() {
+    return Arrays.stream(workers)
+        .anyMatch(each -> each.run != null && !each.onCpu && each.run.holdsPlug());
+  }
+
   private Worker workerOf(ReclaimJob job) {
     return workers[((Requester.Background) job.requester).index()];
   }

@@ -44,6 +44,7 @@ final class ProactiveReclaim {
   private final List<Group> groups;
   private final ReclaimJobs jobs;
   private final Reclaim reclaim;
+  private final Kswapd kswapd;
   private final Kernel kernel;
   private final LruTraits lru;
   private final long seed;
@@ -53,6 +54,7 @@ final class ProactiveReclaim {
   private final ActorRef<MemoryMessage> self;
   private @Nullable ReclaimJob stalled;
   private boolean awaitsAllWrites;
+  private boolean sleeps;
   private @Nullable ReclaimJob offCpu;
   private long sliceEnd;
 
@@ -69,6 +71,7 @@ final class ProactiveReclaim {
       MemoryState state,
       ReclaimJobs jobs,
       Reclaim reclaim,
+      Kswapd kswapd,
       Neighbours neighbours,
       Surroundings outside,
       ActorRef<MemoryMessage> self) {
@@ -77,6 +80,7 @@ final class ProactiveReclaim {
     this.endsEarly = state.endsPushOutEarly();
     this.jobs = jobs;
     this.reclaim = reclaim;
+    this.kswapd = kswapd;
     this.kernel = outside.kernel();
     this.lru = outside.lru();
     this.seed = outside.seed();
@@ -90,8 +94,12 @@ final class ProactiveReclaim {
     long goal = inCalls() ? PUSH_OUT_PAGES : Long.MAX_VALUE;
     ReclaimJob job = jobs.pushOut(goal, replyTo);
     fruitlessInCall = 0;
+    beginRound(job, hasZswap());
+  }
+
+  private void beginRound(ReclaimJob job, boolean needsCpu) {
     job.beginRound(roundGoal(job));
-    if (hasZswap()) {
+    if (needsCpu) {
       offCpu = job;
       cpus.tell(Ready.inKernel(KernelThreads.PUSH_OUT, self));
     } else {
@@ -141,7 +149,7 @@ final class ProactiveReclaim {
     ReclaimJob job = stalled;
     if (job != null && !(awaitsAllWrites && frames.underWriteback() > 0)) {
       stalled = null;
-      nextRound(job);
+      beginRound(job, sleeps);
     }
   }
 
@@ -152,6 +160,11 @@ final class ProactiveReclaim {
     if (frames.underWriteback() > 0 && !fruitful && !neighbours.shrinker()) {
       stalled = job;
       awaitsAllWrites = inCalls() && !endsEarly && frames.underWriteback() > LONG_BACKLOG_PAGES;
+      // The writes in kswapd's plug cannot start while this thread keeps the CPU that kswapd needs.
+      sleeps = hasZswap() && kswapd.waitsWithPlug();
+      if (sleeps) {
+        cpus.tell(new Sleep(KernelThreads.PUSH_OUT, Reason.IDLE));
+      }
       return;
     }
     job.ranDry |= !fruitful;
@@ -199,8 +212,7 @@ final class ProactiveReclaim {
   }
 
   private void nextRound(ReclaimJob job) {
-    job.beginRound(roundGoal(job));
-    reclaim.step(job);
+    beginRound(job, false);
   }
 
   private boolean anythingListed() {
