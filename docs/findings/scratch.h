@@ -43,6 +43,12 @@ static inline void set(const char *file, const char *value) {
   if (!try_set(file, value)) err(2, "%s", file);
 }
 
+static inline void set_bytes(const char *file, long bytes) {
+  char text[32];
+  sprintf(text, "%ld", bytes);
+  set(file, text);
+}
+
 /* Returns the number in the first line that has this scanf format. */
 static inline long get(const char *file, const char *format) {
   char line[256];
@@ -98,6 +104,36 @@ static inline void claim(const char *path) {
   sprintf(device_stat, "/sys/dev/block/%u:%u/stat", major(s.st_rdev),
           minor(s.st_rdev));
   setlinebuf(stdout);
+}
+
+/* The trials of an OOM kill. The size is in bytes. */
+struct series { long size; int trials, classic, no_controls; };
+
+/*
+ * Reads DEVICE [SIZE [TRIALS [classic|mglru [no-controls]]]] over the
+ * defaults in s, and claims swap of that many times the size. SIZE is
+ * in MiB, or in KiB if it ends in K.
+ */
+static inline void parse_and_claim(struct series *s, int times, int argc,
+                                   char **argv) {
+  char *unit = "", *rest = "";
+
+  if (argc > 2) {
+    long number = strtol(argv[2], &unit, 10);
+    s->size = number < 0 || number >> 30 ? 0 : number << (*unit ? 10 : 20);
+  }
+  if (s->size < 256 << 10 || (*unit && strcmp(unit, "K")))
+    errx(2, "use a size of at least 256K, such as 512K, or 4 for MiB");
+  if (argc > 3) s->trials = strtol(argv[3], &rest, 10);
+  if (s->trials < 1 || *rest) errx(2, "use a positive number of trials");
+  if (argc > 4) s->classic = !strcmp(argv[4], "classic");
+  if (argc > 4 && !s->classic && strcmp(argv[4], "mglru"))
+    errx(2, "the LRU must be classic or mglru");
+  s->no_controls = argc > 5;
+  if (argc > 6 || (argc > 5 && strcmp(argv[5], "no-controls")))
+    errx(2, "only no-controls may follow the LRU");
+  if (times * s->size >> 20 > swap_mib) swap_mib = times * s->size >> 20;
+  claim(argv[1]);
 }
 
 /*

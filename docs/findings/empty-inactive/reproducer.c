@@ -1,47 +1,64 @@
 // SPDX-License-Identifier: Apache-2.0
 /*
- * Repeats the included program, and counts its OOM kills. Use this
- * command, not those in the comment of that program:
+ * Uses 3 % more anonymous memory than memory.max, in one of two ways:
  *
- *   ./reproducer ZRAM-DEVICE direct|random TRIALS classic|mglru
+ *   direct  Activates each page as it allocates it, so the inactive
+ *           list is empty at the limit.
+ *   random  Only writes to random pages for 6 s, and reclaim itself
+ *           empties the inactive list.
+ *
+ * A flush of the memcg statistics at the right moment saves the task,
+ * so do not read memory.stat meanwhile. MGLRU is the control.
+ *
+ *   ./reproducer ZRAM-DEVICE direct|random TRIALS classic|mglru [LIMIT]
  */
 #include "../scratch.h"
 #include <sys/utsname.h>
 
-#define main provoke
-#include "provoke.c"
-#undef main
+static struct series series;
 
-static char *mode, *lru;
+static void use_memory(int direct) {
+  long pages = (series.size + series.size / 32) / PAGE;
+  struct page *p = mmap(NULL, pages * PAGE, PROT_READ | PROT_WRITE,
+                        MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
 
-static void repeat(int trials) {
-  struct utsname kernel;
-  int kills = 0, status;
-
-  if (!strcmp(lru, "mglru") && !try_set(MM "lru_gen/enabled", "y")) {
-    puts("this kernel has no MGLRU");
-    return;
+  MUST(p != MAP_FAILED);
+  srandom(getpid());
+  if (!series.classic) set(MM "lru_gen/enabled", "y");
+  set_bytes("memory.max", series.size);
+  set("cgroup.procs", "0");
+  for (long i = 0; i < pages; i++) {
+    p[i].word[0] = 1;
+    /* The second folio_mark_accessed() activates. Nothing is pinned. */
+    for (int call = 0; direct && call < 2; call++)
+      MUST(!madvise(p + i, PAGE, MADV_POPULATE_READ));
   }
-  for (int i = 0; i < trials; i++) {
-    if (!fork()) {
-      dup2(STDERR_FILENO, STDOUT_FILENO);
-      exit(provoke(2, (char *[]){"reproducer", mode}));
-    }
-    MUST(wait(&status) > 0 && WIFEXITED(status));
-    if (WEXITSTATUS(status) > 1) exit(2);
-    kills += WEXITSTATUS(status);
-  }
-  uname(&kernel);
-  printf("%s, %s, %s: killed in %d of %d trials\n", kernel.release, lru,
-         mode, kills, trials);
+  for (long end = micros() + 6000000; !direct && micros() < end;)
+    for (int i = 0; i < 1000; i++) p[random() % pages].word[0]++;
 }
 
 int main(int argc, char **argv) {
-  if (argc != 5 || atoi(argv[3]) < 1 ||
-      (strcmp(argv[4], "classic") && strcmp(argv[4], "mglru")))
-    errx(2, "usage: reproducer DEVICE MODE TRIALS classic|mglru");
-  mode = argv[2];
-  lru = argv[4];
-  claim(argv[1]);
-  trial(repeat, atoi(argv[3]));
+  struct utsname kernel;
+  int kills = 0;
+
+  if (argc < 5 || argc > 6 ||
+      (strcmp(argv[2], "direct") && strcmp(argv[2], "random")))
+    errx(2, "usage: reproducer DEVICE direct|random TRIALS LRU [LIMIT]");
+  char *mode = argv[2];
+  argv[2] = argc > 5 ? argv[5] : "8";
+  parse_and_claim(&series, 2, 5, argv);
+  if (!series.classic && access(MM "lru_gen", F_OK)) {
+    puts("this kernel has no MGLRU");
+    return 0;
+  }
+  for (int i = 0; i < series.trials; i++) {
+    long start = micros();
+    int killed = trial(use_memory, !strcmp(mode, "direct"));
+    fprintf(stderr, "%s after %.2f s\n", killed ? "OOM-killed" : "survived",
+            (micros() - start) / 1e6);
+    kills += killed;
+  }
+  uname(&kernel);
+  printf("%s, %s, %s: killed in %d of %d trials\n", kernel.release,
+         argv[4], mode, kills, series.trials);
 }

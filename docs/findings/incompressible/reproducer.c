@@ -5,26 +5,20 @@
  * off, or set memory.zswap.max to a quarter of the limit. The device
  * needs twice the limit, and the machine eight times.
  *
- *   ./reproducer SSD-DEVICE [LIMIT-MIB [RUNS]]    (default: 4 and 3)
+ *   ./reproducer SSD-DEVICE [LIMIT [TRIALS [LRU [no-controls]]]]
  */
 #include "../scratch.h"
 
 enum { DEFAULTS, SHRINKER, NO_ZSWAP, CAPPED, CAPPED_SHRINKER, MODES };
 static const char *names[] = {"zswap", "with shrinker", "no zswap",
                               "zswap.max", "max, shrinker"};
-static long limit;
-
-static void set_bytes(const char *file, long bytes) {
-  char text[32];
-  sprintf(text, "%ld", bytes);
-  set(file, text);
-}
+static struct series series = {.size = 4 << 20, .trials = 3};
 
 static void fill(int mode) {
   unsigned long state = 1;
-  long pages = limit / PAGE * 3 / 2;
+  long limit = series.size, pages = limit / PAGE * 3 / 2;
 
-  set(MM "lru_gen/enabled", "y");
+  if (!series.classic) set(MM "lru_gen/enabled", "y");
   set(ZSWAP "enabled", mode == NO_ZSWAP ? "N" : "Y");
   set(ZSWAP "shrinker_enabled",
       mode == SHRINKER || mode == CAPPED_SHRINKER ? "Y" : "N");
@@ -41,19 +35,13 @@ static void fill(int mode) {
 }
 
 int main(int argc, char **argv) {
-  long mib = argc > 2 ? atoi(argv[2]) : 4;
-  int runs = argc > 3 ? atoi(argv[3]) : 3;
-
-  if (mib < 1 || runs < 1) errx(2, "the limit and runs must be positive");
-  limit = mib << 20;
-  if (2 * mib > swap_mib) swap_mib = 2 * mib;
-  claim(argc >= 2 && argc <= 4 ? argv[1] : NULL);
-  for (int mode = 0; mode < MODES; mode++) {
+  parse_and_claim(&series, 2, argc, argv);
+  for (int mode = 0; mode < (series.no_controls ? 1 : MODES); mode++) {
     long stored = vmstat("zswpout"), written = vmstat("pswpout");
     int kills = 0;
-    for (int i = 0; i < runs; i++) kills += trial(fill, mode);
+    for (int i = 0; i < series.trials; i++) kills += trial(fill, mode);
     printf("%-13s %d of %d killed, zswpout %5ld, pswpout %5ld\n",
-           names[mode], kills, runs, vmstat("zswpout") - stored,
+           names[mode], kills, series.trials, vmstat("zswpout") - stored,
            vmstat("pswpout") - written);
   }
 }
