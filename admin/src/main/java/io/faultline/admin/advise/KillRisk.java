@@ -2,7 +2,6 @@ package io.faultline.admin.advise;
 
 import io.faultline.admin.diagnosis.Note;
 import io.faultline.config.Experiment;
-import io.faultline.config.FolioSpec;
 import io.faultline.config.Kernel;
 import io.faultline.config.KernelRule;
 import io.faultline.config.Lru;
@@ -27,9 +26,9 @@ enum KillRisk {
   EMPTY_INACTIVE_LIST(
       "The classic LRU can OOM-kill any cgroup at its memory limit while swap is free (commit 90a6f2a8f442). MGLRU avoids that."),
   PLUGGED_WRITES(
-      "Swap readahead from a drive can get a cgroup with a limit of about 16 MiB or less OOM-killed (commit e70c301faece widened this bug). vm.page-cluster=0 avoids that."),
+      "Swap readahead from a drive can get a cgroup with a limit below about 32 MiB OOM-killed (commit e70c301faece widened this bug). vm.page-cluster=0 avoids that."),
   REFUSED_FOLIOS(
-      "zswap refuses large folios on this kernel, which can get a cgroup with memory.zswap.writeback=0 OOM-killed (commit 5ed890ce5147). If you have such a cgroup, turn large folios off.");
+      "zswap refuses large folios on this kernel, which can get a cgroup with memory.zswap.writeback=0 OOM-killed (commit 5ed890ce5147 widened this bug). If you have such a cgroup, turn large folios off.");
 
   final String warning;
 
@@ -80,10 +79,11 @@ enum KillRisk {
           zswap && readsAhead && !KernelRule.WRITES_UNMAPPED_SWAP_CACHE.in(kernel);
       case EMPTY_INACTIVE_LIST ->
           host.machine().lru() == Lru.CLASSIC && KernelRule.RECLAIM_STATISTICS_LAG.in(kernel);
-      // It is not emulated, so it has no rule. 6.1 is the oldest kernel on which it was tried.
+      // 6.1 is the oldest kernel on which it was tried.
       case PLUGGED_WRITES -> readsAhead && SwapSize.pages(host) > 0 && kernel.since(6, 1);
+      // Linux 6.8 added memory.zswap.writeback.
       case REFUSED_FOLIOS ->
-          zswap && refusedSizes(host) != 0 && !KernelRule.ZSWAP_STORES_LARGE_FOLIOS.in(kernel);
+          zswap && kernel.since(6, 8) && refusedSizes(host) != 0 && !KernelRule.ZSWAP_STORES_LARGE_FOLIOS.in(kernel);
     };
   }
 
@@ -101,10 +101,9 @@ enum KillRisk {
     };
   }
 
-  /** The enabled folio sizes that reclaim used to split before zswap saw them. */
+  /** The enabled folio sizes that reclaim passes to zswap without splitting them. */
   private static int refusedSizes(Experiment host) {
-    return KernelRule.SMALLEST_FOLIO_SWAPPED_WHOLE.in(host.kernel()) < FolioSpec.LARGEST
-        ? host.machine().folios().anySizes() & ~FolioSpec.LARGEST
-        : 0;
+    int splitSizes = KernelRule.SMALLEST_FOLIO_SWAPPED_WHOLE.in(host.kernel()) - 1;
+    return host.machine().folios().anySizes() & ~splitSizes;
   }
 }

@@ -78,6 +78,8 @@ class KillRiskTest {
     "7.3, zswap.enabled=true, none, e70c301faece, vm.page-cluster=0",
     "6.12, zswap.enabled=true, folios, 5ed890ce5147, large folios off",
     "6.10, machine.hugepages.64kB=always, zswap, 5ed890ce5147, large folios off",
+    "6.8, machine.hugepages.2048kB=always, zswap, 5ed890ce5147, large folios off",
+    "6.12, machine.hugepages.2048kB=always, zswap, 5ed890ce5147, large folios off",
     "6.12, '', zswap, for Linux 6.12, Ask again"
   })
   void aNewRiskIsNamedInTheShortAnswerAndInEveryScript(
@@ -96,6 +98,7 @@ class KillRiskTest {
     "7.3, machine.lru=classic, swappiness",
     "7.3, vm.page-cluster=5, readahead",
     "6.11, '', classic",
+    "6.9, zswap.enabled=true, folios",
     "6.13, zswap.enabled=true, folios"
   })
   void aChangeThatAddsNoRiskRaisesNoAlarm(String kernel, String setting, String change) {

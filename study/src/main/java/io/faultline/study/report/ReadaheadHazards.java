@@ -16,7 +16,7 @@ public record ReadaheadHazards(CaptureFacts facts, Experiment captured) {
   private static final long MIB = 1 << 20;
   private static final int PAGE_SHIFT = 12;
 
-  /** Linux 7.3 killed cgroups of 16 MiB in its plug, and none of this size. */
+  /** Linux 7.3 killed cgroups of 24 MiB in its plug, and none of this size. */
   private static final long SAFE_LIMIT = 64 * MIB;
 
   /** Before commit e70c301faece, only a cgroup that fits into one request was killed. */
