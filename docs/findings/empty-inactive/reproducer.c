@@ -51,6 +51,7 @@ int main(int argc, char **argv) {
     puts("this kernel has no MGLRU");
     return 0;
   }
+  sleep(3); /* Just after boot, the rate limit does not apply yet. */
   for (int i = 0; i < series.trials; i++) {
     long start = micros();
     int killed = trial(use_memory, !strcmp(mode, "direct"));

@@ -83,7 +83,10 @@ enum KillRisk {
       case PLUGGED_WRITES -> readsAhead && SwapSize.pages(host) > 0 && kernel.since(6, 1);
       // Linux 6.8 added memory.zswap.writeback.
       case REFUSED_FOLIOS ->
-          zswap && kernel.since(6, 8) && refusedSizes(host) != 0 && !KernelRule.ZSWAP_STORES_LARGE_FOLIOS.in(kernel);
+          zswap
+              && kernel.since(6, 8)
+              && refusedSizes(host) != 0
+              && !KernelRule.ZSWAP_STORES_LARGE_FOLIOS.in(kernel);
     };
   }
 
