@@ -169,7 +169,7 @@ public final class CollapseWatch {
 
   /** Lets each replay see the {@link FaultContext} that the heuristic of a scope has just seen. */
   public CollapseWatch seeingFaultsOf(ReadaheadScope scope) {
-    described = scope;
+    described = Heuristics.seesFaults(scope.heuristic()) ? scope : null;
     return this;
   }
 

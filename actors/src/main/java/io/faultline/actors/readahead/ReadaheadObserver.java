@@ -28,7 +28,13 @@ public final class ReadaheadObserver {
   }
 
   private final States states;
-  private final State[] reported;
+
+  /**
+   * Each state as it was last reported. The copies are mutable to save an allocation for each
+   * fault.
+   */
+  private final ReadaheadState[] copies;
+
   private final HitLedger ledger;
   private final WindowHistogram windows;
   private final @Nullable CollapseWatch[] watches;
@@ -40,13 +46,13 @@ public final class ReadaheadObserver {
   /** Starts from the present values of {@code count} states. */
   public ReadaheadObserver(LedgerRows rows, States states, int count) {
     this.states = states;
-    reported = new State[count];
+    copies = new ReadaheadState[count];
     ledger = new HitLedger(rows, count);
     windows = new WindowHistogram(rows.tasks());
     watches = new CollapseWatch[count];
     trace = ledger.trace();
     for (int index = 0; index < count; index++) {
-      reported[index] = new State(0, 0, 0);
+      copies[index] = ReadaheadState.cold();
       restarted(index);
     }
   }
@@ -54,7 +60,7 @@ public final class ReadaheadObserver {
   /** A fault has found a page in the swap cache, which the task {@code provider} had read. */
   public void hit(SwapFault fault, boolean flagged, int provider, long nanos) {
     int index = states.indexOf(fault);
-    State before = reported[index];
+    State before = reported(index);
     State after = reread(index);
     if (flagged && before.hits() == VmaReadahead.MAX_HITS && after.hits() == before.hits()) {
       unearnedHits--;
@@ -80,7 +86,7 @@ public final class ReadaheadObserver {
   /** The heuristic has chosen a window. Returns whether it is {@linkplain HitLedger stolen}. */
   public boolean chose(SwapFault fault, ReadaheadWindow window) {
     int index = states.indexOf(fault);
-    State before = reported[index];
+    State before = reported(index);
     State after = reread(index);
     int pages = window.pageCluster() > 0 ? window.pages() : 0;
     if (pages > 0) {
@@ -93,7 +99,9 @@ public final class ReadaheadObserver {
     if (watch != null) {
       watch.missed(fault.task(), states.pageOf(fault), window, after.position());
     }
-    traceWindow(fault, window.pages(), stolen, before, after);
+    if (trace.isOn()) {
+      traceWindow(fault, window.pages(), stolen, before, after);
+    }
     return stolen;
   }
 
@@ -102,15 +110,17 @@ public final class ReadaheadObserver {
     int index = states.indexOf(fault);
     if (pages > 1) {
       windows.count(fault.task(), fault.entry(), pages, 0);
-      ledger.decided(index, fault.task(), pages, reported[index].hits());
+      ledger.decided(index, fault.task(), pages, reported(index).hits());
     }
-    traceWindow(fault, pages, false, reported[index], reported[index]);
+    if (trace.isOn()) {
+      traceWindow(fault, pages, false, reported(index), reported(index));
+    }
   }
 
   /** A fault has looked its page up again after sleeping, and has stored its position. */
   public void retried(SwapFault fault) {
     int index = states.indexOf(fault);
-    State before = reported[index];
+    State before = reported(index);
     moved(index, fault.task());
     if (trace.isOn()) {
       trace.emit(
@@ -120,7 +130,7 @@ public final class ReadaheadObserver {
               trace.task(fault.task()),
               trace.page(fault.entry()),
               shown(before),
-              shown(reported[index])));
+              shown(reported(index))));
     }
   }
 
@@ -142,33 +152,37 @@ public final class ReadaheadObserver {
   /** Something other than a fault has changed a state. */
   public void changed(int index) {
     unearnedHits += reread(index).hits() - ledger.pending(index);
-    ledger.changed(index, reported[index].hits());
+    ledger.changed(index, reported(index).hits());
   }
 
   /** A state begins anew, so the hits that it held are forgotten. */
   public void restarted(int index) {
     unearnedHits += reread(index).hits() - ledger.pending(index);
-    ledger.restarted(index, reported[index].hits());
+    ledger.restarted(index, reported(index).hits());
   }
 
   private State reread(int index) {
-    reported[index] = states.readahead(index);
-    return reported[index];
+    State now = states.readahead(index);
+    copies[index].set(now.hits(), now.position(), now.window());
+    return now;
+  }
+
+  private State reported(int index) {
+    return copies[index].values();
   }
 
   private void traceWindow(SwapFault fault, int pages, boolean stolen, State before, State after) {
-    if (trace.isOn()) {
-      trace.emit(
-          new ReadaheadEvent.WindowChosen(
-              trace.now(),
-              trace.actor(),
-              trace.task(fault.task()),
-              trace.page(fault.entry()),
-              pages,
-              stolen,
-              shown(before),
-              shown(after)));
-    }
+
+    trace.emit(
+        new ReadaheadEvent.WindowChosen(
+            trace.now(),
+            trace.actor(),
+            trace.task(fault.task()),
+            trace.page(fault.entry()),
+            pages,
+            stolen,
+            shown(before),
+            shown(after)));
   }
 
   /** A state as observations give it, which is not at all after {@link #hideStates}. */
@@ -184,7 +198,7 @@ public final class ReadaheadObserver {
   /** Watches some users of a state for a collapse from now on. */
   public CollapseWatch watch(int index, CollapseWatch.Rules rules, int[] tasks) {
     CollapseWatch watch =
-        new CollapseWatch(rules, reported[index], ledger, () -> swappedOut, tasks);
+        new CollapseWatch(rules, reported(index), ledger, () -> swappedOut, tasks);
     watches[index] = watch;
     return watch;
   }

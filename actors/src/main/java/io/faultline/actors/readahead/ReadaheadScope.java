@@ -73,7 +73,7 @@ public final class ReadaheadScope implements ReadaheadObserver.States {
 
   @Override
   public ReadaheadEvent.State readahead(int index) {
-    return new ReadaheadEvent.State(state.hits(), state.previousPosition(), state.lastWindow());
+    return state.values();
   }
 
   /** Replaces the state with a new one of the same heuristic. No fault may be under way. */

@@ -1,5 +1,7 @@
 package io.faultline.actors.readahead;
 
+import io.faultline.protocol.observation.ReadaheadEvent;
+
 /**
  * The state that a {@link ReadaheadHeuristic} keeps between faults: the unspent hits, the previous
  * position and the last window.
@@ -107,6 +109,10 @@ public class ReadaheadState {
   /** Returns the size of the previous window in pages, or 0 if there was none. */
   public final int lastWindow() {
     return lastWindow;
+  }
+
+  ReadaheadEvent.State values() {
+    return new ReadaheadEvent.State(hits, previousPosition, lastWindow);
   }
 
   /** The position from which the direction of the current fault is judged. */

@@ -22,8 +22,9 @@ record SwapinObserver(SlotTable slots, ReadaheadUse use, Tracepoints trace) {
   }
 
   void lookedUp(SwapCacheMessage.LookupRun run, int faults) {
+    SwapFault first = run.fault();
     for (int i = 0; i < faults; i++) {
-      wantsPage(run.fault(i));
+      use.slotOrder().lookedUp(first.task(), first.vma(), first.page() + i, run.entries()[i]);
     }
   }
 
