@@ -110,6 +110,8 @@ public final class ReclaimJob {
 
   public boolean refused;
 
+  boolean refusedLargeFolio;
+
   /** Whether it met pages that nobody maps and that are busy all the same. */
   public boolean metBusy;
 

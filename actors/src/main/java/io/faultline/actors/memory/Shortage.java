@@ -1,6 +1,7 @@
 package io.faultline.actors.memory;
 
 import akka.actor.typed.ActorRef;
+import io.faultline.config.KernelRule;
 import io.faultline.config.Sizes;
 import io.faultline.protocol.MemoryMessage;
 import io.faultline.protocol.OomMessage;
@@ -161,6 +162,11 @@ final class Shortage {
       return "swap was full";
     } else if (isMostlyUnderWriteback(job)) {
       return "reclaim used up its retries while the pages were still being written to swap";
+    } else if (job.refusedLargeFolio
+        && neighbours.zswap() != null
+        && pool.ofZram() == 0
+        && !KernelRule.ZSWAP_STORES_LARGE_FOLIOS.in(outside.kernel())) {
+      return "this kernel's zswap refuses large folios, which memory.zswap.writeback=0 keeps off the drive";
     } else if (job.refused) {
       return "zram or zswap was at its limit";
     } else if (state.failedWrites().completions() > 0

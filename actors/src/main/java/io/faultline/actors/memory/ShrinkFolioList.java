@@ -562,6 +562,7 @@ final class ShrinkFolioList {
       return Outcome.ACTIVATE;
     } else if (fate == Fate.REFUSED) {
       job.refused = true;
+      job.refusedLargeFolio |= frames.pages(frame) > 1;
       anyRefused = true;
       frames.folioUnmapped(frame);
       return Outcome.ACTIVATE;
