@@ -123,9 +123,11 @@ static inline void parse_and_claim(struct series *s, int times, int argc,
     s->size = number < 0 || number >> 30 ? 0 : number << (*unit ? 10 : 20);
   }
   if (s->size < 256 << 10 || (*unit && strcmp(unit, "K")))
-    errx(2, "use a size of at least 256K, such as 512K, or 4 for MiB");
-  if (argc > 3) s->trials = strtol(argv[3], &rest, 10);
-  if (s->trials < 1 || *rest) errx(2, "use a positive number of trials");
+    errx(2, "write the size as 4 for 4 MiB, or as 512K; at least 256K");
+  long trials = argc > 3 ? strtol(argv[3], &rest, 10) : s->trials;
+  if (trials < 1 || trials > 1000000 || *rest)
+    errx(2, "use 1 to 1000000 trials");
+  s->trials = trials;
   if (argc > 4) s->classic = !strcmp(argv[4], "classic");
   if (argc > 4 && !s->classic && strcmp(argv[4], "mglru"))
     errx(2, "the LRU must be classic or mglru");
