@@ -116,7 +116,10 @@ class TraceReadingTest {
     zip[7] &= ~8; // the flag for UTF-8
     isRead(zip);
     zip[7] |= 8;
-    isRefused(zip, "the name of an archive member");
+    assertThatExceptionOfType(TraceError.class)
+        .isThrownBy(() -> Traces.read(save(zip), null))
+        .as("our message, or that of a JDK that checks the name itself")
+        .withMessageMatching(".*(the name of an archive member|bad entry name).*");
   }
 
   @Test
