@@ -168,7 +168,7 @@ class DocumentedCommandsCampaignTest {
     for (int index = steps.size() - 1; index >= 0; index--) {
       Step step = steps.get(index);
       String printed = Files.readString(output(folder, index));
-      String typed = typed(step);
+      String typed = commandLines(step);
       if (statuses[index] != 0) {
         problems.add("status %d from%n%s%n%s".formatted(statuses[index], typed, printed));
       } else if (step.shown().isPresent() && step.commands().stream().allMatch(this::isChosen)) {
@@ -202,7 +202,7 @@ class DocumentedCommandsCampaignTest {
       do {
         if (withSlowBlocks) { // The campaign's log is the source of the figures in the prose.
           System.out.printf(
-              "$ %s%n%s%n", typed(steps.get(next)), Files.readString(output(folder, next)));
+              "$ %s%n%s%n", commandLines(steps.get(next)), Files.readString(output(folder, next)));
         }
         next++;
       } while (Files.exists(output(folder, next)));
@@ -211,7 +211,7 @@ class DocumentedCommandsCampaignTest {
     return statuses;
   }
 
-  private static String typed(Step step) {
+  private static String commandLines(Step step) {
     return String.join("\n", step.commands().stream().map(Command::line).toList());
   }
 
