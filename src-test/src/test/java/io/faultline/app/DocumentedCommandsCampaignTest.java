@@ -51,6 +51,7 @@ class DocumentedCommandsCampaignTest {
       screen=false # unless the page redirects the output, its reader sees it on a terminal
       [ -f /dev/stdout ] && [ /dev/stdout -ef /dev/stderr ] && screen=true
       exec java -Dfaultline.screen=$screen $TESTED_OPTIONS $FAULTLINE_JAVA_OPTS \\
+        -XX:+IgnoreUnrecognizedVMOptions --sun-misc-unsafe-memory-access=allow \
         -Dfaultline.home="$PWD" -cp "$TESTED_CLASSES" io.faultline.app.Main "$@"
       """;
 
