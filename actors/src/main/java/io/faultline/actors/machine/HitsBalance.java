@@ -14,7 +14,6 @@ import io.faultline.config.ReadaheadSpec;
 import io.faultline.protocol.SwapEntry;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.stream.IntStream;
 
 /**
  * The invariant of readahead: counters, ledger and swap cache agree on every hit and every page
@@ -34,31 +33,8 @@ record HitsBalance(MachineState machine, Consumer<String> violations) {
 
   void check() {
     Vmstat vmstat = machine.vmstat();
-    WindowHistogram windows = machine.windows();
-    long earned = vmstat.get(VmstatItem.SWAP_RA_HIT);
-    long spent = windows.hitsSpent();
-    if (countsEveryHit()) {
-      long start = machine.readaheadObservers().mapToLong(ReadaheadObserver::unearnedHits).sum();
-      long pending = machine.ledgers().stream().mapToLong(HitsBalance::pending).sum();
-      checkHits(start, earned, spent, pending);
-    } // what other heuristics do with a hit is their own affair, but the ledger follows them
-    checkLedger(earned, windows);
+    checkLedger(vmstat.get(VmstatItem.SWAP_RA_HIT), machine.windows());
     checkReadahead(vmstat.get(VmstatItem.SWAP_RA));
-  }
-
-  private static long pending(HitLedger ledger) {
-    return IntStream.range(0, ledger.counters()).mapToLong(ledger::pending).sum();
-  }
-
-  /**
-   * By addresses a counter stops at 63, which the words say of themselves and statistics do not.
-   */
-  private boolean countsEveryHit() {
-    ReadaheadSpec spec = machine.experiment.readahead();
-    return COUNTERS_OF_HITS.contains(spec.algorithm())
-        && (machine.vmasDecide()
-            || spec.placement() == ReadaheadSpec.Placement.SLOTS
-            || !spec.algorithm().equals(ReadaheadSpec.HITS));
   }
 
   private void checkLedger(long earned, WindowHistogram windows) {
@@ -85,6 +61,10 @@ record HitsBalance(MachineState machine, Consumer<String> violations) {
     }
     if (COUNTERS_OF_HITS.contains(machine.experiment.readahead().algorithm())) {
       checkSpenders(sums, windows);
+      long miscounts = machine.readaheadObservers().mapToLong(ReadaheadObserver::miscounts).sum();
+      if (miscounts > 0) {
+        violations.accept(miscounts + " lookups changed a hit counter by the wrong amount");
+      }
     }
   }
 
@@ -148,20 +128,6 @@ record HitsBalance(MachineState machine, Consumer<String> violations) {
     if (readAhead != counted) {
       violations.accept(
           "the ledger has " + readAhead + " pages read ahead, and swap_ra is " + counted);
-    }
-  }
-
-  private void checkHits(long start, long earned, long spent, long pending) {
-    if (start + earned != spent + pending) {
-      violations.accept(
-          start
-              + " at start + "
-              + earned
-              + " earned is not "
-              + spent
-              + " spent + "
-              + pending
-              + " pending");
     }
   }
 }

@@ -29,17 +29,14 @@ public final class ReadaheadObserver {
 
   private final States states;
 
-  /**
-   * Each state as it was last reported. The copies are mutable to save an allocation for each
-   * fault.
-   */
+  /** The last reported states. They are mutable to save an allocation for each fault. */
   private final ReadaheadState[] copies;
 
   private final HitLedger ledger;
   private final WindowHistogram windows;
   private final @Nullable CollapseWatch[] watches;
   private final Tracepoints trace;
-  private long unearnedHits;
+  private long miscounts;
   private long swappedOut;
   private boolean hidden;
 
@@ -62,8 +59,9 @@ public final class ReadaheadObserver {
     int index = states.indexOf(fault);
     State before = reported(index);
     State after = reread(index);
-    if (flagged && before.hits() == VmaReadahead.MAX_HITS && after.hits() == before.hits()) {
-      unearnedHits--;
+    if (after.hits() != before.hits() + (flagged ? 1 : 0)
+        && after.hits() != VmaReadahead.MAX_HITS) {
+      miscounts++;
     }
     ledger.found(index, fault.task(), provider, flagged, after.hits(), nanos);
     CollapseWatch watch = watches[index];
@@ -151,14 +149,12 @@ public final class ReadaheadObserver {
 
   /** Something other than a fault has changed a state. */
   public void changed(int index) {
-    unearnedHits += reread(index).hits() - ledger.pending(index);
-    ledger.changed(index, reported(index).hits());
+    ledger.changed(index, reread(index).hits());
   }
 
   /** A state begins anew, so the hits that it held are forgotten. */
   public void restarted(int index) {
-    unearnedHits += reread(index).hits() - ledger.pending(index);
-    ledger.restarted(index, reported(index).hits());
+    ledger.restarted(index, reread(index).hits());
   }
 
   private State reread(int index) {
@@ -172,7 +168,6 @@ public final class ReadaheadObserver {
   }
 
   private void traceWindow(SwapFault fault, int pages, boolean stolen, State before, State after) {
-
     trace.emit(
         new ReadaheadEvent.WindowChosen(
             trace.now(),
@@ -211,8 +206,8 @@ public final class ReadaheadObserver {
     return windows;
   }
 
-  /** The hits that no task earned, less those that were discarded or found the counter full. */
-  public long unearnedHits() {
-    return unearnedHits;
+  /** How often a lookup did not add exactly its hit to a counter that had room for it. */
+  public long miscounts() {
+    return miscounts;
   }
 }

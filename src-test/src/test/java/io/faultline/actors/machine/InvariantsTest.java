@@ -2,11 +2,15 @@ package io.faultline.actors.machine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import akka.actor.testkit.typed.javadsl.TestInbox;
 import io.faultline.actors.memory.Frames;
 import io.faultline.actors.memory.Group;
+import io.faultline.actors.observe.VmstatItem;
 import io.faultline.actors.vma.PageTable;
 import io.faultline.config.ExperimentReader;
 import io.faultline.protocol.SwapEntry;
+import io.faultline.protocol.SwapFault;
+import io.faultline.protocol.VmaMessage;
 import java.lang.reflect.Method;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -183,7 +187,16 @@ class InvariantsTest {
   void aHitThatIsSpentWithoutHavingBeenEarned() {
     state.scopes.all.get(0).observed().windows().count(0, 8, 1);
     assertThat(violated()).containsExactly(HITS);
-    assertThat(detail(HITS)).isEqualTo("4 at start + 0 earned is not 1 spent + 4 pending");
+    assertThat(detail(HITS)).isEqualTo("by the ledger p.t spent 0 hits, and its decisions took 1");
+  }
+
+  @Test
+  void aHitThatDoesNotReachTheCounter() {
+    var fault =
+        new SwapFault(0, 0, 0, 0, 1, SwapFault.Cause.LOAD, TestInbox.<VmaMessage>create().getRef());
+    state.swapCache.vmstat().count(VmstatItem.SWAP_RA_HIT);
+    state.scopes.all.get(0).observed().hit(fault, true, 0, 0);
+    assertThat(detail(HITS)).isEqualTo("1 lookups changed a hit counter by the wrong amount");
   }
 
   @Test
