@@ -13,8 +13,6 @@ import io.faultline.protocol.ReadaheadMessage.SwappedOut;
 import io.faultline.protocol.SwapCacheMessage;
 import io.faultline.protocol.SwapEntry;
 import io.faultline.protocol.Writers;
-import io.faultline.protocol.table.SparseBits;
-import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,9 +32,6 @@ final class PageIo {
   private final Readahead readahead;
   private final ActorRef<SwapCacheMessage> self;
 
-  /** By area: the slots whose latest content went to zswap, and has not been written since. */
-  private final SparseBits[] inZswap;
-
   PageIo(
       SwapCacheState state,
       ZramPostProcessing zram,
@@ -49,17 +44,11 @@ final class PageIo {
     this.readahead = outside.readahead();
     this.zram = zram;
     this.self = self;
-    this.inZswap = new SparseBits[areas.length];
-    Arrays.setAll(inZswap, area -> new SparseBits());
-  }
-
-  void offeredToZswap(long entry) {
-    inZswap[SwapEntry.area(entry)].set(SwapEntry.slot(entry));
   }
 
   /** Whether reading a slot takes a block request. */
   boolean isOnDrive(long entry) {
-    return atOnce(entry) == null && !inZswap[SwapEntry.area(entry)].get(SwapEntry.slot(entry));
+    return atOnce(entry) == null && !slots.inZswap(entry);
   }
 
   /** How the device of a slot answers at once; null if requests queue there. */
@@ -131,9 +120,6 @@ final class PageIo {
   }
 
   private void writeAt(int area, long[] entries, int[] contents, int writer, boolean awaited) {
-    for (long entry : entries) {
-      inZswap[area].clear(SwapEntry.slot(entry));
-    }
     boolean stored = !awaited && areas[area].atOnce() != null;
     PlugInFlight plug = stored ? PlugInFlight.stored(entries) : PlugInFlight.atDevice(entries);
     int request = plugs.open(plug, entries.length);

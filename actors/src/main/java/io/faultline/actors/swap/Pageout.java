@@ -363,7 +363,6 @@ final class Pageout {
     int[] groups = new int[entries.length];
     int[] headOfPage = new int[entries.length];
     for (int i = 0; i < entries.length; i++) {
-      io.offeredToZswap(entries[i]);
       slots.beginStore(entries[i]);
       groups[i] = slots.group(entries[i]);
       headOfPage[i] = slots.frame(entries[i] & -slots.folioPages(entries[i]));
