@@ -51,6 +51,7 @@ public sealed interface SwapCacheMessage
         SwapCacheMessage.NotInZswap,
         SwapCacheMessage.WriteBack,
         SwapCacheMessage.WalkEnded,
+        SwapCacheMessage.ShrinkEnded,
         SwapCacheMessage.DropWritten,
         SwapCacheMessage.WritebackBatchesExpired,
         SwapCacheMessage.WriteBackRechecked,
@@ -383,6 +384,12 @@ public sealed interface SwapCacheMessage
 
   /** Zswap reports the end of a thread's walk, if writeback is batched. */
   record WalkEnded(int thread) implements SwapCacheMessage {}
+
+  /**
+   * The swap cache passes the shrinker's reply on, after the writes of its last {@link WalkEnded}.
+   */
+  record ShrinkEnded(MemoryMessage.Shrunk reply, ActorRef<? super MemoryMessage.Shrunk> replyTo)
+      implements SwapCacheMessage {}
 
   /** The swap cache's own timer, which submits the batches of zswap's writeback. */
   record WritebackBatchesExpired() implements SwapCacheMessage {}

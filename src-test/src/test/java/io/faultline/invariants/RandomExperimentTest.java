@@ -123,7 +123,8 @@ class RandomExperimentTest {
         "exact-lru-during-reads",
         "kswapd-without-watermarks",
         "paid-by-its-owner",
-        "push-out-behind-plug"
+        "push-out-behind-plug",
+        "batch-after-unplug"
       })
   void anEarlierFailureStaysFixed(String name) {
     check(read(name), true);

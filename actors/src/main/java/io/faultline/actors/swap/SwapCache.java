@@ -341,6 +341,8 @@ public final class SwapCache extends MachineActor<SwapCacheMessage> {
       writeback.begin(rechecked.asked(), rechecked.same());
     } else if (message instanceof SwapCacheMessage.WalkEnded ended) {
       writeback.batches.submit(ended.thread());
+    } else if (message instanceof SwapCacheMessage.ShrinkEnded ended) {
+      ended.replyTo().tell(ended.reply());
     } else if (message instanceof SwapCacheMessage.WritebackBatchesExpired) {
       writeback.batches.expired();
     } else if (message instanceof SwapCacheMessage.DropWritten written) {

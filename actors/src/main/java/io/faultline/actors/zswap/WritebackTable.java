@@ -2,6 +2,7 @@ package io.faultline.actors.zswap;
 
 import akka.actor.typed.ActorRef;
 import io.faultline.protocol.KernelThreads;
+import io.faultline.protocol.MemoryMessage.Shrunk;
 import io.faultline.protocol.SwapCacheMessage;
 import io.faultline.protocol.SwapCacheMessage.WriteBack;
 import io.faultline.protocol.SwapCacheMessage.WriteBackRechecked;
@@ -75,6 +76,17 @@ public final class WritebackTable {
   void walkEnded(int thread) {
     if (batched) {
       Objects.requireNonNull(swapCache).tell(new SwapCacheMessage.WalkEnded(thread));
+    }
+  }
+
+  /** Answers reclaim, which must not flush its plug before the last batch is in it. */
+  void shrinkEnded(Shrinking call) {
+    Shrunk reply = new Shrunk(call.asked.job(), call.driver.scanned());
+    if (batched && (call.walk != null || reply.scanned() > 0)) {
+      Objects.requireNonNull(swapCache)
+          .tell(new SwapCacheMessage.ShrinkEnded(reply, call.asked.replyTo()));
+    } else {
+      call.asked.replyTo().tell(reply);
     }
   }
 

@@ -11,7 +11,6 @@ import io.faultline.protocol.Dispatched;
 import io.faultline.protocol.MachineActor;
 import io.faultline.protocol.MemoryMessage;
 import io.faultline.protocol.MemoryMessage.AddZswap;
-import io.faultline.protocol.MemoryMessage.Shrunk;
 import io.faultline.protocol.MemoryMessage.ZswapUses;
 import io.faultline.protocol.ShrinkZsmalloc;
 import io.faultline.protocol.SwapCacheMessage.InZswap;
@@ -382,8 +381,7 @@ public final class Zswap extends MachineActor<ZswapMessage> {
     }
     shrinking.driver.end();
     pool.deferred(group, pool.deferred(group) + shrinking.driver.deferred());
-    Shrink asked = shrinking.asked;
-    asked.replyTo().tell(new Shrunk(asked.job(), shrinking.driver.scanned()));
+    writebacks.shrinkEnded(shrinking);
   }
 
   /** An entry is on its way to the device. */
