@@ -25,7 +25,7 @@ final class Adviser {
   private final StressCheck stress;
   private final List<Knob> targeted;
   private final ModelError error;
-  private final int seeds;
+  private int seeds;
   private Selection selection;
   private Veto veto = setting -> false;
 
@@ -69,6 +69,9 @@ final class Adviser {
     Finalists finalists = trials.scales.isFull() ? null : finalists(selected);
     Map<Knob, String> leader = finalists == null ? selected : finalists.winner();
     Map<Knob, String> winner = preferringZswap(leader, finalists);
+    if (needsUsualSeeds(winner)) {
+      seeds = Consultation.USUAL_SEEDS;
+    }
     Map<Knob, String> confirmed = isConfirmed(winner) ? winner : Map.of();
     boolean vetoed = !confirmed.isEmpty() && veto.forbids(confirmed);
     Map<Knob, String> best = vetoed ? substitute(confirmed) : confirmed;
@@ -136,6 +139,19 @@ final class Adviser {
         List.of(),
         scale,
         stressed);
+  }
+
+  /** Whether the few seeds of a scaled machine show a gain, but vary too much to confirm it. */
+  private boolean needsUsualSeeds(Map<Knob, String> winner) throws InterruptedException {
+    if (trials.scales.isFull() || seeds != Consultation.SCALED_SEEDS) {
+      return false;
+    }
+    Contrast contrast = Contrast.of(trials.larger(), Map.of(), winner, seeds);
+    return !contrast.confirms(selection.error())
+        && contrast
+            .overall()
+            .filter(gain -> gain.change() < -selection.error().median())
+            .isPresent();
   }
 
   private boolean isConfirmed(Map<Knob, String> setting) throws InterruptedException {
