@@ -37,6 +37,8 @@ class FullDiskTest {
                 limited
                     .said()
                     .lines()
+                    // JDK 24 and later warn about Akka. The launcher turns that off for users.
+                    .filter(line -> !line.matches("WARNING: .*\\.Unsafe.*"))
                     .filter(line -> !line.matches("faultline: .*\\d+ (of \\d+|completed) runs.*")))
             .singleElement()
             .asString()
