@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,6 +36,9 @@ final class Congestion {
 
   /** By writer: the number of drives that hold back its writes, if there are any. */
   private final Map<Integer, Integer> heldBack = new TreeMap<>();
+
+  /** The blocked jobs that stay on a CPU. Memory asks after every message, so this is a count. */
+  private int blockedOnCpu;
 
   private boolean outOfBios;
   private boolean cpusContended;
@@ -64,8 +68,7 @@ final class Congestion {
     } else if (!isHeldBack(job)) {
       return false;
     }
-    blocked.add(job);
-    sleep(job);
+    block(job);
     return true;
   }
 
@@ -74,14 +77,24 @@ final class Congestion {
     if ((!job.isDirect() && !job.kswapd()) || !isHeldBack(job)) {
       return false;
     }
-    blocked.add(job);
-    sleep(job);
+    block(job);
     return true;
   }
 
+  private void block(ReclaimJob job) {
+    blocked.add(job);
+    if (staysOnCpu(job)) {
+      blockedOnCpu++;
+    }
+    sleep(job);
+  }
+
   private boolean isHeldBack(ReclaimJob job) {
-    return heldBack.containsKey(
-        job.inShrinker && !job.shrinksUnderPlug ? Writers.ZSWAP : job.number);
+    return heldBack.containsKey(writerOf(job));
+  }
+
+  private static int writerOf(ReclaimJob job) {
+    return job.inShrinker && !job.shrinksUnderPlug ? Writers.ZSWAP : job.number;
   }
 
   /** The thread of a job flushes its plug, and gives up its CPU until {@link #wake}. */
@@ -119,7 +132,10 @@ final class Congestion {
       // The admitted request is in the plug, and the writer now sleeps for a bio or another drive.
       blocked.stream().filter(job -> job.number == writer).forEach(this::flushPlug);
     }
-    wakeAll();
+    // While there are bios, every blocked job waits for a drive, so only this writer's can go on.
+    if (!outOfBios && !heldBack.containsKey(writer)) {
+      unblock(job -> writerOf(job) == writer);
+    }
   }
 
   /** Whether any writes to swap have yet to be admitted by their drive. */
@@ -129,8 +145,11 @@ final class Congestion {
 
   /** Whether a blocked reclaim has no task that could sleep, as that of a swapoff. */
   boolean blocksOnCpu() {
-    return !blocked.isEmpty()
-        && blocked.stream().anyMatch(job -> !job.kswapd() && task(job) == MemoryMessage.NO_TASK);
+    return blockedOnCpu > 0;
+  }
+
+  private static boolean staysOnCpu(ReclaimJob job) {
+    return !job.kswapd() && task(job) == MemoryMessage.NO_TASK;
   }
 
   /** Writes to swap have completed. */
@@ -139,17 +158,20 @@ final class Congestion {
       bios.release();
       if (outOfBios && bios.allocate()) {
         outOfBios = false;
-        wakeAll();
+        unblock(job -> !isHeldBack(job));
       }
     }
   }
 
-  private void wakeAll() {
-    if (!outOfBios) {
-      List<ReclaimJob> woken = blocked.stream().filter(job -> !isHeldBack(job)).toList();
-      blocked.removeAll(woken);
-      woken.forEach(this::wake);
+  private void unblock(Predicate<ReclaimJob> mayGoOn) {
+    List<ReclaimJob> woken = blocked.stream().filter(mayGoOn).toList();
+    for (ReclaimJob job : woken) {
+      blocked.remove(job);
+      if (staysOnCpu(job)) {
+        blockedOnCpu--;
+      }
     }
+    woken.forEach(this::wake);
   }
 
   /** The job begins or goes on as soon as its thread has a CPU. */
