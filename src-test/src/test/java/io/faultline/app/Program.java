@@ -101,7 +101,7 @@ public final class Program implements AutoCloseable {
   }
 
   /** What starts it, for those who read and write its streams themselves. */
-  static ProcessBuilder builder(List<String> jvm, String... arguments) {
+  public static ProcessBuilder builder(List<String> jvm, String... arguments) {
     List<String> command = new ArrayList<>();
     command.add(JAVA);
     command.addAll(SHORT_LIVED);

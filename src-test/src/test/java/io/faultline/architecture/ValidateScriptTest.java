@@ -27,6 +27,8 @@ class ValidateScriptTest {
         """
         [DEFAULT]
         build = true
+        witness-tool = sh witnesses.sh
+        witnessed = model
         junit = sh {tag}.sh
         [a]
         inputs = model a.sh
@@ -64,6 +66,61 @@ class ValidateScriptTest {
     assertThat(staleAfter("echo 1 >model/costs")).isEqualTo("a");
     assertThat(shell(0, ".ci/validate; cat .ci/passed.tsv")).containsOnlyOnce("-dirty");
     assertThat(staleAfter("touch model/new")).isEqualTo("a");
+  }
+
+  @Test
+  void anEditThatChangesNoWitnessRepeatsNoCampaign() throws Exception {
+    collectWitnesses();
+    String lastPass = shell(0, "cut -f1-4 .ci/passed.tsv");
+
+    assertThat(shell(1, "echo '# a comment' >>model/costs; .ci/validate --list"))
+        .containsPattern("unchecked +a ");
+    assertThat(shell(0, ".ci/validate")).contains("a.witnesses: passed").doesNotContain("a: ");
+    assertThat(staleAfter("true")).isEmpty();
+    assertThat(shell(0, "cut -f1-4 .ci/passed.tsv")).isEqualTo(lastPass);
+  }
+
+  @Test
+  void aChangedWitnessRepeatsItsCampaignAndIsReplaced() throws Exception {
+    collectWitnesses();
+
+    assertThat(shell(0, "echo 2 >model/costs; .ci/validate"))
+        .containsSubsequence("a.witnesses: FAILED", "a: passed");
+    assertThat(repository.resolve(".ci/witnesses/a.json.gz")).hasContent("2");
+    assertThat(staleAfter("true")).isEmpty();
+  }
+
+  @Test
+  void witnessesVouchNeitherForOtherInputsNorForThemselves() throws Exception {
+    collectWitnesses();
+
+    assertThat(shell(0, "echo >>a.sh; echo '#' >>model/costs; .ci/validate")).contains("a: passed");
+    assertThat(shell(0, "echo 2 | tee model/costs >.ci/witnesses/a.json.gz; .ci/validate"))
+        .contains("a: passed");
+  }
+
+  @Test
+  void aCampaignThatMustBeRepeatedGetsNoWitnesses() throws Exception {
+    collectWitnesses();
+    shell(0, "sed -i '1a without-witnesses = a' .ci/campaigns.ini; .ci/validate");
+
+    assertThat(repository.resolve(".ci/witnesses/a.json.gz")).doesNotExist();
+    assertThat(shell(0, "echo '#' >>model/costs; .ci/validate")).contains("a: passed");
+  }
+
+  /** The result of this model is what its file has besides comments. */
+  private void collectWitnesses() throws Exception {
+    Files.writeString(
+        repository.resolve("witnesses.sh"),
+        """
+        case $1 in
+          pick) grep -v '#' model/costs >"$2" ;;
+          replay) grep -v '#' model/costs | cmp - "$2" ;;
+        esac
+        """);
+    Files.writeString(
+        repository.resolve("a.sh"), "touch \"${FAULTLINE_WITNESS_CANDIDATES:-$SCRATCH}/run\"\n");
+    shell(0, "echo 1 >model/costs; .ci/validate");
   }
 
   @Test
@@ -154,7 +211,7 @@ class ValidateScriptTest {
   @Test
   void theSampleChecksTheOldestCampaignThatFitsAndRecordsNothing() throws Exception {
     Path passed = repository.resolve(".ci/passed.tsv");
-    String rows = "a 1234 2026-02-01 100 old\nb 1234 2026-01-01 100 old\n";
+    String rows = "a 1234 2026-02-01 100 old old\nb 1234 2026-01-01 100 old old\n";
     Files.writeString(passed, rows);
     shell(0, "echo false >a.sh; echo 'test $UPDATE = false' >b.sh");
 

@@ -218,6 +218,7 @@ public final class SingleRun {
       }
     }
     long wallNanos = System.nanoTime() - startedAt;
+    WitnessCandidate.offer(report, wallNanos);
     Answer answer = Answer.of(report, enough.map(Supplier::get)).orElse(null);
     SharingStudy sharing =
         new SharingStudy(report, SharingStudy.work(report), other -> emulate(other, spares));
