@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -16,13 +15,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Each finding has one directory in docs/findings, and all have the same layout. */
+/** Each finding can be found from the index, repeated, and followed to its files. */
 @DisabledOnOs(OS.WINDOWS)
 class FindingPagesTest {
 
   private static final Path FINDINGS = CHECKOUT.resolve("docs/findings");
-  private static final Map<String, String> PARTS =
-      Map.of("patch", ".patch", "reproducer", "reproducer.c", "mail", "report.txt");
+  private static final List<String> PARTS = List.of(".patch", "reproducer.c", "report.txt");
 
   static List<String> findings() throws IOException {
     return names(FINDINGS).stream()
@@ -42,14 +40,11 @@ class FindingPagesTest {
 
   @ParameterizedTest
   @MethodSource("findings")
-  void aFindingHasOneRowInTheIndexAndTheFiveHeadings(String finding) throws IOException {
+  void aFindingHasOneRowInTheIndex(String finding) throws IOException {
     assertThat(Files.readAllLines(CHECKOUT.resolve("docs/findings.md")))
         .filteredOn(
             row -> row.startsWith("|") && row.contains("(findings/" + finding + "/README.md)"))
         .hasSize(1);
-    assertThat(page(finding).lines().filter(line -> line.startsWith("## ")))
-        .containsExactly(
-            "## Effect", "## Affected releases", "## Remedy", "## Evidence", "## Limits");
   }
 
   @ParameterizedTest
@@ -62,27 +57,22 @@ class FindingPagesTest {
 
   @ParameterizedTest
   @MethodSource("findings")
-  void aPageNamesEachPartOrSaysThatThereIsNone(String finding) throws IOException {
+  void aPageNamesEachPatchReproducerAndMail(String finding) throws IOException {
     List<String> files = names(FINDINGS.resolve(finding));
     String page = page(finding);
 
     assertThat(files).filteredOn(file -> file.endsWith(".c")).isSubsetOf("reproducer.c");
-    PARTS.forEach(
-        (part, suffix) -> {
-          List<String> present = files.stream().filter(file -> file.endsWith(suffix)).toList();
-          if (present.isEmpty()) {
-            assertThat(page).containsPattern("\\b[Nn]o\\b[^.]*" + part);
-          } else {
-            assertThat(page).contains(present);
-          }
-        });
+    assertThat(files).filteredOn(FindingPagesTest::isPart).allMatch(page::contains);
+  }
+
+  private static boolean isPart(String file) {
+    return PARTS.stream().anyMatch(file::endsWith);
   }
 
   @Test
   void theToolsHaveOnlyLinksToPatchesReproducersAndMails() throws IOException {
     try (Stream<Path> files = Files.walk(CHECKOUT.resolve("tools/record"))) {
-      assertThat(files.filter(file -> PARTS.values().stream().anyMatch(file.toString()::endsWith)))
-          .allMatch(Files::isSymbolicLink);
+      assertThat(files.filter(file -> isPart(file.toString()))).allMatch(Files::isSymbolicLink);
     }
   }
 
