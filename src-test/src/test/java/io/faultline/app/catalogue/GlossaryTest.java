@@ -46,6 +46,18 @@ class GlossaryTest {
         .doesNotContain("<!--");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "blind, blind",
+    "held out, held-out",
+    "assumed workload, assumed workload",
+    "perfect model, perfect model",
+    "not validated, grade"
+  })
+  void theTermsOfTheEvidenceAreExplained(String typed, String entry) {
+    assertThat(Typed.typed("explain-term", typed).out()).startsWith(entry + ":\n");
+  }
+
   @Test
   void theEntriesAreInAlphabeticalOrderAndEachIsThereOnce() {
     assertThat(

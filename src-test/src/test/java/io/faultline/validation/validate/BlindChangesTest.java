@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.faultline.app.Typed;
-import io.faultline.study.grade.Grade;
 import io.faultline.study.grade.Grade.Level;
 import io.faultline.study.grade.TrackRecord;
 import java.io.IOException;
@@ -52,14 +51,19 @@ class BlindChangesTest {
         each.contradicted()
       };
       new MarkdownTable(ACCURACY, "## Verdicts", UPDATE).hasRow(row);
-      if (each.subject() == Grade.Subject.TIME) {
-        new MarkdownTable(README, "## Accuracy", UPDATE).hasRow(row);
-      }
     }
+    TrackRecord firm = totals.byGrade().get(0);
+    assertThat(README)
+        .content()
+        .containsIgnoringWhitespaces(
+            firm.confirmed() + " of " + firm.verdicts(),
+            totals.largeFirm() + " of the " + totals.large());
     MarkdownTable large = new MarkdownTable(ACCURACY, "### Large changes", UPDATE);
     large.hasRow("All", totals.large());
     large.hasRow("With a firm verdict", totals.largeFirm());
-    large.hasRow("Firm if the kernel's own runs are graded", totals.largeFirmOnKernel());
+    large.hasRow(
+        "With a firm verdict if the kernel's runs replace the emulated ones",
+        totals.largeFirmOnKernel());
     large.hasRow("Hidden by the verdict `unchanged`", totals.largeHidden());
     BlindSets.has("`changes`, first result", firstResult(), UPDATE);
   }

@@ -4,9 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.faultline.study.output.Figures;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
 
-/** The table of the blind sets of times, which the README repeats. */
+/** The table of the blind sets of times in docs/accuracy.md. */
 final class BlindSets {
 
   private BlindSets() {}
@@ -14,14 +13,12 @@ final class BlindSets {
   /** Checks or writes the row of a set, from the summary of {@code validate}. */
   static void has(String label, JsonNode summary, boolean update) throws IOException {
     JsonNode ofLong = summary.at("/headline/shareOfLongWithin25Percent");
-    for (String page : List.of("../README.md", "../docs/accuracy.md")) {
-      new MarkdownTable(Path.of(page), "### Times in every blind set", update)
-          .hasRow(
-              label,
-              summary.get("times"),
-              Figures.percent(summary.at("/headline/shareWithin25Percent/value").asDouble()),
-              Figures.percent(ofLong.get("value").asDouble()),
-              Figures.percent(ofLong.get("perfectModel").asDouble()));
-    }
+    new MarkdownTable(Path.of("../docs/accuracy.md"), "### Times in every blind set", update)
+        .hasRow(
+            label,
+            summary.get("times"),
+            Figures.percent(summary.at("/headline/shareWithin25Percent/value").asDouble()),
+            Figures.percent(ofLong.get("value").asDouble()),
+            Figures.percent(ofLong.get("perfectModel").asDouble()));
   }
 }

@@ -20,9 +20,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * The results in README.md, docs/accuracy.md and the validation notes are what {@code validate}
- * prints. {@code -Dfaultline.test.update=true} rewrites them. {@code -Dfaultline.test.programs=DIR}
- * names the directory that {@code make-traces} wrote.
+ * The results in docs/accuracy.md and the validation notes are what {@code validate} prints. {@code
+ * -Dfaultline.test.update=true} rewrites them. {@code -Dfaultline.test.programs=DIR} names the
+ * directory that {@code make-traces} wrote.
  */
 class HeadlineFiguresCampaignTest {
 

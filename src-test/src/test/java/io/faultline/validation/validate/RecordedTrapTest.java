@@ -63,12 +63,6 @@ class RecordedTrapTest {
 
     assertThat(emulated(List.of(trap())).getMean())
         .isCloseTo(seeds.getPercentile(50), withinPercentage(10));
-    assertThat(Files.readString(Path.of("../README.md")))
-        .contains(
-            "the median is "
-                + millis(seeds.getPercentile(50))
-                + " and the mean "
-                + millis(seeds.getMean()));
   }
 
   /** The predictions were made before the recordings, and are never rewritten. */
