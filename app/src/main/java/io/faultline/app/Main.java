@@ -24,6 +24,7 @@ import io.faultline.app.console.ClassPathOption;
 import io.faultline.app.console.ExperimentChoice;
 import io.faultline.app.console.FailureReport;
 import io.faultline.app.console.Help;
+import io.faultline.app.console.HomeDirectory;
 import io.faultline.app.console.StandardOutput;
 import io.faultline.app.console.TraceProgress;
 import io.faultline.app.console.Verbosity;
@@ -247,7 +248,7 @@ public final class Main implements Callable<Integer> {
     }
     int exitCode;
     try {
-      exitCode = commandLine.execute(words);
+      exitCode = commandLine.execute(HomeDirectory.expanded(commandLine, words));
     } catch (OutOfMemoryError e) {
       exitCode = FailureReport.report(e, commandLine);
     }

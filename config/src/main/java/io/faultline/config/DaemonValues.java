@@ -72,7 +72,7 @@ public final class DaemonValues {
   /** A Kubernetes quantity of memory. Unlike elsewhere in an experiment, {@code M} is 10^6. */
   static long bytes(Section section, String key) {
     String what = "a size below 8Ti, such as 64Mi or 500M";
-    BigInteger bytes = Quantity.bytes(section.text(key, what).replaceFirst("([kMGT])$", "$1B"));
+    BigInteger bytes = Quantity.bytes(section.quantity(key, what).replaceFirst("([kMGT])$", "$1B"));
     if (bytes == null || bytes.signum() < 0 || bytes.doubleValue() > MOST_BYTES) {
       throw wrong(section, key, what);
     }

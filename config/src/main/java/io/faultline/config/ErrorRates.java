@@ -20,6 +20,8 @@ public record ErrorRates(OptionalDouble read, OptionalDouble write) {
   private static final String READ = "read-error-rate";
   private static final String WRITE = "write-error-rate";
 
+  static final List<String> KEYS = List.of(READ, WRITE);
+
   static ErrorRates of(Section device) {
     return new ErrorRates(rate(device, READ), rate(device, WRITE));
   }

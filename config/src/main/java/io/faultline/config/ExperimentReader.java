@@ -25,8 +25,10 @@ import io.faultline.config.hocon.Section;
 import io.faultline.config.hocon.SkippedSetting;
 import io.faultline.config.hocon.StrictIncluder;
 import io.faultline.config.hocon.Survey;
+import io.faultline.config.hocon.SyntaxSlip;
 import io.faultline.config.hocon.SysctlFilter;
 import io.faultline.config.hocon.SysctlNames;
+import io.faultline.config.hocon.TypingSlip;
 import io.faultline.trace.TraceOptions;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,6 +41,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -70,19 +73,22 @@ public final class ExperimentReader {
    * @param files that were read
    * @param notes what is to be said of them
    * @param reference the defaults that it is completed with
+   * @param stored whether it belongs to a stored sweep
    * @param text as it was written; empty if it is not known
    */
   private record Origin(
       Set<Path> files,
       List<String> notes,
       Config reference,
+      boolean stored,
       Optional<PastedNames> pasted,
       String text) {
 
     static final Origin NO_FILE = of("");
 
     static Origin of(String text) {
-      return new Origin(new LinkedHashSet<>(), List.of(), Schema.CURRENT, Optional.empty(), text);
+      return new Origin(
+          new LinkedHashSet<>(), List.of(), Schema.CURRENT, false, Optional.empty(), text);
     }
   }
 
@@ -184,7 +190,7 @@ public final class ExperimentReader {
         file.toString(),
         located,
         NOTHING,
-        new Origin(files, notes, Schema.CURRENT, Optional.empty(), text));
+        new Origin(files, notes, Schema.CURRENT, false, Optional.empty(), text));
   }
 
   private static List<SkippedSetting> skippedSysctls(Set<Path> files) {
@@ -194,10 +200,10 @@ public final class ExperimentReader {
         .toList();
   }
 
-  /** What an experiment or a sweep in a file is called. */
+  /** What an experiment in a file is called. */
   public static String nameOf(Path file) {
     Path last = file.getFileName();
-    return last == null ? file.toString() : last.toString().replaceFirst("\\.conf$", "");
+    return last == null ? file.toString() : last.toString().replaceFirst("(?i)\\.conf$", "");
   }
 
   /**
@@ -331,8 +337,12 @@ public final class ExperimentReader {
     return assembled(null);
   }
 
+  private Schema schema() {
+    return new Schema(source, origin.reference(), origin.stored());
+  }
+
   private Experiment assembled(@Nullable Survey survey) {
-    Schema schema = new Schema(source, origin.reference());
+    Schema schema = schema();
     Config keys = layered();
     if (Schedule.isStated(keys) || keys.hasPath(Observed.KEY)) {
       keys = orderedByDefault(Order.NAMES).layered(); // both rely on the order of the names
@@ -366,7 +376,7 @@ public final class ExperimentReader {
    * @throws ConfigError if the block {@code observed} is not valid
    */
   public Optional<Observed> observed() {
-    return Observed.read(new Section(layered().root(), new Schema(source, origin.reference())));
+    return Observed.read(new Section(layered().root(), schema()));
   }
 
   /** The file that was read and those that it includes; some of them may not exist. */
@@ -397,7 +407,7 @@ public final class ExperimentReader {
    * something else, and what the file says twice.
    */
   public List<String> notes() {
-    List<String> notes = new ArrayList<>(origin.notes());
+    List<String> notes = new ArrayList<>(notesOnText());
     notes.addAll(kernelNotes());
     notes.addAll(SwapAreaSpec.notes(layered()));
     notes.addAll(LatencySpread.notes(layered()));
@@ -406,12 +416,70 @@ public final class ExperimentReader {
     notes.addAll(OomdSpec.notes(layered()));
     notes.addAll(FileWindowNotes.of(this));
     notes.addAll(UnwrittenMemory.notes(this));
-    notes.addAll(LikelyMistake.notes(input, settings));
+    notes.addAll(notesOnUnused());
     if (!origin.files().isEmpty()
         || LockScaleNote.sizesMachine(settings)) { // not for a bundled machine
       LockScaleNote.of(this).ifPresent(notes::add);
     }
     return notes;
+  }
+
+  /** The part of {@link #notes} that holds whichever other keys a study varies. */
+  public List<String> notesOnText() {
+    return Stream.concat(origin.notes().stream(), Layers.notes(input, settings).stream()).toList();
+  }
+
+  /** The part of {@link #notes} that is about what nothing uses. An invalid experiment has none. */
+  public List<String> notesOnUnused() {
+    try {
+      List<String> notes = unused();
+      if (!notes.isEmpty()) {
+        readToFirstError();
+      }
+      return notes;
+    } catch (ConfigError | ConfigException reportedWhenRead) {
+      return List.of();
+    }
+  }
+
+  private List<String> unused() {
+    ConfigObject all = layered().root();
+    if (origin.pasted().isPresent()
+        || all.containsKey(Observed.KEY)
+        || (origin.files().isEmpty() && settings.isEmpty())) {
+      return List.of();
+    }
+    return UnusedParts.notes(
+        all,
+        input.root(),
+        value -> {
+          String place = value.origin().description();
+          return place.startsWith(Place.OVERRIDE)
+              || origin.files().stream().anyMatch(file -> place.startsWith(file + ":"));
+        });
+  }
+
+  /**
+   * The notes for a study that runs this with several sets of values by key: what any of them
+   * drops, and what none of them uses.
+   */
+  public List<String> notesOnVariants(List<Map<String, String>> variants) {
+    Set<String> notes = new LinkedHashSet<>();
+    List<String> unused = new ArrayList<>(notesOnUnused());
+    for (Map<String, String> values : variants) {
+      try {
+        ExperimentReader variant = with(values);
+        notes.addAll(variant.notesOnText());
+        if (!unused.isEmpty()) {
+          unused.retainAll(variant.unused());
+        }
+      } catch (ConfigError reportedByItsRuns) {
+        // The other variants still get their notes.
+      }
+    }
+    notesOnText().forEach(notes::remove);
+    notes.addAll(unused);
+    return List.copyOf(notes);
   }
 
   /** The key {@code kernel} as it was stated; empty if it is no version. */
@@ -426,11 +494,15 @@ public final class ExperimentReader {
 
   /** The same with further settings, which are values by key. */
   public List<String> kernelNotes(Map<String, String> values) {
+    return with(values).kernelNotes();
+  }
+
+  private ExperimentReader with(Map<String, String> values) {
     ExperimentReader reader = this;
     for (Map.Entry<String, String> value : values.entrySet()) {
       reader = reader.set(value.getKey() + "=" + value.getValue());
     }
-    return reader.kernelNotes();
+    return reader;
   }
 
   /** The experiment's name. */
@@ -479,7 +551,12 @@ public final class ExperimentReader {
   public ExperimentReader withDefaults(BundledFiles bundled) {
     Origin changed =
         new Origin(
-            origin.files(), origin.notes(), bundled.reference(), origin.pasted(), origin.text());
+            origin.files(),
+            origin.notes(),
+            bundled.reference(),
+            bundled.isStored(),
+            origin.pasted(),
+            origin.text());
     return new ExperimentReader(name, source, input, settings, changed);
   }
 
@@ -494,14 +571,20 @@ public final class ExperimentReader {
         source,
         keys,
         NOTHING,
-        new Origin(files, notes, origin.reference(), origin.pasted(), origin.text()));
+        new Origin(
+            files, notes, origin.reference(), origin.stored(), origin.pasted(), origin.text()));
   }
 
   /** This as the description of a machine whose files were pasted. */
   public ExperimentReader pastedFrom(PastedNames names) {
     Origin pasted =
         new Origin(
-            origin.files(), origin.notes(), origin.reference(), Optional.of(names), origin.text());
+            origin.files(),
+            origin.notes(),
+            origin.reference(),
+            origin.stored(),
+            Optional.of(names),
+            origin.text());
     return new ExperimentReader(name, source, input, settings, pasted);
   }
 
@@ -534,9 +617,15 @@ public final class ExperimentReader {
     ConfigParseOptions options = options(source).setIncluder(new StrictIncluder(bundled));
     return translated(
         source,
-        () ->
-            InputLimits.checked(source, ConfigFactory.parseString(hocon, options))
-                .resolve(resolution()));
+        () -> {
+          try {
+            return InputLimits.checked(source, ConfigFactory.parseString(hocon, options))
+                .resolve(resolution());
+          } catch (ConfigException.Parse | ConfigException.BadPath | ConfigException.WrongType e) {
+            SyntaxSlip.explain(source, hocon, e);
+            throw e;
+          }
+        });
   }
 
   private static Config setting(String assignment) {
@@ -561,13 +650,14 @@ public final class ExperimentReader {
     } catch (ConfigException.UnresolvedSubstitution e) {
       throw new ConfigError(source + ": undefined substitution " + unresolved(e), e);
     } catch (ConfigException.Parse e) {
-      if (value.matches("[0-9]+,[0-9]+ ?[A-Za-z]*")) {
-        throw new ConfigError(source + ": a number must not contain a comma; write 4.5 or 1000", e);
+      if (value.matches("-?[0-9]+,[0-9][0-9,.]*\\h?[\\p{L}%]*")) {
+        throw new ConfigError(source + ": " + TypingSlip.COMMA, e);
       }
       // parallel:2 is no bare text in HOCON; on a command line the quotes would be a nuisance
       boolean percentiles = LatencySpread.PERCENTILES.contains(path.get(path.size() - 1));
       if (!percentiles && !value.matches("[\\w.:+-]+")) {
-        throw new ConfigError(source + ": the value is not HOCON: " + reason(e), e);
+        throw new ConfigError(
+            source + ": the value is not HOCON: " + reason(e) + TypingSlip.in(value), e);
       }
       config =
           translated(

@@ -1,6 +1,8 @@
 package io.faultline.config;
 
+import io.faultline.config.hocon.NearestName;
 import io.faultline.config.hocon.Section;
+import java.util.List;
 import java.util.OptionalLong;
 
 /** The order in which actors that are runnable at the same virtual time take their turns. */
@@ -89,9 +91,24 @@ public sealed interface Interleaving {
         }
         throw new IllegalArgumentException(
             "interleaving must be fifo, shuffled, shuffled:SEED, parallel or parallel:N, not "
-                + text);
+                + text
+                + hint(text));
       }
     };
+  }
+
+  private static String hint(String text) {
+    String[] parts = text.split("\\h*[:=]\\h*|\\h+", 2);
+    String number = parts.length > 1 ? ":" + parts[1] : "";
+    String word = NearestName.similar(parts[0], List.of("fifo", "shuffled", "parallel")).orElse("");
+    if (word.isEmpty()) {
+      return "";
+    } else if (word.equals("parallel") && !number.matches("(:[1-9][0-9]{0,2})?")) {
+      return "; N is a number of threads from 1 to 999";
+    } else if (word.equals("shuffled") && !number.matches("(:[0-9]{1,18})?")) {
+      return "; SEED is a whole number of at most 18 digits, without a sign";
+    }
+    return "; did you mean " + word + (word.equals("fifo") ? "" : number) + "?";
   }
 
   /** Reads the key {@code interleaving}. */
@@ -104,7 +121,8 @@ public sealed interface Interleaving {
       throw root.error(
           "interleaving",
           "must be fifo, shuffled, \"shuffled:SEED\", parallel or \"parallel:N\", not "
-              + root.shown("interleaving"));
+              + root.shown("interleaving")
+              + hint(root.shown("interleaving")));
     }
   }
 }

@@ -28,8 +28,16 @@ public final class KernelKeys {
         KernelVersion.of(root.text(KERNEL, "a kernel version in quotes"))
             .map(KernelVersion::kernel);
     if (stated.isEmpty()) {
+      String typed = root.shown(KERNEL);
       root.reject(
-          KERNEL, "must be a version from " + Release.releases() + ", not " + root.shown(KERNEL));
+          KERNEL,
+          "must be a version from "
+              + Release.releases()
+              + ", not "
+              + typed
+              + (typed.matches(".*\\d\\.\\d.*\\d\\.\\d+(/\\d+)?") && Release.of(typed).isPresent()
+                  ? "; to run several, use compare with --vary kernel=6.8..6.12"
+                  : ""));
     }
     // The newest release stands in for a wrong one, because it refuses the fewest keys.
     Kernel release = stated.orElseGet(() -> Release.values()[Release.values().length - 1]);
@@ -128,6 +136,11 @@ public final class KernelKeys {
       }
     }
     return moved;
+  }
+
+  /** Whether a key is that of the kernel's version. */
+  public static boolean isVersion(String key) {
+    return key.equals(KERNEL);
   }
 
   /** A key in one spelling, to find out whether two keys are the same. */

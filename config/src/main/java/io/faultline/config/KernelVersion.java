@@ -1,6 +1,7 @@
 package io.faultline.config;
 
 import io.faultline.config.hocon.Section;
+import io.faultline.config.hocon.TypingSlip;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -18,6 +19,13 @@ public final class KernelVersion {
   private static final Pattern PARTS =
       Pattern.compile(
           "v?\\d\\.\\d+(?:\\.(?<update>\\d{1,9}+)|\\.[xy])?(?:(?:-0\\.|[-~])?(?i:rc)(?<rc>\\d{1,2}))?(?<suffix>.*)");
+
+  /** A range, a list or stray punctuation, which would otherwise pass for a vendor's suffix. */
+  private static final Pattern NO_SUFFIX =
+      Pattern.compile(".*[;,'\"”’]\\h*|\\.|\\h*(\\.\\.|…).*|\\h*([\\h,;/:–]|to)\\h*v?\\d\\.\\d.*");
+
+  private static final Pattern DASHED_RANGE =
+      Pattern.compile("v?\\d\\.\\d+\\h*-\\h*v?[3-9]\\.\\d+");
 
   /** What scripts/setlocalversion appends to a build from Git. */
   private static final Pattern OWN_BUILD =
@@ -47,14 +55,21 @@ public final class KernelVersion {
   public static Optional<KernelVersion> of(String typed) {
     Matcher parts = PARTS.matcher(typed);
     return Release.of(typed)
-        .filter(release -> parts.matches())
+        .filter(release -> parts.matches() && !NO_SUFFIX.matcher(parts.group("suffix")).matches())
+        .filter(release -> !DASHED_RANGE.matcher(typed).matches())
         .map(release -> new KernelVersion(typed, release, parts));
   }
 
   /** Like {@link #of}, but throws a {@link ConfigError} if the text is not a version. */
   public static KernelVersion named(String typed) {
     Release.named(typed);
-    return of(typed).orElseThrow();
+    return of(typed)
+        .orElseThrow(
+            () ->
+                new ConfigError(
+                    "expected one kernel version, such as 6.12, not "
+                        + Section.printable(typed)
+                        + TypingSlip.in(typed)));
   }
 
   public Release release() {

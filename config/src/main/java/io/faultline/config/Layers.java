@@ -4,7 +4,12 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigUtil;
 import com.typesafe.config.ConfigValue;
+import io.faultline.device.DeviceModel;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +37,12 @@ final class Layers {
             LatencySpread.statedIn(base.getObject(ConfigUtil.joinPath("devices", device)))
                 .orElse(null);
         kept = spread == null ? kept : kept.withValue(ConfigUtil.joinPath(path), spread);
+        for (String rate : ErrorRates.KEYS) {
+          ConfigValue stated = find(base.root(), "devices", device, rate);
+          if (stated != null && canFail(find(later.root(), "devices", device, "model"))) {
+            kept = kept.withValue(ConfigUtil.joinPath("devices", device, rate), stated);
+          }
+        }
       }
     }
     for (String process : names(later.root(), "processes")) {
@@ -53,6 +64,44 @@ final class Layers {
     return later.withFallback(kept);
   }
 
+  private static boolean canFail(@Nullable ConfigValue model) {
+    return model != null
+        && Arrays.stream(DeviceModel.values())
+            .anyMatch(each -> each.queued() && each.word().equals(model.unwrapped()));
+  }
+
+  /** Names the keys that a new model or pattern has removed. */
+  static List<String> notes(Config base, Config later) {
+    List<String> notes = new ArrayList<>();
+    for (String device : names(later.root(), "devices")) {
+      dropped(base, later, "model", "devices", device).ifPresent(notes::add);
+    }
+    for (String process : names(later.root(), "processes")) {
+      for (String task : names(later.root(), "processes", process, "tasks")) {
+        dropped(base, later, "pattern", "processes", process, "tasks", task).ifPresent(notes::add);
+      }
+    }
+    return notes;
+  }
+
+  private static Optional<String> dropped(Config base, Config later, String kind, String... path) {
+    if (!changes(base, later, with(path, kind))) {
+      return Optional.empty();
+    }
+    Set<String> keys = names(base.root(), path);
+    keys.removeAll(names(over(base, later).root(), path));
+    keys.removeAll(List.of("passes", "accesses")); // Each only replaces the other.
+    return keys.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            "a new %s for %s drops what was set for %s: %s"
+                .formatted(
+                    kind,
+                    String.join(".", path),
+                    base.getValue(ConfigUtil.joinPath(with(path, kind))).unwrapped(),
+                    String.join(", ", keys)));
+  }
+
   /**
    * The base, in which a word for readahead is an object if the later layer changes a part of it.
    */
@@ -72,9 +121,9 @@ final class Layers {
     return before != null && after != null && !before.equals(after);
   }
 
-  private static Iterable<String> names(ConfigObject root, String... path) {
+  private static Set<String> names(ConfigObject root, String... path) {
     ConfigValue value = find(root, path);
-    return value instanceof ConfigObject object ? new TreeSet<>(object.keySet()) : List.of();
+    return value instanceof ConfigObject object ? new TreeSet<>(object.keySet()) : new TreeSet<>();
   }
 
   private static @Nullable ConfigValue find(ConfigObject root, String... path) {

@@ -3,7 +3,6 @@ package io.faultline.config;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigObject;
 import io.faultline.config.hocon.NearestName;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
@@ -45,35 +44,6 @@ final class LikelyMistake {
   /** Returns a message that names the cause, or the given one if no cause is known. */
   static String behind(String message, Config input, Config settings) {
     return unknownName(message, "", "", input.root(), settings.root()).orElse(message);
-  }
-
-  /**
-   * A misspelled cgroup is valid, because a cgroup needs no keys, but the setting has no effect.
-   */
-  static List<String> notes(Config input, Config settings) {
-    if (!(settings.root().get("groups") instanceof ConfigObject set)
-        || !(input.root().get("groups") instanceof ConfigObject known)) {
-      return List.of();
-    }
-    Config all = Layers.over(input, settings);
-    return new TreeSet<>(set.keySet())
-        .stream()
-            .filter(name -> !known.containsKey(name) && !all.hasPath(KubeletSpec.KEY))
-            .filter(
-                name ->
-                    List.copyOf(all.entrySet()).stream()
-                        .noneMatch(key -> name.equals(key.getValue().unwrapped())))
-            .flatMap(
-                name ->
-                    NearestName.similar(name, new TreeSet<>(known.keySet())).stream()
-                        .map(
-                            near ->
-                                "nothing uses the new cgroup "
-                                    + name
-                                    + "; did you mean "
-                                    + near
-                                    + "?"))
-            .toList();
   }
 
   static Optional<String> otherKindOfFile(ConfigObject file) {

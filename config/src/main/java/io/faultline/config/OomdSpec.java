@@ -133,7 +133,8 @@ public record OomdSpec(
 
   /** A warning if an experiment has settings for systemd-oomd, but does not say what to monitor. */
   static List<String> notes(Config stated) {
-    List<String> paths = stated.entrySet().stream().map(Map.Entry::getKey).toList();
+    List<String> paths =
+        stated.withoutPath("processes").entrySet().stream().map(Map.Entry::getKey).toList();
     boolean configured =
         paths.stream().anyMatch(path -> path.startsWith(KEY + ".") || path.contains(".ManagedOOM"));
     boolean monitors =

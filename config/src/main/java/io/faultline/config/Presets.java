@@ -1,8 +1,13 @@
 package io.faultline.config;
 
 import io.faultline.config.hocon.BundledFiles;
-import io.faultline.config.hocon.NearestName;
+import io.faultline.config.hocon.Section;
+import io.faultline.config.hocon.TypingSlip;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** The experiments that ship inside the jar. */
 public final class Presets {
@@ -123,10 +128,20 @@ public final class Presets {
     return ExperimentReader.preset(name).read();
   }
 
+  /** The note for a bundled name that a file in a directory has too; empty if no file has it. */
+  public static Optional<String> noteOnHiddenFile(String name, Path directory) {
+    return Files.isRegularFile(directory.resolve(name))
+        ? Optional.of(
+            "using the bundled %1$s, not the file of that name; write ./%1$s to use the file"
+                .formatted(name))
+        : Optional.empty();
+  }
+
   static void requireKnown(String name) {
     if (!NAMES.contains(name)) {
-      String nearest =
-          NearestName.similar(name, NAMES).map(near -> "; did you mean " + near + "?").orElse("");
+      List<String> all = new ArrayList<>(NAMES);
+      all.addAll(QUESTIONS);
+      String nearest = TypingSlip.in(name) + Section.meant(name, all);
       throw new ConfigError(
           "there is no preset or file named "
               + name

@@ -3,6 +3,7 @@ package io.faultline.config;
 import com.typesafe.config.ConfigUtil;
 import io.faultline.config.hocon.HoconFile;
 import io.faultline.config.hocon.Quantity;
+import io.faultline.config.hocon.TypingSlip;
 import io.faultline.trace.Capture;
 import io.faultline.trace.TextFile;
 import io.faultline.trace.Trace;
@@ -73,7 +74,7 @@ public final class TraceExperiment {
     if (typed.equals(STANDARD_INPUT) || typed.startsWith(TraceReader.CAPTURE)) {
       return true;
     }
-    if (Presets.names().contains(typed) || typed.endsWith(".conf") || typed.isBlank()) {
+    if (Presets.names().contains(typed) || HoconFile.hasExtension(typed) || typed.isBlank()) {
       return false;
     }
     Path file = HoconFile.pathOf(typed);
@@ -142,6 +143,9 @@ public final class TraceExperiment {
    */
   private static long pages(String memory, long peak) {
     String stated = memory.strip();
+    if (TypingSlip.mayBeThousands(stated)) {
+      throw new ConfigError("--memory " + TypingSlip.eitherReading(stated));
+    }
     BigDecimal pages = null;
     if (stated.endsWith("%")) {
       BigDecimal percent = Quantity.real(stated.substring(0, stated.length() - 1));
@@ -157,7 +161,9 @@ public final class TraceExperiment {
       throw new ConfigError(
           "--memory "
               + memory.replaceAll("\\p{Cntrl}", "?")
-              + ": expected a size such as 256MiB, or a percentage of the program's peak usage such as 75%; the minimum is one 4KiB page");
+              + ": expected a size such as 256MiB, or a percentage of the program's peak usage such as 75%; the minimum is one 4KiB page"
+              + TypingSlip.in(stated)
+              + TypingSlip.inSize(stated));
     }
     return pages.setScale(0, RoundingMode.HALF_UP).longValueExact();
   }

@@ -58,7 +58,7 @@ class ConfigErrorTest {
           machine.memory=-1MiB                 | machine.memory must be a size from 4KiB to below 8TiB such as 64MiB, not -1MiB
           machine.memory=8TiB                  | machine.memory must be a size from 4KiB to below 8TiB such as 64MiB, not 8TiB
           machine.memory=9999999999999999999GiB | machine.memory must be a size from 4KiB to below 8TiB such as 64MiB, not 9999999999999999999GiB
-          machine.memory=1GIB                  | machine.memory must be a size from 4KiB to below 8TiB such as 64MiB, not 1GIB
+          machine.memory=1GIB                  | machine.memory must be a size from 4KiB to below 8TiB such as 64MiB, not 1GIB; did you mean 1GiB?
           machine.memory=5000B                 | machine.memory must be a whole number of 4KiB pages, not 5000B; the nearest is 4KiB
           machine.memory=5MB                   | machine.memory must be a whole number of 4KiB pages, not 5MB; the nearest is 4884KiB
           machine.run-quantum=0us              | machine.run-quantum must be a duration from 1ns to 3600s such as 50us, not 0us
@@ -93,8 +93,8 @@ class ConfigErrorTest {
           processes.q.vmas.v.pages=1           | there is no process q; did you mean p? If it is meant to be new, processes.q.tasks is missing; a process needs at least one task or a VMA with populate = true
           seed=9223372036854775808             | seed must be a whole number from -9223372036854775808 to 9223372036854775807, not 9223372036854775808
           init=parralel                        | init must be serial, parallel or none, not parralel; did you mean parallel?
-          interleaving=parallel:0              | interleaving must be fifo, shuffled, "shuffled:SEED", parallel or "parallel:N", not parallel:0
-          interleaving=lifo                    | interleaving must be fifo, shuffled, "shuffled:SEED", parallel or "parallel:N", not lifo
+          interleaving=parallel:0              | interleaving must be fifo, shuffled, "shuffled:SEED", parallel or "parallel:N", not parallel:0; N is a number of threads from 1 to 999
+          interleaving=lifo                    | interleaving must be fifo, shuffled, "shuffled:SEED", parallel or "parallel:N", not lifo; did you mean fifo?
           jitter.distribution=normal           | jitter.distribution must be none, uniform, exponential or lognormal, not normal; did you mean lognormal?
           jitter.share=-0.1                    | jitter.share must be a number from 0 to 3, not -0.1
           jitter.period=1                      | jitter.period must be a duration from 0us to 3600s such as 50us, not 1
@@ -279,7 +279,10 @@ class ConfigErrorTest {
           .hasMessage(
               "small line 7: groups has the name \""
                   + name
-                  + "\"; a name must be a letter followed by letters, digits, _ or -, with at most 64 characters");
+                  + "\"; a name must be a letter followed by letters, digits, _ or -, with at most 64 characters"
+                  + (name.equals("ä")
+                      ? "; it contains the character U+00E4 (latin small letter a with diaeresis)"
+                      : ""));
     }
   }
 

@@ -63,6 +63,11 @@ public final class ShowCommand implements Callable<Integer> {
   }
 
   private String text(String name) {
+    if (name.equals("reference")
+        || CurvePlan.names().contains(name)
+        || SweepPresets.names().contains(name)) {
+      choice.inputs().noteHiddenFile(name);
+    }
     if (name.equals("reference")) {
       choice.inputs().refuseOverrides();
       return ExperimentReader.reference();

@@ -184,6 +184,7 @@ public final class CompareCommand implements Callable<Integer> {
   public Integer call() throws InterruptedException {
     CommandLine commandLine = Objects.requireNonNull(spec).commandLine();
     choice.inputs().omitKernelNotes();
+    choice.inputs().omitNotesOnUnused();
     boolean several = choice.inputs().namesSeveralWorkloads();
     boolean byWorkload =
         several || patch.isGiven() || (format != TableFormat.TABLE && format != TableFormat.JSON);

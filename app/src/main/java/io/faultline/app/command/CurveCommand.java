@@ -140,6 +140,7 @@ public final class CurveCommand implements Callable<Integer> {
     ResultDirectory directory = out == null ? null : ResultDirectory.at(out, ResultFiles.CURVE);
     ResultCache cache = caching.open(err);
     choice.inputs().omitKernelNotes();
+    choice.inputs().omitNotesOnUnused();
     CurveStudy study =
         new CurveStudy(
             new CurveRequest(choice.inputs(), x, logarithmic, lines, metric, seeds),

@@ -38,24 +38,27 @@ public final class BundledFiles {
   private final Function<String, Optional<String>> earlier;
   private final SortedMap<String, String> used = new TreeMap<>();
 
-  private BundledFiles(Function<String, Optional<String>> earlier) {
+  private final boolean stored;
+
+  private BundledFiles(Function<String, Optional<String>> earlier, boolean stored) {
+    this.stored = stored;
     this.earlier = earlier;
   }
 
   /** The files of this version. */
   public static BundledFiles current() {
-    return stored(Map.of());
+    return new BundledFiles(path -> Optional.empty(), false);
   }
 
   /** The files that {@link #used} returned earlier, and this version's for all others. */
   public static BundledFiles stored(Map<String, String> texts) {
-    return new BundledFiles(path -> Optional.ofNullable(texts.get(path)));
+    return new BundledFiles(path -> Optional.ofNullable(texts.get(path)), true);
   }
 
   /** The presets of each release whose sweeps store none, oldest first, with today's defaults. */
   public static List<BundledFiles> ofReleases() {
     return IntStream.range(0, RELEASES.size())
-        .mapToObj(first -> new BundledFiles(path -> former(first, path)))
+        .mapToObj(first -> new BundledFiles(path -> former(first, path), true))
         .toList();
   }
 
@@ -90,6 +93,11 @@ public final class BundledFiles {
     }
     String path = matcher.group(1) + ".conf";
     return exists(path) ? Optional.of(text(path, () -> resource(path))) : Optional.empty();
+  }
+
+  /** Whether they belong to a stored sweep, whose input has already been accepted. */
+  public boolean isStored() {
+    return stored;
   }
 
   /** The content of reference.conf. */

@@ -98,7 +98,7 @@ public final class ForeignFile {
             + first.substring(0, Math.min(first.length(), QUOTED)).replaceAll("\\p{Cntrl}", " ")
             + "\")";
     Optional<String> kind = tabular(lines);
-    if (kind.isPresent() || !file.toString().endsWith(".conf")) {
+    if (kind.isPresent() || !HoconFile.hasExtension(file.toString())) {
       throw refusal(
           file,
           kind.orElse("plain text") + quoted,

@@ -18,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.Locale;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -150,9 +151,10 @@ public final class HoconFile implements ConfigParseable {
     String text = text(path);
     InputLimits.checkText(path.toString(), text);
     @Nullable ConfigSyntax stated = changed.getSyntax();
+    String hocon = SysctlFilter.filter(path, text).hocon();
     try {
       return ConfigFactory.parseString(
-              SysctlFilter.filter(path, text).hocon(),
+              hocon,
               changed
                   .setSyntax(stated == null ? syntax() : stated)
                   .setOriginDescription(path.toString())
@@ -160,8 +162,14 @@ public final class HoconFile implements ConfigParseable {
           .root();
     } catch (ConfigException.Parse | ConfigException.BadPath | ConfigException.WrongType e) {
       ForeignFile.refuseUnlessHocon(path, text);
+      SyntaxSlip.explain(path.toString(), hocon, e);
       throw e;
     }
+  }
+
+  /** Whether a name ends in {@code .conf}, in any letter case. */
+  public static boolean hasExtension(String name) {
+    return name.toLowerCase(Locale.ROOT).endsWith(".conf");
   }
 
   private ConfigSyntax syntax() {

@@ -45,7 +45,13 @@ public record Mistake(String path, ConfigOrigin origin, boolean unknown, Supplie
 
   /** Whether this is an unknown key that another message does not name. */
   public boolean isOverlookedBy(String other) {
-    return unknown && !word(path.substring(path.lastIndexOf('.') + 1)).matcher(other).find();
+    String key = path.substring(path.lastIndexOf('.') + 1);
+    // A key such as process or device is also an ordinary word of the messages.
+    boolean named =
+        other.contains("is " + key + " a misspelling")
+            || ((path.contains(".") || other.contains("unknown key"))
+                && word(path).matcher(other).find());
+    return unknown && !named;
   }
 
   private String file(String source) {

@@ -1,6 +1,7 @@
 package io.faultline.config.hocon;
 
 import java.util.Collection;
+import java.util.Locale;
 import java.util.Optional;
 
 /** Finds the name somebody meant to type. */
@@ -18,7 +19,10 @@ public final class NearestName {
     int least = Integer.MAX_VALUE;
     for (String candidate : candidates) {
       int unlikeness = unlikeness(typed, candidate);
-      int rank = 2 * unlikeness + (unlikeness < distance(typed, candidate) ? 1 : 0);
+      int rank =
+          typed.equalsIgnoreCase(candidate)
+              ? unlikeness
+              : 2 * unlikeness + (unlikeness < distance(typed, candidate) ? 1 : 0);
       if (rank < least) {
         least = rank;
         nearest = candidate;
@@ -41,7 +45,14 @@ public final class NearestName {
     return unfinished ? Math.min(1, distance(typed, candidate)) : distance(typed, candidate);
   }
 
+  /** Letter case counts as one difference at most. */
   private static int distance(String a, String b) {
+    return a.equals(b)
+        ? 0
+        : Math.max(1, edits(a.toLowerCase(Locale.ROOT), b.toLowerCase(Locale.ROOT)));
+  }
+
+  private static int edits(String a, String b) {
     int[] beforeLast = new int[b.length() + 1];
     int[] last = new int[b.length() + 1];
     int[] current = new int[b.length() + 1];

@@ -23,7 +23,7 @@ public final class Quantity {
 
   private static final Pattern NUMBER_AND_UNIT =
       Pattern.compile(
-          "([+-]?[0-9]+(?:_[0-9]+)*(?:\\.[0-9]+)?(?:[eE][+-]?[0-9]{1,3})?)\\s*(\\p{L}*)");
+          "([+-]?[0-9]+(?:_[0-9]+)*(?:\\.[0-9]+)?(?:[eE][+-]?[0-9]{1,3})?)[\\s\\h]*(\\p{L}*)");
 
   /** As HOCON has them: one letter or with an i is a power of 1024, with a B alone of 1000. */
   private static final Map<String, Long> BYTES_OF_UNIT = bytesOfUnit();
@@ -158,7 +158,8 @@ public final class Quantity {
     Map<String, Long> units = new LinkedHashMap<>();
     units.put("ns", 1L);
     units.put("us", 1_000L);
-    units.put("µs", 1_000L);
+    units.put("µs", 1_000L); // the micro sign
+    units.put("μs", 1_000L); // the Greek letter
     units.put("ms", 1_000_000L);
     units.put("s", 1_000_000_000L);
     units.put("min", 60_000_000_000L);

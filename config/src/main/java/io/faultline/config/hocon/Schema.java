@@ -33,6 +33,7 @@ public final class Schema {
 
   private final String source;
   private final Config reference;
+  private final boolean stored;
 
   /**
    * The schema for one input.
@@ -40,11 +41,16 @@ public final class Schema {
    * @param source what the input is called when no line can be named
    */
   public Schema(String source) {
-    this(source, CURRENT);
+    this(source, CURRENT, false);
   }
 
-  /** The same with the defaults of {@link #reference}. */
-  public Schema(String source, Config reference) {
+  /**
+   * The same with the defaults of {@link #reference}.
+   *
+   * @param stored whether the input is a stored sweep, whose ambiguous numbers keep their meaning
+   */
+  public Schema(String source, Config reference, boolean stored) {
+    this.stored = stored;
     this.source = source;
     this.reference = reference;
   }
@@ -79,6 +85,10 @@ public final class Schema {
       }
     }
     return all;
+  }
+
+  boolean isStored() {
+    return stored;
   }
 
   String source() {

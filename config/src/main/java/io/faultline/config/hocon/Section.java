@@ -174,7 +174,12 @@ public final class Section {
     unknown.forEach(
         (key, value) -> {
           Supplier<String> message =
-              () -> place(value) + ": unknown key " + pathOf(key) + hint.apply(key);
+              () ->
+                  place(value)
+                      + ": unknown key "
+                      + pathOf(key)
+                      + TypingSlip.in(key)
+                      + hint.apply(key);
           if (survey == null) {
             throw new ConfigError(message.get());
           }
@@ -355,7 +360,8 @@ public final class Section {
                 + parent.path
                 + " has the name \""
                 + printable(name)
-                + "\"; a name must be a letter followed by letters, digits, _ or -, with at most 64 characters";
+                + "\"; a name must be a letter followed by letters, digits, _ or -, with at most 64 characters"
+                + TypingSlip.in(name);
         if (survey == null) {
           throw new ConfigError(message);
         }
@@ -411,7 +417,7 @@ public final class Section {
 
   /** A whole number, with the description that an error gives of the valid values. */
   public long whole(String key, String what, long min, long max) {
-    return inBounds(key, what, Quantity.whole(scalar(key, what)), min, max);
+    return inBounds(key, what, Quantity.whole(quantity(key, what)), min, max);
   }
 
   /** Any 64-bit number. */
@@ -426,9 +432,14 @@ public final class Section {
             + Quantity.ofPages(min)
             + (max == Integer.MAX_VALUE ? " to below 8TiB" : " to " + Quantity.ofPages(max))
             + " such as 64MiB";
-    BigInteger bytes = Quantity.bytes(scalar(key, what));
+    String text = quantity(key, what);
+    BigInteger bytes = Quantity.bytes(text);
+    if (bytes == null) {
+      wrong(key, () -> "must be " + what + ", not " + shown(key) + TypingSlip.inSize(text));
+      return standIn(key, min, max);
+    }
     BigInteger page = BigInteger.valueOf(Quantity.PAGE_BYTES);
-    if (bytes != null && bytes.mod(page).signum() != 0) {
+    if (bytes.mod(page).signum() != 0) {
       BigInteger nearest =
           bytes
               .add(page.shiftRight(1))
@@ -444,7 +455,7 @@ public final class Section {
                   + Quantity.ofPages(nearest.longValue()));
       return standIn(key, min, max);
     }
-    return inBounds(key, what, bytes == null ? null : bytes.divide(page), min, max);
+    return inBounds(key, what, bytes.divide(page), min, max);
   }
 
   /** A duration of at most one hour. */
@@ -452,7 +463,13 @@ public final class Section {
     String what =
         (min == 0 ? "a duration from 0us" : "a duration from " + Quantity.ofNanos(min))
             + " to 3600s such as 50us";
-    return inBounds(key, what, Quantity.nanos(scalar(key, what)), min, Quantity.LONGEST_NANOS);
+    String text = quantity(key, what);
+    BigInteger nanos = Quantity.nanos(text);
+    if (nanos == null) {
+      wrong(key, () -> "must be " + what + ", not " + shown(key) + TypingSlip.inDuration(text));
+      return standIn(key, min, Quantity.LONGEST_NANOS);
+    }
+    return inBounds(key, what, nanos, min, Quantity.LONGEST_NANOS);
   }
 
   /** A number from min to max, min itself excluded if {@code above}. */
@@ -465,6 +482,9 @@ public final class Section {
             + Quantity.ofReal(max);
     BigDecimal number = Quantity.real(scalar(key, what));
     double value = number == null ? Double.NaN : number.doubleValue();
+    if (value * 1000 <= max) { // Otherwise, only one reading of 1.000 is valid.
+      quantity(key, what);
+    }
     if (!(value >= min && value <= max) || (above && value == min)) {
       mustBe(key, what);
       return above ? (min + max) / 2 : min;
@@ -574,7 +594,15 @@ public final class Section {
 
   private String message(String key, String problem) {
     ConfigValue value = object.get(key);
-    return place(value == null ? object : value) + ": " + pathOf(key) + " " + problem;
+    String slip =
+        value != null && value.valueType() == ConfigValueType.STRING && problem.contains(shown(key))
+            ? TypingSlip.in(written(value))
+            : "";
+    return place(value == null ? object : value)
+        + ": "
+        + pathOf(key)
+        + " "
+        + (slip.isEmpty() ? problem : problem.replaceFirst("; did you mean \\S+$", "") + slip);
   }
 
   /** An error about a whole section can depend on any of its keys. */
@@ -642,6 +670,15 @@ public final class Section {
       return standIn(key, min, max);
     }
     return number.longValueExact();
+  }
+
+  /** The text of a number, which must not be ambiguous. */
+  public String quantity(String key, String what) {
+    String text = scalar(key, what);
+    if (TypingSlip.mayBeThousands(text) && !schema.isStored()) {
+      wrong(key, () -> TypingSlip.eitherReading(text));
+    }
+    return text;
   }
 
   private String scalar(String key, String what) {

@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -38,8 +39,11 @@ public final class Survey {
   /** No pass starts after this many keys were read, which bounds the time for a huge file. */
   private static final long MOST_READS = 5_000_000;
 
-  /** Later processes are not checked, because each pass over them would take seconds. */
-  private static final int MOST_PROCESSES = 2000;
+  /** Later processes, or tasks of a process, are not checked, because a pass would take seconds. */
+  private static final int MOST_PARTS = 2000;
+
+  /** A pass ends when it has found this many errors. */
+  private static final int MOST_MISTAKES = 10_000;
 
   /** These keys decide which other keys their section has. */
   static final List<String> SHAPING = List.of("model", "trace", "fork-of", "phases", "chunks");
@@ -151,24 +155,26 @@ public final class Survey {
       ConfigValue usual = schema.defaultsAt(path).get(key);
       object = usual == null ? object.withoutKey(key) : object.withValue(key, usual);
     }
-    return path.equals("processes") && object.size() > MOST_PROCESSES
-        ? firstProcesses(object)
+    return object.size() > MOST_PARTS && path.matches("processes(\\.[^.]+\\.tasks)?")
+        ? firstParts(path, object)
         : object;
   }
 
   /** The others are in doubt, so that a reference to one of them is no error. */
-  private ConfigObject firstProcesses(ConfigObject all) {
-    List<Map.Entry<String, ConfigValue>> entries = new ArrayList<>(all.entrySet());
+  private ConfigObject firstParts(String path, ConfigObject all) {
+    // The object's entry set would hash every value below it.
+    List<Map.Entry<String, ConfigValue>> entries = new ArrayList<>();
+    all.keySet().forEach(key -> entries.add(Map.entry(key, Objects.requireNonNull(all.get(key)))));
     entries.sort(
         Comparator.comparingInt(
                 (Map.Entry<String, ConfigValue> each) -> each.getValue().origin().lineNumber())
             .thenComparing(Map.Entry::getKey));
     Map<String, ConfigValue> first = new LinkedHashMap<>();
     for (Map.Entry<String, ConfigValue> entry : entries) {
-      if (first.size() < MOST_PROCESSES) {
+      if (first.size() < MOST_PARTS) {
         first.put(entry.getKey(), entry.getValue());
       } else {
-        doubt("processes." + entry.getKey());
+        doubt(path + "." + entry.getKey());
         doubtName(entry.getKey());
       }
     }
@@ -195,6 +201,9 @@ public final class Survey {
 
   void countRead() {
     reads++;
+    if (findings.mistakes.size() >= MOST_MISTAKES) {
+      throw new ConfigError("too many errors");
+    }
   }
 
   void expect(String message, String path, Runnable record) {

@@ -173,7 +173,11 @@ public final class SuiteReader {
     top.accept(List.of(WORKLOADS, SweepReader.SET));
     top.refuseOthers();
     ConfigValue workloads = Objects.requireNonNull(root.get(WORKLOADS));
-    return listed(WORKLOADS, workloads, SweepReader.settings(source, root), false);
+    List<Workload> all = listed(WORKLOADS, workloads, SweepReader.settings(source, root), false);
+    if (!bundled.isStored()) {
+      AmbiguousNumbers.refuse(source, all.get(0).reader(), root, List.of(SweepReader.SET));
+    }
+    return all;
   }
 
   /** The workloads of a sweep's axis: a suite, or a list that may also name suites. */
@@ -243,8 +247,11 @@ public final class SuiteReader {
       throw new ConfigError(
           source + ": the name of a workload must be one line without control characters");
     }
-    return new Workload(
-        name.strip(), set(set(reader, shared), SweepReader.settings(source, object)));
+    ExperimentReader whole = set(set(reader, shared), SweepReader.settings(source, object));
+    if (!bundled.isStored()) {
+      AmbiguousNumbers.refuse(source, whole, object, List.of(EXPERIMENT, SweepReader.SET));
+    }
+    return new Workload(name.strip(), whole);
   }
 
   private ExperimentReader member(String named) {
@@ -269,11 +276,22 @@ public final class SuiteReader {
     }
     String located = located(named);
     ExperimentReader reader = ExperimentReader.of(located, bundled);
+    if (Presets.names().contains(named)) {
+      return noting(reader, Presets.noteOnHiddenFile(named, directory).stream().toList());
+    }
     return TraceExperiment.isTrace(located) ? ofTrace(reader) : reader;
   }
 
+  static ExperimentReader noting(ExperimentReader reader, List<String> notes) {
+    return notes.isEmpty() ? reader : reader.replaced(reader.layered(), List.of(), notes);
+  }
+
   private String located(String named) {
-    boolean meansAFile = named.contains("/") || named.contains(".");
+    boolean meansAFile =
+        named.contains("/")
+            || named.contains(".")
+            || (!Presets.names().contains(named)
+                && Files.isRegularFile(directory.resolve(HoconFile.pathOf(named))));
     return meansAFile ? directory.resolve(HoconFile.pathOf(named)).toString() : named;
   }
 

@@ -13,6 +13,7 @@ import io.faultline.config.Experiment;
 import io.faultline.config.ExperimentReader;
 import io.faultline.config.Interleaving;
 import io.faultline.config.KernelKeys;
+import io.faultline.config.Presets;
 import io.faultline.config.hocon.BundledFiles;
 import io.faultline.config.hocon.HoconFile;
 import io.faultline.config.hocon.NearestName;
@@ -20,11 +21,14 @@ import io.faultline.config.hocon.Place;
 import io.faultline.config.hocon.Schema;
 import io.faultline.config.hocon.Section;
 import io.faultline.config.hocon.SysctlNames;
+import io.faultline.config.hocon.TypingSlip;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -65,7 +69,11 @@ public final class SweepReader {
 
   /** The name that the sweep has if it can be read. */
   public static String name(String presetOrFile) {
-    return ExperimentReader.nameOf(HoconFile.pathOf(presetOrFile));
+    Path file = HoconFile.pathOf(presetOrFile);
+    // The name is part of a stored sweep's ID, so it keeps an extension in capitals.
+    return Objects.requireNonNullElse(file.getFileName(), file)
+        .toString()
+        .replaceFirst("\\.conf$", "");
   }
 
   /**
@@ -92,7 +100,8 @@ public final class SweepReader {
           bundled.text(SweepPresets.path(presetOrFile), () -> SweepPresets.text(presetOrFile));
       return new SweepReader(
               source, Path.of(""), ExperimentReader.parseText(source, text, bundled), bundled)
-          .spec(presetOrFile);
+          .spec(
+              presetOrFile, Presets.noteOnHiddenFile(presetOrFile, Path.of("")).stream().toList());
     }
     Path file = HoconFile.pathOf(presetOrFile);
     if (!presetOrFile.contains("/") && !presetOrFile.contains(".") && !file.toFile().exists()) {
@@ -125,7 +134,7 @@ public final class SweepReader {
       }
     }
     return new SweepReader(presetOrFile, parent == null ? Path.of("") : parent, config, bundled)
-        .spec(ExperimentReader.nameOf(file));
+        .spec(name(presetOrFile), List.of());
   }
 
   private static ConfigError isASuite(String name) {
@@ -133,7 +142,7 @@ public final class SweepReader {
         name + " is a suite, not a sweep; write a sweep file with axes.experiment = " + name);
   }
 
-  private SweepSpec spec(String name) {
+  private SweepSpec spec(String name, List<String> notes) {
     top.accept(List.of(EXPERIMENT, SET, AXES, SEEDS, INTERLEAVINGS, METRICS));
     top.refuseOthers();
     List<String> settings = settings(source, root);
@@ -142,7 +151,8 @@ public final class SweepReader {
     List<SweepSpec.Member> members = members(workloads, settings);
     List<ExperimentReader> bases =
         members.isEmpty()
-            ? List.of(SuiteReader.set(base().withDefaults(bundled), settings))
+            ? List.of(
+                SuiteReader.set(SuiteReader.noting(base(), notes).withDefaults(bundled), settings))
             : members.stream().map(SweepSpec.Member::reader).toList();
     List<ExperimentReader> valid = valid(bases);
     Experiment experiment = valid.get(0).read();
@@ -155,7 +165,7 @@ public final class SweepReader {
     List<SweepAxis> keys = leaves(source, withoutExperimentAxis(), AXES, true);
     axes.addAll(keys);
     boolean areOffsets = !members.isEmpty() && isCount(root.get(SEEDS));
-    List<Long> seeds = seeds(areOffsets ? 0 : experiment.seed());
+    List<Long> seeds = seeds(valid.get(0), areOffsets ? 0 : experiment.seed());
     List<Interleaving> interleavings = interleavings(experiment);
     valid.stream().skip(1).forEach(other -> interleavings(other.read()));
     long points = SweepSpec.size(axes, seeds, interleavings);
@@ -177,6 +187,9 @@ public final class SweepReader {
             metrics(),
             bundled.used());
     checkKeys(valid, keys);
+    if (!bundled.isStored()) {
+      AmbiguousNumbers.refuse(source, valid.get(0), root, List.of(EXPERIMENT, SET, AXES));
+    }
     return spec;
   }
 
@@ -234,10 +247,12 @@ public final class SweepReader {
   }
 
   private ExperimentReader base() {
-    return root.get(EXPERIMENT) instanceof ConfigObject inline
-        ? SuiteReader.inline(source, inline)
-        : new SuiteReader(source, directory, bundled)
-            .experiment(top.text(EXPERIMENT, "a preset, a file or an object { ... }"));
+    if (root.get(EXPERIMENT) instanceof ConfigObject inline) {
+      ExperimentReader reader = SuiteReader.inline(source, inline);
+      return reader.replaced(reader.layered(), List.of(Path.of(source)), List.of());
+    }
+    return new SuiteReader(source, directory, bundled)
+        .experiment(top.text(EXPERIMENT, "a preset, a file or an object { ... }"));
   }
 
   /** The block {@code set} of a sweep, a suite or a workload, as {@code KEY=VALUE}. */
@@ -297,8 +312,17 @@ public final class SweepReader {
   private static List<String> values(String source, String key, String shown, ConfigValue value) {
     List<String> values = new ArrayList<>();
     if (value instanceof ConfigObject range) {
-      values.addAll(SweepRange.values(source + ": " + shown, range, MOST_VALUES));
+      String place = source + ": " + shown;
+      values.addAll(
+          KernelKeys.isVersion(key)
+              ? SweepRange.kernels(place, range)
+              : SweepRange.values(place, range, MOST_VALUES));
     } else if (value instanceof ConfigList list) {
+      Optional<String> split =
+          TypingSlip.inList(list.stream().map(AmbiguousNumbers::typed).toList());
+      if (split.isPresent()) {
+        throw new ConfigError(source + ": " + shown + ": " + split.get());
+      }
       list.forEach(one -> values.add(written(key, one)));
     } else {
       throw new ConfigError(
@@ -323,13 +347,16 @@ public final class SweepReader {
     return values;
   }
 
-  private List<Long> seeds(long first) {
+  private List<Long> seeds(ExperimentReader base, long first) {
     ConfigValue value = root.get(SEEDS);
     if (value == null) {
       return List.of();
     }
     List<Long> seeds = new ArrayList<>();
     if (!isCount(value)) {
+      if (!bundled.isStored()) {
+        AmbiguousNumbers.refuse(source, base, value.atKey("seed").atKey(SET).root(), List.of(SET));
+      }
       for (String text : values(source, SEEDS, SEEDS, value)) {
         try {
           seeds.add(Long.parseLong(text));

@@ -277,6 +277,23 @@ public final class SweepSpec {
                 });
   }
 
+  /** The {@link #kernelNotes}, and what its experiments drop or leave unused. */
+  public List<String> notes() {
+    List<Map<String, String>> variants = new ArrayList<>();
+    for (SweepAxis axis : axes.subList(variesExperiment() ? 1 : 0, axes.size())) {
+      axis.values().stream()
+          .filter(value -> !value.matches("\"?[0-9].*")) // A number names nothing.
+          .forEach(value -> variants.add(Map.of(axis.key(), value)));
+    }
+    Set<String> notes = new LinkedHashSet<>(kernelNotes());
+    for (ExperimentReader reader :
+        variesExperiment() ? members.all().stream().map(Member::reader).toList() : List.of(base)) {
+      notes.addAll(reader.notesOnText());
+      notes.addAll(reader.notesOnVariants(variants));
+    }
+    return List.copyOf(notes);
+  }
+
   /** The notes on each kernel that it runs. A run with an invalid version has its own error. */
   public List<String> kernelNotes() {
     Stream<ExperimentReader> readers =

@@ -12,6 +12,7 @@ import io.faultline.config.ExperimentReader;
 import io.faultline.config.KernelVersion;
 import io.faultline.config.Presets;
 import io.faultline.config.TraceExperiment;
+import io.faultline.config.hocon.HoconFile;
 import io.faultline.config.hocon.SkippedSetting;
 import io.faultline.config.hocon.SysctlNames;
 import io.faultline.config.sweep.SuiteReader;
@@ -59,6 +60,10 @@ public final class Inputs implements CurveRequest.Argument {
   private final ForTraces traces;
   private final Consumer<String> notes;
   private boolean notesKernel = true;
+  private boolean notesUnused = true;
+
+  /** By their names. A large file is parsed only once. */
+  private final Map<String, ExperimentReader> experiments = new HashMap<>();
 
   /** The arguments that are pasted files; null until they have been examined. */
   private @Nullable List<String> pasted;
@@ -107,6 +112,11 @@ public final class Inputs implements CurveRequest.Argument {
   /** For a study that may run other kernels than the stated one, and has its own notes on them. */
   public void omitKernelNotes() {
     notesKernel = false;
+  }
+
+  /** For a study that prints {@link ExperimentReader#notesOnVariants}. */
+  public void omitNotesOnUnused() {
+    notesUnused = false;
   }
 
   /** The name of the bundled scenario; empty if the workload is none. */
@@ -177,7 +187,14 @@ public final class Inputs implements CurveRequest.Argument {
   }
 
   private List<String> notPasted() {
+    arguments().stream().filter(Presets.names()::contains).forEach(this::noteHiddenFile);
     return arguments().stream().filter(each -> !pasted().contains(each)).toList();
+  }
+
+  /** Says if a bundled name hides a file. */
+  @Override
+  public void noteHiddenFile(String bundled) {
+    Presets.noteOnHiddenFile(bundled, Path.of("")).ifPresent(notes);
   }
 
   private static boolean isScenario(String named) {
@@ -198,8 +215,9 @@ public final class Inputs implements CurveRequest.Argument {
     return trace(named).map(TraceExperiment::reader).orElseGet(() -> experiment(named));
   }
 
-  private static ExperimentReader experiment(String named) {
-    return SuiteReader.row(named).orElseGet(() -> ExperimentReader.of(named));
+  private ExperimentReader experiment(String named) {
+    return experiments.computeIfAbsent(
+        named, any -> SuiteReader.row(named).orElseGet(() -> ExperimentReader.of(named)));
   }
 
   /** Whether an argument is a pasted file, such as /proc/meminfo. */
@@ -285,7 +303,8 @@ public final class Inputs implements CurveRequest.Argument {
       reader = reader.set(setting);
     }
     skippedSysctls.stream().map(SkippedSetting::noteOfOverride).forEach(notes);
-    List<String> omitted = notesKernel ? List.of() : reader.kernelNotes();
+    List<String> omitted = new ArrayList<>(notesKernel ? List.of() : reader.kernelNotes());
+    omitted.addAll(notesUnused ? List.of() : reader.notesOnUnused());
     reader.notes().stream().filter(note -> !omitted.contains(note)).forEach(notes);
     if (traces.notesColumns && arguments().stream().anyMatch(Suites::namesCaptures)) {
       notes.accept(CaptureExperiment.FIXED_LAYOUT);
@@ -314,7 +333,7 @@ public final class Inputs implements CurveRequest.Argument {
   }
 
   private boolean isTrace(String named) {
-    boolean written = Presets.names().contains(named) || named.endsWith(".conf");
+    boolean written = Presets.names().contains(named) || HoconFile.hasExtension(named);
     boolean hasOptions = !traces.options.equals(TraceOptions.NONE);
     return TraceExperiment.isTrace(named)
         || (hasOptions && !written && SuiteReader.row(named).isEmpty());

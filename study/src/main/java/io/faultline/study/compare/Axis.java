@@ -1,6 +1,8 @@
 package io.faultline.study.compare;
 
 import io.faultline.config.ConfigError;
+import io.faultline.config.KernelKeys;
+import io.faultline.config.hocon.TypingSlip;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -10,6 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * What a curve is drawn over.
@@ -22,14 +25,14 @@ import java.util.regex.Pattern;
 public record Axis(String name, String unit, boolean logarithmic, List<Point> points) {
 
   private static final Pattern QUANTITY =
-      Pattern.compile("([+-]?[0-9]*\\.?[0-9]+(?:[eE][+-]?[0-9]+)?)\\s*([A-Za-z]*)");
+      Pattern.compile("([+-]?[0-9]*\\.?[0-9]+(?:[eE][+-]?[0-9]+)?)[\\s\\h]*(\\p{L}*)");
   private static final Pattern RANGE = Pattern.compile("(.+?)\\.\\.(.+)/([0-9]{1,4})(log)?");
   private static final int MOST_POINTS = 1000;
 
   /** Units in their size, each group in its smallest. */
   private static final List<Map<String, Double>> UNITS =
       List.of(
-          Map.of("ns", 1.0, "us", 1e3, "ms", 1e6, "s", 1e9),
+          Map.of("ns", 1.0, "us", 1e3, "µs", 1e3, "μs", 1e3, "ms", 1e6, "s", 1e9),
           Map.of("B", 1.0, "KiB", 1024.0, "MiB", 1048576.0, "GiB", 1073741824.0));
 
   /**
@@ -117,9 +120,13 @@ public record Axis(String name, String unit, boolean logarithmic, List<Point> po
    * @throws ConfigError if they are not of that form
    */
   public static Axis over(String option, String name, List<String> keys, String values) {
+    if (keys.stream().anyMatch(KernelKeys::isVersion)) {
+      return overKernels(option, name, keys, values);
+    }
     Matcher range = RANGE.matcher(values);
     boolean logarithmic = range.matches() && range.group(4) != null;
     List<String> stated = range.matches() ? spread(option, range) : Variation.list(values);
+    Variation.refuseSplitNumber(option + " " + Variation.printable(values), stated);
     Set<String> units = new LinkedHashSet<>();
     for (String value : stated) {
       units.add(quantity(option, value).group(2));
@@ -150,10 +157,43 @@ public record Axis(String name, String unit, boolean logarithmic, List<Point> po
     return new Axis(name, unit, logarithmic, points);
   }
 
+  /**
+   * A version is no decimal fraction, so 6.9 stands at 6.09 if the axis also has 6.10. The updates
+   * of a single release stand at their own numbers.
+   */
+  private static Axis overKernels(String option, String name, List<String> keys, String values) {
+    List<String> kernels =
+        Variation.kernels(option + " " + Variation.printable(values), Variation.list(values));
+    List<int[]> numbers = new ArrayList<>();
+    for (String kernel : kernels) {
+      if (!kernel.matches("\\d\\.\\d{1,2}(\\.\\d{1,3})?")) {
+        throw wrong(option, kernel, "expected kernels such as 6.8,6.12 or 6.8..6.12");
+      }
+      numbers.add(
+          Stream.of((kernel + ".0").split("\\.", -1)).mapToInt(Integer::parseInt).toArray());
+    }
+    boolean oneRelease =
+        numbers.stream().map(each -> each[0] * 100 + each[1]).distinct().count() == 1;
+    int perMajor = numbers.stream().allMatch(each -> each[1] < 10) ? 10 : 100;
+    List<Point> points = new ArrayList<>();
+    for (int i = 0; i < kernels.size(); i++) {
+      String kernel = kernels.get(i);
+      int[] parts = numbers.get(i);
+      double x = ((parts[0] * perMajor + parts[1]) * 1000 + parts[2]) / (perMajor * 1000.0);
+      Map<String, String> settings = new LinkedHashMap<>();
+      keys.forEach(key -> settings.put(key, kernel));
+      points.add(new Point(oneRelease ? parts[2] : x, kernel, settings));
+    }
+    return new Axis(name, "", false, points);
+  }
+
   private static Matcher quantity(String option, String value) {
     Matcher parts = QUANTITY.matcher(value);
     if (!parts.matches()) {
-      throw wrong(option, value, "not a number; expected v1,v2,... or from..to/points");
+      throw wrong(
+          option,
+          value,
+          "not a number; expected v1,v2,... or from..to/points" + TypingSlip.in(value));
     }
     return parts;
   }
@@ -180,6 +220,13 @@ public record Axis(String name, String unit, boolean logarithmic, List<Point> po
       double share = (double) i / (count - 1);
       double value = logarithmic ? low * Math.pow(high / low, share) : low + (high - low) * share;
       values.add(printed(whole ? Math.rint(value) : value) + to.group(2));
+    }
+    // Only the key's reader knows whether an end such as 1.000 is ambiguous.
+    if (TypingSlip.mayBeThousands(from.group())) {
+      values.set(0, from.group());
+    }
+    if (TypingSlip.mayBeThousands(to.group())) {
+      values.set(count - 1, to.group());
     }
     return values;
   }

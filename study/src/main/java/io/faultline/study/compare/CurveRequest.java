@@ -49,6 +49,9 @@ public record CurveRequest(
 
     /** Throws a {@link ConfigError} if the user has given a trace a memory limit. */
     void refuseMemory();
+
+    /** Tells the user if a file has the name of a bundled curve. */
+    void noteHiddenFile(String bundled);
   }
 
   /** The recorded program of an experiment that has nothing else; empty if it is another. */
@@ -119,6 +122,7 @@ public record CurveRequest(
   Optional<CurvePlan> written() {
     String name = inputs.typed();
     if (CurvePlan.names().contains(name)) {
+      inputs.noteHiddenFile(name);
       return Optional.of(CurvePlan.read("curve " + name, CurvePlan.text(name)));
     }
     Path file = ResultDirectory.path(name);

@@ -45,6 +45,7 @@ public final class CurveStudy {
         .flatMap(each -> base.kernelNotes(each.values()).stream())
         .distinct()
         .forEach(tell);
+    base.notesOnVariants(combinations.stream().map(Combination::values).toList()).forEach(tell);
     // A trace has no randomness, and a curve file may say the same of its experiment.
     sampling =
         request.seeds() == null && plan.seeds() == 1

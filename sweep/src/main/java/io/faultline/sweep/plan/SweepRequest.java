@@ -93,7 +93,7 @@ public final class SweepRequest {
     SweepClasses classes = SweepClasses.namedIn(current.definition());
     SweepTraces traces = SweepTraces.namedIn(current);
     String text = traces.addedTo(classes.addedTo(current.text()));
-    List<String> notices = new ArrayList<>(current.kernelNotes());
+    List<String> notices = new ArrayList<>(current.notes());
     for (String name : SweepClasses.missing(current)) {
       notices.add(
           "class "
