@@ -33,7 +33,10 @@ final class OpenedFiles {
 
   private static Map<String, Object> version(Path file) {
     try {
-      return Files.readAttributes(file, "size,lastModifiedTime,fileKey");
+      // Programs such as cp -p restore the modification time, but cannot restore the change time.
+      boolean unix = file.getFileSystem().supportedFileAttributeViews().contains("unix");
+      return Files.readAttributes(
+          file, unix ? "unix:size,ctime,fileKey" : "size,lastModifiedTime,fileKey");
     } catch (IOException missing) {
       return new TreeMap<>();
     }

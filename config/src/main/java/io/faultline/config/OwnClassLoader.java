@@ -3,10 +3,14 @@ package io.faultline.config;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.JarURLConnection;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.net.URLConnection;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.security.CodeSigner;
+import java.security.CodeSource;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.ArrayDeque;
@@ -16,16 +20,30 @@ import java.util.Deque;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.jar.JarFile;
+import java.util.jar.Manifest;
+import org.jspecify.annotations.Nullable;
 
-/** Loads the user's class path. A class of a source file takes precedence over all others. */
+/**
+ * Loads the user's class path. A class of a source file takes precedence over all others.
+ *
+ * <p>A class file is read once, together with all that it refers to. The class is defined from
+ * those bytes and its checksums are computed from them, so a rebuild cannot set the two apart.
+ */
 final class OwnClassLoader extends URLClassLoader {
 
   /** A class that was compiled in memory. */
   record Compiled(byte[] code, SourceFile source) {}
+
+  /** A class file as it was first read. */
+  private record Stored(byte[] code, URL file) {}
 
   /** The frames of its classes have this name in a stack trace. */
   static final String NAME = "class-path";
@@ -35,7 +53,13 @@ final class OwnClassLoader extends URLClassLoader {
   /** The class path as the user gave it. */
   final String classPath;
 
-  /** Kept because a class stays loaded when its file changes. */
+  private final Map<String, Stored> stored = new ConcurrentHashMap<>();
+
+  /** The files of the classes and resources that were loaded, and those that a fingerprint has. */
+  private final Set<String> used = ConcurrentHashMap.newKeySet();
+
+  private final Set<String> covered = ConcurrentHashMap.newKeySet();
+
   private final Map<String, Optional<String>> fingerprints = new TreeMap<>();
 
   private final Map<String, ClassIdentity> identities = new TreeMap<>();
@@ -50,6 +74,9 @@ final class OwnClassLoader extends URLClassLoader {
     this.compiled = compiled;
     this.classPath = classPath;
     libraries.forEach(opened::add);
+    if (!libraries.isEmpty()) {
+      compiled.keySet().forEach(this::readAhead); // The compiler has copied their constants.
+    }
   }
 
   /** The top-level classes of the source files. */
@@ -75,8 +102,70 @@ final class OwnClassLoader extends URLClassLoader {
 
   @Override
   protected Class<?> findClass(String name) throws ClassNotFoundException {
-    Optional.ofNullable(findResource(fileOf(name))).ifPresent(opened::add);
-    return super.findClass(name);
+    if (!stored.containsKey(name)) {
+      if (super.findResource(fileOf(name)) == null) {
+        throw new ClassNotFoundException(name);
+      }
+      readAhead(name);
+    }
+    try {
+      Stored found = classFile(name);
+      used.add(fileOf(name));
+      return defineClass(name, found.code(), 0, found.code().length, origin(name, found.file()));
+    } catch (IOException e) {
+      throw new ClassNotFoundException(name, e);
+    }
+  }
+
+  @Override
+  public @Nullable URL findResource(String name) {
+    URL file = super.findResource(name);
+    if (file != null) {
+      opened.add(file);
+      used.add(name);
+    }
+    return file;
+  }
+
+  private void readAhead(String className) {
+    try {
+      withDependencies(className);
+    } catch (IOException e) {
+      // A class that cannot be read is reported if it is ever loaded.
+    }
+  }
+
+  /** The jar or directory of a class. Its package gets what the jar's manifest says about it. */
+  private CodeSource origin(String className, URL file) throws IOException {
+    if (!(file.openConnection() instanceof JarURLConnection entry)) {
+      int depth = (int) className.chars().filter(letter -> letter == '.').count();
+      @SuppressWarnings("deprecation") // A jar's manifest can give a URL that is not a valid URI.
+      URL directory = new URL(file, "./" + "../".repeat(depth));
+      return new CodeSource(directory, (CodeSigner[]) null);
+    }
+    String inPackage = className.substring(0, Math.max(0, className.lastIndexOf('.')));
+    if (!inPackage.isEmpty() && getDefinedPackage(inPackage) == null) {
+      entry.setUseCaches(false);
+      try (JarFile jar = entry.getJarFile()) {
+        Manifest manifest = jar.getManifest();
+        if (manifest != null) {
+          definePackage(inPackage, manifest, entry.getJarFileURL());
+        }
+      } catch (IOException e) {
+        // The jar has changed since the class was read, and the class does not need it.
+      }
+    }
+    return new CodeSource(entry.getJarFileURL(), (CodeSigner[]) null);
+  }
+
+  /** See {@link OwnClasses#changedFile}. */
+  Optional<Path> changedFile() {
+    return opened.changed();
+  }
+
+  /** See {@link OwnClasses#usedMoreThanFingerprints}. */
+  boolean usedMoreThanFingerprints() {
+    return !covered.containsAll(used);
   }
 
   /** See {@link OwnClasses#fingerprint}. */
@@ -93,6 +182,7 @@ final class OwnClassLoader extends URLClassLoader {
       withDependencies(className)
           .forEach(
               (name, code) -> {
+                covered.add(fileOf(name));
                 Compiled own = compiled.get(name);
                 if (own == null) {
                   contents.put(name, code);
@@ -146,11 +236,11 @@ final class OwnClassLoader extends URLClassLoader {
     while (!pending.isEmpty()) {
       String name = pending.remove();
       Compiled own = compiled.get(name);
-      byte[] code = own == null ? classFile(name) : own.code();
+      byte[] code = own == null ? classFile(name).code() : own.code();
       classes.put(name, code);
-      for (String used : ClassFile.read(code).classes()) {
-        if (seen.add(used) && isOwn(used)) {
-          pending.add(used);
+      for (String other : ClassFile.read(code).classes()) {
+        if (seen.add(other) && isOwn(other)) {
+          pending.add(other);
         }
       }
     }
@@ -171,11 +261,16 @@ final class OwnClassLoader extends URLClassLoader {
   boolean isOwn(String className) {
     String file = fileOf(className);
     return compiled.containsKey(className)
-        || (findResource(file) != null && getParent().getResource(file) == null);
+        || stored.containsKey(className)
+        || (super.findResource(file) != null && getParent().getResource(file) == null);
   }
 
-  private byte[] classFile(String className) throws IOException {
-    URL file = getResource(fileOf(className));
+  private Stored classFile(String className) throws IOException {
+    Stored known = stored.get(className);
+    if (known != null) {
+      return known;
+    }
+    URL file = super.findResource(fileOf(className));
     if (file == null) {
       throw new IOException(fileOf(className) + " cannot be opened");
     }
@@ -183,14 +278,18 @@ final class OwnClassLoader extends URLClassLoader {
     URLConnection connection = file.openConnection();
     connection.setUseCaches(false); // The JVM's cache can hold an earlier version of a jar.
     try (InputStream in = connection.getInputStream()) {
-      return in.readAllBytes();
+      Stored read = new Stored(in.readAllBytes(), file);
+      return Objects.requireNonNullElse(stored.putIfAbsent(className, read), read);
     }
   }
 
   /** The bytecode of a class that this loader can load. */
-  InputStream code(String className) throws IOException {
+  @Nullable InputStream code(String className) throws IOException {
+    if (!isOwn(className)) {
+      return getParent().getResourceAsStream(fileOf(className));
+    }
     Compiled own = compiled.get(className);
-    return new ByteArrayInputStream(own == null ? classFile(className) : own.code());
+    return new ByteArrayInputStream(own == null ? classFile(className).code() : own.code());
   }
 
   static String fileOf(String className) {

@@ -112,12 +112,26 @@ public final class OwnClasses {
 
   /**
    * SHA-256 of a class and of all classes of the user's class path that it refers to. A source file
-   * counts by its text, so every JDK gives the same result.
+   * counts by its text, so every JDK gives the same result. It describes the code that this process
+   * runs, even if the files have changed since.
    *
    * @return empty if the class is not on the user's class path
    */
   public static Optional<String> fingerprint(String className) {
     return loader() instanceof OwnClassLoader own ? own.fingerprint(className) : Optional.empty();
+  }
+
+  /** A file of the user's class path that has changed since this process opened it. */
+  public static Optional<Path> changedFile() {
+    return loader() instanceof OwnClassLoader own ? own.changedFile() : Optional.empty();
+  }
+
+  /**
+   * Whether something of the user's class path was loaded that no fingerprint has covered, such as
+   * a resource, or a class that is found by reflection.
+   */
+  public static boolean usedMoreThanFingerprints() {
+    return loader() instanceof OwnClassLoader own && own.usedMoreThanFingerprints();
   }
 
   /** Identifies the loaded code of a class. Unlike the fingerprint, it can differ between JDKs. */

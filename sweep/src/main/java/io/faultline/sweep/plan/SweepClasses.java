@@ -9,6 +9,7 @@ import io.faultline.config.OwnClasses;
 import io.faultline.config.UserClasses;
 import io.faultline.config.sweep.SweepAxis;
 import io.faultline.config.sweep.SweepSpec;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -104,6 +105,30 @@ public record SweepClasses(SortedMap<String, String> fingerprints) {
 
   /** How this process's classes differ from these; empty if they are the same. */
   public Optional<String> difference() {
+    Optional<String> difference;
+    try {
+      difference = differentClass();
+    } catch (ConfigError unreadable) {
+      difference = Optional.of(String.valueOf(unreadable.getMessage()));
+    }
+    return difference.map(
+        what ->
+            OwnClasses.changedFile().map(file -> what + " (" + changed(file) + ")").orElse(what));
+  }
+
+  /** Why the checksums may not describe what a run has just used; empty if they do. */
+  public Optional<String> doubt() {
+    return fingerprints.isEmpty() || !OwnClasses.usedMoreThanFingerprints()
+        ? Optional.empty()
+        : OwnClasses.changedFile()
+            .map(file -> changed(file) + ", and a class uses resources or reflection");
+  }
+
+  private static String changed(Path file) {
+    return file + " has changed since this process opened it";
+  }
+
+  private Optional<String> differentClass() {
     for (Map.Entry<String, String> each : fingerprints.entrySet()) {
       Optional<String> own = OwnClasses.fingerprint(each.getKey());
       if (own.isEmpty()) {
