@@ -37,6 +37,7 @@ import io.faultline.app.sweeps.SweepStatusCommand;
 import io.faultline.config.ConfigError;
 import io.faultline.config.ExitGuard;
 import io.faultline.study.output.Failures;
+import io.faultline.trace.HeldTraces;
 import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.math.BigInteger;
@@ -44,6 +45,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Callable;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -217,7 +219,12 @@ public final class Main implements Callable<Integer> {
       return FailureReport.report(e, command, Verbosity.traces(parsed));
     }
     Verbosity.beginLogging();
-    return new CommandLine.RunLast().execute(parsed);
+    Supplier<Integer> execution = () -> new CommandLine.RunLast().execute(parsed);
+    // These two outlive a study, so a later one must see a trace that was recorded again.
+    return command.getCommand() instanceof ServeCommand
+            || command.getCommand() instanceof NodeCommand
+        ? execution.get()
+        : new HeldTraces().during(execution::get);
   }
 
   /** A number as it was typed; 1,000 is a thousand here and one there. */

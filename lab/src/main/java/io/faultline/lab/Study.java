@@ -14,6 +14,7 @@ import io.faultline.study.compare.RunSize;
 import io.faultline.study.compare.ScaleChoice;
 import io.faultline.study.compare.Variation;
 import io.faultline.study.runs.Runner;
+import io.faultline.trace.HeldTraces;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
@@ -95,7 +96,7 @@ public final class Study {
   public Bottlenecks bottlenecks() throws InterruptedException {
     BottleneckStudy study =
         new BottleneckStudy(1, seeds == null ? BottleneckStudy.SEEDS : seeds, runner(), note -> {});
-    return new Bottlenecks(run(), study.run(unvaried().reader()));
+    return new HeldTraces().during(() -> new Bottlenecks(run(), study.run(unvaried().reader())));
   }
 
   /**
@@ -103,6 +104,10 @@ public final class Study {
    * {@code faultline compare}.
    */
   public Comparison compare(String... metrics) throws InterruptedException {
+    return new HeldTraces().during(() -> compared(metrics));
+  }
+
+  private Comparison compared(String... metrics) throws InterruptedException {
     Inputs inputs = inputs(note -> {});
     List<Workload> workloads = List.of(new Workload(inputs.typed(), inputs.reader()));
     return new Comparison(
@@ -131,6 +136,10 @@ public final class Study {
   }
 
   private Recommendation adviseFor(GoalChoice goal) throws InterruptedException {
+    return new HeldTraces().during(() -> advised(goal));
+  }
+
+  private Recommendation advised(GoalChoice goal) throws InterruptedException {
     Consultation.checkSeeds(seeds);
     Inputs inputs = unvaried();
     return new Recommendation(

@@ -3,6 +3,7 @@ package io.faultline.trace;
 import static io.faultline.trace.Recording.Kind.HEAP;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.github.luben.zstd.Zstd;
 import java.io.ByteArrayOutputStream;
@@ -228,6 +229,24 @@ class TraceReadingTest {
     assertThatExceptionOfType(TraceError.class)
         .isThrownBy(() -> Traces.read(file, "fautline"))
         .withMessageContaining("unknown trace format 'fautline'; the trace formats are");
+  }
+
+  @Test
+  void aStudyKeepsTheTraceThatItHasRead() throws Exception {
+    Path file = Files.writeString(folder.resolve("held"), "0x1000 W\n");
+    Trace held =
+        new HeldTraces()
+            .during(
+                () -> {
+                  Trace first = Traces.read(file, null);
+                  Files.writeString(file, "0x1000 W\n0x2000 R\n");
+                  assertThat(Traces.read(file, null)).isSameAs(first);
+                  assertThatThrownBy(() -> Traces.read(file, first.format()))
+                      .hasMessageContaining(file + ": it has changed");
+                  return first;
+                });
+
+    assertThat(Traces.read(file, null).sha256()).isNotEqualTo(held.sha256());
   }
 
   @Test

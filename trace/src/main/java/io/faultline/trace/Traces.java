@@ -78,12 +78,16 @@ public final class Traces {
 
   /**
    * Reads a trace and checks it to its end. A file that has not changed since this process read it
-   * last is not read again.
+   * last is not read again, and neither is one that is {@linkplain HeldTraces held}.
    *
    * @param file may be packed with gzip, zstd, xz or zip; {@code -} is standard input
    * @throws TraceError if it cannot be read or is not wholly of its format
    */
   public static synchronized Trace readWith(Path file, TraceOptions options) {
+    return HeldTraces.orElse(file, options, () -> current(file, options));
+  }
+
+  private static Trace current(Path file, TraceOptions options) {
     try {
       Pipes.announce(file);
       options.check();

@@ -1,6 +1,7 @@
 package io.faultline.study.runs;
 
 import io.faultline.config.Experiment;
+import io.faultline.trace.HeldTraces;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -21,7 +22,7 @@ public record Plan<K>(Map<K, List<Experiment>> cases) {
     Map<K, List<Experiment>> planned = new LinkedHashMap<>();
     cases
         .distinct()
-        .map(key -> Map.entry(key, runs.apply(key)))
+        .map(HeldTraces.carried((K key) -> Map.entry(key, runs.apply(key))))
         .forEachOrdered(entry -> planned.put(entry.getKey(), entry.getValue()));
     return new Plan<>(planned);
   }
