@@ -75,7 +75,7 @@ class TlsCampaignTest {
     String foreign = settings("foreign").toString();
     try (Nodes nodes = Nodes.onFreePorts(directory, 3)) {
       nodes.begin(0, "--dir", directory.resolve("journal").toString(), "--akka-config", tls);
-      nodes.node(1, "--akka-config", tls);
+      assertThat(nodes.node(1, "--akka-config", tls).said()).contains("protected by TLS");
       nodes.add("127.0.0.1:" + Nodes.freePort(InetAddress.getLoopbackAddress()));
       Program plain = nodes.begin(2);
       Program stranger = nodes.begin(3, "--akka-config", foreign);
@@ -89,6 +89,7 @@ class TlsCampaignTest {
       assertThat(refused.said()).contains("no cluster answers at 127.0.0.1:");
       plain.until(() -> plain.said().contains("no cluster answers"));
       assertThat(plain.said()).doesNotContain("joined").containsOnlyOnce("no cluster answers");
+      assertThat(plain.said()).contains("not protected");
       assertThat(stranger.said()).doesNotContain("joined");
     }
   }

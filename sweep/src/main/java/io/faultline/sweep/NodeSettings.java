@@ -61,6 +61,11 @@ public record NodeSettings(
                 : "most of these nodes, including the first, run with exactly those --listen addresses");
   }
 
+  /** Every setting that Akka will see. */
+  public Config effective() {
+    return SweepSystem.completed(config());
+  }
+
   Config config() {
     Map<String, Object> settings = new LinkedHashMap<>();
     settings.put("akka.actor.provider", "cluster");

@@ -148,6 +148,17 @@ public final class SweepSystem implements AutoCloseable {
         Map.of(CORES + ".thread-pool-executor.fixed-pool-size", Math.max(1, cores)));
   }
 
+  /** These settings over those of every process, and over Akka's defaults. */
+  static Config completed(Config special) {
+    return special
+        .withFallback(
+            ConfigFactory.parseResources(
+                SweepSystem.class.getClassLoader(), "io/faultline/sweep/node.conf"))
+        .withFallback(
+            ConfigFactory.defaultReference(Thread.currentThread().getContextClassLoader()))
+        .resolve();
+  }
+
   /** Starts a system whose guardian does that, and waits until it has told the coordinator. */
   static SweepSystem start(
       Config special,
@@ -155,13 +166,7 @@ public final class SweepSystem implements AutoCloseable {
       Function<ActorContext<Void>, ActorRef<SweepMessage>> setup) {
     // The settings can name the user's own classes, such as a JDBC driver.
     ClassLoader classes = Thread.currentThread().getContextClassLoader();
-    Config config =
-        special
-            .withFallback(
-                ConfigFactory.parseResources(
-                    SweepSystem.class.getClassLoader(), "io/faultline/sweep/node.conf"))
-            .withFallback(ConfigFactory.defaultReference(classes))
-            .resolve();
+    Config config = completed(special);
     CompletableFuture<ActorRef<SweepMessage>> ready = new CompletableFuture<>();
     ActorSystem<Void> system =
         ActorSystem.create(

@@ -11,6 +11,7 @@ import io.faultline.sweep.SweepJournal;
 import io.faultline.sweep.SweepSystem;
 import io.faultline.sweep.run.NodeRunner;
 import io.faultline.sweep.run.PointEmulation;
+import io.faultline.sweep.run.Protection;
 import io.faultline.sweep.run.SweepConnection;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -155,6 +156,7 @@ public final class NodeCommand implements Callable<Integer> {
         try (SweepSystem system = SweepConnection.startNode(settings, runner)) {
           if (first) {
             tell(err, "node " + system.address() + " started as " + String.join(" and ", chosen));
+            tell(err, Protection.describe(settings));
           }
           Ending ending =
               serve(

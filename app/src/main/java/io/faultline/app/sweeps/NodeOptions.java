@@ -1,9 +1,6 @@
 package io.faultline.app.sweeps;
 
-import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
-import com.typesafe.config.ConfigFactory;
-import com.typesafe.config.ConfigParseOptions;
 import io.faultline.config.ConfigError;
 import io.faultline.config.sweep.SweepSpec;
 import io.faultline.study.output.Failures;
@@ -12,6 +9,8 @@ import io.faultline.study.output.Version;
 import io.faultline.sweep.NodeAddress;
 import io.faultline.sweep.NodeSettings;
 import io.faultline.sweep.SweepJournal;
+import io.faultline.sweep.run.AkkaFile;
+import io.faultline.sweep.run.Protection;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -81,18 +80,32 @@ final class NodeOptions {
    *
    * @param cores how many points it runs at the same time
    * @param journal of the coordinator, if it may be here
+   * @throws ConfigError if they would not protect the node as the user means them to
    */
   NodeSettings settings(int cores, Optional<SweepJournal> journal) {
     NodeAddress reached = listening();
-    return new NodeSettings(
-        reached,
-        address("--bind", bind, reached),
-        joined(),
-        cores,
-        journal,
-        Version.number(),
-        SweepSpec.schema(),
-        more());
+    NodeAddress bound = address("--bind", bind, reached);
+    List<NodeAddress> others = joined();
+    String name = more;
+    try {
+      AkkaFile file = name == null ? AkkaFile.NONE : AkkaFile.read(ResultDirectory.path(name));
+      NodeSettings settings =
+          new NodeSettings(
+              reached,
+              bound,
+              others,
+              cores,
+              journal,
+              Version.number(),
+              SweepSpec.schema(),
+              file.settings());
+      Protection.check(settings, file);
+      return settings;
+    } catch (ConfigException | ConfigError e) {
+      throw new ConfigError(
+          (name == null ? "" : "--akka-config " + name + ": ") + Failures.oneLine(e.getMessage()),
+          e);
+    }
   }
 
   private static NodeAddress address(String option, @Nullable String typed, NodeAddress otherwise) {
@@ -100,20 +113,6 @@ final class NodeOptions {
       return typed == null ? otherwise : NodeAddress.parse(typed);
     } catch (IllegalArgumentException e) {
       throw new ConfigError(option + ": " + e.getMessage(), e);
-    }
-  }
-
-  private Config more() {
-    String file = more;
-    if (file == null) {
-      return ConfigFactory.empty();
-    }
-    try {
-      return ConfigFactory.parseFile(
-          ResultDirectory.path(file).toFile(),
-          ConfigParseOptions.defaults().setAllowMissing(false));
-    } catch (ConfigException e) {
-      throw new ConfigError("--akka-config " + file + ": " + Failures.oneLine(e.getMessage()), e);
     }
   }
 }
