@@ -422,6 +422,20 @@ class SweepCoordinatorTest {
   }
 
   @Test
+  void aFreshSweepOnAClusterDoesNotCountASweepThatStays() {
+    SweepPlan first = plan("first", 1);
+    submit(first, false, false);
+    given(first, "w");
+    report("w", 2, first, result(0, "w"));
+
+    assertThat(submit(plan("second", 2), true, false))
+        .isEqualTo(new SubmitReply.Accepted(0, "", 0));
+    assertThat(rows(first, 0).entries()).hasSize(1);
+    assertThat(submit(first, true, false))
+        .isEqualTo(new SubmitReply.Accepted(0, "first and second", 1));
+  }
+
+  @Test
   void aFreshSweepSaysWhatItDiscards() {
     SweepPlan first = plan("first", 3);
     submit(first, false, false);

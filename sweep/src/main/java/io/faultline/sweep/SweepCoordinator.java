@@ -36,6 +36,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -190,9 +191,17 @@ final class SweepCoordinator extends EventSourcedBehavior<SweepMessage, SweepEve
       submit.replyTo().tell(new SubmitReply.Accepted(done, "", 0));
       return Effect().none();
     }
-    boolean discards = submit.fresh() && state.current().isPresent();
-    String discardedName = discards ? state.current().get().plan().name() : "";
-    int discarded = discards ? state.doneCount() : 0;
+    // A cluster keeps the other sweeps that are complete, and they can still be collected.
+    List<Sweep> discards =
+        Stream.concat(known.stream(), other.filter(sweep -> underWay || submit.alone()).stream())
+            .toList();
+    String discardedName =
+        String.join(
+            " and ", discards.stream().map(sweep -> sweep.plan().name()).distinct().toList());
+    int discarded =
+        discards.stream()
+            .mapToInt(sweep -> sweep.complete() ? sweep.plan().points() : state.doneCount())
+            .sum();
     return Effect()
         .persist(new SweepSubmitted(plan))
         .thenRun(
