@@ -38,9 +38,9 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-30T00:00:00Z</project.build.outputTimestamp>
 
-    <!-- Exactly this release: 2.8.5 is under Apache-2.0 since its change date, 2026-09-20. Newer ones are not yet,
-         and from 2.8.7 on an unlicensed actor system stops itself after some minutes. The enforcer rule below holds
-         every artifact of Akka to it. -->
+    <!-- Exactly this release: 2.8.5 is under Apache-2.0 since its change date, 2026-09-20. So are 2.9.0 and 2.9.1, but
+         they need the vendor's own repository. docs/reference/architecture.md has the details. The enforcer rule below
+         holds every artifact of Akka to it. -->
     <akka.version>2.8.5</akka.version>
     <scala.binary.version>2.13</scala.binary.version>
 
