@@ -14,6 +14,7 @@ public record PointResult(PointRow row, PointRun run, boolean mayRetry) implemen
    *
    * @param worker who runs it
    * @param attempt 1 for the first time
+   * @throws InputChanged as the runner does
    */
   public static PointResult of(
       PointRunner runner, SweepPlan plan, int point, String worker, int attempt) {
@@ -21,6 +22,8 @@ public record PointResult(PointRow row, PointRun run, boolean mayRetry) implemen
     PointRunner.Outcome outcome;
     try {
       outcome = runner.run(plan, point);
+    } catch (InputChanged e) {
+      throw e;
     } catch (RuntimeException | Error e) {
       outcome =
           new PointRunner.Outcome(

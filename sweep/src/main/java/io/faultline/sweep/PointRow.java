@@ -31,6 +31,11 @@ public record PointRow(
     return new PointRow(point, kernel, experiment, eventHash, error, names, figures);
   }
 
+  /** Which run failed, and why. */
+  public String describeFailure() {
+    return "run " + point + " failed: " + error;
+  }
+
   /** Whether it has no figures but an error. */
   public boolean failed() {
     return !error.isEmpty();

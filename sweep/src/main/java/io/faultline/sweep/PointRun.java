@@ -61,6 +61,11 @@ public record PointRun(
     return results != null && maker.equals(new Build(results, build));
   }
 
+  /** Whether its release could use a jar or a trace that had been replaced since the start. */
+  public boolean mayHaveOtherInputs() {
+    return version == null || version.matches("0\\.[0-5]\\..*");
+  }
+
   /** The address of the node in the worker's name. */
   public String node() {
     return SweepWorker.nodeOf(worker);

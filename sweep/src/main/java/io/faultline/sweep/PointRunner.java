@@ -13,6 +13,7 @@ public interface PointRunner {
    * Runs a point, which takes as long as it takes.
    *
    * @param point its number
+   * @throws InputChanged if it would not use what the plan names
    */
   Outcome run(SweepPlan plan, int point);
 

@@ -115,11 +115,17 @@ public final class SweepWorker extends AbstractBehavior<WorkerMessage> {
 
   private WorkerMessage runIfFit(SweepPlan known, int attempt, Batch batch) {
     Optional<String> reason = runner.unfitFor(known);
-    return reason.isPresent() ? new Unfit(reason.get()) : new Ran(run(known, attempt, batch));
+    try {
+      return reason.isPresent() ? new Unfit(reason.get()) : new Ran(run(known, attempt, batch));
+    } catch (InputChanged e) {
+      return new Unfit(e.reason());
+    }
   }
 
   private Behavior<WorkerMessage> onUnfit(Unfit unfit) {
-    LOG.warn("this node cannot run the sweep: {}", unfit.reason());
+    if (!nodeOf(name).equals(SweepSystem.LOCAL)) { // A local sweep ends with the reason.
+      LOG.warn("this node cannot run the sweep: {}", unfit.reason());
+    }
     running = null;
     report =
         new Report(

@@ -6,6 +6,7 @@ import io.faultline.config.Printable;
 import io.faultline.study.output.Failures;
 import io.faultline.study.output.ResultDirectory;
 import io.faultline.study.output.ShellWords;
+import io.faultline.sweep.InputChanged;
 import io.faultline.sweep.ModelCounts;
 import io.faultline.sweep.PointResult;
 import io.faultline.sweep.PointRunner;
@@ -176,6 +177,10 @@ record PartRun(
     } catch (CompletionException e) {
       if (e.getCause() instanceof UncheckedIOException unwritable) {
         throw new IOException(String.valueOf(unwritable.getMessage()), unwritable);
+      }
+      if (e.getCause() instanceof InputChanged changed) {
+        file.sync();
+        throw new ConfigError(changed.reason() + "\n" + InputChanged.REMEDY, changed);
       }
       throw e;
     }

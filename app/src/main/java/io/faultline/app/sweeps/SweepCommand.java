@@ -5,6 +5,7 @@ import io.faultline.app.console.Invocation;
 import io.faultline.config.ConfigError;
 import io.faultline.config.Printable;
 import io.faultline.study.compare.LongTable;
+import io.faultline.study.output.Failures;
 import io.faultline.study.output.ResultDirectory;
 import io.faultline.study.output.ResultFiles;
 import io.faultline.study.output.ShellWords;
@@ -318,11 +319,13 @@ public final class SweepCommand implements Callable<Integer> {
     }
   }
 
-  private static void begin(
+  private void begin(
       SubmitReply.Accepted accepted, SweepPlan plan, SweepDirectory directory, PrintWriter err)
       throws IOException {
-    if (!accepted.discardedName().isEmpty()) {
+    if (fresh) {
       directory.markOutdated();
+    }
+    if (!accepted.discardedName().isEmpty()) {
       tell(err, "discarded " + accepted.discardedPoints() + " runs of " + accepted.discardedName());
     }
     if (accepted.done() > 0) {
@@ -343,6 +346,9 @@ public final class SweepCommand implements Callable<Integer> {
   private int told(
       CommandLine commandLine, SweepPlan plan, Path directory, SweepResults.Totals totals) {
     int failed = totals.failed();
+    totals
+        .firstFailure()
+        .ifPresent(row -> tell(commandLine.getErr(), Failures.oneLine(row.describeFailure())));
     PrintWriter text = commandLine.getOut();
     text.println(
         "sweep "

@@ -313,7 +313,7 @@ public final class PartFile implements AutoCloseable {
   private void count(PointRow row, PointRun run) {
     done.set(row.point() / part.count());
     if (row.failed() && failed++ == 0) {
-      firstFailure = "run " + row.point() + " failed: " + row.error();
+      firstFailure = row.describeFailure();
     }
     models.add(inferred(run).results(), run.build(), 1);
     old += run.states(ThisBuild.BUILD) ? 0 : 1;

@@ -4,7 +4,11 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigRenderOptions;
 import com.typesafe.config.ConfigValueFactory;
+import io.faultline.config.Experiment;
+import io.faultline.config.ProcessSpec;
+import io.faultline.config.TraceSpec;
 import io.faultline.config.sweep.SweepSpec;
+import io.faultline.trace.Pipes;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -63,11 +67,35 @@ public record SweepTraces(List<String> checksums) {
         return Optional.of("trace " + files.get(i) + " is missing or cannot be read");
       }
       if (wanted != null && !own.equals(wanted)) {
-        return Optional.of(
-            "trace " + files.get(i) + " differs from the one that the sweep was started with");
+        return Optional.of(differs(files.get(i)));
       }
     }
     return Optional.empty();
+  }
+
+  /**
+   * How the traces that an experiment has read differ from these; empty if they are the same.
+   *
+   * @param files {@link SweepSpec#traces} of its sweep
+   */
+  public Optional<String> difference(List<Path> files, Experiment experiment) {
+    for (ProcessSpec process : experiment.processes()) {
+      for (TraceSpec read : process.trace().stream().toList()) {
+        Path file = Path.of(read.file());
+        int i = files.indexOf(file);
+        if (i >= 0
+            && i < checksums.size()
+            && !checksums.get(i).equals(read.trace().sha256())
+            && !Pipes.isPipe(file)) {
+          return Optional.of(differs(file));
+        }
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static String differs(Path file) {
+    return "trace " + file + " differs from the one that the sweep was started with";
   }
 
   private static String checksum(Path file) {

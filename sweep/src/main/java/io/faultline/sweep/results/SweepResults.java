@@ -13,10 +13,13 @@ import io.faultline.study.output.ResultDirectory;
 import io.faultline.study.output.ResultFiles;
 import io.faultline.study.output.UnwritableOutput;
 import io.faultline.sweep.ModelCounts;
+import io.faultline.sweep.PointRow;
 import io.faultline.sweep.PointRun;
 import io.faultline.sweep.RowsPage;
 import io.faultline.sweep.SweepPlan;
 import io.faultline.sweep.SweepStatus;
+import io.faultline.sweep.plan.SweepClasses;
+import io.faultline.sweep.plan.SweepTraces;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.io.Writer;
@@ -27,6 +30,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -88,8 +92,15 @@ public final class SweepResults {
    *
    * @param failed how many points have an error and no figures
    * @param nodes how many of the rows each node made
+   * @param firstFailure the failed row with the lowest number
+   * @param unchecked how many rows {@linkplain PointRun#mayHaveOtherInputs may have other inputs}
    */
-  public record Totals(int failed, List<ModelCounts.Model> models, Map<String, Integer> nodes) {}
+  public record Totals(
+      int failed,
+      List<ModelCounts.Model> models,
+      Map<String, Integer> nodes,
+      Optional<PointRow> firstFailure,
+      int unchecked) {}
 
   /**
    * Writes all result files. The status is replaced last, so it shows that the others are in place.
@@ -116,12 +127,23 @@ public final class SweepResults {
               SweepEvidence.finished(status.withModels(totals.models()), spec, parts)));
       results.commit(tell);
       directory.markCurrent();
+      if (totals.unchecked() > 0 && hasOwnInputs(plan)) {
+        tell.accept(
+            ("Faultline 0.5.0 or earlier made %d of these runs. They are wrong if a class was"
+                    + " rebuilt or a trace replaced while the sweep or its node was running. %s")
+                .formatted(totals.unchecked(), ModelCounts.REMEDY));
+      }
       return totals;
     } catch (UncheckedIOException e) {
       throw ResultDirectory.unwritable(directory.path(), Objects.requireNonNull(e.getCause()));
     } catch (IOException e) {
       throw ResultDirectory.unwritable(directory.path(), e);
     }
+  }
+
+  private static boolean hasOwnInputs(SweepPlan plan) {
+    return !SweepClasses.storedIn(plan.text()).fingerprints().isEmpty()
+        || !SweepTraces.storedIn(plan.text()).checksums().isEmpty();
   }
 
   /** Whether {@code runs.jsonl} lists these runs in this order. A run is known by when it ended. */
@@ -156,6 +178,8 @@ public final class SweepResults {
     private final Map<String, Integer> nodes = new TreeMap<>();
     private boolean begun;
     private int failed;
+    private int unchecked;
+    private @Nullable PointRow firstFailure;
 
     Collector(ResultTable table, Writer lines) {
       this.table = table;
@@ -171,7 +195,13 @@ public final class SweepResults {
         table.add(entry.row(), entry.run());
         models.add(entry.run().results(), entry.run().build(), 1);
         nodes.merge(entry.run().node(), 1, Integer::sum);
-        failed += entry.row().failed() ? 1 : 0;
+        unchecked += entry.run().mayHaveOtherInputs() ? 1 : 0;
+        if (entry.row().failed()) {
+          failed++;
+          if (firstFailure == null || entry.row().point() < firstFailure.point()) {
+            firstFailure = entry.row();
+          }
+        }
       }
     }
   }
@@ -183,7 +213,13 @@ public final class SweepResults {
       try (Writer lines = Files.newBufferedWriter(results.add(SweepDirectory.RUNS))) {
         Collector collector = new Collector(table, lines);
         runs.forEach(collector);
-        totals = new Totals(collector.failed, collector.models.models(), collector.nodes);
+        totals =
+            new Totals(
+                collector.failed,
+                collector.models.models(),
+                collector.nodes,
+                Optional.ofNullable(collector.firstFailure),
+                collector.unchecked);
       }
       if (table.size() != plan.points()) {
         throw new UnwritableOutput(

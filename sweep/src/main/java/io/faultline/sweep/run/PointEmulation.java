@@ -14,14 +14,20 @@ import io.faultline.study.output.Failures;
 import io.faultline.study.output.Version;
 import io.faultline.study.runs.RunResult;
 import io.faultline.study.runs.Runner;
+import io.faultline.sweep.InputChanged;
 import io.faultline.sweep.Maker;
 import io.faultline.sweep.PointRow;
 import io.faultline.sweep.PointRunner;
 import io.faultline.sweep.SweepPlan;
+import io.faultline.sweep.plan.SweepClasses;
+import io.faultline.sweep.plan.SweepTraces;
+import io.faultline.trace.HeldTraces;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
@@ -33,7 +39,14 @@ public final class PointEmulation implements PointRunner, AutoCloseable {
   private final AtomicInteger running = new AtomicInteger();
   private volatile @Nullable Understood last;
 
-  private record Understood(String id, SweepSpec spec, List<String> metrics) {}
+  private record Understood(
+      String id,
+      SweepSpec spec,
+      List<String> metrics,
+      SweepClasses classes,
+      SweepTraces traces,
+      List<Path> traceFiles,
+      HeldTraces held) {}
 
   /** How many points are being run. */
   public int running() {
@@ -44,7 +57,10 @@ public final class PointEmulation implements PointRunner, AutoCloseable {
   public Outcome run(SweepPlan plan, int number) {
     running.incrementAndGet();
     try {
-      return emulated(plan, number);
+      Understood sweep = understood(plan);
+      Outcome outcome = sweep.held().during(() -> emulated(sweep, number));
+      stopFor(sweep.classes().doubt());
+      return outcome;
     } finally {
       running.decrementAndGet();
     }
@@ -55,17 +71,28 @@ public final class PointEmulation implements PointRunner, AutoCloseable {
     return new Maker(Version.RESULTS, Version.number(), Version.build());
   }
 
-  private Outcome emulated(SweepPlan plan, int number) {
-    Understood sweep = understood(plan);
+  private void stopFor(Optional<String> change) {
+    if (change.isPresent()) {
+      last = null; // It may hold the wrong trace.
+      throw new InputChanged(change.get());
+    }
+  }
+
+  private Outcome emulated(Understood sweep, int number) {
     SweepPoint point = sweep.spec().point(number);
     Experiment experiment;
     try {
       experiment = sweep.spec().experiment(point);
     } catch (ConfigError e) {
+      if (sweep.traceFiles().stream()
+          .anyMatch(file -> String.valueOf(e.getMessage()).contains(file.toString()))) {
+        stopFor(sweep.traces().difference(sweep.spec()));
+      }
       String message = Failures.oneLine(e.getMessage());
       String shown = message.startsWith("--set ") ? message.substring("--set ".length()) : message;
       return new Outcome(PointRow.failed(number, "", "", shown), false);
     }
+    stopFor(sweep.traces().difference(sweep.traceFiles(), experiment));
     RunResult run = runner.runHere(experiment, Machine::withEventHash);
     return new Outcome(row(number, sweep.metrics(), experiment, run), run.dependsOnJvm());
   }
@@ -91,7 +118,7 @@ public final class PointEmulation implements PointRunner, AutoCloseable {
         names.stream().mapToDouble(name -> Objects.requireNonNull(figures.get(name))).toArray());
   }
 
-  private Understood understood(SweepPlan plan) {
+  private synchronized Understood understood(SweepPlan plan) {
     Understood known = last;
     if (known == null || !known.id().equals(plan.id())) {
       SweepSpec spec = SweepSpec.parse(plan.text());
@@ -103,7 +130,15 @@ public final class PointEmulation implements PointRunner, AutoCloseable {
       if (spec.variesExperiment()) {
         metrics.addAll(ElapsedTime.NEEDS);
       }
-      known = new Understood(plan.id(), spec, metrics);
+      known =
+          new Understood(
+              plan.id(),
+              spec,
+              metrics,
+              SweepClasses.storedIn(plan.text()),
+              SweepTraces.storedIn(plan.text()),
+              spec.traces(),
+              new HeldTraces());
       last = known;
     }
     return known;

@@ -6,6 +6,7 @@ import io.faultline.study.output.Failures;
 import io.faultline.study.output.ResultDirectory;
 import io.faultline.study.output.UnwritableOutput;
 import io.faultline.study.output.Version;
+import io.faultline.sweep.InputChanged;
 import io.faultline.sweep.NodeSettings;
 import io.faultline.sweep.PointRun;
 import io.faultline.sweep.PointRunner;
@@ -302,6 +303,7 @@ public final class SweepConnection implements AutoCloseable {
    * How far the sweep is; empty if nobody answers just now.
    *
    * @throws UnwritableOutput if nobody will
+   * @throws ConfigError if an input of a local sweep has changed
    * @throws Lost if the cluster is gone
    */
   public Optional<SweepStatus> status(SweepPlan plan) throws Exception {
@@ -316,6 +318,9 @@ public final class SweepConnection implements AutoCloseable {
     answeredAt = System.nanoTime();
     if (latest.phase() != SweepStatus.Phase.COMPLETE) {
       check(latest.failure());
+      if (!remote && !latest.unfit().isEmpty()) {
+        throw new ConfigError(latest.unfit().get(0).reason() + "\n" + InputChanged.REMEDY);
+      }
     }
     if (remote && latest.phase() == SweepStatus.Phase.IDLE && hasLost(plan)) {
       throw new Lost("the coordinator was started with a journal that does not have this sweep");
