@@ -15,16 +15,12 @@ import io.faultline.study.compare.Reading;
 import io.faultline.study.compare.SideGrades;
 import io.faultline.study.compare.Unit;
 import io.faultline.study.compare.WorkloadRuns;
-import io.faultline.study.output.CsvFile;
 import io.faultline.study.output.Evidence;
 import io.faultline.study.output.Failures;
 import io.faultline.sweep.ModelCounts;
-import io.faultline.sweep.results.ResultTable;
 import io.faultline.sweep.results.SweepCoverage;
 import io.faultline.sweep.results.SweepDirectory;
-import io.faultline.sweep.results.SweepEvidence;
-import io.faultline.sweep.results.SweepReport;
-import io.faultline.sweep.results.ThisBuild;
+import io.faultline.sweep.results.SweepTable;
 import io.faultline.validation.reproduce.Reproduction;
 import io.faultline.validation.reproduce.Reproductions;
 import java.io.IOException;
@@ -34,10 +30,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,10 +49,11 @@ record FinishedWork(String kind, Object content) {
       List<Unit> units,
       List<List<@Nullable Object>> rows,
       @Nullable Evidence evidence,
-      @JsonIgnore List<String> seeds,
+      @JsonIgnore List<Long> seeds,
       @JsonIgnore List<ModelCounts.Model> models,
       @JsonIgnore Optional<String> otherBuild,
-      @JsonIgnore SweepCoverage coverage) {
+      @JsonIgnore SweepCoverage coverage,
+      @JsonIgnore List<String> notes) {
 
     /** What {@code report --along} says about a metric. */
     List<String> findings(String axis, String metric) {
@@ -69,7 +64,7 @@ record FinishedWork(String kind, Object content) {
         return ModelCounts.mixture(models);
       }
       Map<Map<String, String>, List<Reading>> runs = new LinkedHashMap<>();
-      Map<String, Integer> numbers = new LinkedHashMap<>();
+      Map<Long, Integer> numbers = new LinkedHashMap<>();
       for (int i = 0; i < rows.size(); i++) {
         List<@Nullable Object> row = rows.get(i);
         Map<String, String> settings = new LinkedHashMap<>();
@@ -97,17 +92,12 @@ record FinishedWork(String kind, Object content) {
       findings.addAll(Compared.gradeLines(List.of(along.metric(all, metric))));
       List<String> doubt = ModelCounts.doubt(models);
       findings.addAll(doubt.isEmpty() ? otherBuild.stream().toList() : doubt);
+      findings.addAll(notes);
       return findings;
     }
   }
 
   private static final long MOST_BYTES = 64 << 20;
-  private static final String SEED = "run.seed";
-  private static final String POINT = "run.point";
-
-  /** A number whose comma cannot be one between thousands. */
-  private static final Pattern DECIMAL_COMMA =
-      Pattern.compile("(?![1-9][0-9]{0,2},[0-9]{3}$)[0-9]+,[0-9]+");
 
   static FinishedWork read(String source, Folders folders) {
     Path directory = folders.path(source);
@@ -213,84 +203,52 @@ record FinishedWork(String kind, Object content) {
     return content;
   }
 
-  /** A link is not followed, because it could lead out of the folders that are served. */
-  private static @Nullable Evidence evidence(Path status) {
-    if (!Files.isRegularFile(status, LinkOption.NOFOLLOW_LINKS)) {
-      return null;
-    }
-    checkSize(status);
-    Evidence stored = SweepEvidence.storedIn(status);
-    return stored.workload() == Evidence.Source.UNKNOWN ? null : stored;
-  }
-
   private static Table table(Path file, Path directory) {
-    Evidence evidence = evidence(directory.resolve(SweepDirectory.STATUS));
-    List<String> axes = new ArrayList<>();
-    List<String> metrics = new ArrayList<>();
-    List<List<@Nullable Object>> rows = new ArrayList<>();
-    List<String> seeds = new ArrayList<>();
-    List<String> labels = new ArrayList<>();
-    ModelCounts models = new ModelCounts();
-    new CsvFile(file)
-        .forEach(
-            List.of(POINT, SEED),
-            row -> {
-              if (rows.isEmpty()) {
-                List<String> into = axes;
-                for (String column : row.cells().getParser().getHeaderNames()) {
-                  if (column.equalsIgnoreCase(SEED)) {
-                    into = metrics;
-                  } else if (!column.isBlank()
-                      && !column.toLowerCase(Locale.ROOT).startsWith("run.")) {
-                    into.add(column);
-                  }
-                }
-              }
-              List<@Nullable Object> cells = new ArrayList<>();
-              axes.forEach(axis -> cells.add(row.text(axis)));
-              metrics.forEach(metric -> cells.add(figure(row, metric)));
-              rows.add(cells);
-              seeds.add(row.text(SEED));
-              Integer model = SweepReport.model(row);
-              labels.add(ModelCounts.label(model));
-              // A table that has neither column is not one that a sweep wrote.
-              if (row.cells().isMapped(ResultTable.VERSION)
-                  || row.cells().isMapped(ResultTable.RESULTS)) {
-                models.add(model, 1);
-              }
-            });
+    Path status = directory.resolve(SweepDirectory.STATUS);
+    // A link is not followed, because it could lead out of the folders that are served.
+    boolean hasStatus = Files.isRegularFile(status, LinkOption.NOFOLLOW_LINKS);
+    if (hasStatus) {
+      checkSize(status);
+    }
+    SweepTable table =
+        SweepTable.read(
+            file, hasStatus ? status : null, List.of(SweepTable.POINT, SweepTable.SEED));
+    List<String> metrics = table.metrics();
     if (metrics.isEmpty()) {
       throw new ConfigError(file + " has no rows with metrics");
     }
-    if (models.models().size() > 1) { // As an axis, the model keeps its runs out of other means.
-      for (int i = 0; i < rows.size(); i++) {
-        rows.get(i).add(axes.size(), labels.get(i));
-      }
+    ModelCounts models = new ModelCounts();
+    if (table.statesModel()) {
+      table.rows().forEach(row -> models.add(row.model(), 1));
+    }
+    boolean mixed = models.models().size() > 1;
+    List<String> axes = new ArrayList<>(table.axes());
+    if (mixed) { // As an axis, the model keeps its runs out of other means.
       axes.add("model number");
     }
+    Map<String, Integer> positions = table.positions(metrics);
+    List<List<@Nullable Object>> rows = new ArrayList<>();
+    for (SweepTable.Row row : table.rows()) {
+      List<@Nullable Object> cells = new ArrayList<>(row.values());
+      if (mixed) {
+        cells.add(ModelCounts.label(row.model()));
+      }
+      for (int position : positions.values()) {
+        cells.add(Double.isNaN(row.figure(position)) ? null : row.figure(position));
+      }
+      rows.add(cells);
+    }
+    Evidence evidence = table.evidence();
     return new Table(
         axes,
         metrics,
         metrics.stream().map(Metrics::unit).toList(),
         rows,
-        evidence,
-        seeds,
+        evidence.workload() == Evidence.Source.UNKNOWN ? null : evidence,
+        table.rows().stream().map(SweepTable.Row::seed).toList(),
         models.models(),
-        // Only a status that has given evidence is known to be safe to read.
-        evidence == null ? Optional.empty() : ThisBuild.notice(directory),
-        evidence == null
-            ? SweepCoverage.UNKNOWN
-            : SweepEvidence.coverageIn(directory.resolve(SweepDirectory.STATUS)));
-  }
-
-  private static @Nullable Double figure(CsvFile.Row row, String metric) {
-    String text = row.text(metric);
-    if (text.contains(",") && row.cells().stream().anyMatch(DECIMAL_COMMA.asMatchPredicate())) {
-      text = text.replace(',', '.');
-    }
-    if (!text.matches("(-?[0-9]+(\\.[0-9]+)?([eE][+-]?[0-9]+)?)?")) {
-      throw row.wrong(metric, "a number with a decimal point");
-    }
-    return text.isEmpty() ? null : Double.valueOf(text);
+        table.otherBuild(),
+        table.coverage(),
+        table.notes());
   }
 }

@@ -9,19 +9,15 @@ import io.faultline.study.compare.PatchTable;
 import io.faultline.study.compare.PressureMetrics;
 import io.faultline.study.compare.TableFormat;
 import io.faultline.study.hunt.HuntStudy;
-import io.faultline.study.output.CsvFile;
 import io.faultline.study.output.Evidence;
-import io.faultline.study.output.Failures;
 import io.faultline.study.output.ResultDirectory;
-import io.faultline.study.output.ResultFiles;
 import io.faultline.study.output.Terminal;
 import io.faultline.sweep.ModelCounts;
 import io.faultline.sweep.parts.SweepParts;
 import io.faultline.sweep.results.SweepDirectory;
-import io.faultline.sweep.results.SweepEvidence;
 import io.faultline.sweep.results.SweepReport;
+import io.faultline.sweep.results.SweepTable;
 import io.faultline.sweep.results.SweepWorkloads;
-import io.faultline.sweep.results.ThisBuild;
 import io.faultline.validation.validate.KernelPair;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -116,24 +112,19 @@ public final class SweepReportCommand implements Callable<Integer> {
               + ": the sweep is not finished, and the result files are those from before --fresh\n"
               + "repeat its 'faultline sweep' command without --fresh to resume it");
     }
-    if (ResultFiles.SWEEP.origin(csv) == ResultFiles.Origin.EDITED) {
-      Progress.listener(commandLine.getErr())
-          .tell(
-              Failures.oneLine(
-                  csv
-                      + " has been edited, so it is not replaced; this report shows the edited table"));
-    }
-    SweepReport report =
-        new SweepReport(SweepEvidence.coverageIn(path.resolve(SweepDirectory.STATUS)));
-    new CsvFile(csv).forEach(SweepReport.COLUMNS, report::add);
+    SweepTable table =
+        SweepTable.read(csv, path.resolve(SweepDirectory.STATUS), SweepReport.COLUMNS);
+    SweepReport report = new SweepReport(table);
+    String text = text(report, table.evidence(), String.valueOf(path.getFileName()), commandLine);
+    table.notes().forEach(Progress.listener(commandLine.getErr())::tell);
     PrintWriter out = commandLine.getOut();
-    out.print(text(report, String.valueOf(path.getFileName()), commandLine));
+    out.print(text);
     out.flush();
     List<String> doubt = ModelCounts.doubt(report.models());
     if (!doubt.isEmpty() && report.combinations().size() > 1) {
       Progress.listener(commandLine.getErr()).tell(String.join(" ", doubt));
     } else {
-      ThisBuild.notice(path).ifPresent(Progress.listener(commandLine.getErr())::tell);
+      table.otherBuild().ifPresent(Progress.listener(commandLine.getErr())::tell);
     }
     return CommandLine.ExitCode.OK;
   }
@@ -148,9 +139,7 @@ public final class SweepReportCommand implements Callable<Integer> {
     return CommandLine.ExitCode.OK;
   }
 
-  private String text(SweepReport report, String name, CommandLine commandLine) {
-    Evidence evidence =
-        SweepEvidence.storedIn(ResultDirectory.path(directory).resolve(SweepDirectory.STATUS));
+  private String text(SweepReport report, Evidence evidence, String name, CommandLine commandLine) {
     Along along = axis == null ? null : Along.parse(axis, report.combinations().keySet());
     List<String> mixture = ModelCounts.mixture(report.models());
     if (!mixture.isEmpty()) {

@@ -71,7 +71,8 @@ class FoldersTest {
   @Test
   void aSweepThatWasSavedWithDecimalCommasOpens(@TempDir Path folder) throws IOException {
     FinishedWork sweep =
-        work(folder, "results.csv", "run.point;run.seed;throughput;slowest/0;1;3297,54;1,125");
+        work(
+            folder, "results.csv", "run.point;run.seed;throughput;fault-latency/0;1;3297,54;1,125");
     assertThat(Streams.json(sweep)).contains("[[3297.54,1.125]]");
   }
 
@@ -88,7 +89,7 @@ class FoldersTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "results.csv | run.point;run.seed;pswpin/0;1;12,063 | a number with a decimal point",
+        "results.csv | run.point;run.seed;pswpin/0;1;12,063 | without a thousands separator",
         "results.csv | run.point,run.seed,pswpin | has no rows with metrics",
         "summary.json | null | does not contain a JSON object",
         "curve.json | '' | does not contain a JSON object",

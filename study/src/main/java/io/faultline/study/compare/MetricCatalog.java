@@ -34,6 +34,8 @@ final class MetricCatalog {
   /** The column group of the metrics of pressure and kills. */
   private static final int OF_PRESSURE = 3;
 
+  private static final Set<Type> WHOLE = Set.of(int.class, long.class, Integer.class, Long.class);
+
   static final MetricCatalog OF_RUNS = ofRuns();
 
   private final List<String> undeclared = new ArrayList<>();
@@ -45,6 +47,9 @@ final class MetricCatalog {
 
   /** The first words of the metrics that are valid after a kill. */
   private final Set<String> sectionsAfterKill = new HashSet<>();
+
+  /** The declared names of the metrics that have no fraction. */
+  private final Set<String> whole = new HashSet<>();
 
   /**
    * The declaration of a metric.
@@ -94,6 +99,7 @@ final class MetricCatalog {
     all.add(new Metric("pressure", Quantity.SHARE, Better.LOWER, false, true, OF_PRESSURE));
     all.add(new Metric("kills", Quantity.COUNT, Better.LOWER, false, true, OF_PRESSURE));
     all.add(new Metric("kills.*", Quantity.SHARE, Better.LOWER, false, true, OF_PRESSURE));
+    all.whole.addAll(List.of("slowest", "kills", "hugepages.unused.*"));
     return all;
   }
 
@@ -103,6 +109,18 @@ final class MetricCatalog {
         .find(name)
         .or(() -> name.contains(".") ? Optional.empty() : OF_RUNS.find("vmstat." + name))
         .orElseGet(() -> new Metric(name, Quantity.COUNT, Better.NEITHER, false, false, 0));
+  }
+
+  /** Unlike {@link #metric}, this takes a word for a counter only if the counter is declared. */
+  static Optional<Metric> known(String name) {
+    String counter = "vmstat." + name;
+    return OF_RUNS
+        .find(name)
+        .or(() -> OF_RUNS.find(counter).filter(metric -> metric.name().equals(counter)));
+  }
+
+  static boolean isWhole(String name) {
+    return known(name).filter(metric -> OF_RUNS.whole.contains(metric.name())).isPresent();
   }
 
   Optional<Metric> find(String name) {
@@ -172,7 +190,7 @@ final class MetricCatalog {
       Type[] arguments = collection.getActualTypeArguments();
       addType(place.child("*"), arguments[arguments.length - 1], declared);
     } else if (!declared.isEmpty()) {
-      declared.forEach(each -> addNumbers(place, each));
+      declared.forEach(each -> addNumbers(place, each, WHOLE.contains(type)));
     } else if (type instanceof Class<?> plain && plain.isRecord()) {
       Arrays.stream(plain.getRecordComponents()).forEach(each -> addComponent(place, each));
     } else if (mayHoldNumbers(type)) {
@@ -220,11 +238,14 @@ final class MetricCatalog {
     }
   }
 
-  private void addNumbers(Place around, Measured declared) {
+  private void addNumbers(Place around, Measured declared, boolean isWhole) {
     Place place = around.with(declared.validAfterKill(), declared.columnGroup());
     String last = lastWord(place.path());
     String parent = place.path().substring(0, place.path().length() - last.length());
     for (String key : declared.keys().length == 0 ? List.of(last) : List.of(declared.keys())) {
+      if (isWhole) {
+        whole.add(parent + key);
+      }
       add(
           new Metric(
               parent + key,

@@ -199,6 +199,16 @@ public final class Metrics {
     };
   }
 
+  /** Whether a run can have a metric of this name. */
+  public static boolean isKnown(String metric) {
+    return !NO_RESULTS.contains(metric) && MetricCatalog.known(metric).isPresent();
+  }
+
+  /** Whether a metric of one run never has a fraction. */
+  public static boolean isWhole(String metric) {
+    return MetricCatalog.isWhole(metric);
+  }
+
   /** 1 if a higher value of a metric is better, -1 if a lower one is, and 0 if neither is. */
   public static int better(String metric) {
     return Direction.of(metric).better();

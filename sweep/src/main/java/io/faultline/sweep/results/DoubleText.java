@@ -7,7 +7,7 @@ import java.math.BigDecimal;
 final class DoubleText {
 
   private static final double MIN_PLAIN = 1e-4;
-  private static final double MAX_PLAIN = 1e16;
+  static final double MAX_PLAIN = 1e16;
 
   private DoubleText() {}
 

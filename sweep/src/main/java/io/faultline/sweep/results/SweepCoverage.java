@@ -71,6 +71,14 @@ public record SweepCoverage(List<String> axes, Map<String, List<Unrecorded>> unr
         : Set.of(Unrecorded.UNKNOWN);
   }
 
+  /** Whether it shows that the sweep had a value. It does so only for the axes that decide it. */
+  boolean lists(String axis, String value) {
+    int place = axes.indexOf(axis);
+    return place >= 0
+        && unrecorded.keySet().stream()
+            .anyMatch(key -> key.lines().skip(place).limit(1).anyMatch(value::equals));
+  }
+
   private static String key(List<String> axes, Map<String, String> settings) {
     return axes.stream()
         .map(axis -> spelled(axis, settings.getOrDefault(axis, "")))
@@ -80,10 +88,10 @@ public record SweepCoverage(List<String> axes, Map<String, List<Unrecorded>> unr
   /**
    * A table may spell a number or a flag in another way than the sweep did. A release is no number.
    */
-  private static String spelled(String axis, String value) {
+  static String spelled(String axis, String value) {
     return !axis.equals("kernel") && value.matches("-?[0-9]+(\\.[0-9]+)?([eE][+-]?[0-9]+)?")
         ? String.valueOf(Double.parseDouble(value))
-        : value.matches("TRUE|FALSE")
+        : value.matches("(?i)true|false")
             ? value.toLowerCase(Locale.ROOT)
             : value.replaceFirst("\\.0$", "");
   }

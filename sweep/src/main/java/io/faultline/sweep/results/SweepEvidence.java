@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** Keeps the evidence of a finished sweep in its status file, because the rows do not tell it. */
 public final class SweepEvidence {
@@ -32,6 +33,7 @@ public final class SweepEvidence {
   private static final ObjectMapper MAPPER = new ObjectMapper();
 
   private static final String COVERAGE = "coverage";
+  private static final String AXES = "axes";
 
   /** These axes change neither the evidence nor the coverage, so one value of each is read. */
   private static final Pattern TUNING =
@@ -62,6 +64,18 @@ public final class SweepEvidence {
           : SweepCoverage.UNKNOWN;
     } catch (IOException e) {
       return SweepCoverage.UNKNOWN;
+    }
+  }
+
+  /** The axes are null in the same cases. Releases up to 0.5.0 do not store them. */
+  static @Nullable List<PlannedAxis> axesIn(Path status) {
+    try {
+      JsonNode stored = MAPPER.readTree(status.toFile()).path(AXES);
+      return stored.isArray() && stored.valueStream().allMatch(JsonNode::isObject)
+          ? List.of(MAPPER.treeToValue(stored, PlannedAxis[].class))
+          : null;
+    } catch (IOException e) {
+      return null;
     }
   }
 
@@ -111,5 +125,6 @@ public final class SweepEvidence {
     }
     status.putPOJO(KEY, evidence.stream().reduce(Evidence::and).orElse(UNKNOWN).withSeeds(seeds));
     status.putPOJO(COVERAGE, SweepCoverage.of(axes, unrecorded));
+    status.putPOJO(AXES, spec.axes().stream().map(PlannedAxis::of).toList());
   }
 }

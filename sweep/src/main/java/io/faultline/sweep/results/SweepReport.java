@@ -1,7 +1,6 @@
 package io.faultline.sweep.results;
 
 import io.faultline.actors.machine.LockMetrics;
-import io.faultline.config.ConfigError;
 import io.faultline.config.sweep.SweepSpec;
 import io.faultline.study.compare.Along;
 import io.faultline.study.compare.Compared;
@@ -15,7 +14,6 @@ import io.faultline.study.compare.WorkloadRuns;
 import io.faultline.study.output.Block;
 import io.faultline.study.output.Block.Section;
 import io.faultline.study.output.Block.Sentences;
-import io.faultline.study.output.CsvFile;
 import io.faultline.study.output.Document;
 import io.faultline.study.output.Evidence;
 import io.faultline.study.output.TextTable;
@@ -29,96 +27,58 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The rows of a sweep, gathered by the values that were swept. */
 public final class SweepReport {
 
-  private static final String KERNEL = "run.kernel";
-  private static final String POINT = "run.point";
-  static final String SEED = "run.seed";
-  static final String INTERLEAVING = "run.interleaving";
-  static final String ERROR = "run.error";
-
   /** Columns that the table must have. */
-  public static final List<String> COLUMNS = List.of(POINT, SEED, INTERLEAVING, ERROR);
+  public static final List<String> COLUMNS =
+      List.of(SweepTable.POINT, SweepTable.SEED, SweepTable.INTERLEAVING, SweepTable.ERROR);
 
   /** With fewer, an interval is several times as wide as the spread. */
   private static final int FEW_SEEDS = 5;
 
-  private final List<String> axes = new ArrayList<>();
-  private final List<String> metrics = new ArrayList<>();
-  private final List<String> ofStart = new ArrayList<>();
+  private final SweepTable table;
+  private final List<String> axes;
+  private final List<String> metrics;
   private final List<List<String>> leftInMemory = new ArrayList<>();
   private final Map<List<String>, List<StoredRun>> combinations = new LinkedHashMap<>();
-  private final Set<String> seeds = new LinkedHashSet<>();
+  private final Set<Long> seeds = new LinkedHashSet<>();
   private final Set<String> interleavings = new LinkedHashSet<>();
   private final Map<String, Integer> errors = new TreeMap<>();
 
-  /** The first cell of each metric that is not a number. It matters only if that metric is read. */
-  private final Map<String, ConfigError> unreadable = new TreeMap<>();
-
   private final ModelCounts models = new ModelCounts();
-  private final Set<String> versions = new TreeSet<>();
   private final SweepCoverage coverage;
-  private int points;
   private int runsWithKill;
 
-  public SweepReport(SweepCoverage coverage) {
-    this.coverage = coverage;
-  }
-
-  /** Takes the next row. */
-  public void add(CsvFile.Row row) {
-    if (points++ == 0) {
-      axes.addAll(axesOf(row));
-      metrics.addAll(metricsOf(row));
-      metrics.stream()
-          .filter(Metrics.meantBy(List.of(Reading.LEFT_IN_MEMORY)))
-          .forEach(ofStart::add);
-      metrics.removeAll(ofStart);
-    }
-    leftInMemory.add(ofStart.isEmpty() ? List.of() : reading(row, ofStart).leftInMemory());
-    combinations
-        .computeIfAbsent(axes.stream().map(row::text).toList(), values -> new ArrayList<>())
-        .add(stored(row));
-    if (!row.text(ResultTable.VERSION).isEmpty()) {
-      versions.add(row.text(ResultTable.VERSION));
-    }
-    models.add(model(row), 1);
-    seeds.add(row.text(SEED));
-    interleavings.add(row.text(INTERLEAVING));
-    if (!row.text(ERROR).isEmpty()) {
-      errors.merge(row.text(ERROR), 1, Integer::sum);
-    } else if (metrics.contains(PressureMetrics.KILLS)
-        && !row.text(PressureMetrics.KILLS).matches("0?")) {
-      runsWithKill++;
-    }
-  }
-
-  private StoredRun stored(CsvFile.Row row) {
-    double[] figures = new double[metrics.size()];
-    for (int i = 0; i < figures.length; i++) {
-      String metric = metrics.get(i);
-      try {
-        figures[i] = row.text(metric).isEmpty() ? Double.NaN : figure(row, metric);
-      } catch (ConfigError e) {
-        unreadable.putIfAbsent(metric, e);
+  public SweepReport(SweepTable table) {
+    this.table = table;
+    this.coverage = table.coverage();
+    this.axes = table.axes();
+    Predicate<String> isOfStart = Metrics.meantBy(List.of(Reading.LEFT_IN_MEMORY));
+    this.metrics = table.metrics().stream().filter(isOfStart.negate()).toList();
+    Map<String, Integer> ofStart =
+        table.positions(table.metrics().stream().filter(isOfStart).toList());
+    Integer kills =
+        table
+            .positions(metrics.stream().filter(PressureMetrics.KILLS::equals).toList())
+            .get(PressureMetrics.KILLS);
+    for (SweepTable.Row row : table.rows()) {
+      StoredRun run = row.run();
+      leftInMemory.add(ofStart.isEmpty() ? List.of() : run.reading(ofStart).leftInMemory());
+      combinations.computeIfAbsent(row.values(), values -> new ArrayList<>()).add(run);
+      models.add(run.results(), 1);
+      seeds.add(run.seed());
+      interleavings.add(run.interleaving());
+      if (!run.error().isEmpty()) {
+        errors.merge(run.error(), 1, Integer::sum);
+      } else if (kills != null && row.figure(kills) > 0) {
+        runsWithKill++;
       }
     }
-    String error = row.text(ERROR).intern();
-    // A row has no kernel if its settings did not make an experiment.
-    boolean refused =
-        !error.isEmpty() && row.cells().isMapped(KERNEL) && row.text(KERNEL).isEmpty();
-    return new StoredRun(
-        seed(row), row.text(INTERLEAVING).intern(), error, refused, model(row), figures);
-  }
-
-  /** The number of the model that made a row; null if the row does not state it. */
-  public static @Nullable Integer model(CsvFile.Row row) {
-    return row.text(ResultTable.RESULTS).isEmpty() ? null : row.integer(ResultTable.RESULTS);
   }
 
   public List<ModelCounts.Model> models() {
@@ -127,27 +87,8 @@ public final class SweepReport {
 
   /** The versions that ran the sweep. */
   String version() {
+    Set<String> versions = table.versions();
     return versions.isEmpty() ? "of an unknown version" : String.join(" and ", versions);
-  }
-
-  static List<String> axesOf(CsvFile.Row row) {
-    List<String> columns = row.cells().getParser().getHeaderNames();
-    if (!columns.contains(POINT) || columns.indexOf(SEED) < columns.indexOf(POINT)) {
-      throw new ConfigError(
-          "the columns of results.csv were renamed or reordered; the axes must stand between %s and %s"
-              .formatted(POINT, SEED));
-    }
-    return columns.subList(columns.indexOf(POINT) + 1, columns.indexOf(SEED));
-  }
-
-  static List<String> metricsOf(CsvFile.Row row) {
-    List<String> columns = row.cells().getParser().getHeaderNames();
-    return columns.stream()
-        .skip(columns.indexOf(ERROR) + 1L)
-        .filter(
-            column ->
-                !column.equals(ResultTable.FORMAT) && !column.equalsIgnoreCase(ResultTable.RESULTS))
-        .toList();
   }
 
   /** Names of the metrics, in the order of their columns. */
@@ -242,9 +183,9 @@ public final class SweepReport {
     blocks.add(Sentences.of(size() + String.join("\n", ModelCounts.mixture(models())) + "\n"));
     for (String metric : chosen) {
       Unit unit = Metrics.unit(metric);
-      TextTable table = new TextTable();
-      axes.forEach(table::left);
-      table.left("model").right("runs").right(unit.average());
+      TextTable means = new TextTable();
+      axes.forEach(means::left);
+      means.left("model").right("runs").right(unit.average());
       for (ModelCounts.Model model : models()) {
         combinations.forEach(
             (values, all) -> {
@@ -258,11 +199,11 @@ public final class SweepReport {
                 cells.add(ModelCounts.label(model.results()));
                 cells.add(runs.size());
                 cells.add(Double.isFinite(mean) ? unit.column(List.of(mean)).apply(mean) : "-");
-                table.row(cells.toArray());
+                means.row(cells.toArray());
               }
             });
       }
-      blocks.add(Section.of(metric, table));
+      blocks.add(Section.of(metric, means));
     }
     blocks.add(failures());
     return new Document(blocks);
@@ -271,7 +212,7 @@ public final class SweepReport {
   private String size() {
     return "%d runs: %d %s, %d %s, %d %s\n"
         .formatted(
-            points,
+            table.rows().size(),
             combinations.size(),
             combinations.size() == 1 ? "combination" : "combinations",
             seeds.size(),
@@ -298,15 +239,7 @@ public final class SweepReport {
 
   /** The position of each of these metrics among a run's figures. */
   Map<String, Integer> columns(List<String> read) {
-    Map<String, Integer> columns = new LinkedHashMap<>();
-    for (String metric : read) {
-      ConfigError wrong = unreadable.get(metric);
-      if (wrong != null) {
-        throw wrong;
-      }
-      columns.put(metric, metrics.indexOf(metric));
-    }
-    return columns;
+    return table.positions(read);
   }
 
   /** The runs of a combination, which has these {@code values} of all axes. */
@@ -326,34 +259,5 @@ public final class SweepReport {
         runs.stream().map(run -> run.reading(columns)).toList(),
         null,
         coverage.at(values, models()));
-  }
-
-  static Reading reading(CsvFile.Row row, List<String> metrics) {
-    Map<String, Double> figures = new LinkedHashMap<>();
-    for (String metric : metrics) {
-      if (!row.text(metric).isEmpty()) {
-        figures.put(metric, figure(row, metric));
-      }
-    }
-    String error = row.text(ERROR);
-    return Reading.stored(
-        seed(row), row.text(INTERLEAVING), figures, error.isEmpty() ? null : error);
-  }
-
-  private static long seed(CsvFile.Row row) {
-    try {
-      return Long.parseLong(row.text(SEED));
-    } catch (NumberFormatException e) {
-      return row.number(SEED); // reads 12.0, or says what is wrong
-    }
-  }
-
-  /** The number in a cell that is not empty. */
-  private static double figure(CsvFile.Row row, String metric) {
-    try {
-      return Double.parseDouble(row.text(metric));
-    } catch (NumberFormatException e) {
-      throw row.wrong(metric, "a number");
-    }
   }
 }

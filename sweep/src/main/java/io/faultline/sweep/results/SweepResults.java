@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.faultline.config.sweep.SweepAxis;
 import io.faultline.config.sweep.SweepSpec;
 import io.faultline.study.compare.LongTable;
+import io.faultline.study.compare.Reading;
 import io.faultline.study.output.CsvFile;
 import io.faultline.study.output.Json;
 import io.faultline.study.output.Replacement;
@@ -234,25 +235,43 @@ public final class SweepResults {
   private static void writeLongTable(
       SweepSpec spec, CsvFile rows, Replacement results, Consumer<String> tell) {
     String experiment = spec.asItIs().name();
+    List<String> axes = spec.axes().stream().map(SweepAxis::key).toList();
     LongTable.addTo(
         results,
-        Stream.concat(
-                spec.axes().stream().map(SweepAxis::key),
-                Stream.of(ResultTable.VERSION, ResultTable.RESULTS))
+        Stream.concat(axes.stream(), Stream.of(ResultTable.VERSION, ResultTable.RESULTS))
             .filter(key -> !key.equals(SweepSpec.EXPERIMENT))
             .toList(),
-        table -> rows.forEach(SweepReport.COLUMNS, row -> add(row, experiment, table)),
+        table -> rows.forEach(SweepReport.COLUMNS, row -> add(row, axes, experiment, table)),
         tell);
   }
 
-  private static void add(CsvFile.Row row, String experiment, LongTable table) {
+  /** The metrics of a table that was just written stand between the error and the model. */
+  private static Reading reading(CsvFile.Row row) {
+    List<String> columns = row.cells().getParser().getHeaderNames();
+    Map<String, Double> figures = new LinkedHashMap<>();
+    for (String metric :
+        columns.subList(
+            columns.indexOf(SweepTable.ERROR) + 1, columns.lastIndexOf(ResultTable.RESULTS))) {
+      if (!row.text(metric).isEmpty()) {
+        figures.put(metric, FigureColumns.written(row, metric));
+      }
+    }
+    String error = row.text(SweepTable.ERROR);
+    return Reading.stored(
+        SweepTable.seed(row),
+        row.text(SweepTable.INTERLEAVING),
+        figures,
+        error.isEmpty() ? null : error);
+  }
+
+  private static void add(CsvFile.Row row, List<String> axes, String experiment, LongTable table) {
     Map<String, String> settings = new LinkedHashMap<>();
-    SweepReport.axesOf(row).forEach(axis -> settings.put(axis, row.text(axis)));
+    axes.forEach(axis -> settings.put(axis, row.text(axis)));
     String workload = Objects.requireNonNullElse(settings.remove(SweepSpec.EXPERIMENT), experiment);
     table.add(
         workload,
         settings,
-        SweepReport.reading(row, SweepReport.metricsOf(row)),
+        reading(row),
         Map.of(
             ResultTable.VERSION,
             row.text(ResultTable.VERSION),

@@ -1,11 +1,8 @@
 package io.faultline.sweep.results;
 
-import io.faultline.config.ConfigError;
 import io.faultline.study.output.Version;
 import io.faultline.sweep.Build;
 import io.faultline.sweep.ModelCounts;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
@@ -30,14 +27,5 @@ public final class ThisBuild {
         : Optional.of(
             "Another build of Faultline made %s of these runs, and its results may differ. %s"
                 .formatted(others, ModelCounts.REMEDY));
-  }
-
-  /** The notice for a finished sweep. It is empty if the directory has no readable status. */
-  public static Optional<String> notice(Path directory) {
-    try {
-      return notice(StatusFile.read(directory).models());
-    } catch (IOException | ConfigError unreadable) {
-      return Optional.empty();
-    }
   }
 }

@@ -1,0 +1,391 @@
+package io.faultline.sweep.results;
+
+import io.faultline.config.ConfigError;
+import io.faultline.config.Release;
+import io.faultline.study.compare.Metrics;
+import io.faultline.study.output.CsvFile;
+import io.faultline.study.output.Evidence;
+import io.faultline.study.output.Failures;
+import io.faultline.study.output.ResultFiles;
+import io.faultline.study.output.ResultFiles.Origin;
+import io.faultline.sweep.SweepStatus;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The rows of a finished sweep, with what its status file says about them. People sort, trim and
+ * save the table, so one that lacks its checksum is checked against itself and against the status.
+ */
+public final class SweepTable {
+
+  public static final String POINT = "run.point";
+  public static final String SEED = "run.seed";
+  static final String INTERLEAVING = "run.interleaving";
+  static final String ERROR = "run.error";
+  private static final String KERNEL = "run.kernel";
+  private static final String SWEEP = "run.sweep";
+  private static final String KERNEL_AXIS = "kernel";
+
+  private static final String AS_TEXT =
+      "restore the table, and import this column as text if you use a spreadsheet";
+
+  /** A run. Its {@code values} are those of the axes. */
+  public static final class Row {
+    private final long point;
+    private final long line;
+    private final List<String> values;
+    private final StoredRun run;
+
+    private Row(long point, long line, List<String> values, StoredRun run) {
+      this.point = point;
+      this.line = line;
+      this.values = values;
+      this.run = run;
+    }
+
+    public List<String> values() {
+      return values;
+    }
+
+    public long seed() {
+      return run.seed();
+    }
+
+    /** The number of the model that made it; null if that is unknown. */
+    public @Nullable Integer model() {
+      return run.results();
+    }
+
+    /** The figure at one of the {@link SweepTable#positions}; NaN for an empty cell. */
+    public double figure(int position) {
+      return run.figures()[position];
+    }
+
+    StoredRun run() {
+      return run;
+    }
+  }
+
+  private final Path file;
+  private final boolean intact;
+  private final List<Row> rows = new ArrayList<>();
+  private final List<String> notes = new ArrayList<>();
+  private final Set<String> versions = new TreeSet<>();
+  private final List<String> metrics = new ArrayList<>();
+
+  /** One list for all rows of a combination, by its cells. */
+  private final Map<List<String>, List<String>> combinations = new HashMap<>();
+
+  /** For each axis, the first spelling of each value. */
+  private final List<Map<String, String>> spellings = new ArrayList<>();
+
+  /** Null if there is none, or if it is not that of these rows. */
+  private @Nullable Path statusFile;
+
+  private @Nullable SweepStatus status;
+  private @Nullable List<PlannedAxis> planned;
+  private TableColumns columns = new TableColumns(List.of(), List.of(), List.of());
+  private FigureColumns figures = new FigureColumns(List.of(), true);
+  private String sweep = "";
+  private boolean statesModel;
+
+  private SweepTable(Path file, @Nullable Path statusFile) {
+    this.file = file;
+    this.statusFile = statusFile;
+    Origin origin = ResultFiles.SWEEP.origin(file);
+    this.intact = origin == Origin.INTACT;
+    if (origin == Origin.EDITED) {
+      note("%s has been edited, so it is not replaced; this report shows the edited table", file);
+    }
+  }
+
+  /**
+   * Reads a table. Throws a {@link ConfigError} if a row cannot be what the sweep wrote.
+   *
+   * @param status null if the status file must not be read
+   * @param required the columns that the table must have
+   */
+  public static SweepTable read(Path file, @Nullable Path status, List<String> required) {
+    SweepTable table = new SweepTable(file, status);
+    new CsvFile(file).forEach(required, table::add);
+    table.finish();
+    return table;
+  }
+
+  private void note(String format, Object... arguments) {
+    notes.add(Failures.oneLine(format.formatted(arguments)));
+  }
+
+  private void begin(CsvFile.Row first) {
+    sweep = first.text(SWEEP);
+    statesModel =
+        first.cells().isMapped(ResultTable.VERSION) || first.cells().isMapped(ResultTable.RESULTS);
+    if (statusFile != null) {
+      readStatus(statusFile);
+    }
+    columns =
+        TableColumns.of(
+            first,
+            planned == null ? null : planned.stream().map(PlannedAxis::key).toList(),
+            intact);
+    columns.axes().forEach(axis -> spellings.add(new HashMap<>()));
+    figures = new FigureColumns(columns.figures(), intact);
+  }
+
+  private void readStatus(Path path) {
+    SweepStatus stored;
+    try {
+      stored = StatusFile.read(path.resolveSibling(""));
+    } catch (IOException | ConfigError missingOrDamaged) {
+      statusFile = null;
+      return;
+    }
+    boolean edited = ResultFiles.SWEEP.origin(path) == Origin.EDITED;
+    if (sweep.isEmpty() ? edited : !sweep.equalsIgnoreCase(stored.sweep())) {
+      note(
+          "%s %s another sweep than %s, so it is not used, and no verdict is validated; restore the sweep's own file",
+          path, sweep.isEmpty() ? "may belong to" : "belongs to", SweepDirectory.CSV);
+      statusFile = null;
+      return;
+    }
+    if (edited) {
+      note("%s has been edited, and the grades depend on it", path);
+    }
+    status = stored;
+    planned = SweepEvidence.axesIn(path);
+  }
+
+  private void add(CsvFile.Row row) {
+    if (rows.isEmpty()) {
+      begin(row);
+    }
+    if (!row.text(SWEEP).equalsIgnoreCase(sweep)) {
+      throw new ConfigError(
+          "%s:%s: this row belongs to another sweep than line %s, as %s shows; give each sweep its own table"
+              .formatted(file, row.line(), rows.get(0).line, SWEEP));
+    }
+    long point = row.number(POINT);
+    List<String> values = values(row);
+    if (!intact && planned != null && status != null) {
+      checkValues(row, point, planned, status.points());
+    }
+    if (!row.text(ResultTable.VERSION).isEmpty()) {
+      versions.add(row.text(ResultTable.VERSION));
+    }
+    String error = stated(row, ERROR).intern();
+    // A row has no kernel if its settings did not make an experiment.
+    boolean refused =
+        !error.isEmpty() && row.cells().isMapped(KERNEL) && stated(row, KERNEL).isEmpty();
+    Integer model =
+        stated(row, ResultTable.RESULTS).isEmpty() ? null : row.integer(ResultTable.RESULTS);
+    rows.add(
+        new Row(
+            point,
+            row.line(),
+            values,
+            new StoredRun(
+                seed(row),
+                row.text(INTERLEAVING).intern(),
+                error,
+                refused,
+                model,
+                figures.read(row))));
+  }
+
+  private static String stated(CsvFile.Row row, String column) {
+    return FigureColumns.MISSING.matcher(row.text(column)).matches() ? "" : row.text(column);
+  }
+
+  static long seed(CsvFile.Row row) {
+    try {
+      return Long.parseLong(row.text(SEED));
+    } catch (NumberFormatException e) {
+      return row.number(SEED); // reads 12.0, or says what is wrong
+    }
+  }
+
+  private List<String> values(CsvFile.Row row) {
+    return combinations.computeIfAbsent(
+        columns.axes().stream().map(row::text).toList(),
+        cells -> intact ? cells : spelledAlike(row, cells));
+  }
+
+  private List<String> spelledAlike(CsvFile.Row row, List<String> cells) {
+    List<String> values = new ArrayList<>();
+    for (int i = 0; i < cells.size(); i++) {
+      String axis = columns.axes().get(i);
+      String cell = withPoint(cells.get(i));
+      if (cell.isEmpty() && planned == null) {
+        throw new ConfigError(
+            "%s:%s: the axis %s has no value; if you added this column, move it to the end"
+                .formatted(file, row.line(), Failures.oneLine(axis)));
+      }
+      values.add(
+          spellings.get(i).computeIfAbsent(SweepCoverage.spelled(axis, cell), first -> cell));
+    }
+    return List.copyOf(values);
+  }
+
+  private static String withPoint(String cell) {
+    return cell.indexOf(',') >= 0 && cell.matches("-?[0-9]+,[0-9]+")
+        ? cell.replace(',', '.')
+        : cell;
+  }
+
+  /** The number of a run decides its values, because the last axis changes fastest. */
+  private void checkValues(CsvFile.Row row, long point, List<PlannedAxis> axes, int points) {
+    if (point >= points) {
+      throw row.wrong(POINT, "below " + points + ", the number of the sweep's runs");
+    }
+    int runsOfValue = points;
+    for (PlannedAxis axis : axes) {
+      runsOfValue = Math.max(1, runsOfValue / axis.count());
+      if (axis.values().isEmpty()) {
+        continue;
+      }
+      String expected = axis.values().get((int) (point / runsOfValue % axis.count())).trim();
+      String cell = row.text(axis.key());
+      if (!cell.equals(expected)
+          && !SweepCoverage.spelled(axis.key(), withPoint(cell))
+              .equals(SweepCoverage.spelled(axis.key(), expected))) {
+        throw new ConfigError(
+            Failures.oneLine(
+                    "%s:%s: %s is '%s', but run %s of this sweep has %s"
+                        .formatted(file, row.line(), axis.key(), cell, point, expected))
+                + "\n"
+                + AS_TEXT);
+      }
+    }
+  }
+
+  private void finish() {
+    rows.sort(Comparator.comparingLong(row -> row.point));
+    if (!intact) {
+      refuseRepeatedRuns();
+      if (planned == null) {
+        refuseShortenedReleases();
+      }
+    }
+    List<String> skipped = new ArrayList<>(columns.others());
+    for (int i = 0; i < columns.figures().size(); i++) {
+      String name = columns.figures().get(i);
+      (intact || Metrics.isKnown(name) || figures.isNumeric(i) ? metrics : skipped).add(name);
+    }
+    if (!skipped.isEmpty()) {
+      note("skipped these columns, which are not metrics: %s", String.join(", ", skipped));
+    }
+    if (status != null && !sweep.isEmpty() && rows.size() < status.points()) {
+      note(
+          "the table has only %s of the sweep's %s runs, and the verdicts rest on those",
+          rows.size(), status.points());
+    }
+  }
+
+  private void refuseRepeatedRuns() {
+    record Run(List<String> values, long seed, String interleaving) {}
+    Map<Run, Row> seen = new HashMap<>();
+    for (Row row : rows) {
+      Row other = seen.put(new Run(row.values, row.seed(), row.run.interleaving()), row);
+      if (other != null) {
+        throw new ConfigError(
+            ("%s:%s: this row repeats the combination, seed and interleaving of line %s\n"
+                    + "delete a copied row, or restore a changed axis; a spreadsheet saves the kernel 6.10 as 6.1")
+                .formatted(file, Math.max(row.line, other.line), Math.min(row.line, other.line)));
+      }
+    }
+  }
+
+  /** Up to 0.5.0, the status lists no axes, but it names exactly the unrecorded releases. */
+  private void refuseShortenedReleases() {
+    int axis = columns.axes().indexOf(KERNEL_AXIS);
+    Evidence evidence = evidence();
+    if (axis < 0 || evidence.workload() == Evidence.Source.UNKNOWN) {
+      return;
+    }
+    List<String> unrecorded = evidence.unrecordedReleases();
+    Set<String> kernels =
+        rows.stream()
+            .map(row -> row.values.get(axis))
+            .collect(Collectors.toCollection(TreeSet::new));
+    for (String kernel : kernels) {
+      String longer = kernel + "0";
+      if (kernel.matches("[0-9]+\\.[1-9]")
+          && Release.of(longer).isPresent()
+          && !kernels.contains(longer)
+          && !unrecorded.contains(kernel)
+          && !coverage().lists(KERNEL_AXIS, kernel)
+          && (unrecorded.contains(longer)
+              || Release.of(kernel).filter(Release::isRecorded).isEmpty())) {
+        throw new ConfigError(
+            "%s has the kernel %s, but the sweep ran %s\n%s"
+                .formatted(file, kernel, longer, AS_TEXT));
+      }
+    }
+  }
+
+  /** The runs, ordered by their number. */
+  public List<Row> rows() {
+    return rows;
+  }
+
+  public List<String> axes() {
+    return columns.axes();
+  }
+
+  /** The names of the metrics, in the order of their columns. */
+  public List<String> metrics() {
+    return List.copyOf(metrics);
+  }
+
+  /** The position of each metric in a row. Throws a {@link ConfigError} if one has a wrong cell. */
+  public Map<String, Integer> positions(List<String> read) {
+    Map<String, Integer> positions = new LinkedHashMap<>();
+    for (String metric : read) {
+      int position = columns.figures().indexOf(metric);
+      Optional<ConfigError> fault = figures.fault(position);
+      if (fault.isPresent()) {
+        throw fault.get();
+      }
+      positions.put(metric, position);
+    }
+    return positions;
+  }
+
+  /** What a reader of any result of this table must know, one line each. */
+  public List<String> notes() {
+    return List.copyOf(notes);
+  }
+
+  /** Whether it has a column for the version or the model, as each table of a sweep does. */
+  public boolean statesModel() {
+    return statesModel;
+  }
+
+  Set<String> versions() {
+    return versions;
+  }
+
+  public Evidence evidence() {
+    return statusFile == null ? Evidence.UNKNOWN : SweepEvidence.storedIn(statusFile);
+  }
+
+  public SweepCoverage coverage() {
+    return statusFile == null ? SweepCoverage.UNKNOWN : SweepEvidence.coverageIn(statusFile);
+  }
+
+  /** The {@link ThisBuild#notice} for these runs. */
+  public Optional<String> otherBuild() {
+    return status == null ? Optional.empty() : ThisBuild.notice(status.models());
+  }
+}

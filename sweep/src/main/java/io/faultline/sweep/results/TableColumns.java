@@ -1,0 +1,93 @@
+package io.faultline.sweep.results;
+
+import io.faultline.config.ConfigError;
+import io.faultline.study.compare.Metrics;
+import io.faultline.study.output.CsvFile;
+import io.faultline.study.output.Failures;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The roles of the columns of {@code results.csv}.
+ *
+ * @param figures the metrics, and the columns that a user has added after them
+ * @param others the columns that a user has added elsewhere
+ */
+record TableColumns(List<String> axes, List<String> figures, List<String> others) {
+
+  /**
+   * Reads the header above a row.
+   *
+   * @param planned the axes; if null, they are the columns between the point and the seed
+   * @param intact whether the table is as the sweep wrote it
+   */
+  static TableColumns of(CsvFile.Row row, @Nullable List<String> planned, boolean intact) {
+    List<String> names = names(row);
+    int point = place(names, SweepTable.POINT);
+    int seed = place(names, SweepTable.SEED);
+    int beforeMetrics = Math.max(seed, place(names, SweepTable.ERROR));
+    List<String> axes = planned;
+    if (axes == null) {
+      if (seed < point) {
+        throw new ConfigError(
+            "the columns of %s were renamed or reordered; the axes must stand between %s and %s"
+                .formatted(row.path(), SweepTable.POINT, SweepTable.SEED));
+      }
+      axes =
+          names.subList(point + 1, seed).stream()
+              .filter(name -> intact || !(describesRun(name) || Metrics.isKnown(name)))
+              .toList();
+    }
+    for (String axis : axes) {
+      if (place(names, axis) < 0) {
+        throw new ConfigError(
+            "%s is missing the column %s, which the sweep varied; restore it"
+                .formatted(row.path(), Failures.oneLine(axis)));
+      }
+    }
+    List<String> figures = new ArrayList<>();
+    List<String> others = new ArrayList<>();
+    for (int i = 0; i < names.size(); i++) {
+      String name = names.get(i);
+      if (!describesRun(name) && place(axes, name) < 0) {
+        (i > beforeMetrics || Metrics.isKnown(name) ? figures : others).add(name);
+      }
+    }
+    return new TableColumns(axes, figures, others);
+  }
+
+  private static List<String> names(CsvFile.Row row) {
+    Set<String> seen = new TreeSet<>();
+    List<String> names = new ArrayList<>();
+    for (String name : row.cells().getParser().getHeaderNames()) {
+      if (name.isBlank()) {
+        continue;
+      }
+      if (!seen.add(name)) {
+        throw new ConfigError(
+            "%s has two columns %s; delete or rename one"
+                .formatted(row.path(), Failures.oneLine(name)));
+      }
+      String lower = name.toLowerCase(Locale.ROOT);
+      names.add(!Metrics.isKnown(name) && Metrics.isKnown(lower) ? lower : name);
+    }
+    return names;
+  }
+
+  private static boolean describesRun(String name) {
+    return name.toLowerCase(Locale.ROOT).startsWith("run.");
+  }
+
+  private static int place(List<String> names, String wanted) {
+    for (int i = 0; i < names.size(); i++) {
+      if (names.get(i).equalsIgnoreCase(wanted)) {
+        return i;
+      }
+    }
+    return -1;
+  }
+}
