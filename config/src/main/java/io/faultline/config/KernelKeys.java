@@ -65,7 +65,8 @@ public final class KernelKeys {
 
   /** The kernel that has these {@link Kernel#settings}. */
   public static Kernel changed(Kernel release, List<String> settings) {
-    return overridden(release, section(ConfigFactory.parseString(String.join("\n", settings))));
+    Config keys = ConfigFactory.parseString(String.join("\n", settings));
+    return overridden(release, section(withoutAliases(keys)));
   }
 
   private static Section section(Config keys) {

@@ -1,5 +1,6 @@
 package io.faultline.study.hunt;
 
+import io.faultline.study.bisect.KernelChoice;
 import io.faultline.study.search.Search;
 import java.util.List;
 import java.util.Map;
@@ -16,4 +17,11 @@ record HuntSettings(
     String bad,
     List<String> common,
     List<LossKind> kinds,
-    Map<String, String> classes) {}
+    Map<String, String> classes) {
+
+  /** A log has the names that the rules had in its release, and must equal the same search now. */
+  HuntSettings {
+    good = KernelChoice.retyped(good);
+    bad = KernelChoice.retyped(bad);
+  }
+}

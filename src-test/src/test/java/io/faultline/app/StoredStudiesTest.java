@@ -1,0 +1,134 @@
+package io.faultline.app;
+
+import static io.faultline.app.Typed.typed;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.faultline.config.KernelRule;
+import io.faultline.study.bisect.KernelChoice;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import java.util.zip.GZIPInputStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The searches and sweeps that releases have written open with the commands that made them. */
+@Tag("integration")
+class StoredStudiesTest {
+
+  private static final Path RELEASED = Path.of("src/test/resources/released");
+  private static final String SPLIT = "rules.mglru-second-access-promotes=true";
+
+  @TempDir private Path out;
+
+  /** Copies a directory, and unpacks its packed files. */
+  private void restore(String name) throws IOException {
+    Path from = RELEASED.resolve(name);
+    try (Stream<Path> files = Files.walk(from)) {
+      for (Path file : files.filter(Files::isRegularFile).toList()) {
+        Path copy = out.resolve(from.relativize(file).toString().replaceFirst("\\.gz$", ""));
+        Files.createDirectories(copy.resolveSibling(""));
+        try (InputStream plain = Files.newInputStream(file);
+            InputStream in = file.toString().endsWith(".gz") ? new GZIPInputStream(plain) : plain) {
+          Files.copy(in, copy);
+        }
+      }
+    }
+  }
+
+  private Typed succeeds(String command) {
+    Typed typed = typed(command.split(" ", -1));
+    assertThat(typed.exitCode()).as(typed.err()).isZero();
+    return typed;
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "0.4.0/split-rule | --good 6.12 --bad 6.12,"
+            + SPLIT
+            + " --workloads 1 --refinements 0 --seeds 2 --metric time | No loss was confirmed",
+        "0.5.0/hunt | --good 6.17 --bad 6.17,rules.prefer-nonfull-clusters=true --workloads 4"
+            + " --refinements 1 --seeds 3 --metric time | Bisection confirmed 1 cause",
+        "0.5.0/loss | --base kernel=6.12 --patched "
+            + SPLIT
+            + " --patched kernel=6.12 --workloads 1 --refinements 0 --seeds 2 | Tried 1",
+        "0.5.0/readahead | --workloads 1 --refinements 0 --seeds 1 | cluster"
+      })
+  void aSearchIsShownWithANotice(String name, String options, String answer) throws IOException {
+    restore(name);
+
+    Typed search = succeeds("search " + options + " --out " + out);
+
+    assertThat(search.out()).contains(answer);
+    assertThat(search.err()).contains("may differ", "using the stored results");
+    assertThat(out.resolve("search.jsonl"))
+        .hasSameBinaryContentAs(RELEASED.resolve(name).resolve("search.jsonl"));
+  }
+
+  @Test
+  void aHuntWithAnotherValueOfASplitRuleIsStillRefused() throws IOException {
+    restore("0.4.0/split-rule");
+    String command =
+        "search --good 6.12 --bad 6.12,rules.prefer-nonfull-clusters=true --workloads 1"
+            + " --refinements 0 --seeds 2 --metric time --out ";
+
+    assertThat(typed((command + out).split(" ", -1)).err()).contains("different settings", SPLIT);
+  }
+
+  /** This fails if a rule is split or renamed without its former name. */
+  @Test
+  void eachRuleOfTheReleaseIsFoundInALog() throws IOException {
+    List<String> keys = KernelRule.all().stream().map(KernelRule::key).toList();
+    for (String setting : Files.readAllLines(RELEASED.resolve("0.5.0/rules.txt"))) {
+      // A text that is not understood keeps its first setting, which otherwise changes nothing.
+      String known = KernelChoice.retyped("6.12,patches.retry-under-vma-lock=false," + setting);
+
+      assertThat(known).as(setting).doesNotContain("retry-under-vma-lock=false");
+      assertThat(Stream.of(known.split(",", -1)).skip(1).map(each -> each.replaceFirst("=.*", "")))
+          .isSubsetOf(keys);
+    }
+  }
+
+  @Test
+  void aLogMayHaveItsRulesInAnotherOrderOrAsPatches() {
+    String nonfull = "rules.prefer-nonfull-clusters=true";
+
+    assertThat(KernelChoice.retyped("6.12," + SPLIT + "," + nonfull))
+        .isEqualTo(
+            KernelChoice.retyped("6.12," + nonfull.replace("rules", "patches") + "," + SPLIT))
+        .contains(nonfull)
+        .doesNotContain(SPLIT);
+    assertThat(KernelChoice.retyped("6.12,rules.unknown=true")).endsWith("rules.unknown=true");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0.5.0/sweep", "0.5.0/parts"})
+  void aSweepAlongASplitRuleIsReportedWithANotice(String name) throws IOException {
+    restore(name);
+
+    Typed report = succeeds("report " + out);
+
+    assertThat(report.out()).contains("8 runs: 4 combinations, 2 seeds", "Linux 6.10");
+    assertThat(report.err()).contains("may differ");
+  }
+
+  @Test
+  void itsJournalGivesTheSameRowsAgain() throws IOException {
+    restore("0.5.0/sweep");
+    Files.delete(out.resolve("results.csv"));
+
+    Typed sweep = succeeds("sweep " + RELEASED.resolve("0.5.0/sweep.conf") + " --out " + out);
+
+    assertThat(sweep.err()).contains("8 of 8 runs are already done");
+    assertThat(out.resolve("results.csv"))
+        .hasSameTextualContentAs(RELEASED.resolve("0.5.0/sweep/results.csv"));
+  }
+}
