@@ -13,6 +13,7 @@ import io.faultline.validation.record.TimedRecording;
 import io.faultline.validation.record.TimedRun;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.ToLongFunction;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,6 +21,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The locks of an address space, and the time of unmapping. */
 class AddressSpaceTest {
+  private static final Path RECORDINGS = Path.of("src/test/resources/recordings/timed");
+
   private static final String READERS =
       """
       kernel = "6.12"
@@ -156,14 +159,34 @@ class AddressSpaceTest {
   @Tag("integration")
   @Test
   void mappersThatTouchTheirPagesSlowReadersAboutAsMuchAsOnTheKernel() {
-    TimedRecording recording =
-        TimedRecording.read(Path.of("src/test/resources/recordings/timed/mmap-writers"));
+    TimedRecording recording = TimedRecording.read(RECORDINGS.resolve("mmap-writers"));
     TimedRun run = recording.runs().get(0);
 
     assertThat(new Machine(recording.experiment(run)).run().virtualNanos())
         .isCloseTo(run.processes().get(0).elapsedNanos(), withinPercentage(25));
   }
 
+  @Tag("integration")
+  @Test
+  void fourMappersThatTouchNothingStarveTheReadersNeitherHereNorOnTheKernel() {
+    TimedRecording four = TimedRecording.read(RECORDINGS.resolve("mmap-writers-four"));
+    double recorded = mean(four, run -> run.processes().get(0).elapsedNanos());
+    double emulated = mean(four, run -> new Machine(four.experiment(run)).run().virtualNanos());
+    TimedRecording eight = TimedRecording.read(RECORDINGS.resolve("mmap-writers"));
+    TimedRun alone = eight.runs().get(2);
+
+    assertThat(eight.experiment(alone).render()).doesNotContain("mapper");
+    assertThat(emulated).isCloseTo(recorded, withinPercentage(25));
+    assertThat(recorded).isLessThan(1.5 * (double) alone.processes().get(0).elapsedNanos());
+    assertThat(emulated)
+        .isLessThan(1.5 * (double) new Machine(eight.experiment(alone)).run().virtualNanos());
+  }
+
+  private static double mean(TimedRecording recording, ToLongFunction<TimedRun> nanos) {
+    return recording.runs().stream().mapToLong(nanos).average().orElseThrow();
+  }
+
+  /** This experiment has the CPU model {@code desktop}, which no recording covers. */
   @Tag("integration")
   @Test
   void eightMappersThatTouchNothingCanStarveTheReadersAndTwoDoNot() {

@@ -6,7 +6,6 @@ import io.faultline.testkit.Event;
 import io.faultline.testkit.RunAssert;
 import io.faultline.testkit.Scenario;
 import io.faultline.testkit.SteppedMachine;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,30 +15,22 @@ import org.junit.jupiter.params.provider.CsvFileSource;
 @Tag("integration")
 class StoredScheduleTest {
 
-  private static final String AROUND_TIMES = "times \\[|], counters";
+  private static final String TIMES = "times \\[[^]]*]";
 
   static final Scenario MIXED = Scenario.of("src/test/resources/released/0.4.0/schedules.conf");
 
   @ParameterizedTest
   @CsvFileSource(resources = "/released/0.4.0/schedules.tsv", delimiter = '\t')
-  void holdsGiveTheResultsOfTheRelease(String setting, String how, String holds, String result) {
-    String[] now = replay(setting, how, holds).split(AROUND_TIMES, -1);
-    String[] then = result.split(AROUND_TIMES, -1);
-
-    assertThat(now[0] + now[2]).isEqualTo(then[0] + then[2]);
-    // In 0.4.0, a hold also lasted until a drive's timer for plugs had expired. The threads that
-    // wait for the hold therefore end earlier, all by the same time.
-    assertThat(
-            IntStream.range(0, 3)
-                .mapToLong(i -> time(then[1], i) - time(now[1], i))
-                .filter(gain -> gain != 0)
-                .distinct())
-        .hasSizeLessThan(2)
-        .allMatch(gain -> gain > 0);
+  void holdsStopAtTheFaultsOfTheRelease(String setting, String how, String holds, String result) {
+    // In 0.4.0, a hold also lasted until a drive's timer for plugs had expired.
+    assertThat(replay(setting, how, holds).replaceFirst(TIMES, ""))
+        .isEqualTo(result.replaceFirst(TIMES, ""));
   }
 
-  private static long time(String times, int task) {
-    return Long.parseLong(times.split(", ", -1)[task]);
+  @ParameterizedTest
+  @CsvFileSource(resources = "/released/0.5.0/schedules.tsv", delimiter = '\t')
+  void holdsGiveTheResultsOfTheRelease(String setting, String how, String holds, String result) {
+    assertThat(replay(setting, how, holds)).isEqualTo(result);
   }
 
   static String replay(String setting, String how, String holds) {

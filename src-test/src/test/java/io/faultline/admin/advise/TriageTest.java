@@ -132,7 +132,10 @@ class TriageTest {
             "zswap.compressor=lz4",
             "kernel=6.1");
 
-    assertThat(advice.headline()).contains("only if the machine is slow", ": zram with ");
+    // Either of the fast compressors is right. zstd decompresses much more slowly than both.
+    assertThat(advice.headline())
+        .contains("only if the machine is slow")
+        .containsPattern(": zram with (lz4|lzo-rle)\\b");
     assertThat(verdict(advice).killedNow()).isEmpty();
     Verdict.Shift range = Objects.requireNonNull(verdict(advice).overall());
     assertThat(range.high()).isLessThan(-ModelError.MEASURED.median());
