@@ -132,10 +132,10 @@ class TriageTest {
             "zswap.compressor=lz4",
             "kernel=6.1");
 
-    // Either of the fast compressors is right. zstd decompresses much more slowly than both.
+    // The choice is close: lz4 is the fastest, and zstd keeps the most pages off the card.
     assertThat(advice.headline())
         .contains("only if the machine is slow")
-        .containsPattern(": zram with (lz4|lzo-rle)\\b");
+        .containsPattern(": zram with (lz4|zstd)\\b");
     assertThat(verdict(advice).killedNow()).isEmpty();
     Verdict.Shift range = Objects.requireNonNull(verdict(advice).overall());
     assertThat(range.high()).isLessThan(-ModelError.MEASURED.median());
