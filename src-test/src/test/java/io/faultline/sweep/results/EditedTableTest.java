@@ -174,10 +174,11 @@ class EditedTableTest {
         "slowest | 10.107.638 | thousands separator",
         "slowest | 1.01E+07 | rounded",
         "slowest | 12d | a number",
+        "run.interleaving | fifo. | an interleaving",
         "pgmajfault | 12.5 | whole number",
         "fault-latency | 78,123 | thousands separator"
       })
-  void aNumberThatMayMeanAnotherIsRefused(String metric, String cell, String why)
+  void aCellThatMayMeanSomethingElseIsRefused(String metric, String cell, String why)
       throws IOException {
     editRows(";", rows -> rows.get(3).set(rows.get(0).indexOf(metric), cell));
     assertRefused(":4: " + metric + " must be", why, cell);
@@ -208,6 +209,9 @@ class EditedTableTest {
   void aCopiedRowIsRefused() throws IOException {
     editRows(",", rows -> rows.add(rows.get(1)));
     assertRefused(":32: this row repeats", "line 2");
+
+    editRows(",", rows -> rows.get(31).set(3, "6"));
+    assertRefused(":32: this row repeats the run.point of line 2");
   }
 
   @Test

@@ -1,6 +1,7 @@
 package io.faultline.sweep.results;
 
 import io.faultline.config.ConfigError;
+import io.faultline.config.Interleaving;
 import io.faultline.config.Release;
 import io.faultline.study.compare.Metrics;
 import io.faultline.study.output.CsvFile;
@@ -16,6 +17,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -194,13 +196,19 @@ public final class SweepTable {
             point,
             row.line(),
             values,
-            new StoredRun(
-                seed(row),
-                row.text(INTERLEAVING).intern(),
-                error,
-                refused,
-                model,
-                figures.read(row))));
+            new StoredRun(seed(row), interleaving(row), error, refused, model, figures.read(row))));
+  }
+
+  private String interleaving(CsvFile.Row row) {
+    String text = row.text(INTERLEAVING);
+    if (intact || !row.cells().isMapped(INTERLEAVING)) {
+      return text.intern();
+    }
+    try {
+      return Interleaving.parse(text.toLowerCase(Locale.ROOT)).toString().intern();
+    } catch (ConfigError | IllegalArgumentException e) {
+      throw row.wrong(INTERLEAVING, "an interleaving such as fifo or shuffled:1");
+    }
   }
 
   private static String stated(CsvFile.Row row, String column) {
@@ -295,6 +303,7 @@ public final class SweepTable {
   private void refuseRepeatedRuns() {
     record Run(List<String> values, long seed, String interleaving) {}
     Map<Run, Row> seen = new HashMap<>();
+    Row previous = null;
     for (Row row : rows) {
       Row other = seen.put(new Run(row.values, row.seed(), row.run.interleaving()), row);
       if (other != null) {
@@ -303,6 +312,12 @@ public final class SweepTable {
                     + "delete a copied row, or restore a changed axis; a spreadsheet saves the kernel 6.10 as 6.1")
                 .formatted(file, Math.max(row.line, other.line), Math.min(row.line, other.line)));
       }
+      if (previous != null && previous.point == row.point && !sweep.isEmpty()) {
+        throw new ConfigError(
+            "%s:%s: this row repeats the %s of line %s; delete the copied row"
+                .formatted(file, row.line, POINT, previous.line));
+      }
+      previous = row;
     }
   }
 
