@@ -25,6 +25,11 @@ public interface Reproduction {
     return List.of();
   }
 
+  /** The label of the figures: {@code published}, or {@code recorded} for Faultline's own. */
+  default String origin() {
+    return "published";
+  }
+
   /** Whether all figures are percentages, whose errors are then printed in points. */
   default boolean isInPercent() {
     return false;

@@ -56,11 +56,11 @@ public final class ReproductionChart {
    * The chart as SVG, the same bytes for the same result; empty where the system has no fonts to
    * measure the texts with.
    */
-  public static Optional<String> svg(ReproductionResult result, ChartStyle style) {
-    return SvgChart.document(() -> chart(result, style), WIDTH, HEIGHT);
+  public static Optional<String> svg(ReproductionResult result, ChartStyle style, String origin) {
+    return SvgChart.document(() -> chart(result, style, origin), WIDTH, HEIGHT);
   }
 
-  private static JFreeChart chart(ReproductionResult result, ChartStyle style) {
+  private static JFreeChart chart(ReproductionResult result, ChartStyle style, String origin) {
     DefaultCategoryDataset values = new DefaultCategoryDataset();
     Set<String> columns = new LinkedHashSet<>();
     Set<String> rows = new LinkedHashSet<>();
@@ -74,7 +74,7 @@ public final class ReproductionChart {
           boolean drawable = !(style.logarithmic() && cell.published() <= 0);
           values.addValue(
               drawable ? Double.valueOf(cell.published()) : null,
-              column + " published",
+              column + " " + origin,
               cell.row());
         }
       }

@@ -107,7 +107,8 @@ public final class ReproductionStudy {
     Map<String, String> files = new LinkedHashMap<>();
     files.put(JSON, Json.text(result));
     files.put(TABLE, render(Terminal.UNBOUNDED));
-    Optional<String> chart = ReproductionChart.svg(result, reproduction.chart());
+    Optional<String> chart =
+        ReproductionChart.svg(result, reproduction.chart(), reproduction.origin());
     if (chart.isPresent()) {
       files.put(CHART, chart.get());
     } else {

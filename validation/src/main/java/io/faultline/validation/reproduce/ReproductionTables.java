@@ -42,7 +42,7 @@ final class ReproductionTables {
     TextTable table =
         new TextTable()
             .left("claim")
-            .right("published")
+            .right(reproduction.origin())
             .right("emulated")
             .right("95 % CI")
             .left("verdict");
@@ -75,7 +75,7 @@ final class ReproductionTables {
         new TextTable()
             .left("column")
             .left("row")
-            .right("published")
+            .right(reproduction.origin())
             .right("emulated")
             .right("error")
             .left("role");

@@ -26,6 +26,11 @@ public final class Swapoff2025 implements Reproduction {
   }
 
   @Override
+  public String origin() {
+    return "recorded";
+  }
+
+  @Override
   public List<Cell> cells(Scale scale) {
     List<Cell> cells = new ArrayList<>();
     for (CSVRecord row : PublishedTable.rows("swapoff-2025.csv")) {
