@@ -124,6 +124,53 @@ public final class KernelVersion {
             .formatted(release, release, update, gap, release));
   }
 
+  /**
+   * Says in which rules this version differs from another update of its release, and how to emulate
+   * that one; empty if they have the same rules.
+   *
+   * @param role what the other one is, such as {@code the recorded kernel}
+   */
+  public Optional<String> differenceFrom(KernelVersion other, String role) {
+    List<String> rules = other.kernel().settingsOver(kernel());
+    if (release != other.release || rules.isEmpty()) {
+      return Optional.empty();
+    }
+    String own =
+        exact
+            ? emulated
+            : "%s, which Faultline takes for %s.%d%s"
+                .formatted(
+                    release,
+                    release,
+                    update,
+                    StableSeries.gaps(release).isEmpty() ? "" : " without some backports");
+    return Optional.of(
+        "%s is %s, which has %s, unlike %s; to emulate the same kernel, set kernel=%s"
+            .formatted(role, other.emulated, String.join(" and ", rules), own, other.emulated));
+  }
+
+  /**
+   * How a plain release differs from its newest known update, which {@code record} downloads; empty
+   * for any other version.
+   *
+   * @param gapsToo whether to say so even if only the lasting gaps of the plain release differ
+   */
+  public Optional<String> differenceFromNewest(boolean gapsToo) {
+    if (exact || update == 0) {
+      return Optional.empty();
+    }
+    KernelVersion newest =
+        named(release + "." + Math.max(update, StableSeries.lastListedUpdate(release)));
+    return gapsToo
+            || !newest.kernel().settingsOver(named(release + "." + update).kernel()).isEmpty()
+        ? differenceFrom(
+            newest,
+            "'faultline record' boots Debian's newest update of "
+                + release
+                + ". The last known one")
+        : Optional.empty();
+  }
+
   /** The note for a command that does not emulate this version; empty if it is no vendor's. */
   public Optional<String> noteOnVendor() {
     return vendor

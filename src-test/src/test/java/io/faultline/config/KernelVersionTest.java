@@ -64,6 +64,20 @@ class KernelVersionTest {
   }
 
   @Test
+  void aPlainReleaseSaysHowTheUpdateThatRecordBootsDiffers() {
+    KernelVersion plain = KernelVersion.named("7.3");
+    assertThat(plain.differenceFromNewest(false).orElseThrow())
+        .contains("7.3.8", "rules.drives-take-free-clusters=true", "set kernel=7.3.11");
+    assertThat(plain.differenceFrom(KernelVersion.named("7.3.11+deb13-amd64"), "it").orElseThrow())
+        .startsWith("it is 7.3.11, which has rules.")
+        .endsWith("set kernel=7.3.11");
+    assertThat(plain.differenceFrom(KernelVersion.named("7.3.8+deb13-amd64"), "it")).isEmpty();
+    assertThat(KernelVersion.named("7.3.11").differenceFromNewest(true)).isEmpty();
+    assertThat(KernelVersion.named("6.1").differenceFromNewest(true).orElseThrow())
+        .contains("without some backports");
+  }
+
+  @Test
   void aPlainReleaseSaysHowItDiffersFromItsStableKernel() {
     assertThat(kernel("6.12.122").settingsOver(Release.V6_12))
         .containsExactly("rules.mglru-stops-at-target=true");

@@ -98,6 +98,10 @@ public final class Recorder {
               "recording Linux %s instead of %s; to record that version, give its image to --kernel"
                   .formatted(guest.release(), wanted));
         }
+        wanted
+            .version()
+            .differenceFrom(guest.version(), "the recorded kernel")
+            .ifPresent(said::add);
         if (version == usual) {
           baseline = experiment.set(guest.assignment());
         }

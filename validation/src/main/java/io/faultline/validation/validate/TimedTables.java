@@ -1,5 +1,6 @@
 package io.faultline.validation.validate;
 
+import io.faultline.config.KernelVersion;
 import io.faultline.study.compare.TwoOutcomes;
 import io.faultline.study.output.Block;
 import io.faultline.study.output.Block.Section;
@@ -102,10 +103,27 @@ final class TimedTables {
         .forEach(
             row -> failed.row(row.machine(), label(row), Objects.requireNonNull(row.reason())));
     blocks.add(Section.of("Skipped settings", failed));
+    blocks.add(new Sentences(otherKernels()));
     blocks.add(new Sentences(totals().stream().map(line -> line + ".").toList()));
     blocks.addAll(HeadlineTable.blocks(validation.summary()));
     blocks.addAll(new ChangeTables(validation).blocks());
     return new Document(blocks);
+  }
+
+  /** A verdict of {@code compare} on a plain release may be about other rules than these runs. */
+  private List<String> otherKernels() {
+    return rows.stream()
+        .flatMap(row -> KernelVersion.of(row.kernel()).stream())
+        .flatMap(
+            recorded ->
+                recorded
+                    .release()
+                    .version()
+                    .differenceFrom(recorded, "The kernel on both sides of this validation")
+                    .stream())
+        .distinct()
+        .map(note -> note + " in other commands.")
+        .toList();
   }
 
   private TextTable settings() {
