@@ -34,6 +34,11 @@ class UnrecordedTest {
         "readahead.algorithm = none",
         "devices.ssd.model = hard-disk",
         "devices.ssd.model = zram",
+        "readahead = vma, devices.ssd { model = virtio-blk, rotational = false }",
+        "machine.cpu.scheduler = eevdf",
+        "machine.hugepages.64kB = always",
+        "kernel = \"6.1\", machine.hugepages.2048kB = always",
+        "zswap.enabled = true, groups.g.zswap-writeback = false",
         "machine { memory = 64GiB, cpus = 64 }"
       })
   void theSettingsOfARecordedKernelAreCovered(String settings) throws IOException {
@@ -49,9 +54,19 @@ class UnrecordedTest {
         "rules.prefer-nonfull-clusters = true | CHANGED_KERNEL",
         "readahead.scope = task | CHANGED_KERNEL",
         "readahead.algorithm = leap | CHANGED_KERNEL",
+        "readahead = vma, devices.ssd.model = virtio-blk | ROTATIONAL_VMA_READAHEAD",
         "machine.lru = exact | CHANGED_KERNEL",
         "machine.slot-allocator = \"6.1\" | CHANGED_KERNEL",
         "zswap.shrinker-protection = counter | CHANGED_KERNEL",
+        "patches.proposed-readahead = true | PROPOSED_READAHEAD",
+        "machine.cpu.scheduler = cfs | CPU_SCHEDULER",
+        "machine.cpu.scheduler = round-robin | CPU_SCHEDULER",
+        "kernel = \"6.1\", machine.cpu.scheduler = eevdf | CPU_SCHEDULER",
+        "kernel = \"6.1\", machine.hugepages.64kB = always | FOLIO_SIZE",
+        "kernel = \"6.1\", zswap.enabled = true, groups.g.zswap-writeback = false | ZSWAP_WRITEBACK_FILE",
+        "machine.watermark-gap = 100 | EMULATOR_KEY",
+        "machine.wait-for-swap-writes = true | EMULATOR_KEY",
+        "machine.stats-flush-period = 2ms | EMULATOR_KEY",
         "kernel = \"6.8\" | RELEASE",
         "machine.cpu.lock-scale = 32 | SCALED",
         "machine.cpu.model = server | CPUS",
@@ -61,6 +76,22 @@ class UnrecordedTest {
       })
   void whatNoRecordingHasIsFound(String settings, Unrecorded expected) throws IOException {
     assertThat(with(settings)).containsExactly(expected);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "4.13 | 4.14 | readahead = vma | EARLY_VMA_READAHEAD",
+        "4.17 | 4.18 | groups.g.memory-min = 1MiB | CGROUP_FILE",
+        "5.7 | 5.8 | groups.g.swap-high = 1MiB | CGROUP_FILE",
+        "5.18 | 5.19 | groups.g.zswap-max = 1MiB | CGROUP_FILE",
+        "5.16 | 5.17 | machine.watermark-scale-factor = 2000 | SCALE_FACTOR"
+      })
+  void aSettingIsImpossibleUntilItsRelease(
+      String before, String first, String setting, Unrecorded expected) throws IOException {
+    assertThat(with("kernel = \"%s\", %s".formatted(before, setting))).contains(expected);
+    assertThat(with("kernel = \"%s\", %s".formatted(first, setting))).doesNotContain(expected);
   }
 
   @Test

@@ -37,7 +37,7 @@ public final class GradeText {
                 .filter(each -> each.includes(first) && each.level() != Level.NOT_VALIDATED)
                 .findFirst()
                 .map(GradeText::confirmed)
-                .orElse("no blind test on real kernels covers this"),
+                .orElse("the blind test of the grades does not cover this"),
             first.level() == Level.FIRM
                 ? "The direction can be quoted, but the size is an estimate."
                 : ofLevel.stream()

@@ -4,7 +4,10 @@ import io.faultline.config.CaptureExperiment;
 import io.faultline.config.CpuModel;
 import io.faultline.config.Experiment;
 import io.faultline.config.FileSpec;
+import io.faultline.config.FolioSpec;
+import io.faultline.config.GroupSpec;
 import io.faultline.config.Kernel;
+import io.faultline.config.KernelRule;
 import io.faultline.config.Lru;
 import io.faultline.config.MachineSpec;
 import io.faultline.config.ObjectSpec;
@@ -18,12 +21,33 @@ import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
 
-/** What the recordings behind the grades do not cover. A sweep stores these names. */
+/**
+ * What the recordings behind the grades do not cover, which includes every setting that is emulated
+ * although Linux cannot have it. A sweep stores these names.
+ */
 public enum Unrecorded {
   UNFAITHFUL_REPLAY("A replay that is not faithful needs a new capture."),
   LOCK_PATCH("A lock patch needs a measurement on a physical machine."),
   CONTENDED_LOCK("A contended lock needs a measurement on a physical machine."),
   CPUS("Over 8 busy CPUs, or a physical CPU model, need a measurement on such a machine."),
+  ROTATIONAL_VMA_READAHEAD(
+      "Linux uses no VMA readahead while a swap area is rotational, so it needs that flag cleared before swapon (devices.NAME.rotational=false)."),
+  EARLY_VMA_READAHEAD("VMA readahead needs Linux 4.14 or later."),
+  CPU_SCHEDULER(
+      "A kernel has only its own CPU scheduler, so this needs machine.cpu.scheduler=kernel, with Linux 6.6 or later for EEVDF and an earlier one for CFS."),
+  FOLIO_SIZE(
+      "Large folios below 2048kB need Linux %s or later, so an earlier kernel needs a repeat without them."
+          .formatted(KernelRule.SMALLEST_LARGE_FOLIO.firstWith(FolioSpec.SMALLEST))),
+  ZSWAP_WRITEBACK_FILE("A cgroup's memory.zswap.writeback needs Linux 6.8 or later."),
+  CGROUP_FILE(
+      "A cgroup's memory.min needs at least Linux 4.18, memory.oom.group 4.19, memory.swap.high 5.8 and memory.zswap.max 5.19."),
+  SCALE_FACTOR(
+      "A watermark_scale_factor above 1000 needs Linux %s or later."
+          .formatted(KernelRule.LARGEST_SCALE_FACTOR.firstWith(3000))),
+  EMULATOR_KEY(
+      "Linux has no setting like machine.watermark-gap, wait-for-swap-writes or stats-flush-period, so this needs a repeat with their defaults."),
+  PROPOSED_READAHEAD(
+      "The predictions for patches.proposed-readahead had a blind test of their own, on workloads like those of the suite contention (docs/findings/thread-window). Other workloads need a recording (tools/record/try-patch)."),
   CHANGED_KERNEL(
       "A policy or rule that this kernel lacks needs a recording of a real patch (tools/record/try-patch)."),
   RELEASE(
@@ -69,14 +93,45 @@ public enum Unrecorded {
   }
 
   private boolean isIn(Experiment experiment, Evidence evidence) {
+    Kernel kernel = experiment.kernel();
+    MachineSpec machine = experiment.machine();
     return switch (this) {
       case UNFAITHFUL_REPLAY -> !evidence.warnings().isEmpty();
       case LOCK_PATCH -> evidence.kernelOverrides().stream().anyMatch(Unrecorded::patchesLock);
       case CPUS ->
           evidence.manyBusyCpus()
               || experiment.machine().cpu().model().kind() != CpuModel.Kind.GUEST;
+      case ROTATIONAL_VMA_READAHEAD ->
+          withoutPatch(experiment.readahead()).vma()
+              && experiment.swapAreas().stream()
+                  .anyMatch(area -> experiment.device(area.device()).rotational());
+      case EARLY_VMA_READAHEAD ->
+          withoutPatch(experiment.readahead()).vma() && !KernelRule.VMA_READAHEAD.in(kernel);
+      case CPU_SCHEDULER ->
+          machine.cpu().scheduler().in(kernel) != KernelRule.CPU_SCHEDULER.in(kernel);
+      case FOLIO_SIZE ->
+          machine.folios().anySizes() != 0
+              && Integer.lowestOneBit(machine.folios().anySizes())
+                  < KernelRule.SMALLEST_LARGE_FOLIO.in(kernel);
+      case ZSWAP_WRITEBACK_FILE ->
+          experiment.zswap().isPresent()
+              && !kernel.since(6, 8)
+              && !experiment.groups().stream().allMatch(GroupSpec::zswapWriteback);
+      case CGROUP_FILE -> experiment.groups().stream().anyMatch(group -> lacksFile(kernel, group));
+      case SCALE_FACTOR ->
+          KernelRule.WATERMARKS_SCALE.in(kernel)
+              && machine.watermarkScaleFactor() > KernelRule.LARGEST_SCALE_FACTOR.in(kernel);
+      // A scaled-down machine uses these keys to stand for the full size, and SCALED says so.
+      case EMULATOR_KEY ->
+          !SCALED.isIn(experiment, evidence)
+              && (machine.watermarkGap() > 0
+                  || machine.waitsForSwapWrites()
+                  || machine.statsFlushNanos() != MachineSpec.STATS_FLUSH_NANOS);
+      case PROPOSED_READAHEAD -> KernelRule.PROPOSED_READAHEAD.in(kernel);
       case CHANGED_KERNEL ->
-          !evidence.kernelOverrides().stream().allMatch(Unrecorded::patchesLock)
+          !evidence.kernelOverrides().stream()
+                  .filter(each -> !each.equals(KernelRule.PROPOSED_READAHEAD.settingOf(true)))
+                  .allMatch(Unrecorded::patchesLock)
               || hasForeignPolicy(experiment);
       case RELEASE -> !evidence.unrecordedReleases().isEmpty();
       case MEMORY -> pagesInUse(experiment) > MOST_PAGES;
@@ -105,11 +160,24 @@ public enum Unrecorded {
     return key.matches("(patches|rules)\\.locks.*");
   }
 
+  private static ReadaheadSpec withoutPatch(ReadaheadSpec spec) {
+    return spec.proposed()
+        ? new ReadaheadSpec(ReadaheadSpec.HITS, spec.scope(), spec.placement(), spec.marking())
+        : spec;
+  }
+
+  private static boolean lacksFile(Kernel kernel, GroupSpec group) {
+    return (group.protection().minPages() > 0 && !kernel.since(4, 18))
+        || (group.oomGroup() && !kernel.since(4, 19))
+        || (group.limits().swapHighPages() != Long.MAX_VALUE && !kernel.since(5, 8))
+        || (group.zswapMaxPages() != Long.MAX_VALUE && !KernelRule.ZSWAP_IS_CHARGED.in(kernel));
+  }
+
   /** Whether it has a policy that no setting of its kernel selects. */
   private static boolean hasForeignPolicy(Experiment experiment) {
     Kernel kernel = experiment.kernel();
     MachineSpec machine = experiment.machine();
-    ReadaheadSpec readahead = experiment.readahead();
+    ReadaheadSpec readahead = withoutPatch(experiment.readahead());
     boolean ownReadahead =
         readahead.algorithm().equals(ReadaheadSpec.NO_READAHEAD) // vm.page-cluster=0
             || readahead.equals(kernel.readahead(readahead.vma(), 0));

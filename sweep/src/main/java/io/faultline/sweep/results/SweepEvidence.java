@@ -38,8 +38,12 @@ public final class SweepEvidence {
   /** These axes change neither the evidence nor the coverage, so one value of each is read. */
   private static final Pattern TUNING =
       Pattern.compile(
-          "(vm|swap|groups|jitter)\\b.*|zswap\\.(?!shrinker-protection|exclusive-loads|enabled).*"
-              + "|devices\\.[^.]*\\.(?!actor|recomp|.*error).*|machine\\.(?!cpus|cpu\\.model|cpu$|cpu\\.lock|memory|lru|slot-allocator).*");
+          "jitter\\b.*|vm\\.(?!watermark.scale).*|swap\\.[^.]*\\.(?!device|enabled).*"
+              + "|groups\\.[^.]*\\.(?!zswap|memory-min|memory-oom|swap-high).*"
+              + "|zswap\\.(?!shrinker-protection|exclusive-loads|enabled).*"
+              + "|devices\\.[^.]*\\.(?!actor|recomp|.*error|model|rotational).*"
+              + "|machine\\.(?!cpus|cpu\\.model|cpu$|cpu\\.lock|cpu\\.scheduler|memory|lru|slot-allocator"
+              + "|hugepages|watermark|wait-for|stats-flush).*");
 
   private SweepEvidence() {}
 
