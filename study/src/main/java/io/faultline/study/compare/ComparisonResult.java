@@ -63,6 +63,7 @@ public record ComparisonResult(
     workloads.forEach(workload -> lines.addAll(workload.evidence().warnings()));
     lines.addAll(ComparedHeadline.of(this));
     lines.addAll(warnings);
+    lines.addAll(IdleSettings.notes(baseFirst(), metrics));
     return lines;
   }
 

@@ -7,7 +7,9 @@ import io.faultline.study.grade.Grade;
 import io.faultline.study.grade.GradeText;
 import io.faultline.study.output.Evidence;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  * @param crossovers where one line passes another and they differ significantly on both sides
  * @param passings the other crossings, which may be chance
  * @param failedRuns runs that are in no figure
+ * @param notes see {@link IdleSettings}; omitted if there are none
  */
 public record Curve(
     String title,
@@ -44,7 +47,8 @@ public record Curve(
     int passings,
     int failedRuns,
     Evidence evidence,
-    List<Lead> leads) {
+    List<Lead> leads,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> notes) {
 
   /**
    * A range of points in which one line is ahead of all others.
@@ -196,7 +200,24 @@ public record Curve(
         passings,
         failed,
         measurement.evidence(),
-        effects.leads());
+        effects.leads(),
+        notes(plan, measurement));
+  }
+
+  /** A line or a point may set several keys, so the notes name them as the curve does. */
+  private static List<String> notes(CurvePlan plan, WorkloadRuns measurement) {
+    List<WorkloadRuns.Side> sides = new ArrayList<>();
+    for (Policy line : plan.policies()) {
+      for (Axis.Point point : plan.axis().points()) {
+        Map<String, String> place = new LinkedHashMap<>();
+        place.put("line", line.name());
+        place.put(plan.axis().name(), point.label());
+        WorkloadRuns.Side side = measurement.side(sides.size());
+        sides.add(new WorkloadRuns.Side(place, side.experiment(), side.runs(), side.refusal()));
+      }
+    }
+    return IdleSettings.notes(
+        List.of(new WorkloadRuns(measurement.name(), sides)), List.of(plan.metric()));
   }
 
   private static @Nullable Double finite(double figure) {

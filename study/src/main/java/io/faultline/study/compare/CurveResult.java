@@ -71,6 +71,7 @@ public final class CurveResult {
         + runs.workloads().get(0).absences(List.of(plan.metric())).stream()
             .map(note -> note + "\n")
             .collect(Collectors.joining())
+        + new Block.Sentences(curve.notes()).in(terminal)
         + (error == null ? "" : "\n" + error.text())
         + "\n"
         + (memory == null ? new Block.Sentences(curve.grades()).in(terminal) : "")

@@ -13,6 +13,7 @@ import io.faultline.config.hocon.NearestName;
 import io.faultline.study.capture.CaptureSummary;
 import io.faultline.study.output.Failures;
 import io.faultline.study.output.Figures;
+import io.faultline.study.report.HeuristicUse;
 import io.faultline.study.report.Summary;
 import io.faultline.study.runs.CheckedReplays;
 import io.faultline.study.runs.RunResult;
@@ -90,7 +91,9 @@ public final class Metrics {
             null,
             killed,
             LockLimit.of(report.locks()),
-            report.leftInMemory().stream().map(LeftInMemory::name).toList())
+            report.leftInMemory().stream().map(LeftInMemory::name).toList(),
+            HeuristicUse.of(report),
+            Fingerprint.of(report))
         .only(killed ? wanted.and(MetricCatalog::isValidAfterKill) : wanted);
   }
 

@@ -1,5 +1,6 @@
 package io.faultline.study.compare;
 
+import io.faultline.study.report.HeuristicUse;
 import io.faultline.study.runs.Reduction;
 import io.faultline.study.runs.RunResult;
 import java.io.ByteArrayInputStream;
@@ -59,6 +60,10 @@ public record MetricsReduction<T>(Predicate<String> wanted, Function<MeasuredRun
       out.writeDouble(limit.waitShare());
     }
     writeNames(all.leftInMemory(), out);
+    HeuristicUse heuristic = all.heuristic();
+    writeNames(heuristic == null ? List.of() : heuristic.cells().keySet(), out);
+    out.writeBoolean(all.fingerprint() != null);
+    out.writeLong(Objects.requireNonNullElse(all.fingerprint(), 0L));
     writeNames(all.figures().keySet(), out);
     ByteBuffer values = ByteBuffer.allocate(all.figures().size() * Double.BYTES);
     all.figures().values().forEach(values::putDouble);
@@ -76,6 +81,10 @@ public record MetricsReduction<T>(Predicate<String> wanted, Function<MeasuredRun
     boolean killed = in.readBoolean();
     LockLimit limit = in.readBoolean() ? new LockLimit(in.readUTF(), in.readDouble()) : null;
     List<String> leftInMemory = readNames(in);
+    Map<String, Double> cells = new LinkedHashMap<>();
+    readNames(in).forEach(name -> cells.put(name, 1.0));
+    boolean hasFingerprint = in.readBoolean();
+    long fingerprint = in.readLong();
     List<String> names = readNames(in);
     byte[] values = new byte[names.size() * Double.BYTES];
     in.readFully(values);
@@ -87,7 +96,16 @@ public record MetricsReduction<T>(Predicate<String> wanted, Function<MeasuredRun
     }
     return keep.apply(
         new MeasuredRun(
-            new Reading(seed, interleaving, figures, failure, killed, limit, leftInMemory),
+            new Reading(
+                seed,
+                interleaving,
+                figures,
+                failure,
+                killed,
+                limit,
+                leftInMemory,
+                HeuristicUse.stored(cells),
+                hasFingerprint ? fingerprint : null),
             problem,
             null));
   }

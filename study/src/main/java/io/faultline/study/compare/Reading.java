@@ -1,5 +1,6 @@
 package io.faultline.study.compare;
 
+import io.faultline.study.report.HeuristicUse;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -17,6 +18,8 @@ import org.jspecify.annotations.Nullable;
  * @param killed whether a process was killed
  * @param limit the lock that limits the run; null if none does
  * @param leftInMemory the tasks, VMAs and objects whose pages the push-out left in memory
+ * @param heuristic null unless a selected heuristic did not choose every window
+ * @param fingerprint equal for identical runs; null if it is unknown
  */
 public record Reading(
     long seed,
@@ -25,7 +28,9 @@ public record Reading(
     @Nullable String failure,
     boolean killed,
     @Nullable LockLimit limit,
-    List<String> leftInMemory) {
+    List<String> leftInMemory,
+    @Nullable HeuristicUse heuristic,
+    @Nullable Long fingerprint) {
 
   /** The metrics that a sweep stores with every run that has them. */
   public static final String LEFT_IN_MEMORY = "leftInMemory.*.pages";
@@ -40,7 +45,7 @@ public record Reading(
       @Nullable String failure,
       boolean killed,
       @Nullable LockLimit limit) {
-    this(seed, interleaving, figures, failure, killed, limit, List.of());
+    this(seed, interleaving, figures, failure, killed, limit, List.of(), null, null);
   }
 
   /** A run that no lock limits. */
@@ -67,7 +72,7 @@ public record Reading(
           }
         });
     return new Reading(
-        seed, interleaving, figures, failure, killed, LockLimit.stored(figures), left);
+        seed, interleaving, figures, failure, killed, LockLimit.stored(figures), left, null, null);
   }
 
   /** The value of a metric; null if the run has none. */
@@ -77,7 +82,14 @@ public record Reading(
   }
 
   Reading with(Map<String, Double> others) {
-    return new Reading(seed, interleaving, others, failure, killed, limit, leftInMemory);
+    return new Reading(
+        seed, interleaving, others, failure, killed, limit, leftInMemory, heuristic, fingerprint);
+  }
+
+  /** The same run with what {@link IdleSettings} needs to know of it. */
+  public Reading marked(@Nullable HeuristicUse use, @Nullable Long hash) {
+    return new Reading(
+        seed, interleaving, figures, failure, killed, limit, leftInMemory, use, hash);
   }
 
   Reading only(Predicate<String> kept) {

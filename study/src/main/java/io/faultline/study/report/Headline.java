@@ -51,6 +51,7 @@ public record Headline(
     }
     parts.add(victims(summary));
     parts.addAll(summary.verdicts());
+    parts.add(summary.heuristicNote());
     parts.add(summary.startNote());
 
     return parts.stream().flatMap(String::lines).toList();
@@ -192,11 +193,17 @@ public record Headline(
 
   private static String swapping(Summary summary) {
     long in = swappedIn(summary);
-    long out = summary.counter(VmstatItem.PSWPOUT) + summary.counter(VmstatItem.ZSWPOUT);
+    long out =
+        summary.counter(VmstatItem.PSWPOUT)
+            + summary.counter(VmstatItem.ZSWPOUT)
+            + summary.counter(VmstatItem.SWPOUT_ZERO);
     if (in == 0) {
-      return out == 0
+      if (out > 0) {
+        return " and swapped out " + Sizes.inWords(out) + ", but read nothing back.";
+      }
+      return summary.swapFaults() == 0
           ? " and did not swap."
-          : " and swapped out " + Sizes.inWords(out) + ", but read nothing back.";
+          : " and found every page that it needed from swap in the swap cache.";
     }
     String read = " and swapped in " + Sizes.inWords(in);
     long ahead = summary.counter(VmstatItem.SWAP_RA);
@@ -211,6 +218,8 @@ public record Headline(
   }
 
   private static long swappedIn(Summary summary) {
-    return summary.counter(VmstatItem.PSWPIN) + summary.counter(VmstatItem.ZSWPIN);
+    return summary.counter(VmstatItem.PSWPIN)
+        + summary.counter(VmstatItem.ZSWPIN)
+        + summary.counter(VmstatItem.SWPIN_ZERO);
   }
 }

@@ -85,6 +85,8 @@ import org.jspecify.annotations.Nullable;
  * @param parameters of user classes; not printed where there are none
  * @param answer what a recorded program takes and why; null, and not printed, where there is none
  * @param readaheadInUse which readahead the misses used
+ * @param heuristic why the selected one did not choose every window; null, and not printed, if it
+ *     did, or if it is the kernel's
  * @param control the run that tests a collapse; null, and not printed, if none was made
  * @param absent for the keys that have no value, why; a star stands for any text
  * @param capture the verdicts of a capture; null, and not printed, for any other workload
@@ -133,6 +135,7 @@ public record Summary(
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ClassSummary> parameters,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Answer answer,
     ReadaheadInUse readaheadInUse,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable HeuristicUse heuristic,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable ControlSummary control,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<BugSummary> kernelBugs,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ScatteredReader> scattered,
@@ -434,6 +437,7 @@ public record Summary(
         experiment.parameters().isEmpty() ? List.of() : ClassSummary.of(experiment),
         answer,
         report.readaheadInUse(),
+        HeuristicUse.of(report),
         control,
         kernelBugs,
         scattered,
@@ -526,6 +530,13 @@ public record Summary(
   /** Says whose pages did not start on swap; empty if all did. */
   String startNote() {
     return StartText.ofRun(leftInMemory);
+  }
+
+  /** Says why the selected heuristic did not choose every window; empty if it did. */
+  String heuristicNote() {
+    return heuristic == null
+        ? ""
+        : heuristic.note("The heuristic " + HeuristicUse.algorithmOf(readahead));
   }
 
   /** A counter. */

@@ -7,6 +7,7 @@ import io.faultline.study.compare.Metrics;
 import io.faultline.study.compare.PressureMetrics;
 import io.faultline.study.output.CsvText;
 import io.faultline.study.output.Stamp;
+import io.faultline.study.report.HeuristicUse;
 import io.faultline.sweep.Maker;
 import io.faultline.sweep.PointRow;
 import io.faultline.sweep.PointRun;
@@ -161,7 +162,9 @@ public final class ResultTable implements AutoCloseable {
             : PressureMetrics.withKills(spec.metrics());
     return Stream.concat(found.stream(), named.stream().filter(name -> !name.contains("*")))
         .distinct()
-        .sorted(Comparator.comparing(Metrics::isOfCollapse))
+        .sorted(
+            Comparator.comparing((String name) -> name.startsWith(HeuristicUse.COLUMNS))
+                .thenComparing(Metrics::isOfCollapse))
         .toList();
   }
 

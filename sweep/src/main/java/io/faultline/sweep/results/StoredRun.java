@@ -1,6 +1,8 @@
 package io.faultline.sweep.results;
 
+import io.faultline.study.compare.Fingerprint;
 import io.faultline.study.compare.Reading;
+import io.faultline.study.report.HeuristicUse;
 import java.util.AbstractMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
@@ -14,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param refused whether the run's settings made no experiment
  * @param results the number of the model; null if it is unknown
  * @param figures by column; NaN for an empty cell
+ * @param heuristic null unless a selected heuristic did not choose every window
  */
 record StoredRun(
     long seed,
@@ -21,7 +24,8 @@ record StoredRun(
     String error,
     boolean refused,
     @Nullable Integer results,
-    double[] figures) {
+    double[] figures,
+    @Nullable HeuristicUse heuristic) {
 
   /**
    * The run with some of its metrics. The figures are not copied.
@@ -30,7 +34,8 @@ record StoredRun(
    */
   Reading reading(Map<String, Integer> columns) {
     return Reading.stored(
-        seed, interleaving, new Figures(columns, figures), error.isEmpty() ? null : error);
+            seed, interleaving, new Figures(columns, figures), error.isEmpty() ? null : error)
+        .marked(heuristic, Fingerprint.of(figures));
   }
 
   private static final class Figures extends AbstractMap<String, Double> {

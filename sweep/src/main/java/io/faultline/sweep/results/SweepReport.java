@@ -5,6 +5,7 @@ import io.faultline.config.sweep.SweepSpec;
 import io.faultline.study.compare.Along;
 import io.faultline.study.compare.Compared;
 import io.faultline.study.compare.ComparedTables;
+import io.faultline.study.compare.IdleSettings;
 import io.faultline.study.compare.Metrics;
 import io.faultline.study.compare.PressureMetrics;
 import io.faultline.study.compare.Reading;
@@ -160,7 +161,11 @@ public final class SweepReport {
     text.append(PressureMetrics.notice(runsWithKill));
     text.append(startNote());
     List<Block> blocks =
-        new ArrayList<>(List.of(new Sentences(stored.warnings()), Sentences.of(text.toString())));
+        new ArrayList<>(
+            List.of(
+                new Sentences(stored.warnings()),
+                new Sentences(IdleSettings.notes(List.of(runs), List.of())),
+                Sentences.of(text.toString())));
     for (Compared.Metric metric : compared) {
       blocks.add(ComparedTables.table(metric, baseline, interleavings.size() > 1));
       if (along != null) {

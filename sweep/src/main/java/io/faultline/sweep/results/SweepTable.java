@@ -9,6 +9,7 @@ import io.faultline.study.output.Evidence;
 import io.faultline.study.output.Failures;
 import io.faultline.study.output.ResultFiles;
 import io.faultline.study.output.ResultFiles.Origin;
+import io.faultline.study.report.HeuristicUse;
 import io.faultline.sweep.SweepStatus;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -191,12 +192,27 @@ public final class SweepTable {
         !error.isEmpty() && row.cells().isMapped(KERNEL) && stated(row, KERNEL).isEmpty();
     Integer model =
         stated(row, ResultTable.RESULTS).isEmpty() ? null : row.integer(ResultTable.RESULTS);
+    double[] numbers = figures.read(row);
+    HeuristicUse heuristic = takeHeuristic(numbers);
     rows.add(
         new Row(
             point,
             row.line(),
             values,
-            new StoredRun(seed(row), interleaving(row), error, refused, model, figures.read(row))));
+            new StoredRun(
+                seed(row), interleaving(row), error, refused, model, numbers, heuristic)));
+  }
+
+  /** Its columns are no metrics, and must not tell otherwise identical runs apart. */
+  private @Nullable HeuristicUse takeHeuristic(double[] numbers) {
+    Map<String, Double> cells = new HashMap<>();
+    for (int i = 0; i < numbers.length; i++) {
+      if (columns.figures().get(i).startsWith(HeuristicUse.COLUMNS)) {
+        cells.put(columns.figures().get(i), numbers[i]);
+        numbers[i] = Double.NaN;
+      }
+    }
+    return cells.isEmpty() ? null : HeuristicUse.stored(cells);
   }
 
   private String interleaving(CsvFile.Row row) {
@@ -290,6 +306,8 @@ public final class SweepTable {
       String name = columns.figures().get(i);
       (intact || Metrics.isKnown(name) || figures.isNumeric(i) ? metrics : skipped).add(name);
     }
+    metrics.removeIf(name -> name.startsWith(HeuristicUse.COLUMNS));
+    skipped.removeIf(name -> name.startsWith(HeuristicUse.COLUMNS));
     if (!skipped.isEmpty()) {
       note("skipped these columns, which are not metrics: %s", String.join(", ", skipped));
     }

@@ -12,6 +12,7 @@ import io.faultline.study.compare.PressureMetrics;
 import io.faultline.study.compare.Reading;
 import io.faultline.study.output.Failures;
 import io.faultline.study.output.Version;
+import io.faultline.study.report.HeuristicUse;
 import io.faultline.study.runs.RunResult;
 import io.faultline.study.runs.Runner;
 import io.faultline.sweep.InputChanged;
@@ -24,6 +25,7 @@ import io.faultline.sweep.plan.SweepTraces;
 import io.faultline.trace.HeldTraces;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -106,8 +108,13 @@ public final class PointEmulation implements PointRunner, AutoCloseable {
     if (reading.failure() != null) {
       return PointRow.failed(number, kernel, sha256, reading.failure());
     }
-    Map<String, Double> figures = reading.figures();
-    List<String> names = Metrics.selected(metrics, figures.keySet());
+    Map<String, Double> figures = new HashMap<>(reading.figures());
+    List<String> names = new ArrayList<>(Metrics.selected(metrics, reading.figures().keySet()));
+    HeuristicUse heuristic = reading.heuristic();
+    if (heuristic != null) {
+      figures.putAll(heuristic.cells());
+      names.addAll(heuristic.cells().keySet());
+    }
     return new PointRow(
         number,
         kernel,
