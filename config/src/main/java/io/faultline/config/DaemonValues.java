@@ -14,8 +14,8 @@ public final class DaemonValues {
   public static final int WHOLE = 10_000;
 
   private static final String NUMBER = "([0-9]{1,15}(?:\\.[0-9]{1,9})?)";
-  private static final Pattern SHARE = Pattern.compile(NUMBER + " ?([%‰‱])");
-  private static final Pattern TIME = Pattern.compile("\\G" + NUMBER + " *(\\p{L}*) *");
+  private static final Pattern SHARE = Pattern.compile(NUMBER + "\\h?([%‰‱])");
+  private static final Pattern TIME = Pattern.compile("\\G" + NUMBER + "\\h*(\\p{L}*)\\h*");
   private static final Pattern CPUS = Pattern.compile(NUMBER + "(m?)");
   private static final long MOST_BYTES = (long) Integer.MAX_VALUE * Quantity.PAGE_BYTES;
 
@@ -42,7 +42,7 @@ public final class DaemonValues {
   /** A time span such as {@code 20}, {@code 1min 30s} or {@code 1m30s}. The default unit is s. */
   static long nanos(Section section, String key) {
     String what = "a duration of at most one hour, such as 20s or 1m30s";
-    String text = section.text(key, what);
+    String text = section.quantity(key, what);
     Matcher part = TIME.matcher(text);
     BigDecimal sum = BigDecimal.ZERO;
     int end = 0;
@@ -60,7 +60,7 @@ public final class DaemonValues {
   private static long unitNanos(String unit) {
     return switch (unit) {
       case "ns" -> 1;
-      case "us", "µs", "usec" -> 1_000;
+      case "us", "µs", "μs", "usec" -> 1_000;
       case "ms", "msec" -> 1_000_000;
       case "", "s", "sec", "second", "seconds" -> 1_000_000_000L;
       case "m", "min", "minute", "minutes" -> 60_000_000_000L;

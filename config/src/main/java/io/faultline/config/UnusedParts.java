@@ -7,6 +7,7 @@ import io.faultline.config.hocon.NearestName;
 import io.faultline.config.hocon.Section;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -22,6 +23,9 @@ final class UnusedParts {
 
   /** These sections act on a cgroup, but put no memory into it. */
   private static final List<String> WITHOUT_MEMORY = List.of("memory-reclaim", "senpai");
+
+  private static final List<String> REFERENCES =
+      List.of("group", "parent", "trace", "device", "backing-dev", "file", "vma");
 
   private final Predicate<ConfigValue> isOwn;
   private final List<String> notes = new ArrayList<>();
@@ -42,21 +46,21 @@ final class UnusedParts {
     for (String section : WITHOUT_MEMORY) {
       users = users.withoutKey(section);
     }
-    parts.cgroups(users, input);
-    if (valuesOf(users, "trace").isEmpty()) { // The files of a trace choose their own drive.
+    Map<String, Set<String>> named = references(users);
+    parts.cgroups(users, input, valuesOf(named, "group", "parent"));
+    if (valuesOf(named, "trace").isEmpty()) { // The files of a trace choose their own drive.
       parts.note(
-          parts.unused(all.get("devices"), valuesOf(users, "device", "backing-dev")),
+          parts.unused(all.get("devices"), valuesOf(named, "device", "backing-dev")),
           "nothing uses the device %1$s; set device = %1$s in a swap area or a file");
     }
     parts.note(
-        parts.unused(all.get("files"), valuesOf(users, "file")),
+        parts.unused(all.get("files"), valuesOf(named, "file")),
         "nothing uses the file %1$s; set file = %1$s in a task");
     parts.vmas(all.get("processes"));
     return parts.notes;
   }
 
-  private void cgroups(ConfigObject all, ConfigObject input) {
-    Set<String> used = valuesOf(all, "group", "parent");
+  private void cgroups(ConfigObject all, ConfigObject input, Set<String> used) {
     if (all.get(KubeletSpec.KEY) instanceof ConfigObject kubelet) {
       note(
           unused(kubelet.get("pods"), used),
@@ -82,11 +86,11 @@ final class UnusedParts {
     Set<String> ofForks = new TreeSet<>();
     all.values().stream()
         .filter(process -> process.containsKey("fork-of"))
-        .forEach(fork -> ofForks.addAll(valuesOf(fork, "vma")));
+        .forEach(fork -> ofForks.addAll(valuesOf(references(fork), "vma")));
     SortedMap<String, ConfigObject> idle = new TreeMap<>();
     all.forEach(
         (process, keys) ->
-            unused(keys.get("vmas"), valuesOf(keys, "vma"))
+            unused(keys.get("vmas"), valuesOf(references(keys), "vma"))
                 .forEach(
                     (name, vma) -> {
                       if (!ofForks.contains(name) && !vma.containsKey("populate")) {
@@ -127,23 +131,31 @@ final class UnusedParts {
     return parts;
   }
 
-  /** The words that some keys have anywhere below a value. */
-  private static Set<String> valuesOf(ConfigValue value, String... keys) {
+  private static Set<String> valuesOf(Map<String, Set<String>> references, String... keys) {
     Set<String> words = new TreeSet<>();
-    collect(value, List.of(keys), words);
+    for (String key : keys) {
+      words.addAll(references.getOrDefault(key, Set.of()));
+    }
     return words;
   }
 
-  private static void collect(@Nullable ConfigValue value, List<String> keys, Set<String> words) {
+  /** The words that each of the {@link #REFERENCES} has anywhere below a value. */
+  private static Map<String, Set<String>> references(ConfigValue value) {
+    Map<String, Set<String>> words = new TreeMap<>();
+    collect(value, words);
+    return words;
+  }
+
+  private static void collect(ConfigValue value, Map<String, Set<String>> words) {
     if (value instanceof ConfigList list) {
-      list.forEach(each -> collect(each, keys, words));
+      list.forEach(each -> collect(each, words));
     } else if (value instanceof ConfigObject object) {
       for (String key : object.keySet()) {
         ConfigValue child = object.get(key);
         if (child instanceof ConfigObject || child instanceof ConfigList) {
-          collect(child, keys, words);
-        } else if (child != null && keys.contains(key)) {
-          words.add(String.valueOf(child.unwrapped()));
+          collect(child, words);
+        } else if (child != null && REFERENCES.contains(key)) {
+          words.computeIfAbsent(key, any -> new TreeSet<>()).add(String.valueOf(child.unwrapped()));
         }
       }
     }

@@ -115,6 +115,7 @@ class TypedInputTest {
           processes.p.tasks.t.think = 20 \u03bcs | processes.p.tasks.t.think = 20us
           machine.memory = 8\u00a0GiB            | machine.memory = 8GiB
           machine.memory = 8\u202fGiB            | machine.memory = 8GiB
+          systemd-oomd.SwapUsedLimit = 80\u00a0% | systemd-oomd.SwapUsedLimit = 80%
           machine.memory = 1.500GiB              | machine.memory = 1536MiB
           devices.d.spread = 1.000               | devices.d.spread = 1
           processes.p.tasks.t.think = 0.000us    | processes.p.tasks.t.think = 0

@@ -37,7 +37,7 @@ public final class HomeDirectory {
   private static String expanded(OptionSpec option, String value) {
     boolean namesFile = option.paramLabel().matches("(.*\\|)?(DIR|FILE|PATH)(\\|.*)?");
     return namesFile && (value.equals("~") || value.startsWith("~/"))
-        ? Objects.requireNonNullElse(System.getenv("HOME"), System.getProperty("user.home"))
+        ? Objects.requireNonNullElse(System.getenv("HOME"), System.getProperty("user.home", "~"))
             + value.substring(1)
         : value;
   }

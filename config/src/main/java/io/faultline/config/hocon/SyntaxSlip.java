@@ -49,7 +49,7 @@ public final class SyntaxSlip {
     for (int i = 0; i < lines.size() && (failed < 1 || i < failed); i++) {
       String line = lines.get(i);
       if (!line.isBlank() && line.length() <= LONGEST_LINE) {
-        boolean inList = !open.isEmpty() && open.peek() == '[';
+        boolean inList = !open.isEmpty() && open.element() == '[';
         boolean startsWithKey = !inList && !neighbor(lines, i, -1).matches(".*[=:]\\h*");
         Optional<String> cause = cause(line, neighbor(lines, i, 1), startsWithKey);
         if (cause.isPresent()) {

@@ -11,7 +11,7 @@ class HomeDirectoryTest {
 
   private static String expanded(String typed) {
     String home =
-        Objects.requireNonNullElse(System.getenv("HOME"), System.getProperty("user.home"));
+        Objects.requireNonNullElse(System.getenv("HOME"), System.getProperty("user.home", "~"));
     return String.join(" ", HomeDirectory.expanded(Main.commandLine(), typed.split(" ", -1)))
         .replace(home, "HOME");
   }
