@@ -135,7 +135,10 @@ class BisectCommandTest {
     assertThat(
             bisect(workload + " --good 6.8 --bad 6.8,devices.d.read=400us --scale 4 --seeds 3")
                 .out())
-        .contains("do not hold at a larger size", "use --scale 1")
+        .contains(
+            "do not hold at a larger size",
+            "had found: The setting devices.d.read",
+            "use --scale 1")
         .doesNotContain("explains");
   }
 

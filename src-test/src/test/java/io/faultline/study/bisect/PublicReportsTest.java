@@ -31,6 +31,27 @@ class PublicReportsTest {
     assertThat(outcomes("blind")).hasSize(15).filteredOn("wrong"::equals).hasSizeLessThan(2);
   }
 
+  @Test
+  void killsAtTheLargerSizeDoNotClearACommit() {
+    JsonNode answer = folioBuild("--format=json").json();
+
+    assertThat(answer.at("/causes/0/commit").asText()).isEqualTo("242d12c98174");
+    assertThat(answer.at("/secondSize/bad/runsWithKill").asInt()).isPositive();
+  }
+
+  @Test
+  void threeSeedsWithAKillCannotDecide() {
+    assertThat(folioBuild("--seeds=3").out())
+        .contains("3 seeds cannot decide", "--seeds 10", "At that size, a process was killed")
+        .doesNotContain("not reproduced");
+  }
+
+  private static Typed folioBuild(String option) {
+    String file = SETS.resolve("development/folio-build.conf").toString();
+    return Typed.typed(
+        "bisect", file, "--good=6.11", "--bad=6.12", "--symptom=pswpin 2.75x", option);
+  }
+
   private static List<String> outcomes(String name) throws IOException {
     Path set = SETS.resolve(name);
     List<String> outcomes = new ArrayList<>();

@@ -180,7 +180,11 @@ public final class BisectStudy {
 
   private Verdict withoutSearch(Symptom symptom) {
     Effect effect = symptom.effect();
-    if (!effect.isLarge() || !effect.isBeyondChance() || (seen != null && !symptom.shows(seen))) {
+    if (symptom.isUndecided(seen)) {
+      return Verdict.UNDECIDED;
+    } else if (!effect.isLarge()
+        || !effect.isBeyondChance()
+        || (seen != null && !symptom.shows(seen))) {
       return seen == null ? Verdict.NO_DIFFERENCE : Verdict.NOT_REPRODUCED;
     } else if (effect.counts()) {
       return Verdict.TOO_SMALL;
@@ -225,7 +229,10 @@ public final class BisectStudy {
         "the kernels cannot be compared, because their runs failed: " + runs.failures().get(0));
   }
 
-  /** Doubles the seeds until the larger size confirms the causes. */
+  /**
+   * Doubles the seeds until the larger size confirms or refutes the causes. Runs that were killed
+   * have no value, so they do neither.
+   */
   private SecondSize secondSize(Verdict verdict, Symptom symptom, Seeds most, List<Suspect> causes)
       throws InterruptedException {
     String size = Scales.inWords(scales.confirmation());
@@ -236,14 +243,20 @@ public final class BisectStudy {
       checks.prepare(causes.isEmpty() ? List.of() : List.of(causes), "runs " + size, listener);
       Symptom larger = checks.symptom();
       if (causes.isEmpty()) {
+        boolean decides =
+            verdict != Verdict.UNDECIDED
+                && !larger.isUndecided(seen)
+                && (larger.hasValues() || !symptom.hasValues());
         return SecondSize.of(
-            scales.confirmation(), checks, causes, isSought(larger) == isSought(symptom));
+            scales.confirmation(), checks, causes, isSought(larger) == isSought(symptom), decides);
       }
-      boolean shown = larger.mayCount() && (seen == null || larger.mayShow(seen));
+      boolean refuted = larger.rulesOut(seen);
+      boolean shown = larger.hasValues() && !refuted;
       Verdict again = checks.verdict(symptom, causes);
       boolean holds = shown && (again == Verdict.EXPLAINED || again == verdict);
-      if (holds || !shown || count >= Math.min(most.count(), MOST_LARGE_SEEDS)) {
-        return SecondSize.of(scales.confirmation(), checks, causes, shown && again.blames());
+      if (holds || refuted || count >= Math.min(most.count(), MOST_LARGE_SEEDS)) {
+        return SecondSize.of(
+            scales.confirmation(), checks, causes, shown && again.blames(), larger.hasValues());
       }
     }
   }
@@ -261,7 +274,17 @@ public final class BisectStudy {
             .filter(other -> other.counts() && !other.metric().equals(symptom.metric()))
             .toList();
     List<String> suggestions = new ArrayList<>();
-    if (seen != null && verdict == Verdict.NOT_REPRODUCED) {
+    if (verdict == Verdict.UNDECIDED) {
+      suggestions.add(
+          "Ask again with more seeds, such as --seeds "
+              + Math.min(Sampling.MOST_RUNS / KERNELS, Math.max(FIRST_SEEDS, 2 * seeds.count())));
+    } else if (found.blames() && !verdict.blames()) {
+      suggestions.add(
+          "The search %s had found: %s."
+              .formatted(
+                  Scales.inWords(scales.search()),
+                  String.join(", ", causes.stream().map(Suspect::heading).toList())));
+    } else if (seen != null && verdict == Verdict.NOT_REPRODUCED) {
       suggestions.addAll(NextSteps.afterMiss(seen, symptom, others, before, after));
     }
     suggestions.addAll(

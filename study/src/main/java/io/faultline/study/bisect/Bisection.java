@@ -84,7 +84,9 @@ public record Bisection(
     TOO_SMALL,
     WITHIN_MODEL_ERROR,
     WITHIN_LOCK_ERROR,
-    NO_DIFFERENCE;
+    NO_DIFFERENCE,
+    /** The means differ as sought, but the seeds are too few to tell that from chance. */
+    UNDECIDED;
 
     boolean blames() {
       return this == EXPLAINED || this == PARTLY_EXPLAINED;
@@ -162,7 +164,8 @@ public record Bisection(
   /**
    * The comparison and the checks at a larger size.
    *
-   * @param agrees whether the answer of the smaller size holds
+   * @param agrees whether this size confirms the answer of the smaller one
+   * @param decides false if it can neither confirm nor refute that answer
    */
   public record SecondSize(
       int scale,
@@ -172,9 +175,11 @@ public record Bisection(
       @Nullable Check applied,
       @Nullable Check reverted,
       int seeds,
-      boolean agrees) {
+      boolean agrees,
+      boolean decides) {
 
-    static SecondSize of(int scale, Checks checks, List<Suspect> causes, boolean agrees)
+    static SecondSize of(
+        int scale, Checks checks, List<Suspect> causes, boolean agrees, boolean decides)
         throws InterruptedException {
       return new SecondSize(
           scale,
@@ -184,12 +189,13 @@ public record Bisection(
           causes.isEmpty() ? null : checks.check(Way.APPLY, causes),
           causes.isEmpty() ? null : checks.check(Way.REVERT, causes),
           checks.seeds().count(),
-          agrees);
+          agrees && decides,
+          decides);
     }
 
     /** The weaker of the verdicts of the two sizes. */
     Verdict corrected(Verdict ofSmaller) {
-      if (applied == null || reverted == null) {
+      if (applied == null || reverted == null || !decides) {
         return ofSmaller;
       } else if (!agrees) {
         return Verdict.NOT_CONFIRMED;

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.function.DoubleFunction;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** A {@link Bisection} for a reader. */
 public final class BisectionText {
@@ -116,13 +117,6 @@ public final class BisectionText {
   }
 
   private Block secondSize(Bisection.SecondSize second) {
-    Check applied = second.applied();
-    Check reverted = second.reverted();
-    String shares =
-        applied == null || reverted == null || !second.agrees()
-            ? ""
-            : " The share is %s if applied, and %s if reverted."
-                .formatted(share(applied.share()), share(reverted.share()));
     return sentences(
         "This was emulated %s. %s"
             .formatted(
@@ -135,10 +129,46 @@ public final class BisectionText {
             second.good(),
             second.bad(),
             second.difference()),
-        second.agrees()
-            ? "That size gives the same answer, with %d seeds.%s".formatted(second.seeds(), shares)
-            : "The answer depends on the size. To bisect the larger one, use --scale "
-                + second.scale());
+        kills(good, second.good(), second),
+        kills(bad, second.bad(), second),
+        kills(good + " with the changes", second.applied(), second),
+        kills(bad + " without the changes", second.reverted(), second),
+        agreement(second));
+  }
+
+  private static String kills(String name, @Nullable Check check, Bisection.SecondSize second) {
+    return check == null ? "" : kills(name, check.result(), second);
+  }
+
+  private static String kills(String name, Measured kernel, Bisection.SecondSize second) {
+    return kernel.runsWithKill() == 0
+        ? ""
+        : "At that size, a process was killed in %d of %d runs on %s%s."
+            .formatted(
+                kernel.runsWithKill(),
+                second.seeds(),
+                name,
+                kernel.seeds() < second.seeds() ? ", and those runs have no value" : "");
+  }
+
+  private String agreement(Bisection.SecondSize second) {
+    if (result.verdict() == Bisection.Verdict.UNDECIDED) {
+      return "";
+    } else if (!second.decides()) {
+      return "That size has too few values to check the answer, which rests on the smaller size alone.";
+    } else if (!second.agrees()) {
+      return "The answer depends on the size. To bisect the larger one, use --scale "
+          + second.scale();
+    }
+    Check applied = second.applied();
+    Check reverted = second.reverted();
+    return "That size gives the same answer, with %d seeds.%s"
+        .formatted(
+            second.seeds(),
+            applied == null || reverted == null
+                ? ""
+                : " The share is %s if applied, and %s if reverted."
+                    .formatted(share(applied.share()), share(reverted.share())));
   }
 
   private List<Block> candidates() {
@@ -196,6 +226,9 @@ public final class BisectionText {
           "No set of up to %d changes was found that explains this %s. More --seeds may find one."
               .formatted(CauseSearch.MOST_CAUSES, what);
       case NOT_REPRODUCED -> "The symptom is not reproduced, so no change is blamed.";
+      case UNDECIDED ->
+          "%d seeds cannot decide whether that difference is real, so no change is blamed."
+              .formatted(result.seeds());
       case NOT_CONFIRMED ->
           result.secondSize() != null && result.secondSize().applied() != null
               ? "The causes that were found do not hold at a larger size, so no change is blamed."

@@ -124,8 +124,22 @@ record Symptom(String metric, Sample good, Sample bad, Effect effect) {
             .orElse(shows(seen));
   }
 
-  boolean mayCount() {
-    return hasValues() && (counts() || isOpen());
+  /**
+   * Whether the runs lean towards a difference that would be bisected, but are too few or too noisy
+   * to establish it.
+   *
+   * @param seen null if any difference is sought
+   */
+  boolean isUndecided(@Nullable Observation seen) {
+    return hasValues()
+        && !effect.isBeyondChance()
+        && Math.abs(effect.change()) >= Gap.SMALLEST_CHANGE
+        && (seen == null || (effect.change() * seen.direction() > 0 && mayShow(seen)));
+  }
+
+  /** Whether the runs exclude what is sought. Runs without a value exclude nothing. */
+  boolean rulesOut(@Nullable Observation seen) {
+    return hasValues() && !((counts() || isOpen()) && (seen == null || mayShow(seen)));
   }
 
   double difference() {
