@@ -42,7 +42,13 @@ record CgroupRules(Figures machine, Figures cgroup) {
             .filter(CgroupRules::suffers)
             .findFirst()
             .map(CgroupRules::slowed)
-            .or(() -> onlySuspect(all, ofMachine));
+            .or(() -> onlySuspect(all, ofMachine))
+            .or(
+                () ->
+                    all.stream()
+                        .filter(one -> one.explainsSwapping(ofMachine))
+                        .findFirst()
+                        .map(CgroupRules::swapping));
     if (ofMachine.state.isTrouble() && moment.machine().availableShare() < Figures.NEARLY_FULL) {
       return ofMachine.say(limited.map(Finding::cause).orElse(""));
     } else if (limited.isPresent() || ofMachine.state.isTrouble()) {
@@ -77,6 +83,28 @@ record CgroupRules(Figures machine, Figures cgroup) {
         && machine.hasMuchFree()
         && cgroup.capacity() < machine.capacity() - machine.get(Gauge.FREE)
         && (cgroup.isStalled() || (maySwap && ofMachine.state == State.SWAPPING));
+  }
+
+  /**
+   * A machine with much free memory swaps only for a limit. A fast swap device keeps the pressure
+   * low, and one sample of a cgroup has no rates, so neither need show which limit that is.
+   */
+  private boolean explainsSwapping(Finding ofMachine) {
+    boolean showsSigns = cgroup.pressure() > 0 || cgroup.get(SWAP_USED) > 0;
+    return ofMachine.state == State.SWAPPING
+        && machine.hasMuchFree()
+        && isAtLimit()
+        && showsSigns
+        && !cgroup.has(Gauge.SWAP_IN)
+        && cgroup.get(SWAP_LIMIT) != 0
+        && cgroup.get(SWAP_USED) != 0
+        && !cache().mayBeSpare();
+  }
+
+  private Finding swapping() {
+    String limit = cgroup.isLimitedByHigh() ? "memory.high" : "memory limit";
+    return described(atLimit("is probably swapping at its " + limit, cgroup.capacity()))
+        .say(Wording.memory(machine), Wording.rates(machine));
   }
 
   private Finding suspected() {

@@ -92,6 +92,24 @@ class DiagnosisRulesTest {
 
   @ParameterizedTest
   @CsvSource({
+    "high=100 used=99 pressure_some=0.06, swapping at its memory.high of 100 MiB",
+    "limit=100 used=99 pressure_some=0.002 swap_used=50, swapping at its memory limit",
+    "high=100 used=50 pressure_some=0.06, Find that cgroup",
+    "high=100 used=99 pressure_some=0, Find that cgroup",
+    "high=100 used=99 pressure_some=0.06 swap_in=0, Find that cgroup",
+    "high=100 used=99 pressure_some=0.06 swap_used=0, Find that cgroup",
+    "high=100 used=99 pressure_some=0.06 swap_limit=0, Find that cgroup",
+    "high=100 used=99 pressure_some=0.06 cache=95, Find that cgroup"
+  })
+  void theCgroupThatMakesARoomyMachineSwapIsNamedAtALowPressure(String cgroup, String words) {
+    Signs signs = machine("available=700 free=600 swap_in=5 swap_out=5");
+    signs.add(reading("/a", cgroup));
+
+    assertThat(EvidenceFiles.words(Diagnosis.of(signs))).contains(words);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
     "free=600, cache=90, false, Check whether workingset_refault",
     "free=600, cache=90 refaults=0 reclaimed=50, false, Little of the evicted cache",
     "free=600, cache=90 refaults=10 reclaimed=50, false, without MGLRU",
