@@ -33,6 +33,35 @@ class GradedCommandsTest {
     return new ObjectMapper().readTree(printed(command + " --format json"));
   }
 
+  @Test
+  void aSweepTellsAnImpossibleCombinationFromItsNeighbors(@TempDir Path scratch)
+      throws IOException {
+    Path sweep =
+        Files.writeString(
+            scratch.resolve("sweep.conf"),
+            """
+            experiment = "%s", seeds = 2
+            axes { devices.ssd.model = [nvme, virtio-blk], readahead = [cluster, vma] }
+            """
+                .formatted(Path.of(TWO).toAbsolutePath()));
+    Path swept = scratch.resolve("swept");
+    assertThat(Typed.typed("sweep", sweep.toString(), "--cores=1", "--out=" + swept).exitCode())
+        .isZero();
+    assertThat(printed("report " + swept + " --along readahead --metric slowest"))
+        .containsPattern("nvme +vma .* tentative")
+        .containsPattern("virtio-blk +vma .* not validated")
+        .contains("devices.NAME.rotational=false");
+  }
+
+  @Test
+  void compareAndValidateSayThatTheyEmulateDifferentUpdates() {
+    String[] note = {"rules.drives-take-free-clusters=true", "7.3.8", "kernel=7.3.11"};
+    assertThat(Typed.typed("compare", TWO, "--seeds=2", "--vary", "kernel=6.12,7.3").err())
+        .contains(note);
+    assertThat(printed("validate src/test/resources/recordings/timed/mmap-writers-four"))
+        .contains(note);
+  }
+
   @ParameterizedTest
   @CsvSource({
     "machine.page-cluster, 3, 0, 5, firm",

@@ -9,6 +9,8 @@ import java.nio.file.Path;
 import java.util.List;
 import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.CSVParser;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -17,6 +19,14 @@ import org.junit.jupiter.params.provider.CsvSource;
  * the fix.
  */
 class SwapoffFixTest {
+
+  @Tag("integration")
+  @Test
+  void ourOwnRecordingsAreNotCalledPublished() {
+    assertThat(typed("reproduce", "swapoff-2025", "--scale", "64").out())
+        .containsPattern("recorded +emulated")
+        .doesNotContain("published");
+  }
 
   @ParameterizedTest
   @CsvSource({"vma, vma, 3", "cluster, cluster_hdd, 3", "cluster, cluster_hdd, 5"})
