@@ -135,14 +135,14 @@ class SweepCommandTest {
       for (int point = 1; point < 3; point++) {
         table.add(
             new PointRow(
-                point, "6.1", "hash", "events", "", new String[] {"pswpin"}, new double[] {-2.5}),
+                point, "6.1", "hash", "events", "", new String[] {"pswpin"}, new double[] {-25}),
             RUN);
       }
       table.write(directory.resolve("results.csv"), directory.resolve("results.parquet"));
     }
 
     assertThat(csv(directory).get(1)).startsWith("0,6.10,'=1+1,-1,").contains(",'@error,");
-    assertThat(csv(directory).get(2)).startsWith("1,6.10,''=1+1,-1,").endsWith(",-2.5,3,1");
+    assertThat(csv(directory).get(2)).startsWith("1,6.10,''=1+1,-1,").endsWith(",-25,3,1");
     assertThat(typed("report", directory.toString()).out())
         .contains("3 combinations", " =1+1 ", " '=1+1 ", " @error")
         .doesNotContain("''=");

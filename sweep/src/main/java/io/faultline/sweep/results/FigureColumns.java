@@ -6,7 +6,9 @@ import io.faultline.study.output.CsvFile;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -31,7 +33,10 @@ final class FigureColumns {
   private static final class Column {
     final String name;
     final boolean whole;
-    final @Nullable ConfigError[] ambiguous = new ConfigError[MARKS.length()];
+
+    /** By mark, the first cell that is wrong unless that mark is known to be the decimal one. */
+    final Map<Integer, ConfigError> ambiguous = new TreeMap<>();
+
     @Nullable ConfigError wrong;
     boolean hasValue;
 
@@ -106,9 +111,11 @@ final class FigureColumns {
     for (int mark = 0; mark < MARKS.length(); mark++) {
       if (text.indexOf(MARKS.charAt(mark)) >= 0) {
         decimal[mark] |= !ambiguous;
-        if (ambiguous && column.ambiguous[mark] == null) {
-          column.ambiguous[mark] =
-              row.wrong(column.name, "a number whose mark cannot be a thousands separator");
+        if (ambiguous) {
+          column.ambiguous.computeIfAbsent(
+              mark,
+              first ->
+                  row.wrong(column.name, "a number whose mark cannot be a thousands separator"));
         }
       }
     }
@@ -120,7 +127,7 @@ final class FigureColumns {
     Column column = columns.get(position);
     ConfigError fault = column.wrong;
     for (int mark = 0; fault == null && mark < MARKS.length(); mark++) {
-      fault = decimal[mark] ? null : column.ambiguous[mark];
+      fault = decimal[mark] ? null : column.ambiguous.get(mark);
     }
     return Optional.ofNullable(fault);
   }

@@ -109,7 +109,9 @@ public final class SweepTable {
     Origin origin = ResultFiles.SWEEP.origin(file);
     this.intact = origin == Origin.INTACT;
     if (origin == Origin.EDITED) {
-      note("%s has been edited, so it is not replaced; this report shows the edited table", file);
+      note(
+          "%s has been edited, so it is not replaced; this report shows the edited table"
+              .formatted(file));
     }
   }
 
@@ -126,8 +128,8 @@ public final class SweepTable {
     return table;
   }
 
-  private void note(String format, Object... arguments) {
-    notes.add(Failures.oneLine(format.formatted(arguments)));
+  private void note(String text) {
+    notes.add(Failures.oneLine(text));
   }
 
   private void begin(CsvFile.Row first) {
@@ -157,13 +159,14 @@ public final class SweepTable {
     boolean edited = ResultFiles.SWEEP.origin(path) == Origin.EDITED;
     if (sweep.isEmpty() ? edited : !sweep.equalsIgnoreCase(stored.sweep())) {
       note(
-          "%s %s another sweep than %s, so it is not used, and no verdict is validated; restore the sweep's own file",
-          path, sweep.isEmpty() ? "may belong to" : "belongs to", SweepDirectory.CSV);
+          "%s %s another sweep than %s, so it is not used, and no verdict is validated; restore the sweep's own file"
+              .formatted(
+                  path, sweep.isEmpty() ? "may belong to" : "belongs to", SweepDirectory.CSV));
       statusFile = null;
       return;
     }
     if (edited) {
-      note("%s has been edited, and the grades depend on it", path);
+      note("%s has been edited, and the grades depend on it".formatted(path));
     }
     status = stored;
     planned = SweepEvidence.axesIn(path);
@@ -309,12 +312,13 @@ public final class SweepTable {
     metrics.removeIf(name -> name.startsWith(HeuristicUse.COLUMNS));
     skipped.removeIf(name -> name.startsWith(HeuristicUse.COLUMNS));
     if (!skipped.isEmpty()) {
-      note("skipped these columns, which are not metrics: %s", String.join(", ", skipped));
+      note(
+          "skipped these columns, which are not metrics: %s".formatted(String.join(", ", skipped)));
     }
     if (status != null && !sweep.isEmpty() && rows.size() < status.points()) {
       note(
-          "the table has only %s of the sweep's %s runs, and the verdicts rest on those",
-          rows.size(), status.points());
+          "the table has only %s of the sweep's %s runs, and the verdicts rest on those"
+              .formatted(rows.size(), status.points()));
     }
   }
 
