@@ -27,6 +27,9 @@ final class ParameterDeclarations implements Parameters {
     /** The value as it was written; empty if the default applies. */
     Optional<String> text(String name, String accepted);
 
+    /** Refuses a stated count, size or duration that has two readings, such as 2.000. */
+    default void refuseAmbiguous(String name, String accepted) {}
+
     /** The error for a value that is not accepted. The advice may be empty. */
     ConfigError invalid(String name, String accepted, String advice);
   }
@@ -161,6 +164,7 @@ final class ParameterDeclarations implements Parameters {
     Optional<String> text = stated(name, accepted);
     long value = defaultValue;
     if (text.isPresent()) {
+      values.refuseAmbiguous(name, accepted);
       BigInteger number = parse.apply(text.get());
       if (number == null
           || number.compareTo(BigInteger.valueOf(min)) < 0

@@ -139,6 +139,12 @@ final class ParameterReader {
       }
 
       @Override
+      public void refuseAmbiguous(String name, String accepted) {
+        Stated value = Objects.requireNonNull(stated.get(name));
+        value.section().quantity(value.key(), accepted);
+      }
+
+      @Override
       public ConfigError invalid(String name, String accepted, String advice) {
         Stated value = Objects.requireNonNull(stated.get(name));
         return value.error(

@@ -117,6 +117,7 @@ class ParametersTest {
           count=9      | count must be a whole number from 0 to 8, not 9
           count=1.5    | count must be a whole number from 0 to 8, not 1.5
           count=[1]    | count must be a whole number from 0 to 8, not a list
+          count=2.000  | not 2.000, because a point may separate thousands
           share=1e999  | share must be a number from 0 to 1, not 1e999
           on=maybe     | on must be true or false, not maybe
           bytes=-1     | bytes must be a size such as 64MiB, not -1
