@@ -200,10 +200,10 @@ public final class ExperimentReader {
         .toList();
   }
 
-  /** What an experiment in a file is called. */
+  /** What an experiment or a sweep in a file is called. It is part of a stored sweep's ID. */
   public static String nameOf(Path file) {
     Path last = file.getFileName();
-    return last == null ? file.toString() : last.toString().replaceFirst("(?i)\\.conf$", "");
+    return last == null ? file.toString() : last.toString().replaceFirst("\\.conf$", "");
   }
 
   /**

@@ -273,8 +273,7 @@ class TypedInputTest {
   }
 
   @Test
-  void letterCaseDoesNotHideAnExtensionOrAPreset() {
-    assertThat(ExperimentReader.nameOf(Path.of("MINE.CONF"))).isEqualTo("MINE");
+  void letterCaseDoesNotHideAPreset() {
     assertThatThrownBy(() -> ExperimentReader.of("TRAP")).hasMessageContaining("you mean trap?");
   }
 

@@ -27,7 +27,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -69,11 +68,7 @@ public final class SweepReader {
 
   /** The name that the sweep has if it can be read. */
   public static String name(String presetOrFile) {
-    Path file = HoconFile.pathOf(presetOrFile);
-    // The name is part of a stored sweep's ID, so it keeps an extension in capitals.
-    return Objects.requireNonNullElse(file.getFileName(), file)
-        .toString()
-        .replaceFirst("\\.conf$", "");
+    return ExperimentReader.nameOf(HoconFile.pathOf(presetOrFile));
   }
 
   /**
@@ -134,7 +129,7 @@ public final class SweepReader {
       }
     }
     return new SweepReader(presetOrFile, parent == null ? Path.of("") : parent, config, bundled)
-        .spec(name(presetOrFile), List.of());
+        .spec(ExperimentReader.nameOf(file), List.of());
   }
 
   private static ConfigError isASuite(String name) {
