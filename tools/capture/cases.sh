@@ -165,13 +165,37 @@ case_removed() {
   from_zram
 }
 
-# The drive claims to rotate during swapon, and the later change of the flag has no effect.
+# expect_rotation STEP FLAG-AT-SWAPON NR-ROTATE-SWAP also checks that this count decides how the kernel reads ahead.
+expect_rotation() {
+  probes=$tracing/instances/slots
+  echo 'p:slots/window swap_cluster_readahead' >>$tracing/kprobe_events && mkdir $probes
+  put $probes/events/slots/window/filter 'comm == "random"'
+  put $probes/events/slots/window/enable 1
+  load_workload server 16
+  begin_capture --cgroup server out
+  run_workload
+  end_capture signal INT
+  if grep -q ' window: ' $probes/trace; then by=slot; else by=address; fi
+  rmdir $probes && echo -:slots/window >>$tracing/kprobe_events
+  set -- "$1" "rotational=$2 $3 $([ "$3" = 0 ] && echo address || echo slot)"
+  expect "$1" "$2" "$(area 0 | grep -o 'rotational=.') $(fact nr-rotate-swap) $by"
+  echo "record: $1: $2"
+}
+
+# The drive claims to rotate during swapon. A later change of the flag has no effect on the area, but misleads swapoff
+# before Linux 6.19.
 case_rotational() {
-  swapoff /dev/nvme && put /sys/block/nvme/queue/rotational 1 && swap nvme -1 pages
-  put /sys/block/nvme/queue/rotational 0
-  whole_workload pswpin
+  flag=/sys/block/nvme/queue/rotational
+  swapoff /dev/nvme && put $flag 1 && swap nvme -1 pages
+  put $flag 0
+  expect_rotation 'cleared after swapon' 1 1
   expect area 'number=0 discard=pages path=/dev/nvme device=nvme disk=nvme rotational=1 discards=1' "$(area 0)"
   swapoff /dev/nvme && swap nvme -1
+  if [ "$(uname -r | awk -F . '{ print 100 * $1 + $2 }')" -ge 619 ]; then left=0; else left=1; fi
+  expect_rotation 'swapoff with the cleared flag' 0 $left
+  # The opposite mistake corrects the count.
+  put $flag 1 && swapoff /dev/nvme && put $flag 0 && swap nvme -1
+  expect_rotation 'swapoff with the flag set again' 0 0
 }
 
 # The swap area is a file, and tracefs is not mounted.

@@ -120,6 +120,11 @@ public final class CaptureExperiment {
             stated ->
                 lacks.add(
                     "The capture states " + stated + " CPUs, but the replay has " + cpus() + "."));
+    if (facts.miscountsRotationalAreas()) {
+      lacks.add(
+          "The kernel's count of rotational swap areas does not match the drives, because a drive's flag was changed while it held swap. The kernel reads ahead by %s, as the replay does. Reboot, and capture again."
+              .formatted(usesVmaReadahead() ? "address" : "slot"));
+    }
     return lacks;
   }
 
@@ -146,7 +151,12 @@ public final class CaptureExperiment {
         "machine { cpus = %s, memory = %s }".formatted(cpus(), Quantity.ofPages(memoryPages())));
     value("/proc/sys/vm/page-cluster", Syntax.NUMBER)
         .ifPresent(value -> lines.add("machine.page-cluster = " + value));
-    vmaRaEnabled().ifPresent(value -> lines.add("machine.vma-ra-enabled = " + value));
+    if (facts.miscountsRotationalAreas()) {
+      lines.add("# The captured kernel had miscounted its rotational swap areas.");
+      lines.add(usesVmaReadahead() ? "readahead = vma" : "machine.vma-ra-enabled = false");
+    } else {
+      vmaRaEnabled().ifPresent(value -> lines.add("machine.vma-ra-enabled = " + value));
+    }
     lines.add("machine.initial-readahead = " + initialReadahead().word());
     if (capture.reclaim().isPresent()) {
       lines.add("machine.lru = " + lru());

@@ -227,6 +227,7 @@ class CaptureFormatTest {
         "cpus: 4; /proc/sys/vm/page-cluster: x; :3: expected a whole number from 0 to 31",
         "cpus: 4; /proc/sys/vm/page-cluster: 32; from 0 to 31",
         "cpus: 4; /sys/kernel/mm/swap/vma_ra_enabled: off; true or false",
+        "cpus: 4; nr-rotate-swap: one; a whole number",
         "cpus: 4; smallest-memory-max: 16M; bytes or max",
         "cpus: 4; before.memory.max: -1; bytes or max",
         "cpus: 4; before.meminfo.MemAvailable: 12 kB; without a unit",

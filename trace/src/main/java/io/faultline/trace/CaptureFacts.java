@@ -8,6 +8,8 @@ import java.util.stream.IntStream;
 
 /** What a capture says about its machine, in lines of the form {@code # KEY: VALUE}. */
 public final class CaptureFacts {
+  static final String NR_ROTATE_SWAP = "nr-rotate-swap";
+
   private static final int PAGE_SHIFT = 12;
   private static final int DEFAULT_PAGE_CLUSTER = 3;
   private static final int MOST_PAGE_CLUSTER = 20;
@@ -28,7 +30,7 @@ public final class CaptureFacts {
             growth("vmstat.pswpout").orElse(1) + growth("vmstat.zswpout").orElse(0) > 0);
     usesVmaReadahead =
         !text("/sys/kernel/mm/swap/vma_ra_enabled").orElse("").matches("(?i)false|0|n")
-            && areas().stream().noneMatch(this::isRotational);
+            && number(NR_ROTATE_SWAP).orElse(rotationalAreas()) == 0;
   }
 
   public Optional<String> text(String key) {
@@ -84,6 +86,18 @@ public final class CaptureFacts {
 
   public boolean isRotational(int area) {
     return ofArea(area, "rotational").orElse("").equals("1");
+  }
+
+  private long rotationalAreas() {
+    return areas().stream().filter(this::isRotational).count();
+  }
+
+  /**
+   * Whether the kernel's {@code nr_rotate_swap} is known not to be the number of rotational areas.
+   * Before Linux 6.19, that follows a change of a drive's flag between swapon and swapoff.
+   */
+  public boolean miscountsRotationalAreas() {
+    return number(NR_ROTATE_SWAP).stream().anyMatch(count -> count != rotationalAreas());
   }
 
   /** The largest readahead window in pages. */

@@ -22,6 +22,7 @@ final class CaptureValues {
       List.of(
           range("/proc/sys/vm/page-cluster", 0, HIGHEST_PAGE_CLUSTER),
           form("/sys/kernel/mm/swap/vma_ra_enabled", "true or false", "true|false|[YyNn10]"),
+          form(CaptureFacts.NR_ROTATE_SWAP, "a whole number", "-?[0-9]{1,10}"),
           limit("smallest-memory-max"),
           limit("before.memory.max"),
           form("before.meminfo.memavailable", "a number of KiB without a unit", "[0-9]+"));

@@ -3,10 +3,15 @@ package io.faultline.admin.advise;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.admin.advise.CgroupKnob.File;
+import io.faultline.config.CaptureExperiment;
 import io.faultline.config.Experiment;
 import io.faultline.config.ExperimentReader;
+import io.faultline.study.capture.Change;
 import io.faultline.study.runs.Runner;
+import io.faultline.trace.Capture;
+import io.faultline.trace.CaptureWriter;
 import io.faultline.validation.record.Setting;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,10 +21,12 @@ import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The commands that tools/systemd-guest/check runs under real systemd. */
 @DisabledOnOs(OS.WINDOWS)
@@ -47,15 +54,66 @@ class SystemdGuestTest {
       processes.p { vmas.v.pages = 1, tasks.t { vma = v, pattern = sequential } }
       """;
 
+  @TempDir private Path directory;
+
   record Case(String name, ExperimentReader reader, Map<Knob, String> turned) {
     Commands commands() {
       Trials trials = new Trials(reader, new Runner(), Goal.FASTEST, Host.of(reader));
       return Commands.of(turned, trials.stated, trials.experiment(turned), trials.host);
     }
+  }
 
-    String code() {
-      return String.join("", commands().scripts().values()).replaceAll("(?m)^#.*\n", "");
+  private static String code(Map<String, String> scripts) {
+    return (scripts.get("try.sh") + scripts.get("persist.sh") + scripts.get("undo.sh"))
+        .replaceAll("(?m)^#.*\n", "");
+  }
+
+  /** The scripts of each case, in the order of the file {@code passed}. */
+  private Map<String, Map<String, String>> scriptsByCase() throws IOException {
+    Map<String, Map<String, String>> all = new TreeMap<>();
+    CASES.forEach(each -> all.put(each.name, each.commands().scripts()));
+    all.put("rotational", rotational());
+    return all;
+  }
+
+  /** The advice for a capture of a swap file and a partition, and the guide's lines to keep it. */
+  private Map<String, String> rotational() throws IOException {
+    CaptureWriter writer =
+        new CaptureWriter()
+            .fact("kernel", "6.12.57")
+            .fact("area.0", "number=0 rotational=1 disk=vda path=/swapfile")
+            .fact("area.1", "number=1 rotational=1 disk=vdc path=/dev/vdc1");
+    for (long page = 1; page <= 64; page++) {
+      long area = page % 2;
+      writer
+          .event(
+              2,
+              "anon: mm=0x1 start=0x0 end=0x7f0000000000 address=0x%x area=%s offset=%s flags=0x0"
+                  .formatted(page << 12, area, page))
+          .event(0, "read: entry=0x%x".formatted(area << 58 | page))
+          .event(48, "anon_done: result=0x0");
     }
+    Capture capture = writer.read(directory);
+    Change change =
+        Change.candidates(capture, new CaptureExperiment(capture).asCaptured().read()).stream()
+            .filter(each -> each.keys().get(0).contains("rotational"))
+            .findFirst()
+            .orElseThrow();
+    String rule = "ACTION!=\"remove\", KERNEL==\"vda\", ATTR{queue/rotational}=\"0\"";
+    String file = "/etc/systemd/system/swapfile.swap.d/udev.conf";
+    String order = "[Unit]\nRequires=dev-vda.device\nAfter=dev-vda.device";
+    assertThat(Path.of("../docs/experiments.md")).content().contains(rule, file, order);
+    String persist =
+        """
+        printf '%%s\\n' '%s' '%s' >/etc/udev/rules.d/90-swap.rules
+        mkdir -p %s
+        echo '%s' >%s
+        """
+            .formatted(rule, rule.replace("vda", "vdc"), Path.of(file).getParent(), order, file);
+    return Map.of(
+        "try.sh", String.join("\n", change.commands()) + "\n",
+        "undo.sh", String.join("\n", change.undo()) + "\n",
+        "persist.sh", persist);
   }
 
   private static final List<Case> CASES =
@@ -194,12 +252,12 @@ class SystemdGuestTest {
   /** The guest test and ShellCheck in .ci/run read the scripts that this writes. */
   @Test
   void theScriptsOfEachCaseAreValidShell() throws Exception {
-    for (Case each : CASES) {
-      Path directory = Files.createDirectories(Path.of("target/systemd-guest", each.name));
-      Map<String, String> scripts = each.commands().scripts();
+    for (Map.Entry<String, Map<String, String>> each : scriptsByCase().entrySet()) {
+      Path share = Files.createDirectories(Path.of("target/systemd-guest", each.getKey()));
+      Map<String, String> scripts = each.getValue();
       assertThat(scripts).containsOnlyKeys("try.sh", "persist.sh", "undo.sh");
       for (Map.Entry<String, String> script : scripts.entrySet()) {
-        Path file = Files.writeString(directory.resolve(script.getKey()), script.getValue());
+        Path file = Files.writeString(share.resolve(script.getKey()), script.getValue());
         assertThat(new ProcessBuilder("sh", "-n", file.toString()).start().waitFor()).isZero();
       }
     }
@@ -208,10 +266,11 @@ class SystemdGuestTest {
   @Test
   void theCommandsAreThoseThatLastPassedInTheGuest() throws Exception {
     List<String> current = new ArrayList<>();
-    for (Case each : CASES) {
+    for (Map.Entry<String, Map<String, String>> each : scriptsByCase().entrySet()) {
       byte[] sum =
-          MessageDigest.getInstance("SHA-256").digest(each.code().getBytes(StandardCharsets.UTF_8));
-      current.add(each.name + " " + HexFormat.of().formatHex(sum));
+          MessageDigest.getInstance("SHA-256")
+              .digest(code(each.getValue()).getBytes(StandardCharsets.UTF_8));
+      current.add(each.getKey() + " " + HexFormat.of().formatHex(sum));
     }
     assertThat(Files.readAllLines(Path.of("../tools/systemd-guest/passed")))
         .as("The commands have changed. Run tools/systemd-guest/check, and commit the file passed.")
@@ -225,7 +284,8 @@ class SystemdGuestTest {
     assertThat(Knob.class.getPermittedSubclasses())
         .filteredOn(kind -> knobs.stream().noneMatch(kind::isInstance))
         .containsOnly(KubeletKnob.class, PodKnob.class);
-    String code = CASES.stream().map(Case::code).collect(Collectors.joining());
+    String code =
+        CASES.stream().map(each -> code(each.commands().scripts())).collect(Collectors.joining());
     assertThat(ShellScript.FUNCTIONS.keySet())
         .allMatch(name -> code.contains("\n" + name + "() {"));
   }

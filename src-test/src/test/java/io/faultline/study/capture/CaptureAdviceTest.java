@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The rules that choose a change, and write its commands. */
 class CaptureAdviceTest {
@@ -109,6 +110,51 @@ class CaptureAdviceTest {
         .containsExactly(
             "swapoff " + path + " && echo 0 > /sys/block/" + disk + "/queue/rotational",
             "swapon " + path);
+  }
+
+  /** The case "rotational" of tools/systemd-guest runs such commands. */
+  @ParameterizedTest
+  @ValueSource(strings = {"6.1.0-58-amd64", "6.12.57", "6.18.3", "odd"})
+  void swapoffSeesTheFlagThatSwaponSawWhereItWouldMiscount(String kernel) {
+    writer.fact("kernel", kernel);
+    Change change = clearingFlag("path=/dev/vda2 disk=vda");
+    String flag = " > /sys/block/vda/queue/rotational";
+    String restore = "if [ -e /run/faultline-vda ]; then echo 0; else echo 1; fi" + flag;
+
+    assertThat(change.commands())
+        .containsExactly(
+            restore + " && swapoff /dev/vda2 && echo 0" + flag + " && touch /run/faultline-vda",
+            "swapon /dev/vda2");
+    assertThat(change.undo())
+        .containsExactly(
+            restore + " && swapoff /dev/vda2 && echo 1" + flag + " && rm -f /run/faultline-vda",
+            "swapon /dev/vda2");
+    assertThat(change.cautions()).anyMatch(each -> each.contains("capture again first"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "0, 0, true, false",
+    "1, 1, false, false",
+    "0, 1, false, true",
+    "0, -1, false, true",
+    "1, 2, false, true",
+    "1, 0, true, true"
+  })
+  void theKernelsCountOfRotationalAreasDecidesTheKindOfReadahead(
+      int flag, int count, boolean byAddress, boolean miscounted) {
+    writer.fact("area.0", "rotational=" + flag).fact("nr-rotate-swap", count);
+    Capture capture = scan();
+
+    assertThat(capture.facts().usesVmaReadahead()).isEqualTo(byAddress);
+    assertThat(machine(capture).readahead())
+        .isEqualTo(machine(capture).kernel().readahead(byAddress, 0));
+    assertThat(String.join(" ", new CaptureExperiment(capture).lacks()).contains("Reboot"))
+        .isEqualTo(miscounted);
+    assertThat(
+            Change.candidates(capture, machine(capture)).stream()
+                .allMatch(each -> each.keys().get(0).startsWith("vm.page-cluster")))
+        .isEqualTo(miscounted);
   }
 
   @Test

@@ -65,10 +65,12 @@ public record Change(
 
   /**
    * Switches between readahead by slot and by address. The latter is only for anonymous memory, and
-   * one rotational area turns it off for all ({@code swap_use_vma_readahead}).
+   * one rotational area turns it off for all ({@code swap_use_vma_readahead}). No setting is
+   * reliable once the kernel has miscounted those areas.
    */
   private static Optional<Change> ofReadaheadKind(Capture capture, Experiment captured) {
-    if (capture.swapIns().stream().allMatch(each -> each.region().shmem())) {
+    if (capture.swapIns().stream().allMatch(each -> each.region().shmem())
+        || capture.facts().miscountsRotationalAreas()) {
       return Optional.empty();
     }
     MachineSpec machine = captured.machine();

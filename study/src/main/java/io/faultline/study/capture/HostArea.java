@@ -2,6 +2,7 @@ package io.faultline.study.capture;
 
 import io.faultline.config.CaptureExperiment;
 import io.faultline.config.Experiment;
+import io.faultline.config.Release;
 import io.faultline.config.Sizes;
 import io.faultline.device.DeviceModel;
 import io.faultline.study.output.ShellWords;
@@ -14,7 +15,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -98,21 +98,42 @@ record HostArea(Capture capture, Experiment captured, int number) {
   }
 
   /**
-   * The commands that set the flag of some areas. Linux 6.1 reads it in swapoff too, to count the
-   * rotational areas, so it may change only while they are off. Each swapon runs even after a
-   * failure.
+   * The commands that set the flag of some areas. Each swapon runs even after a failure.
+   *
+   * <p>Where {@link #swapoffReadsFlag}, the flag first gets back the value that swapon saw. No file
+   * of the kernel has that value, so a mark in /run tells whether these commands have changed it.
    */
   static List<String> reopened(List<HostArea> areas, boolean rotational) {
-    Stream<String> off =
-        areas.stream().map(area -> ShellWords.line(List.of("swapoff", area.path())));
-    Stream<String> flags =
-        areas.stream()
-            .map(
-                area -> ShellWords.line(List.of("/sys/block/" + area.disk() + "/queue/rotational")))
-            .distinct()
-            .map(file -> "echo %s > %s".formatted(rotational ? 1 : 0, file));
-    String change = Stream.concat(off, flags).collect(Collectors.joining(" && "));
-    return Stream.concat(Stream.of(change), areas.stream().map(HostArea::swapon)).toList();
+    List<String> restore = new ArrayList<>();
+    List<String> change = new ArrayList<>();
+    areas.forEach(area -> change.add(ShellWords.line(List.of("swapoff", area.path()))));
+    for (String disk : areas.stream().map(HostArea::disk).distinct().toList()) {
+      String flag = ShellWords.line(List.of("/sys/block/" + disk + "/queue/rotational"));
+      change.add("echo %s > %s".formatted(rotational ? 1 : 0, flag));
+      if (areas.get(0).swapoffReadsFlag()) {
+        String mark = ShellWords.line(List.of("/run/faultline-" + disk));
+        restore.add("if [ -e %s ]; then echo 0; else echo 1; fi > %s".formatted(mark, flag));
+        change.add((rotational ? "rm -f " : "touch ") + mark);
+      }
+    }
+    change.addAll(0, restore);
+    return Stream.concat(
+            Stream.of(String.join(" && ", change)), areas.stream().map(HostArea::swapon))
+        .toList();
+  }
+
+  /**
+   * Before 68f78bf55b24 in Linux 6.19, swapoff reads the drive's flag again to decide whether to
+   * lower {@code nr_rotate_swap} (mm/swapfile.c). Any value but 0 keeps VMA readahead off. The
+   * precaution does no harm on a kernel that has a backport, or whose version is unknown.
+   */
+  private boolean swapoffReadsFlag() {
+    return capture
+        .facts()
+        .text("kernel")
+        .flatMap(Release::of)
+        .filter(release -> release.since(Release.V6_19))
+        .isEmpty();
   }
 
   private String swapon() {
@@ -139,6 +160,9 @@ record HostArea(Capture capture, Experiment captured, int number) {
     }
     if (areas.stream().anyMatch(area -> area.field("discard").isEmpty())) {
       cautions.add("If /etc/fstab has a discard option, add it to swapon.");
+    }
+    if (areas.get(0).swapoffReadsFlag()) {
+      cautions.add("After a reboot, capture again first.");
     }
     return cautions;
   }
