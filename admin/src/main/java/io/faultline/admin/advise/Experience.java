@@ -8,6 +8,7 @@ import io.faultline.actors.swap.ZramPool;
 import io.faultline.device.Zram;
 import io.faultline.protocol.OomMessage.Killer;
 import io.faultline.study.compare.Scales;
+import io.faultline.study.report.SwapTraffic;
 import io.faultline.study.runs.Observation;
 import io.faultline.study.runs.Observation.Pressure;
 import io.faultline.study.runs.RunResult;
@@ -34,7 +35,7 @@ import java.util.stream.Collectors;
  * @param usage the pages of each cgroup at the end
  * @param waits of each process with tasks, by the same names and in the same unit as {@code nanos}
  * @param limitedByLock whether a lock limits the run
- * @param swappedOutPages those that went to a swap area or to zswap
+ * @param swappedOutPages those that went to a swap area or to zswap, or were filled with zeros
  */
 record Experience(
     Map<String, Double> nanos,
@@ -103,7 +104,7 @@ record Experience(
         causes(report),
         report.vmstat().get(VmstatItem.PGSTEAL_ANON) + report.vmstat().get(VmstatItem.PGSTEAL_FILE)
                 > 0
-            || report.vmstat().get(VmstatItem.PSWPIN) + report.vmstat().get(VmstatItem.ZSWPIN) > 0,
+            || SwapTraffic.in(report.vmstat()::get) > 0,
         report.messages(),
         observed.killed(),
         report.killed().isEmpty() ? "" : report.killed().get(0).why(),
@@ -114,7 +115,7 @@ record Experience(
             .collect(Collectors.toMap(GroupReport::name, GroupReport::currentPages)),
         Hang.of(report),
         report.locks().limit().isPresent(),
-        report.vmstat().get(VmstatItem.PSWPOUT) + report.vmstat().get(VmstatItem.ZSWPOUT));
+        SwapTraffic.out(report.vmstat()::get));
   }
 
   /** What this run stands for on a machine that is so many times as large. */

@@ -94,6 +94,18 @@ class DirectAnswerTest {
   }
 
   @Test
+  void zeroFilledPagesAreSwappedOutToo() throws InterruptedException {
+    Trials trials =
+        reader(
+            "kernel=6.12",
+            "groups.t.memory-max=512KiB",
+            "push-out=false",
+            "processes.p1.vmas.v.zero-filled=1");
+    assertThat(DirectAnswer.to("Does it swap out?", OTHER_CHANGE, trials).sentences().get(0))
+        .startsWith("Yes.");
+  }
+
+  @Test
   void theCauseOfAKillIsNamed() throws InterruptedException {
     ExperimentReader pod = ExperimentReader.of("pod-with-swap");
     Goal goal = GoalChoice.of(null, null, null).goal("pod-with-swap", pod.read());

@@ -193,10 +193,7 @@ public record Headline(
 
   private static String swapping(Summary summary) {
     long in = swappedIn(summary);
-    long out =
-        summary.counter(VmstatItem.PSWPOUT)
-            + summary.counter(VmstatItem.ZSWPOUT)
-            + summary.counter(VmstatItem.SWPOUT_ZERO);
+    long out = SwapTraffic.out(summary::counter);
     if (in == 0) {
       if (out > 0) {
         return " and swapped out " + Sizes.inWords(out) + ", but read nothing back.";
@@ -218,8 +215,6 @@ public record Headline(
   }
 
   private static long swappedIn(Summary summary) {
-    return summary.counter(VmstatItem.PSWPIN)
-        + summary.counter(VmstatItem.ZSWPIN)
-        + summary.counter(VmstatItem.SWPIN_ZERO);
+    return SwapTraffic.in(summary::counter);
   }
 }
