@@ -113,6 +113,7 @@ public enum Unrecorded {
           machine.folios().anySizes() != 0
               && Integer.lowestOneBit(machine.folios().anySizes())
                   < KernelRule.SMALLEST_LARGE_FOLIO.in(kernel);
+      // Commit 501a06fe8e4c added the file.
       case ZSWAP_WRITEBACK_FILE ->
           experiment.zswap().isPresent()
               && !kernel.since(6, 8)
@@ -166,6 +167,7 @@ public enum Unrecorded {
         : spec;
   }
 
+  /** The commits bf8d5d52ffe8, 3d8b38eb81ca and 4b82ab4f2883 added the first three files. */
   private static boolean lacksFile(Kernel kernel, GroupSpec group) {
     return (group.protection().minPages() > 0 && !kernel.since(4, 18))
         || (group.oomGroup() && !kernel.since(4, 19))
