@@ -158,6 +158,35 @@ class EditedTableTest {
   }
 
   @Test
+  void reversedColumnsChangeNothing() throws IOException {
+    String expected = report(ALONG).out();
+    editRows(",", rows -> rows.forEach(Collections::reverse));
+    assertThat(report(ALONG).out()).isEqualTo(expected);
+
+    Files.delete(copy.resolve(STATUS));
+    assertRefused("the axes must stand between run.point and run.seed");
+  }
+
+  @Test
+  void aHeaderAloneIsRefused() throws IOException {
+    editRows(",", rows -> rows.subList(1, rows.size()).clear());
+    assertRefused("has no rows");
+  }
+
+  @Test
+  void aWholeNumberWithAFractionOfZeroChangesNothing() throws IOException {
+    List<String> expected = List.of(report("").out(), report(ALONG).out());
+    editRows(",", rows -> rows.stream().skip(1).forEach(row -> row.set(2, row.get(2) + ".0")));
+    assertThat(List.of(report("").out(), report(ALONG).out())).isEqualTo(expected);
+  }
+
+  @Test
+  void aKernelThatWasSavedAsAnotherNumberIsRefused() throws IOException {
+    editText(text -> text.replace(",6.12,", ",12.0,"));
+    assertRefused("kernel is '12.0', but run 20 of this sweep has 6.12");
+  }
+
+  @Test
   void decimalCommasChangeNothing() throws IOException {
     String expected = report(ALONG).out();
     editText(text -> text.replace(',', ';').replaceAll("(?<=[0-9])\\.(?=[0-9]+;)", ","));

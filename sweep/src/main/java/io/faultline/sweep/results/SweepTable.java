@@ -297,6 +297,9 @@ public final class SweepTable {
   }
 
   private void finish() {
+    if (rows.isEmpty()) {
+      throw new ConfigError(file + " has no rows with metrics, only a header; restore the table");
+    }
     rows.sort(Comparator.comparingLong(row -> row.point));
     if (!intact) {
       refuseRepeatedRuns();
