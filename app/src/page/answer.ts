@@ -71,9 +71,12 @@ function compared(a: Finished, b: Finished, cause: string, { metrics, failure }:
   return metrics ? ofTimes(a, b, cause, metrics) : [`Comparing run B${cause} with run A over five seeds ...`];
 }
 
-function doubt(runs: Finished[]): string {
-  const faithful = runs.flatMap((run) => run.summary.evidence?.replays ?? []).every((replay) => replay.faithful);
-  return faithful ? "" : "Do not trust this prediction, because the replay of the captured settings is not faithful.";
+function doubt(runs: Runner[]): string {
+  const faithful = runs.flatMap((run) => run.finished?.summary.evidence?.replays ?? []).every((each) => each.faithful);
+  return [
+    ...(faithful ? [] : ["Do not trust this prediction, because the replay of the captured settings is not faithful."]),
+    ...runs.flatMap(({ name, finished }) => (finished?.heuristicNote ? `Run ${name}: ${finished.heuristicNote}` : [])),
+  ].join("\n");
 }
 
 /** The headline and four numbers, on top of the page. */
@@ -125,7 +128,7 @@ export class Answer {
     const cures = (single?.cures ?? []).map((cure) =>
       button(cure.label, () => this.tryCure(cure), { class: "primary" }),
     );
-    if (first || failed) this.more.textContent = single?.headlineSentences.slice(1).join("\n") ?? doubt(all);
+    if (first || failed) this.more.textContent = single?.headlineSentences.slice(1).join("\n") ?? doubt(runs);
     this.capture.replaceChildren(...(single?.summary.capture ? captureDetails(single.summary.capture) : []));
     this.changes.replaceChildren(
       ...start,

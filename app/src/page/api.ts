@@ -133,6 +133,7 @@ export type Summary = WithEvidence & {
 export type Finished = {
   headline: Headline;
   headlineSentences: string[];
+  heuristicNote: string;
   cures: Cure[];
   summary: Summary;
   findings: string[];

@@ -44,6 +44,7 @@ export type Curve = {
   seeds: number;
   lines: { name: string; points: Point[]; course?: { endsDiffer: boolean } }[];
   leads?: Lead[];
+  notes?: string[];
   grades?: string[];
   crossovers: { lowerBefore: string; lowerAfter: string; x: number; from: number; to: number }[];
   failedRuns: number;
@@ -147,8 +148,9 @@ export function curve({
     kills && `${counted(kills, "run")} with a kill`,
   ];
   const [headline = sentence(), ...more] = [...crossings, ...leads];
+  const remarks = [...more, ...split, ...(saved.notes ?? []), ...(saved.grades ?? [])];
   return [
-    answer(headline, basis.filter(Boolean).join(" · "), notes([...more, ...split, ...(saved.grades ?? [])])),
+    answer(headline, basis.filter(Boolean).join(" · "), notes(remarks)),
     wide(
       panel(
         title,

@@ -20,6 +20,7 @@ import io.faultline.study.output.Failures;
 import io.faultline.sweep.ModelCounts;
 import io.faultline.sweep.results.SweepCoverage;
 import io.faultline.sweep.results.SweepDirectory;
+import io.faultline.sweep.results.SweepReport;
 import io.faultline.sweep.results.SweepTable;
 import io.faultline.validation.reproduce.Reproduction;
 import io.faultline.validation.reproduce.Reproductions;
@@ -31,7 +32,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,9 +51,7 @@ record FinishedWork(String kind, Object content) {
       @Nullable Evidence evidence,
       @JsonIgnore List<Long> seeds,
       @JsonIgnore List<ModelCounts.Model> models,
-      @JsonIgnore Optional<String> otherBuild,
-      @JsonIgnore SweepCoverage coverage,
-      @JsonIgnore List<String> notes) {
+      @JsonIgnore SweepTable stored) {
 
     /** What {@code report --along} says about a metric. */
     List<String> findings(String axis, String metric) {
@@ -81,6 +79,7 @@ record FinishedWork(String kind, Object content) {
         runs.computeIfAbsent(settings, first -> new ArrayList<>())
             .add(Reading.stored(seed, "", figures, null));
       }
+      SweepCoverage coverage = stored.coverage();
       List<WorkloadRuns.Side> sides = new ArrayList<>();
       runs.forEach(
           (settings, own) ->
@@ -89,10 +88,11 @@ record FinishedWork(String kind, Object content) {
       Along along = Along.parse(axis, runs.keySet());
       WorkloadRuns all = new WorkloadRuns("", sides);
       List<String> findings = new ArrayList<>(along.findings(all, metric));
+      findings.addAll(new SweepReport(stored).idleSettings(List.of(metric)));
       findings.addAll(Compared.gradeLines(List.of(along.metric(all, metric))));
       List<String> doubt = ModelCounts.doubt(models);
-      findings.addAll(doubt.isEmpty() ? otherBuild.stream().toList() : doubt);
-      findings.addAll(notes);
+      findings.addAll(doubt.isEmpty() ? stored.otherBuild().stream().toList() : doubt);
+      findings.addAll(stored.notes());
       return findings;
     }
   }
@@ -247,8 +247,6 @@ record FinishedWork(String kind, Object content) {
         evidence.workload() == Evidence.Source.UNKNOWN ? null : evidence,
         table.rows().stream().map(SweepTable.Row::seed).toList(),
         models.models(),
-        table.otherBuild(),
-        table.coverage(),
-        table.notes());
+        table);
   }
 }

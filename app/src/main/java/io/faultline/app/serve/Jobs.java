@@ -54,12 +54,14 @@ final class Jobs {
   /**
    * A run that is over.
    *
+   * @param heuristicNote the one of the headline's sentences that a comparison shows too, or empty
    * @param settings the experiment, key by key
    */
   record Finished(
       Summary summary,
       Headline headline,
       List<String> headlineSentences,
+      String heuristicNote,
       List<String> findings,
       List<WindowStory.Episode> episodes,
       boolean toldAll,
@@ -112,6 +114,7 @@ final class Jobs {
                           UnwrittenMemory.notes(choice.reader(), experiment).stream())
                       .map(note -> note + "."))
               .toList(),
+          summary.heuristicNote(),
           Findings.of(summary),
           camera.episodes(),
           camera.toldAll(),

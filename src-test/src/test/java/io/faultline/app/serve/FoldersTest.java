@@ -3,6 +3,7 @@ package io.faultline.app.serve;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.faultline.study.report.HeuristicUse;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -55,6 +56,19 @@ class FoldersTest {
     assertThat(String.join(" ", sweep.findings("x", "pswpin")))
         .contains("1 run of an unknown earlier model, 3 runs of model 6", "--repeat-old")
         .doesNotContain("%");
+  }
+
+  @Test
+  void aSweepNamesAnIdleHeuristicAndASettingWithoutEffect(@TempDir Path folder) throws IOException {
+    HeuristicUse idle = new HeuristicUse(false, List.of(HeuristicUse.Reason.NO_ANON_VMA));
+    String header =
+        "run.point,x,run.seed,pswpin," + String.join(",", idle.cells().keySet()) + ",run.results";
+    FinishedWork.Table sweep =
+        work(folder, "results.csv", header + "/0,a,1,9,,6/1,b,1,9,1,6").sweep();
+
+    assertThat(sweep.findings("x", "pswpin"))
+        .contains(idle.note("The selected heuristic (with x=b)"))
+        .anyMatch(line -> line.startsWith("Changing x from a to b had no effect"));
   }
 
   @Test

@@ -533,7 +533,7 @@ public record Summary(
   }
 
   /** Says why the selected heuristic did not choose every window; empty if it did. */
-  String heuristicNote() {
+  public String heuristicNote() {
     return heuristic == null
         ? ""
         : heuristic.note("The heuristic " + HeuristicUse.algorithmOf(readahead));

@@ -121,8 +121,12 @@ public final class SweepReport {
     return byValues;
   }
 
-  /** The tables of some metrics. Without an axis, the first combination is the only baseline. */
-  public Document document(List<String> chosen, @Nullable Along along, Evidence stored) {
+  /** The notes of {@link IdleSettings} with which the report on some metrics opens. */
+  public List<String> idleSettings(List<String> chosen) {
+    return IdleSettings.notes(List.of(runs(chosen)), List.of());
+  }
+
+  private WorkloadRuns runs(List<String> chosen) {
     List<WorkloadRuns.Side> sides = new ArrayList<>();
     List<String> read = new ArrayList<>(chosen);
     Stream.of(LockMetrics.WAIT_SHARE, SideGrades.LENGTH, PressureMetrics.KILLS)
@@ -130,10 +134,13 @@ public final class SweepReport {
         .forEach(read::add);
     Map<String, Integer> columns = columns(read);
     combinations().forEach((settings, rows) -> sides.add(side(settings, settings, rows, columns)));
-    if (sides.isEmpty()) {
-      sides.add(side(Map.of(), Map.of(), List.of(), columns));
-    }
-    WorkloadRuns runs = new WorkloadRuns("", sides);
+    return new WorkloadRuns("", sides);
+  }
+
+  /** The tables of some metrics. Without an axis, the first combination is the only baseline. */
+  public Document document(List<String> chosen, @Nullable Along along, Evidence stored) {
+    WorkloadRuns runs = runs(chosen);
+    List<WorkloadRuns.Side> sides = runs.sides();
     List<Compared.Metric> compared =
         along == null
             ? Compared.of(runs, 0, chosen).metrics()
