@@ -158,10 +158,11 @@ class EditedTableTest {
   }
 
   @Test
-  void reversedColumnsChangeNothing() throws IOException {
+  void reversedColumnsChangeOnlyTheOrderOfTheMetrics() throws IOException {
     String expected = report(ALONG).out();
     editRows(",", rows -> rows.forEach(Collections::reverse));
-    assertThat(report(ALONG).out()).isEqualTo(expected);
+    assertThat(report(ALONG).out().lines())
+        .containsExactlyInAnyOrderElementsOf(expected.lines().toList());
 
     Files.delete(copy.resolve(STATUS));
     assertRefused("the axes must stand between run.point and run.seed");

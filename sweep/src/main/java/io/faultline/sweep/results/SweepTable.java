@@ -90,7 +90,7 @@ public final class SweepTable {
   /** One list for all rows of a combination, by its cells. */
   private final Map<List<String>, List<String>> combinations = new HashMap<>();
 
-  /** For each axis, the first spelling of each value. */
+  /** For each axis, the first spelling of each value, or the plan's if it has whole numbers. */
   private final List<Map<String, String>> spellings = new ArrayList<>();
 
   /** Null if there is none, or if it is not that of these rows. */
@@ -145,6 +145,14 @@ public final class SweepTable {
             planned == null ? null : planned.stream().map(PlannedAxis::key).toList(),
             intact);
     columns.axes().forEach(axis -> spellings.add(new HashMap<>()));
+    for (int i = 0; planned != null && i < planned.size(); i++) {
+      PlannedAxis axis = planned.get(i);
+      if (axis.values().stream().allMatch(value -> value.matches("-?[0-9]+"))) {
+        for (String value : axis.values()) { // A data frame saves 12 as 12.0.
+          spellings.get(i).put(SweepCoverage.spelled(axis.key(), value), value);
+        }
+      }
+    }
     figures = new FigureColumns(columns.figures(), intact);
   }
 
