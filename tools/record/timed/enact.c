@@ -120,7 +120,7 @@ static void run_tasks(int setup, long begins) {
   }
 }
 
-static void settle(void) {
+void settle(void) {
   do rest(SETTLE_NS);
   while (field(vmstat(), "nr_writeback ") > 0);
 }

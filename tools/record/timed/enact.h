@@ -171,6 +171,9 @@ int fill(const struct region *region, long page);
 void store_to_object(const struct object *object, long page, char *at);
 void fill_buffer(char *buffer, uint64_t seed, long first, long pages);
 
+/* enact.c */
+void settle(void);
+
 /* objects.c */
 void create_objects(void);
 void populate_objects(void);

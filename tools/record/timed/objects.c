@@ -36,6 +36,8 @@ static _Noreturn void populate(const struct object *object) {
 void populate_objects(void) {
   EACH(object, objects) {
     if (!object->populate) continue;
+    /* Otherwise the time that a process needs to join its cgroup would decide how much the next reclaim may write. */
+    if (field(vmstat(), "nr_writeback ") > 0) settle();
     int status;
     pid_t pid = fork();
     if (!pid) populate(object);

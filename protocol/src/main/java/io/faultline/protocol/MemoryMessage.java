@@ -635,7 +635,7 @@ public sealed interface MemoryMessage {
   record CpusContended() implements MemoryMessage {}
 
   /**
-   * The workload waits for background reclaim and swap writes to finish.
+   * The setup phase waits for background reclaim and swap writes to finish.
    *
    * @param replyTo notified when kswapd sleeps and no page is being written to swap
    */

@@ -15,6 +15,7 @@ public sealed interface ProcessMessage
         ProcessMessage.TaskFinished,
         ProcessMessage.VmaPopulated,
         ProcessMessage.WarmUp,
+        WorkloadMessage.Settled,
         Zapped {
 
   /** The last thread of the process has a CPU for its exit. */

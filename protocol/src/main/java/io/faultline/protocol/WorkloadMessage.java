@@ -58,5 +58,5 @@ public sealed interface WorkloadMessage {
    * Answers {@link MemoryMessage.Settle} when the reclaim and the writeback from populating memory
    * have ended.
    */
-  record Settled() implements WorkloadMessage {}
+  record Settled() implements WorkloadMessage, ProcessMessage {}
 }

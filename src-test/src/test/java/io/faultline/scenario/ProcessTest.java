@@ -28,7 +28,7 @@ class ProcessTest {
       BehaviorTestKit.create(
           Process.create(
               7,
-              new Process.Populated(List.of(), List.of(), tasks, 0),
+              new Process.Populated(List.of(), List.of(), tasks, 0, null),
               Process.Exit.NEVER,
               tasks,
               new BitSet(),

@@ -386,7 +386,7 @@ record MachineWiring(
     if (!objects.isEmpty()) {
       Process.Populated written =
           new Process.Populated(
-              those(objects, vmas), new FillingCpus(experiment).of(objects), List.of(), 0);
+              those(objects, vmas), new FillingCpus(experiment).of(objects), List.of(), 0, memory);
       all.add(
           actor(
               context,

@@ -84,7 +84,8 @@ record ProcessWiring(
               MachineWiring.those(populatedVmas(p), vmas),
               new FillingCpus(experiment).of(populatedVmas(p)),
               MachineWiring.those(populatingTasks(p), tasks),
-              p % experiment.machine().cpus());
+              p % experiment.machine().cpus(),
+              null);
       // Prescribed turns have none for an exit.
       Process.Exit exit =
           spec.exits()

@@ -6,6 +6,7 @@ import akka.actor.typed.javadsl.Behaviors;
 import io.faultline.protocol.CpusMessage;
 import io.faultline.protocol.Dispatched;
 import io.faultline.protocol.MachineActor;
+import io.faultline.protocol.MemoryMessage;
 import io.faultline.protocol.OomMessage.Probed;
 import io.faultline.protocol.ProcessMessage;
 import io.faultline.protocol.ProcessMessage.Populate;
@@ -19,6 +20,7 @@ import io.faultline.protocol.Tracepoints;
 import io.faultline.protocol.VmaMessage;
 import io.faultline.protocol.VmaMessage.Zap;
 import io.faultline.protocol.WorkloadMessage.ProcessFinished;
+import io.faultline.protocol.WorkloadMessage.Settled;
 import io.faultline.protocol.Zapped;
 import io.faultline.protocol.observation.ProcessEvent;
 import java.util.BitSet;
@@ -37,12 +39,15 @@ public final class Process extends MachineActor<ProcessMessage> {
    * @param vmaCpus the CPU on which each of those is populated
    * @param tasks tasks that store to the pages they work on
    * @param cpu the CPU on which the process exits
+   * @param settles is asked to finish the reclaim and the writes of one VMA before the next is
+   *     populated; null if they follow each other at once
    */
   public record Populated(
       List<ActorRef<VmaMessage>> vmas,
       List<Integer> vmaCpus,
       List<ActorRef<TaskMessage>> tasks,
-      int cpu) {
+      int cpu,
+      @Nullable ActorRef<MemoryMessage> settles) {
 
     int size() {
       return vmas.size() + tasks.size();
@@ -128,6 +133,8 @@ public final class Process extends MachineActor<ProcessMessage> {
       finished();
     } else if (message instanceof VmaPopulated) {
       finished();
+    } else if (message instanceof Settled) {
+      populateNext();
     } else if (message instanceof Dispatched dispatched) {
       exitMmap(dispatched.cpu());
     } else if (message instanceof Zapped zapped) {
@@ -195,9 +202,18 @@ public final class Process extends MachineActor<ProcessMessage> {
   private void finished() {
     awaited--;
     if (oneByOne && awaited > 0) {
-      populate(populated.size() - awaited);
+      ActorRef<MemoryMessage> memory = populated.settles();
+      if (memory == null) {
+        populateNext();
+      } else {
+        memory.tell(new MemoryMessage.Settle(self));
+      }
     }
     tellIfFinished();
+  }
+
+  private void populateNext() {
+    populate(populated.size() - awaited);
   }
 
   private void tellIfFinished() {
