@@ -1246,8 +1246,14 @@ public final class KernelRule<V> {
 
   public static final KernelRule<Boolean> PLUG_TRIES_NEWEST_ONLY =
       rule("plug-tries-newest-only", "request of a block plug that a page can join", false, "any")
-          .since(5, 16, true, "only the newest")
+          .since(5, 16, true, "only one")
           .from("blk_attempt_plug_merge 5.8, 6.1, 6.12, 7.3 [V]");
+
+  public static final KernelRule<Boolean> PLUG_TRIES_OLDEST =
+      rule("plug-tries-oldest", "the one request that a page can join", false, "the newest")
+          .since(6, 13, true, "the oldest")
+          .since(6, 16, false, "the newest")
+          .from("blk_attempt_plug_merge 6.12.122, diff of the fix [V]");
 
   public static final KernelRule<Boolean> PLUG_TESTS_OLDEST =
       rule("plug-tests-oldest", "request whose size flushes a block plug", false, "the newest")

@@ -46,9 +46,16 @@ public record QueueSpec(
   public PlugRules plugRules(Kernel kernel) {
     return new PlugRules(
         KernelRule.PLUG_REQUESTS.in(kernel),
-        KernelRule.PLUG_TRIES_NEWEST_ONLY.in(kernel),
+        triedIn(kernel),
         KernelRule.PLUG_TESTS_OLDEST.in(kernel),
         Math.min(maxSectorsIn(kernel), maxSegments));
+  }
+
+  private static PlugRules.Tried triedIn(Kernel kernel) {
+    if (!KernelRule.PLUG_TRIES_NEWEST_ONLY.in(kernel)) {
+      return PlugRules.Tried.ALL;
+    }
+    return KernelRule.PLUG_TRIES_OLDEST.in(kernel) ? PlugRules.Tried.OLDEST : PlugRules.Tried.NEWEST;
   }
 
   void print(Node node) {

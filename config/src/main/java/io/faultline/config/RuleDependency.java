@@ -111,6 +111,10 @@ public record RuleDependency(Condition dependent, Condition needed, boolean laps
         "it changes writeback throttling",
         KernelRule.THROTTLING_FAVORS_ALL_SWAP);
     details(
+        on(KernelRule.PLUG_TRIES_NEWEST_ONLY),
+        "a page tries every request otherwise",
+        KernelRule.PLUG_TRIES_OLDEST);
+    details(
         on(KernelRule.CLUSTER_LISTS),
         "it orders the lists of clusters",
         KernelRule.CLUSTERS_WITH_ROOM_FIRST,

@@ -112,7 +112,7 @@ public final class DeviceQueue<P> {
     this(
         model,
         jitter,
-        new PlugRules(plugRequests, false, false, PlugRules.FLUSH_PAGES),
+        new PlugRules(plugRequests, PlugRules.Tried.ALL, false, PlugRules.FLUSH_PAGES),
         IoScheduler.NONE);
   }
 
@@ -236,18 +236,13 @@ public final class DeviceQueue<P> {
           "a plug has at least one page and a tag for each page it writes");
     }
     int held = unfinished();
-    int older = waitingCount;
-    if (isOneRun(pages)) {
-      enqueue(new DeviceRequest<>(plug, pages, pages[0], pages.length, written, now));
+    if (written != null
+        && throttle != null
+        && throttle.triesOldest()
+        && Writers.isReclaim(writer)) {
+      submitInParts(throttle, plug, pages, written, writer, now);
     } else {
-      submitMerged(plug, pages, written, now);
-    }
-    if (throttle != null && written != null) {
-      throttle.submit(takeNewest(older), writer, now, admitted -> accept(admitted, now));
-    } else if (deadline != null) {
-      takeNewest(older).forEach(deadline::insert);
-    } else if (throttle != null) {
-      throttle.issued(waitingAt(older), now);
+      submitWhole(plug, pages, written, writer, now);
     }
     int added = unfinished() - held;
     statistics.wait(added, now);
@@ -263,6 +258,41 @@ public final class DeviceQueue<P> {
       statistics.maxInFlight = inFlight;
     }
     statistics.queueDepth.holds(unfinished(), now);
+  }
+
+  private void submitWhole(P plug, int[] pages, int @Nullable [] written, int writer, long now) {
+    int older = waitingCount;
+    if (isOneRun(pages)) {
+      enqueue(new DeviceRequest<>(plug, pages, pages[0], pages.length, written, now));
+    } else {
+      submitMerged(plug, pages, written, now);
+    }
+    if (throttle != null && written != null) {
+      throttle.submit(takeNewest(older), writer, now, admitted -> accept(admitted, now));
+    } else if (deadline != null) {
+      takeNewest(older).forEach(deadline::insert);
+    } else if (throttle != null) {
+      throttle.issued(waitingAt(older), now);
+    }
+  }
+
+  /** The plug of a reclaim outlasts its batch, so its oldest request decides what merges. */
+  private void submitInParts(
+      WritebackThrottle<P> by, P plug, int[] pages, int[] written, int writer, long now) {
+    for (int from = 0; from < pages.length; ) {
+      int run = 1;
+      while (from + run < pages.length && pages[from + run] == pages[from] + run) {
+        run++;
+      }
+      int count = by.pagesTogether(writer, pages[from], run);
+      int[] tags = Arrays.copyOfRange(written, from, from + count);
+      by.submit(
+          List.of(new DeviceRequest<>(plug, pages, pages[from], count, tags, now)),
+          writer,
+          now,
+          admitted -> accept(admitted, now));
+      from += count;
+    }
   }
 
   private boolean isOneRun(int[] pages) {

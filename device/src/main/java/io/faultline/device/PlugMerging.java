@@ -44,10 +44,10 @@ final class PlugMerging {
       if (i == unplugAt) {
         plugged = runs;
       }
-      int run = adjoining(page, runs - rules.tried(runs - plugged), runs);
+      int size = runs - plugged;
+      int run = adjoining(page, plugged + rules.firstTried(size), plugged + rules.endOfTried(size));
       if (run < 0) {
-        if (runs > plugged
-            && rules.flushes(runs - plugged, runPages[plugged], runPages[runs - 1])) {
+        if (size > 0 && rules.flushes(size, runPages[plugged], runPages[runs - 1])) {
           plugged = runs;
         }
         run = runs++;

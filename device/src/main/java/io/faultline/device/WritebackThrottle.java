@@ -178,11 +178,32 @@ public final class WritebackThrottle<P> {
 
   /** A read takes a place in the plug, but has no writes and is not throttled. */
   void readsPlugged(int number, int[] reads, long now, Consumer<DeviceRequest<P>> queue) {
+    Writer<P> writer = writer(number);
     for (int pages : reads) {
-      Merged<P> read = new Merged<>(writer(number), 0);
-      read.pages = pages;
-      addToPlug(read, now, queue);
+      for (int left = pages; left > 0; ) {
+        Merged<P> read = new Merged<>(writer, 0);
+        addToPlug(read, now, queue);
+        read.pages = triesOldest() && writer.plug.size() > 1 ? 1 : left;
+        left -= read.pages;
+      }
     }
+  }
+
+  /** Whether adjacent pages merge only if they extend the oldest request of their plug. */
+  boolean triesOldest() {
+    return plugs.tries() == PlugRules.Tried.OLDEST;
+  }
+
+  /** How many pages of an ascending run enter the same request, if {@link #triesOldest}. */
+  int pagesTogether(int number, int firstPage, int pages) {
+    List<Merged<P>> plug = writer(number).plug;
+    if (plug.isEmpty()) {
+      return Math.min(pages, plugs.largestPages());
+    }
+    Merged<P> oldest = plug.get(0);
+    return oldest.unfinished > 0 && oldest.firstPage + oldest.pages == firstPage
+        ? Math.max(1, Math.min(pages, plugs.largestPages() - oldest.pages))
+        : 1;
   }
 
   private Writer<P> writer(int number) {
@@ -224,7 +245,7 @@ public final class WritebackThrottle<P> {
 
   private @Nullable Merged<P> adjoining(Writer<P> writer, DeviceRequest<P> write) {
     int size = writer.plug.size();
-    for (int i = size - 1; i >= size - plugs.tried(size); i--) {
+    for (int i = plugs.endOfTried(size) - 1; i >= plugs.firstTried(size); i--) {
       if (takes(writer.plug.get(i), write)) {
         return writer.plug.get(i);
       }

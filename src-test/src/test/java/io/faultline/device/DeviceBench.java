@@ -31,7 +31,7 @@ final class DeviceBench {
   }
 
   DeviceBench(ServiceTimeModel model, IoScheduler scheduler, int largestPages) {
-    this(model, scheduler, new PlugRules(16, false, false, largestPages));
+    this(model, scheduler, new PlugRules(16, PlugRules.Tried.ALL, false, largestPages));
   }
 
   DeviceBench(ServiceTimeModel model, IoScheduler scheduler, PlugRules plugs) {

@@ -8,7 +8,7 @@ class LastReadTest {
 
   @Test
   void aBioThatFollowsThePlugCannotJoinTheRequestBehindIt() {
-    PlugMerging merging = new PlugMerging(new PlugRules(32, true, false, 32));
+    PlugMerging merging = new PlugMerging(new PlugRules(32, PlugRules.Tried.NEWEST, false, 32));
 
     assertThat(merging.merge(new int[] {9, 8, 7}, false)).isEqualTo(1);
     assertThat(merging.merge(new int[] {9, 8, 7}, true)).isEqualTo(2);

@@ -71,10 +71,20 @@ class PlugMergingTest {
   @Test
   void aLaterKernelTriesOnlyTheNewestRequest() {
     DeviceBench later =
-        new DeviceBench(new NullBlk(1), IoScheduler.NONE, new PlugRules(32, true, false, 320));
+        new DeviceBench(new NullBlk(1), IoScheduler.NONE, new PlugRules(32, PlugRules.Tried.NEWEST, false, 320));
     later.read("window", 10, 50, 51, 11).untilIdle();
 
     assertThat(later.statistics().readRequests()).isEqualTo(3);
+  }
+
+  @Test
+  void onlyTheFirstRunMergesIfAKernelTriesTheOldestRequest() {
+    DeviceBench kernel =
+        new DeviceBench(
+            new NullBlk(1), IoScheduler.NONE, new PlugRules(32, PlugRules.Tried.OLDEST, true, 320));
+    kernel.read("window", 10, 11, 50, 51, 52, 12).untilIdle();
+
+    assertThat(kernel.statistics().readRequests()).isEqualTo(4);
   }
 
   @Test

@@ -21,6 +21,7 @@ class WritebackThrottleTest {
 
   private int kswapdThreads = 1;
   private boolean testsOldest;
+  private PlugRules.Tried tries = PlugRules.Tried.NEWEST;
   private final Set<Integer> sleeping = new TreeSet<>();
 
   private final DeviceBench device = new DeviceBench(new VirtioBlk(MILLI, 0, 1, 64));
@@ -38,7 +39,7 @@ class WritebackThrottleTest {
             writeCache,
             mode,
             kswapdThreads,
-            new PlugRules(32, true, testsOldest, 320)));
+            new PlugRules(32, tries, testsOldest, 320)));
     device.queue.watchCongestion(
         change -> {
           if (change.congested()) {
@@ -185,6 +186,23 @@ class WritebackThrottleTest {
     assertThat(device.ended).hasSize(issued);
   }
 
+  @ParameterizedTest
+  @CsvSource({"NEWEST, 4, 2", "OLDEST, 4, 9", "OLDEST, 32, 2"})
+  void aSecondRunOfWritesFallsApartBehindASmallOldestRequest(
+      PlugRules.Tried tried, int firstPages, int requests) {
+    tries = tried;
+    testsOldest = true;
+    throttle(WritebackThrottle.Mode.FAVORS_SWAP, false);
+    write(RECLAIM, 1, firstPages);
+    write(RECLAIM, 100, 4);
+    write(RECLAIM, 104, 4);
+    device.queue.unplug(RECLAIM, false, 0);
+    device.read("starts the queue", 500).untilIdle();
+
+    assertThat(device.statistics().writeRequests()).isEqualTo(requests);
+    assertThat(device.statistics().pagesWritten()).isEqualTo(firstPages + 8);
+  }
+
   private static DeviceBench withScheduler() {
     DeviceBench disk = new DeviceBench(new VirtioBlk(MILLI, 0, 1, 1), IoScheduler.MQ_DEADLINE);
     disk.queue.throttleWrites(
@@ -195,7 +213,7 @@ class WritebackThrottleTest {
             false,
             WritebackThrottle.Mode.FAVORS_SWAP,
             1,
-            new PlugRules(32, true, true, 320)));
+            new PlugRules(32, PlugRules.Tried.NEWEST, true, 320)));
     return disk;
   }
 
