@@ -910,10 +910,10 @@ public final class KernelRule<V> {
               "mglru-evicts-batched-pages",
               "isolated MGLRU page that awaits activation",
               false,
-              "is kept")
+              "is unmapped, but neither written nor freed")
           .since(6, 14, true, "is treated like any other")
           .splitFrom("mglru-second-access-promotes")
-          .from("no known commit; recordings of 7.2 and 7.3 [R]");
+          .from("pageout 6.12.122 [V]; no known commit, recordings of 7.2 and 7.3 [R]");
 
   public static final KernelRule<Boolean> GENERATIONS_LOOK_AT_SHARE_ALONE =
       rule(

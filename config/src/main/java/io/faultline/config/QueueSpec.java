@@ -55,7 +55,9 @@ public record QueueSpec(
     if (!KernelRule.PLUG_TRIES_NEWEST_ONLY.in(kernel)) {
       return PlugRules.Tried.ALL;
     }
-    return KernelRule.PLUG_TRIES_OLDEST.in(kernel) ? PlugRules.Tried.OLDEST : PlugRules.Tried.NEWEST;
+    return KernelRule.PLUG_TRIES_OLDEST.in(kernel)
+        ? PlugRules.Tried.OLDEST
+        : PlugRules.Tried.NEWEST;
   }
 
   void print(Node node) {

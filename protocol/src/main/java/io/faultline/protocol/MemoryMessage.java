@@ -312,6 +312,11 @@ public sealed interface MemoryMessage {
      * cgroup may not write to the device.
      */
     REFUSED,
+    /**
+     * The page has its slot and is unmapped. It is neither written nor freed, because a per-CPU
+     * batch has a reference to it.
+     */
+    PINNED,
     /** The page stays in memory, because it is locked or in use. */
     BUSY,
     /** The page stays in memory, because it is dirty and belongs to no mapping. */

@@ -267,6 +267,7 @@ public sealed interface SwapCacheMessage
    * @param group the cgroup that the pages are charged to
    * @param evictionAge the current age of the cgroup's LRU lists, which is stored for the refault
    * @param tiers each page's MGLRU tier, or 0 with another LRU; also stored for the refault
+   * @param pinned the heads of the folios that get {@link MemoryMessage.Fate#PINNED}
    */
   record Evict(
       int job,
@@ -279,7 +280,8 @@ public sealed interface SwapCacheMessage
       int[] ptes,
       int group,
       int evictionAge,
-      int[] tiers)
+      int[] tiers,
+      int[] pinned)
       implements SwapCacheMessage {}
 
   /**

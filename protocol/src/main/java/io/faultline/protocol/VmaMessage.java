@@ -506,6 +506,7 @@ public sealed interface VmaMessage
    * @param entries swap entry to use for each page; 0 where the page has a slot already
    * @param evictionAge the current age of the cgroup's LRU lists, which is stored for the refault
    * @param tiers each page's MGLRU tier, or 0 with another LRU; also stored for the refault
+   * @param pinned the heads of the folios that get {@link MemoryMessage.Fate#PINNED}
    */
   record Unmap(
       int job,
@@ -515,7 +516,8 @@ public sealed interface VmaMessage
       int[] heads,
       long[] entries,
       int evictionAge,
-      int[] tiers)
+      int[] tiers,
+      int[] pinned)
       implements VmaMessage {}
 
   /**

@@ -71,7 +71,10 @@ class PlugMergingTest {
   @Test
   void aLaterKernelTriesOnlyTheNewestRequest() {
     DeviceBench later =
-        new DeviceBench(new NullBlk(1), IoScheduler.NONE, new PlugRules(32, PlugRules.Tried.NEWEST, false, 320));
+        new DeviceBench(
+            new NullBlk(1),
+            IoScheduler.NONE,
+            new PlugRules(32, PlugRules.Tried.NEWEST, false, 320));
     later.read("window", 10, 50, 51, 11).untilIdle();
 
     assertThat(later.statistics().readRequests()).isEqualTo(3);

@@ -139,7 +139,8 @@ final class ZswapStage implements AutoCloseable {
               new int[] {1},
               0,
               0,
-              new int[1]));
+              new int[1],
+              new int[0]));
       for (var asked = asked(); !asked.isEmpty(); asked = asked()) {
         int request = asked.get(0).requestId();
         scene.tell(swapCache, new Charged(request, new int[] {frame++}));

@@ -208,7 +208,8 @@ class SwapCacheTest {
         new int[] {1},
         0,
         AGE,
-        new int[1]);
+        new int[1],
+        new int[0]);
   }
 
   private Fate[] fates() {

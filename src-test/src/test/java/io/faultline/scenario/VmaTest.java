@@ -214,7 +214,8 @@ class VmaTest {
             new int[] {page},
             new long[] {entry},
             3,
-            new int[1]));
+            new int[1],
+            new int[0]));
   }
 
   @Test
@@ -570,7 +571,8 @@ class VmaTest {
             new int[] {0, 55, 1},
             new long[3],
             3,
-            new int[3]));
+            new int[3],
+            new int[0]));
 
     Evicted busy = memory.next(Evicted.class);
     assertThat(busy.frames()).containsExactly(55);

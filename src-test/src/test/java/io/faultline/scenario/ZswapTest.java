@@ -201,7 +201,8 @@ class ZswapTest {
         new int[] {1},
         0,
         AGE,
-        new int[1]);
+        new int[1],
+        new int[0]);
   }
 
   private Fate evicted(ActorRef<SwapCacheMessage> swapCache, int slot) {

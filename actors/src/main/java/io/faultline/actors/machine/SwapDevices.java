@@ -155,7 +155,8 @@ final class SwapDevices {
     PlugRules plugs = spec.queue().plugRules(experiment.kernel());
     if (!spec.model().queued() && CaptureExperiment.in(experiment).isPresent()) {
       // Requests are served in parallel, but one CPU decompresses all of a captured huge page.
-      PlugRules whole = new PlugRules(plugs.requests(), PlugRules.Tried.ALL, false, FolioSpec.LARGEST);
+      PlugRules whole =
+          new PlugRules(plugs.requests(), PlugRules.Tried.ALL, false, FolioSpec.LARGEST);
       return new DeviceQueue<>(model, jitter::apply, whole, IoScheduler.NONE);
     } else if (!spec.model().queued()) {
       return new DeviceQueue<>(model, jitter::apply, plugs.requests());

@@ -39,6 +39,9 @@ public final class FolioList {
   /** Old folios that have to be split before their pages can go. */
   long toSplit;
 
+  /** See {@link LruPolicy#pins}. It is set before each batch of inactive pages. */
+  long pinned;
+
   /** The pages whose mapping the swap cache has just reported. */
   long mappedByCache;
 

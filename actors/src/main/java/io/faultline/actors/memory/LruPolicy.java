@@ -164,6 +164,17 @@ public interface LruPolicy {
   default void drain() {}
 
   /**
+   * Whether a per-CPU batch has a reference to an isolated anonymous page. Reclaim gives such a
+   * page its slot and unmaps it, but {@code pageout} and {@code __remove_mapping} then refuse it.
+   * Its write follows in a later scan, out of the order of the slots.
+   *
+   * <p>Source: {@code lru_gen_look_around} and {@code is_page_cache_freeable}, 6.12.122 [V].
+   */
+  default boolean pins(int frame) {
+    return false;
+  }
+
+  /**
    * Whether a page of the batch stays. A policy with {@link LruTraits#judgesEveryPage} is asked
    * about each page that is neither locked nor under writeback.
    */

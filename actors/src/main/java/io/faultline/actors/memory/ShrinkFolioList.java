@@ -207,6 +207,8 @@ final class ShrinkFolioList {
       long written = batch.underWriteback() & batch.pending();
       noteUnderWriteback(job, batch.pages(written));
       batch.settleAll(written, underWriteback);
+      batch.pinned = pinned(batch);
+      batch.settleAll(batch.pinned & unmapped, Outcome.KEEP);
       for (long rest = batch.pending() & unmapped & batch.large(); rest != 0; rest = rest(rest)) {
         if (frames.partlyGone(batch.frame(first(rest)))) {
           splitFirst(batch, first(rest));
@@ -495,9 +497,26 @@ final class ShrinkFolioList {
                   heads,
                   entries,
                   evictionAge,
-                  tiers(heads)));
+                  tiers(heads),
+                  batch.frames(part & batch.pinned)));
       rest &= ~part;
     }
+  }
+
+  /**
+   * The pages that reclaim can unmap, but neither write nor free. They are next to the previous
+   * batch, so their turn comes before a young page of this one can fill and drain the per-CPU
+   * batch.
+   */
+  private long pinned(FolioList batch) {
+    long pinned = 0;
+    for (long rest = looksAround ? batch.pending() : 0; rest != 0; rest = rest(rest)) {
+      int frame = batch.frame(first(rest));
+      if (!frames.file(frame) && frames.pages(frame) == 1 && lru.pins(frame)) {
+        pinned |= Long.lowestOneBit(rest);
+      }
+    }
+    return pinned;
   }
 
   private int[] tiers(int[] evicted) {
@@ -557,6 +576,10 @@ final class ShrinkFolioList {
         frames.folioUnmapped(frame);
       }
       return underWriteback;
+    } else if (fate == Fate.PINNED) {
+      bill(job, frame);
+      frames.folioUnmapped(frame);
+      return Outcome.KEEP;
     } else if (fate == Fate.UNWRITABLE) {
       state.unwritable().met(frame);
       return Outcome.ACTIVATE;

@@ -116,7 +116,8 @@ final class Pageout {
     for (int i = from; i < to; i++) {
       clean &= unchanged[i] && !evict.dirty()[i];
     }
-    if (clean) {
+    boolean pinned = isPinned(evict, evict.heads()[from]);
+    if (clean && !pinned) {
       locks.unmapped(entries[from], evict.ptes()[from]);
       locks.deleted(entries[from]);
       for (int i = from; i < to; i++) {
@@ -138,6 +139,11 @@ final class Pageout {
     locks.unmapped(entries[from], evict.ptes()[from]);
     if (slots.writeback(entries[from])) {
       return Fate.STILL_WRITEBACK;
+    } else if (pinned) {
+      for (int i = from; i < to && !clean; i++) {
+        slots.setDirty(entries[i], evict.contents()[i]);
+      }
+      return Fate.PINNED;
     }
     for (int i = from; i < to; i++) {
       slots.beginWriteback(entries[i], evict.contents()[i]);
@@ -146,6 +152,15 @@ final class Pageout {
     slots.join(entries[from], to - from);
     locks.writes(entries[from]);
     return Fate.WRITEBACK;
+  }
+
+  private static boolean isPinned(Evict evict, int head) {
+    for (int pinned : evict.pinned()) {
+      if (pinned == head) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private void write(long entry, int content) {

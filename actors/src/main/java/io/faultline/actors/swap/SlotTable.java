@@ -239,6 +239,12 @@ public final class SlotTable {
     set(entry, DIRTY);
   }
 
+  /** The page was unmapped with this content, and has yet to be written. */
+  void setDirty(long entry, int content) {
+    setDirty(entry);
+    rows.set(entry, CONTENT, content);
+  }
+
   private boolean flag(long entry, int flag) {
     return (rows.get(entry, FLAGS) & flag) != 0;
   }

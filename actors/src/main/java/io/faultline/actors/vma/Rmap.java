@@ -176,7 +176,8 @@ final class Rmap {
         ptes,
         state.group(),
         asked.evictionAge(),
-        tiers);
+        tiers,
+        NO_FRAMES);
   }
 
   /** {@code walk_mm} in this VMA: answered with {@link Walked}. */
@@ -278,7 +279,8 @@ final class Rmap {
               all ? ptes : Arrays.copyOf(ptes, count),
               state.group(),
               unmap.evictionAge(),
-              all ? tiers : Arrays.copyOf(tiers, count)));
+              all ? tiers : Arrays.copyOf(tiers, count),
+              unmap.pinned()));
     }
   }
 

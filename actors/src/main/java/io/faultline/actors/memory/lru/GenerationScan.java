@@ -415,9 +415,10 @@ final class GenerationScan {
       } else if (job.chooses(frames, frame)) {
         generations.remove(frame);
         frames.clearReferenced(frame);
-        // Its batch has hold of it, so it cannot be freed. In recordings of 7.2 and 7.3 it gets
-        // its slot in its turn all the same: since 6.14 it goes as any other.
-        if (activates.holds(frame) && !KernelRule.MGLRU_EVICTS_BATCHED_PAGES.in(kernel)) {
+        // Its batch has hold of it, so it cannot be freed. LruPolicy.pins covers anonymous pages.
+        if (job.scan.ofFiles
+            && activates.holds(frame)
+            && !KernelRule.MGLRU_EVICTS_BATCHED_PAGES.in(kernel)) {
           frames.setReferenced(frame);
         }
         job.batch.add(frame);

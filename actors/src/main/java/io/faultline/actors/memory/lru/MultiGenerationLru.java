@@ -364,6 +364,11 @@ final class MultiGenerationLru implements LruPolicy {
     activates.drain();
   }
 
+  @Override
+  public boolean pins(int frame) {
+    return activates.holds(frame) && !KernelRule.MGLRU_EVICTS_BATCHED_PAGES.in(kernel);
+  }
+
   /** {@code lru_activate}. */
   private void activate(int frame) {
     if (frames.onList(frame)) {
