@@ -6,6 +6,7 @@ import io.faultline.app.Baseline;
 import io.faultline.study.runs.Results;
 import io.faultline.study.runs.RunResult;
 import io.faultline.study.runs.Runner;
+import io.faultline.validation.validate.KnownErrors;
 import io.faultline.validation.validate.MarkdownTable;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -48,10 +49,9 @@ class Ghiti2026Test {
         .isGreaterThan(table.get("readahead used (%), page-cluster 3"));
   }
 
-  /** The manual states both known errors. This fails if one of them grows or disappears. */
   @Tag("ghiti-2026")
   @Test
-  void theOrderOfTheTimesAndTheSharesAgreeExceptForTwoKnownErrors()
+  void theOrderOfTheTimesAndTheSharesAgreeExceptForTheKnownErrors()
       throws IOException, InterruptedException {
     Map<String, Double> table = emulated(3);
     ToDoubleFunction<String> time =
@@ -71,23 +71,35 @@ class Ghiti2026Test {
           .map(time::applyAsDouble)
           .isSorted();
     }
-    assertThat(time.applyAsDouble("bypass") / time.applyAsDouble("page-cluster 1"))
-        .as("known error: the bypass should be faster than page-cluster 1")
-        .isBetween(1.0, 1.005);
-    assertThat(CELLS)
-        .filteredOn(cell -> cell.column().equals("readahead used (%)"))
-        .hasSize(3)
-        .allSatisfy(
-            cell -> {
-              double points = Objects.requireNonNull(table.get(key(cell))) - cell.published();
-              if (cell.row().equals("page-cluster 1")) {
-                assertThat(points)
-                    .as("known error: it should be within 10 points")
-                    .isBetween(10.0, 10.1);
-              } else {
-                assertThat(points).isBetween(-10.0, 10.0);
-              }
-            });
+    try (KnownErrors errors = KnownErrors.of("ghiti-2026")) {
+      double change =
+          100 * (time.applyAsDouble("bypass") / time.applyAsDouble("page-cluster 1") - 1);
+      errors.compare(
+          "ghiti-2026, page-cluster 1 to bypass",
+          "change of the build time in %",
+          100 * (publishedTime("bypass") / publishedTime("page-cluster 1") - 1),
+          change,
+          change < 0);
+      for (Cell cell : CELLS) {
+        if (cell.column().equals("readahead used (%)")) {
+          double share = Objects.requireNonNull(table.get(key(cell)));
+          errors.compare(
+              "ghiti-2026, " + cell.row(),
+              "readahead used in %",
+              cell.published(),
+              share,
+              Math.abs(share - cell.published()) <= 10);
+        }
+      }
+    }
+  }
+
+  private static double publishedTime(String row) {
+    return CELLS.stream()
+        .filter(cell -> key(cell).equals("build time (s), " + row))
+        .findFirst()
+        .orElseThrow()
+        .published();
   }
 
   private static Map<String, Double> emulated(int seeds, String... settings)

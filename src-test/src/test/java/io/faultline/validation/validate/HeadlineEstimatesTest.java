@@ -93,6 +93,16 @@ class HeadlineEstimatesTest {
   }
 
   @Test
+  void killsInAThirdOfTheRunsDisagreeWithNoKillIfThereAreEnoughRuns() {
+    List<TimedOutcome> none = runs(() -> run(1, false), 20);
+    List<TimedOutcome> third = new ArrayList<>(runs(() -> run(1, true), 7));
+    third.addAll(none.subList(0, 13));
+
+    assertThat(KillRates.agree(none, third)).isFalse();
+    assertThat(KillRates.agree(none.subList(0, 5), third)).isTrue();
+  }
+
+  @Test
   void oneTimeSaysNothingAboutAPerfectModel() {
     assertThat(PerfectModel.errors(List.of(run(1, false)), 5, List.of("p")))
         .isEqualTo(SettingErrors.NONE);

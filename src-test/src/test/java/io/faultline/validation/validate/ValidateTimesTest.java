@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -207,6 +208,20 @@ class ValidateTimesTest {
         .contains(
             "within the kernel's range: 1 of 3",
             "Kills agree in 80.0 % of all settings, and in 1 of 2");
+  }
+
+  @Test
+  void aMinorityOfKillsIsComparedByItsRate() throws IOException {
+    Run[] runs = new Run[20];
+    Arrays.setAll(runs, i -> new Run("", 1000, i < 7, ""));
+    String machine = record("m", runs).toString();
+
+    assertThat(typed("validate", machine, "--seeds", "20").out())
+        .contains(
+            "on both sides: 0 of 1",
+            "Runs with a kill: 7 of 20 (95 % CI 15 to 59 %) on the kernel, and 0 of 20 (95 % CI 0 to 17 %) in the emulation.",
+            "The rates differ (p = 0.008).");
+    assertThat(json(machine).at("/rows/0/killRates/recorded/kills").asInt()).isEqualTo(7);
   }
 
   @Test

@@ -92,14 +92,14 @@ final class PerfectModel {
     return values.stream().mapToDouble(Double::doubleValue).average().orElseThrow();
   }
 
-  /** A majority cannot be converted like a mean, so both sides are drawn with replacement. */
+  /** Agreement cannot be converted like a mean, so both sides are drawn with replacement. */
   private List<Boolean> killsAgree() {
     List<Boolean> agree = new ArrayList<>();
     for (int draw = 0; draw < DRAWS && hasKills(recorded); draw++) {
       List<TimedOutcome> kernel = drawn(recorded.size());
       List<TimedOutcome> model = drawn(modelRuns);
       if (hasKills(kernel) || hasKills(model)) {
-        agree.add(TimedOutcome.mostlyKilled(kernel).equals(TimedOutcome.mostlyKilled(model)));
+        agree.add(KillRates.agree(kernel, model));
       }
     }
     return agree;

@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param seeds emulated runs
  * @param recordedScore geometric mean of all recorded times, in ns; null if any run has a kill
  * @param emulatedScore the same for the emulation
+ * @param killsAgree see {@link KillRates#agree}
  * @param counters means by name
  * @param mode {@code one}, {@code lockstep} or {@code aside}
  * @param pressure null in mode {@code aside}, or if one side has none
@@ -35,6 +36,7 @@ import org.jspecify.annotations.Nullable;
  * @param victims one element for each recorded run
  * @param folios the means of the counters of each size of large folios, such as {@code 64kB}
  * @param medians of the readahead counters, by name
+ * @param killRates null if it was skipped
  * @param perfectModel the errors that {@link PerfectModel} draws for the same numbers of runs
  */
 record TimedComparison(
@@ -58,6 +60,7 @@ record TimedComparison(
     Map<String, Map<String, Counter>> folios,
     Map<String, Medians> medians,
     KernelSpread kernelSpread,
+    @Nullable KillRates killRates,
     @JsonIgnore SettingErrors perfectModel,
     @JsonIgnore List<TimedOutcome> recordedRuns,
     @JsonIgnore List<TimedOutcome> emulatedRuns) {
@@ -117,8 +120,7 @@ record TimedComparison(
         emulated.size(),
         score(recorded),
         failure == null ? score(emulated) : null,
-        failure == null
-            && TimedOutcome.mostlyKilled(recorded).equals(TimedOutcome.mostlyKilled(emulated)),
+        failure == null && KillRates.agree(recorded, emulated),
         processes,
         counters(TimedRun.COUNTERS, recorded, emulated, TimedOutcome::counters),
         runs.get(0).mode().word(),
@@ -130,6 +132,7 @@ record TimedComparison(
         failure == null ? parts(recorded, emulated, TimedOutcome::folios) : Map.of(),
         medians(recorded, emulated),
         KernelSpread.of(recorded),
+        failure == null ? KillRates.of(List.of(KillRates.Counts.of(recorded, emulated))) : null,
         failure == null
             ? PerfectModel.errors(recorded, emulated.size(), compared)
             : SettingErrors.NONE,

@@ -368,6 +368,9 @@ final class TimedTables {
               + share(all.withKillsAgree(), all.withKills())
               + " with a kill on either side");
     }
+    if (all.withKills() > 0 && all.killRates() != null) {
+      lines.add(inWords(all.killRates()));
+    }
     if (all.machines() == 1 && all.asideLeftOut() == 0 && all.ranked() == 1) {
       lines.add(
           "On the kernel, the emulator's first choice is " + choice(validation.machines().get(0)));
@@ -420,6 +423,25 @@ final class TimedTables {
 
   private static String caveats(TimedComparison row) {
     return row.caveats().isEmpty() ? "-" : Failures.oneLine(String.join(", ", row.caveats()));
+  }
+
+  private static String inWords(KillRates rates) {
+    return "Runs with a kill: %s on the kernel, and %s in the emulation. %s (%s)"
+        .formatted(
+            inWords(rates.recorded()),
+            inWords(rates.emulated()),
+            rates.differ() ? "The rates differ" : "The rates do not differ significantly",
+            rates.p() < 0.001 ? "p < 0.001" : String.format(Locale.ROOT, "p = %.3f", rates.p()));
+  }
+
+  private static String inWords(KillRates.Rate rate) {
+    return String.format(
+        Locale.ROOT,
+        "%d of %d (95 %% CI %.0f to %.0f %%)",
+        rate.kills(),
+        rate.runs(),
+        100 * rate.low(),
+        100 * rate.high());
   }
 
   private static String time(String name, @Nullable Double nanos, long kills) {

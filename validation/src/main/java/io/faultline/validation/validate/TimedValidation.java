@@ -96,7 +96,7 @@ record TimedValidation(
    * @param medianError of these, without their signs; null if there is none
    * @param within10Percent of the times
    * @param within25Percent of the times
-   * @param killsAgree settings in which both sides kill the same processes, or none
+   * @param killsAgree settings whose kills {@link KillRates#agree agree}, or that have none
    * @param withKills settings in which either side kills a process
    * @param ranked machines whose settings can be ranked
    * @param choiceWithin5Percent of these
@@ -109,6 +109,7 @@ record TimedValidation(
    * @param asideLeftOut settings in mode aside that no other total includes
    * @param within25PercentOrRange times that are within 25 % or within the recorded range
    * @param withKillsAgree those of {@code withKills} in which both sides kill the same processes
+   * @param killRates of the emulated settings; null if there is none
    */
   record Summary(
       int machines,
@@ -135,7 +136,8 @@ record TimedValidation(
       Headline headline,
       long within25PercentOrRange,
       long withKillsAgree,
-      ChangeTotals changes) {}
+      ChangeTotals changes,
+      @Nullable KillRates killRates) {}
 
   /** The rows, their machines and the totals. */
   static TimedValidation of(List<TimedComparison> all) {
@@ -179,7 +181,12 @@ record TimedValidation(
                 .filter(TimedComparison.ProcessTime::withinQuarterOrRange)
                 .count(),
             rows.stream().filter(row -> row.hasKills() && row.killsAgree()).count(),
-            ChangeTotals.of(changes)),
+            ChangeTotals.of(changes),
+            KillRates.of(
+                rows.stream()
+                    .filter(TimedComparison::wasEmulated)
+                    .map(row -> KillRates.Counts.of(row.recordedRuns(), row.emulatedRuns()))
+                    .toList())),
         changes);
   }
 
