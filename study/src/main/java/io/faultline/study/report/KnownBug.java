@@ -50,7 +50,7 @@ public enum KnownBug {
       KernelRule.PLUG_TESTS_OLDEST,
       false,
       "e70c301faece",
-      "since Linux 6.13 and 6.12.25, large swap writes stay in the block plug of a readahead window",
+      "since Linux 6.16, 6.15.4 and 6.12.35, large swap writes stay in the block plug of a readahead window",
       "Set vm.page-cluster=0."),
   PLUGGED_WRITES(
       KernelRule.RECLAIM_FLUSHES_PLUG,
