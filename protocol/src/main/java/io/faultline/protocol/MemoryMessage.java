@@ -595,6 +595,9 @@ public sealed interface MemoryMessage {
   /** Memory's own timer for charges that may wait for writes in the plug of another reclaim. */
   record CheckPlugs() implements MemoryMessage {}
 
+  /** Memory's own timer for a charge of the setup phase that sleeps instead of causing a kill. */
+  record SetupSleepEnded() implements MemoryMessage {}
+
   /**
    * The workload reports that the setup phase begins to fill memory, or has finished filling it and
    * swapping it out.

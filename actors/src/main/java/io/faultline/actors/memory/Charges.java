@@ -644,7 +644,12 @@ final class Charges {
   void serveStalled() {
     // a reclaim that ends at once serves the others itself
     for (int waiting = stalled.size(); waiting > 0 && !stalled.isEmpty(); waiting--) {
-      serve(stalled.remove());
+      PendingCharge charge = stalled.remove();
+      if (charge.sleepsUntil > outside.clock().now()) {
+        stalled.add(charge);
+      } else {
+        serve(charge);
+      }
     }
   }
 
@@ -712,6 +717,9 @@ final class Charges {
     } else if ((patient && (waitsForWrites(job) || othersReclaim()))
         || shortage.isHandled()
         || writeback.willEnd(job)) {
+      if (patient && waitsForWrites(job)) {
+        noProgress.sleepInSetup(job, charge);
+      }
       stall(charge);
     } else if (killsBeforeGivingWay(job, charge)) {
       charge.hasTriedKill = true;

@@ -29,6 +29,7 @@ final class NoProgress {
   private final ActorRef<MemoryMessage> self;
   private final boolean applies;
   private boolean kills;
+  private boolean inSetup = true;
 
   NoProgress(
       MemoryState state,
@@ -50,6 +51,7 @@ final class NoProgress {
 
   /** The setup phase always waits, because its speed is not part of the experiment. */
   void setupEnded(boolean waitsForSwapWrites) {
+    inSetup = false;
     kills = applies && !waitsForSwapWrites;
   }
 
@@ -72,11 +74,27 @@ final class NoProgress {
     boolean sleeps = job.isGlobal() && isThrottled();
     if (sleeps) {
       congestion.sleep(job);
-      // The timeout is one jiffy. A timer never expires early, so the timer wheel adds another.
-      end = (end / Memory.TICK_NANOS + 2) * Memory.TICK_NANOS;
+      end = afterJiffy(end);
     }
     clock.tellAfter(end - clock.now(), self, new NoProgressEnded(job.number, sleeps));
     return true;
+  }
+
+  /**
+   * In the setup phase, a charge at a cgroup's limit sleeps for a jiffy where Linux would kill, as
+   * it does in the recorder's guest. A retry after each write would issue many small requests.
+   */
+  void sleepInSetup(ReclaimJob job, PendingCharge charge) {
+    if (applies && inSetup && !job.isGlobal() && !congestion.holdsWrites()) {
+      charge.sleepsUntil = afterJiffy(clock.now());
+      charge.tryAfresh();
+      clock.tellAfter(charge.sleepsUntil - clock.now(), self, new MemoryMessage.SetupSleepEnded());
+    }
+  }
+
+  /** The end of a timeout of one jiffy. A timer never expires early, so the wheel adds another. */
+  private static long afterJiffy(long from) {
+    return (from / Memory.TICK_NANOS + 2) * Memory.TICK_NANOS;
   }
 
   /** The opposite of {@code skip_throttle_noprogress}. */

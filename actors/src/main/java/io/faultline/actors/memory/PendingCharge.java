@@ -88,6 +88,9 @@ final class PendingCharge implements Requester {
   /** Whether the swap cache has said so, since the last frame or kill. */
   boolean nothingIsRead;
 
+  /** While it is stalled, it is not served before this time. */
+  long sleepsUntil;
+
   final FailingReclaims failing = new FailingReclaims();
 
   /** The task whose memory stall its reclaim is, or {@link MemoryMessage#NO_TASK}. */
