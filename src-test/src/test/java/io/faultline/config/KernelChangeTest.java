@@ -41,6 +41,24 @@ class KernelChangeTest {
   }
 
   @Test
+  void aPlugMergesIntoItsOldestRequestOnlyBetweenTwoCommits() {
+    assertThat(
+            List.of(
+                "6.12.24", "6.12.25", "6.12.34", "6.12.35", "6.12", "6.13", "6.15.3", "6.15.4",
+                "6.16"))
+        .filteredOn(name -> KernelRule.PLUG_TRIES_OLDEST.in(KernelVersion.named(name).kernel()))
+        .containsExactly("6.12.25", "6.12.34", "6.13", "6.15.3");
+    assertThat(only("6.12.30", "6.12.40", KernelRule.PLUG_TRIES_OLDEST).settings())
+        .containsExactly("rules.plug-tries-oldest=false");
+  }
+
+  @Test
+  void linux54HasTheLookupOfSwapoffSince232() {
+    assertThat(only("5.4.231", "5.4.232", KernelRule.SWAPOFF_VARIANT).settings())
+        .containsExactly("rules.swapoff-variant=lookup-correct");
+  }
+
+  @Test
   void everyLineOfTheCommitsBelongsToAChange() {
     assertThat(
             history().stream()
