@@ -22,7 +22,12 @@ public final class KernelVersion {
 
   /** A range, a list or stray punctuation, which would otherwise pass for a vendor's suffix. */
   private static final Pattern NO_SUFFIX =
-      Pattern.compile(".*[;,'\"”’]\\h*|\\.|\\h*(\\.\\.|…).*|\\h*([\\h,;/:–]|to)\\h*v?\\d\\.\\d.*");
+      Pattern.compile(
+          ".*[;,'\"”’]\\h*|\\.|\\h*(\\.\\.|…).*|\\h*([\\h,;/:–]|to|or|and|vs\\.?|[-=]>)\\h*v?\\d\\.\\d.*");
+
+  /** The rest of a number with a look-alike or a space in it, or a character beyond ASCII. */
+  private static final Pattern MISTYPED =
+      Pattern.compile("[OoIl][\\d.]*|\\h+\\d+|.*[^\\p{ASCII}\\h].*");
 
   private static final Pattern DASHED_RANGE =
       Pattern.compile("v?\\d\\.\\d+\\h*-\\h*v?[3-9]\\.\\d+");
@@ -56,6 +61,7 @@ public final class KernelVersion {
     Matcher parts = PARTS.matcher(typed);
     return Release.of(typed)
         .filter(release -> parts.matches() && !NO_SUFFIX.matcher(parts.group("suffix")).matches())
+        .filter(release -> !MISTYPED.matcher(parts.group("suffix")).matches())
         .filter(release -> !DASHED_RANGE.matcher(typed).matches())
         .map(release -> new KernelVersion(typed, release, parts));
   }

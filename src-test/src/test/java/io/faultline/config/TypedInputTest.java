@@ -68,6 +68,11 @@ class TypedInputTest {
           machine.cpus = 4;                      | not 4;; remove the semicolon
           ; a comment~seed = 2                   | line 5: a comment starts with #
           kernel = "6.10";                       | not 6.10;; remove the semicolon
+          kernel = "6.1O"                        | must be a version from
+          kernel = "6.1 0"                       | must be a version from
+          kernel = "6.1\u200b2"                  | U+200B (zero width space)
+          kernel = "6.10—6.12"                   | to run several
+          kernel = "6.10 or 6.12"                | to run several
           kernel = “6.10”                        | use straight double quotes
           kernel = '6.10'                        | use straight double quotes
           interleaving = “parallel:2”            | line 5: use straight double quotes
@@ -163,6 +168,8 @@ class TypedInputTest {
           axes.kernel { from = 6.1, to = 6.25, step = 1 }      | not 6.25
           axes.kernel { from = 6.1.5, to = 6.12.5, step = 1 }  | two updates of one release
           axes.processes.p.vmas.v.pages = [512, 1,024]         | the comma in 1,024 separates two values
+          axes.devices.d.write-error-rate = [0,001]            | write 0.001 with a point
+          axes.devices.d.spread = [1,05]                       | write 1.05 with a point
           axes.processes.p.vmas.v.pages = [500, 1.000]         | must be written as 1 or 1000
           axes.swap.s.size = [4MiB, 16.000KiB]                 | must be written as 16KiB or 16000KiB
           axes.machine.cpus { from = 1, to = 2.000, step = 1 } | must be written as 2 or 2000

@@ -101,6 +101,13 @@ public final class TypingSlip {
             "the comma in %s,%s separates two values; write %s%s without it"
                 .formatted(before, word, before, word));
       }
+      if (word.startsWith("0")
+          && word.matches("0\\d+\\h*\\p{L}*")
+          && before.matches("0|[1-9]\\d*")) {
+        return Optional.of(
+            "the comma in %1$s,%2$s separates two values; write %1$s.%2$s with a point"
+                .formatted(before, word));
+      }
     }
     return Optional.empty();
   }
