@@ -245,6 +245,7 @@ public final class CompareCommand implements Callable<Integer> {
     print(commandLine, format.render(table, Terminal.here()));
     if (format == TableFormat.CSV) {
       result.warnings().forEach(Progress.listener(commandLine.getErr())::tell);
+      result.idleSettings().forEach(Progress.listener(commandLine.getErr())::tell);
     }
     if (directory != null) {
       Map<String, String> files = new LinkedHashMap<>();

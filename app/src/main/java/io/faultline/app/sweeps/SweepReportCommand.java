@@ -157,6 +157,11 @@ public final class SweepReportCommand implements Callable<Integer> {
         if (!report.startNote().isEmpty()) {
           Progress.listener(commandLine.getErr()).tell(report.startNote().strip());
         }
+        if (format == TableFormat.CSV) { // It has no place for sentences.
+          report
+              .idleSettings(metrics.contains(PatchTable.TIME) ? report.metrics() : chosen(report))
+              .forEach(Progress.listener(commandLine.getErr())::tell);
+        }
         return format.render(
             workloads.table(compared(report), Invocation.words(commandLine)).with(evidence),
             Terminal.here());

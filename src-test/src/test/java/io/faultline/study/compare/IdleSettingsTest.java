@@ -119,6 +119,12 @@ class IdleSettingsTest {
           .as(command)
           .contains("chose none of the readahead windows", "placement=slots", "had no effect");
     }
+    for (String command :
+        List.of("compare" + common + "--vary readahead.algorithm=kernel,leap", "report " + swept)) {
+      Typed csv = Typed.typed((command + " --format csv").split(" ", -1));
+      assertThat(csv.err()).as(command).contains("chose none", "had no effect");
+      assertThat(csv.out()).startsWith("workload,").doesNotContain("no effect");
+    }
     assertThat(
             printed(
                 "compare"

@@ -63,8 +63,13 @@ public record ComparisonResult(
     workloads.forEach(workload -> lines.addAll(workload.evidence().warnings()));
     lines.addAll(ComparedHeadline.of(this));
     lines.addAll(warnings);
-    lines.addAll(IdleSettings.notes(baseFirst(), metrics));
+    lines.addAll(idleSettings());
     return lines;
+  }
+
+  /** The notes of {@link IdleSettings}. */
+  public List<String> idleSettings() {
+    return IdleSettings.notes(baseFirst(), metrics);
   }
 
   /** This result with its warnings, which can take a few more runs. */
