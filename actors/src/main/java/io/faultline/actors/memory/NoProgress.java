@@ -22,6 +22,9 @@ final class NoProgress {
    */
   private static final long VISIT_NANOS = 800;
 
+  /** After a second, a charge waits for the next write, so that a stuck drive causes no polling. */
+  private static final int MOST_SETUP_SLEEPS = 125;
+
   private final MemoryState state;
   private final Kswapd kswapd;
   private final Congestion congestion;
@@ -85,7 +88,11 @@ final class NoProgress {
    * it does in the recorder's guest. A retry after each write would issue many small requests.
    */
   void sleepInSetup(ReclaimJob job, PendingCharge charge) {
-    if (applies && inSetup && !job.isGlobal() && !congestion.holdsWrites()) {
+    if (applies
+        && inSetup
+        && !job.isGlobal()
+        && !congestion.holdsWrites()
+        && charge.setupSleeps++ < MOST_SETUP_SLEEPS) {
       charge.sleepsUntil = afterJiffy(clock.now());
       charge.tryAfresh();
       clock.tellAfter(charge.sleepsUntil - clock.now(), self, new MemoryMessage.SetupSleepEnded());

@@ -91,6 +91,9 @@ final class PendingCharge implements Requester {
   /** While it is stalled, it is not served before this time. */
   long sleepsUntil;
 
+  /** How often it has slept instead of causing a kill in the setup phase. */
+  int setupSleeps;
+
   final FailingReclaims failing = new FailingReclaims();
 
   /** The task whose memory stall its reclaim is, or {@link MemoryMessage#NO_TASK}. */
