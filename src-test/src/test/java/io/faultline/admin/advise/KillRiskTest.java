@@ -57,8 +57,8 @@ class KillRiskTest {
   void everyKillInTheFindingsHasAWarning() throws IOException {
     List<String> commits =
         Files.readAllLines(Path.of("../docs/findings.md")).stream()
-            .filter(row -> row.matches("\\|[^|]*kill.*\\| [0-9a-f]{12} \\|.*"))
-            .map(row -> row.split("\\|", -1)[3].strip())
+            .filter(row -> row.matches("\\|[^|]*kill.*\\| [0-9a-f]{12}( and \\w+)? \\|.*"))
+            .map(row -> row.split("\\|", -1)[3].strip().substring(0, 12))
             .toList();
 
     assertThat(commits).hasSameSizeAs(KillRisk.values());

@@ -107,7 +107,8 @@ class MissingValuesTest {
   @Test
   void theKernelsHeuristicAsAnActorIsNotCreditedWithEndingACollapse() {
     assertThat(command("compare", "--vary", "readahead.algorithm=hits," + ACTOR, "--seeds", "2"))
-        .startsWith("No metric differs significantly")
+        .startsWith("Changing readahead.algorithm from hits to " + ACTOR + " had no effect")
+        .contains("No metric differs significantly")
         .contains("collapsed has no value in 2 of 4 runs", "ledger.crossTalk has no value");
   }
 

@@ -88,7 +88,7 @@ class OldestGenerationTest {
   }
 
   @Test
-  void aPageThatWaitsToBeActivatedCountsAsUsedIfItIsTaken() {
+  void aPageThatWaitsToBeActivatedIsPinnedIfItIsTaken() {
     MultiGenerationLru lru = lru("6.12");
     int young = charged(lru, MemoryMessage.NEVER_EVICTED);
     int old = charged(lru, MemoryMessage.NEVER_EVICTED);
@@ -96,7 +96,7 @@ class OldestGenerationTest {
     lru.foundYoung(job, new int[] {young}, 0, NONE);
 
     assertThat(taken(lru)).containsExactly(young, old);
-    assertThat(state.frames().referenced(young)).isTrue();
-    assertThat(state.frames().referenced(old)).isFalse();
+    assertThat(lru.pins(young)).isTrue();
+    assertThat(lru.pins(old)).isFalse();
   }
 }
