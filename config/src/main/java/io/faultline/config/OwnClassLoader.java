@@ -26,7 +26,8 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.jar.JarFile;
 import java.util.jar.Manifest;
 import org.jspecify.annotations.Nullable;
@@ -53,12 +54,12 @@ final class OwnClassLoader extends URLClassLoader {
   /** The class path as the user gave it. */
   final String classPath;
 
-  private final Map<String, Stored> stored = new ConcurrentHashMap<>();
+  private final Map<String, Stored> stored = new ConcurrentSkipListMap<>();
 
   /** The files of the classes and resources that were loaded, and those that a fingerprint has. */
-  private final Set<String> used = ConcurrentHashMap.newKeySet();
+  private final Set<String> used = new ConcurrentSkipListSet<>();
 
-  private final Set<String> covered = ConcurrentHashMap.newKeySet();
+  private final Set<String> covered = new ConcurrentSkipListSet<>();
 
   private final Map<String, Optional<String>> fingerprints = new TreeMap<>();
 

@@ -134,7 +134,7 @@ final class UnusedParts {
   private static Set<String> valuesOf(Map<String, Set<String>> references, String... keys) {
     Set<String> words = new TreeSet<>();
     for (String key : keys) {
-      words.addAll(references.getOrDefault(key, Set.of()));
+      words.addAll(references.getOrDefault(key, new TreeSet<>()));
     }
     return words;
   }
