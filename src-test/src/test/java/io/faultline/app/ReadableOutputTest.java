@@ -115,7 +115,8 @@ class ReadableOutputTest {
     String same = COMPARE + "vm.watermark_scale_factor=10,11";
 
     assertThat(printed(0, same))
-        .startsWith("No metric differs significantly from vm.watermark_scale_factor=10")
+        .startsWith("Changing vm.watermark_scale_factor from 10 to 11 had no effect")
+        .contains("\nNo metric differs significantly from vm.watermark_scale_factor=10")
         .doesNotContain("\npgmajfault\n");
     assertThat(printed(0, same, "--all")).contains("\npgmajfault\n");
     assertThat(printed(0, same, "--metric", "slowest", "--metric", "pgmajfault"))
