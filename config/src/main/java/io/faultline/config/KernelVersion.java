@@ -143,15 +143,15 @@ public final class KernelVersion {
     }
     String own =
         exact
-            ? emulated
-            : "%s, which Faultline takes for %s.%d%s"
+            ? emulated + " does not"
+            : "The plain %s does not, because it stands for %s.%d%s"
                 .formatted(
                     release,
                     release,
                     update,
                     StableSeries.gaps(release).isEmpty() ? "" : " without some backports");
     return Optional.of(
-        "%s is %s, which has %s, unlike %s; to emulate the same kernel, set kernel=%s"
+        "%s is %s, which has %s. %s. To emulate the same kernel, set kernel=%s"
             .formatted(role, other.emulated, String.join(" and ", rules), own, other.emulated));
   }
 
