@@ -487,6 +487,7 @@ final class ShrinkFolioList {
       int[] mapped = batch.framesOfPages(part, batch.vma(first(part)));
       int[] heads = frames.heads(mapped);
       long[] entries = batch.newEntries(part);
+      int[] pinned = batch.frames(part & batch.pinned);
       vma(batch, part)
           .tell(
               new Unmap(
@@ -498,7 +499,7 @@ final class ShrinkFolioList {
                   entries,
                   evictionAge,
                   tiers(heads),
-                  batch.frames(part & batch.pinned)));
+                  pinned));
       rest &= ~part;
     }
   }
