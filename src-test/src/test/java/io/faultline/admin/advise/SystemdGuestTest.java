@@ -111,9 +111,9 @@ class SystemdGuestTest {
         """
             .formatted(rule, rule.replace("vda", "vdc"), Path.of(file).getParent(), order, file);
     return Map.of(
-        "try.sh", String.join("\n", change.commands()) + "\n",
-        "undo.sh", String.join("\n", change.undo()) + "\n",
-        "persist.sh", persist);
+        "try.sh", "#!/bin/sh\n" + String.join("\n", change.commands()) + "\n",
+        "undo.sh", "#!/bin/sh\n" + String.join("\n", change.undo()) + "\n",
+        "persist.sh", "#!/bin/sh\n" + persist);
   }
 
   private static final List<Case> CASES =
