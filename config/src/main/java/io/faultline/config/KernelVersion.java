@@ -29,8 +29,10 @@ public final class KernelVersion {
   private static final Pattern MISTYPED =
       Pattern.compile("[OoIl][\\d.]*|\\h+\\d+|.*[^\\p{ASCII}\\h].*");
 
+  /** With three numbers, the major versions must agree, because a vendor may append its own. */
   private static final Pattern DASHED_RANGE =
-      Pattern.compile("v?\\d\\.\\d+\\h*-\\h*v?[3-9]\\.\\d+");
+      Pattern.compile(
+          "v?\\d\\.\\d+\\h*-\\h*v?[3-9]\\.\\d+|v?(\\d)\\.\\d+\\.\\d+-v?\\1\\.\\d+\\.\\d+");
 
   /** What scripts/setlocalversion appends to a build from Git. */
   private static final Pattern OWN_BUILD =

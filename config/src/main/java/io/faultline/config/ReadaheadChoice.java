@@ -44,8 +44,14 @@ public final class ReadaheadChoice {
    * @param kernels what the kernel would choose
    */
   static ReadaheadSpec read(Section root, ReadaheadSpec kernels) {
-    Section section = root.section(KEY, WORDS).overTemplate(KEY);
+    Section section = root.section(KEY, WORDS, ReadaheadChoice::hint).overTemplate(KEY);
     return new ReadaheadChoice(section, kernels).resolved();
+  }
+
+  private static String hint(String word) {
+    return ReadaheadSpec.ALGORITHMS.contains(word) || UserClasses.isName(word, WORDS.keySet())
+        ? "; to choose a heuristic, set %s.%s".formatted(KEY, ALGORITHM)
+        : Section.meant(word, List.copyOf(WORDS.keySet()));
   }
 
   /** The object that a word under the key stands for; empty if the value is no such word. */

@@ -106,6 +106,7 @@ class ReadaheadChoiceTest {
       textBlock =
           """
           readahead=clustr                                        | readahead must be kernel, cluster, vma or an object { ... }, not clustr; did you mean cluster?
+          readahead=li-2012                                       | readahead must be kernel, cluster, vma or an object { ... }, not li-2012; to choose a heuristic, set readahead.algorithm
           readahead=3                                             | readahead must be kernel, cluster, vma or an object { ... }, not 3
           readahead=[]                                            | readahead must be kernel, cluster, vma or an object { ... }, not a list
           readahead.algoritm=leap                                 | unknown key readahead.algoritm; the nearest known key is readahead.algorithm

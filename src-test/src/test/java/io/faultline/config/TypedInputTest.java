@@ -81,6 +81,7 @@ class TypedInputTest {
           interleaving = "parallel:1000"         | from 1 to 999
           kernel = "6.10..6.12"                  | to run several, use compare
           kernel = "6.10-6.12"                   | to run several, use compare
+          kernel = "6.1.0-6.12.0"                | to run several, use compare
           kernel = "6.10, 6.12"                  | to run several, use compare
           machine.memory = 8gb                   | did you mean 8GiB?
           machine.memory = 512 KB                | did you mean 512KiB?

@@ -101,6 +101,11 @@ final class NodeOptions {
               file.settings());
       Protection.check(settings, file);
       return settings;
+    } catch (ConfigException.UnresolvedSubstitution e) {
+      throw new ConfigError(
+          "--akka-config %s: %s; define it in the file, or set it in the environment"
+              .formatted(name, Failures.oneLine(e.getMessage())),
+          e);
     } catch (ConfigException | ConfigError e) {
       throw new ConfigError(
           (name == null ? "" : "--akka-config " + name + ": ") + Failures.oneLine(e.getMessage()),

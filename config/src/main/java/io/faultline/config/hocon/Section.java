@@ -23,6 +23,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -327,8 +328,9 @@ public final class Section {
    * The object at a key that must be there, or that which one of a few words stands for.
    *
    * @param words the words and the objects they stand for
+   * @param hint ends the message for any other word
    */
-  public Section section(String key, Map<String, ConfigObject> words) {
+  public Section section(String key, Map<String, ConfigObject> words, UnaryOperator<String> hint) {
     String what = String.join(", ", words.keySet()) + " or an object { ... }";
     ConfigValue value = value(key, what);
     if (value instanceof ConfigObject) {
@@ -337,10 +339,7 @@ public final class Section {
     String text = scalar(key, what);
     ConfigObject object = words.get(text);
     if (object == null) {
-      wrong(
-          key,
-          () ->
-              "must be " + what + ", not " + shown(key) + meant(text, List.copyOf(words.keySet())));
+      wrong(key, () -> "must be " + what + ", not " + shown(key) + hint.apply(text));
       return opened(ConfigFactory.empty().root(), key);
     }
     return opened(object, key);

@@ -186,4 +186,15 @@ class NodeOptionsTest {
     assertThat(refused.exitCode()).isEqualTo(2);
     assertThat(refused.err()).contains(typo, "tranport has no effect").hasLineCount(1);
   }
+
+  @Test
+  void anUnsetVariableIsNamedWithWhereToSetIt() throws IOException {
+    String unset = file("unset.conf", "akka.loglevel = ${FAULTLINE_TEST_UNSET}");
+    Typed refused = typed("sweep-status", "--join", "127.0.0.1:26199", "--akka-config", unset);
+
+    assertThat(refused.exitCode()).isEqualTo(2);
+    assertThat(refused.err())
+        .contains("FAULTLINE_TEST_UNSET", "set it in the environment")
+        .hasLineCount(1);
+  }
 }
