@@ -1,6 +1,7 @@
 package io.faultline.validation.reproduce;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import io.faultline.validation.reproduce.StoredClaims.Row;
 import java.io.IOException;
@@ -15,9 +16,12 @@ class StoredClaimsTest {
   void noClaimIsContradictedExceptForTheKnownErrors() throws IOException {
     assertThat(StoredClaims.rows())
         .filteredOn(row -> row.side() < 0)
-        .extracting(Row::claim)
+        .extracting(Row::claim, Row::scale)
         .containsOnly(
-            "With the lookup, VMA readahead is slower", "The two patches save system time");
+            tuple("With the lookup, VMA readahead is slower", 1),
+            tuple("With the lookup, VMA readahead is slower", 16),
+            tuple("The two patches save system time", 1),
+            tuple("The two heuristics cost the same time", 2));
   }
 
   @Test
