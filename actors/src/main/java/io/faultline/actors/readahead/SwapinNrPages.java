@@ -28,7 +28,8 @@ public final class SwapinNrPages {
   public static int pages(long prevOffset, long offset, int hits, int maxPages, int prevWin) {
     long pages;
     if (hits == 0) {
-      pages = offset == prevOffset + 1 || offset == prevOffset - 1 ? 2 : 1;
+      boolean adjacent = offset == prevOffset + 1 || offset == prevOffset - 1;
+      pages = adjacent ? 2 : 1;
     } else {
       long wanted = Math.max(hits + 2L, SMALLEST_WINDOW_WITH_HITS);
       pages = Long.highestOneBit(wanted - 1) << 1;
