@@ -11,22 +11,18 @@ import io.faultline.config.SwapAreaSpec;
 import io.faultline.config.TracedObjects;
 import io.faultline.config.VmaSpec;
 import io.faultline.config.scaling.Overload;
-import io.faultline.config.scaling.Scaling;
+import io.faultline.study.compare.ScaledRuns;
 import io.faultline.study.compare.Scales;
 import io.faultline.study.runs.Plan;
-import io.faultline.study.runs.QueuedRun;
 import io.faultline.study.runs.RunResult;
 import io.faultline.study.runs.Runner;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.HashSet;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
@@ -60,19 +56,13 @@ final class Trials {
   private double leastCost = Double.POSITIVE_INFINITY;
   private final Set<Follower> warned = new HashSet<>();
   private final int divisor;
-  private final Scaling scaling;
+  private final ScaledRuns<Experience> runs;
   private final @Nullable Trials larger;
   private final AtomicLong done = new AtomicLong();
   private final ExperimentReader reader;
-  private final Runner runner;
   private @Nullable Experience current;
   private Set<String> doomed = Set.of();
   private boolean postponementCounts;
-  private final Map<String, Experience> known = new HashMap<>();
-
-  /** Runs that the search has not asked for yet. Until it does, they count only as progress. */
-  private final Map<String, QueuedRun<Experience>> expected = new HashMap<>();
-
   private final Map<List<String>, Experiment> recentlyRead = new LinkedHashMap<>();
 
   Trials(ExperimentReader reader, Runner runner, Goal goal, Host host) {
@@ -88,14 +78,13 @@ final class Trials {
       ExperimentReader reader, Runner runner, Goal goal, Host host, Scales scales, int divisor) {
     this.scales = scales;
     this.divisor = divisor;
-    this.scaling = new Scaling(1.0 / divisor);
+    this.runs = new ScaledRuns<>(runner, divisor, batch -> runner.enqueue(batch, this::experience));
     this.larger =
         divisor == scales.confirmation()
             ? null
             : new Trials(reader, runner, goal, host, scales, scales.confirmation());
     this.host = host;
     this.reader = reader;
-    this.runner = runner;
     this.goal = goal;
     this.stated = reader.read();
   }
@@ -130,12 +119,12 @@ final class Trials {
   }
 
   int runs() {
-    return known.size() + (larger == null ? 0 : larger.runs());
+    return runs.made().size() + (larger == null ? 0 : larger.runs());
   }
 
   /** What the runs so far have cost: unlike their time, the same on every host. */
   long messages() {
-    return known.values().stream().mapToLong(Experience::messages).sum();
+    return runs.made().stream().mapToLong(Experience::messages).sum();
   }
 
   /** The values of a knob that the kernel and the host allow, given the other knobs. */
@@ -237,12 +226,15 @@ final class Trials {
       throws InterruptedException {
     List<Experiment> full = settings.stream().map(turned -> trimmed(turned, scale)).toList();
     warnOfShrinker(full, follower);
-    return emulate(full.stream().map(scaling::of).toList(), firstSeed, seeds);
+    return emulate(full.stream().map(runs.scaling()::of).toList(), firstSeed, seeds);
   }
 
   /** Warns a follower once. A candidate can turn on a shrinker that the current settings lack. */
   void warnOfShrinker(List<Experiment> full, Follower listener) {
-    scaling.shrinkerWarning(full).filter(warning -> warned.add(listener)).ifPresent(listener::tell);
+    runs.scaling()
+        .shrinkerWarning(full)
+        .filter(warning -> warned.add(listener))
+        .ifPresent(listener::tell);
   }
 
   /**
@@ -282,7 +274,7 @@ final class Trials {
 
   /** The experiment of a setting at the size at which it is emulated. */
   Experiment asRun(Map<Knob, String> setting) {
-    return scaling.of(trimmed(setting, CpuCostScale.AS_SET));
+    return runs.scaling().of(trimmed(setting, CpuCostScale.AS_SET));
   }
 
   /**
@@ -291,7 +283,7 @@ final class Trials {
    * this.
    */
   void expect(Stream<Map<Knob, String>> settings, int firstSeed, int seeds) {
-    startAhead(settings.flatMap(setting -> seeded(asRun(setting), firstSeed, seeds).stream()));
+    runs.expect(settings.flatMap(setting -> seeded(asRun(setting), firstSeed, seeds).stream()));
   }
 
   /**
@@ -299,7 +291,7 @@ final class Trials {
    */
   void expectConfirmation(
       List<Map<Knob, String>> settings, Map<Knob, String> confirmed, int seeds) {
-    startAhead(
+    runs.expect(
         Stream.concat(
             settings.stream().flatMap(setting -> seeded(asRun(setting), 0, 1).stream()),
             Stream.of(confirmed)
@@ -308,30 +300,7 @@ final class Trials {
 
   /** Announces calls of {@link #stressed}. */
   void expectStressed(Map<Knob, String> setting, Collection<Stress> stresses) {
-    startAhead(stresses.stream().flatMap(stress -> seeded(under(stress, setting), 0, 1).stream()));
-  }
-
-  private void startAhead(Stream<Experiment> runs) {
-    if (!runner.canRunAhead()) {
-      return;
-    }
-    expected.values().removeIf(runner::withdraw);
-    try {
-      runs.forEachOrdered(
-          run -> {
-            String key = run.sha256();
-            if (!known.containsKey(key)) {
-              enqueue(key, run);
-            }
-          });
-    } catch (ConfigError refused) {
-      // The search reports it if it really asks for that run.
-    }
-  }
-
-  private QueuedRun<Experience> enqueue(String key, Experiment run) {
-    return expected.computeIfAbsent(
-        key, absent -> runner.enqueue(List.of(run), this::experience).get(0));
+    runs.expect(stresses.stream().flatMap(stress -> seeded(under(stress, setting), 0, 1).stream()));
   }
 
   private List<Experiment> seeded(Experiment experiment, int firstSeed, int seeds) {
@@ -340,33 +309,12 @@ final class Trials {
 
   private List<List<Experience>> emulate(List<Experiment> experiments, int firstSeed, int seeds)
       throws InterruptedException {
-    Map<String, Experiment> wanted = new LinkedHashMap<>();
-    List<List<String>> keys = new ArrayList<>();
-    for (Experiment experiment : experiments) {
-      List<String> row = new ArrayList<>();
-      for (Experiment run : seeded(experiment, firstSeed, seeds)) {
-        String key = run.sha256();
-        wanted.put(key, run);
-        row.add(key);
-      }
-      keys.add(row);
-    }
-    wanted.keySet().removeAll(known.keySet());
-    Iterator<Experience> results = runner.reusingRuntimes(() -> await(wanted)).iterator();
-    wanted.keySet().forEach(key -> known.put(key, results.next()));
-    return keys.stream()
-        .map(row -> row.stream().map(key -> Objects.requireNonNull(known.get(key))).toList())
+    List<Experience> all =
+        runs.get(
+            experiments.stream().flatMap(each -> seeded(each, firstSeed, seeds).stream()).toList());
+    return IntStream.range(0, experiments.size())
+        .mapToObj(i -> all.subList(i * seeds, (i + 1) * seeds))
         .toList();
-  }
-
-  private List<Experience> await(Map<String, Experiment> wanted) throws InterruptedException {
-    if (!expected.keySet().containsAll(wanted.keySet())) {
-      expected.values().removeIf(runner::withdraw); // The search has taken another way.
-    }
-    List<QueuedRun<Experience>> runs = new ArrayList<>();
-    wanted.forEach((key, run) -> runs.add(enqueue(key, run)));
-    expected.keySet().removeAll(wanted.keySet());
-    return runner.await(runs);
   }
 
   private Experience experience(RunResult result) {

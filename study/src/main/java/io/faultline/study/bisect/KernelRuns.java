@@ -4,13 +4,12 @@ import io.faultline.config.ConfigError;
 import io.faultline.config.Experiment;
 import io.faultline.config.ExperimentReader;
 import io.faultline.config.Kernel;
-import io.faultline.config.scaling.Scaling;
 import io.faultline.study.compare.ElapsedTime;
-import io.faultline.study.compare.Extrapolation;
 import io.faultline.study.compare.MeasuredRun;
 import io.faultline.study.compare.Metrics;
 import io.faultline.study.compare.MetricsReduction;
 import io.faultline.study.compare.Reading;
+import io.faultline.study.compare.ScaledRuns;
 import io.faultline.study.compare.WorkloadRuns.Side;
 import io.faultline.study.grade.Unrecorded;
 import io.faultline.study.output.Failures;
@@ -47,7 +46,7 @@ public final class KernelRuns {
   private final Predicate<String> kept;
   private final Runner runner;
   private final int divisor;
-  private final Scaling scaling;
+  private final ScaledRuns<Reading> scaled;
   private final Map<Variant, Experiment> experiments = new HashMap<>();
   private final Map<Run, Reading> readings = new LinkedHashMap<>();
 
@@ -67,7 +66,7 @@ public final class KernelRuns {
     this.kept = kept;
     this.runner = runner;
     this.divisor = divisor;
-    this.scaling = new Scaling(1.0 / divisor);
+    this.scaled = ScaledRuns.of(runner, divisor, new MetricsReduction<>(kept, KernelRuns::reading));
   }
 
   /** New runs of one part in so many of the workload, with values for the full size. */
@@ -98,13 +97,8 @@ public final class KernelRuns {
     }
     int before = runner.runsDone();
     try (var progress = listener.count(what, missing.size(), () -> runner.runsDone() - before)) {
-      Iterator<Reading> results =
-          runner
-              .run(List.copyOf(missing.values()), new MetricsReduction<>(kept, KernelRuns::reading))
-              .iterator();
-      missing
-          .keySet()
-          .forEach(run -> readings.put(run, Extrapolation.toFullSize(results.next(), divisor)));
+      Iterator<Reading> results = scaled.get(List.copyOf(missing.values())).iterator();
+      missing.keySet().forEach(run -> readings.put(run, results.next()));
     }
   }
 
@@ -155,6 +149,6 @@ public final class KernelRuns {
   }
 
   private Experiment on(Variant variant) {
-    return scaling.of(variant.read(workload));
+    return scaled.scaling().of(variant.read(workload));
   }
 }

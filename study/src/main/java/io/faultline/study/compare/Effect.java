@@ -114,6 +114,16 @@ public record Effect(
   }
 
   /**
+   * This effect as one of several looks at a growing sample, which may use only a share of the
+   * significance level. If the shares of all looks add up to 1, the study may stop at any of them.
+   */
+  public Effect withShareOfLevel(double share) {
+    double raised = Math.min(1, p / share);
+    return new Effect(
+        change, whole -> intervals.apply(whole * share), level, raised, raised, basis, rule);
+  }
+
+  /**
    * The confidence interval of the change. After a test, it excludes 0 exactly if the change is
    * significant. It is empty with too few seeds, or if only the base is 0.
    */

@@ -8,10 +8,7 @@ import io.faultline.study.report.NoiseCheck;
 import io.faultline.study.report.SharingVerdict;
 import io.faultline.study.runs.Runner;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -25,9 +22,6 @@ final class NoiseWarnings {
   private final ComparisonResult result;
   private final Runner runner;
 
-  /** The noisy runs so far, because all variants have the same base. */
-  private final Map<Experiment, Reading> readings = new HashMap<>();
-
   NoiseWarnings(ComparisonResult result, Runner runner) {
     this.result = result;
     this.runner = runner;
@@ -38,11 +32,15 @@ final class NoiseWarnings {
     List<String> warnings = new ArrayList<>();
     List<WorkloadRuns> workloads = new ArrayList<>();
     for (WorkloadRuns workload : result.workloads()) {
-      readings.clear();
+      ScaledRuns<Reading> noisy =
+          ScaledRuns.of(
+              runner,
+              1,
+              new MetricsReduction<>(times(workload)::contains, run -> run.reading(false)));
       List<WorkloadRuns.Side> sides = new ArrayList<>();
       for (WorkloadRuns.Side side : workload.sides()) {
         Optional<String> warning =
-            sides.size() == result.baseline() ? Optional.empty() : warning(workload, side);
+            sides.size() == result.baseline() ? Optional.empty() : warning(workload, side, noisy);
         warning.ifPresent(warnings::add);
         sides.add(warning.isPresent() ? side.with(Unrecorded.CONSTANT_DRIVE) : side);
       }
@@ -51,7 +49,8 @@ final class NoiseWarnings {
     return new ComparisonResult(workloads, result.baseline(), result.metrics(), warnings);
   }
 
-  private Optional<String> warning(WorkloadRuns workload, WorkloadRuns.Side side)
+  private Optional<String> warning(
+      WorkloadRuns workload, WorkloadRuns.Side side, ScaledRuns<Reading> noisy)
       throws InterruptedException {
     WorkloadRuns.Side base = workload.side(result.baseline());
     Experiment before = base.experiment();
@@ -61,8 +60,7 @@ final class NoiseWarnings {
         || !(changesSharing(before, after) || changesCollapse(base, side))) {
       return Optional.empty();
     }
-    List<String> times = times(workload);
-    for (String metric : times) {
+    for (String metric : times(workload)) {
       // Too few seeds for significance do not excuse a large difference from the check.
       double ratio = side.sample(metric).average() / base.sample(metric).average();
       if (ratio > 0
@@ -74,7 +72,7 @@ final class NoiseWarnings {
                 before,
                 ratio,
                 NoiseCheck.SEEDS,
-                (one, other) -> ratio(one, other, metric, times))
+                (one, other) -> ratio(noisy.get(List.of(one, other)), metric))
             .flatMap(check -> check.warning(subject(workload, side, metric)));
       }
     }
@@ -103,19 +101,9 @@ final class NoiseWarnings {
     return Math.abs(base.sample(COLLAPSED).average() - side.sample(COLLAPSED).average()) >= 0.5;
   }
 
-  private double ratio(Experiment one, Experiment other, String metric, List<String> kept)
-      throws InterruptedException {
-    List<Experiment> missing =
-        Stream.of(one, other).filter(each -> !readings.containsKey(each)).toList();
-    List<Reading> made = runner.run(missing, MetricsReduction.reading(kept::contains, false));
-    for (int i = 0; i < made.size(); i++) {
-      readings.put(missing.get(i), made.get(i));
-    }
-    return value(one, metric) / value(other, metric);
-  }
-
-  private double value(Experiment run, String metric) {
-    return Objects.requireNonNull(readings.get(run)).figures().getOrDefault(metric, Double.NaN);
+  private static double ratio(List<Reading> pair, String metric) {
+    return pair.get(0).figures().getOrDefault(metric, Double.NaN)
+        / pair.get(1).figures().getOrDefault(metric, Double.NaN);
   }
 
   private String subject(WorkloadRuns workload, WorkloadRuns.Side side, String metric) {

@@ -36,13 +36,25 @@ public record WorkloadRuns(String name, List<Side> sides) {
    * @param experiment null if the settings were refused, or the runs were read from a file
    * @param refusal why the settings do not apply to the workload; null if they do
    * @param unrecorded what no recording covers, besides what the experiment and the runs show
+   * @param shareOfLevel see {@link Effect#withShareOfLevel}; 1 if the seeds were fixed in advance
    */
   public record Side(
       Map<String, String> settings,
       @Nullable Experiment experiment,
       List<Reading> runs,
       @Nullable String refusal,
-      Set<Unrecorded> unrecorded) {
+      Set<Unrecorded> unrecorded,
+      double shareOfLevel) {
+
+    /** A side whose number of seeds was fixed in advance. */
+    public Side(
+        Map<String, String> settings,
+        @Nullable Experiment experiment,
+        List<Reading> runs,
+        @Nullable String refusal,
+        Set<Unrecorded> unrecorded) {
+      this(settings, experiment, runs, refusal, unrecorded, 1);
+    }
 
     /** A side that its experiment describes in full. */
     public Side(
@@ -61,7 +73,12 @@ public record WorkloadRuns(String name, List<Side> sides) {
     /** The same side with a further reason why its verdicts are not validated. */
     public Side with(Unrecorded reason) {
       return new Side(
-          settings, experiment, runs, refusal, Unrecorded.union(unrecorded, Set.of(reason)));
+          settings,
+          experiment,
+          runs,
+          refusal,
+          Unrecorded.union(unrecorded, Set.of(reason)),
+          shareOfLevel);
     }
 
     /** The settings as {@code KEY=VALUE}, or "base" if there are none. */
@@ -156,7 +173,8 @@ public record WorkloadRuns(String name, List<Side> sides) {
           Rule.COMPARE
               .withLockLimit(limit() != null || base.limit() != null)
               .withModelError(Metrics.unit(metric).isTimed() ? Rule.MODEL_ERROR : 0);
-      return Effect.between(base.sample(metric), sample(metric), pairsWith(base), rule);
+      return Effect.between(base.sample(metric), sample(metric), pairsWith(base), rule)
+          .withShareOfLevel(shareOfLevel);
     }
 
     /** See {@link SideGrades#of}. */
