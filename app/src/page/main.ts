@@ -2,7 +2,7 @@ import { adviseView } from "./advise/advise";
 import { type Entry, get, type Term } from "./api";
 import { h } from "./dom";
 import { Link } from "./link";
-import { isRunnable } from "./picker";
+import { experimentsFirst, isRunnable } from "./picker";
 import { RunView } from "./run-view";
 import { savedView } from "./saved-view";
 import { learn } from "./terms";
@@ -20,8 +20,8 @@ async function begin(main: HTMLElement): Promise<void> {
   learn(terms);
   const saved = found.find((entry) => entry.source === state["a.source"] && !isRunnable(entry));
   if (view === "advise") main.replaceChildren(adviseView(entries));
-  else if (saved && view === "run") main.replaceChildren(savedView(entries, saved));
-  else main.replaceChildren(new RunView(entries, view === "tour").element);
+  else if (saved && view === "run") main.replaceChildren(savedView(experimentsFirst(entries), saved));
+  else main.replaceChildren(new RunView(experimentsFirst(entries), view === "tour").element);
 }
 
 addEventListener("hashchange", () => location.reload());

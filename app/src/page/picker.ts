@@ -10,6 +10,15 @@ const HEADINGS: Record<string, string> = {
   trace: "Traces",
 };
 
+/** These kinds lead the menu. Other results follow, and the scenarios for advice come last. */
+const LEADING = ["experiment", "invalid", "preset", "row", "comparison", "suite", "curve", "sweep"];
+
+function rank({ kind }: Entry): number {
+  return LEADING.includes(kind) ? LEADING.indexOf(kind) : LEADING.length + (kind === "question" ? 1 : 0);
+}
+
+export const experimentsFirst = (entries: Entry[]): Entry[] => [...entries].sort((a, b) => rank(a) - rank(b));
+
 /** Kinds that are run. The others are saved results, which are only looked at. */
 export const isRunnable = (entry: Entry) => entry.kind in HEADINGS || entry.kind === "run";
 

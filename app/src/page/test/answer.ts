@@ -21,6 +21,14 @@ for (const source of ["servers/tar-limit", "contention/sharing-helps"])
     await inspect(source.replace("/", "-"));
   });
 
+test("the menu has the experiments before the scenarios for advice", async () => {
+  await open("trap");
+  await finished();
+  const groups = await menu.locator("optgroup").evaluateAll((all) => all.map((each) => each.getAttribute("label")));
+  assert.equal(groups[groups.indexOf("Presets") + 1], "Rows of suites");
+  assert.equal(groups.at(-1), "Scenarios");
+});
+
 test("asking for advice on a capture leads to its run, which has the commands", async () => {
   const source = "work/grep.capture";
   copyFileSync(join(checkout, "src-test/src/test/resources/captures/busy/grep-pc0.capture"), join(folder, source));
