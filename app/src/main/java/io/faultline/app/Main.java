@@ -80,19 +80,21 @@ public final class Main implements Callable<Integer> {
                   TraceCommand.class,
                   ServeCommand.class,
                   ListCommand.class,
-                  ShowCommand.class)),
+                  ShowCommand.class,
+                  ExplainTermCommand.class)),
           new Help.Group(
-              "Run searches and sweeps",
+              "Test and debug interleavings",
+              List.of(ExplainCommand.class, DiffCommand.class),
+              "To write deterministic tests in Java, see docs/java-tests.md."),
+          new Help.Group(
+              "Run parameter sweeps",
               List.of(
-                  BisectCommand.class,
-                  SearchCommand.class,
                   SweepCommand.class,
                   SweepStatusCommand.class,
                   SweepReportCommand.class,
                   NodeCommand.class)),
           new Help.Group(
-              "Understand a result",
-              List.of(ExplainCommand.class, DiffCommand.class, ExplainTermCommand.class)),
+              "Find kernel regressions", List.of(BisectCommand.class, SearchCommand.class)),
           new Help.Group(
               "Check the emulator",
               List.of(

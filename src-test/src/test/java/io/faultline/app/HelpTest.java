@@ -30,7 +30,7 @@ class HelpTest {
   @Test
   void everyCommandIsListedOnceUnderATaskWithOneShortLine() {
     List<String> listed =
-        Pattern.compile("(?m)^(?!Exit codes|Examples)[A-Z][a-z ]+:\n((?:  .*\n)+)")
+        Pattern.compile("(?m)^(?!Options|Exit codes|Examples)[A-Z][a-z ]+:\n((?:  .*\n)+)")
             .matcher(typed("--help").out())
             .results()
             .flatMap(group -> group.group(1).lines())
@@ -47,6 +47,19 @@ class HelpTest {
     assertThat(PROGRAM.getUsageMessage())
         .containsPattern(
             "\n  run .*\n  compare .*\n  curve .*\n  trace .*\n  serve .*\n  list .*\n  show ");
+  }
+
+  @Test
+  void experimentsTestsAndSweepsPrecedeDiagnosisAndOptions() {
+    assertThat(typed("--help").out())
+        .containsSubsequence(
+            "  run ",
+            "java-tests.md",
+            "  sweep ",
+            "  bisect ",
+            "  why ",
+            "  advise ",
+            "--class-path");
   }
 
   @Test

@@ -18,8 +18,17 @@ public final class Help {
 
   private Help() {}
 
-  /** Commands that serve one task. */
-  public record Group(String heading, List<Class<?>> commands) {}
+  /**
+   * Commands that serve one task.
+   *
+   * @param note a line below the commands, or empty
+   */
+  public record Group(String heading, List<Class<?>> commands, String note) {
+    /** A group without a note. */
+    public Group(String heading, List<Class<?>> commands) {
+      this(heading, commands, "");
+    }
+  }
 
   /** Completes the help of a program and of the commands that it has. */
   public static void complete(CommandLine program, List<Group> groups) {
@@ -31,6 +40,7 @@ public final class Help {
         .getCommandSpec()
         .usageMessage()
         .commandListHeading("")
+        .optionListHeading("%nOptions:%n")
         .footerHeading("%nExamples:%n")
         .footer(
             "  faultline run trap",
@@ -41,11 +51,21 @@ public final class Help {
             "To capture the swap-ins of a slow program, run the script faultline-capture",
             "(tools/capture/capture in a clone). Give its file to faultline run.",
             "With FAULTLINE_RESIDENT=1, later commands reuse the JVM.",
-            "faultline --stop-resident ends it.",
-            "To write deterministic tests in Java, see docs/java-tests.md.");
+            "faultline --stop-resident ends it.");
     program
         .getHelpSectionMap()
         .put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, help -> list(program, groups));
+    // Not by the command line's setter, which would replace the order of its commands too.
+    UsageMessageSpec usage = program.getCommandSpec().usageMessage();
+    usage.sectionKeys(
+        afterDescription(usage.sectionKeys(), UsageMessageSpec.SECTION_KEY_COMMAND_LIST));
+  }
+
+  private static List<String> afterDescription(List<String> all, String... moved) {
+    List<String> sections = new ArrayList<>(all);
+    sections.removeAll(List.of(moved));
+    sections.addAll(sections.indexOf(UsageMessageSpec.SECTION_KEY_DESCRIPTION) + 1, List.of(moved));
+    return sections;
   }
 
   /** The answer to {@code faultline capture}, which is not a command. */
@@ -57,11 +77,11 @@ public final class Help {
 
   /** Puts the examples above the options, and the command's own options above the shared ones. */
   private static void arrange(CommandLine command) {
-    List<String> examples =
-        List.of(UsageMessageSpec.SECTION_KEY_FOOTER_HEADING, UsageMessageSpec.SECTION_KEY_FOOTER);
-    List<String> sections = new ArrayList<>(command.getHelpSectionKeys());
-    sections.removeAll(examples);
-    sections.addAll(sections.indexOf(UsageMessageSpec.SECTION_KEY_DESCRIPTION) + 1, examples);
+    List<String> sections =
+        afterDescription(
+            command.getHelpSectionKeys(),
+            UsageMessageSpec.SECTION_KEY_FOOTER_HEADING,
+            UsageMessageSpec.SECTION_KEY_FOOTER);
     command.setHelpSectionKeys(sections).setHelpFactory(OwnOptionsFirst::new);
     CommandSpec spec = command.getCommandSpec();
     spec.usageMessage()
@@ -116,6 +136,9 @@ public final class Help {
             text.append("  %-14s%s%n".formatted(command.getCommandName(), summary));
           }
         }
+      }
+      if (!group.note().isEmpty()) {
+        text.append("%s%n".formatted(group.note()));
       }
     }
     return text.toString();
