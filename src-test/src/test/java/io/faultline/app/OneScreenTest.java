@@ -70,7 +70,12 @@ class OneScreenTest {
   }
 
   @Test
-  void theListHasEveryName() {
-    assertThat(screen("list")).contains(Presets.names());
+  void theListDescribesTheStarterPresetsAndAllHasEveryName() {
+    String words = screen("list").replaceAll("\\s+", " ");
+    for (String name : Presets.GROUPS.get(0).names()) {
+      assertThat(words).contains(name + " " + Presets.description(name).split("\\. ", 2)[0]);
+    }
+    assertThat(words).contains("(sweep): page-cluster-sweep").containsPattern("and \\d+ more");
+    assertThat(typed("list", "--all").out()).contains(Presets.names());
   }
 }

@@ -42,9 +42,12 @@ public final class ListCommand implements Callable<Integer> {
 
   private static final String START = "Start with 'faultline run trap'.";
 
+  /** On one screen, a kind with more entries gives only its first two. */
+  private static final int MOST_NAMED = 8;
+
   @Option(
       names = "--all",
-      description = "Describe each entry, as in a pipe. A terminal otherwise gets only the names.")
+      description = "Describe each entry, as in a pipe. A terminal otherwise gets one screen.")
   private boolean all;
 
   @Spec private @Nullable CommandSpec spec;
@@ -60,8 +63,18 @@ public final class ListCommand implements Callable<Integer> {
       return Section.of(title + ", for faultline " + command + ":", table);
     }
 
+    Kind inOneSentence() {
+      return new Kind(
+          title, command, names, description.andThen(text -> text.replaceFirst("\\. .*", ".")));
+    }
+
     String named() {
-      return title + " (" + command + "): " + String.join(", ", names);
+      List<String> shown =
+          names.stream().limit(names.size() > MOST_NAMED ? 2 : MOST_NAMED).toList();
+      int more = names.size() - shown.size();
+      return "%s (%s): %s%s"
+          .formatted(
+              title, command, String.join(", ", shown), more == 0 ? "" : " and " + more + " more");
     }
   }
 
@@ -92,8 +105,9 @@ public final class ListCommand implements Callable<Integer> {
     Document document =
         Terminal.isScreen() && !all
             ? Document.of(
-                new Sentences(kinds.stream().map(Kind::named).toList()),
-                Sentences.of(START + " Use --all to see what each entry is."))
+                kinds.get(0).inOneSentence().described(),
+                new Sentences(kinds.stream().skip(1).map(Kind::named).toList()),
+                Sentences.of(START + " Use --all to see every entry."))
             : new Document(kinds.stream().map(Kind::described).toList()).and(Sentences.of(START));
     Objects.requireNonNull(spec).commandLine().getOut().print(Terminal.here().render(document));
     return CommandLine.ExitCode.OK;
