@@ -73,7 +73,36 @@ class SharingStudyTest {
     assertThat(Headline.of(run(LOCK_STEP)).sentence())
         .startsWith("Sharing readahead state makes a.scan ")
         .containsSubsequence(
-            "times slower", "Over 3 seeds", WARNING, "b.lookup", "per access", "a.scan collapsed");
+            "times slower",
+            "first of 3 seeds",
+            WARNING,
+            "b.lookup",
+            "per access",
+            "a.scan collapsed");
+  }
+
+  @Test
+  void theHeadlineHasOneFactorAndTheEvidenceCountsItsSeeds() {
+    Summary summary = run(LOCK_STEP + "devices.d.spread = 1\nprocesses.b.tasks.lookup.copies = 4");
+    RunTables tables = new RunTables(summary, 1, false, true);
+    int seeds = Objects.requireNonNull(summary.sharing()).seeds();
+
+    assertThat(seeds).isGreaterThan(1);
+    assertThat(tables.screen().text())
+        .containsOnlyOnce("times slower")
+        .contains("the first of " + seeds + " seeds", "assumed workload, " + seeds + " seeds");
+    assertThat(tables.document().text())
+        .containsPattern("mean of " + seeds + " seeds +range\n a.scan .* slower to .* slower\n");
+  }
+
+  @Test
+  void undecidedEffectsShareASentenceAndDoNotHideTheSpentHits() {
+    String report = Typed.typed("run", "mixed").out();
+
+    assertThat(report.substring(0, report.indexOf("\n\n")))
+        .containsOnlyOnce("undecided")
+        .contains("p2.rnd and p1.seq.", "p2.rnd spent readahead hits that p1.seq earned.");
+    assertThat(report).containsPattern("\n p1.seq +elapsed .* undecided ");
   }
 
   @Test

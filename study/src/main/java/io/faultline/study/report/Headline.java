@@ -137,12 +137,13 @@ public record Headline(
   /** Names the task that wasted most reads on windows that the hits of others had opened. */
   private static Optional<String> stolenHits(Summary summary) {
     long read = swappedIn(summary);
-    // The waste would read as harm, which only the control can establish.
-    boolean harmless =
-        summary.sharing() != null
-            && !summary.sharing().effects().isEmpty()
-            && summary.sharing().effects().get(0).verdict() != SharingVerdict.SLOWER;
-    if (summary.ledger().bypassed() || harmless) {
+    SharingVerdict verdict =
+        summary.sharing() == null || summary.sharing().effects().isEmpty()
+            ? null
+            : summary.sharing().effects().get(0).verdict();
+    if (summary.ledger().bypassed()
+        || verdict == SharingVerdict.FASTER
+        || verdict == SharingVerdict.SAME) {
       return Optional.empty();
     }
     return summary.ledger().rows().stream()
@@ -153,13 +154,17 @@ public record Headline(
                 summary.ledger().crossTalkByDirection().stream()
                     .filter(flow -> flow.spender().equals(spender.name()) && flow.hits() > 0)
                     .max(Comparator.comparingLong(LedgerSummary.Direction::hits))
-                    .map(
-                        flow ->
-                            "; %s spent readahead hits that %s earned, and read %s that nobody used."
-                                .formatted(
-                                    flow.spender(),
-                                    flow.earner(),
-                                    Sizes.inWords(spender.wastedReadahead()))));
+                    .map(flow -> spent(flow, spender, verdict == SharingVerdict.UNDECIDED)));
+  }
+
+  /** The waste would read as harm, so it is left out if the control could not establish any. */
+  private static String spent(
+      LedgerSummary.Direction flow, LedgerSummary.Row spender, boolean undecided) {
+    String hits =
+        "; %s spent readahead hits that %s earned".formatted(flow.spender(), flow.earner());
+    return undecided
+        ? hits + "."
+        : hits + ", and read " + Sizes.inWords(spender.wastedReadahead()) + " that nobody used.";
   }
 
   /** PSI leaves out some waits for swap, so stalls are the cause only if they are most waits. */

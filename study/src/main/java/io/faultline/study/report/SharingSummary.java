@@ -30,6 +30,11 @@ public record SharingSummary(
     @JsonIgnore boolean userClass,
     @JsonIgnore Commands commands) {
 
+  /** The seeds that the report rests on. An obstacle leaves only that of the run itself. */
+  int judgedSeeds() {
+    return obstacle == null ? seeds : 1;
+  }
+
   /** What prevents a verdict. */
   public enum Obstacle {
     LARGE("the run is too large for an automatic control run"),

@@ -6,8 +6,13 @@ import io.faultline.study.output.TextTable;
 import io.faultline.study.report.SharingSummary.Effect;
 import io.faultline.study.report.SharingSummary.Obstacle;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.DoubleSummaryStatistics;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Says what sharing readahead state costs or saves. The times are those of the run's own seed. */
 record SharingText(SharingSummary sharing, Summary run) {
@@ -31,15 +36,13 @@ record SharingText(SharingSummary sharing, Summary run) {
       return lines;
     }
     Effect first = effects.get(0);
-    lines.add(sentence(first, true));
+    List<String> sentences = sentences(effects.stream().limit(MOST_SENTENCES).toList());
+    lines.add(sentences.get(0));
     lines.add(seeds(first));
     if (sharing.noise() != null) {
       sharing.noise().warning("This effect").ifPresent(lines::add);
     }
-    effects.stream()
-        .limit(MOST_SENTENCES)
-        .skip(1)
-        .forEach(each -> lines.add(sentence(each, false)));
+    lines.addAll(sentences.subList(1, sentences.size()));
     int more = effects.stream().skip(MOST_SENTENCES).mapToInt(each -> each.members().size()).sum();
     if (more > 0) {
       lines.add(
@@ -86,6 +89,28 @@ record SharingText(SharingSummary sharing, Summary run) {
         "  " + sharing.commands().compare() + " " + ShellWords.line(options));
   }
 
+  /** Effects that need more seeds share one sentence, in the place of the first of them. */
+  private static List<String> sentences(List<Effect> effects) {
+    List<Effect> open = effects.stream().filter(Effect::needsSeeds).toList();
+    List<String> sentences = new ArrayList<>();
+    for (Effect each : effects) {
+      boolean first = sentences.isEmpty();
+      if (!each.needsSeeds() || open.size() == 1) {
+        sentences.add(sentence(each, first));
+      } else if (each.equals(open.get(0))) {
+        sentences.add(undecided(open, first) + ".");
+      }
+    }
+    return sentences;
+  }
+
+  private static String undecided(List<Effect> effects, boolean first) {
+    return "It is undecided whether sharing%s helps or hurts %s"
+        .formatted(
+            first ? " readahead state" : "",
+            effects.stream().map(SharingText::who).collect(Collectors.joining(" and ")));
+  }
+
   private static String sentence(Effect effect, boolean first) {
     String state = first ? " readahead state" : "";
     String who = who(effect);
@@ -94,8 +119,7 @@ record SharingText(SharingSummary sharing, Summary run) {
           case SLOWER, FASTER ->
               "Sharing%s makes %s %s".formatted(state, who, change(effect.ratio(0)));
           case SAME -> "Sharing%s makes almost no difference to %s".formatted(state, who);
-          case UNDECIDED ->
-              "It is undecided whether sharing%s helps or hurts %s".formatted(state, who);
+          case UNDECIDED -> undecided(List.of(effect), first);
         };
     boolean several = effect.members().size() > 1;
     String shared =
@@ -120,21 +144,46 @@ record SharingText(SharingSummary sharing, Summary run) {
         : "the " + effect.members().size() + " tasks " + effect.name();
   }
 
+  /** It has no factor, so that the headline has only one. The table has those of other seeds. */
   private String seeds(Effect effect) {
-    if (sharing.seeds() == 1) {
+    int seeds = sharing.seeds();
+    if (seeds == 1) {
       return "This is the result of one seed.";
     }
-    double[] ratios =
-        IntStream.range(0, sharing.seeds()).mapToDouble(effect::ratio).sorted().toArray();
-    String low = change(ratios[0]);
-    String high = change(ratios[ratios.length - 1]);
-    if (low.equals(high)) {
-      return "All " + sharing.seeds() + " seeds that were tried give the same ratio.";
+    String shown = "This report shows the first of " + seeds + " seeds. ";
+    if (range(effect).size() == 1) {
+      return shown + "All of them give the same ratio.";
     }
-    boolean gain = ratios[ratios.length - 1] < 1;
-    return "That is one seed. Over %s seeds, the mean is %s, and the range is %s to %s."
-        .formatted(
-            sharing.seeds(), change(effect.meanRatio()), gain ? high : low, gain ? low : high);
+    boolean slows = effect.meanRatio() > 1;
+    long agreeing = ratios(effect).filter(ratio -> slows ? ratio > 1 : ratio < 1).count();
+    String direction =
+        effect.verdict() == SharingVerdict.SAME
+            ? "The effect is small in all of them"
+            : "Sharing %s %s in %s of them"
+                .formatted(
+                    slows ? "slows" : "speeds up",
+                    who(effect),
+                    agreeing == seeds ? "all" : agreeing);
+    String shortest = Figures.duration(Collections.min(effect.sharedNanos()));
+    String longest = Figures.duration(Collections.max(effect.sharedNanos()));
+    return shown
+        + direction
+        + (shortest.equals(longest)
+            ? "."
+            : ", and the time%s ranges from %s to %s."
+                .formatted(effect.perAccess() ? " per access" : "", shortest, longest));
+  }
+
+  private DoubleStream ratios(Effect effect) {
+    return IntStream.range(0, sharing.seeds()).mapToDouble(effect::ratio);
+  }
+
+  /** The least and the greatest change over the seeds, or only one if they read the same. */
+  private List<String> range(Effect effect) {
+    DoubleSummaryStatistics ratios = ratios(effect).summaryStatistics();
+    String low = change(ratios.getMin());
+    String high = change(ratios.getMax());
+    return (ratios.getMax() < 1 ? Stream.of(high, low) : Stream.of(low, high)).distinct().toList();
   }
 
   /** A gain and a loss by the same factor get the same number. */
@@ -150,7 +199,7 @@ record SharingText(SharingSummary sharing, Summary run) {
     return size + (ratio > 1 ? " slower" : " faster");
   }
 
-  /** Every effect; empty if the headline has them all. */
+  /** Every effect with the times of the run's own seed, and its size over all seeds. */
   TextTable table() {
     TextTable table =
         new TextTable()
@@ -159,15 +208,23 @@ record SharingText(SharingSummary sharing, Summary run) {
             .right("shared state")
             .right("own state")
             .left("verdict");
-    if (sharing.effects().size() > MOST_SENTENCES || sharing.obstacle() != null) {
-      for (Effect each : sharing.effects()) {
-        table.row(
-            who(each),
-            each.perAccess() ? "per access" : "elapsed",
-            Figures.duration(each.sharedNanos().get(0)),
-            Figures.duration(each.ownNanos().get(0)),
-            each.verdict().toString());
+    int seeds = sharing.judgedSeeds();
+    if (seeds > 1) {
+      table.left("mean of " + seeds + " seeds").left("range");
+    }
+    for (Effect each : sharing.effects()) {
+      List<String> cells = new ArrayList<>();
+      Collections.addAll(
+          cells,
+          who(each),
+          each.perAccess() ? "per access" : "elapsed",
+          Figures.duration(each.sharedNanos().get(0)),
+          Figures.duration(each.ownNanos().get(0)),
+          each.verdict().toString());
+      if (seeds > 1) {
+        Collections.addAll(cells, change(each.meanRatio()), String.join(" to ", range(each)));
       }
+      table.row(cells.toArray());
     }
     return table;
   }

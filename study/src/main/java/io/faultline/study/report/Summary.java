@@ -430,7 +430,7 @@ public record Summary(
         ReclaimSummary.of(report),
         report.invariants().stream().map(Summary::held).toList(),
         capture == null || capture.answer() == null
-            ? Evidence.of(experiment)
+            ? Evidence.of(experiment).withSeeds(sharing == null ? 1 : sharing.judgedSeeds())
             : capture.answer().evidenceOf(experiment),
         TextTrace.of(experiment),
         scale,
