@@ -50,7 +50,7 @@ public final class Comparison implements Result {
 
     /** Whether the difference is statistically significant, or is the same with every seed. */
     public boolean differs() {
-      return difference().map(Compared.Change::differs).orElse(false);
+      return difference().map(Compared.Change::beyondChance).orElse(false);
     }
 
     /**

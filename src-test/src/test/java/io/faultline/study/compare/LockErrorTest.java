@@ -59,7 +59,7 @@ class LockErrorTest {
 
     PatchTable.Row row = result.table(false, List.of(), "1").rows().get(0);
 
-    assertThat(row.result()).isEqualTo(verdict);
+    assertThat(row.result()).hasToString(verdict);
     assertThat(row.regression()).isFalse();
     assertThat(byMetric(result).contains("k=b differs")).isEqualTo(verdict.equals("faster"));
   }

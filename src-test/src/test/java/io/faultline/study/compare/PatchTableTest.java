@@ -109,7 +109,7 @@ class PatchTableTest {
             workload("same", BASE, side(TIME, 110, 100, 130, 121)));
 
     assertThat(table.rows())
-        .extracting(Row::result)
+        .extracting(row -> row.result().toString())
         .containsExactly("inconclusive", "inconclusive", "unchanged");
     assertThat(table.rows()).noneMatch(Row::regression);
     assertThat(text(table, TableFormat.TABLE))
@@ -140,7 +140,7 @@ class PatchTableTest {
     PatchTable table = table(metric, workload("a", side(metric, 1000, 1010, 1020), patched));
 
     assertThat(table.rows().get(0).significant()).isTrue();
-    assertThat(table.rows().get(0).result()).isEqualTo(result);
+    assertThat(table.rows().get(0).result()).hasToString(result);
     assertThat(text(table, TableFormat.TABLE).contains("is too small to count."))
         .isEqualTo(result.equals("within model error"));
   }
@@ -172,7 +172,9 @@ class PatchTableTest {
 
     assertThat(rows).extracting(Row::deterministic).containsExactly(true, true, false);
     assertThat(rows).extracting(Row::significant).containsExactly(false, false, true);
-    assertThat(rows).extracting(Row::result).containsExactly("unchanged", "slower", "unchanged");
+    assertThat(rows)
+        .extracting(row -> row.result().toString())
+        .containsExactly("unchanged", "slower", "unchanged");
     assertThat(rows.get(1).p()).isNull();
     assertThat(rows.get(1).low()).isNull();
   }
@@ -190,7 +192,7 @@ class PatchTableTest {
     Row row =
         table(metric, workload("a", side(metric, .2, .2), side(metric, .4, .4))).rows().get(0);
 
-    assertThat(row.result()).isEqualTo(result);
+    assertThat(row.result()).hasToString(result);
     assertThat(row.regression()).isEqualTo(regression);
   }
 
@@ -206,7 +208,7 @@ class PatchTableTest {
   void oneSeedDecidesNothing() {
     Row row = table(TIME, workload("a", side(TIME, 100), side(TIME, 200))).rows().get(0);
 
-    assertThat(row.result()).isEqualTo("too few seeds");
+    assertThat(row.result()).hasToString("too few seeds");
     assertThat(row.regression()).isFalse();
   }
 
@@ -226,7 +228,7 @@ class PatchTableTest {
             workload("old", BASE, new Side(Map.of(), null, List.of(), "needs 6.1")));
 
     assertThat(table.rows())
-        .extracting(Row::result)
+        .extracting(row -> row.result().toString())
         .containsExactly(
             "slower",
             "OOM kill",

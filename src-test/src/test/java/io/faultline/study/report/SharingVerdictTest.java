@@ -2,6 +2,7 @@ package io.faultline.study.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.faultline.study.output.ChangeText;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -41,7 +42,7 @@ class SharingVerdictTest {
     "1, no change"
   })
   void aGainAndALossHaveTheSameForm(double ratio, String words) {
-    assertThat(SharingText.change(ratio)).isEqualTo(words);
+    assertThat(ChangeText.speed(ratio)).isEqualTo(words);
   }
 
   @ParameterizedTest

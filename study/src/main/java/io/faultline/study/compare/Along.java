@@ -33,7 +33,7 @@ public record Along(String axis, String base) {
   private record Row(
       Map<String, String> settings, Effect effect, double[] changes, @Nullable Grade grade) {
     boolean differs() {
-      return effect.isBeyondChance() && !effect.isWithinLockError();
+      return effect.counts();
     }
   }
 
@@ -126,7 +126,8 @@ public record Along(String axis, String base) {
    */
   public List<String> findings(WorkloadRuns runs, String metric) {
     IntUnaryOperator baseOf = bases(runs);
-    List<Effect> effects = Compared.effects(runs, baseOf, metric);
+    List<Effect> effects =
+        Difference.among(runs, baseOf, metric).stream().map(Difference::effect).toList();
     Map<String, List<Row>> byValue = new LinkedHashMap<>();
     for (int i = 0; i < effects.size(); i++) {
       WorkloadRuns.Side side = runs.side(i);
@@ -202,7 +203,12 @@ public record Along(String axis, String base) {
     if (effect.isWithinLockError()) {
       return size + ", which is within " + LockFindings.ERROR;
     }
-    return row.differs() ? size + Grade.suffix(row.grade()) : size + ", which is not significant";
+    if (row.differs()) {
+      return size + Grade.suffix(row.grade());
+    }
+    return size
+        + ", which is "
+        + (effect.isBeyondChance() ? "too small to count" : "not significant");
   }
 
   private static String wins(List<Row> rows) {

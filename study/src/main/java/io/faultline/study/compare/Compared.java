@@ -1,5 +1,6 @@
 package io.faultline.study.compare;
 
+import io.faultline.study.compare.Difference.Result;
 import io.faultline.study.compare.Statistics.Interval;
 import io.faultline.study.grade.Grade;
 import io.faultline.study.grade.GradeText;
@@ -9,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntUnaryOperator;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -75,6 +75,7 @@ public record Compared(
    *     the average
    * @param spreadOfInterleavings between interleavings at a fixed seed; null with one interleaving
    * @param difference from the baseline; null for the baseline itself and where there is none
+   * @param result the verdict, as in a {@link PatchTable}; null for the baseline
    * @param outcomes null unless the metric is a time that falls into two groups
    * @param limit the lock that limits the combination; null if none does
    * @param runs the value of each run
@@ -89,6 +90,7 @@ public record Compared(
       @Nullable Double spreadOfSeeds,
       @Nullable Double spreadOfInterleavings,
       @Nullable Change difference,
+      @Nullable Result result,
       @Nullable TwoOutcomes outcomes,
       @Nullable LockLimit limit,
       List<Double> runs) {}
@@ -106,6 +108,7 @@ public record Compared(
    * @param significant whether that is below 0.05
    * @param deterministic whether every seed gave the same difference, so that nothing was tested
    * @param withinLockError whether a lock limits a side and the difference is too small to trust
+   * @param differs whether the difference {@link Effect#counts counts}
    */
   public record Change(
       String test,
@@ -117,12 +120,18 @@ public record Compared(
       boolean significant,
       boolean deterministic,
       boolean withinLockError,
+      boolean differs,
       @Nullable Grade grade) {
 
-    static Change of(Effect effect, WorkloadRuns.Side base, WorkloadRuns.Side side, String metric) {
+    /** Null if the sides were not compared. */
+    static @Nullable Change of(Difference difference) {
+      Effect effect = difference.effect();
+      if (effect.basis() == Effect.Basis.TOO_FEW_SEEDS) {
+        return null;
+      }
       Optional<Interval> interval = effect.interval();
       return new Change(
-          side.pairsWith(base) ? "paired" : "welch",
+          difference.other().pairsWith(difference.base()) ? "paired" : "welch",
           finite(effect.change()),
           finite(interval.map(Interval::low).orElse(Double.NaN)),
           finite(interval.map(Interval::high).orElse(Double.NaN)),
@@ -131,11 +140,12 @@ public record Compared(
           effect.isSignificant(),
           effect.isDeterministic(),
           effect.isWithinLockError(),
-          side.grade(base, metric, effect));
+          effect.counts(),
+          difference.grade());
     }
 
     /** Whether the two sides differ by more than chance and the error of the lock model. */
-    public boolean differs() {
+    public boolean beyondChance() {
       return !withinLockError
           && (significant || (deterministic && (relative == null || relative != 0)));
     }
@@ -191,27 +201,11 @@ public record Compared(
             .toList());
   }
 
-  /** Compares each side with the side whose index {@code baseOf} gives. */
-  static List<Effect> effects(WorkloadRuns runs, IntUnaryOperator baseOf, String metric) {
-    return Effect.corrected(
-        IntStream.range(0, runs.sides().size())
-            .mapToObj(
-                i ->
-                    baseOf.applyAsInt(i) == i
-                        ? Effect.NONE
-                        : runs.side(i).effect(runs.side(baseOf.applyAsInt(i)), metric))
-            .toList());
-  }
-
   static Metric metric(WorkloadRuns measurement, IntUnaryOperator baseOf, String name) {
-    List<Effect> effects = effects(measurement, baseOf, name);
+    List<Difference> differences = Difference.among(measurement, baseOf, name);
     List<Column> all = new ArrayList<>();
-    for (int i = 0; i < effects.size(); i++) {
+    for (int i = 0; i < differences.size(); i++) {
       WorkloadRuns.Side side = measurement.side(i);
-      Change change =
-          effects.get(i).basis() == Effect.Basis.TOO_FEW_SEEDS
-              ? null
-              : Change.of(effects.get(i), measurement.side(baseOf.applyAsInt(i)), side, name);
       Sample sample = side.sample(name);
       Optional<Interval> interval = sample.interval();
       all.add(
@@ -224,7 +218,8 @@ public record Compared(
               interval.map(Interval::high).map(Compared::finite).orElse(null),
               finite(sample.spreadBetweenSeeds()),
               finite(sample.spreadBetweenInterleavings()),
-              change,
+              Change.of(differences.get(i)),
+              baseOf.applyAsInt(i) == i ? null : differences.get(i).result(),
               TwoOutcomes.of(sample),
               side.limit(),
               sample.runs()));
@@ -278,7 +273,7 @@ public record Compared(
         : "";
   }
 
-  private static @Nullable Double finite(double figure) {
+  static @Nullable Double finite(double figure) {
     return Double.isFinite(figure) ? figure : null;
   }
 }

@@ -1,7 +1,8 @@
 package io.faultline.study.compare;
 
+import io.faultline.study.compare.Difference.Result;
 import io.faultline.study.grade.Grade;
-import io.faultline.study.output.Figures;
+import io.faultline.study.output.ChangeText;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -37,7 +38,8 @@ final class ComparedFindings {
     }
     return compared.headline().stream().map(line -> line + "\n").collect(Collectors.joining())
         + differences()
-        + withinLockError()
+        + doubted(Result.WITHIN_LOCK_ERROR, "within " + LockFindings.ERROR)
+        + doubted(Result.WITHIN_MODEL_ERROR, "too small to count")
         + locks()
         + compared.grades().stream().map(line -> line + "\n").collect(Collectors.joining());
   }
@@ -78,8 +80,12 @@ final class ComparedFindings {
           + baseline
           + ".\n";
     }
-    if (differing.isEmpty() && !withinLockError().isEmpty()) {
+    if (differing.isEmpty() && !having(Result.WITHIN_LOCK_ERROR).isEmpty()) {
       return "No metric differs from " + baseline + " by more than " + LockFindings.ERROR + ".\n";
+    }
+    if (differing.isEmpty()
+        && !(having(Result.WITHIN_MODEL_ERROR).isEmpty() && having(Result.UNCHANGED).isEmpty())) {
+      return "No metric differs from " + baseline + " by enough to count.\n";
     }
     if (differing.isEmpty()) {
       return "No metric differs significantly from "
@@ -124,29 +130,31 @@ final class ComparedFindings {
     return text.toString();
   }
 
-  /**
-   * Names the metrics that have a significant difference of at least 1 % that is too small to
-   * trust.
-   */
-  private String withinLockError() {
-    List<String> names =
-        metrics.stream()
-            .filter(
-                metric ->
-                    metric.combinations().stream()
-                        .flatMap(column -> Stream.ofNullable(column.difference()))
-                        .filter(Compared.Change::withinLockError)
-                        .filter(change -> change.significant() || change.deterministic())
-                        .flatMap(change -> Stream.ofNullable(change.relative()))
-                        .anyMatch(relative -> Math.abs(relative) >= ComparedTables.ALIKE))
-            .map(Compared.Metric::name)
-            .toList();
+  /** The metrics with a difference that is not chance, and has this result. */
+  private List<String> having(Result result) {
+    return metrics.stream()
+        .filter(
+            metric ->
+                metric.combinations().stream()
+                    .filter(column -> column.result() == result)
+                    .flatMap(column -> Stream.ofNullable(column.difference()))
+                    .anyMatch(
+                        change ->
+                            result == Result.WITHIN_LOCK_ERROR
+                                ? change.significant() || change.deterministic()
+                                : change.beyondChance()))
+        .map(Compared.Metric::name)
+        .toList();
+  }
+
+  private String doubted(Result result, String doubt) {
+    List<String> names = having(result);
     return names.isEmpty()
         ? ""
-        : "A difference in %s is within %s.\n"
+        : "A difference in %s is %s.\n"
             .formatted(
                 names.size() > MOST_NAMED ? names.size() + " metrics" : String.join(", ", names),
-                LockFindings.ERROR);
+                doubt);
   }
 
   /** Names the limiting lock of each combination, if any of them has one. */
@@ -213,27 +221,16 @@ final class ComparedFindings {
 
   private String changes(int combination) {
     List<String> parts = new ArrayList<>();
-    int small = 0;
     for (Compared.Metric metric : metrics) {
-      if (differs(metric, combination)) {
-        Compared.Column column = metric.combinations().get(combination);
-        Compared.Change change = column.difference();
-        Double relative = change == null ? null : change.relative();
-        if (relative != null && Math.abs(relative) < ComparedTables.ALIKE) {
-          small++;
-        } else {
-          parts.add(
-              change(metric, column, relative)
-                  + Grade.suffix(change == null ? null : change.grade()));
-        }
+      Compared.Column column = metric.combinations().get(combination);
+      Compared.Change change = column.difference();
+      if (change != null && change.differs()) {
+        parts.add(change(metric, column, change.relative()) + Grade.suffix(change.grade()));
       }
     }
     List<String> told = new ArrayList<>(parts.subList(0, Math.min(MOST_NAMED, parts.size())));
     if (parts.size() > MOST_NAMED) {
       told.add(metricCount(parts.size() - MOST_NAMED) + " too (see the tables)");
-    }
-    if (small > 0) {
-      told.add(metricCount(small) + " by less than 1 %");
     }
     return told.stream().map(line -> "  " + line + "\n").collect(Collectors.joining());
   }
@@ -249,7 +246,7 @@ final class ComparedFindings {
         + (relative == null
             ? Metrics.printed(Objects.requireNonNullElse(column.average(), 0.0), metric.unit())
                 + " instead of 0"
-            : Figures.percent(Math.abs(relative)) + (relative < 0 ? " lower" : " higher"));
+            : ChangeText.level(relative));
   }
 
   private static String named(Map<String, String> values, Map<String, String> known) {

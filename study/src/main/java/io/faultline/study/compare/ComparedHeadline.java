@@ -1,20 +1,16 @@
 package io.faultline.study.compare;
 
-import io.faultline.study.compare.WorkloadRuns.Side;
 import io.faultline.study.grade.Grade;
+import io.faultline.study.output.ChangeText;
 import io.faultline.study.output.Failures;
 import io.faultline.study.output.Figures;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The sentences with which a comparison of one workload's time opens. */
 public final class ComparedHeadline {
-  /** A smaller factor is easier to read as a percentage. */
-  private static final double LEAST_FACTOR = 1.5;
-
   private ComparedHeadline() {}
 
   /**
@@ -26,56 +22,38 @@ public final class ComparedHeadline {
     String time = workload.elapsedTime();
     if (result.workloads().size() > 1
         || !result.mainMetric(workload).equals(time)
-        || !isComplete(workload.side(0), time)) {
+        || workload.side(0).kills() > 0) {
       return List.of();
     }
-    List<Effect> effects = Compared.effects(workload, side -> 0, time);
-    List<Integer> changed =
-        IntStream.range(1, effects.size())
-            .filter(i -> isComplete(workload.side(i), time) && effects.get(i).counts())
-            .boxed()
+    List<Difference> changed =
+        Difference.among(workload, side -> 0, time).stream()
+            .filter(each -> each.effect().counts() && each.other().kills() == 0)
+            .filter(each -> each.before().average() > 0 && each.after().average() > 0)
             .toList();
-    Comparator<Integer> byChange = Comparator.comparingDouble(i -> effects.get(i).change());
+    Comparator<Difference> byChange = Comparator.comparingDouble(each -> each.effect().change());
     return Stream.concat(
-            changed.stream().filter(i -> effects.get(i).change() < 0).min(byChange).stream(),
-            changed.stream().filter(i -> effects.get(i).change() > 0).max(byChange).stream())
-        .map(i -> sentence(workload, workload.side(i), effects.get(i)))
+            changed.stream().filter(each -> each.effect().change() < 0).min(byChange).stream(),
+            changed.stream().filter(each -> each.effect().change() > 0).max(byChange).stream())
+        .map(each -> sentence(workload, each))
         .toList();
   }
 
-  /** The mean of the surviving runs alone would be biased. */
-  private static boolean isComplete(Side side, String time) {
-    Sample sample = side.sample(time);
-    return side.kills() == 0
-        && side.failures().isEmpty()
-        && sample.seeds() == side.seeds().size()
-        && sample.average() > 0;
-  }
-
-  private static String sentence(WorkloadRuns workload, Side side, Effect effect) {
-    double before = workload.side(0).sample(workload.elapsedTime()).average();
-    double after = side.sample(workload.elapsedTime()).average();
+  private static String sentence(WorkloadRuns workload, Difference difference) {
+    double before = difference.before().average();
+    double after = difference.after().average();
     String settings =
-        side.settings().entrySet().stream()
+        difference.other().settings().entrySet().stream()
             .filter(each -> !workload.side(0).settings().entrySet().contains(each))
             .map(Object::toString)
             .collect(Collectors.joining(" and "));
-    String change =
-        before >= LEAST_FACTOR * after
-            ? "is " + Figures.decimal(before / after, 1) + " times as fast"
-            : after >= LEAST_FACTOR * before
-                ? "takes " + Figures.decimal(after / before, 1) + " times as long"
-                : "takes "
-                    + Figures.percent(Math.abs(after / before - 1))
-                    + (after < before ? " less time" : " more time");
     return "%s %s with %s: %s instead of %s%s."
         .formatted(
             subject(workload),
-            change,
+            ChangeText.predicate(after / before),
             Failures.oneLine(settings.isEmpty() ? "the patched settings" : settings),
             Figures.duration(after),
             Figures.duration(before),
-            Grade.suffix(side.grade(workload.side(0), workload.elapsedTime(), effect)));
+            Grade.suffix(difference.grade()));
   }
 
   private static String subject(WorkloadRuns workload) {

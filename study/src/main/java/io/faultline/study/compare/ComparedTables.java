@@ -279,7 +279,7 @@ public final class ComparedTables {
     if (change.relative() != null && change.low() == null) {
       return TOO_WIDE;
     }
-    return change.deterministic() && change.differs()
+    return change.deterministic() && change.beyondChance()
         ? "deterministic"
         : range(Figures.change(change.low()), Figures.change(change.high()));
   }

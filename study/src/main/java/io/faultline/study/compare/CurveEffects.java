@@ -62,10 +62,11 @@ final class CurveEffects {
 
   /** How a point differs from that of the first line; null if they cannot be compared. */
   Compared.@Nullable Change fromFirstLine(int line, int point) {
-    return line == 0 || effect(0, line, point).basis() == Effect.Basis.TOO_FEW_SEEDS
+    return line == 0
         ? null
         : Compared.Change.of(
-            effect(0, line, point), side(0, point), side(line, point), plan.metric());
+            new Difference(
+                side(0, point), side(line, point), plan.metric(), effect(0, line, point), null));
   }
 
   /** The ranges in which one line is ahead. Those with a lead of less than 1 % come last. */

@@ -149,7 +149,7 @@ final class CurveTables {
               point.label(),
               Figures.change(change.relative()),
               ComparedTables.certainty(change),
-              change.significant() && change.differs() ? "*" : "",
+              change.significant() && change.beyondChance() ? "*" : "",
               Grade.cell(change.grade()));
         }
       }

@@ -1,19 +1,21 @@
 package io.faultline.study.compare;
 
+import io.faultline.study.compare.Difference.Result;
+
 /** Which way a metric should move, and what its changes are called. */
 enum Direction {
-  LOWER_IS_FASTER(-1, "faster", "slower"),
-  HIGHER_IS_FASTER(1, "faster", "slower"),
-  LOWER_IS_BETTER(-1, "better", "worse"),
-  HIGHER_IS_BETTER(1, "better", "worse"),
+  LOWER_IS_FASTER(-1, Result.FASTER, Result.SLOWER),
+  HIGHER_IS_FASTER(1, Result.FASTER, Result.SLOWER),
+  LOWER_IS_BETTER(-1, Result.BETTER, Result.WORSE),
+  HIGHER_IS_BETTER(1, Result.BETTER, Result.WORSE),
   /** Such as the pages read ahead, which help or harm depending on whether they are used. */
-  NEITHER(1, "higher", "lower");
+  NEITHER(1, Result.HIGHER, Result.LOWER);
 
   private final int sign;
-  private final String gain;
-  private final String loss;
+  private final Result gain;
+  private final Result loss;
 
-  Direction(int sign, String gain, String loss) {
+  Direction(int sign, Result gain, Result loss) {
     this.sign = sign;
     this.gain = gain;
     this.loss = loss;
@@ -39,15 +41,15 @@ enum Direction {
   }
 
   /** What a difference other than 0 is called. */
-  String word(double difference) {
+  Result result(double difference) {
     return sign * difference > 0 ? gain : loss;
   }
 
-  String gain() {
+  Result gain() {
     return gain;
   }
 
-  String loss() {
+  Result loss() {
     return loss;
   }
 }

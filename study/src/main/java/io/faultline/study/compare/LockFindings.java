@@ -8,7 +8,7 @@ import java.util.Map;
 final class LockFindings {
 
   /** The verdict on a change that {@link Effect#isWithinLockError is too small to trust}. */
-  static final String WITHIN_ERROR = "within lock error";
+  static final String WITHIN_ERROR = Difference.Result.WITHIN_LOCK_ERROR.shown();
 
   static final String ERROR = "the error of the lock model";
 

@@ -3,11 +3,11 @@ package io.faultline.study.compare;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.faultline.config.ProcessSpec;
 import io.faultline.config.Sizes;
+import io.faultline.study.output.ChangeText;
 import io.faultline.study.output.Figures;
 import io.faultline.study.output.Terminal;
 import io.faultline.study.output.TextTable;
 import io.faultline.study.report.Amounts;
-import io.faultline.study.report.AnswerText;
 import io.faultline.trace.Trace;
 import java.util.ArrayList;
 import java.util.List;
@@ -248,7 +248,7 @@ public record MemoryCurve(
         + " peak. With that limit it takes "
         + time
         + ", "
-        + (Math.abs(times - 1) < 0.0005 ? "as long as" : AnswerText.longer(times) + " than")
+        + (Math.abs(times - 1) < 0.0005 ? "as long as" : ChangeText.length(times) + " than")
         + " with no memory pressure.";
   }
 }

@@ -1,6 +1,8 @@
 package io.faultline.study.compare;
 
+import io.faultline.study.compare.Difference.Result;
 import io.faultline.study.compare.PatchTable.Row;
+import io.faultline.study.output.ChangeText;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -80,14 +82,14 @@ final class PatchFindings {
 
   private static String single(Row row) {
     if (!row.note().isEmpty()
-        || List.of(PatchEffect.UNCHANGED, PatchEffect.ONE_SEED).contains(row.result())) {
+        || List.of(Result.UNCHANGED, Result.TOO_FEW_SEEDS).contains(row.result())) {
       return row.result() + " on " + row.workload() + ".";
     }
     if (!row.significant() && !row.deterministic()) {
       return "no significant difference on " + row.workload() + ".";
     }
-    boolean lock = row.result().equals(LockFindings.WITHIN_ERROR);
-    if (lock || row.result().equals(PatchEffect.WITHIN_MODEL_ERROR)) {
+    boolean lock = row.result() == Result.WITHIN_LOCK_ERROR;
+    if (lock || row.result() == Result.WITHIN_MODEL_ERROR) {
       return "the difference on %s (%s) is %s."
           .formatted(
               row.workload(),
@@ -99,21 +101,16 @@ final class PatchFindings {
 
   private static String counts(List<Row> rows) {
     Direction direction = Direction.of(rows.get(0).metric());
-    Map<String, Integer> counts = new LinkedHashMap<>();
-    List.of(direction.gain(), direction.loss(), PatchEffect.UNCHANGED)
+    Map<Result, Integer> counts = new LinkedHashMap<>();
+    List.of(direction.gain(), direction.loss(), Result.UNCHANGED)
         .forEach(result -> counts.put(result, 0));
-    rows.forEach(row -> counts.merge(result(row), 1, Integer::sum));
+    rows.forEach(row -> counts.merge(row.result(), 1, Integer::sum));
     return counts.entrySet().stream()
-            .map(count -> count.getValue() + " " + count.getKey())
+            .map(count -> count.getValue() + " " + count.getKey().shown())
             .collect(Collectors.joining(", "))
         + " of "
         + rows.size()
         + " workloads.";
-  }
-
-  /** The result as a reader sees it. JSON and CSV keep the word that scripts expect. */
-  static String result(Row row) {
-    return row.result().equals(PatchEffect.WITHIN_MODEL_ERROR) ? "too small" : row.result();
   }
 
   /** Names the largest regression. */
@@ -135,8 +132,8 @@ final class PatchFindings {
   }
 
   private static boolean isInconclusiveLoss(Row row) {
-    return (isInconclusive(row)
-            || (row.result().equals(PatchEffect.ONE_SEED) && size(row) >= ComparedTables.ALIKE))
+    return (row.result() == Result.INCONCLUSIVE
+            || (row.result() == Result.TOO_FEW_SEEDS && size(row) >= ComparedTables.ALIKE))
         && Direction.of(row.metric()).isLoss(Objects.requireNonNullElse(row.change(), 1.0));
   }
 
@@ -149,21 +146,11 @@ final class PatchFindings {
     return Math.abs(Objects.requireNonNullElse(row.change(), Double.MAX_VALUE));
   }
 
-  private static boolean isInconclusive(Row row) {
-    return row.result().equals(PatchEffect.INCONCLUSIVE);
-  }
-
   /** The change of a row as it is printed. */
   static String change(Row row) {
-    return row.change() == null && row.note().isEmpty() ? "from 0" : signed(row.change());
-  }
-
-  /** A share with its sign, which is left out if the share is printed as 0. */
-  static String signed(@Nullable Double share) {
-    return share == null
-        ? "-"
-        : String.format(Locale.ROOT, Math.abs(share) < 10 ? "%+.1f %%" : "%+.0f %%", 100 * share)
-            .replaceFirst("^[+-](?=0\\.0 )", "");
+    return row.change() == null && row.note().isEmpty()
+        ? "from 0"
+        : ChangeText.signed(row.change());
   }
 
   /** The settings in which a variant differs from another one. */

@@ -1,16 +1,21 @@
 package io.faultline.study.compare;
 
+import static io.faultline.study.compare.Compared.finite;
+
 import com.fasterxml.jackson.annotation.JsonProperty;
+import io.faultline.study.compare.Difference.Result;
+import io.faultline.study.compare.Statistics.Interval;
 import io.faultline.study.grade.Grade;
 import io.faultline.study.grade.GradeText;
 import io.faultline.study.output.Evidence;
 import io.faultline.study.runs.CheckedReplays;
 import java.util.ArrayList;
-import java.util.Iterator;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.IntStream;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -54,7 +59,6 @@ public record PatchTable(
    * @param low lower end of its 95 % confidence interval
    * @param high its upper end
    * @param deterministic whether every seed gave the same difference, so that nothing was tested
-   * @param result in a word or two, such as {@code slower}
    * @param note why there is no change; empty if there is one
    * @param baseOutcomes null unless the metric is a time that falls into two groups
    * @param patchedOutcomes the same for the variant
@@ -78,7 +82,7 @@ public record PatchTable(
       @Nullable Double adjustedP,
       boolean significant,
       boolean deterministic,
-      String result,
+      Result result,
       boolean regression,
       String note,
       @Nullable TwoOutcomes baseOutcomes,
@@ -86,7 +90,46 @@ public record PatchTable(
       @Nullable LockLimit baseLimit,
       @Nullable LockLimit patchedLimit,
       List<Double> changes,
-      @Nullable Grade grade) {}
+      @Nullable Grade grade) {
+
+    static Row of(String workload, int variant, String measure, Difference difference) {
+      Effect effect = difference.effect();
+      String metric = difference.metric();
+      double before = Difference.mean(difference.base(), metric);
+      double after = Difference.mean(difference.other(), metric);
+      Difference.Obstacle obstacle = difference.obstacle();
+      Optional<Interval> interval = effect.isDeterministic() ? Optional.empty() : effect.interval();
+      return new Row(
+          workload,
+          variant,
+          measure,
+          metric,
+          Metrics.unit(metric),
+          finite(before),
+          finite(after),
+          finite(Effect.relativeChange(before, after)),
+          finite(interval.map(Interval::low).orElse(Double.NaN)),
+          finite(interval.map(Interval::high).orElse(Double.NaN)),
+          finite(effect.p()),
+          finite(effect.adjustedP()),
+          effect.isSignificant(),
+          effect.isDeterministic(),
+          difference.result(),
+          difference.isRegression(),
+          obstacle == null ? "" : obstacle.note(),
+          Double.isFinite(before) ? TwoOutcomes.of(difference.before()) : null,
+          Double.isFinite(after) ? TwoOutcomes.of(difference.after()) : null,
+          difference.base().limit(),
+          difference.other().limit(),
+          obstacle != null
+              ? List.of()
+              : Arrays.stream(difference.other().changes(difference.base(), metric))
+                  .filter(Double::isFinite)
+                  .boxed()
+                  .toList(),
+          difference.grade());
+    }
+  }
 
   /** The lines that explain the grades of the times, or of all rows if there is no time. */
   @JsonProperty
@@ -135,15 +178,28 @@ public record PatchTable(
   }
 
   private static List<Row> rows(List<WorkloadRuns> workloads, List<String> metrics) {
-    List<PatchEffect> effects = new ArrayList<>();
+    record Place(String workload, int variant, String measure) {}
+    List<Place> places = new ArrayList<>();
+    Map<String, List<Difference>> families = new LinkedHashMap<>();
     for (WorkloadRuns workload : workloads) {
       measures(workload, metrics)
           .forEach(
-              (metric, measure) ->
-                  IntStream.range(0, workload.sides().size() - 1)
-                      .forEach(i -> effects.add(new PatchEffect(workload, i, measure, metric))));
+              (metric, measure) -> {
+                for (int i = 1; i < workload.sides().size(); i++) {
+                  places.add(new Place(workload.name(), i - 1, measure));
+                  families
+                      .computeIfAbsent(measure, key -> new ArrayList<>())
+                      .add(Difference.of(workload.side(0), workload.side(i), metric));
+                }
+              });
     }
-    return corrected(effects);
+    families.replaceAll((measure, family) -> new ArrayList<>(Difference.corrected(family)));
+    List<Row> rows = new ArrayList<>();
+    for (Place at : places) {
+      Difference next = Objects.requireNonNull(families.get(at.measure())).remove(0);
+      rows.add(Row.of(at.workload(), at.variant(), at.measure(), next));
+    }
+    return rows;
   }
 
   /** The measure of each metric. A pattern that matches nothing stays, so that it gets a row. */
@@ -159,25 +215,6 @@ public record PatchTable(
       }
     }
     return measures;
-  }
-
-  private static List<Row> corrected(List<PatchEffect> effects) {
-    Map<String, Iterator<Effect>> byMeasure = new LinkedHashMap<>();
-    List<Row> rows = new ArrayList<>();
-    for (PatchEffect each : effects) {
-      Iterator<Effect> family =
-          byMeasure.computeIfAbsent(
-              each.measure(),
-              measure ->
-                  Effect.corrected(
-                          effects.stream()
-                              .filter(one -> one.measure().equals(measure))
-                              .map(PatchEffect::effect)
-                              .toList())
-                      .iterator());
-      rows.add(each.row(family.next()));
-    }
-    return rows;
   }
 
   /** The same table with the evidence that a sweep has stored, because its rows have none. */

@@ -6,6 +6,7 @@ import io.faultline.study.output.Block;
 import io.faultline.study.output.Block.Notes;
 import io.faultline.study.output.Block.Section;
 import io.faultline.study.output.Block.Sentences;
+import io.faultline.study.output.ChangeText;
 import io.faultline.study.output.Document;
 import io.faultline.study.output.Failures;
 import io.faultline.study.output.TextTable;
@@ -160,7 +161,7 @@ final class PatchText {
     Double change = row.change();
     return low == null || high == null || change == null
         ? "-"
-        : PatchFindings.signed(change < 0 ? high - change : change - low).replace("+", "");
+        : ChangeText.signed(change < 0 ? high - change : change - low).replace("+", "");
   }
 
   /** Both means of a row are in one unit. */
@@ -172,9 +173,7 @@ final class PatchText {
   private static String interval(Row row) {
     return row.low() == null
         ? (row.p() != null && row.change() != null ? ComparedTables.TOO_WIDE : "-")
-        : PatchFindings.signed(row.low()).replace(" %", "")
-            + " to "
-            + PatchFindings.signed(row.high());
+        : ChangeText.signed(row.low()).replace(" %", "") + " to " + ChangeText.signed(row.high());
   }
 
   private static String p(Row row) {
@@ -187,7 +186,7 @@ final class PatchText {
 
   private static String result(Row row) {
     return !row.regression()
-        ? PatchFindings.result(row)
-        : row.note().isEmpty() ? "REGRESSION" : row.result().toUpperCase(Locale.ROOT);
+        ? row.result().shown()
+        : row.note().isEmpty() ? "REGRESSION" : row.result().shown().toUpperCase(Locale.ROOT);
   }
 }

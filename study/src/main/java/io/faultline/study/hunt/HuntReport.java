@@ -7,6 +7,7 @@ import io.faultline.study.grade.Grade;
 import io.faultline.study.grade.GradeText;
 import io.faultline.study.output.Block;
 import io.faultline.study.output.Block.Sentences;
+import io.faultline.study.output.ChangeText;
 import io.faultline.study.output.Document;
 import io.faultline.study.output.Figures;
 import io.faultline.study.output.ResultFiles;
@@ -243,13 +244,8 @@ final class HuntReport {
       return "-";
     }
     return kind == LossKind.TIME
-        ? timeChange(means.after() / means.before())
+        ? ChangeText.briefSpeed(means.after() / means.before())
         : String.format(Locale.ROOT, "%.0f to %.0f %%", 100 * means.before(), 100 * means.after());
-  }
-
-  private static String timeChange(double ratio) {
-    String factor = String.format(Locale.ROOT, "%.1fx", Math.max(ratio, 1 / ratio));
-    return factor.equals("1.0x") ? "same" : factor + (ratio > 1 ? " slower" : " faster");
   }
 
   private Block entry(int number, List<Regression> ofCause) {

@@ -2,11 +2,11 @@ package io.faultline.study.report;
 
 import io.faultline.config.Sizes;
 import io.faultline.study.output.Block.Sentences;
+import io.faultline.study.output.ChangeText;
 import io.faultline.study.output.Document;
 import io.faultline.study.output.TextTable;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 
 /** An answer as a reader wants to see it: a sentence, and a bar for each cause. */
 public final class AnswerText {
@@ -48,18 +48,8 @@ public final class AnswerText {
         + " it takes "
         + amounts.inWords(now)
         + " ("
-        + longer((double) answer.nanos() / Math.max(1, answer.enoughNanos()))
+        + ChangeText.length((double) answer.nanos() / Math.max(1, answer.enoughNanos()))
         + ").";
-  }
-
-  /** How much longer something takes, given how many times as long. */
-  public static String longer(double times) {
-    if (times >= 2) {
-      return String.format(Locale.ROOT, times < 10 ? "%.1f" : "%.0f", times) + " times as long";
-    }
-    double percent = 100 * Math.abs(times - 1);
-    return String.format(Locale.ROOT, percent < 10 ? "%.1f" : "%.0f", percent)
-        + (times < 1 ? " % less" : " % longer");
   }
 
   /** What each cause takes, in words; nothing of those that take nothing. */

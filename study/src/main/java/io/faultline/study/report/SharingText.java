@@ -1,5 +1,6 @@
 package io.faultline.study.report;
 
+import io.faultline.study.output.ChangeText;
 import io.faultline.study.output.Figures;
 import io.faultline.study.output.ShellWords;
 import io.faultline.study.output.TextTable;
@@ -18,9 +19,6 @@ import java.util.stream.Stream;
 record SharingText(SharingSummary sharing, Summary run) {
 
   private static final int MOST_SENTENCES = 3;
-
-  /** A smaller factor is given as a percentage. */
-  private static final double AS_FACTOR = 1.5;
 
   /** The lines of the headline. A command is indented and has its own line. */
   List<String> lines() {
@@ -117,7 +115,7 @@ record SharingText(SharingSummary sharing, Summary run) {
     String claim =
         switch (effect.verdict()) {
           case SLOWER, FASTER ->
-              "Sharing%s makes %s %s".formatted(state, who, change(effect.ratio(0)));
+              "Sharing%s makes %s %s".formatted(state, who, ChangeText.speed(effect.ratio(0)));
           case SAME -> "Sharing%s makes almost no difference to %s".formatted(state, who);
           case UNDECIDED -> undecided(List.of(effect), first);
         };
@@ -181,22 +179,9 @@ record SharingText(SharingSummary sharing, Summary run) {
   /** The least and the greatest change over the seeds, or only one if they read the same. */
   private List<String> range(Effect effect) {
     DoubleSummaryStatistics ratios = ratios(effect).summaryStatistics();
-    String low = change(ratios.getMin());
-    String high = change(ratios.getMax());
+    String low = ChangeText.speed(ratios.getMin());
+    String high = ChangeText.speed(ratios.getMax());
     return (ratios.getMax() < 1 ? Stream.of(high, low) : Stream.of(low, high)).distinct().toList();
-  }
-
-  /** A gain and a loss by the same factor get the same number. */
-  static String change(double ratio) {
-    double factor = SharingVerdict.factor(ratio);
-    if (factor < 1.0005) {
-      return "no change";
-    }
-    String size =
-        factor >= AS_FACTOR
-            ? Figures.decimal(factor, factor < 10 ? 1 : 0) + " times"
-            : Figures.decimal(100 * (factor - 1), factor < SharingVerdict.LARGE ? 1 : 0) + " %";
-    return size + (ratio > 1 ? " slower" : " faster");
   }
 
   /** Every effect with the times of the run's own seed, and its size over all seeds. */
@@ -222,7 +207,8 @@ record SharingText(SharingSummary sharing, Summary run) {
           Figures.duration(each.ownNanos().get(0)),
           each.verdict().toString());
       if (seeds > 1) {
-        Collections.addAll(cells, change(each.meanRatio()), String.join(" to ", range(each)));
+        Collections.addAll(
+            cells, ChangeText.speed(each.meanRatio()), String.join(" to ", range(each)));
       }
       table.row(cells.toArray());
     }

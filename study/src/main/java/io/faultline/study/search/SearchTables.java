@@ -1,11 +1,11 @@
 package io.faultline.study.search;
 
+import io.faultline.study.output.ChangeText;
 import io.faultline.study.output.Figures;
 import io.faultline.study.output.Terminal;
 import io.faultline.study.output.TextTable;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 
 /** The results of a {@link Search} as text. */
@@ -69,8 +69,7 @@ final class SearchTables {
   }
 
   private static String ratio(Search.Entry entry, boolean globalSlower) {
-    return String.format(
-        Locale.ROOT, "%.2f", globalSlower ? entry.globalToVma() : 1 / entry.globalToVma());
+    return ChangeText.speedup(globalSlower ? 1 / entry.globalToVma() : entry.globalToVma());
   }
 
   /** The best workloads as experiments, by file name. */
