@@ -4,15 +4,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.protocol.table.SparseBits;
 import io.faultline.protocol.table.SparseInts;
+import java.util.Arrays;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.openjdk.jol.info.GraphLayout;
 
 /** The sparse tables behave like sorted collections, also at the edges of their blocks. */
 class SparseTablesTest {
+
+  private static final int STRETCH = SparseInts.FLAT;
+  private static final int BLOCK = 64;
 
   private final Random random = new Random(1);
 
@@ -47,6 +55,74 @@ class SparseTablesTest {
     }
     table.clear();
     assertThat(table.next(0, Long.MAX_VALUE)).isEqualTo(Long.MAX_VALUE);
+  }
+
+  /** The two middle stretches of four become arrays, and their neighbors stay in blocks. */
+  @ParameterizedTest
+  @ValueSource(longs = {0, STRETCH, 1L << 32})
+  void numbersStayWhileTheirBlocksBecomeOneArray(long first) {
+    SparseInts table = new SparseInts();
+    int[] expected = new int[4 * STRETCH];
+    for (int step = 0; step < 30_000; step++) {
+      int at =
+          step % 10 == 0 ? random.nextInt(expected.length) : STRETCH + random.nextInt(2 * STRETCH);
+      int value = random.nextInt(4);
+      if (random.nextBoolean()) {
+        table.set(first + at, value);
+        expected[at] = value;
+      } else {
+        expected[at] += value;
+        assertThat(table.add(first + at, value)).isEqualTo(expected[at]);
+      }
+      int from = step % 2 == 0 ? at : STRETCH * (1 + random.nextInt(3)) - random.nextInt(200);
+      int end = Math.min(expected.length, from + random.nextInt(3000));
+      int width = 1 << random.nextInt(3);
+      int next = from;
+      while (next < end && (expected[next] & 2) == 0) {
+        next += width;
+      }
+      assertThat(table.next(first + from, first + end, width, 2))
+          .isEqualTo(first + Math.min(next, end));
+    }
+
+    assertThat(
+            Stream.of(1, 2, 3).map(stretch -> table.part(first + (long) stretch * STRETCH).length))
+        .containsExactly(STRETCH, STRETCH, BLOCK);
+    int[] actual = new int[expected.length];
+    Arrays.setAll(actual, at -> table.get(first + at));
+    assertThat(Arrays.mismatch(actual, expected)).isEqualTo(-1);
+    table.clear();
+    assertThat(table.next(0, Long.MAX_VALUE)).isEqualTo(Long.MAX_VALUE);
+  }
+
+  @Test
+  void aStretchBecomesOneArrayWhenHalfItsBlocksAreUsed() {
+    SparseInts table = new SparseInts();
+    int last = 2 * STRETCH - 2 * BLOCK;
+    for (int index = STRETCH; index < last; index += 2 * BLOCK) {
+      table.set(index, 1);
+      table.set(index + BLOCK, 0);
+    }
+    assertThat(table.part(STRETCH)).hasSize(BLOCK);
+    long inBlocks = GraphLayout.parseInstance(table).totalSize();
+
+    table.set(last, 2);
+
+    assertThat(table.part(STRETCH)).hasSize(STRETCH);
+    assertThat(table.get(last)).isEqualTo(2);
+    assertThat(GraphLayout.parseInstance(table).totalSize())
+        .isLessThan(inBlocks * SparseInts.MOST_GROWTH);
+  }
+
+  @Test
+  void aTebibyteWithADenseStartAndScatteredSlotsStaysSparse() {
+    SparseInts table = new SparseInts();
+    for (long slot = 0; slot < 1 << 28; slot += slot < 2 * STRETCH ? 1 : STRETCH / 4) {
+      table.set(slot, 1);
+    }
+
+    // One array would take 1 GiB.
+    assertThat(GraphLayout.parseInstance(table).totalSize()).isLessThan(8L << 20);
   }
 
   @Test

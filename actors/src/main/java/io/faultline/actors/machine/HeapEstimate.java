@@ -17,6 +17,7 @@ import io.faultline.config.TracedObjects;
 import io.faultline.config.UsedSwapSpec;
 import io.faultline.config.VmaSpec;
 import io.faultline.device.Zram;
+import io.faultline.protocol.table.SparseInts;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -133,8 +134,9 @@ public record HeapEstimate(long leastBytes, long enoughBytes, boolean fitsArrays
   }
 
   /**
-   * The slots whose blocks are ever used. Most allocators go through the whole area before they
-   * reuse a cluster, and a page can get a new slot after each access. A block may be half empty.
+   * The slots that ever take memory. Most allocators go through the whole area before they reuse a
+   * cluster, and a page can get a new slot after each access. A block may be half empty, and so may
+   * the array that replaces the blocks of a stretch.
    */
   private static long usedSlots(Experiment experiment, long touched, long slots) {
     boolean unstated = !experiment.builds().isEmpty();
@@ -145,7 +147,8 @@ public record HeapEstimate(long leastBytes, long enoughBytes, boolean fitsArrays
     }
     long earlier = experiment.usedSwap().map(UsedSwapSpec::peakPages).orElse(0);
     long swapOuts = earlier + touched + Math.min(slots, experiment.foregroundAccesses());
-    return Math.min(slots, swapOuts * (unstated ? UNSTATED_ACCESSES : 2));
+    long inBlocks = swapOuts * (unstated ? UNSTATED_ACCESSES : 2);
+    return Math.min(slots, inBlocks * SparseInts.MOST_GROWTH);
   }
 
   /** The arrays of {@code Frames} double until they cover the memory. */

@@ -93,6 +93,9 @@ public final class SlotTable {
   /** Lets a run without I/O errors skip both sets. */
   private boolean anyError;
 
+  /** Lets a run without large folios know the size of a folio without fetching its row. */
+  private boolean anyLargeFolio;
+
   /**
    * Free slots.
    *
@@ -124,7 +127,8 @@ public final class SlotTable {
   }
 
   private void refer(long entry, int more) {
-    rows.part(entry)[rows.row(entry) + MAP] += more;
+    int[] part = rows.part(entry);
+    part[rows.row(part, entry) + MAP] += more;
   }
 
   /** Whether nothing refers to a slot. */
@@ -250,11 +254,13 @@ public final class SlotTable {
   }
 
   private void set(long entry, int flag) {
-    rows.part(entry)[rows.row(entry) + FLAGS] |= flag;
+    int[] part = rows.part(entry);
+    part[rows.row(part, entry) + FLAGS] |= flag;
   }
 
   private void clear(long entry, int flag) {
-    rows.part(entry)[rows.row(entry) + FLAGS] &= ~flag;
+    int[] part = rows.part(entry);
+    part[rows.row(part, entry) + FLAGS] &= ~flag;
   }
 
   /** Takes a slot into the cache that no fault asks for; it is locked and has no frame yet. */
@@ -279,7 +285,7 @@ public final class SlotTable {
 
   private void take(long entry, int reader, int flags) {
     int[] part = rows.part(entry);
-    int row = rows.row(entry);
+    int row = rows.row(part, entry);
     part[row + MAP] |= HAS_CACHE;
     part[row + FLAGS] = (part[row + FLAGS] & OF_SLOT) | flags | ((reader + 1) << READER_SHIFT);
     cachedPages++;
@@ -302,7 +308,7 @@ public final class SlotTable {
   /** Leaves a taken slot that got no frame: it is on swap alone again. */
   void untake(long entry) {
     int[] part = rows.part(entry);
-    int row = rows.row(entry);
+    int row = rows.row(part, entry);
     if ((part[row + FLAGS] & UNTOUCHED) != 0) {
       use.notReadAhead(readerIn(part[row + FLAGS]));
     }
@@ -391,7 +397,7 @@ public final class SlotTable {
   /** A pte maps the cached page and gives up its reference on the slot ({@code swap_free}). */
   void map(long entry, int vma, int page) {
     int[] part = rows.part(entry);
-    int row = rows.row(entry);
+    int row = rows.row(part, entry);
     frames.mapped(~part[row + FRAME_OR_AGE], vma, page);
     part[row + MAP] -= 1;
     if (anyError) {
@@ -415,7 +421,7 @@ public final class SlotTable {
   /** Ptes of the cached page became swap entries ({@code swap_duplicate}). */
   void unmap(long entry, int ptes, int evictionAge) {
     int[] part = rows.part(entry);
-    int row = rows.row(entry);
+    int row = rows.row(part, entry);
     part[row + MAP] += ptes;
     clear(entry, MAPPED);
     frames.unmapped(~part[row + FRAME_OR_AGE], evictionAge);
@@ -500,12 +506,13 @@ public final class SlotTable {
 
   /** The size of the folio that a cached page is in. Its slots are aligned to that size. */
   public int folioPages(long entry) {
-    return 1 << ((rows.get(entry, FLAGS) & ORDER) >> ORDER_SHIFT);
+    return anyLargeFolio ? 1 << ((rows.get(entry, FLAGS) & ORDER) >> ORDER_SHIFT) : 1;
   }
 
   /** The cached pages from a slot on are one folio. A large one is never marked as read ahead. */
   void join(long first, int pages) {
     split(first);
+    anyLargeFolio |= pages > 1;
     for (int i = 0; pages > 1 && i < pages; i++) {
       clear(first + i, READAHEAD);
       set(first + i, Integer.numberOfTrailingZeros(pages) << ORDER_SHIFT);
@@ -563,7 +570,7 @@ public final class SlotTable {
   private void delete(long entry, int evictionAge) {
     split(entry);
     int[] part = rows.part(entry);
-    int row = rows.row(entry);
+    int row = rows.row(part, entry);
     if ((part[row + FLAGS] & UNTOUCHED) != 0) {
       use.dropped(readerIn(part[row + FLAGS]));
     }
