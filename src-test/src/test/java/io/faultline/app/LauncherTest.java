@@ -78,6 +78,53 @@ class LauncherTest {
             "-Dfaultline.home=" + directory.resolve("a package"), "-Dfaultline.commit=0123abc");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "--version, 0123abc, faultline 1.2.3-SNAPSHOT (commit 0123abc)",
+    "-V, '', faultline 1.2.3-SNAPSHOT"
+  })
+  void theVersionNeedsNoJvmAndNoArchive(String option, String commit, String text)
+      throws Exception {
+    write("a package/lib/faultline-study-1.2.3-SNAPSHOT.jar", "PK");
+    write("a package/lib/commit", commit + "\n");
+
+    assertThat(launched(INSTALLED, option)).isEqualTo(new Typed(0, text + "\n", ""));
+    assertThat(directory.resolve("my home")).isEmptyDirectory();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "--version, FAULTLINE_JAVA_OPTS, -Xmx1g",
+    "--version, FAULTLINE_AWAIT_ARCHIVE, 1",
+    "--version run, COLUMNS, 80"
+  })
+  void javaPrintsTheVersionIfMoreIsAskedFor(String command, String variable, String value)
+      throws Exception {
+    write("a package/lib/faultline-study-1.2.3.jar", "PK");
+    environment.put(variable, value);
+
+    assertThat(launched(INSTALLED, command.split(" ", -1)).out())
+        .contains(LOAD, "-Dfaultline.commit=0123abc", "Main\n--version\n");
+  }
+
+  @Test
+  void theVersionOfACheckoutFollowsItsBuildAndItsCommit() throws Exception {
+    sourcesBuiltBy(
+        """
+        mkdir -p app/target/quick/lib
+        touch app/target/quick/a.jar app/target/quick/lib/faultline-study-$(cat pom.xml).jar
+        """);
+    write("a clone/pom.xml", "1.2.3");
+    assertThat(launched(CLONED, "--version").out()).isEqualTo("faultline 1.2.3\n");
+
+    edit("pom.xml", "1.3.0");
+    write("a clone/.git", "");
+    write("maven/git", "#!/bin/sh\necho 4567def-dirty");
+
+    assertThat(launched(CLONED, "--version").out())
+        .isEqualTo("faultline 1.3.0 (commit 4567def-dirty)\n");
+  }
+
   @Test
   void aRuntimeInThePackageGoesBeforeJavaHome() throws Exception {
     runtime("a package/runtime", "25.0.3");
@@ -88,8 +135,9 @@ class LauncherTest {
   @Test
   void aRuntimeThatIsTooOldIsNamed() throws Exception {
     runtime("java", "11.0.2");
+    write("a package/lib/faultline-study-1.2.3.jar", "PK");
 
-    Typed run = launched(INSTALLED);
+    Typed run = launched(INSTALLED, "--version");
 
     assertThat(run.exitCode()).isEqualTo(2);
     assertThat(run.err()).hasLineCount(1).contains("too old", "Java runtime 17");
@@ -438,7 +486,7 @@ class LauncherTest {
   private Typed launched(String launcher, String... arguments)
       throws IOException, InterruptedException {
     List<String> command = new ArrayList<>(List.of("sh", launcher));
-    command.addAll(arguments.length == 0 ? List.of("--version") : List.of(arguments));
+    command.addAll(arguments.length == 0 ? List.of("list") : List.of(arguments));
     Path out = directory.resolve("out");
     Path err = directory.resolve("err");
     ProcessBuilder builder =

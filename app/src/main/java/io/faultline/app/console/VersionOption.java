@@ -3,7 +3,7 @@ package io.faultline.app.console;
 import io.faultline.study.output.Version;
 import picocli.CommandLine.IVersionProvider;
 
-/** The output of {@code --version}, with the commit that the launcher names. */
+/** The output of {@code --version}. The launcher names the commit, and can print the same text. */
 public final class VersionOption implements IVersionProvider {
 
   /** Set by the launcher; empty where the sources were not under git. */
