@@ -11,10 +11,8 @@ public final class StepCount {
   public static final class Exceeded extends RuntimeException {
     private static final long serialVersionUID = 1;
 
-    public static final String PREFIX = "the run exceeded its budget of ";
-
     private Exceeded(long limit) {
-      super(PREFIX + limit + " steps");
+      super("the run exceeded its budget of " + limit + " steps");
     }
   }
 

@@ -52,6 +52,9 @@ class BudgetTest {
     Budget budget = new Budget(Long.MAX_VALUE, run -> AMPLE);
     List<Reading> runs = new Runner().spending(budget).run(List.of(FRUITLESS, SMALL), SLOWEST);
     assertThat(runs.get(0).failure()).isEqualTo("the run exceeded its budget of 50000 steps");
+    assertThat(runs)
+        .extracting(Reading::ending)
+        .containsExactly(Ending.OVER_BUDGET, Ending.COMPLETED);
     assertThat(runs.subList(1, 2)).isEqualTo(new Runner().run(List.of(SMALL), SLOWEST));
     assertThat(budget.stoppedRuns()).isEqualTo(1);
     assertThat(budget.worstRun()).isEqualTo(FRUITLESS);

@@ -29,6 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** A result from the cache equals that of a new run. {@code -Dfaultline.test.seeds} adds cases. */
@@ -198,6 +199,14 @@ class ResultCacheTest {
     assertThat(run).isInstanceOf(RunResult.Killed.class);
     checkEveryChoice(run);
     assertThat(notes).containsExactly("reused 1 of 1 runs from the cache");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"swap.a.size=1MiB, OUT_OF_MEMORY", "devices.ssd.read-error-rate=1, SIGBUS"})
+  void theCacheAndASweepKeepTheEnding(String setting, Ending ending) {
+    Reading run = getTwice(emulate(small().set(setting).read()));
+    assertThat(run.ending()).isEqualTo(ending);
+    assertThat(Reading.stored(1, "", run.figures(), run.failure()).ending()).isEqualTo(ending);
   }
 
   private void checkEveryChoice(RunResult run) {

@@ -13,6 +13,7 @@ import io.faultline.study.compare.ScaledRuns;
 import io.faultline.study.compare.WorkloadRuns.Side;
 import io.faultline.study.grade.Unrecorded;
 import io.faultline.study.output.Failures;
+import io.faultline.study.runs.Ending;
 import io.faultline.study.runs.Runner;
 import io.faultline.study.runs.StudyListener;
 import java.util.Collection;
@@ -131,16 +132,18 @@ public final class KernelRuns {
     return readings.size();
   }
 
-  /** The messages of all runs that have no values. */
-  public List<String> failures() {
-    return readings.values().stream().flatMap(run -> Stream.ofNullable(run.failure())).toList();
+  /** The messages of all runs that have no values, except for those with some endings. */
+  public List<String> failures(Ending... ignored) {
+    return readings.values().stream()
+        .filter(run -> !List.of(ignored).contains(run.ending()))
+        .flatMap(run -> Stream.ofNullable(run.failure()))
+        .toList();
   }
 
   private static Reading reading(MeasuredRun run) {
     Reading reading = run.acceptingKills();
     return ElapsedTime.swapoffGaveUp(reading.figures())
-        ? new Reading(
-            reading.seed(), reading.interleaving(), Map.of(), ElapsedTime.SWAPOFF_GAVE_UP, false)
+        ? reading.failing(Ending.SWAPOFF_GAVE_UP, ElapsedTime.SWAPOFF_GAVE_UP)
         : reading;
   }
 

@@ -16,6 +16,7 @@ import io.faultline.study.output.Figures;
 import io.faultline.study.report.HeuristicUse;
 import io.faultline.study.report.Summary;
 import io.faultline.study.runs.CheckedReplays;
+import io.faultline.study.runs.Ending;
 import io.faultline.study.runs.RunResult;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -77,19 +78,17 @@ public final class Metrics {
    *     failure
    */
   public static Reading reading(RunResult run, Predicate<String> wanted, boolean acceptsKills) {
-    long seed = run.experiment().seed();
-    String interleaving = run.experiment().interleaving().toString();
     boolean killed = run instanceof RunResult.Killed;
     if (!run.isValid() || run.report().isEmpty() || (killed && !acceptsKills)) {
-      return new Reading(seed, interleaving, Map.of(), run.problem(), killed);
+      return Reading.failed(run, run.problem());
     }
     MachineReport report = run.report().get();
     return new Reading(
-            seed,
-            interleaving,
+            run.experiment().seed(),
+            run.experiment().interleaving().toString(),
             of(report, wanted),
             null,
-            killed,
+            Ending.of(run),
             LockLimit.of(report.locks()),
             report.leftInMemory().stream().map(LeftInMemory::name).toList(),
             HeuristicUse.of(report),

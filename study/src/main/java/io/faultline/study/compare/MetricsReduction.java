@@ -1,6 +1,7 @@
 package io.faultline.study.compare;
 
 import io.faultline.study.report.HeuristicUse;
+import io.faultline.study.runs.Ending;
 import io.faultline.study.runs.Reduction;
 import io.faultline.study.runs.RunResult;
 import java.io.ByteArrayInputStream;
@@ -16,6 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -23,37 +25,54 @@ import java.util.function.Predicate;
  * Reduces a run to the wanted metrics. The cache stores all of them, so that a later command can
  * ask for others. A run has thousands, which is why an entry is binary.
  *
+ * @param kind names all that the metrics depend on, apart from the run
+ * @param measure reads a run, and may skip the metrics that are not wanted
  * @param <T> what the study makes of the metrics
  */
-public record MetricsReduction<T>(Predicate<String> wanted, Function<MeasuredRun, T> keep)
+public record MetricsReduction<T>(
+    String kind,
+    BiFunction<RunResult, Predicate<String>, Reading> measure,
+    Predicate<String> wanted,
+    Function<MeasuredRun, T> keep)
     implements Reduction<T> {
+
+  /** Reduces a run to some of the {@link Metrics}. */
+  public MetricsReduction(Predicate<String> wanted, Function<MeasuredRun, T> keep) {
+    this("metrics", (run, some) -> Metrics.reading(run, some, true), wanted, keep);
+  }
+
+  /** Reduces a run to the metrics that a study has defined for itself. */
+  public MetricsReduction(
+      String kind, Function<RunResult, Reading> measure, Function<MeasuredRun, T> keep) {
+    this(kind, (run, some) -> measure.apply(run), metric -> true, keep);
+  }
 
   /** Gives what {@link Metrics#reading(RunResult, Predicate, boolean)} gives. */
   public static Reduction<Reading> reading(Predicate<String> wanted, boolean acceptsKills) {
     return new MetricsReduction<>(wanted, run -> run.reading(acceptsKills));
   }
 
-  @Override
-  public String kind() {
-    return "metrics";
+  <U> MetricsReduction<U> andThen(Function<T, U> next) {
+    return new MetricsReduction<>(kind, measure, wanted, keep.andThen(next));
   }
 
   @Override
   public T of(RunResult run) {
-    return keep.apply(MeasuredRun.of(run, wanted));
+    return keep.apply(
+        new MeasuredRun(measure.apply(run, wanted), run.problem(), run.isValid() ? null : run));
   }
 
   @Override
   public byte[] entry(RunResult run) throws IOException {
-    Reading all = Metrics.reading(run, metric -> true, true);
+    Reading all = measure.apply(run, metric -> true);
     LockLimit limit = all.limit();
     ByteArrayOutputStream entry = new ByteArrayOutputStream();
     DataOutputStream out = new DataOutputStream(entry);
     out.writeLong(all.seed());
     out.writeUTF(all.interleaving());
-    out.writeUTF(run.problem());
+    out.writeUTF(Objects.requireNonNullElse(all.failure(), run.problem()));
     out.writeBoolean(all.failure() != null);
-    out.writeBoolean(all.killed());
+    out.writeUTF(all.ending().name());
     out.writeBoolean(limit != null);
     if (limit != null) {
       out.writeUTF(Objects.requireNonNull(limit.lock()));
@@ -78,7 +97,7 @@ public record MetricsReduction<T>(Predicate<String> wanted, Function<MeasuredRun
     String interleaving = in.readUTF();
     String problem = in.readUTF();
     String failure = in.readBoolean() ? problem : null;
-    boolean killed = in.readBoolean();
+    Ending ending = Ending.valueOf(in.readUTF());
     LockLimit limit = in.readBoolean() ? new LockLimit(in.readUTF(), in.readDouble()) : null;
     List<String> leftInMemory = readNames(in);
     Map<String, Double> cells = new LinkedHashMap<>();
@@ -101,7 +120,7 @@ public record MetricsReduction<T>(Predicate<String> wanted, Function<MeasuredRun
                 interleaving,
                 figures,
                 failure,
-                killed,
+                ending,
                 limit,
                 leftInMemory,
                 HeuristicUse.stored(cells),

@@ -1,6 +1,9 @@
 package io.faultline.study.compare;
 
+import io.faultline.config.Experiment;
 import io.faultline.study.report.HeuristicUse;
+import io.faultline.study.runs.Ending;
+import io.faultline.study.runs.RunResult;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -10,12 +13,12 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The metrics of one run.
+ * What a study keeps of one run.
  *
  * @param interleaving the order of the actors within an instant
  * @param figures by the name of the metric; NaN for a missing value; empty if the run failed
  * @param failure why the run is no result; null if it is one
- * @param killed whether a process was killed
+ * @param ending a kill is a result only if there is no failure
  * @param limit the lock that limits the run; null if none does
  * @param leftInMemory the tasks, VMAs and objects whose pages the push-out left in memory
  * @param heuristic null unless a selected heuristic did not choose every window
@@ -26,7 +29,7 @@ public record Reading(
     String interleaving,
     Map<String, Double> figures,
     @Nullable String failure,
-    boolean killed,
+    Ending ending,
     @Nullable LockLimit limit,
     List<String> leftInMemory,
     @Nullable HeuristicUse heuristic,
@@ -36,6 +39,29 @@ public record Reading(
   public static final String LEFT_IN_MEMORY = "leftInMemory.*.pages";
 
   private static final Pattern LEFT = Pattern.compile("leftInMemory\\.(.*)\\.pages");
+
+  /** A run whose kill, if it had one, was for lack of memory. */
+  public Reading(
+      long seed,
+      String interleaving,
+      Map<String, Double> figures,
+      @Nullable String failure,
+      boolean killed,
+      @Nullable LockLimit limit,
+      List<String> leftInMemory,
+      @Nullable HeuristicUse heuristic,
+      @Nullable Long fingerprint) {
+    this(
+        seed,
+        interleaving,
+        figures,
+        failure,
+        ending(failure, killed),
+        limit,
+        leftInMemory,
+        heuristic,
+        fingerprint);
+  }
 
   /** A run that started as its experiment says. */
   public Reading(
@@ -58,12 +84,34 @@ public record Reading(
     this(seed, interleaving, figures, failure, killed, null);
   }
 
+  /** A run that gives the metrics that a study has defined for itself. */
+  public static Reading of(RunResult run, Map<String, Double> figures) {
+    Experiment made = run.experiment();
+    return new Reading(
+        made.seed(),
+        made.interleaving().toString(),
+        figures,
+        null,
+        Ending.of(run),
+        null,
+        List.of(),
+        null,
+        null);
+  }
+
+  /** A run that is no result. */
+  public static Reading failed(RunResult run, String why) {
+    return of(run, Map.of()).failing(Ending.of(run), why);
+  }
+
   /** A row of a sweep. Its format records a kill only in the message or in the metric. */
   public static Reading stored(
       long seed, String interleaving, Map<String, Double> figures, @Nullable String failure) {
     boolean killed =
-        (failure != null && (failure.startsWith("out of memory") || failure.startsWith("SIGBUS")))
+        (failure != null && failure.startsWith("out of memory"))
             || figures.getOrDefault(PressureMetrics.KILLS, 0.0) > 0;
+    Ending ending =
+        failure != null && failure.startsWith("SIGBUS") ? Ending.SIGBUS : ending(failure, killed);
     List<String> left = new ArrayList<>();
     figures.forEach(
         (metric, value) -> {
@@ -72,7 +120,21 @@ public record Reading(
           }
         });
     return new Reading(
-        seed, interleaving, figures, failure, killed, LockLimit.stored(figures), left, null, null);
+        seed, interleaving, figures, failure, ending, LockLimit.stored(figures), left, null, null);
+  }
+
+  private static Ending ending(@Nullable String failure, boolean killed) {
+    return killed ? Ending.OUT_OF_MEMORY : failure == null ? Ending.COMPLETED : Ending.FAILED;
+  }
+
+  /** Whether a process was killed. */
+  public boolean killed() {
+    return ending == Ending.OUT_OF_MEMORY || ending == Ending.SIGBUS;
+  }
+
+  /** The same run for a study to which it is no result. */
+  public Reading failing(Ending how, String why) {
+    return new Reading(seed, interleaving, Map.of(), why, how, null, List.of(), null, null);
   }
 
   /** The value of a metric; null if the run has none. */
@@ -83,13 +145,13 @@ public record Reading(
 
   Reading with(Map<String, Double> others) {
     return new Reading(
-        seed, interleaving, others, failure, killed, limit, leftInMemory, heuristic, fingerprint);
+        seed, interleaving, others, failure, ending, limit, leftInMemory, heuristic, fingerprint);
   }
 
   /** The same run with what {@link IdleSettings} needs to know of it. */
   public Reading marked(@Nullable HeuristicUse use, @Nullable Long hash) {
     return new Reading(
-        seed, interleaving, figures, failure, killed, limit, leftInMemory, use, hash);
+        seed, interleaving, figures, failure, ending, limit, leftInMemory, use, hash);
   }
 
   Reading only(Predicate<String> kept) {

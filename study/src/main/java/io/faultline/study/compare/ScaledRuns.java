@@ -47,9 +47,7 @@ public final class ScaledRuns<T> {
   public static ScaledRuns<Reading> of(
       Runner runner, int divisor, MetricsReduction<Reading> reading) {
     MetricsReduction<Reading> extrapolated =
-        new MetricsReduction<>(
-            reading.wanted(),
-            reading.keep().andThen(run -> Extrapolation.toFullSize(run, divisor)));
+        reading.andThen(run -> Extrapolation.toFullSize(run, divisor));
     return new ScaledRuns<>(runner, divisor, batch -> runner.enqueue(batch, extrapolated));
   }
 

@@ -7,6 +7,7 @@ import io.faultline.study.grade.Unrecorded;
 import io.faultline.study.output.Evidence;
 import io.faultline.study.report.StartText;
 import io.faultline.study.runs.CheckedReplays;
+import io.faultline.study.runs.Ending;
 import io.faultline.study.runs.Reduction;
 import io.faultline.study.runs.Runner;
 import java.util.ArrayList;
@@ -104,8 +105,7 @@ public record WorkloadRuns(String name, List<Side> sides) {
                   .anyMatch(each -> each.errors().chance(false) > 0 || each.actor().isPresent());
       return runs.stream()
           .filter(Reading::killed)
-          .anyMatch(
-              run -> run.failure() == null ? readsMayFail : run.failure().startsWith("SIGBUS"));
+          .anyMatch(run -> run.failure() == null ? readsMayFail : run.ending() == Ending.SIGBUS);
     }
 
     /** The runs that had a kill and count as results. */

@@ -7,9 +7,9 @@ import io.faultline.study.bisect.KernelChoice;
 import io.faultline.study.bisect.KernelRuns;
 import io.faultline.study.bisect.Suspects;
 import io.faultline.study.bisect.Way;
-import io.faultline.study.compare.ElapsedTime;
 import io.faultline.study.compare.WorkloadRuns.Side;
 import io.faultline.study.runs.Budget;
+import io.faultline.study.runs.Ending;
 import io.faultline.study.runs.Runner;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -60,9 +60,7 @@ final class Screener {
         workload.text(),
         stops.size() > 1,
         leads,
-        runs.failures().stream()
-            .filter(failure -> !failure.equals(ElapsedTime.SWAPOFF_GAVE_UP))
-            .filter(failure -> !Budget.hasStopped(failure))
+        runs.failures(Ending.SWAPOFF_GAVE_UP, Ending.OVER_BUDGET).stream()
             .findFirst()
             .orElse(null));
   }

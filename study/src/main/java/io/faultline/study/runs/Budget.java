@@ -48,11 +48,6 @@ public final class Budget {
     this.ofRun = ofRun;
   }
 
-  /** Whether the problem of a run is that it has exceeded its budget. */
-  public static boolean hasStopped(String problem) {
-    return problem.startsWith(StepCount.Exceeded.PREFIX);
-  }
-
   /** It may exceed 1, because a batch that has started is completed. */
   public synchronized double shareSpent() {
     return (double) spent / total;
