@@ -2,14 +2,18 @@ package io.faultline.study.search;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.faultline.actors.machine.MachineMetrics;
-import io.faultline.study.runs.JsonReduction;
+import io.faultline.study.compare.MeasuredRun;
+import io.faultline.study.compare.MetricsReduction;
+import io.faultline.study.compare.Reading;
+import io.faultline.study.output.Failures;
 import io.faultline.study.runs.Reduction;
 import io.faultline.study.runs.RunResult;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A {@link RunResult} as the log of a search stores it.
+ * A {@link Reading} as the log of a search stores it.
  *
  * @param value of the metric; null if the run has none or did not complete
  * @param kill who was killed first, and why
@@ -25,28 +29,31 @@ public record Outcome(
     @Nullable String cause) {
 
   static Reduction<Outcome> reduction(String metric) {
-    return new JsonReduction<>("outcome of " + metric, Outcome.class, run -> of(run, metric));
+    return new MetricsReduction<>(
+        "outcome of " + metric, run -> measure(run, metric), run -> of(run, metric));
   }
 
-  private static Outcome of(RunResult result, String metric) {
-    if (result instanceof RunResult.Failed failed) {
-      return new Outcome(null, null, failed.problem(), causeOf(failed));
+  /** A search makes thousands of short runs, so it works out no other metric. */
+  private static Reading measure(RunResult run, String metric) {
+    if (run instanceof RunResult.Failed || run instanceof RunResult.Killed) {
+      return Reading.failed(run, run.problem());
     }
-    if (result instanceof RunResult.Killed) {
-      return new Outcome(null, result.problem(), null, null);
-    }
-    double value = MachineMetrics.value(metric, result.reportOrThrow());
-    return new Outcome(Double.isFinite(value) ? value : null, null, null, null);
+    double value = MachineMetrics.value(metric, run.reportOrThrow());
+    return Reading.of(run, Double.isFinite(value) ? Map.of(metric, value) : Map.of());
+  }
+
+  private static Outcome of(MeasuredRun run, String metric) {
+    Reading reading = run.reading(false);
+    return run.invalid() instanceof RunResult.Failed failed
+        ? new Outcome(null, null, reading.failure(), causeOf(failed))
+        : new Outcome(reading.value(metric), reading.failure(), null, null);
   }
 
   private static String causeOf(RunResult.Failed failed) {
     if (!failed.violated().isEmpty()) {
       return failed.violated().get(0).name();
     }
-    Throwable root = failed.cause();
-    while (root.getCause() != null) {
-      root = root.getCause();
-    }
+    Throwable root = Failures.root(failed.cause());
     if (root instanceof OutOfMemoryError host) {
       throw new IllegalStateException(host); // it may have struck either side
     }
