@@ -101,10 +101,7 @@ public record ReproductionResult(
 
   private static RunRow row(TableRuns.Finished run) {
     return new RunRow(
-        run.seeded().preset(),
-        run.seeded().settings(),
-        run.values().sha256(),
-        run.values().virtualNanos());
+        run.seeded().preset(), run.seeded().settings(), run.sha256(), run.virtualNanos());
   }
 
   private static CellResult result(Cell cell, TableRuns runs) {
