@@ -23,8 +23,9 @@ class SharedResourceTest {
   @MethodSource("seeds")
   void aRandomExperimentRunsWithAllItsResourcesFree(long seed) {
     ExperimentReader reader = ExperimentReader.text("random", RandomExperiment.text(seed));
+    Reading reading = Metrics.reading(run(reader), SharedResource.NEEDS);
     List<SharedResource> used =
-        run(reader).report().map(report -> SharedResource.usedBy(report, 1)).orElse(List.of());
+        reading.failure() == null ? SharedResource.usedBy(reader.read(), reading, 1) : List.of();
     for (SharedResource resource : used) {
       reader = resource.freedIn(reader);
     }

@@ -6,10 +6,10 @@ import io.faultline.study.report.BottleneckSummary;
 import io.faultline.study.report.BottleneckSummary.Round;
 import io.faultline.study.report.BottleneckSummary.Row;
 import io.faultline.study.runs.CheckedReplays;
-import io.faultline.study.runs.JsonReduction;
+import io.faultline.study.runs.Ending;
 import io.faultline.study.runs.Plan;
+import io.faultline.study.runs.Reduction;
 import io.faultline.study.runs.Results;
-import io.faultline.study.runs.RunResult;
 import io.faultline.study.runs.Runner;
 import io.faultline.study.runs.SingleRun;
 import io.faultline.study.runs.StudyListener;
@@ -19,7 +19,6 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -29,31 +28,9 @@ public final class BottleneckStudy {
   /** The default number of seeds. */
   public static final int SEEDS = 5;
 
-  private static final Predicate<String> TIMES = Metrics.meantBy(ElapsedTime.NEEDS);
-
-  /** What is kept of a run. If it has a problem, its time means nothing. */
-  private record Trial(Reading reading, List<SharedResource> used, @Nullable String problem) {
-
-    static Trial of(RunResult run) {
-      Reading reading = Metrics.reading(run, TIMES);
-      String failure =
-          ElapsedTime.swapoffGaveUp(reading.figures())
-              ? "swapoff stopped before its area was empty"
-              : reading.failure();
-      if (failure != null) {
-        return failed(reading, failure);
-      }
-      double nanos = time(reading, ElapsedTime.metric(reading.figures()));
-      return nanos > 0
-          ? new Trial(reading, SharedResource.usedBy(run.reportOrThrow(), nanos), null)
-          : failed(reading, "the run took no time");
-    }
-
-    private static Trial failed(Reading reading, String why) {
-      return new Trial(
-          reading, List.of(), "Seed " + reading.seed() + ": " + why.replaceFirst("\\.$", ""));
-    }
-  }
+  private static final Reduction<Reading> READING =
+      new MetricsReduction<>(
+          Metrics.meantBy(ElapsedTime.NEEDS).or(SharedResource.NEEDS), BottleneckStudy::timed);
 
   private final int divisor;
   private final Sampling sampling;
@@ -79,9 +56,9 @@ public final class BottleneckStudy {
 
   private BottleneckSummary study(ExperimentReader reader) throws InterruptedException {
     Experiment experiment = scaled(reader);
-    List<Trial> all =
+    List<Reading> all =
         measure("base runs", Plan.of(Stream.of(0), only -> sampling.of(experiment))).of(0);
-    List<Trial> base = all.stream().filter(trial -> trial.problem() == null).toList();
+    List<Reading> base = all.stream().filter(trial -> trial.failure() == null).toList();
     if (base.size() < 2) {
       return new BottleneckSummary(
           null,
@@ -90,15 +67,15 @@ public final class BottleneckStudy {
           problem(all),
           CheckedReplays.evidence(List.of(experiment), all.size()));
     }
-    String metric = ElapsedTime.metric(base.get(0).reading().figures());
-    Results<SharedResource, Trial> reruns = freeEach(reader, base, null);
+    String metric = ElapsedTime.metric(base.get(0).figures());
+    Results<SharedResource, Reading> reruns = freeEach(reader, base, null);
     Round first = ranked(null, metric, base, reruns);
     List<Round> rounds = new ArrayList<>(List.of(first));
     Optional<Row> leader = leader(first, base);
     if (leader.isPresent()) {
       Row row = leader.get();
       SharedResource freed = new SharedResource(row.name(), row.description(), row.set());
-      List<Trial> relieved = reruns.of(freed);
+      List<Reading> relieved = reruns.of(freed);
       rounds.add(
           ranked(
               freed.name(),
@@ -118,8 +95,8 @@ public final class BottleneckStudy {
    * The resource that is free in the second round. Two saturated resources hide each other, so that
    * round is useful even without a limit.
    */
-  private static Optional<Row> leader(Round round, List<Trial> base) {
-    LockLimit contended = LockLimit.among(base.stream().map(Trial::reading).toList());
+  private static Optional<Row> leader(Round round, List<Reading> base) {
+    LockLimit contended = LockLimit.among(base);
     return round.limits().stream()
         .findFirst()
         .or(() -> round.row(contended == null ? null : contended.lock()))
@@ -127,39 +104,51 @@ public final class BottleneckStudy {
         .filter(row -> row.problem() == null);
   }
 
-  private Results<SharedResource, Trial> freeEach(
-      ExperimentReader reader, List<Trial> base, @Nullable String freed)
+  private Results<SharedResource, Reading> freeEach(
+      ExperimentReader reader, List<Reading> base, @Nullable String freed)
       throws InterruptedException {
+    Experiment experiment = scaled(reader);
     return measure(
         freed == null ? "reruns" : "reruns with " + freed + " free",
         Plan.of(
             base.stream()
-                .flatMap(trial -> trial.used().stream())
+                .flatMap(trial -> SharedResource.usedBy(experiment, trial, time(trial)).stream())
                 .filter(resource -> !resource.name().equals(freed)),
             resource -> {
               Experiment free = scaled(resource.freedIn(reader));
-              return base.stream().map(trial -> free.reseeded(trial.reading().seed())).toList();
+              return base.stream().map(trial -> free.reseeded(trial.seed())).toList();
             }));
+  }
+
+  /** A run whose time means nothing is no result. */
+  private static Reading timed(MeasuredRun measured) {
+    Reading run = measured.reading(false);
+    if (ElapsedTime.swapoffGaveUp(run.figures())) {
+      return run.failing(Ending.SWAPOFF_GAVE_UP, "swapoff stopped before its area was empty");
+    }
+    return run.failure() != null || time(run) > 0
+        ? run
+        : run.failing(Ending.FAILED, "the run took no time");
   }
 
   private Experiment scaled(ExperimentReader reader) {
     return new SingleRun(reader.read(), divisor).experiment();
   }
 
-  private <K> Results<K, Trial> measure(String what, Plan<K> plan) throws InterruptedException {
+  private <K> Results<K, Reading> measure(String what, Plan<K> plan) throws InterruptedException {
     long before = runner.runsDone();
     StudyListener.Count count =
         listener.count(what, plan.runs().size(), () -> runner.runsDone() - before);
     try (count) {
-      return runner.run(plan, new JsonReduction<>("bottlenecks", Trial.class, Trial::of));
+      return runner.run(plan, READING);
     }
   }
 
   private static Round ranked(
       @Nullable String freed,
       String metric,
-      List<Trial> base,
-      Results<SharedResource, Trial> reruns) {
+      List<Reading> base,
+      Results<SharedResource, Reading> reruns) {
     Sample before = sample(base, metric);
     Iterator<Effect> effects =
         Effect.corrected(
@@ -182,7 +171,7 @@ public final class BottleneckStudy {
   }
 
   private static Row row(
-      SharedResource resource, List<Trial> trials, String metric, Effect effect) {
+      SharedResource resource, List<Reading> trials, String metric, Effect effect) {
     String problem = problem(trials);
     Optional<Statistics.Interval> change = effect.interval();
     return new Row(
@@ -201,16 +190,23 @@ public final class BottleneckStudy {
     return change == 0 ? 0 : -change;
   }
 
-  private static @Nullable String problem(List<Trial> trials) {
+  private static @Nullable String problem(List<Reading> trials) {
     return trials.stream()
-        .flatMap(trial -> Stream.ofNullable(trial.problem()))
+        .flatMap(
+            trial ->
+                Stream.ofNullable(trial.failure())
+                    .map(why -> "Seed " + trial.seed() + ": " + why.replaceFirst("\\.$", "")))
         .findFirst()
         .orElse(null);
   }
 
-  private static Sample sample(List<Trial> trials, String metric) {
+  private static Sample sample(List<Reading> trials, String metric) {
     return Sample.of(
-        Unit.TIME, trials.stream().mapToDouble(trial -> time(trial.reading(), metric)).toArray());
+        Unit.TIME, trials.stream().mapToDouble(trial -> time(trial, metric)).toArray());
+  }
+
+  private static double time(Reading run) {
+    return time(run, ElapsedTime.metric(run.figures()));
   }
 
   private static double time(Reading reading, String metric) {

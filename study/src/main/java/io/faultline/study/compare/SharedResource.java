@@ -1,8 +1,5 @@
 package io.faultline.study.compare;
 
-import io.faultline.actors.machine.LockMetrics;
-import io.faultline.actors.machine.MachineReport;
-import io.faultline.actors.work.LockStat;
 import io.faultline.config.BuildSpec;
 import io.faultline.config.DeviceSpec;
 import io.faultline.config.Experiment;
@@ -17,7 +14,9 @@ import io.faultline.device.Zram;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -33,34 +32,42 @@ record SharedResource(String name, String description, List<String> settings) {
 
   private static final int MOST_CPUS = 1024;
 
+  private static final String SHOOTDOWNS = "locks.shootdowns.cpuNanos";
+
+  /** Whether {@link #usedBy} needs a metric. */
+  static final Predicate<String> NEEDS =
+      Metrics.meantBy(List.of("locks.classes.*Nanos", SHOOTDOWNS, "devices.*.pages*", "windows.*"));
+
   /** The resources on which a run that took {@code nanos} may have lost time. */
-  static List<SharedResource> usedBy(MachineReport run, double nanos) {
-    Experiment experiment = run.experiment();
+  static List<SharedResource> usedBy(Experiment experiment, Reading run, double nanos) {
     int cpus = experiment.machine().cpus();
     List<SharedResource> used = new ArrayList<>();
-    for (LockStat stat : run.locks().classes()) {
-      if (cpus > 1 && stat.waitNanos() + stat.holdNanos() >= BUSY * nanos) {
-        used.add(lock(stat.lock()));
+    for (LockClass lock : LockClass.values()) {
+      String name = "locks.classes." + lock.word();
+      if (cpus > 1 && sum(run, name + ".waitNanos", name + ".holdNanos") >= BUSY * nanos) {
+        used.add(lock(lock));
       }
     }
-    if (LockMetrics.shootdownNanos(run) > 0) {
+    if (sum(run, SHOOTDOWNS) > 0) {
       used.add(
           new SharedResource(
               "shootdowns",
               "TLB shootdowns",
               List.of("machine.cpu.shootdown=0ns", "machine.cpu.interrupt=0ns")));
     }
-    used.addAll(drives(run));
+    used.addAll(drives(experiment, run));
     compression(experiment).ifPresent(used::add);
     int threads =
-        run.tasks().size()
-            + run.swapoffs().size()
+        experiment.processes().stream().mapToInt(process -> process.tasks().size()).sum()
+            + experiment.swapoffs().size()
             + experiment.builds().stream().mapToInt(BuildSpec::jobs).sum();
     int enough = Math.min(MOST_CPUS, threads + helperThreads(experiment));
     if (enough > cpus) {
       used.add(new SharedResource("cpus", "the number of CPUs", List.of("machine.cpus=" + enough)));
     }
-    if (threads > 1 && !run.windows().isEmpty() && experiment.readahead().canBeMadePrivate()) {
+    boolean hasWindows =
+        run.figures().keySet().stream().anyMatch(name -> name.startsWith("windows."));
+    if (threads > 1 && hasWindows && experiment.readahead().canBeMadePrivate()) {
       used.add(
           new SharedResource(
               "readahead-state",
@@ -70,15 +77,19 @@ record SharedResource(String name, String description, List<String> settings) {
     return used;
   }
 
+  private static double sum(Reading run, String... metrics) {
+    return Stream.of(metrics).mapToDouble(name -> Objects.requireNonNull(run.value(name))).sum();
+  }
+
   /** Drives that work in parallel hide each other, so they are also freed together. */
-  private static List<SharedResource> drives(MachineReport run) {
+  private static List<SharedResource> drives(Experiment experiment, Reading run) {
     List<SharedResource> drives = new ArrayList<>();
     List<String> ofAll = new ArrayList<>();
-    for (MachineReport.DeviceReport device : run.devices()) {
-      if (isDriveThatTakesTime(device.spec())) {
-        SharedResource drive = drive(device.spec());
+    for (DeviceSpec device : experiment.devices()) {
+      if (isDriveThatTakesTime(device)) {
+        SharedResource drive = drive(device);
         ofAll.addAll(drive.settings());
-        if (device.statistics().pagesRead() + device.statistics().pagesWritten() > 0) {
+        if (sum(run, key(device) + ".pagesRead", key(device) + ".pagesWritten") > 0) {
           drives.add(drive);
         }
       }
