@@ -25,6 +25,7 @@ import io.faultline.app.console.ExperimentChoice;
 import io.faultline.app.console.FailureReport;
 import io.faultline.app.console.Help;
 import io.faultline.app.console.HomeDirectory;
+import io.faultline.app.console.LongWait;
 import io.faultline.app.console.StandardOutput;
 import io.faultline.app.console.TraceProgress;
 import io.faultline.app.console.Verbosity;
@@ -150,6 +151,7 @@ public final class Main implements Callable<Integer> {
           if (parsed.hasSubcommand()
               && !(parsed.subcommand().commandSpec().userObject() instanceof ServeCommand)) {
             TraceProgress.show(commandLine.getErr());
+            LongWait.begin(parsed.subcommand());
           }
           ExitGuard.reportTo(e -> FailureReport.report(e, commandLine, Verbosity.traces(parsed)));
           return run(parsed);

@@ -42,6 +42,11 @@ public final class SwapHistory {
     experiment.usedSwap().ifPresent(used -> new SwapHistory(experiment).play(used, steps));
   }
 
+  /** How many {@link Steps} a history has. */
+  public static long steps(UsedSwapSpec used) {
+    return used.peakPages() + 2L * ROUNDS * (used.freedPages() / 4) + used.freedPages();
+  }
+
   private void play(UsedSwapSpec used, Steps steps) {
     int[] all = IntStream.range(0, used.peakPages()).toArray();
     int quarter = used.freedPages() / 4;

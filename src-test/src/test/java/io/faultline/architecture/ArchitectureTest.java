@@ -116,6 +116,10 @@ class ArchitectureTest {
               "To hold a thread, interceptors read tables, and undo and repeat stores to"
                   + " the readahead state. A parallel run is refused."),
           IN_ANOTHER_ACTORS_TURN.allow(
+              "RunProgress",
+              "The progress display reads counters from its own thread, so it may lag. It"
+                  + " changes nothing."),
+          IN_ANOTHER_ACTORS_TURN.allow(
               "UserActors",
               "The reply of a user's actor changes a drive's queue, or calls the"
                   + " statistics' handler. A parallel run is refused."));

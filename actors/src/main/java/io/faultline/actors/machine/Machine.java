@@ -55,6 +55,7 @@ public final class Machine {
   private final Experiment experiment;
   private final MachineState state;
   private final UserActors userActors;
+  private final RunProgress progress;
   private @Nullable Layout layout;
   private List<Turn> turns = List.of();
   private final BitSet priming = new BitSet();
@@ -81,10 +82,17 @@ public final class Machine {
    *     does not exist
    */
   public Machine(Experiment experiment) {
+    this(experiment, new RunProgress(experiment));
+  }
+
+  /** The same for a machine that another thread follows, from its construction on. */
+  public Machine(Experiment experiment, RunProgress progress) {
+    this.progress = progress;
     this.state =
         experiment.userClasses().isEmpty()
-            ? new MachineState(experiment)
-            : Watchdog.creating(() -> new MachineState(experiment));
+            ? new MachineState(experiment, progress::playedHistory)
+            : Watchdog.creating(() -> new MachineState(experiment, progress::playedHistory));
+    progress.built(state);
     this.experiment = state.experiment;
     CaptureExperiment.in(experiment)
         .ifPresent(capture -> new CapturedStart(state, capture).layOut());
@@ -338,16 +346,7 @@ public final class Machine {
    * exits. Any thread may ask, but the answer may lag.
    */
   public long accessesMade() {
-    long made =
-        state.tasks.stream()
-            .filter(task -> !task.spec().background())
-            .mapToLong(task -> task.record().accesses())
-            .sum();
-    for (int build = 0; build < state.buildRecords.size(); build++) {
-      made +=
-          state.buildRecords.get(build).units() * experiment.builds().get(build).accessesPerUnit();
-    }
-    return made;
+    return RunProgress.foregroundAccesses(state);
   }
 
   /**
@@ -496,6 +495,7 @@ public final class Machine {
       public void filled() {
         state.scopes.filled();
         measurement.filled();
+        progress.filled(state);
         cpus.tell(
             new CpusMessage.Spread(new FillingCpus(experiment).afterwards(state.tasks.size())));
       }
@@ -512,6 +512,7 @@ public final class Machine {
           state.noteDecisions(decisions);
         }
         measurement.begin(runtime);
+        progress.measuring(state);
         if (eventLog != null) {
           eventLog.measuring(runtime.now());
           if (!experiment.readahead().algorithm().equals(ReadaheadSpec.HITS)) {

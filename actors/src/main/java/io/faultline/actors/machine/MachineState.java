@@ -66,6 +66,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -148,7 +149,7 @@ final class MachineState {
   final Observations observations = new Observations(this);
   private @Nullable SlotPages slotPages;
 
-  MachineState(Experiment stated) {
+  MachineState(Experiment stated, LongConsumer historyPlayed) {
     this.stated = stated;
     this.experiment = stated.arranged();
     this.ledgerRows = ledgerRows(stated, experiment);
@@ -211,7 +212,7 @@ final class MachineState {
     }
     tlb = new Tlb(new PageTableUsers(this), machine.cpus(), kernel, machine.cpu().model());
     if (experiment.usedSwap().isPresent()) {
-      UsedSwap.putOnSwap(this);
+      UsedSwap.putOnSwap(this, historyPlayed);
     }
   }
 

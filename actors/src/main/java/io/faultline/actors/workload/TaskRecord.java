@@ -47,6 +47,11 @@ public final class TaskRecord {
   private long unmeasuredAccesses;
   private @Nullable Plan plan;
 
+  /** The accesses of the setup phase. */
+  public long unmeasuredAccesses() {
+    return unmeasuredAccesses;
+  }
+
   /**
    * What a task has set out to do.
    *

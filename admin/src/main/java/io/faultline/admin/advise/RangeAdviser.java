@@ -77,7 +77,7 @@ final class RangeAdviser {
         follower.count(
             "runs",
             usual,
-            () -> Math.min(usual - 1, runner.runsDone()),
+            () -> Math.min(usual - 1, runner.progress()),
             () -> " (the total is an estimate)")) {
       follower.reach(Stage.FIT);
       for (Symptom symptom : symptoms()) {

@@ -6,7 +6,7 @@ import io.faultline.study.runs.Runner;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
+import java.util.function.DoubleSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -33,7 +33,7 @@ public final class SearchProgress implements Follower {
   private final Consumer<Standing> progress;
   private final List<String> stages = new ArrayList<>();
   private final List<String> notes = new ArrayList<>();
-  private LongSupplier done = () -> 0;
+  private DoubleSupplier done = () -> 0;
   private long total = 1;
   private String best = "";
   private @Nullable Double change;
@@ -60,7 +60,7 @@ public final class SearchProgress implements Follower {
         new Standing(
             List.copyOf(stages),
             runner.runsDone(),
-            (double) done.getAsLong() / total,
+            (double) (long) done.getAsDouble() / total,
             best,
             change,
             List.copyOf(notes)));
@@ -73,7 +73,7 @@ public final class SearchProgress implements Follower {
 
   @Override
   public synchronized Count count(
-      String what, long total, LongSupplier done, Supplier<String> note) {
+      String what, long total, DoubleSupplier done, Supplier<String> note) {
     this.total = total;
     this.done = done;
     return () -> {};

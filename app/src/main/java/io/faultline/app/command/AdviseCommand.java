@@ -31,7 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Callable;
-import java.util.function.LongSupplier;
+import java.util.function.DoubleSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -254,7 +254,7 @@ public final class AdviseCommand implements Callable<Integer> {
     }
 
     @Override
-    public Count count(String what, long total, LongSupplier done, Supplier<String> note) {
+    public Count count(String what, long total, DoubleSupplier done, Supplier<String> note) {
       return Progress.of(err(), what, total, done, note)::close;
     }
   }

@@ -18,6 +18,7 @@ import java.io.PrintWriter;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalInt;
 import java.util.function.Consumer;
 
 /** The answer of {@code run} to a capture, as {@code why} and {@code advise} print it. */
@@ -37,13 +38,7 @@ record CaptureReply(Summary summary) {
     Consumer<String> tell = Progress.listener(err)::tell;
     Experiment experiment = new Inputs(arguments, List.of(), plain, tell).reader().read();
     SingleRun run = new RunSize(experiment).prepare(1, tell).within(cores);
-    try (Progress progress =
-        Progress.of(
-            err,
-            "accesses",
-            experiment.foregroundAccesses(),
-            run::accessesMade,
-            run::progressNote)) {
+    try (Progress progress = Progress.of(err, run, OptionalInt.empty())) {
       SingleRun.Finished finished = run.run();
       if (!finished.result().isValid()) {
         throw finished.result().asException();

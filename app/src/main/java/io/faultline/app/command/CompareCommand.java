@@ -216,7 +216,7 @@ public final class CompareCommand implements Callable<Integer> {
                 commandLine.getErr(),
                 "runs",
                 plan.runs(),
-                () -> Math.min(plan.runs(), runner.runsDone()))) {
+                () -> Math.min(plan.runs(), runner.progress()))) {
       result = plan.run(runner, distributions, saved);
     }
     return byWorkload

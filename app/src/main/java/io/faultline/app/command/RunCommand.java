@@ -175,9 +175,9 @@ public final class RunCommand implements Callable<Integer> {
     Experiment checked = reader.read();
     PrintWriter err = commandLine.getErr();
     BottleneckStudy study = study(err);
+    RunSize size = new RunSize(checked);
     SingleRun run =
-        new RunSize(checked)
-            .prepare(scale, note -> err.println("faultline: " + note))
+        size.prepare(scale, note -> err.println("faultline: " + note))
             .selectedBy(commands(commandLine, checked))
             .forTextOnly(out == null && !printing.isJson())
             .deliveredBy(way)
@@ -190,13 +190,7 @@ public final class RunCommand implements Callable<Integer> {
             checked,
             reader.files());
     SingleRun.Finished finished;
-    try (Progress progress =
-        Progress.of(
-            err,
-            "accesses",
-            run.experiment().foregroundAccesses(),
-            run::accessesMade,
-            run::progressNote)) {
+    try (Progress progress = Progress.of(err, run, size.quickScale())) {
       finished = run.writing(files).run();
     }
     Summary summary = finished.summary();

@@ -2,8 +2,10 @@ package io.faultline.app.console;
 
 import io.faultline.study.output.Figures;
 import java.util.ArrayDeque;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
-/** Says how far a run is, how fast it goes and how long it will still take. */
+/** Says how far some work is, how fast it goes and how long it will still take. */
 final class Pace {
 
   /** A rate over less says little: the first runs may be the shortest. */
@@ -12,72 +14,128 @@ final class Pace {
   /** What a run does now may take longer than what it did first. */
   private static final long RECENT_NANOS = 8_000_000_000L;
 
-  /** The JVM starts slowly, so an estimate also waits for this share of the work, or this time. */
+  /**
+   * The JVM starts slowly, and the setup of a run says little about the rest. An estimate is
+   * therefore early until this share of the work is done, or a whole item after this time.
+   */
   private static final double WARM_SHARE = 0.2;
 
   private static final long WARM_NANOS = 20_000_000_000L;
+
+  /** An early estimate needs a count that has grown this often. */
+  private static final int LEAST_MOVES = 4;
+
+  /** An early estimate assumes that the work becomes this much faster than it has ever been. */
+  private static final double SPEED_UP = 1.5;
+
+  private static final long BEST_RATE_NANOS = 1_500_000_000L;
 
   /**
    * With this many items, the time before the first one is preparation and not part of the rate.
    */
   private static final long MANY = 10_000;
 
-  private record Seen(long elapsedNanos, long count) {}
+  private record Seen(long elapsedNanos, double count) {
+
+    double rateSince(Seen earlier) {
+      return (count - earlier.count) / Math.max(1, elapsedNanos - earlier.elapsedNanos);
+    }
+  }
 
   private final String what;
   private final long total;
-  private final long before;
+  private final double before;
   private final ArrayDeque<Seen> recent = new ArrayDeque<>();
   private Seen start;
+  private Seen last;
+  private @Nullable Seen firstMove;
+  private int moves;
 
   /**
-   * A run that begins, or goes on.
+   * Work that begins, or goes on.
    *
    * @param what is counted, in the plural
    * @param total how many there will be; 0 if that is not known
    * @param before how many are done already; they say nothing of the rate
    */
-  Pace(String what, long total, long before) {
+  Pace(String what, long total, double before) {
     this.before = before;
     this.what = what;
     this.total = total;
     start = new Seen(0, before);
+    last = start;
     recent.add(start);
   }
 
-  /** How far it is, given how many are done after so long. */
-  String after(long elapsedNanos, long count) {
+  /** How far it is, given how many are done after so long. The count may include fractions. */
+  String after(long elapsedNanos, double count) {
     if (count == 0) {
       return total <= 1 ? "working" : "preparing " + total + " " + what;
     }
     if (total == 0) {
-      return count + " " + what;
+      return (long) count + " " + what;
     }
+    see(new Seen(elapsedNanos, count));
+    String done =
+        Figures.percent(count / total) + (total == 1 ? " done" : " of " + total + " " + what);
+    return done + left().map(left -> rate(left) + ", " + left.inWords() + " left").orElse("");
+  }
+
+  private void see(Seen now) {
     if (total >= MANY && start.count == before) {
-      start = new Seen(elapsedNanos, count);
+      start = now;
       recent.clear();
     }
-    long workedNanos = elapsedNanos - start.elapsedNanos;
-    recent.add(new Seen(elapsedNanos, count));
-    while (recent.size() > 2 && elapsedNanos - recent.element().elapsedNanos > RECENT_NANOS) {
+    if (now.count > last.count && moves++ == 0) {
+      firstMove = now;
+    }
+    last = now;
+    recent.add(now);
+    while (recent.size() > 2 && now.elapsedNanos - recent.element().elapsedNanos > RECENT_NANOS) {
       recent.remove();
     }
-    Seen earlier = recent.element();
-    double lately =
-        (double) (count - earlier.count) / Math.max(1, elapsedNanos - earlier.elapsedNanos);
-    double overall = (double) (count - start.count) / Math.max(1, workedNanos);
-    // One long run can take all of the recent time.
-    double rate = lately == 0 ? overall : Math.min(overall, lately);
-    String done = Figures.percent(count, total) + " of " + total + " " + what;
-    boolean warm = workedNanos >= WARM_NANOS || count - before >= WARM_SHARE * (total - before);
-    if (!warm || workedNanos < FIRST_ESTIMATE_NANOS || rate == 0 || count >= total) {
-      return done;
+  }
+
+  private String rate(Estimate left) {
+    long items = (long) (last.count - start.count);
+    return left.early() || items == 0
+        ? ""
+        : ", " + Figures.rate(items, last.elapsedNanos - start.elapsedNanos) + " per second";
+  }
+
+  /** The time left at the last call of {@link #after}; empty if there is too little evidence. */
+  Optional<Estimate> left() {
+    long workedNanos = last.elapsedNanos - start.elapsedNanos;
+    if (workedNanos < FIRST_ESTIMATE_NANOS || last.count >= total) {
+      return Optional.empty();
     }
-    return done
-        + ", "
-        + Figures.rate(count - start.count, workedNanos)
-        + " per second, "
-        + Figures.duration(Math.max(0, total - count) / rate)
-        + " left";
+    double made = last.count - before;
+    boolean warm =
+        made >= WARM_SHARE * (total - before) || (workedNanos >= WARM_NANOS && made >= 1);
+    double rate = warm ? steadyRate() : SPEED_UP * bestRate();
+    return rate > 0
+        ? Optional.of(new Estimate((total - last.count) / rate, !warm))
+        : Optional.empty();
+  }
+
+  private double steadyRate() {
+    double overall = last.rateSince(start);
+    double lately = last.rateSince(recent.element());
+    // One long run can take all of the recent time.
+    return lately <= 0 ? overall : Math.min(overall, lately);
+  }
+
+  /** The highest rate over any span that ends now and is long enough; 0 if it is not known. */
+  private double bestRate() {
+    Seen first = firstMove;
+    if (first == null
+        || moves < LEAST_MOVES
+        || last.elapsedNanos - first.elapsedNanos < FIRST_ESTIMATE_NANOS) {
+      return 0;
+    }
+    return recent.stream()
+        .filter(seen -> last.elapsedNanos - seen.elapsedNanos >= BEST_RATE_NANOS)
+        .mapToDouble(last::rateSince)
+        .reduce(last.rateSince(first), Math::max);
   }
 }

@@ -1,17 +1,19 @@
 package io.faultline.app.console;
 
+import io.faultline.study.runs.SingleRun;
 import io.faultline.study.runs.StudyListener;
 import java.io.PrintWriter;
+import java.util.OptionalInt;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.function.LongSupplier;
+import java.util.function.DoubleSupplier;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Says on standard error how far a run is: on a terminal by a line that changes, elsewhere by a
- * line now and then. Says nothing where the log does.
+ * line now and then. A {@link LongWait} is announced in both cases. Says nothing where the log
+ * does.
  */
 public final class Progress implements AutoCloseable {
 
@@ -29,23 +31,35 @@ public final class Progress implements AutoCloseable {
   /** Carriage return, and erase the line. */
   private static final String AFRESH = "\r\u001b[K";
 
-  private final @Nullable String terminal = System.getProperty(TERMINAL);
+  private final boolean onTerminal;
   private final PrintWriter err;
   private final Pace pace;
-  private final long startedAt = System.nanoTime();
-  private final LongSupplier done;
-  private final Supplier<String> note;
+  private final Work work;
+  private final LongWait longWait;
   private final ScheduledExecutorService ticker;
   private long nextLine = FIRST_LINE_NANOS;
   private String lastLine = "";
   private boolean shown;
 
-  private Progress(
-      PrintWriter err, String what, long total, LongSupplier done, Supplier<String> note) {
+  /**
+   * What is reported on.
+   *
+   * @param scale a value of {@code --scale} that suits it, if one is known
+   */
+  record Work(
+      String what, long total, DoubleSupplier done, Supplier<String> note, OptionalInt scale) {
+
+    String inWords() {
+      return total == 1 ? "this" : total + " " + what;
+    }
+  }
+
+  Progress(PrintWriter err, boolean onTerminal, Work work, LongWait longWait) {
     this.err = err;
-    this.pace = new Pace(what, total, done.getAsLong());
-    this.done = done;
-    this.note = note;
+    this.onTerminal = onTerminal;
+    this.pace = new Pace(work.what, work.total, work.done.getAsDouble());
+    this.work = work;
+    this.longWait = longWait;
     this.ticker =
         Executors.newSingleThreadScheduledExecutor(
             task -> {
@@ -60,16 +74,20 @@ public final class Progress implements AutoCloseable {
     return new StudyListener() {
       @Override
       public void tell(String note) {
-        // On a terminal, the note replaces a line of progress.
-        err.println((Boolean.getBoolean(TERMINAL) ? AFRESH : "") + "faultline: " + note);
-        err.flush();
+        Progress.tell(err, Boolean.getBoolean(TERMINAL), note);
       }
 
       @Override
-      public Count count(String what, long total, LongSupplier done, Supplier<String> note) {
+      public Count count(String what, long total, DoubleSupplier done, Supplier<String> note) {
         return of(err, what, total, done, note)::close;
       }
     };
+  }
+
+  /** On a terminal, the note replaces a line of progress. */
+  private static void tell(PrintWriter err, boolean onTerminal, String note) {
+    err.println((onTerminal ? AFRESH : "") + "faultline: " + note);
+    err.flush();
   }
 
   /**
@@ -77,24 +95,42 @@ public final class Progress implements AutoCloseable {
    *
    * @param what is counted, in the plural
    * @param total how many there will be
-   * @param done how many there are; read from another thread
+   * @param done how many there are, with fractions if they are known; read from another thread
    */
-  public static Progress of(PrintWriter err, String what, long total, LongSupplier done) {
+  public static Progress of(PrintWriter err, String what, long total, DoubleSupplier done) {
     return of(err, what, total, done, () -> "");
   }
 
   /**
-   * As {@link #of(PrintWriter, String, long, LongSupplier)}, with something more to say.
+   * As {@link #of(PrintWriter, String, long, DoubleSupplier)}, with something more to say.
    *
    * @param note what follows; read from another thread
    */
-  @SuppressWarnings("FutureReturnValueIgnored") // a line that is not shown fails no run
   public static Progress of(
-      PrintWriter err, String what, long total, LongSupplier done, Supplier<String> note) {
-    Progress progress = new Progress(err, what, total, done, note);
-    if (progress.terminal != null && Verbosity.quiet()) {
+      PrintWriter err, String what, long total, DoubleSupplier done, Supplier<String> note) {
+    return start(err, new Work(what, total, done, note, OptionalInt.empty()), LongWait.current());
+  }
+
+  /**
+   * Starts to report on a single run, and on the control runs after it.
+   *
+   * @param scale a value of {@code --scale} that suits the run, if one is known
+   */
+  public static Progress of(PrintWriter err, SingleRun run, OptionalInt scale) {
+    return start(
+        err, new Work("runs", 1, run::share, run::progressNote, scale), LongWait.current());
+  }
+
+  @SuppressWarnings("FutureReturnValueIgnored") // a line that is not shown fails no run
+  static Progress start(PrintWriter err, Work work, LongWait longWait) {
+    Progress progress = new Progress(err, Boolean.getBoolean(TERMINAL), work, longWait);
+    if (System.getProperty(TERMINAL) != null && Verbosity.quiet()) {
+      long startedAt = System.nanoTime();
       progress.ticker.scheduleAtFixedRate(
-          progress::show, FIRST_MILLIS, EVERY_MILLIS, TimeUnit.MILLISECONDS);
+          () -> progress.show(System.nanoTime() - startedAt),
+          FIRST_MILLIS,
+          EVERY_MILLIS,
+          TimeUnit.MILLISECONDS);
     }
     return progress;
   }
@@ -114,13 +150,15 @@ public final class Progress implements AutoCloseable {
     shown = false;
   }
 
-  private synchronized void show() {
+  synchronized void show(long elapsed) {
     if (ticker.isShutdown()) {
       return;
     }
-    long elapsed = System.nanoTime() - startedAt;
-    String line = pace.after(elapsed, done.getAsLong()) + note.get();
-    if (Boolean.parseBoolean(terminal)) {
+    String line = pace.after(elapsed, work.done.getAsDouble()) + work.note.get();
+    pace.left()
+        .flatMap(left -> longWait.sentence(work.inWords(), elapsed, left, work.scale))
+        .ifPresent(sentence -> tell(err, onTerminal, sentence));
+    if (onTerminal) {
       err.print(AFRESH + line);
       shown = true;
     } else if (elapsed >= nextLine && !line.equals(lastLine)) {

@@ -36,7 +36,7 @@ class HugeAreaTest {
 
   /** Runs of slots all over the area, up to its last slot. */
   private static MachineState thinlyUsed(Experiment experiment) {
-    MachineState state = new MachineState(experiment);
+    MachineState state = new MachineState(experiment, steps -> {});
     long[] entries =
         LongStream.range(0, (long) RUNS * RUN)
             .map(page -> SLOTS - RUN - page / RUN * (SLOTS / RUNS) + page % RUN)

@@ -44,7 +44,8 @@ class InvariantsTest {
                     swap { a { device = d, size = 1MiB } }
                     processes.p { vmas.v.pages = 8, tasks.t { vma = v, pattern = sequential } }
                     """)
-                .read());
+                .read(),
+            steps -> {});
     long[] entries = new long[8];
     for (int page = 0; page < 8; page++) {
       entries[page] = SwapEntry.of(0, page + 1);

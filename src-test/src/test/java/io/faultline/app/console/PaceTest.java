@@ -28,12 +28,42 @@ class PaceTest {
   }
 
   @Test
+  void partsOfRunsSoonGiveALowerLimit() {
+    for (int second = 1; second < 4; second++) {
+      assertThat(pace.after(second * SECOND, 0.1 * second)).doesNotContain("left");
+    }
+
+    // At this rate it would take 16 minutes.
+    assertThat(pace.after(4 * SECOND, 0.4)).isEqualTo("0.4 % of 100 runs, at least 11 min left");
+  }
+
+  @Test
+  void aLowerLimitGoesByTheBestRate() {
+    for (int second = 1; second <= 4; second++) {
+      pace.after(second * SECOND, 0.01 * second);
+    }
+
+    assertThat(pace.after(6 * SECOND, 2.04)).endsWith("at least 65 s left");
+  }
+
+  @Test
+  void oneRunIsEstimatedOnceAFifthOfItIsDone() {
+    Pace run = new Pace("runs", 1, 0);
+    for (int second = 1; second < 30; second++) {
+      run.after(second * SECOND, second / 400.0);
+    }
+
+    assertThat(run.after(30 * SECOND, 0.075)).isEqualTo("7.5 % done, at least 4 min left");
+    assertThat(run.after(100 * SECOND, 0.25)).isEqualTo("25.0 % done, about 5 min left");
+  }
+
+  @Test
   void theSetupPhaseIsNoPartOfTheRate() {
     Pace accesses = new Pace("accesses", 101_000, 0);
     accesses.after(59 * SECOND, 0);
 
     assertThat(accesses.after(60 * SECOND, 1000)).doesNotContain("left");
-    assertThat(accesses.after(70 * SECOND, 51_000)).endsWith(" 10.0 s left");
+    assertThat(accesses.after(70 * SECOND, 51_000)).endsWith(" about 10 s left");
   }
 
   @Test
@@ -43,7 +73,7 @@ class PaceTest {
       pace.after(second * SECOND, 80 + second / 3);
     }
 
-    assertThat(pace.after(30 * SECOND, 90)).endsWith(" per second, 26.7 s left");
+    assertThat(pace.after(30 * SECOND, 90)).endsWith(" per second, about 25 s left");
   }
 
   @Test
@@ -52,7 +82,7 @@ class PaceTest {
       pace.after(second * SECOND, second < 20 ? 0 : 80);
     }
 
-    assertThat(pace.after(40 * SECOND, 80)).endsWith("10.0 s left");
+    assertThat(pace.after(40 * SECOND, 80)).endsWith("about 10 s left");
   }
 
   @Test
@@ -60,6 +90,6 @@ class PaceTest {
     Pace pace = new Pace("points", 400, 250);
 
     assertThat(pace.after(5_000_000_000L, 250)).doesNotContain("left");
-    assertThat(pace.after(6_000_000_000L, 280)).endsWith("24.0 s left");
+    assertThat(pace.after(6_000_000_000L, 280)).endsWith("about 25 s left");
   }
 }

@@ -40,7 +40,8 @@ class RunSizeTest {
     new RunSize(LARGE, 4 * GIB).prepare(256, notes::add);
     assertThat(notes).isEmpty();
     new RunSize(LARGE, 8 * GIB).prepare(1, notes::add);
-    assertThat(notes).singleElement().asString().contains("26 million accesses", "--scale 256");
+    assertThat(notes).isEmpty();
+    assertThat(new RunSize(LARGE, 8 * GIB).quickScale()).hasValue(256);
   }
 
   @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.faultline.actors.machine.HeapEstimate;
+import io.faultline.actors.machine.RunProgress;
 import io.faultline.config.ConfigError;
 import io.faultline.config.Experiment;
 import io.faultline.config.ExperimentReader;
@@ -29,6 +30,7 @@ class RunQueueTest {
   private static QueuedRun<Integer> endless(int pages) {
     return new QueuedRun<>(
         withPages(pages),
+        new RunProgress(withPages(pages)),
         () -> {
           new CountDownLatch(1).await();
           return pages;
@@ -67,9 +69,36 @@ class RunQueueTest {
   }
 
   @Test
+  void aRunUnderWayCountsWithItsShare() {
+    Runner runner = new Runner();
+    List<Double> seen = new CopyOnWriteArrayList<>();
+
+    runner.runHere(
+        withPages(100), machine -> machine.onMeasuring(() -> seen.add(runner.progress())));
+
+    assertThat(seen.get(0)).isStrictlyBetween(0.0, 1.0);
+    assertThat(runner.progress()).isEqualTo(1);
+  }
+
+  @Test
+  void onlyAnAwaitedRunCountsWithItsShare() {
+    QueuedRun<Integer> run = endless(10);
+    RunQueue queue = new RunQueue(1, 0, done);
+    queue.add(List.of(run));
+    run.progress.end();
+    double ahead = queue.progress();
+    run.awaited = true;
+    double awaited = queue.progress();
+    queue.close();
+
+    assertThat(List.of(ahead, awaited, queue.progress())).containsExactly(0.0, 1.0, 1.0);
+  }
+
+  @Test
   void aRunThatMayExceedTheHeapStillStartsAlone() throws InterruptedException {
     RunQueue queue = new RunQueue(2, 0, done);
-    List<QueuedRun<Integer>> runs = List.of(new QueuedRun<>(withPages(10), () -> 1));
+    List<QueuedRun<Integer>> runs =
+        List.of(new QueuedRun<>(withPages(10), new RunProgress(withPages(10)), () -> 1));
 
     queue.add(runs);
     queue.await(runs);

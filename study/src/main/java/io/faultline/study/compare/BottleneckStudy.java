@@ -138,7 +138,7 @@ public final class BottleneckStudy {
   private <K> Results<K, Reading> measure(String what, Plan<K> plan) throws InterruptedException {
     long before = runner.runsDone();
     StudyListener.Count count =
-        listener.count(what, plan.runs().size(), () -> runner.runsDone() - before);
+        listener.count(what, plan.runs().size(), () -> runner.progress() - before);
     try (count) {
       return runner.run(plan, READING);
     }

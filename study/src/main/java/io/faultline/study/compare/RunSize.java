@@ -16,9 +16,6 @@ public final class RunSize {
   private static final long GIB = 1L << 30;
   private static final int PAGE_BYTES = 4096;
 
-  /** A chosen threshold. This many accesses take about a minute if most of them fault. */
-  private static final long MANY_ACCESSES = 20_000_000;
-
   private final Experiment full;
   private final long heapBytes;
 
@@ -54,13 +51,15 @@ public final class RunSize {
                   size(need.enoughBytes()),
                   size(heapBytes),
                   remedy(divisor, need)));
-    } else if (divisor == 1 && full.totalAccesses() >= MANY_ACCESSES && quickDivisor() > 1) {
-      tell.accept(
-          "this run makes %s million accesses. For a quicker run, use --scale %s."
-              .formatted(full.totalAccesses() / 1_000_000, quickDivisor()));
     }
     run.notes().forEach(tell);
     return run;
+  }
+
+  /** The scale to suggest if the run turns out to be long; empty if none is known to suit. */
+  public OptionalInt quickScale() {
+    int divisor = quickDivisor();
+    return divisor > 1 ? OptionalInt.of(divisor) : OptionalInt.empty();
   }
 
   private SingleRun scaled(int divisor, Consumer<String> tell) {

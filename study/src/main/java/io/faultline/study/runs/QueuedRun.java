@@ -1,6 +1,7 @@
 package io.faultline.study.runs;
 
 import io.faultline.actors.machine.HeapEstimate;
+import io.faultline.actors.machine.RunProgress;
 import io.faultline.config.Experiment;
 import io.faultline.config.Footprint;
 import java.util.concurrent.Callable;
@@ -14,6 +15,7 @@ import java.util.concurrent.FutureTask;
 public final class QueuedRun<T> {
 
   final FutureTask<T> task;
+  final RunProgress progress;
 
   /** An estimate of the work: the pages that are set up, and the accesses. It only orders runs. */
   final double cost;
@@ -24,7 +26,8 @@ public final class QueuedRun<T> {
   boolean awaited;
   boolean ended;
 
-  QueuedRun(Experiment experiment, Callable<T> work) {
+  QueuedRun(Experiment experiment, RunProgress progress, Callable<T> work) {
+    this.progress = progress;
     task = new FutureTask<>(work);
     cost = (double) new Footprint(experiment).pages() + (double) experiment.totalAccesses();
     heapBytes = HeapEstimate.of(experiment).enoughBytes() - HeapEstimate.RESERVE;

@@ -75,6 +75,15 @@ final class RunQueue {
     }
   }
 
+  /** The runs that count as done, and the finished shares of the awaited ones that are running. */
+  synchronized double progress() {
+    return done.get()
+        + running.stream()
+            .filter(run -> run.awaited)
+            .mapToDouble(run -> run.progress.share())
+            .sum();
+  }
+
   /** Returns false if the run has already started. */
   synchronized boolean withdraw(QueuedRun<?> run) {
     if (!waiting.remove(run)) {

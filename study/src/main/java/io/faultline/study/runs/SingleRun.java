@@ -4,6 +4,7 @@ import io.faultline.actors.machine.HeapEstimate;
 import io.faultline.actors.machine.Machine;
 import io.faultline.actors.machine.MachineObserver;
 import io.faultline.actors.machine.MachineReport;
+import io.faultline.actors.machine.RunProgress;
 import io.faultline.actors.virtualtime.Delivery;
 import io.faultline.actors.virtualtime.SpareRuntimes;
 import io.faultline.config.CaptureExperiment;
@@ -12,6 +13,7 @@ import io.faultline.config.Footprint;
 import io.faultline.config.KernelRule;
 import io.faultline.config.scaling.Scaling;
 import io.faultline.study.capture.CaptureSummary;
+import io.faultline.study.output.Figures;
 import io.faultline.study.report.Answer;
 import io.faultline.study.report.BugSummary;
 import io.faultline.study.report.ControlSummary;
@@ -55,6 +57,8 @@ public final class SingleRun {
   private boolean textOnly;
   private SharingSummary.Commands commands = SharingSummary.Commands.UNKNOWN;
   private volatile @Nullable Machine running;
+  private final RunProgress progress;
+  private volatile @Nullable RunProgress ofControl;
   private final AtomicInteger controls = new AtomicInteger();
   private long measuringSince;
   private long measuringUntil;
@@ -68,6 +72,7 @@ public final class SingleRun {
   public SingleRun(Experiment full, int divisor) {
     experiment = divisor == 1 ? full : new Scaling(1.0 / divisor).of(full);
     scale = divisor == 1 ? null : ScaleSummary.of(divisor, full, experiment);
+    progress = new RunProgress(experiment);
   }
 
   /** The experiment that is emulated. */
@@ -157,15 +162,21 @@ public final class SingleRun {
   private Machine machine() {
     Machine machine = running;
     if (machine == null) {
-      machine = new Machine(experiment);
+      machine = new Machine(experiment, progress);
       running = machine;
     }
     return machine;
   }
 
-  /** What a line of progress adds once the run itself has ended. Any thread may ask. */
+  /** The phase for a line of progress, unless it is the measured one. Any thread may ask. */
   public String progressNote() {
-    return controls.get() == 0 ? "" : ", control run " + controls.get();
+    if (controls.get() == 0) {
+      return progress.isInSetup() ? " (setup)" : "";
+    }
+    RunProgress control = ofControl;
+    return ", control run "
+        + controls.get()
+        + (control == null ? "" : " at " + Figures.percent(control.share()));
   }
 
   /** The interleaving as a table, once the run has ended; empty unless it has a schedule. */
@@ -174,10 +185,9 @@ public final class SingleRun {
     return machine == null || experiment.schedule().isEmpty() ? "" : machine.interleaving();
   }
 
-  /** The accesses so far. Any thread may ask. */
-  public long accessesMade() {
-    Machine machine = running;
-    return machine == null ? 0 : machine.accessesMade();
+  /** The share of the run that is done, without its control runs. Any thread may ask. */
+  public double share() {
+    return progress.share();
   }
 
   /**
@@ -213,6 +223,7 @@ public final class SingleRun {
     try {
       report = machine.run(spares);
     } finally {
+      progress.end();
       if (files != null) {
         files.end();
       }
@@ -279,9 +290,15 @@ public final class SingleRun {
 
   /** A failure of a control is a result, because the first run stays valid. */
   private RunResult emulate(Experiment other, SpareRuntimes spares) {
+    RunProgress control = new RunProgress(other);
+    ofControl = control;
     controls.incrementAndGet();
-    return Runner.reportingRefusals()
-        .emulate(other, machine -> machine.deliveredBy(delivery), spares);
+    try {
+      return Runner.reportingRefusals()
+          .emulate(other, control, machine -> machine.deliveredBy(delivery), spares);
+    } finally {
+      ofControl = null;
+    }
   }
 
   private Supplier<MachineReport> secondRun(Experiment other) {

@@ -1,6 +1,6 @@
 package io.faultline.study.runs;
 
-import java.util.function.LongSupplier;
+import java.util.function.DoubleSupplier;
 import java.util.function.Supplier;
 
 /** Receives the notes and the progress that a study has for its user. It changes no result. */
@@ -19,13 +19,14 @@ public interface StudyListener {
    * Counted work begins. Any thread may call the suppliers.
    *
    * @param total an estimate
+   * @param done may include fractions, as {@link Runner#progress} does
    */
-  default Count count(String what, long total, LongSupplier done, Supplier<String> note) {
+  default Count count(String what, long total, DoubleSupplier done, Supplier<String> note) {
     return () -> {};
   }
 
   /** Counted work begins, without a note. */
-  default Count count(String what, long total, LongSupplier done) {
+  default Count count(String what, long total, DoubleSupplier done) {
     return count(what, total, done, () -> "");
   }
 }

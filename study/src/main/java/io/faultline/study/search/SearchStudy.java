@@ -85,7 +85,7 @@ public final class SearchStudy {
     Runner runner = Runner.within(cores).caching(cache);
     Search search = new Search(settings, runner, log.map(SearchLog::entries).orElse(List.of()));
     List<Search.Entry> tried;
-    try (StudyListener.Count count = listener.count("runs", search.runsLeft(), runner::runsDone)) {
+    try (StudyListener.Count count = listener.count("runs", search.runsLeft(), runner::progress)) {
       tried = runner.reusingRuntimes(() -> search.run(appender(log)));
     }
     log.flatMap(SearchLog::howToRepeat).ifPresent(listener::tell);
@@ -122,7 +122,7 @@ public final class SearchStudy {
             sides, criterion, runner, log.map(SearchLog::entries).orElse(List.of()), appender(log));
     LossSearch search = new LossSearch(length, space, criterion, duels);
     List<Finding> findings;
-    try (StudyListener.Count count = listener.count("runs", search.runsLeft(), runner::runsDone)) {
+    try (StudyListener.Count count = listener.count("runs", search.runsLeft(), runner::progress)) {
       runner.reusingRuntimes(
           () -> {
             search.explore(length);

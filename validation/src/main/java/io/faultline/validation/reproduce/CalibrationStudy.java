@@ -42,7 +42,7 @@ public final class CalibrationStudy {
     Runner runner = Runner.within(cores);
     Calibrated calibrated;
     try (StudyListener.Count count =
-        listener.count("runs at most", calibration.mostRuns(), runner::runsDone)) {
+        listener.count("runs at most", calibration.mostRuns(), runner::progress)) {
       calibrated = runner.reusingRuntimes(() -> calibration.calibrate(runner, divided));
     }
     return new CalibrationStudy(

@@ -64,7 +64,7 @@ public final class ReproductionStudy {
     int total = ReproductionResult.runsOf(reproduction, divided).size() * repeats;
     long startedAt = System.nanoTime();
     TableRuns runs;
-    try (StudyListener.Count count = listener.count("runs", total, runner::runsDone)) {
+    try (StudyListener.Count count = listener.count("runs", total, runner::progress)) {
       runs = TableRuns.emulate(reproduction, divided, repeats, runner);
     }
     ReproductionResult result = ReproductionResult.of(runs, System.nanoTime() - startedAt);

@@ -147,7 +147,7 @@ public final class ValidationStudy {
     Runner runner = Runner.within(cores);
     List<TimedComparison> compared;
     try (StudyListener.Count count =
-        listener.count("runs", emulation.experiments().size(), runner::runsDone)) {
+        listener.count("runs", emulation.experiments().size(), runner::progress)) {
       compared = emulation.compare(runner);
     }
     TimedValidation validation = TimedValidation.of(compared);

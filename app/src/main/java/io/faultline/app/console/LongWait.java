@@ -1,0 +1,90 @@
+package io.faultline.app.console;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import picocli.CommandLine.ParseResult;
+
+/** Says once for a command that it will take long, and which of its options would shorten it. */
+public final class LongWait {
+
+  private static final long LONG_NANOS = 30_000_000_000L;
+
+  /** With less time left, starting again would not pay. */
+  private static final long WORTH_NANOS = 10_000_000_000L;
+
+  private static final String BUDGET = "--budget";
+  private static final String SCALE = "--scale";
+  private static final String SEEDS = "--seeds";
+
+  private static final Map<String, List<String>> OPTIONS =
+      Map.of(
+          "run", List.of(SCALE),
+          "compare", List.of(BUDGET, SCALE),
+          "curve", List.of(BUDGET, SCALE),
+          "advise", List.of(SCALE, SEEDS),
+          "bisect", List.of(SCALE, SEEDS),
+          "reproduce", List.of(SCALE),
+          "calibrate", List.of(SCALE),
+          "search", List.of("--workloads", SEEDS),
+          "validate", List.of("--rows"));
+
+  private static volatile LongWait ofProcess = new LongWait(List.of());
+
+  private final List<String> options;
+  private boolean said;
+
+  LongWait(List<String> options) {
+    this.options = options;
+  }
+
+  /** A command begins in this process. */
+  public static void begin(ParseResult command) {
+    ofProcess = of(command);
+  }
+
+  static LongWait current() {
+    return ofProcess;
+  }
+
+  /** Leaves out the options that were given, and all of them if a budget bounds the time. */
+  static LongWait of(ParseResult command) {
+    return new LongWait(
+        OPTIONS.getOrDefault(command.commandSpec().name(), List.of()).stream()
+            .filter(option -> command.commandSpec().findOption(option) != null)
+            .filter(option -> !command.hasMatchedOption(option))
+            .filter(option -> !command.hasMatchedOption(BUDGET))
+            .toList());
+  }
+
+  /**
+   * The sentence, if it is due now.
+   *
+   * @param work what the estimate is for, such as "40 runs"
+   * @param scale the value to suggest for {@code --scale}, if one is known to suit
+   */
+  synchronized Optional<String> sentence(
+      String work, long elapsedNanos, Estimate left, OptionalInt scale) {
+    Estimate whole = left.plus(elapsedNanos);
+    if (said || whole.nanos() < LONG_NANOS || left.nanos() < WORTH_NANOS) {
+      return Optional.empty();
+    }
+    said = true;
+    List<String> ways = options.stream().map(option -> way(option, scale)).toList();
+    return Optional.of(
+        work
+            + " will take "
+            + whole.inWords()
+            + (ways.isEmpty() ? "" : "; for a quicker answer, use " + String.join(" or ", ways))
+            + ".");
+  }
+
+  private static String way(String option, OptionalInt scale) {
+    return switch (option) {
+      case BUDGET -> BUDGET + " 2m";
+      case SCALE -> SCALE + " " + (scale.isPresent() ? String.valueOf(scale.getAsInt()) : "N");
+      default -> "fewer " + option;
+    };
+  }
+}
