@@ -29,7 +29,9 @@ type Combination = {
   low: number | null;
   high: number | null;
   runs?: number[];
-  difference: (Change & { adjustedP: number | null }) | null;
+  difference: (Change & { adjustedP: number | null; differs?: boolean }) | null;
+  /** Missing in the files of earlier releases, as is `differs`. */
+  result?: string | null;
 };
 
 /** `better` is the sign of an improvement, or 0 if the metric has none. */
@@ -65,14 +67,19 @@ export function comparison({
   /** Earlier releases made no test against a baseline of 0, so there the interval of the mean decides. */
   const differs = (metric: Metric, each: Combination) =>
     each.difference
-      ? !each.difference.withinLockError &&
-        (each.difference.significant || (each.difference.deterministic && each.difference.relative !== 0))
-      : base(metric)?.high === 0 && (each.low ?? 0) > 0;
+      ? (each.difference.differs ?? beyondChance(each))
+      : !each.result && base(metric)?.high === 0 && (each.low ?? 0) > 0;
+  const beyondChance = ({ difference }: Combination) =>
+    difference &&
+    !difference.withinLockError &&
+    (difference.significant || (difference.deterministic && difference.relative !== 0));
 
   function verdict(metric: Metric, each: Combination): [Tone, string] {
     if (isBaseline(each)) return ["baseline", "baseline"];
     if (each.average === null) return ["unsure", "no value"];
     if (each.difference?.withinLockError) return ["unsure", "within lock error"];
+    if (each.result && !each.difference) return ["unsure", each.result];
+    if (!differs(metric, each) && beyondChance(each)) return ["unsure", "too small"];
     if (!differs(metric, each)) return ["unsure", rise(metric, each) === 0 ? "equal" : "not significant"];
     const gain = metric.better * rise(metric, each);
     if (gain === 0) return ["plain", rise(metric, each) > 0 ? "higher" : "lower"];
@@ -91,6 +98,8 @@ export function comparison({
     const told = found.find(({ each }) => Math.abs(each.difference?.relative ?? 1) >= ALIKE) ?? found[0];
     if (!told && metrics.some((metric) => metric.combinations.some((each) => each.difference?.withinLockError)))
       return `The differences from the baseline, ${assigned(baseline)}, are within the error of the lock model.`;
+    if (!told && metrics.some((metric) => metric.combinations.some(beyondChance)))
+      return `No metric differs from the baseline, ${assigned(baseline)}, by enough to count.`;
     if (!told) return `No metric differs significantly from the baseline, ${assigned(baseline)}.`;
     const { metric, each } = told;
     const relative = each.difference?.relative;

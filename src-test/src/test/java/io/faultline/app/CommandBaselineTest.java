@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class CommandBaselineTest {
 
   /** A longer file is stored as a digest. Its text is left in target/baseline. */
-  private static final int MOST_CHARACTERS = 20_000;
+  private static final int MOST_CHARACTERS = 21_000;
 
   /** These hold the wall clock, or are not text. */
   private static final Pattern ONLY_NAMED =

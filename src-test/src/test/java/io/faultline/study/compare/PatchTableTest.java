@@ -3,6 +3,7 @@ package io.faultline.study.compare;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import io.faultline.study.compare.Difference.Result;
 import io.faultline.study.compare.PatchTable.Row;
 import io.faultline.study.compare.WorkloadRuns.Side;
 import io.faultline.study.output.Block;
@@ -78,6 +79,41 @@ class PatchTableTest {
     assertThat(change.significant()).isEqualTo(row.significant()).isEqualTo(!deterministic);
     assertThat(change.adjustedP()).isEqualTo(deterministic ? Double.valueOf(0) : row.adjustedP());
     assertThat(change.differs()).isTrue();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "0.997, UNCHANGED, No metric differs from k=v0 by enough to count.",
+    "1.03, WITHIN_MODEL_ERROR, A difference in slowest is too small to count.",
+    "1.2, SLOWER, slowest is 20.0 % higher"
+  })
+  void bothViewsApplyTheModelError(double factor, Result verdict, String finding) {
+    Side patched = side(TIME, 100 * factor, 110 * factor, 120 * factor, 130 * factor);
+    Compared compared = viewsWith(verdict, patched);
+    Compared.Change change =
+        Objects.requireNonNull(compared.metrics().get(0).combinations().get(1).difference());
+
+    assertThat(change.significant()).isTrue();
+    assertThat(change.differs()).isEqualTo(verdict == Result.SLOWER);
+    assertThat(new ComparedFindings(compared, compared.metrics()).render()).contains(finding);
+  }
+
+  @Test
+  void neitherViewComparesTheRunsThatSurvive() {
+    Compared compared = viewsWith(Result.FAILED, withFailure("broken"));
+
+    assertThat(compared.metrics().get(0).combinations().get(1).difference()).isNull();
+    assertThat(new ComparedFindings(compared, compared.metrics()).render())
+        .startsWith("Runs have failed, so nothing is compared with k=v0.");
+  }
+
+  /** Checks the verdict of both views, and returns the one by metric. */
+  private static Compared viewsWith(Result verdict, Side patched) {
+    WorkloadRuns runs = workload("a", BASE, patched);
+    Compared compared = Compared.of(runs, 0, List.of(TIME));
+    assertThat(table(TIME, runs).rows().get(0).result()).isEqualTo(verdict);
+    assertThat(compared.metrics().get(0).combinations().get(1).result()).isEqualTo(verdict);
+    return compared;
   }
 
   @Test

@@ -3,7 +3,7 @@ package io.faultline.study.compare;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import io.faultline.study.compare.Statistics.Difference;
+import io.faultline.study.compare.Statistics.Estimate;
 import io.faultline.study.compare.Statistics.Interval;
 import org.junit.jupiter.api.Test;
 
@@ -15,7 +15,7 @@ class StatisticsTest {
 
   @Test
   void welchsTestGivesWhatIsPublishedForIt() {
-    Difference difference = Statistics.welch(FIRST, SECOND);
+    Estimate difference = Statistics.welch(FIRST, SECOND);
 
     assertThat(difference.mean()).isCloseTo(1.58, within(1e-9));
     assertThat(difference.p()).isCloseTo(0.07939, within(1e-5));
@@ -25,7 +25,7 @@ class StatisticsTest {
 
   @Test
   void pairsTellTheDrugsApart() {
-    Difference difference = Statistics.paired(FIRST, SECOND);
+    Estimate difference = Statistics.paired(FIRST, SECOND);
 
     assertThat(difference.p()).isCloseTo(0.002833, within(1e-6));
     assertThat(difference.interval().low()).isCloseTo(0.7001142, within(1e-6));

@@ -125,7 +125,7 @@ class MissingValuesTest {
     String limits = "groups.g.memory-max=256KiB,8MiB";
 
     assertThat(typed("compare", file, "--vary", limits, "--seeds", "2").out())
-        .startsWith("Runs have failed, and too few are left to compare");
+        .startsWith("Runs have failed, so nothing is compared");
     assertThat(typed("curve", file, "--x", limits, "--seeds", "2").out())
         .startsWith("slowest has only one value: ");
   }

@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A comparison along one axis of a sweep. Each combination is compared with the one that has the
@@ -28,14 +27,6 @@ public record Along(String axis, String base) {
 
   /** The findings name this many values of the axis. The table has all. */
   private static final int MOST_TOLD = 5;
-
-  /** One combination against its base. */
-  private record Row(
-      Map<String, String> settings, Effect effect, double[] changes, @Nullable Grade grade) {
-    boolean differs() {
-      return effect.counts();
-    }
-  }
 
   /**
    * Reads {@code AXIS} or {@code AXIS=BASE}. The last words of an axis are enough if they are
@@ -125,23 +116,14 @@ public record Along(String axis, String base) {
    * A line for each value of the axis. The value with the largest significant gains comes first.
    */
   public List<String> findings(WorkloadRuns runs, String metric) {
-    IntUnaryOperator baseOf = bases(runs);
-    List<Effect> effects =
-        Difference.among(runs, baseOf, metric).stream().map(Difference::effect).toList();
-    Map<String, List<Row>> byValue = new LinkedHashMap<>();
-    for (int i = 0; i < effects.size(); i++) {
-      WorkloadRuns.Side side = runs.side(i);
-      if (!Double.isNaN(effects.get(i).change())) {
-        byValue
-            .computeIfAbsent(side.settings().getOrDefault(axis, ""), value -> new ArrayList<>())
-            .add(
-                new Row(
-                    side.settings(),
-                    effects.get(i),
-                    side.changes(runs.side(baseOf.applyAsInt(i)), metric),
-                    side.grade(runs.side(baseOf.applyAsInt(i)), metric, effects.get(i))));
-      }
-    }
+    Map<String, List<Difference>> byValue =
+        Difference.among(runs, bases(runs), metric).stream()
+            .filter(row -> !Double.isNaN(row.effect().change()))
+            .collect(
+                Collectors.groupingBy(
+                    row -> row.other().settings().getOrDefault(axis, ""),
+                    LinkedHashMap::new,
+                    Collectors.toList()));
     if (byValue.isEmpty()) {
       return List.of(
           "No value of %s can be compared with one of %s=%s.".formatted(metric, axis, base));
@@ -163,17 +145,17 @@ public record Along(String axis, String base) {
     return lines;
   }
 
-  private static double gain(List<Row> rows, int better) {
+  private static double gain(List<Difference> rows, int better) {
     return rows.stream()
-        .filter(Row::differs)
+        .filter(Difference::counts)
         .mapToDouble(row -> row.effect().change())
         .map(change -> better == 0 ? Math.abs(change) : better * change)
         .reduce(Double::sum)
         .orElse(Double.NEGATIVE_INFINITY);
   }
 
-  private String finding(List<Row> rows) {
-    Row largest =
+  private String finding(List<Difference> rows) {
+    Difference largest =
         Collections.max(rows, Comparator.comparingDouble(row -> Math.abs(row.effect().change())));
     if (largest.effect().change() == 0) {
       return "is the same.";
@@ -181,37 +163,34 @@ public record Along(String axis, String base) {
     if (rows.size() == 1) {
       return "changes " + change(largest) + "." + wins(rows);
     }
-    long differing = rows.stream().filter(Row::differs).count();
-    long lower = rows.stream().filter(row -> row.differs() && row.effect().change() < 0).count();
+    long differing = rows.stream().filter(Difference::counts).count();
+    long lower = rows.stream().filter(row -> row.counts() && row.effect().change() < 0).count();
     return "is clearly lower in %d and clearly higher in %d of %d comparisons.%s It changes most at %s, %s."
         .formatted(
             lower,
             differing - lower,
             rows.size(),
             wins(rows),
-            place(largest.settings()),
+            place(largest.other().settings()),
             change(largest));
   }
 
-  private static String change(Row row) {
+  private static String change(Difference row) {
     Effect effect = row.effect();
     String size =
         Double.isFinite(effect.change()) ? "by " + Figures.change(effect.change()) : "from 0";
     if (effect.basis() == Effect.Basis.TOO_FEW_SEEDS) {
       return size + ", which one seed cannot confirm";
     }
-    if (effect.isWithinLockError()) {
-      return size + ", which is within " + LockFindings.ERROR;
-    }
-    if (row.differs()) {
+    if (row.counts()) {
       return size + Grade.suffix(row.grade());
     }
-    return size
-        + ", which is "
-        + (effect.isBeyondChance() ? "too small to count" : "not significant");
+    boolean doubted =
+        effect.isBeyondChance() || row.result() == Difference.Result.WITHIN_LOCK_ERROR;
+    return size + ", which is " + (doubted ? row.result().doubt() : "not significant");
   }
 
-  private static String wins(List<Row> rows) {
+  private static String wins(List<Difference> rows) {
     double[] changes = rows.stream().flatMapToDouble(row -> Arrays.stream(row.changes())).toArray();
     long lower = Arrays.stream(changes).filter(change -> change < 0).count();
     long higher = Arrays.stream(changes).filter(change -> change > 0).count();

@@ -38,8 +38,8 @@ final class ComparedFindings {
     }
     return compared.headline().stream().map(line -> line + "\n").collect(Collectors.joining())
         + differences()
-        + doubted(Result.WITHIN_LOCK_ERROR, "within " + LockFindings.ERROR)
-        + doubted(Result.WITHIN_MODEL_ERROR, "too small to count")
+        + doubted(Result.WITHIN_LOCK_ERROR)
+        + doubted(Result.WITHIN_MODEL_ERROR)
         + locks()
         + compared.grades().stream().map(line -> line + "\n").collect(Collectors.joining());
   }
@@ -65,34 +65,8 @@ final class ComparedFindings {
             .boxed()
             .toList();
     String baseline = named(compared.baseline(), Map.of());
-    if (metrics.stream()
-            .flatMap(metric -> metric.combinations().stream())
-            .allMatch(column -> column.difference() == null)
-        && !(compared.absent().isEmpty() && compared.failures().isEmpty())) {
-      return (compared.failures().isEmpty()
-              ? "Too few runs have a value to compare with "
-              : "Runs have failed, and too few are left to compare with ")
-          + baseline
-          + ".\n";
-    }
-    if (differing.isEmpty() && !compared.failures().isEmpty()) {
-      return "Runs have failed, and the others show no significant difference from "
-          + baseline
-          + ".\n";
-    }
-    if (differing.isEmpty() && !having(Result.WITHIN_LOCK_ERROR).isEmpty()) {
-      return "No metric differs from " + baseline + " by more than " + LockFindings.ERROR + ".\n";
-    }
-    if (differing.isEmpty()
-        && !(having(Result.WITHIN_MODEL_ERROR).isEmpty() && having(Result.UNCHANGED).isEmpty())) {
-      return "No metric differs from " + baseline + " by enough to count.\n";
-    }
     if (differing.isEmpty()) {
-      return "No metric differs significantly from "
-          + baseline
-          + " with "
-          + compared.seeds()
-          + " seeds.\n";
+      return noDifference(baseline) + ".\n";
     }
     if (columns.size() == 2) {
       int other = differing.get(0);
@@ -130,31 +104,45 @@ final class ComparedFindings {
     return text.toString();
   }
 
-  /** The metrics with a difference that is not chance, and has this result. */
-  private List<String> having(Result result) {
-    return metrics.stream()
-        .filter(
-            metric ->
-                metric.combinations().stream()
-                    .filter(column -> column.result() == result)
-                    .flatMap(column -> Stream.ofNullable(column.difference()))
-                    .anyMatch(
-                        change ->
-                            result == Result.WITHIN_LOCK_ERROR
-                                ? change.significant() || change.deterministic()
-                                : change.beyondChance()))
-        .map(Compared.Metric::name)
-        .toList();
+  private String noDifference(String baseline) {
+    List<Compared.Change> changes =
+        metrics.stream()
+            .flatMap(metric -> metric.combinations().stream())
+            .flatMap(column -> Stream.ofNullable(column.difference()))
+            .toList();
+    if (!compared.failures().isEmpty()) {
+      return changes.isEmpty()
+          ? "Runs have failed, so nothing is compared with " + baseline
+          : "Runs have failed, and the others show no difference from " + baseline + " that counts";
+    } else if (changes.isEmpty() && !compared.absent().isEmpty()) {
+      return "Too few runs have a value to compare with " + baseline;
+    } else if (changes.stream().anyMatch(Compared.Change::beyondChance)) {
+      return "No metric differs from " + baseline + " by enough to count";
+    }
+    return doubted(Result.WITHIN_LOCK_ERROR).isEmpty()
+        ? "No metric differs significantly from %s with %d seeds"
+            .formatted(baseline, compared.seeds())
+        : "No metric differs from " + baseline + " by more than " + LockFindings.ERROR;
   }
 
-  private String doubted(Result result, String doubt) {
-    List<String> names = having(result);
+  /** Names the metrics with a difference that is not chance, but within one of the two errors. */
+  private String doubted(Result error) {
+    List<String> names =
+        metrics.stream()
+            .filter(
+                metric ->
+                    metric.combinations().stream()
+                        .filter(column -> column.result() == error)
+                        .flatMap(column -> Stream.ofNullable(column.difference()))
+                        .anyMatch(change -> change.significant() || change.deterministic()))
+            .map(Compared.Metric::name)
+            .toList();
     return names.isEmpty()
         ? ""
         : "A difference in %s is %s.\n"
             .formatted(
                 names.size() > MOST_NAMED ? names.size() + " metrics" : String.join(", ", names),
-                doubt);
+                error.doubt());
   }
 
   /** Names the limiting lock of each combination, if any of them has one. */
@@ -228,15 +216,15 @@ final class ComparedFindings {
         parts.add(change(metric, column, change.relative()) + Grade.suffix(change.grade()));
       }
     }
-    List<String> told = new ArrayList<>(parts.subList(0, Math.min(MOST_NAMED, parts.size())));
-    if (parts.size() > MOST_NAMED) {
-      told.add(metricCount(parts.size() - MOST_NAMED) + " too (see the tables)");
-    }
-    return told.stream().map(line -> "  " + line + "\n").collect(Collectors.joining());
-  }
-
-  private static String metricCount(int count) {
-    return count + (count == 1 ? " metric differs" : " metrics differ");
+    int more = parts.size() - MOST_NAMED;
+    return parts.stream()
+            .limit(MOST_NAMED)
+            .map(line -> "  " + line + "\n")
+            .collect(Collectors.joining())
+        + (more > 0
+            ? "  %d %s too (see the tables)\n"
+                .formatted(more, more == 1 ? "metric differs" : "metrics differ")
+            : "");
   }
 
   private static String change(

@@ -27,7 +27,7 @@ public final class ComparedHeadline {
     }
     List<Difference> changed =
         Difference.among(workload, side -> 0, time).stream()
-            .filter(each -> each.effect().counts() && each.other().kills() == 0)
+            .filter(each -> each.counts() && each.other().kills() == 0)
             .filter(each -> each.before().average() > 0 && each.after().average() > 0)
             .toList();
     Comparator<Difference> byChange = Comparator.comparingDouble(each -> each.effect().change());

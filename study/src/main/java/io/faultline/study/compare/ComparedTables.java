@@ -260,7 +260,7 @@ public final class ComparedTables {
         Compared.Change change = column.difference();
 
         cells.add(isBase ? "baseline" : change == null ? "-" : Figures.change(change.relative()));
-        cells.add(change == null ? "" : certainty(change));
+        cells.add(change == null ? Objects.toString(column.result(), "") : certainty(change));
         cells.add(ComparedFindings.isStarred(column) ? "*" : "");
         if (graded) {
           cells.add(change == null ? "" : Grade.cell(change.grade()));
@@ -274,7 +274,7 @@ public final class ComparedTables {
 
   static String certainty(Compared.Change change) {
     if (change.withinLockError()) {
-      return LockFindings.WITHIN_ERROR;
+      return Difference.Result.WITHIN_LOCK_ERROR.shown();
     }
     if (change.relative() != null && change.low() == null) {
       return TOO_WIDE;

@@ -1,5 +1,7 @@
 package io.faultline.study.compare;
 
+import static io.faultline.study.compare.Compared.finite;
+
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.faultline.study.compare.Statistics.Interval;
@@ -162,8 +164,8 @@ public record Curve(
                 at.label(),
                 sample.seeds(),
                 finite(sample.average()),
-                interval.map(Interval::low).map(Curve::finite).orElse(null),
-                interval.map(Interval::high).map(Curve::finite).orElse(null),
+                interval.map(Interval::low).map(Compared::finite).orElse(null),
+                interval.map(Interval::high).map(Compared::finite).orElse(null),
                 (int) measurement.side(combination).resultsWithKill(),
                 measurement.side(combination).limit(),
                 sample.runs(),
@@ -218,9 +220,5 @@ public record Curve(
     }
     return IdleSettings.notes(
         List.of(new WorkloadRuns(measurement.name(), sides)), List.of(plan.metric()));
-  }
-
-  private static @Nullable Double finite(double figure) {
-    return Double.isFinite(figure) ? figure : null;
   }
 }

@@ -48,6 +48,11 @@ public record Difference(
       return this == WITHIN_MODEL_ERROR ? "too small" : toString();
     }
 
+    /** Why a difference that is not chance has this result, and does not count. */
+    String doubt() {
+      return this == WITHIN_LOCK_ERROR ? "within " + LockFindings.ERROR : "too small to count";
+    }
+
     @JsonValue
     @Override
     public String toString() {
@@ -92,6 +97,16 @@ public record Difference(
 
   public Sample after() {
     return other.sample(metric);
+  }
+
+  /** The change with each seed; empty unless the runs are pairs and can be compared. */
+  double[] changes() {
+    return obstacle == null ? other.changes(base, metric) : new double[0];
+  }
+
+  /** See {@link Effect#counts}. */
+  public boolean counts() {
+    return effect.counts();
   }
 
   public Result result() {

@@ -1,6 +1,6 @@
 package io.faultline.study.compare;
 
-import io.faultline.study.compare.Statistics.Difference;
+import io.faultline.study.compare.Statistics.Estimate;
 import io.faultline.study.compare.Statistics.Interval;
 import java.util.Arrays;
 import java.util.List;
@@ -64,7 +64,7 @@ public record Effect(
           rule);
     }
     if (logarithms) {
-      Difference logs = paired ? Statistics.paired(before, after) : Statistics.welch(before, after);
+      Estimate logs = paired ? Statistics.paired(before, after) : Statistics.welch(before, after);
       return of(
           Math.expm1(logs.mean()),
           level -> Optional.of(exponential(logs.interval(level))),

@@ -7,9 +7,6 @@ import java.util.Map;
 /** What both views of a comparison say about locks. */
 final class LockFindings {
 
-  /** The verdict on a change that {@link Effect#isWithinLockError is too small to trust}. */
-  static final String WITHIN_ERROR = Difference.Result.WITHIN_LOCK_ERROR.shown();
-
   static final String ERROR = "the error of the lock model";
 
   static final String RULE =

@@ -88,13 +88,9 @@ final class PatchFindings {
     if (!row.significant() && !row.deterministic()) {
       return "no significant difference on " + row.workload() + ".";
     }
-    boolean lock = row.result() == Result.WITHIN_LOCK_ERROR;
-    if (lock || row.result() == Result.WITHIN_MODEL_ERROR) {
+    if (row.result() == Result.WITHIN_LOCK_ERROR || row.result() == Result.WITHIN_MODEL_ERROR) {
       return "the difference on %s (%s) is %s."
-          .formatted(
-              row.workload(),
-              change(row),
-              lock ? "within " + LockFindings.ERROR : "too small to count");
+          .formatted(row.workload(), change(row), row.result().doubt());
     }
     return "%s (%s) on %s.".formatted(row.result(), change(row), row.workload());
   }

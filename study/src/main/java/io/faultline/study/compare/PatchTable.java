@@ -121,12 +121,7 @@ public record PatchTable(
           Double.isFinite(after) ? TwoOutcomes.of(difference.after()) : null,
           difference.base().limit(),
           difference.other().limit(),
-          obstacle != null
-              ? List.of()
-              : Arrays.stream(difference.other().changes(difference.base(), metric))
-                  .filter(Double::isFinite)
-                  .boxed()
-                  .toList(),
+          Arrays.stream(difference.changes()).filter(Double::isFinite).boxed().toList(),
           difference.grade());
     }
   }

@@ -1,7 +1,7 @@
 package io.faultline.study.compare;
 
 import io.faultline.config.pattern.SplitMix64;
-import io.faultline.study.compare.Statistics.Difference;
+import io.faultline.study.compare.Statistics.Estimate;
 import io.faultline.study.compare.Statistics.Interval;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -79,7 +79,7 @@ final class Significance {
     if (against > 0) {
       return p;
     }
-    Difference student = student();
+    Estimate student = student();
     return student.mean() * changes[0] > 0 ? Math.min(p, student.p()) : p;
   }
 
@@ -137,11 +137,11 @@ final class Significance {
         <= ROUNDING * Math.max(Math.abs(baseMean), Math.abs(otherMean));
   }
 
-  private Difference student() {
+  private Estimate student() {
     return logarithmic ? student(logarithms(base), logarithms(other)) : student(base, other);
   }
 
-  private Difference student(double[] first, double[] second) {
+  private Estimate student(double[] first, double[] second) {
     return paired ? Statistics.paired(first, second) : Statistics.welch(first, second);
   }
 

@@ -29,7 +29,7 @@ public final class Statistics {
    * @param error the standard error of the mean
    * @param freedom the degrees of freedom
    */
-  public record Difference(double mean, double error, double freedom) {
+  public record Estimate(double mean, double error, double freedom) {
 
     /** The two-sided p-value against a mean of 0. */
     public double p() {
@@ -62,7 +62,7 @@ public final class Statistics {
   public static Interval interval(double[] figures) {
     double mean = StatUtils.mean(figures);
     double error = Math.sqrt(StatUtils.variance(figures) / figures.length);
-    return new Difference(mean, error, figures.length - 1).interval();
+    return new Estimate(mean, error, figures.length - 1).interval();
   }
 
   /**
@@ -71,7 +71,7 @@ public final class Statistics {
    * @param first figures, at least 2
    * @param second as many, each the partner of the one in its place
    */
-  public static Difference paired(double[] first, double[] second) {
+  public static Estimate paired(double[] first, double[] second) {
     if (first.length != second.length) {
       throw new IllegalArgumentException(
           first.length + " figures and " + second.length + " are no pairs");
@@ -81,7 +81,7 @@ public final class Statistics {
       differences[i] = second[i] - first[i];
     }
     double error = Math.sqrt(StatUtils.variance(differences) / differences.length);
-    return new Difference(StatUtils.mean(differences), error, differences.length - 1);
+    return new Estimate(StatUtils.mean(differences), error, differences.length - 1);
   }
 
   /**
@@ -90,7 +90,7 @@ public final class Statistics {
    * @param first figures, at least 2
    * @param second figures, at least 2
    */
-  public static Difference welch(double[] first, double[] second) {
+  public static Estimate welch(double[] first, double[] second) {
     double ofFirst = StatUtils.variance(first) / first.length;
     double ofSecond = StatUtils.variance(second) / second.length;
     double both = ofFirst + ofSecond;
@@ -101,7 +101,7 @@ public final class Statistics {
                 * both
                 / (ofFirst * ofFirst / (first.length - 1)
                     + ofSecond * ofSecond / (second.length - 1));
-    return new Difference(StatUtils.mean(second) - StatUtils.mean(first), Math.sqrt(both), freedom);
+    return new Estimate(StatUtils.mean(second) - StatUtils.mean(first), Math.sqrt(both), freedom);
   }
 
   /**
