@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.config.Presets;
 import io.faultline.study.output.Terminal;
+import java.util.Locale;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -47,6 +48,23 @@ class OneScreenTest {
     assertThat(screen("run", "trap").replaceAll("\\s+", " "))
         .startsWith("Sharing readahead state makes report.scan")
         .contains("because the 4 tasks backend.* overwrote", "state of its own");
+  }
+
+  @Test
+  void aComparisonTakes24LinesWithItsNotes() {
+    System.setProperty(Terminal.COLUMNS, "100");
+    Typed typed = typed("compare", "trap", "--vary", "readahead.scope=global,task");
+    // A terminal overwrites the lines of the progress.
+    String notes = typed.err().replaceAll("(?m)^(preparing|[0-9.]+ % of) .*\\R", "");
+
+    assertThat((notes + typed.out()).lines())
+        .hasSizeLessThanOrEqualTo(24)
+        .allMatch(line -> line.length() <= 100);
+    assertThat(typed.out())
+        .startsWith("report.scan is ")
+        .contains("The background tasks backend.* lose", "backend.* pgmajfault/1000 accesses")
+        .endsWith("faultline compare trap --vary readahead.scope=global,task --all\n");
+    assertThat(typed.out().toLowerCase(Locale.ROOT)).containsOnlyOnce("not validated");
   }
 
   @Test

@@ -11,6 +11,7 @@ import io.faultline.config.ConfigError;
 import io.faultline.study.compare.Claims;
 import io.faultline.study.compare.ClaimsText;
 import io.faultline.study.compare.Compared;
+import io.faultline.study.compare.ComparedScreen;
 import io.faultline.study.compare.ComparedTables;
 import io.faultline.study.compare.ComparisonPage;
 import io.faultline.study.compare.ComparisonPlan;
@@ -167,7 +168,8 @@ public final class CompareCommand implements Callable<Integer> {
   @Option(
       names = "--all",
       description =
-          "Also print metrics that do not differ, all per-task metrics, and the"
+          "Print a table for each metric instead of one screen. Also print metrics that do not"
+              + " differ, all per-task metrics, and the"
               + " confidence interval and coefficient of variation of each mean.")
   private boolean all;
 
@@ -193,7 +195,7 @@ public final class CompareCommand implements Callable<Integer> {
           "--distribution needs one workload and --vary, without --base, --patched or --format");
     }
     ComparisonPlan plan = new ComparisonPlan(request(several));
-    plan.notes().forEach(choice::tell);
+    plan.notes(isOneScreen()).forEach(choice::tell);
     if (byWorkload) {
       plan.requireVariant();
     }
@@ -222,6 +224,10 @@ public final class CompareCommand implements Callable<Integer> {
     return byWorkload
         ? printByWorkload(result, !several || all, directory, commandLine)
         : printByMetric(result, directory, commandLine);
+  }
+
+  private boolean isOneScreen() {
+    return Terminal.isScreen() && !all && format == TableFormat.TABLE;
   }
 
   private ComparisonRequest request(boolean several) {
@@ -287,14 +293,20 @@ public final class CompareCommand implements Callable<Integer> {
     Compared compared = result.byMetric();
     List<Distribution> shown = distributions(measurement);
     Optional<Claims> claims = Claims.of(measurement);
-    Document document =
-        new ComparedTables(compared, all, !metrics.isEmpty())
-            .document()
-            .and(new Document(shown.stream().map(Distribution::text).toList()))
+    Document extras =
+        new Document(shown.stream().map(Distribution::text).toList())
             .and(claims.map(ClaimsText::of).orElse(Section.of()));
+    Document document = ComparedTables.of(result, all).document().and(extras);
+    Document printed = document;
+    if (isOneScreen()) {
+      ComparedScreen screen = new ComparedScreen(result);
+      NextComparison next =
+          new NextComparison(Invocation.words(commandLine), measurement, screen.differences());
+      printed = screen.document(Terminal.here()).and(extras).and(next.block());
+    }
     print(
         commandLine,
-        format == TableFormat.JSON ? Json.text(compared) : Terminal.here().render(document));
+        format == TableFormat.JSON ? Json.text(compared) : Terminal.here().render(printed));
     if (directory != null) {
       Map<String, String> files = new LinkedHashMap<>();
       files.put(JSON, Json.text(compared));

@@ -146,7 +146,7 @@ final class ComparedFindings {
   }
 
   /** Names the limiting lock of each combination, if any of them has one. */
-  private String locks() {
+  String locks() {
     List<Compared.Column> columns = metrics.get(0).combinations();
     Map<String, List<Compared.Column>> byLock = new LinkedHashMap<>();
     for (Compared.Column column : columns) {

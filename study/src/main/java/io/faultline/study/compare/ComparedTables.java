@@ -35,6 +35,12 @@ public final class ComparedTables {
   private final boolean all;
   private final boolean named;
 
+  /** The totals of background tasks. They have tables, but no sentence judges them. */
+  private final List<String> unjudged;
+
+  /** What the background tasks are judged by instead. */
+  private final List<Compared.Metric> ofBackground;
+
   /**
    * Tables of a comparison.
    *
@@ -42,9 +48,44 @@ public final class ComparedTables {
    * @param named whether the metrics were asked for, so that each has its table
    */
   public ComparedTables(Compared compared, boolean all, boolean named) {
+    this(compared, all, named, List.of(), List.of());
+  }
+
+  private ComparedTables(
+      Compared compared,
+      boolean all,
+      boolean named,
+      List<String> unjudged,
+      List<Compared.Metric> ofBackground) {
     this.compared = compared;
     this.all = all;
     this.named = named;
+    this.unjudged = unjudged;
+    this.ofBackground = ofBackground;
+  }
+
+  /** Tables of the first workload, which judge its background tasks per access. */
+  public static ComparedTables of(ComparisonResult result, boolean all) {
+    WorkloadRuns runs = result.workloads().get(0);
+    Compared compared = result.byMetric();
+    boolean named = !result.metrics().isEmpty();
+    List<TaskGroup> groups =
+        TaskGroup.of(runs.experiments().toList()).stream().filter(TaskGroup::background).toList();
+    List<String> totals =
+        compared.metrics().stream()
+            .map(Compared.Metric::name)
+            .filter(name -> ComparedRow.isTotalOfBackground(name, groups))
+            .toList();
+    Stream<ComparedRow> rows =
+        Stream.concat(
+            named ? Stream.empty() : groups.stream().map(group -> ComparedRow.speed(runs, group)),
+            ComparedRow.of(runs, groups, totals, result.metrics()).stream());
+    return new ComparedTables(
+        compared,
+        all,
+        named,
+        totals,
+        rows.filter(ComparedRow::hasValues).map(row -> row.compared(result.baseline())).toList());
   }
 
   /** The findings, the tables and the method. */
@@ -53,8 +94,13 @@ public final class ComparedTables {
     boolean withoutTasks = !all && !named && tasks > MOST_TASKS;
     List<Compared.Metric> shown = new ArrayList<>();
     List<String> silent = new ArrayList<>();
-    List<Compared.Metric> metrics =
-        compared.metrics().stream().filter(metric -> !withoutTasks || !isOfTask(metric)).toList();
+    List<Compared.Metric> metrics = new ArrayList<>(compared.metrics());
+    metrics.removeIf(metric -> withoutTasks && isOfTask(metric));
+    if (!withoutTasks || ofBackground.size() <= MOST_TASKS) {
+      metrics.addAll(Math.min(1, metrics.size()), ofBackground);
+    }
+    List<Compared.Metric> judged =
+        metrics.stream().filter(metric -> !unjudged.contains(metric.name())).toList();
     for (Compared.Metric metric : metrics) {
       if (all || named || shown.isEmpty() || saysSomething(metric)) {
         shown.add(metric);
@@ -63,7 +109,10 @@ public final class ComparedTables {
         silent.add(metric.name());
       }
     }
-    StringBuilder text = new StringBuilder(new ComparedFindings(compared, metrics).render());
+    StringBuilder text = new StringBuilder(new ComparedFindings(compared, judged).render());
+    if (!unjudged.isEmpty()) {
+      text.append(ComparedRow.BACKGROUND).append('\n');
+    }
     if (!compared.failures().isEmpty()) {
       text.append(compared.failures().size())
           .append(" runs failed and are excluded from the results.\n");
@@ -190,7 +239,7 @@ public final class ComparedTables {
     return metric.name().startsWith("tasks.");
   }
 
-  private static boolean saysSomething(Compared.Metric metric) {
+  static boolean saysSomething(Compared.Metric metric) {
     List<Double> averages = averages(metric);
     if (averages.stream().allMatch(average -> average == 0)) {
       return false;
@@ -200,7 +249,7 @@ public final class ComparedTables {
         || Collections.max(averages) > (1 + ALIKE) * Collections.min(averages);
   }
 
-  private static List<Double> averages(Compared.Metric metric) {
+  static List<Double> averages(Compared.Metric metric) {
     return metric.combinations().stream()
         .flatMap(column -> Stream.ofNullable(column.average()))
         .toList();
@@ -214,6 +263,11 @@ public final class ComparedTables {
    */
   public static Block table(Compared.Metric metric, Map<String, String> baseline, boolean orders) {
     return table(metric, baseline, orders, true, true);
+  }
+
+  /** The table of a metric, without the spread of each mean if there is a difference to show. */
+  static Block brief(Compared.Metric metric, Compared compared) {
+    return table(metric, compared.baseline(), compared.interleavings() > 1, false, true);
   }
 
   /**
@@ -293,7 +347,7 @@ public final class ComparedTables {
         .orElse(TOO_WIDE);
   }
 
-  private static String figure(@Nullable Double figure, DoubleFunction<String> printed) {
+  static String figure(@Nullable Double figure, DoubleFunction<String> printed) {
     return figure == null ? "-" : printed.apply(figure);
   }
 

@@ -19,7 +19,7 @@ public final class Grading {
   /** The counters that timed recordings compare. */
   public static final List<String> COUNTERS = List.of("pgmajfault", "pswpin", "pswpout");
 
-  private static final int FEWEST_SEEDS = 5;
+  public static final int FEWEST_SEEDS = 5;
   private static final double STANDARD_ERRORS = 3;
 
   private static final String RECORD = "a real trial or 'faultline record'.";
