@@ -1,29 +1,23 @@
 package io.faultline.study.compare;
 
-import io.faultline.study.report.HeuristicUse;
-import io.faultline.study.runs.Ending;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.faultline.study.runs.Reduction;
 import io.faultline.study.runs.RunResult;
-import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
-import java.io.DataInputStream;
-import java.io.DataOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
-import java.util.Collection;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
  * Reduces a run to the wanted metrics. The cache stores all of them, so that a later command can
- * ask for others. A run has thousands, which is why an entry is binary.
+ * ask for others. A run has thousands, which is why their values are stored in binary. They are
+ * followed by the rest of the run in one line of JSON, and by a line for each name.
  *
  * @param kind names all that the metrics depend on, apart from the run
  * @param measure reads a run, and may skip the metrics that are not wanted
@@ -35,6 +29,8 @@ public record MetricsReduction<T>(
     Predicate<String> wanted,
     Function<MeasuredRun, T> keep)
     implements Reduction<T> {
+
+  private static final ObjectMapper MAPPER = new ObjectMapper();
 
   /** Reduces a run to some of the {@link Metrics}. */
   public MetricsReduction(Predicate<String> wanted, Function<MeasuredRun, T> keep) {
@@ -65,85 +61,40 @@ public record MetricsReduction<T>(
   @Override
   public byte[] entry(RunResult run) throws IOException {
     Reading all = measure.apply(run, metric -> true);
-    LockLimit limit = all.limit();
-    ByteArrayOutputStream entry = new ByteArrayOutputStream();
-    DataOutputStream out = new DataOutputStream(entry);
-    out.writeLong(all.seed());
-    out.writeUTF(all.interleaving());
-    out.writeUTF(Objects.requireNonNullElse(all.failure(), run.problem()));
-    out.writeBoolean(all.failure() != null);
-    out.writeUTF(all.ending().name());
-    out.writeBoolean(limit != null);
-    if (limit != null) {
-      out.writeUTF(Objects.requireNonNull(limit.lock()));
-      out.writeDouble(limit.waitShare());
-    }
-    writeNames(all.leftInMemory(), out);
-    HeuristicUse heuristic = all.heuristic();
-    writeNames(heuristic == null ? List.of() : heuristic.cells().keySet(), out);
-    out.writeBoolean(all.fingerprint() != null);
-    out.writeLong(Objects.requireNonNullElse(all.fingerprint(), 0L));
-    writeNames(all.figures().keySet(), out);
-    ByteBuffer values = ByteBuffer.allocate(all.figures().size() * Double.BYTES);
-    all.figures().values().forEach(values::putDouble);
-    out.write(values.array());
-    return entry.toByteArray();
+    MeasuredRun rest = new MeasuredRun(all.with(Map.of()), run.problem(), null);
+    List<String> lines = new ArrayList<>(List.of(MAPPER.writeValueAsString(rest)));
+    lines.addAll(all.figures().keySet());
+    byte[] text = String.join("\n", lines).getBytes(StandardCharsets.UTF_8);
+    int count = all.figures().size();
+    ByteBuffer entry = ByteBuffer.allocate(offset(count) + text.length).putInt(count);
+    all.figures().values().forEach(entry::putDouble);
+    return entry.put(text).array();
   }
 
   @Override
   public T read(byte[] entry) throws IOException {
-    DataInputStream in = new DataInputStream(new ByteArrayInputStream(entry));
-    long seed = in.readLong();
-    String interleaving = in.readUTF();
-    String problem = in.readUTF();
-    String failure = in.readBoolean() ? problem : null;
-    Ending ending = Ending.valueOf(in.readUTF());
-    LockLimit limit = in.readBoolean() ? new LockLimit(in.readUTF(), in.readDouble()) : null;
-    List<String> leftInMemory = readNames(in);
-    Map<String, Double> cells = new LinkedHashMap<>();
-    readNames(in).forEach(name -> cells.put(name, 1.0));
-    boolean hasFingerprint = in.readBoolean();
-    long fingerprint = in.readLong();
-    List<String> names = readNames(in);
-    byte[] values = new byte[names.size() * Double.BYTES];
-    in.readFully(values);
-    Map<String, Double> figures = new LinkedHashMap<>();
-    for (int i = 0; i < names.size(); i++) {
-      if (wanted.test(names.get(i))) {
-        figures.put(names.get(i), ByteBuffer.wrap(values).getDouble(i * Double.BYTES));
-      }
+    ByteBuffer values = ByteBuffer.wrap(entry);
+    int count = entry.length < Integer.BYTES ? -1 : values.getInt();
+    if (count < 0 || count > (entry.length - Integer.BYTES) / Double.BYTES) {
+      throw new IOException("the entry is truncated");
     }
-    return keep.apply(
-        new MeasuredRun(
-            new Reading(
-                seed,
-                interleaving,
-                figures,
-                failure,
-                ending,
-                limit,
-                leftInMemory,
-                HeuristicUse.stored(cells),
-                hasFingerprint ? fingerprint : null),
-            problem,
-            null));
-  }
-
-  private static void writeNames(Collection<String> names, DataOutputStream out)
-      throws IOException {
-    byte[] text = String.join("\n", names).getBytes(StandardCharsets.UTF_8);
-    out.writeInt(names.size());
-    out.writeInt(text.length);
-    out.write(text);
-  }
-
-  private static List<String> readNames(DataInputStream in) throws IOException {
-    int count = in.readInt();
-    String text = new String(in.readNBytes(Math.max(0, in.readInt())), StandardCharsets.UTF_8);
-    List<String> names = count == 0 ? List.of() : Arrays.asList(text.split("\n", -1));
-    if (names.size() != count) {
+    String text =
+        new String(entry, offset(count), entry.length - offset(count), StandardCharsets.UTF_8);
+    String[] lines = text.split("\n", -1);
+    if (lines.length != count + 1) {
       throw new IOException("a name contains a line break");
     }
-    return names;
+    Map<String, Double> figures = new LinkedHashMap<>();
+    for (int i = 0; i < count; i++) {
+      if (wanted.test(lines[i + 1])) {
+        figures.put(lines[i + 1], values.getDouble(offset(i)));
+      }
+    }
+    MeasuredRun rest = MAPPER.readValue(lines[0], MeasuredRun.class);
+    return keep.apply(new MeasuredRun(rest.acceptingKills().with(figures), rest.problem(), null));
+  }
+
+  private static int offset(int value) {
+    return Integer.BYTES + value * Double.BYTES;
   }
 }
