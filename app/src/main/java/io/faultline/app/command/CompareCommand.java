@@ -248,7 +248,10 @@ public final class CompareCommand implements Callable<Integer> {
       @Nullable ResultDirectory directory,
       CommandLine commandLine) {
     PatchTable table = result.table(counters, Invocation.words(commandLine), Version.number());
-    print(commandLine, format.render(table, Terminal.here()));
+    Terminal terminal = Terminal.here();
+    print(
+        commandLine,
+        isOneScreen() ? TableFormat.screen(table, terminal) : format.render(table, terminal));
     if (format == TableFormat.CSV) {
       result.warnings().forEach(Progress.listener(commandLine.getErr())::tell);
       result.idleSettings().forEach(Progress.listener(commandLine.getErr())::tell);

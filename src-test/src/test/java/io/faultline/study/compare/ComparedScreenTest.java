@@ -144,6 +144,20 @@ class ComparedScreenTest {
   }
 
   @Test
+  void baseAgainstPatchedHasAColumnOfGradesOnlyIfTheyDiffer() {
+    Side base = side("a", 80, 10);
+    Side firm = side("b", 20, 10);
+
+    assertThat(patched(base, firm, side("c", 30, 10))).doesNotContain("grade").contains("Firm: ");
+    assertThat(patched(base, firm, side("c", 70, 10))).containsPattern("faster +tentative");
+  }
+
+  private static String patched(Side... sides) {
+    return TableFormat.screen(
+        result(List.of(), sides).table(false, List.of(), "1"), Terminal.UNBOUNDED);
+  }
+
+  @Test
   void aNarrowTerminalKeepsOneTable() {
     String screen = screen(64, result(List.of(), side("a", 80, 10), side("b", 20, 9)));
 

@@ -33,9 +33,24 @@ final class PatchText {
 
   /** For the user who ran the command. */
   Document document() {
+    return document(true);
+  }
+
+  /** The same without a column of grades, if the line below the table has that of every row. */
+  Document screen() {
+    long levels =
+        table.rows().stream()
+            .flatMap(row -> Stream.ofNullable(row.grade()))
+            .map(Grade::level)
+            .distinct()
+            .count();
+    return document(levels > 1 || table.grades().isEmpty());
+  }
+
+  private Document document(boolean graded) {
     return Document.of(
         new Sentences(printable(findings.answer())),
-        rows(Row::workload, false),
+        rows(Row::workload, false, graded),
         new Notes(printable(findings.obstacles())),
         new Notes(printable(findings.outcomes())),
         method(
@@ -59,7 +74,7 @@ final class PatchText {
     }
     return Document.of(
             new Sentences(printable(findings.answer())),
-            rows(name, narrow),
+            rows(name, narrow, !narrow),
             new Notes(printable(legend)),
             new Notes(printable(findings.obstacles())),
             new Notes(printable(findings.outcomes())))
@@ -97,7 +112,7 @@ final class PatchText {
     return names;
   }
 
-  private TextTable rows(Function<Row, String> workload, boolean narrow) {
+  private TextTable rows(Function<Row, String> workload, boolean narrow, boolean graded) {
     Map<String, Function<Row, String>> names = names(workload);
     TextTable rows = new TextTable();
     names.keySet().forEach(rows::left);
@@ -105,7 +120,10 @@ final class PatchText {
     if (narrow) {
       rows.right("+/-").left("result");
     } else {
-      rows.right("95 % CI").right("p").left("result").left("grade");
+      rows.right("95 % CI").right("p").left("result");
+    }
+    if (graded) {
+      rows.left("grade");
     }
     for (Row row : table.rows()) {
       List<Object> cells = new ArrayList<>();
@@ -115,7 +133,7 @@ final class PatchText {
       cells.addAll(narrow ? List.of(margin(row)) : List.of(interval(row), p(row)));
       String result = result(row) + (narrow ? mark(row.grade()) : "");
       cells.add(row.regression() ? new TextTable.Strong(result) : result);
-      cells.addAll(narrow ? List.of() : List.of(Grade.cell(row.grade())));
+      cells.addAll(graded ? List.of(Grade.cell(row.grade())) : List.of());
       rows.row(cells.toArray());
     }
     return rows;

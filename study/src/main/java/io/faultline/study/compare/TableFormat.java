@@ -41,6 +41,11 @@ public enum TableFormat {
     };
   }
 
+  /** {@link #TABLE} for a reader at a terminal, who needs a grade that all rows share only once. */
+  public static String screen(PatchTable table, Terminal terminal) {
+    return terminal.render(new PatchText(table).screen());
+  }
+
   /** As it is typed. */
   @Override
   public String toString() {
