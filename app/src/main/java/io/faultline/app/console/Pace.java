@@ -3,6 +3,7 @@ package io.faultline.app.console;
 import io.faultline.study.output.Figures;
 import java.util.ArrayDeque;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Says how far some work is, how fast it goes and how long it will still take. */
@@ -15,12 +16,18 @@ final class Pace {
   private static final long RECENT_NANOS = 8_000_000_000L;
 
   /**
-   * The JVM starts slowly, and the setup of a run says little about the rest. An estimate is
-   * therefore early until this share of the work is done, or a whole item after this time.
+   * The setup of a run says little about the rest. An estimate is therefore early until this share
+   * of the work is done, or a whole item after this time.
    */
   private static final double WARM_SHARE = 0.2;
 
   private static final long WARM_NANOS = 20_000_000_000L;
+
+  /**
+   * Until the JVM has used this much CPU time, its compilers still multiply the rate. Work that is
+   * done elsewhere never gets there, so {@link #WARM_NANOS} ends the wait.
+   */
+  private static final long COMPILING_NANOS = 6_000_000_000L;
 
   /** An early estimate needs a count that has grown this often. */
   private static final int LEAST_MOVES = 4;
@@ -45,6 +52,7 @@ final class Pace {
   private final String what;
   private final long total;
   private final double before;
+  private final LongSupplier cpuNanos;
   private final ArrayDeque<Seen> recent = new ArrayDeque<>();
   private Seen start;
   private Seen last;
@@ -57,8 +65,10 @@ final class Pace {
    * @param what is counted, in the plural
    * @param total how many there will be; 0 if that is not known
    * @param before how many are done already; they say nothing of the rate
+   * @param cpuNanos the CPU time that this JVM has used
    */
-  Pace(String what, long total, double before) {
+  Pace(String what, long total, double before, LongSupplier cpuNanos) {
+    this.cpuNanos = cpuNanos;
     this.before = before;
     this.what = what;
     this.total = total;
@@ -76,8 +86,10 @@ final class Pace {
       return (long) count + " " + what;
     }
     see(new Seen(elapsedNanos, count));
+    double share = count / total;
     String done =
-        Figures.percent(count / total) + (total == 1 ? " done" : " of " + total + " " + what);
+        (share < 0.01 ? Figures.finePercent(share) : Figures.percent(share))
+            + (total == 1 ? " done" : " of " + total + " " + what);
     return done + left().map(left -> rate(left) + ", " + left.inWords() + " left").orElse("");
   }
 
@@ -107,6 +119,9 @@ final class Pace {
   Optional<Estimate> left() {
     long workedNanos = last.elapsedNanos - start.elapsedNanos;
     if (workedNanos < FIRST_ESTIMATE_NANOS || last.count >= total) {
+      return Optional.empty();
+    }
+    if (workedNanos < WARM_NANOS && cpuNanos.getAsLong() < COMPILING_NANOS) {
       return Optional.empty();
     }
     double made = last.count - before;

@@ -3,11 +3,13 @@ package io.faultline.app.console;
 import io.faultline.study.runs.SingleRun;
 import io.faultline.study.runs.StudyListener;
 import java.io.PrintWriter;
+import java.time.Duration;
 import java.util.OptionalInt;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.DoubleSupplier;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -54,10 +56,11 @@ public final class Progress implements AutoCloseable {
     }
   }
 
-  Progress(PrintWriter err, boolean onTerminal, Work work, LongWait longWait) {
+  Progress(
+      PrintWriter err, boolean onTerminal, Work work, LongWait longWait, LongSupplier cpuNanos) {
     this.err = err;
     this.onTerminal = onTerminal;
-    this.pace = new Pace(work.what, work.total, work.done.getAsDouble());
+    this.pace = new Pace(work.what, work.total, work.done.getAsDouble(), cpuNanos);
     this.work = work;
     this.longWait = longWait;
     this.ticker =
@@ -123,7 +126,8 @@ public final class Progress implements AutoCloseable {
 
   @SuppressWarnings("FutureReturnValueIgnored") // a line that is not shown fails no run
   static Progress start(PrintWriter err, Work work, LongWait longWait) {
-    Progress progress = new Progress(err, Boolean.getBoolean(TERMINAL), work, longWait);
+    Progress progress =
+        new Progress(err, Boolean.getBoolean(TERMINAL), work, longWait, Progress::cpuNanos);
     if (System.getProperty(TERMINAL) != null && Verbosity.quiet()) {
       long startedAt = System.nanoTime();
       progress.ticker.scheduleAtFixedRate(
@@ -133,6 +137,15 @@ public final class Progress implements AutoCloseable {
           TimeUnit.MILLISECONDS);
     }
     return progress;
+  }
+
+  /** Where the system does not tell, no estimate waits for it. */
+  private static long cpuNanos() {
+    return ProcessHandle.current()
+        .info()
+        .totalCpuDuration()
+        .map(Duration::toNanos)
+        .orElse(Long.MAX_VALUE);
   }
 
   /** Ends the report and clears the line. */

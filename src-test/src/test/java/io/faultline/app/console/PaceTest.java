@@ -9,7 +9,8 @@ class PaceTest {
 
   private static final long SECOND = 1_000_000_000;
 
-  private final Pace pace = new Pace("runs", 100, 0);
+  private long cpuNanos = 60 * SECOND;
+  private final Pace pace = new Pace("runs", 100, 0, () -> cpuNanos);
 
   @Test
   void beforeTheFirstItSaysWhatIsToCome() {
@@ -34,7 +35,17 @@ class PaceTest {
     }
 
     // At this rate it would take 16 minutes.
-    assertThat(pace.after(4 * SECOND, 0.4)).isEqualTo("0.4 % of 100 runs, at least 11 min left");
+    assertThat(pace.after(4 * SECOND, 0.4)).isEqualTo("0.40 % of 100 runs, at least 11 min left");
+  }
+
+  @Test
+  void aJvmThatHasHardlyRunGivesNoEstimateAtFirst() {
+    cpuNanos = 2 * SECOND;
+    for (int second = 1; second < 20; second++) {
+      assertThat(pace.after(second * SECOND, 2 * second)).doesNotContain("left");
+    }
+
+    assertThat(pace.after(20 * SECOND, 40)).endsWith("about 30 s left");
   }
 
   @Test
@@ -48,7 +59,7 @@ class PaceTest {
 
   @Test
   void oneRunIsEstimatedOnceAFifthOfItIsDone() {
-    Pace run = new Pace("runs", 1, 0);
+    Pace run = new Pace("runs", 1, 0, () -> cpuNanos);
     for (int second = 1; second < 30; second++) {
       run.after(second * SECOND, second / 400.0);
     }
@@ -59,7 +70,7 @@ class PaceTest {
 
   @Test
   void theSetupPhaseIsNoPartOfTheRate() {
-    Pace accesses = new Pace("accesses", 101_000, 0);
+    Pace accesses = new Pace("accesses", 101_000, 0, () -> cpuNanos);
     accesses.after(59 * SECOND, 0);
 
     assertThat(accesses.after(60 * SECOND, 1000)).doesNotContain("left");
@@ -87,7 +98,7 @@ class PaceTest {
 
   @Test
   void whatWasDoneBeforeASweepWentOnIsNoPartOfItsRate() {
-    Pace pace = new Pace("points", 400, 250);
+    Pace pace = new Pace("points", 400, 250, () -> cpuNanos);
 
     assertThat(pace.after(5_000_000_000L, 250)).doesNotContain("left");
     assertThat(pace.after(6_000_000_000L, 280)).endsWith("about 25 s left");

@@ -23,7 +23,8 @@ class ProgressTest {
     StringWriter err = new StringWriter();
     done = 0;
     Progress.Work work = new Progress.Work("runs", total, () -> done, () -> "", OptionalInt.of(64));
-    try (Progress progress = new Progress(new PrintWriter(err), onTerminal, work, wait)) {
+    try (Progress progress =
+        new Progress(new PrintWriter(err), onTerminal, work, wait, () -> 60 * SECOND)) {
       for (int second = 1; second <= 20; second++) {
         done = (double) total * second / seconds;
         progress.show(second * SECOND);
@@ -38,9 +39,9 @@ class ProgressTest {
 
     assertThat(lines(false, 40, 1000, wait))
         .containsExactly(
-            "0.2 % of 40 runs",
+            "0.20 % of 40 runs",
             "faultline: 40 runs will take at least 11 min; for a quicker answer, use --budget 2m or --scale 64.",
-            "0.6 % of 40 runs, at least 11 min left",
+            "0.60 % of 40 runs, at least 11 min left",
             "1.8 % of 40 runs, at least 10 min left");
     assertThat(lines(false, 40, 1000, wait)).noneMatch(line -> line.contains("will take"));
   }
