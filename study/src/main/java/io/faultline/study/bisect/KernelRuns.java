@@ -97,7 +97,7 @@ public final class KernelRuns {
       }
     }
     int before = runner.runsDone();
-    try (var progress = listener.count(what, missing.size(), () -> runner.runsDone() - before)) {
+    try (var progress = listener.count(what, missing.size(), () -> runner.progress() - before)) {
       Iterator<Reading> results = scaled.get(List.copyOf(missing.values())).iterator();
       missing.keySet().forEach(run -> readings.put(run, results.next()));
     }
