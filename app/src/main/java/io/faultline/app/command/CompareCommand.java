@@ -1,6 +1,7 @@
 package io.faultline.app.command;
 
 import io.faultline.actors.machine.FolioMetrics;
+import io.faultline.app.console.BudgetOption;
 import io.faultline.app.console.CacheOption;
 import io.faultline.app.console.CoresOption;
 import io.faultline.app.console.ExperimentChoice;
@@ -26,8 +27,12 @@ import io.faultline.study.compare.Metrics;
 import io.faultline.study.compare.PatchCsv;
 import io.faultline.study.compare.PatchTable;
 import io.faultline.study.compare.RunsCsv;
+import io.faultline.study.compare.ScaleChoice;
+import io.faultline.study.compare.ScaledComparison;
 import io.faultline.study.compare.Sides;
+import io.faultline.study.compare.Sizing;
 import io.faultline.study.compare.TableFormat;
+import io.faultline.study.compare.TimeBudget;
 import io.faultline.study.compare.Unit;
 import io.faultline.study.compare.Variation;
 import io.faultline.study.compare.WorkloadRuns;
@@ -42,6 +47,7 @@ import io.faultline.study.output.Terminal;
 import io.faultline.study.output.Version;
 import io.faultline.study.runs.ResultCache;
 import io.faultline.study.runs.Runner;
+import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -79,6 +85,7 @@ import picocli.CommandLine.Spec;
     footer = {
       "  faultline compare mixed --vary readahead.scope=global,vma --seeds 5",
       "  faultline compare mixed --vary vm.page-cluster=0,3 --metric pswpin",
+      "  faultline compare mixed-large --vary machine.lru=classic,mglru --budget 2m",
       "  faultline compare standard --patched machine.lru=mglru --format mail"
     },
     exitCodeListHeading = "%nExit codes:%n",
@@ -115,6 +122,16 @@ public final class CompareCommand implements Callable<Integer> {
           "Number of random seeds per combination, at least 2. Default: 20, or 10 with several"
               + " workloads, or 2 for a trace without jitter, which has no randomness.")
   private @Nullable Integer seeds;
+
+  @Mixin private final BudgetOption budget = new BudgetOption();
+
+  @Option(
+      names = "--scale",
+      paramLabel = "N",
+      description =
+          "Emulate at 1/N of the size, and check the result at up to four times that size."
+              + " Default: the full size, or chosen by --budget.")
+  private @Nullable Integer scale;
 
   @Option(
       names = "--interleavings",
@@ -210,20 +227,30 @@ public final class CompareCommand implements Callable<Integer> {
                 && !FolioMetrics.includes(metric)
                 && !(byWorkload && Metrics.isOfTimeSeries(metric));
     ComparisonResult result;
-    ResultCache cache = caching.open(commandLine.getErr());
-    Runner runner = Runner.reportingRefusals(cores.count()).caching(cache);
-    try (cache;
-        Progress progress =
-            Progress.of(
-                commandLine.getErr(),
-                "runs",
-                plan.runs(),
-                () -> Math.min(plan.runs(), runner.progress()))) {
-      result = plan.run(runner, distributions, saved);
+    Sizing sizing = null;
+    TimeBudget allowed = budget.budget();
+    PrintWriter err = commandLine.getErr();
+    try (ResultCache cache = caching.open(err)) {
+      Runner runner = Runner.reportingRefusals(cores.count()).caching(cache);
+      if (allowed == null && (scale == null || scale == 1)) {
+        try (Progress progress =
+            Progress.of(err, "runs", plan.runs(), () -> Math.min(plan.runs(), runner.progress()))) {
+          result = plan.run(runner, distributions, saved);
+        }
+      } else {
+        ScaledComparison scaled =
+            new ScaledComparison(
+                plan, new ScaleChoice(scale), allowed, runner, distributions, saved, choice::tell);
+        try (Progress progress = Progress.of(err, "runs", 1, scaled::shareDone)) {
+          ScaledComparison.Answer answer = scaled.run();
+          result = answer.result();
+          sizing = answer.sizing();
+        }
+      }
     }
     return byWorkload
         ? printByWorkload(result, !several || all, directory, commandLine)
-        : printByMetric(result, directory, commandLine);
+        : printByMetric(result, sizing, directory, commandLine);
   }
 
   private boolean isOneScreen() {
@@ -291,9 +318,13 @@ public final class CompareCommand implements Callable<Integer> {
 
   /** Prints a table for each metric of one workload. */
   private int printByMetric(
-      ComparisonResult result, @Nullable ResultDirectory directory, CommandLine commandLine) {
+      ComparisonResult result,
+      @Nullable Sizing sizing,
+      @Nullable ResultDirectory directory,
+      CommandLine commandLine) {
     WorkloadRuns measurement = result.workloads().get(0);
     Compared compared = result.byMetric();
+    Object json = sizing == null ? compared : new Sizing.Added(compared, sizing);
     List<Distribution> shown = distributions(measurement);
     Optional<Claims> claims = Claims.of(measurement);
     Document extras =
@@ -309,10 +340,10 @@ public final class CompareCommand implements Callable<Integer> {
     }
     print(
         commandLine,
-        format == TableFormat.JSON ? Json.text(compared) : Terminal.here().render(printed));
+        format == TableFormat.JSON ? Json.text(json) : Terminal.here().render(printed));
     if (directory != null) {
       Map<String, String> files = new LinkedHashMap<>();
-      files.put(JSON, Json.text(compared));
+      files.put(JSON, Json.text(json));
       files.put(TABLE, document.text());
       files.put(RUNS, RunsCsv.of(measurement));
       for (int i = 0; i < shown.size(); i++) {

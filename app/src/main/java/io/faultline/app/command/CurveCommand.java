@@ -1,5 +1,6 @@
 package io.faultline.app.command;
 
+import io.faultline.app.console.BudgetOption;
 import io.faultline.app.console.CacheOption;
 import io.faultline.app.console.CoresOption;
 import io.faultline.app.console.ExperimentChoice;
@@ -124,6 +125,8 @@ public final class CurveCommand implements Callable<Integer> {
 
   @Mixin private final ScaleOption scale = new ScaleOption();
 
+  @Mixin private final BudgetOption budget = new BudgetOption();
+
   @Mixin private final Printing printing = new Printing();
 
   @Mixin private final CoresOption cores = new CoresOption();
@@ -145,12 +148,15 @@ public final class CurveCommand implements Callable<Integer> {
         new CurveStudy(
             new CurveRequest(choice.inputs(), x, logarithmic, lines, metric, seeds),
             scale.choice(),
+            budget.budget(),
             Runner.within(cores.count()).caching(cache),
             tell);
     CurveResult result;
     try (cache;
         Progress progress =
-            Progress.of(err, "runs", study.work(), study::workDone, study::progressNote)) {
+            budget.budget() != null
+                ? Progress.of(err, "runs", 1, study::shareSpent)
+                : Progress.of(err, "runs", study.work(), study::workDone, study::progressNote)) {
       result = study.run();
     }
     printing.print(result.json(), result.text(Terminal.here()));

@@ -31,23 +31,27 @@ public final class CurveResult {
   private final Optional<ProcessSpec> program;
   private final @Nullable MemoryCurve memory;
   private final ScaledCurve.@Nullable ScaleError error;
+  private final @Nullable Sizing sizing;
 
   /**
    * Evaluates the runs.
    *
    * @param program present if the curve shows how much memory this program needs
    * @param error null at full size
+   * @param sizing null without a budget
    */
   CurveResult(
       CurvePlan plan,
       ComparisonResult runs,
       Optional<ProcessSpec> program,
-      ScaledCurve.@Nullable ScaleError error) {
+      ScaledCurve.@Nullable ScaleError error,
+      @Nullable Sizing sizing) {
     WorkloadRuns measured = runs.workloads().get(0);
     this.plan = plan;
     this.runs = runs;
     this.program = program;
     this.error = error;
+    this.sizing = sizing;
     this.curve = Curve.of(plan, measured, Metrics.unit(plan.metric()));
     this.memory = program.map(process -> MemoryCurve.of(process, plan, measured)).orElse(null);
   }
@@ -60,11 +64,13 @@ public final class CurveResult {
   /** The object that is written as JSON. */
   public Object json() {
     Object values = memory == null ? curve : memory;
-    return error == null ? values : new Scaled(values, error);
+    Object scaled = error == null ? values : new Scaled(values, error);
+    return sizing == null ? scaled : new Sizing.Added(scaled, sizing);
   }
 
   public String text(Terminal terminal) {
     return new Block.Sentences(curve.evidence().warnings()).in(terminal)
+        + (sizing == null ? "" : new Block.Sentences(sizing.sentences()).in(terminal))
         + (memory == null
             ? new CurveTables(curve).render(terminal)
             : memory.render(terminal) + lacks(program.orElseThrow()))

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** The runs of a curve, checked and ready to be made. */
 public final class CurveStudy {
@@ -21,16 +22,25 @@ public final class CurveStudy {
   private final Sampling sampling;
   private final boolean overMemory;
   private final List<String> metrics;
+  private final Scales scales;
+  private final boolean mayGrow;
   private final ScaledCurve runs;
+  private final @Nullable BudgetedStudy budgeted;
   private final AtomicLong workDone = new AtomicLong();
 
   /**
    * Plans the runs.
    *
+   * @param budget null for a fixed number of seeds
    * @param tell gets what the user should know before they start
    * @throws ConfigError if the request is invalid
    */
-  public CurveStudy(CurveRequest request, ScaleChoice scale, Runner runner, Consumer<String> tell)
+  public CurveStudy(
+      CurveRequest request,
+      ScaleChoice scale,
+      @Nullable TimeBudget budget,
+      Runner runner,
+      Consumer<String> tell)
       throws InterruptedException {
     Optional<CurvePlan> written = request.written();
     program = written.isEmpty() && request.x() == null ? request.program() : Optional.empty();
@@ -57,13 +67,20 @@ public final class CurveStudy {
             ? MemoryCurve.METRICS
             : PressureMetrics.withKills(List.of(plan.metric(), CaptureSummary.FAITHFUL));
     MetricNames.checkSpelling(plan.metric(), combinations.get(0).experiment());
+    scales = scales(plan, combinations, scale, tell);
+    mayGrow = scale.divisor() == null;
     runs =
         new ScaledCurve(
             plan,
             combinations,
-            scales(plan, combinations, scale, tell),
             runner,
-            new MetricsReduction<>(this::keeps, this::reading));
+            new MetricsReduction<>(this::keeps, this::reading),
+            divisor -> workDone.addAndGet(divisor == scales.search() ? 1 : scales.weight()));
+    Sampling most =
+        request.seeds() != null || sampling.seeds() == 1
+            ? sampling
+            : new Sampling(SequentialTest.MOST_SEEDS, 1);
+    budgeted = budget == null ? null : new BudgetedStudy(runs, runner, budget, most);
   }
 
   private boolean keeps(String metric) {
@@ -73,27 +90,39 @@ public final class CurveStudy {
 
   /** The work of all runs, counted in runs at the smaller scale. */
   public long work() {
-    return smallRuns() + (long) runs.scales().weight() * runs.confirmations();
+    return smallRuns() + (scales.isFull() ? 0 : (long) scales.weight() * runs.confirmed().size());
   }
 
   /** The part of {@link #work} that is done. Any thread may ask. */
-  public long workDone() {
-    return workDone.get();
+  public double workDone() {
+    return scales.isFull() ? Math.min(work(), runs.runner().progress()) : workDone.get();
+  }
+
+  /** The share of the budget that is spent, or 0 without one. Any thread may ask. */
+  public double shareSpent() {
+    return budgeted == null ? 0 : budgeted.shareSpent();
   }
 
   public String progressNote() {
-    return runs.scales().progressNote();
+    return scales.progressNote();
   }
 
   /** Makes the runs. */
   public CurveResult run() throws InterruptedException {
-    ScaledCurve.Measurement measured =
-        runs.runner().reusingRuntimes(() -> runs.measure(sampling, workDone));
+    ScaledStudy.Answer answer = runs.runner().reusingRuntimes(this::measure);
+    String name = runs.combinations().get(0).experiment().name();
     return new CurveResult(
         plan,
-        new ComparisonResult(List.of(measured.runs()), 0, metrics),
+        new ComparisonResult(List.of(new WorkloadRuns(name, answer.sides())), 0, metrics),
         overMemory ? program : Optional.empty(),
-        measured.error());
+        runs.error(answer),
+        budgeted == null ? null : answer.sizing());
+  }
+
+  private ScaledStudy.Answer measure() throws InterruptedException {
+    return budgeted == null
+        ? new ScaledStudy(runs, runs.runner()).measure(scales, sampling, new Sampling(1, 1))
+        : budgeted.measure(scales.search(), mayGrow);
   }
 
   private long smallRuns() {
@@ -124,11 +153,6 @@ public final class CurveStudy {
       return scales;
     }
     MetricNames.check(List.of(plan.metric()), experiments.get(0));
-    String reason = "Faultline does not know how " + plan.metric() + " changes with the size";
-    if (scale.isRequested()) {
-      throw new ConfigError("--scale must be 1, because " + reason);
-    }
-    tell.accept("running at full size, which is slow, because " + reason);
-    return Scales.FULL;
+    return scale.fullFor(plan.metric(), tell);
   }
 }

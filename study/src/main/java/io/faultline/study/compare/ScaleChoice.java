@@ -4,6 +4,7 @@ import io.faultline.config.ConfigError;
 import io.faultline.config.Experiment;
 import io.faultline.config.Footprint;
 import io.faultline.config.Sizes;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +21,9 @@ public record ScaleChoice(@Nullable Integer divisor) {
   /** With less than 1 MiB, the kernel's batches are most of the workload. */
   private static final long LEAST_PAGES = 256;
 
+  private static final String AVERAGES =
+      "systemd-oomd or Senpai acts on pressure averages, which cannot be scaled";
+
   /** Whether the user asked for a smaller size. */
   public boolean isRequested() {
     return divisor != null && divisor != 1;
@@ -32,21 +36,17 @@ public record ScaleChoice(@Nullable Integer divisor) {
    * @throws ConfigError if the option is out of range
    */
   public Scales scales(List<Experiment> experiments, Consumer<String> tell) {
-    boolean averages = experiments.stream().anyMatch(Scales::dependsOnAverages);
-    String reason = "systemd-oomd or Senpai acts on pressure averages, which cannot be scaled";
     if (divisor == null) {
-      if (averages && !Scales.bySize(experiments).isFull()) {
-        tell.accept("running at full size, which is slow, because " + reason);
+      if (dependOnAverages(experiments) && !Scales.bySize(experiments).isFull()) {
+        tell.accept("running at full size, which is slow, because " + AVERAGES);
       }
       return Scales.automatic(experiments);
     }
     if (divisor < 1) {
       throw new ConfigError("--scale must be at least 1, not " + divisor);
     }
-    long forFolios = Long.MAX_VALUE;
     for (Experiment experiment : experiments) {
       Footprint footprint = new Footprint(experiment);
-      forFolios = Math.min(forFolios, Scales.mostForFolios(experiment, footprint));
       long pages = Math.min(footprint.pages(), footprint.tightestLimitPages());
       long most = Math.max(1, pages / LEAST_PAGES);
       if (divisor > most) {
@@ -55,16 +55,46 @@ public record ScaleChoice(@Nullable Integer divisor) {
                 .formatted(most, divisor, Sizes.inWords(pages)));
       }
     }
-    if (averages && divisor > 1) {
-      tell.accept("the result may be wrong, because " + reason);
+    distortions(experiments, divisor)
+        .forEach(reason -> tell.accept("the result may be wrong, because " + reason));
+    return Scales.of(divisor);
+  }
+
+  /**
+   * The full size, for a metric that cannot be extrapolated.
+   *
+   * @throws ConfigError if the user asked for a smaller size
+   */
+  Scales fullFor(String metric, Consumer<String> tell) {
+    String reason = "Faultline does not know how " + metric + " changes with the size";
+    if (isRequested()) {
+      throw new ConfigError("--scale must be 1, because " + reason);
     }
+    tell.accept("running at full size, which is slow, because " + reason);
+    return Scales.FULL;
+  }
+
+  /** Why a size that the user chose is smaller than an automatic one would be. */
+  static List<String> distortions(List<Experiment> experiments, int divisor) {
+    List<String> reasons = new ArrayList<>();
+    if (divisor > 1 && dependOnAverages(experiments)) {
+      reasons.add(AVERAGES);
+    }
+    long forFolios =
+        experiments.stream()
+            .mapToLong(each -> Scales.mostForFolios(each, new Footprint(each)))
+            .min()
+            .orElse(Long.MAX_VALUE);
     if (divisor > forFolios) {
-      tell.accept(
-          "the result may be wrong, because large folios and swap clusters are not scaled; use"
-              + " --scale "
+      reasons.add(
+          "large folios and swap clusters are not scaled; use --scale "
               + forFolios
               + (forFolios > 1 ? " or less" : ""));
     }
-    return Scales.of(divisor);
+    return reasons;
+  }
+
+  private static boolean dependOnAverages(List<Experiment> experiments) {
+    return experiments.stream().anyMatch(Scales::dependsOnAverages);
   }
 }

@@ -1,27 +1,31 @@
 package io.faultline.study.compare;
 
-import io.faultline.config.Experiment;
-import io.faultline.config.scaling.Scaling;
-import io.faultline.study.grade.Unrecorded;
+import io.faultline.study.compare.ScaledStudy.Pair;
+import io.faultline.study.compare.WorkloadRuns.Side;
 import io.faultline.study.output.Figures;
-import io.faultline.study.runs.QueuedRun;
 import io.faultline.study.runs.Runner;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Measures a curve on a scaled-down machine, and some of its points again on a larger one. */
+/**
+ * A curve as a question of a {@link ScaledStudy}. Only some of its points are repeated at the
+ * second size.
+ *
+ * @param ended is told the divisor of each run that ends
+ */
 record ScaledCurve(
     CurvePlan plan,
     List<Combination> combinations,
-    Scales scales,
     Runner runner,
-    MetricsReduction<Reading> reading) {
+    MetricsReduction<Reading> kept,
+    IntConsumer ended)
+    implements ScaledStudy.Question {
 
   /**
    * The two sizes and how their results differ. Its components are keys of the JSON output.
@@ -67,51 +71,55 @@ record ScaledCurve(
     return Extrapolation.covers(metric) && !Extrapolation.isOfPart(metric);
   }
 
-  /** Every point at the scale of the search, and the error if that is not the full size. */
-  record Measurement(WorkloadRuns runs, @Nullable ScaleError error) {}
+  @Override
+  public MetricsReduction<Reading> reading(int divisor) {
+    return new MetricsReduction<>(
+        kept.wanted(),
+        run -> {
+          ended.accept(divisor);
+          return kept.keep().apply(run);
+        });
+  }
 
-  /**
-   * Makes the runs of both sizes together, within {@link Runner#reusingRuntimes}. The first run
-   * starts before all others, so that a misspelled metric is reported early.
-   *
-   * @param work grows by the weight of each run that ends
-   */
-  Measurement measure(Sampling sampling, AtomicLong work) throws InterruptedException {
-    List<Combination> small = scaled(combinations, scales.search());
-    List<Combination> large =
-        scales.isFull()
-            ? List.of()
-            : scaled(confirmed().stream().map(combinations::get).toList(), scales.confirmation());
-    List<Experiment> runs = WorkloadRuns.runs(small, sampling);
-    List<QueuedRun<Reading>> first = enqueue(runs.subList(0, 1), scales.search(), work);
-    List<QueuedRun<Reading>> larger =
-        enqueue(WorkloadRuns.runs(large, new Sampling(1, 1)), scales.confirmation(), work);
-    List<QueuedRun<Reading>> others = enqueue(runs.subList(1, runs.size()), scales.search(), work);
-    if (!runner.await(first).get(0).figures().containsKey(plan.metric())) {
+  /** Each two lines at each point, or the two ends of a single line. */
+  @Override
+  public List<Pair> pairs(List<Side> sides) throws InterruptedException {
+    if (!sides.get(0).runs().get(0).figures().containsKey(plan.metric())) {
       MetricNames.check(
-          List.of(plan.metric()), Stream.of(combinations.get(0).experiment()), runner);
+          List.of(plan.metric()), Stream.ofNullable(sides.get(0).experiment()), runner);
     }
-    List<Reading> all =
-        runner.await(Stream.of(first, others, larger).flatMap(List::stream).toList());
-    WorkloadRuns searched = WorkloadRuns.of(small, all.subList(0, runs.size()));
-    return new Measurement(
-        scales.isFull()
-            ? searched
-            : new WorkloadRuns(
-                searched.name(),
-                searched.sides().stream().map(side -> side.with(Unrecorded.SCALED)).toList()),
-        large.isEmpty()
-            ? null
-            : error(searched, WorkloadRuns.of(large, all.subList(runs.size(), all.size()))));
+    int columns = plan.axis().points().size();
+    if (sides.size() == columns) {
+      return List.of(new Pair(0, columns - 1, plan.metric(), "along the curve"));
+    }
+    List<Pair> pairs = new ArrayList<>();
+    for (int base = 0; base < sides.size(); base++) {
+      for (int other = base + columns; other < sides.size(); other += columns) {
+        String label =
+            "from %s to %s at %s"
+                .formatted(
+                    plan.policies().get(base / columns).name(),
+                    plan.policies().get(other / columns).name(),
+                    plan.axis().points().get(base % columns).label());
+        pairs.add(new Pair(base, other, plan.metric(), label));
+      }
+    }
+    return pairs;
   }
 
-  /** The number of runs on the larger machine. */
-  int confirmations() {
-    return scales.isFull() ? 0 : confirmed().size();
+  /** The first, the middle and the last point of each line. */
+  @Override
+  public boolean checks(int side) {
+    int columns = plan.axis().points().size();
+    return List.of(0, columns / 2, columns - 1).contains(side % columns);
   }
 
-  /** Compares the first, the middle and the last point of each line. */
-  private ScaleError error(WorkloadRuns searched, WorkloadRuns larger) {
+  /** Compares the values at both sizes; null if there was only one. */
+  @Nullable ScaleError error(ScaledStudy.Answer answer) {
+    Integer second = answer.sizing().checkScale();
+    if (second == null) {
+      return null;
+    }
     int columns = plan.axis().points().size();
     List<Confirmed> points = new ArrayList<>();
     for (int index : confirmed()) {
@@ -119,12 +127,12 @@ record ScaledCurve(
           new Confirmed(
               plan.policies().get(index / columns).name(),
               plan.axis().points().get(index % columns).label(),
-              value(searched, index),
-              value(larger, points.size())));
+              value(answer.sides().get(index)),
+              value(answer.larger().get(index))));
     }
     return new ScaleError(
-        scales.search(),
-        scales.confirmation(),
+        answer.sizing().scale(),
+        second,
         worst(points).map(Confirmed::difference).orElse(null),
         points);
   }
@@ -135,34 +143,12 @@ record ScaledCurve(
         .max(Comparator.comparingDouble(Confirmed::difference));
   }
 
-  private List<Integer> confirmed() {
-    int columns = plan.axis().points().size();
-    return IntStream.range(0, combinations.size())
-        .filter(i -> List.of(0, columns / 2, columns - 1).contains(i % columns))
-        .boxed()
-        .toList();
+  List<Integer> confirmed() {
+    return IntStream.range(0, combinations.size()).filter(this::checks).boxed().toList();
   }
 
-  private @Nullable Double value(WorkloadRuns measurement, int combination) {
-    double average = measurement.side(combination).sample(plan.metric()).average();
+  private @Nullable Double value(Side side) {
+    double average = side.sample(plan.metric()).average();
     return Double.isFinite(average) ? average : null;
-  }
-
-  private static List<Combination> scaled(List<Combination> some, int divisor) {
-    Scaling scaling = new Scaling(1.0 / divisor);
-    return some.stream()
-        .map(each -> new Combination(each.values(), scaling.of(each.experiment())))
-        .toList();
-  }
-
-  private List<QueuedRun<Reading>> enqueue(List<Experiment> runs, int divisor, AtomicLong work) {
-    return runner.enqueue(
-        runs,
-        new MetricsReduction<>(
-            reading.wanted(),
-            run -> {
-              work.addAndGet(divisor == scales.search() ? 1 : scales.weight());
-              return Extrapolation.toFullSize(reading.keep().apply(run), divisor);
-            }));
   }
 }

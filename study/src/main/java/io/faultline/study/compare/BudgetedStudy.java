@@ -1,0 +1,240 @@
+package io.faultline.study.compare;
+
+import io.faultline.config.ConfigError;
+import io.faultline.study.compare.ScaledStudy.Answer;
+import io.faultline.study.compare.ScaledStudy.Pair;
+import io.faultline.study.compare.WorkloadRuns.Side;
+import io.faultline.study.runs.Budget;
+import io.faultline.study.runs.Ending;
+import io.faultline.study.runs.Runner;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.IntPredicate;
+
+/**
+ * Chooses the sizes and the seeds of a {@link ScaledStudy}, so that it fits into a budget. A
+ * <em>round</em> is one seed of every side. Each choice follows from the steps of the rounds so
+ * far, so neither the host nor the cache changes it.
+ */
+final class BudgetedStudy {
+
+  /** The rest of the budget is for starting up, and for the repeats of {@link NoiseWarnings}. */
+  private static final double USABLE = 0.9;
+
+  /** A size is chosen so that this many rounds fit, besides one round at the second size. */
+  private static final int PLANNED_ROUNDS = 8;
+
+  private static final int FEWEST_ROUNDS = 3;
+  private static final int MOST_CHECK_ROUNDS = 3;
+
+  /** One run has one core, so a longer one would outlast the whole budget. */
+  private static final double LONGEST_RUN = 0.4;
+
+  private final TimeBudget allowed;
+  private final Budget budget;
+  private final ScaledStudy study;
+  private final Sampling most;
+
+  /** Changes only between batches. */
+  private volatile long stepsOfRun;
+
+  /** A size of which one round has been made, and the share of the budget that it took. */
+  private record Pilot(ScaledSides runs, List<Side> sides, double cost) {}
+
+  BudgetedStudy(ScaledStudy.Question question, Runner runner, TimeBudget allowed, Sampling most) {
+    this.allowed = allowed;
+    this.budget = new Budget(allowed.steps(), run -> stepsOfRun);
+    this.study = new ScaledStudy(question, runner.spending(budget));
+    this.most = most;
+  }
+
+  /** The share of the budget that is spent. Any thread may ask. */
+  double shareSpent() {
+    return Math.min(1, budget.shareSpent());
+  }
+
+  /**
+   * Makes the runs, within {@link Runner#reusingRuntimes}.
+   *
+   * @param smallest the divisor of the first round
+   * @param mayGrow whether a larger size is to be used if it fits
+   * @throws ConfigError if the budget gives no answer
+   */
+  Answer measure(int smallest, boolean mayGrow) throws InterruptedException {
+    stepsOfRun = allowed.steps() / 2 / study.question.combinations().size() / most.interleavings();
+    Pilot pilot = pilot(smallest);
+    if (budget.stoppedRuns() > 0) {
+      throw noAnswer(smallest, true, 0.5);
+    }
+    if (left() < (fewestRounds() - 1) * pilot.cost()) {
+      throw noAnswer(smallest, false, pilot.cost());
+    }
+    List<Pair> pairs = study.question.pairs(pilot.sides());
+    stepsOfRun = (long) (LONGEST_RUN * allowed.steps());
+    Search search = new Search(mayGrow ? grown(pilot) : pilot, pairs);
+    List<Effect> effects = SequentialTest.run(search);
+    if (search.sides.stream().anyMatch(BudgetedStudy::wasStopped)) {
+      throw noAnswer(search.divisor, true, LONGEST_RUN);
+    }
+    return checked(search, doubts(effects, search));
+  }
+
+  private Pilot pilot(int divisor) throws InterruptedException {
+    double before = budget.shareSpent();
+    ScaledSides runs = study.at(divisor);
+    List<Side> sides = runs.measure(ScaledStudy.ALL, seeds(1), 1);
+    return new Pilot(runs, sides, budget.shareSpent() - before);
+  }
+
+  /** The largest size that fits, if the cost of a round grows in proportion. */
+  private Pilot grown(Pilot small) throws InterruptedException {
+    int divisor = small.runs().divisor;
+    double fullCost = small.cost() * divisor;
+    int chosen = divisor;
+    for (int next = divisor; next > 1; ) {
+      next = (next + 1) / 2;
+      double rounds =
+          next == 1
+              ? Math.min(most.seeds(), SequentialTest.FIRST_SEEDS)
+              : Math.min(most.seeds(), PLANNED_ROUNDS)
+                  + Scales.of(next).weight() * study.checkedShare();
+      chosen = rounds * fullCost / next <= left() ? next : chosen;
+    }
+    if (chosen == divisor) {
+      return small;
+    }
+    Pilot large = pilot(chosen);
+    boolean fits =
+        large.sides().stream().noneMatch(BudgetedStudy::wasStopped)
+            && left() >= (fewestRounds() - 1) * large.cost();
+    return fits ? large : small;
+  }
+
+  /** The rounds at the chosen size. */
+  private final class Search implements SequentialTest.Study {
+
+    private final Pilot pilot;
+    private final List<Pair> pairs;
+    private final int divisor;
+    private final double spentBefore;
+    private List<Side> sides;
+    private int rounds = 1;
+
+    Search(Pilot pilot, List<Pair> pairs) {
+      this.pilot = pilot;
+      this.pairs = pairs;
+      this.divisor = pilot.runs().divisor;
+      this.spentBefore = budget.shareSpent() - pilot.cost();
+      this.sides = pilot.sides();
+    }
+
+    /** The mean cost of a round. */
+    double cost() {
+      return (budget.shareSpent() - spentBefore) / rounds;
+    }
+
+    /** The cost of a round at a second size. */
+    double checkCost(int second) {
+      return divisor == 1 ? 0 : cost() * divisor / second * study.checkedShare();
+    }
+
+    @Override
+    public int affordable(int seeds) {
+      double more = (left() - checkCost(Scales.of(divisor).confirmation())) / cost();
+      // The first look goes before a check at four times the size, which can take a smaller one.
+      double least = seeds > 0 ? 0 : Math.min(SequentialTest.FIRST_SEEDS - 1, left() / cost() - 2);
+      int all = rounds + (int) Math.max(more, Math.max(0, least));
+      return Math.min(most.seeds(), Math.max(all, fewestRounds()));
+    }
+
+    @Override
+    public List<Effect> look(int seeds, double shareOfLevel) throws InterruptedException {
+      sides = measured(pilot.runs(), ScaledStudy.ALL, seeds, shareOfLevel);
+      rounds = seeds;
+      return ScaledStudy.effects(pairs, sides);
+    }
+  }
+
+  private List<Side> measured(ScaledSides runs, IntPredicate which, int seeds, double shareOfLevel)
+      throws InterruptedException {
+    try {
+      return runs.measure(which, seeds(seeds), shareOfLevel);
+    } catch (Budget.Spent spent) {
+      throw noAnswer(runs.divisor, true, LONGEST_RUN);
+    }
+  }
+
+  /** Spends what is left on the largest second size that fits. */
+  private Answer checked(Search search, List<String> doubts) throws InterruptedException {
+    int second = Scales.of(search.divisor).confirmation();
+    while (second < search.divisor && search.checkCost(second) > 1 - budget.shareSpent()) {
+      second *= 2;
+    }
+    List<Side> larger = List.of();
+    if (second < search.divisor) {
+      int rounds = (int) Math.min(MOST_CHECK_ROUNDS, left() / search.checkCost(second));
+      larger = measured(study.at(second), study.question::checks, Math.max(1, rounds), 1);
+    }
+    if (search.divisor > 1
+        && (larger.isEmpty() || larger.stream().anyMatch(BudgetedStudy::wasStopped))) {
+      larger = List.of();
+      doubts.add("A check at a second size did not fit. Use a larger --budget.");
+    }
+    return study.answer(
+        allowed.typed(),
+        new Scales(search.divisor, second),
+        search.pairs,
+        search.sides,
+        larger,
+        doubts);
+  }
+
+  private List<String> doubts(List<Effect> effects, Search search) {
+    List<String> doubts = new ArrayList<>();
+    long open = effects.stream().filter(SequentialTest::isOpen).count();
+    if (open > 0) {
+      doubts.add(
+          "%s seeds do not settle %s. Use %s."
+              .formatted(
+                  search.rounds,
+                  effects.size() == 1
+                      ? "the verdict"
+                      : open + " of " + effects.size() + " verdicts",
+                  search.rounds == most.seeds() ? "more --seeds" : "a larger --budget"));
+    }
+    if (effects.stream().anyMatch(effect -> Double.isNaN(effect.change()))) {
+      doubts.add("Some runs have no value, and the others would not be a fair sample.");
+    }
+    return doubts;
+  }
+
+  private ConfigError noAnswer(int divisor, boolean atLeast, double costOfRound) {
+    return new ConfigError(
+        "%s %s gives no answer, because one seed of all sides %s takes %s%s %% of it. Use %s %s%s, or a shorter workload."
+            .formatted(
+                TimeBudget.OPTION,
+                allowed.typed(),
+                Scales.inWords(divisor),
+                atLeast ? "more than " : "about ",
+                Math.round(100 * costOfRound),
+                TimeBudget.OPTION,
+                TimeBudget.covering(PLANNED_ROUNDS * costOfRound * allowed.steps()),
+                atLeast ? " or more" : ""));
+  }
+
+  private static boolean wasStopped(Side side) {
+    return side.runs().stream().anyMatch(run -> run.ending() == Ending.OVER_BUDGET);
+  }
+
+  private double left() {
+    return USABLE - budget.shareSpent();
+  }
+
+  private int fewestRounds() {
+    return Math.min(FEWEST_ROUNDS, most.seeds());
+  }
+
+  private Sampling seeds(int count) {
+    return new Sampling(count, most.interleavings());
+  }
+}

@@ -1,0 +1,159 @@
+package io.faultline.study.compare;
+
+import io.faultline.config.Experiment;
+import io.faultline.config.scaling.Scaling;
+import io.faultline.study.compare.WorkloadRuns.Side;
+import io.faultline.study.runs.Runner;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Measures the sides of a comparison or curve at one size, and checks them at a larger one. */
+final class ScaledStudy {
+
+  static final IntPredicate ALL = side -> true;
+
+  /** What a command wants to know. */
+  interface Question {
+
+    /** The sides at full size. */
+    List<Combination> combinations();
+
+    /** What to keep of a run at one part in so many of the size. */
+    MetricsReduction<Reading> reading(int divisor);
+
+    /** The differences that make the answer, once each side has a run. */
+    List<Pair> pairs(List<Side> sides) throws InterruptedException;
+
+    /** Whether a side is repeated at the second size. */
+    default boolean checks(int side) {
+      return true;
+    }
+  }
+
+  /**
+   * Two sides by their indexes.
+   *
+   * @param label such as "with a=b"; empty if it is the only pair
+   */
+  record Pair(int base, int other, String metric, String label) {
+
+    private Effect effect(List<Side> sides) {
+      return Difference.of(sides.get(base), sides.get(other), metric).effect();
+    }
+  }
+
+  /**
+   * The results for the full size.
+   *
+   * @param larger the sides at the second size; empty if there was none
+   */
+  record Answer(List<Side> sides, List<Side> larger, Sizing sizing) {}
+
+  final Question question;
+  private final Runner runner;
+
+  ScaledStudy(Question question, Runner runner) {
+    this.question = question;
+    this.runner = runner;
+  }
+
+  ScaledSides at(int divisor) {
+    return new ScaledSides(question.combinations(), divisor, runner, question.reading(divisor));
+  }
+
+  /** Makes a fixed number of runs, within {@link Runner#reusingRuntimes}. */
+  Answer measure(Scales scales, Sampling sampling, Sampling check) throws InterruptedException {
+    ScaledSides small = at(scales.search());
+    ScaledSides large = at(scales.confirmation());
+    Sampling first = new Sampling(1, sampling.interleavings());
+    // The first runs come early, because they show a misspelled metric. The longest follow.
+    small.expect(ALL, first);
+    if (!scales.isFull()) {
+      large.expect(question::checks, check);
+    }
+    small.expect(ALL, sampling);
+    List<Pair> pairs = question.pairs(small.measure(ALL, first, 1));
+    List<Side> sides = small.measure(ALL, sampling, 1);
+    return answer(
+        null,
+        scales,
+        pairs,
+        sides,
+        scales.isFull() ? List.of() : large.measure(question::checks, check, 1),
+        List.of());
+  }
+
+  static List<Effect> effects(List<Pair> pairs, List<Side> sides) {
+    return Effect.corrected(pairs.stream().map(pair -> pair.effect(sides)).toList());
+  }
+
+  /** Compares the two sizes, and adds the reasons not to trust the scaling to some doubts. */
+  Answer answer(
+      @Nullable String budget,
+      Scales scales,
+      List<Pair> pairs,
+      List<Side> sides,
+      List<Side> larger,
+      List<String> known) {
+    int seeds = seeds(sides);
+    List<Effect> effects = effects(pairs, sides);
+    List<Sizing.Check> checks = new ArrayList<>();
+    for (int i = 0; i < pairs.size() && !larger.isEmpty(); i++) {
+      double change = pairs.get(i).effect(larger).change();
+      if (Double.isFinite(change) && Double.isFinite(effects.get(i).change())) {
+        checks.add(Sizing.Check.of(pairs.get(i), effects.get(i), seeds, change, seeds(larger)));
+      }
+    }
+    List<String> doubts = new ArrayList<>();
+    if (!scales.isFull()) {
+      distrust(scales.search(), Stream.concat(sides.stream(), larger.stream()))
+          .ifPresent(doubts::add);
+    }
+    if (!checks.stream().allMatch(Sizing.Check::holds)) {
+      doubts.add("The verdict depends on the size, so check it with --scale 1.");
+    }
+    doubts.addAll(known);
+    return new Answer(
+        sides,
+        larger,
+        new Sizing(
+            budget,
+            scales.search(),
+            seeds,
+            larger.isEmpty() ? null : scales.confirmation(),
+            seeds(larger),
+            checks,
+            doubts));
+  }
+
+  private Optional<String> distrust(int divisor, Stream<Side> measured) {
+    if (measured.anyMatch(side -> side.kills() > 0)) {
+      return Optional.of(
+          "A process was killed, and kills depend on batches and reserves that are not scaled."
+              + " Check the result with --scale 1.");
+    }
+    List<Experiment> full = question.combinations().stream().map(Combination::experiment).toList();
+    return new Scaling(1.0 / divisor)
+        .shrinkerWarning(full)
+        .or(
+            () ->
+                ScaleChoice.distortions(full, divisor).stream()
+                    .findFirst()
+                    .map(reason -> "It may be wrong, because " + reason + "."));
+  }
+
+  private static int seeds(List<Side> sides) {
+    return sides.stream().mapToInt(side -> side.seeds().size()).max().orElse(0);
+  }
+
+  /** The share of the sides that is repeated at the second size. */
+  double checkedShare() {
+    int sides = question.combinations().size();
+    return (double) IntStream.range(0, sides).filter(question::checks).count() / sides;
+  }
+}

@@ -1,0 +1,100 @@
+package io.faultline.study.compare;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import io.faultline.study.output.Figures;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * At which size and with how many seeds an answer was found, and whether it can be trusted. The
+ * components are the keys of {@code sizing} in JSON.
+ *
+ * @param budget as typed; null without one
+ * @param scale the divisor of the size
+ * @param checkScale that of the second size; null if there was none
+ * @param doubts why the answer is undecided
+ */
+public record Sizing(
+    @Nullable String budget,
+    int scale,
+    int seeds,
+    @Nullable Integer checkScale,
+    int checkSeeds,
+    List<Check> checks,
+    List<String> doubts) {
+
+  /**
+   * One change at both sizes, as a share of its base.
+   *
+   * @param holds whether both give the same verdict, as far as the seeds can tell
+   */
+  public record Check(
+      String label, String metric, double change, double checkChange, boolean holds) {
+
+    /** Compares an effect of so many seeds with the change of a few at the second size. */
+    static Check of(
+        ScaledStudy.Pair pair, Effect effect, int seeds, double checkChange, int checkSeeds) {
+      double change = effect.change();
+      double noise =
+          effect.interval().map(it -> (it.high() - it.low()) / 2).orElse(0.0)
+              * Math.sqrt((double) seeds / checkSeeds);
+      double margin = SequentialTest.margin(effect);
+      boolean differs = effect.counts() && Math.abs(change) > margin;
+      boolean holds =
+          !(differs && change * checkChange < 0)
+              && (differs == (Math.abs(checkChange) > margin)
+                  || Math.abs(checkChange - change) <= Math.max(noise, margin / 2));
+      return new Check(pair.label(), pair.metric(), change, checkChange, holds);
+    }
+
+    private String inWords() {
+      return "the change%s is %s instead of %s"
+          .formatted(
+              label.isEmpty() ? "" : " " + label,
+              Figures.change(checkChange),
+              Figures.change(change));
+    }
+  }
+
+  /** The JSON output of a study, with one more key. */
+  public record Added(@JsonUnwrapped Object study, Sizing sizing) {}
+
+  /** Whether nothing stands against the answer. */
+  @JsonProperty
+  public boolean decided() {
+    return doubts.isEmpty();
+  }
+
+  /** What was emulated, what the second size gave, and each doubt. */
+  public List<String> sentences() {
+    List<String> sentences = new ArrayList<>();
+    doubts.forEach(doubt -> sentences.add("The answer is undecided. " + doubt));
+    sentences.add(
+        "%s %s seeds %s%s."
+            .formatted(
+                budget == null ? "This is from" : "The budget of " + budget + " was used for",
+                seeds,
+                Scales.inWords(scale),
+                scale == 1 ? "" : ", with values for the full size"));
+    Integer second = checkScale;
+    if (second != null) {
+      checks.stream()
+          .max(
+              Comparator.comparing((Check each) -> !each.holds())
+                  .thenComparingDouble(each -> Math.abs(each.checkChange() - each.change())))
+          .map(
+              worst ->
+                  "With %s %s, %s%s."
+                      .formatted(
+                          checkSeeds == 1 ? "1 seed" : checkSeeds + " seeds",
+                          Scales.inWords(second),
+                          worst.inWords(),
+                          checks.size() == 1 ? "" : ", which is the worst of " + checks.size()))
+          .ifPresent(sentences::add);
+    }
+    return sentences;
+  }
+}
