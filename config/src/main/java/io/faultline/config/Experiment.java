@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * An experiment, complete and checked: every default filled in, every name resolved. {@link
@@ -132,6 +133,17 @@ public record Experiment(
         .filter(device -> device.name().equals(deviceName))
         .findFirst()
         .orElseThrow(() -> new IllegalArgumentException("no device " + deviceName));
+  }
+
+  public boolean hasZswapShrinker() {
+    return zswap.filter(ZswapSpec::shrinkerEnabled).isPresent();
+  }
+
+  /** What the pages of each object and VMA hold. */
+  public Stream<ContentSpec> contents() {
+    return Stream.concat(
+        objects.stream().map(ObjectSpec::content),
+        processes.stream().flatMap(process -> process.vmas().stream()).map(VmaSpec::content));
   }
 
   /**

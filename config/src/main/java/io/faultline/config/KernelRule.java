@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.LongUnaryOperator;
@@ -1909,6 +1910,14 @@ public final class KernelRule<V> {
         .findFirst()
         .orElseThrow()
         .since();
+  }
+
+  /** The last commit that gave the rule a value; empty if it is not known. */
+  public Optional<KernelCommit> commitOf(V value) {
+    return history.stream()
+        .filter(step -> step.value().equals(value))
+        .reduce((older, newer) -> newer)
+        .flatMap(step -> KernelCommit.of(this, step.since()));
   }
 
   /** The value of the rule in a kernel. */

@@ -154,7 +154,7 @@ public enum Release implements Kernel {
     return ALL.get(ordinal() - 1);
   }
 
-  private static Release newest() {
+  public static Release newest() {
     return ALL.get(ALL.size() - 1);
   }
 

@@ -34,9 +34,9 @@ public record Commands(
 
   static Commands of(Map<Knob, String> turned, Experiment stated, Experiment advised, Host host) {
     Steps steps = new Steps();
-    ZswapGuard guard = new ZswapGuard(stated);
-    List<Note> risks = new ArrayList<>(KillRisk.warnings(stated, advised));
-    risks.addAll(guard.warnings(turned));
+    KillRisk guard = new KillRisk(stated);
+    List<Note> risks = new ArrayList<>(guard.warnings(advised));
+    risks.addAll(guard.safeguards(turned));
     ZramChange.of(turned, stated, advised, host)
         .ifPresent(change -> change.addTo(steps, stated, advised));
     if (turned.containsKey(MachineKnob.COMPRESSION) || turned.containsKey(MachineKnob.SIZE)) {

@@ -2,59 +2,38 @@ package io.faultline.admin.advise;
 
 import io.faultline.admin.diagnosis.Note;
 import io.faultline.config.Experiment;
-import io.faultline.config.Kernel;
-import io.faultline.config.KernelRule;
-import io.faultline.config.Lru;
 import io.faultline.study.report.KnownBug;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * The kernel bugs of docs/findings.md that kill a cgroup while swap is free. A machine-wide setting
- * also reaches the cgroups that the emulated workload lacks, so the stress test cannot find them.
+ * Keeps advice clear of the {@link KnownBug}s, or warns of them. A machine-wide setting also
+ * reaches the cgroups that the emulated workload lacks, so the stress test cannot find their kills.
  */
-enum KillRisk {
-  INCOMPRESSIBLE_PAGES(
-      "Incompressible pages in zswap can get any cgroup with a memory limit OOM-killed (commit dca4437a5861). "
-          + KnownBug.LIMIT_ZSWAP),
-  IDLE_SHRINKER(
-      "zswap can get any cgroup with a memory limit OOM-killed, because it keeps incompressible pages (commit dca4437a5861) and its shrinker can start 2 s late (commit 1f2b4b28aafe). "
-          + KnownBug.LIMIT_ZSWAP),
-  UNUSED_READAHEAD(
-      "Linux 6.16 to 7.3.8 cannot reclaim unused readahead from zswap, which can end in an OOM kill (commit 84798514db50). Keep vm.page-cluster at 0 while zswap is on."),
-  EMPTY_INACTIVE_LIST(
-      "The classic LRU can OOM-kill any cgroup at its memory limit while swap is free (commit 90a6f2a8f442). MGLRU avoids that."),
-  PLUGGED_WRITES(
-      "Swap readahead from a drive can get a cgroup with a limit below about 32 MiB OOM-killed (commit e70c301faece widened this bug). vm.page-cluster=0 avoids that."),
-  REFUSED_FOLIOS(
-      "zswap refuses large folios on this kernel, which can get a cgroup with memory.zswap.writeback=0 OOM-killed (commit 5ed890ce5147 widened this bug). If you have such a cgroup, turn large folios off.");
-
-  final String warning;
-
-  KillRisk(String warning) {
-    this.warning = warning;
-  }
+record KillRisk(Experiment stated) {
 
   /**
    * The warnings of the risks that a change opens or widens. They are only details for a host's
    * first swap, because such a cgroup is also killed without swap.
    */
-  static List<Note> warnings(Experiment stated, Experiment advised) {
+  List<Note> warnings(Experiment advised) {
     Note.Severity severity =
         stated.swapAreas().isEmpty() ? Note.Severity.DETAIL : Note.Severity.HARM;
-    return Stream.of(values())
-        .filter(risk -> risk.isIn(advised) && (!risk.isIn(stated) || risk.mayGrow(stated, advised)))
-        .map(risk -> new Note(risk.warning, severity))
+    return Stream.of(KnownBug.values())
+        .filter(bug -> bug.exposes(advised))
+        .filter(bug -> !bug.exposes(stated) || mayGrow(bug, advised))
+        .map(bug -> new Note(bug.warning(advised.kernel()), severity))
         .toList();
   }
 
   /** The warnings that other offered settings need, and the recommendation does not. */
   static List<Note> ofAlternatives(
       Trials trials, Map<Knob, String> best, List<Map<Knob, String>> others) {
-    List<Note> given = warnings(trials.stated, trials.experiment(best));
+    List<Note> given = trials.guard().warnings(trials.experiment(best));
     return others.stream()
-        .flatMap(other -> warnings(trials.stated, trials.experiment(other)).stream())
+        .flatMap(other -> trials.guard().warnings(trials.experiment(other)).stream())
         .filter(warning -> !given.contains(warning))
         .distinct()
         .map(
@@ -63,50 +42,81 @@ enum KillRisk {
         .toList();
   }
 
-  private boolean isIn(Experiment host) {
-    if (host.swapAreas().isEmpty()) {
-      return false;
-    }
-    Kernel kernel = host.kernel();
-    boolean zswap = host.zswap().isPresent();
-    boolean readsAhead = host.machine().pageCluster() > 0;
-    return switch (this) {
-      case INCOMPRESSIBLE_PAGES ->
-          zswap && !ShrinkerKnob.isOn(host) && KernelRule.ZSWAP_KEEPS_INCOMPRESSIBLE.in(kernel);
-      case IDLE_SHRINKER ->
-          ShrinkerKnob.isOn(host) && !KernelRule.ZSWAP_SHRINKER_FLUSHES.in(kernel);
-      case UNUSED_READAHEAD ->
-          zswap && readsAhead && !KernelRule.WRITES_UNMAPPED_SWAP_CACHE.in(kernel);
-      case EMPTY_INACTIVE_LIST ->
-          host.machine().lru() == Lru.CLASSIC && KernelRule.RECLAIM_STATISTICS_LAG.in(kernel);
-      // 6.1 is the oldest kernel on which it was tried.
-      case PLUGGED_WRITES -> readsAhead && SwapSize.pages(host) > 0 && kernel.since(6, 1);
-      // Linux 6.8 added memory.zswap.writeback.
-      case REFUSED_FOLIOS ->
-          zswap
-              && kernel.since(6, 8)
-              && refusedSizes(host) != 0
-              && !KernelRule.ZSWAP_STORES_LARGE_FOLIOS.in(kernel);
-    };
-  }
-
-  private boolean mayGrow(Experiment stated, Experiment advised) {
+  private boolean mayGrow(KnownBug bug, Experiment advised) {
     boolean otherPool =
         Stream.of(MachineKnob.COMPRESSION, MachineKnob.SIZE)
             .anyMatch(knob -> !knob.in(stated).equals(knob.in(advised)));
-    return switch (this) {
-      case INCOMPRESSIBLE_PAGES, IDLE_SHRINKER -> otherPool;
-      case PLUGGED_WRITES ->
+    return switch (bug) {
+      case INCOMPRESSIBLE_IN_ZSWAP, STALE_ZSWAP_SHRINKER -> otherPool;
+      case PLUG_TESTS_OLDEST, PLUGGED_WRITES ->
           advised.machine().pageCluster() > stated.machine().pageCluster()
               || (otherPool && MachineKnob.COMPRESSION.in(advised).equals(MachineKnob.NONE));
-      case REFUSED_FOLIOS -> (refusedSizes(advised) & ~refusedSizes(stated)) != 0;
-      case UNUSED_READAHEAD, EMPTY_INACTIVE_LIST -> false;
+      case REFUSED_LARGE_FOLIOS ->
+          (KnownBug.unsplitSizes(advised) & ~KnownBug.unsplitSizes(stated)) != 0;
+      default -> false;
     };
   }
 
-  /** The enabled folio sizes that reclaim passes to zswap without splitting them. */
-  private static int refusedSizes(Experiment host) {
-    int splitSizes = KernelRule.SMALLEST_FOLIO_SWAPPED_WHOLE.in(host.kernel()) - 1;
-    return host.machine().folios().anySizes() & ~splitSizes;
+  /** Whether a setting tunes a kernel with the readahead bug, and leaves it with zswap. */
+  private boolean needsNoReadahead(Map<Knob, String> setting) {
+    return KnownBug.UNUSED_ZSWAP_READAHEAD.isIn(stated.kernel())
+        && setting.keySet().stream().anyMatch(MachineKnob.class::isInstance)
+        && hasZswap(setting);
+  }
+
+  /** Whether a setting chooses or resizes a zswap that keeps incompressible pages. */
+  boolean needsShrinker(Map<Knob, String> setting) {
+    return KnownBug.INCOMPRESSIBLE_IN_ZSWAP.isIn(stated.kernel()) && tunesZswap(setting);
+  }
+
+  private boolean tunesZswap(Map<Knob, String> setting) {
+    return (setting.containsKey(MachineKnob.COMPRESSION) || setting.containsKey(MachineKnob.SIZE))
+        && hasZswap(setting);
+  }
+
+  private boolean hasZswap(Map<Knob, String> setting) {
+    return setting
+        .getOrDefault(MachineKnob.COMPRESSION, MachineKnob.COMPRESSION.in(stated))
+        .startsWith("zswap");
+  }
+
+  /** Says what keeps a setting safe. */
+  List<Note> safeguards(Map<Knob, String> setting) {
+    List<Note> notes = new ArrayList<>();
+    if (needsNoReadahead(setting)) {
+      notes.add(Note.detail(KnownBug.UNUSED_ZSWAP_READAHEAD.warning(stated.kernel())));
+    }
+    if (needsShrinker(setting)) {
+      String bug = KnownBug.INCOMPRESSIBLE_IN_ZSWAP.inWords();
+      notes.add(Note.detail("Keep the zswap shrinker on against OOM kills, because " + bug + "."));
+    } else if (tunesZswap(setting)) {
+      // The release may be only assumed, and the drop-in files outlast an upgrade.
+      notes.add(
+          Note.harm(
+              "This advice is for Linux %s. Ask again for a newer kernel, where these zswap settings can get a cgroup OOM-killed."
+                  .formatted(stated.kernel().release())));
+    }
+    return notes;
+  }
+
+  /** Whether a setting asks for readahead that it must not have. */
+  boolean forbids(Map<Knob, String> setting) {
+    return needsNoReadahead(setting)
+        && !setting.getOrDefault(MachineKnob.PAGE_CLUSTER, "0").equals("0");
+  }
+
+  /** A setting with readahead turned off and the shrinker turned on, as far as it needs that. */
+  Map<Knob, String> completed(Map<Knob, String> setting) {
+    Map<Knob, String> safe = Knob.copy(setting);
+    if (needsNoReadahead(setting)) {
+      safe.remove(MachineKnob.PAGE_CLUSTER);
+      if (stated.machine().pageCluster() > 0) {
+        safe.put(MachineKnob.PAGE_CLUSTER, "0");
+      }
+    }
+    if (needsShrinker(setting) && !stated.hasZswapShrinker()) {
+      safe.put(new ShrinkerKnob(), "true");
+    }
+    return safe;
   }
 }

@@ -1,16 +1,11 @@
 package io.faultline.admin.advise;
 
 import io.faultline.config.Experiment;
-import io.faultline.config.ZswapSpec;
 import io.faultline.config.host.LinuxSetting;
 import java.util.List;
 
-/** Whether the zswap shrinker is on. No search varies it, but {@link ZswapGuard} turns it on. */
+/** Whether the zswap shrinker is on. No search varies it, but {@link KillRisk} turns it on. */
 record ShrinkerKnob() implements Knob {
-
-  static boolean isOn(Experiment experiment) {
-    return experiment.zswap().filter(ZswapSpec::shrinkerEnabled).isPresent();
-  }
 
   @Override
   public Tuning.Kind kind() {
@@ -24,7 +19,7 @@ record ShrinkerKnob() implements Knob {
 
   @Override
   public String in(Experiment experiment) {
-    return String.valueOf(isOn(experiment));
+    return String.valueOf(experiment.hasZswapShrinker());
   }
 
   @Override

@@ -200,8 +200,8 @@ final class Trials {
     return read(settings);
   }
 
-  ZswapGuard guard() {
-    return new ZswapGuard(stated);
+  KillRisk guard() {
+    return new KillRisk(stated);
   }
 
   /** Whether the kernel has all that, and can use it safely. */

@@ -230,8 +230,9 @@ record CgroupRules(Figures machine, Figures cgroup) {
   private Finding plugged(Account account) {
     return new Finding(Part.SWAP_WRITES.state, machine, account.inWords(Part.SWAP_WRITES))
         .report(
-            "The call trace is in swap readahead, which points to a known kernel bug: swap writes can wait in the task's plug, its private queue of requests, while the drive is idle. Commit e70c301faece widened that bug.")
-        .remedy("Set vm.page-cluster=0, which turns swap readahead off.")
+            "The call trace is in swap readahead, which points to a known kernel bug: %s. A plug is a task's private queue of requests. Commit %s widened that bug."
+                .formatted(KnownBug.PLUGGED_WRITES.inWords(), KnownBug.PLUG_TESTS_OLDEST.commit))
+        .remedy(KnownBug.PLUGGED_WRITES.remedy())
         .remedy(
             "If the kill also happens with vm.page-cluster=0, check with 'iostat -x 1' whether the swap device is busy.");
   }
@@ -257,14 +258,14 @@ record CgroupRules(Figures machine, Figures cgroup) {
               "%s reached its memory limit, because incompressible pages in zswap took %s of its %s."
                   .formatted(subject(), Wording.size(incompressible), Wording.size(account.size())))
           .report("This is a known kernel bug: " + bug.inWords() + ".")
-          .remedy(bug.remedy);
+          .remedy(bug.remedy());
     } else if (Double.isNaN(counted) && pool >= POORLY_COMPRESSED * stored) {
       atLimit.report(
           "Its pages in zswap compress poorly. The report cannot show whether a known kernel bug is the cause: "
               + bug.inWords()
               + ".");
     }
-    return atLimit.remedy("Pages in zswap count toward the limit. " + KnownBug.LIMIT_ZSWAP);
+    return atLimit.remedy("Pages in zswap count toward the limit. " + KnownBug.LIMIT_ZSWAP + ".");
   }
 
   private Finding atLimit(String predicate, double limit) {

@@ -10,8 +10,8 @@ import io.faultline.study.report.KnownBug;
 final class Remedy {
   /** Follows each remedy that suggests zswap. Most evidence does not show the kernel's release. */
   static final String ZSWAP_RISK =
-      " Since Linux 6.16, zswap can get a cgroup OOM-killed, so use it with vm.page-cluster=0. "
-          + KnownBug.LIMIT_ZSWAP;
+      " Since Linux %s, zswap can get a cgroup OOM-killed, so use it with vm.page-cluster=0. %s."
+          .formatted(KnownBug.UNUSED_ZSWAP_READAHEAD.since().orElseThrow(), KnownBug.LIMIT_ZSWAP);
 
   static final String SWAPPING =
       "Run less at once, or add memory. zswap or zram makes swapping cheaper if the pages compress."

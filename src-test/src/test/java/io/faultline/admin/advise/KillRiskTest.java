@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.admin.diagnosis.Note;
 import io.faultline.config.ExperimentReader;
+import io.faultline.config.Release;
 import io.faultline.invariants.CheckedRun;
+import io.faultline.study.report.KnownBug;
 import io.faultline.study.report.KnownBugTest;
 import io.faultline.study.runs.Runner;
 import io.faultline.study.runs.SingleRun;
@@ -60,10 +62,11 @@ class KillRiskTest {
             .filter(row -> row.matches("\\|[^|]*kill.*\\| [0-9a-f]{12}( and \\w+)? \\|.*"))
             .map(row -> row.split("\\|", -1)[3].strip().substring(0, 12))
             .toList();
+    List<String> warnings =
+        Stream.of(KnownBug.values()).map(bug -> bug.warning(Release.newest())).toList();
 
-    assertThat(commits).hasSameSizeAs(KillRisk.values());
-    assertThat(Stream.of(KillRisk.values()).map(risk -> risk.warning).toList().toString())
-        .contains(commits);
+    assertThat(commits).hasSize(6);
+    assertThat(warnings.toString()).contains(commits);
   }
 
   @ParameterizedTest
@@ -73,7 +76,9 @@ class KillRiskTest {
     "7.3, zswap.enabled=true, pool, dca4437a5861, memory.zswap.max",
     "7.3, zswap.shrinker-enabled=true, pool, 1f2b4b28aafe, memory.zswap.max",
     "6.12, '', classic, 90a6f2a8f442, MGLRU",
-    "6.1, vm.page-cluster=0, readahead, e70c301faece, vm.page-cluster=0",
+    "6.1, vm.page-cluster=0, readahead, below 4 MiB, vm.page-cluster=0",
+    "6.15.3, '', readahead, below 4 MiB, vm.page-cluster=0",
+    "6.15.4, '', readahead, below 64 MiB, vm.page-cluster=0",
     "7.3, '', readahead, e70c301faece, vm.page-cluster=0",
     "7.3, zswap.enabled=true, none, e70c301faece, vm.page-cluster=0",
     "6.12, zswap.enabled=true, folios, 5ed890ce5147, large folios off",
@@ -134,7 +139,7 @@ class KillRiskTest {
     Trials host = host("7.3", "zswap.enabled=true");
     Trials swapless = host("7.3", "swap.a.enabled=false");
 
-    assertThat(KillRisk.warnings(swapless.stated, host.stated).toString())
+    assertThat(swapless.guard().warnings(host.stated).toString())
         .contains("dca4437a5861", "84798514db50", "e70c301faece");
   }
 

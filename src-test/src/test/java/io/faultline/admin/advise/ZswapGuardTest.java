@@ -13,14 +13,14 @@ class ZswapGuardTest {
 
   private static final Map<Knob, String> ZSWAP = Map.of(MachineKnob.COMPRESSION, "zswap with lz4");
 
-  private static ZswapGuard guard(String... settings) {
-    return new ZswapGuard(CheckedRun.read(KnownBugTest.WASTEFUL, settings));
+  private static KillRisk guard(String... settings) {
+    return new KillRisk(CheckedRun.read(KnownBugTest.WASTEFUL, settings));
   }
 
   @ParameterizedTest
   @CsvSource({"6.15,", "6.16, 0", "7.3, 0", "7.4,"})
   void newZswapComesWithoutReadaheadOnAKernelWithTheBug(String kernel, String pageCluster) {
-    ZswapGuard guard = guard("kernel=\"" + kernel + "\"", "zswap.enabled=false");
+    KillRisk guard = guard("kernel=\"" + kernel + "\"", "zswap.enabled=false");
 
     assertThat(guard.completed(ZSWAP).get(MachineKnob.PAGE_CLUSTER)).isEqualTo(pageCluster);
   }

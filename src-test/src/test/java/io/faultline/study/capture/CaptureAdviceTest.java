@@ -171,6 +171,8 @@ class CaptureAdviceTest {
     "6.12.30, Y, max, 5",
     "7.3.8, N, 16777216, 3",
     "7.3.8, N, 67108864, 5",
+    "6.12.34, N, 16777216, 5",
+    "6.12.35, N, 16777216, 3",
     "6.1.0, N, 16777216, 5",
     "6.1.0, N, 524288, 3"
   })
@@ -191,15 +193,9 @@ class CaptureAdviceTest {
   }
 
   @ParameterizedTest
-  @CsvSource({
-    "7.3.8, discard=none, true",
-    "7.3.10, discard=none, false",
-    "7.3.8, discard=pages, false",
-    "7.3.8, discards=0, false",
-    "6.12.30, discard=none, false"
-  })
-  void discardIsMentionedWhereItChangesTheLayout(String kernel, String area, boolean mentioned) {
-    writer.fact("kernel", kernel).fact("area.0", area);
+  @CsvSource({"discard=none, true", "discard=pages, false", "discards=0, false"})
+  void discardIsMentionedWhereItChangesTheLayout(String area, boolean mentioned) {
+    writer.fact("kernel", "7.3.8").fact("area.0", area);
     Capture capture = scan();
 
     assertThat(

@@ -2,11 +2,16 @@ package io.faultline.study.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.faultline.config.KernelVersion;
 import io.faultline.invariants.CheckedRun;
 import io.faultline.study.runs.SingleRun;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -127,6 +132,36 @@ public class KnownBugTest {
     assertThat(String.join(" ", Findings.of(summary)))
         .contains("vm.page-cluster=0")
         .doesNotContain("(commit");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "UNUSED_ZSWAP_READAHEAD, 6.16.0 7.3.8, 6.15 7.3.9 7.4, 'since Linux 6.16,', 7.4 or 7.3.9.",
+    "EMPTY_INACTIVE_LIST, 6.12.0 7.4, 6.11, 'since Linux 6.12,', not affected.",
+    "STALE_ZSWAP_SHRINKER, 7.3.0 7.4, 6.7 7.2, 'since Linux 7.3,', writeback is 0.",
+    "INCOMPRESSIBLE_IN_ZSWAP, 6.18.0 7.4, 6.17, 'since Linux 6.18,', before Linux 7.3.",
+    "NONFULL_CLUSTERS_FIRST, 6.18.0 7.3.9, 6.12.30 7.3.10 7.4, 'since Linux 6.18,', 7.4 or 7.3.10.",
+    "PLUG_TESTS_OLDEST, 6.12.35 6.15.4 6.16.0, 6.12.34 6.15.3, 'since Linux 6.16, 6.12.35 or 6.15.4,', =0.",
+    "PLUGGED_WRITES, 6.1 7.4, , reclaim can, =0.",
+    "REFUSED_LARGE_FOLIOS, 6.8 6.12, 6.7 6.13, zswap refuses, upgrade to Linux 6.13."
+  })
+  void theStatedVersionsAreThoseOfTheRules(
+      KnownBug bug, String with, @Nullable String without, String description, String remedy) {
+    Predicate<String> has = version -> bug.isIn(KernelVersion.named(version).kernel());
+
+    assertThat(with.split(" ", -1)).allMatch(has);
+    assertThat(Stream.ofNullable(without).flatMap(Pattern.compile(" ")::splitAsStream))
+        .noneMatch(has);
+    assertThat(bug.inWords()).startsWith(description);
+    assertThat(bug.remedy()).endsWith(remedy);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"machine.lru=classic", "machine.lru=mglru"})
+  void aKillByRefusedLargeFoliosIsNamed(String lru) throws IOException {
+    String text = Files.readString(Path.of("../docs/findings/large-folio-kill/experiment.conf"));
+
+    assertThat(run(text, lru).kernelBugs()).map(BugSummary::name).contains("refused-large-folios");
   }
 
   @Tag("integration")

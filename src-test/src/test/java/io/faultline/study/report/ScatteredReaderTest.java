@@ -85,7 +85,9 @@ class ScatteredReaderTest {
   void aDiscardOptionThatIsSetIsNotAdvised() {
     Summary summary = run("devices.d.model=hard-disk", "swap.s.discard=pages");
 
-    assertThat(summary.kernelBugs()).map(BugSummary::remedy).containsExactly("Use Linux 7.4.");
+    assertThat(summary.kernelBugs())
+        .map(BugSummary::remedy)
+        .containsExactly("Upgrade to Linux 7.4 or 7.3.10.");
   }
 
   @Test

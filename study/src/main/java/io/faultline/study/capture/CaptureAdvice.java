@@ -3,7 +3,6 @@ package io.faultline.study.capture;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.fasterxml.jackson.annotation.JsonValue;
 import io.faultline.config.Experiment;
-import io.faultline.config.KernelRule;
 import io.faultline.study.output.Figures;
 import io.faultline.trace.Capture;
 import java.util.Comparator;
@@ -123,10 +122,7 @@ public record CaptureAdvice(
    */
   public static Optional<String> onDiscard(
       Capture capture, Experiment captured, List<NamedThreads> groups) {
-    boolean applies =
-        groups.stream().anyMatch(each -> each.verdict() == Verdict.SCATTERED)
-            && KernelRule.CLUSTERS_WITH_ROOM_FIRST.in(captured.kernel())
-            && !KernelRule.DRIVES_TAKE_FREE_CLUSTERS.in(captured.kernel());
+    boolean applies = groups.stream().anyMatch(each -> each.verdict() == Verdict.SCATTERED);
     List<HostArea> areas =
         HostArea.of(capture, captured).filter(area -> applies && area.mayLackDiscard()).toList();
     return areas.isEmpty()

@@ -1,22 +1,17 @@
 package io.faultline.study.known;
 
-import io.faultline.config.ContentSpec;
 import io.faultline.config.DeviceSpec;
 import io.faultline.config.Experiment;
 import io.faultline.config.Footprint;
 import io.faultline.config.GroupSpec;
 import io.faultline.config.Lru;
 import io.faultline.config.MemoryProtection;
-import io.faultline.config.ObjectSpec;
 import io.faultline.config.SwapAreaSpec;
 import io.faultline.config.TaskLife.GiveBack;
 import io.faultline.config.TaskLife.Phase;
 import io.faultline.config.TaskSpec.Target;
-import io.faultline.config.VmaSpec;
-import io.faultline.config.ZswapSpec;
 import io.faultline.device.DeviceModel;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /** What a workload must have before a commit can affect it. */
 enum Need {
@@ -139,9 +134,9 @@ enum Need {
       case SWAPPINESS ->
           workload.machine().swappiness() <= 10 || workload.machine().swappiness() > 100;
       case SAME_FILLED ->
-          contents(workload).anyMatch(content -> content.sameFilled() + content.zeroFilled() > 0);
-      case INCOMPRESSIBLE -> contents(workload).anyMatch(content -> content.incompressible() > 0);
-      case ZSWAP_SHRINKER -> workload.zswap().filter(ZswapSpec::shrinkerEnabled).isPresent();
+          workload.contents().anyMatch(content -> content.sameFilled() + content.zeroFilled() > 0);
+      case INCOMPRESSIBLE -> workload.contents().anyMatch(content -> content.incompressible() > 0);
+      case ZSWAP_SHRINKER -> workload.hasZswapShrinker();
       case ZRAM_WRITEBACK ->
           workload.devices().stream().anyMatch(device -> device.postProcessing().isUsed());
       case MADVISE ->
@@ -165,13 +160,5 @@ enum Need {
         .flatMap(process -> process.tasks().stream())
         .flatMap(task -> task.phases().stream())
         .anyMatch(test);
-  }
-
-  private static Stream<ContentSpec> contents(Experiment workload) {
-    return Stream.concat(
-        workload.objects().stream().map(ObjectSpec::content),
-        workload.processes().stream()
-            .flatMap(process -> process.vmas().stream())
-            .map(VmaSpec::content));
   }
 }

@@ -53,7 +53,7 @@ public record BugSummary(
             new BugSummary(
                 name,
                 bug.commit,
-                bug.description,
+                bug.description(),
                 bug.remedyIn(run.experiment()),
                 bug.setting(),
                 kills,

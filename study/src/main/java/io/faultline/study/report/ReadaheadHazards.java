@@ -1,7 +1,6 @@
 package io.faultline.study.report;
 
 import io.faultline.config.Experiment;
-import io.faultline.config.KernelRule;
 import io.faultline.config.Sizes;
 import io.faultline.study.capture.Change;
 import io.faultline.trace.CaptureFacts;
@@ -13,32 +12,24 @@ import java.util.stream.Stream;
  * killed. A setting reaches every cgroup of the machine, so a replay without a kill proves nothing.
  */
 public record ReadaheadHazards(CaptureFacts facts, Experiment captured) {
-  private static final long MIB = 1 << 20;
-  private static final int PAGE_SHIFT = 12;
-
-  /** Linux 7.3 killed cgroups of 24 MiB in its plug, and none of this size. */
-  private static final long SAFE_LIMIT = 64 * MIB;
-
-  /** Before commit e70c301faece, only a cgroup that fits into one request was killed. */
-  private static final long FORMER_SAFE_LIMIT = 4 * MIB;
-
   /** Why a change must not be recommended, in a sentence; empty if it may be. */
   public Optional<String> against(Change change) {
     if (change.pageCluster() > 0
         && captured.zswap().isPresent()
-        && !KernelRule.WRITES_UNMAPPED_SWAP_CACHE.in(captured.kernel())) {
+        && KnownBug.UNUSED_ZSWAP_READAHEAD.isIn(captured.kernel())) {
       return Optional.of(
           "Only vm.page-cluster=0 is safe from OOM kills while zswap is on, because %s."
               .formatted(KnownBug.UNUSED_ZSWAP_READAHEAD.inWords()));
     }
     return Stream.of("smallest-memory-max", "before.memory.max")
         .flatMapToLong(key -> facts.number(key).stream())
-        .filter(limit -> limit < safeLimit() && plugsMore(change))
+        .filter(
+            limit -> (limit >> 20) < KnownBug.plugSafeMib(captured.kernel()) && plugsMore(change))
         .sorted()
         .mapToObj(
             limit ->
                 "A higher vm.page-cluster was not tried, because a cgroup on this machine has a limit of only %s, and a kernel bug could then OOM-kill it."
-                    .formatted(Sizes.inWords(limit >> PAGE_SHIFT)))
+                    .formatted(Sizes.inWords(limit / 4096)))
         .findFirst();
   }
 
@@ -47,16 +38,12 @@ public record ReadaheadHazards(CaptureFacts facts, Experiment captured) {
     return plugsMore(change) && facts.text("smallest-memory-max").isEmpty()
         ? change.cautioning(
             "Do not raise vm.page-cluster if a cgroup has a limit below %s MiB, because a kernel bug can then OOM-kill it. 'grep -rvx max --include=memory.max /sys/fs/cgroup' lists the limits."
-                .formatted(safeLimit() / MIB))
+                .formatted(KnownBug.plugSafeMib(captured.kernel())))
         : change;
   }
 
   private boolean plugsMore(Change change) {
     return change.pageCluster() > captured.machine().pageCluster()
         && !facts.areas().stream().allMatch(facts::isZram);
-  }
-
-  private long safeLimit() {
-    return KernelRule.PLUG_TESTS_OLDEST.in(captured.kernel()) ? SAFE_LIMIT : FORMER_SAFE_LIMIT;
   }
 }

@@ -13,6 +13,7 @@ import io.faultline.study.capture.NamedThreads;
 import io.faultline.study.capture.Prediction;
 import io.faultline.study.capture.Replay;
 import io.faultline.study.capture.Verdict;
+import io.faultline.study.report.KnownBug;
 import io.faultline.study.report.ReadaheadHazards;
 import io.faultline.study.runs.CheckedReplays.Attempt;
 import io.faultline.trace.Capture;
@@ -123,7 +124,9 @@ final class CaptureStudy {
           "Changes that read many more pages are left out, because memory was short, and a capture cannot predict what they would evict.");
     }
     CaptureAdvice.onCompression(capture).ifPresent(notes::add);
-    CaptureAdvice.onDiscard(capture, captured, groups).ifPresent(notes::add);
+    if (KnownBug.NONFULL_CLUSTERS_FIRST.isIn(captured.kernel())) {
+      CaptureAdvice.onDiscard(capture, captured, groups).ifPresent(notes::add);
+    }
     return CaptureAdvice.of(predictions, List.copyOf(notes));
   }
 
