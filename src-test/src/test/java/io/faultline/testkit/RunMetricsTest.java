@@ -30,7 +30,8 @@ class RunMetricsTest {
 
   @Test
   void everyMetricOfAComparisonHasTheSameValue() {
-    Map<String, Double> compared = Metrics.reading(RunResult.of(SCAN.run()), any -> true).figures();
+    Map<String, Double> compared =
+        Metrics.reading(RunResult.of(SCAN.run()), any -> true, false).figures();
     assertThat(compared)
         .containsKeys(
             "devices.d.readRequests", "tasks.p.t.fault-latency", "pressure.groups.g.someNanos");

@@ -23,7 +23,7 @@ class PossibleMetricsTest {
     List<String> names =
         List.copyOf(
             new Runner()
-                .run(one, run -> Metrics.reading(run, name -> true))
+                .run(one, run -> Metrics.reading(run, name -> true, false))
                 .get(0)
                 .figures()
                 .keySet());

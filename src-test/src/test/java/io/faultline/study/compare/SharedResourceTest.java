@@ -23,7 +23,7 @@ class SharedResourceTest {
   @MethodSource("seeds")
   void aRandomExperimentRunsWithAllItsResourcesFree(long seed) {
     ExperimentReader reader = ExperimentReader.text("random", RandomExperiment.text(seed));
-    Reading reading = Metrics.reading(run(reader), SharedResource.NEEDS);
+    Reading reading = Metrics.reading(run(reader), SharedResource.NEEDS, false);
     List<SharedResource> used =
         reading.failure() == null ? SharedResource.usedBy(reader.read(), reading, 1) : List.of();
     for (SharedResource resource : used) {

@@ -130,7 +130,7 @@ public final class CollapseOutputTest {
     MachineReport report = CollapseTest.run(COLD);
     JsonNode json = new ObjectMapper().valueToTree(Summary.of(report, 0));
 
-    assertThat(Metrics.reading(RunResult.of(report), name -> true).figures())
+    assertThat(Metrics.reading(RunResult.of(report), name -> true, false).figures())
         .containsEntry("collapsed", 1.0)
         .containsEntry("tasks.p.scan.collapsed", 1.0)
         .containsEntry("tasks.p.lookup-1.collapsed", 0.0)

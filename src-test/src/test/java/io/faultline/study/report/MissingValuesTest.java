@@ -231,7 +231,7 @@ class MissingValuesTest {
         "/devices/1/meanQueueNanos",
         "/tasks/1/faultLatencyNanos/p50",
         "/tasks/1/virtualNanos");
-    assertThat(Metrics.reading(RunResult.of(report), name -> true).figures())
+    assertThat(Metrics.reading(RunResult.of(report), name -> true, false).figures())
         .containsEntry("tasks.q.late.virtualNanos", Double.NaN)
         .allSatisfy(
             (name, value) ->
@@ -246,7 +246,8 @@ class MissingValuesTest {
     Run run =
         new Lab(1).open(Files.writeString(out.resolve("sparse.conf"), SPARSE).toString()).run();
     List<String> missing =
-        Metrics.reading(RunResult.of(new Machine(CheckedRun.read(SPARSE)).run()), name -> true)
+        Metrics.reading(
+                RunResult.of(new Machine(CheckedRun.read(SPARSE)).run()), name -> true, false)
             .figures()
             .entrySet()
             .stream()

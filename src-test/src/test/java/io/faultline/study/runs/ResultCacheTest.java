@@ -145,7 +145,9 @@ class ResultCacheTest {
                   MetricsReduction.reading(metric -> true, false),
                   changed.contains(Input.BUILD) ? "a" : "b");
           assertThat(reading.failure()).isNull();
-          assertThat(reading).as("%s", changed).isEqualTo(Metrics.reading(run, metric -> true));
+          assertThat(reading)
+              .as("%s", changed)
+              .isEqualTo(Metrics.reading(run, metric -> true, false));
           assertThat(notes)
               .as("%s", changed)
               .isEqualTo(isKnown ? List.of("reused 1 of 1 runs from the cache") : List.of());

@@ -81,7 +81,7 @@ class WorkloadSpaceTest {
     String text = new Workload(40, true, 200, false, new TreeMap<>(), tasks).text();
     RunResult trial =
         new Runner().run(List.of(ExperimentReader.text("it", text).read()), run -> run).get(0);
-    Map<String, Double> ofCompare = Metrics.reading(trial, name -> true).figures();
+    Map<String, Double> ofCompare = Metrics.reading(trial, name -> true, false).figures();
 
     assertThat(MachineMetrics.names())
         .allSatisfy(

@@ -114,7 +114,8 @@ class PublishedLockPatchesTest {
         IntStream.rangeClosed(1, SEEDS)
             .mapToObj(seed -> experiment(set, patch, side, seed))
             .toList();
-    List<Reading> runs = new Runner().run(experiments, run -> Metrics.reading(run, metric::equals));
+    List<Reading> runs =
+        new Runner().run(experiments, run -> Metrics.reading(run, metric::equals, false));
     for (Reading run : runs) {
       softly
           .assertThat(run.figures())

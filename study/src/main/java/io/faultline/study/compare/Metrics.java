@@ -3,7 +3,6 @@ package io.faultline.study.compare;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.faultline.actors.machine.FolioMetrics;
-import io.faultline.actors.machine.LeftInMemory;
 import io.faultline.actors.machine.LockMetrics;
 import io.faultline.actors.machine.MachineMetrics;
 import io.faultline.actors.machine.MachineReport;
@@ -13,10 +12,8 @@ import io.faultline.config.hocon.NearestName;
 import io.faultline.study.capture.CaptureSummary;
 import io.faultline.study.output.Failures;
 import io.faultline.study.output.Figures;
-import io.faultline.study.report.HeuristicUse;
 import io.faultline.study.report.Summary;
 import io.faultline.study.runs.CheckedReplays;
-import io.faultline.study.runs.Ending;
 import io.faultline.study.runs.RunResult;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -66,11 +63,6 @@ public final class Metrics {
 
   private Metrics() {}
 
-  /** Reads a run; keeps the metrics that are wanted. A kill is a failure. */
-  public static Reading reading(RunResult run, Predicate<String> wanted) {
-    return reading(run, wanted, false);
-  }
-
   /**
    * Reads a run; keeps the metrics that are wanted.
    *
@@ -82,17 +74,7 @@ public final class Metrics {
     if (!run.isValid() || run.report().isEmpty() || (killed && !acceptsKills)) {
       return Reading.failed(run, run.problem());
     }
-    MachineReport report = run.report().get();
-    return new Reading(
-            run.experiment().seed(),
-            run.experiment().interleaving().toString(),
-            of(report, wanted),
-            null,
-            Ending.of(run),
-            LockLimit.of(report.locks()),
-            report.leftInMemory().stream().map(LeftInMemory::name).toList(),
-            HeuristicUse.of(report),
-            Fingerprint.of(report))
+    return Reading.of(run, of(run.report().get(), wanted))
         .only(killed ? wanted.and(MetricCatalog::isValidAfterKill) : wanted);
   }
 

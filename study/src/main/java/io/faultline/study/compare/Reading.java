@@ -1,6 +1,7 @@
 package io.faultline.study.compare;
 
-import io.faultline.config.Experiment;
+import io.faultline.actors.machine.LeftInMemory;
+import io.faultline.actors.machine.MachineReport;
 import io.faultline.study.report.HeuristicUse;
 import io.faultline.study.runs.Ending;
 import io.faultline.study.runs.RunResult;
@@ -84,24 +85,26 @@ public record Reading(
     this(seed, interleaving, figures, failure, killed, null);
   }
 
-  /** A run that gives the metrics that a study has defined for itself. */
+  /** A run that has a report, with the metrics that a study reads from it. */
   public static Reading of(RunResult run, Map<String, Double> figures) {
-    Experiment made = run.experiment();
+    MachineReport report = run.report().orElseThrow();
     return new Reading(
-        made.seed(),
-        made.interleaving().toString(),
+        run.experiment().seed(),
+        run.experiment().interleaving().toString(),
         figures,
         null,
         Ending.of(run),
-        null,
-        List.of(),
-        null,
-        null);
+        LockLimit.of(report.locks()),
+        report.leftInMemory().stream().map(LeftInMemory::name).toList(),
+        HeuristicUse.of(report),
+        Fingerprint.of(report));
   }
 
   /** A run that is no result. */
   public static Reading failed(RunResult run, String why) {
-    return of(run, Map.of()).failing(Ending.of(run), why);
+    long seed = run.experiment().seed();
+    String order = run.experiment().interleaving().toString();
+    return new Reading(seed, order, Map.of(), why, Ending.of(run), null, List.of(), null, null);
   }
 
   /** A row of a sweep. Its format records a kill only in the message or in the metric. */
