@@ -36,9 +36,7 @@ record KillRisk(Experiment stated) {
         .flatMap(other -> trials.guard().warnings(trials.experiment(other)).stream())
         .filter(warning -> !given.contains(warning))
         .distinct()
-        .map(
-            warning ->
-                Note.detail("An alternative to the recommendation has a risk: " + warning.text()))
+        .map(risk -> Note.detail("An alternative to the recommendation has a risk: " + risk.text()))
         .toList();
   }
 

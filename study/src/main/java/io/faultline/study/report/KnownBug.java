@@ -2,6 +2,7 @@ package io.faultline.study.report;
 
 import io.faultline.actors.machine.MachineReport;
 import io.faultline.actors.observe.VmstatItem;
+import io.faultline.config.DeviceSpec;
 import io.faultline.config.Experiment;
 import io.faultline.config.Kernel;
 import io.faultline.config.KernelRule;
@@ -102,10 +103,8 @@ public enum KnownBug {
   public boolean exposes(Experiment host) {
     boolean zswap = host.zswap().isPresent();
     boolean readsAhead = host.machine().pageCluster() > 0;
-    boolean plugs =
-        readsAhead
-            && host.swapAreas().stream()
-                .anyMatch(area -> !(host.device(area.device()).figures() instanceof Zram));
+    Stream<DeviceSpec> devices = host.swapAreas().stream().map(area -> host.device(area.device()));
+    boolean plugs = readsAhead && !devices.allMatch(device -> device.figures() instanceof Zram);
     return isIn(host.kernel())
         && !host.swapAreas().isEmpty()
         && switch (this) {
