@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.faultline.config.Presets;
 import io.faultline.study.output.Terminal;
 import java.util.Locale;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -54,11 +55,15 @@ class OneScreenTest {
   void aComparisonTakes24LinesWithItsNotes() {
     System.setProperty(Terminal.COLUMNS, "100");
     Typed typed = typed("compare", "trap", "--vary", "readahead.scope=global,task");
-    // A terminal overwrites the lines of the progress.
-    String notes = typed.err().replaceAll("(?m)^(preparing|[0-9.]+ % of) .*\\R", "");
+    // A terminal overwrites the progress. On a slow host, two lines may announce the wait.
+    Stream<String> notes =
+        typed
+            .err()
+            .lines()
+            .filter(line -> line.startsWith("faultline:") && !line.contains(" will take "));
 
-    assertThat((notes + typed.out()).lines())
-        .hasSizeLessThanOrEqualTo(24)
+    assertThat(Stream.concat(notes, typed.out().lines()))
+        .hasSizeLessThanOrEqualTo(24 - 2)
         .allMatch(line -> line.length() <= 100);
     assertThat(typed.out())
         .startsWith("report.scan is ")

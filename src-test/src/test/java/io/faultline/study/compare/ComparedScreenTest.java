@@ -140,7 +140,8 @@ class ComparedScreenTest {
 
     assertThat(screen(100, result))
         .startsWith("A process was killed in 1 of 2 runs with k=b.")
-        .contains("1 of 2 runs failed with k=b: livelock", "Noise.");
+        .contains("1 of 2 runs failed with k=b: livelock", "Noise.")
+        .doesNotContain("backend");
   }
 
   @Test

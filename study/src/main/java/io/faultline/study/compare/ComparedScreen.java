@@ -6,12 +6,14 @@ import io.faultline.study.compare.Compared.Metric;
 import io.faultline.study.compare.Difference.Result;
 import io.faultline.study.compare.WorkloadRuns.Side;
 import io.faultline.study.grade.Grade;
+import io.faultline.study.grade.GradeText;
 import io.faultline.study.output.Block;
 import io.faultline.study.output.Block.Section;
 import io.faultline.study.output.Block.Sentences;
 import io.faultline.study.output.ChangeText;
 import io.faultline.study.output.Document;
 import io.faultline.study.output.Failures;
+import io.faultline.study.output.Figures;
 import io.faultline.study.output.Terminal;
 import io.faultline.study.output.TextTable;
 import java.util.ArrayList;
@@ -123,12 +125,13 @@ public final class ComparedScreen {
 
   /** The differences of the main metric from the baseline, which decide what to do next. */
   public List<Difference> differences() {
-    return lines.stream()
-        .limit(1)
-        .map(
-            line -> Difference.among(line.row.runs(), side -> result.baseline(), line.row.metric()))
-        .flatMap(all -> variants().stream().map(all::get))
-        .toList();
+    return lines.isEmpty() ? List.of() : differences(lines.get(0));
+  }
+
+  private List<Difference> differences(Line line) {
+    List<Difference> all =
+        Difference.among(line.row.runs(), side -> result.baseline(), line.row.metric());
+    return variants().stream().map(all::get).toList();
   }
 
   /** The screen, without the next command. A narrow terminal gets fewer columns. */
@@ -161,7 +164,13 @@ public final class ComparedScreen {
       notes.add(ComparedRow.BACKGROUND);
     }
     notes.addAll(runs.absences(isNamed() ? names() : List.of(runs.elapsedTime())));
-    notes.addAll(Compared.gradeLines(metrics(bySetting ? shown : shown.subList(0, 1))));
+    notes.addAll(
+        GradeText.lines(
+            (bySetting ? shown : shown.subList(0, 1))
+                .stream()
+                    .flatMap(line -> differences(line).stream())
+                    .flatMap(each -> Stream.ofNullable(each.grade()))
+                    .toList()));
     if (!bySetting) {
       otherGrades(shown).ifPresent(notes::add);
     }
@@ -181,6 +190,9 @@ public final class ComparedScreen {
   private List<Line> chosen() {
     List<Line> others =
         lines.stream().skip(1).filter(line -> ComparedTables.saysSomething(line.metric)).toList();
+    if (!variants().isEmpty() && others.stream().flatMap(Line::changes).findAny().isEmpty()) {
+      return lines.subList(0, 1);
+    }
     List<Line> winners = extremes(this::isSpeed).stream().map(Cell::line).toList();
     Stream<Line> ofTasks =
         others.stream()
@@ -274,7 +286,9 @@ public final class ComparedScreen {
                           before))
           .toList();
     } else if (main.changes().findAny().isEmpty()) {
-      return List.of("Too few runs have a value of %s to compare it.".formatted(metric.name()));
+      return !incomplete().isEmpty()
+          ? List.of()
+          : List.of("Too few runs have a value of %s to compare it.".formatted(metric.name()));
     }
     boolean open =
         metric.combinations().stream().anyMatch(each -> each.result() == Result.INCONCLUSIVE);
@@ -441,7 +455,10 @@ public final class ComparedScreen {
   }
 
   private static DoubleFunction<String> printed(Metric metric) {
-    return metric.unit().column(ComparedTables.averages(metric));
+    // The headline prints each time on its own, and a number has one value in one report.
+    return metric.unit() == Unit.TIME
+        ? Figures::duration
+        : metric.unit().column(ComparedTables.averages(metric));
   }
 
   private static String mean(Column column, DoubleFunction<String> printed) {
