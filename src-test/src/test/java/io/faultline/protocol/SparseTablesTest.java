@@ -10,16 +10,13 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import org.openjdk.jol.info.GraphLayout;
 
 /** The sparse tables behave like sorted collections, also at the edges of their blocks. */
 class SparseTablesTest {
 
-  private static final int STRETCH = SparseInts.FLAT;
+  private static final int FLAT = SparseInts.FLAT;
   private static final int BLOCK = 64;
 
   private final Random random = new Random(1);
@@ -57,67 +54,63 @@ class SparseTablesTest {
     assertThat(table.next(0, Long.MAX_VALUE)).isEqualTo(Long.MAX_VALUE);
   }
 
-  /** The two middle stretches of four become arrays, and their neighbors stay in blocks. */
-  @ParameterizedTest
-  @ValueSource(longs = {0, STRETCH, 1L << 32})
-  void numbersStayWhileTheirBlocksBecomeOneArray(long first) {
+  /** The blocks join the array three times, and some blocks remain behind it. */
+  @Test
+  void numbersStayWhileTheirBlocksJoinTheArray() {
     SparseInts table = new SparseInts();
-    int[] expected = new int[4 * STRETCH];
-    for (int step = 0; step < 30_000; step++) {
+    int[] expected = new int[16 * FLAT];
+    TreeSet<Integer> lengths = new TreeSet<>();
+    for (int step = 0; step < 45_000; step++) {
       int at =
-          step % 10 == 0 ? random.nextInt(expected.length) : STRETCH + random.nextInt(2 * STRETCH);
+          random.nextInt(FLAT << (step < 8000 ? 1 : step < 20_000 ? 2 : step < 44_000 ? 3 : 4));
       int value = random.nextInt(4);
       if (random.nextBoolean()) {
-        table.set(first + at, value);
+        table.set(at, value);
         expected[at] = value;
       } else {
         expected[at] += value;
-        assertThat(table.add(first + at, value)).isEqualTo(expected[at]);
+        assertThat(table.add(at, value)).isEqualTo(expected[at]);
       }
-      int from = step % 2 == 0 ? at : STRETCH * (1 + random.nextInt(3)) - random.nextInt(200);
+      lengths.add(table.part(0).length);
+      int from = step % 2 == 0 ? at : (FLAT << random.nextInt(4)) - random.nextInt(200);
       int end = Math.min(expected.length, from + random.nextInt(3000));
       int width = 1 << random.nextInt(3);
       int next = from;
       while (next < end && (expected[next] & 2) == 0) {
         next += width;
       }
-      assertThat(table.next(first + from, first + end, width, 2))
-          .isEqualTo(first + Math.min(next, end));
+      assertThat(table.next(from, end, width, 2)).isEqualTo(Math.min(next, end));
     }
 
-    assertThat(
-            Stream.of(1, 2, 3).map(stretch -> table.part(first + (long) stretch * STRETCH).length))
-        .containsExactly(STRETCH, STRETCH, BLOCK);
+    assertThat(lengths.tailSet(FLAT, false)).containsExactly(2 * FLAT, 4 * FLAT, 8 * FLAT);
     int[] actual = new int[expected.length];
-    Arrays.setAll(actual, at -> table.get(first + at));
+    Arrays.setAll(actual, table::get);
     assertThat(Arrays.mismatch(actual, expected)).isEqualTo(-1);
     table.clear();
     assertThat(table.next(0, Long.MAX_VALUE)).isEqualTo(Long.MAX_VALUE);
   }
 
   @Test
-  void aStretchBecomesOneArrayWhenHalfItsBlocksAreUsed() {
+  void blocksJoinTheArrayWhenTheyFillAQuarterOfTheirRange() {
     SparseInts table = new SparseInts();
-    int last = 2 * STRETCH - 2 * BLOCK;
-    for (int index = STRETCH; index < last; index += 2 * BLOCK) {
+    table.set(FLAT - 1, 1);
+    int last = 2 * FLAT - 4 * BLOCK;
+    for (int index = FLAT; index < last; index += 4 * BLOCK) {
       table.set(index, 1);
       table.set(index + BLOCK, 0);
     }
-    assertThat(table.part(STRETCH)).hasSize(BLOCK);
-    long inBlocks = GraphLayout.parseInstance(table).totalSize();
+    assertThat(table.part(FLAT)).hasSize(BLOCK);
 
     table.set(last, 2);
 
-    assertThat(table.part(STRETCH)).hasSize(STRETCH);
+    assertThat(table.part(FLAT)).hasSize(2 * FLAT);
     assertThat(table.get(last)).isEqualTo(2);
-    assertThat(GraphLayout.parseInstance(table).totalSize())
-        .isLessThan(inBlocks * SparseInts.MOST_GROWTH);
   }
 
   @Test
   void aTebibyteWithADenseStartAndScatteredSlotsStaysSparse() {
     SparseInts table = new SparseInts();
-    for (long slot = 0; slot < 1 << 28; slot += slot < 2 * STRETCH ? 1 : STRETCH / 4) {
+    for (long slot = 0; slot < 1 << 28; slot += slot < 2 * FLAT ? 1 : FLAT / 4) {
       table.set(slot, 1);
     }
 

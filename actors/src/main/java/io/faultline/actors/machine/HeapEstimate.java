@@ -99,14 +99,18 @@ public record HeapEstimate(long leastBytes, long enoughBytes, boolean fitsArrays
       ptes += object.pages();
     }
     long slots = 0;
+    long roundedSlots = 0;
     for (SwapAreaSpec area : experiment.swapAreas()) {
       slots += area.pages();
+      roundedSlots += capacity(area.pages(), Math.max(area.pages(), SparseInts.MOST_JOINED));
     }
     boolean compresses = experiment.zswap().isPresent();
     for (DeviceSpec device : experiment.devices()) {
       compresses |= device.figures() instanceof Zram;
     }
     long used = usedSlots(experiment, touched, slots);
+    // Blocks that join an array fill only a part of it, and its length is a power of two.
+    long joined = Math.min(roundedSlots, used * SparseInts.MOST_GROWTH);
     long fixed = ptes * PTE;
     long memory = experiment.machine().memoryPages();
     long frames = Math.min(memory, touched);
@@ -114,7 +118,8 @@ public record HeapEstimate(long leastBytes, long enoughBytes, boolean fitsArrays
         capacity(frames, memory) * FRAME
             + frames * MORE_PER_FRAME
             + Math.min(slots - used, SlotTable.SMALL_AREA) * ROW
-            + used * (USED_SLOT + (compresses ? COMPRESSED_SLOT : 0))
+            + joined * (USED_SLOT + (compresses ? COMPRESSED_SLOT : 0))
+            + whileJoining(joined)
             + slots / ClusterLists.CLUSTER * CLUSTER
             + touched * TOUCHED_PAGE
             + (compresses ? Math.min(slots, touched) * COMPRESSED_PAGE : 0);
@@ -134,9 +139,8 @@ public record HeapEstimate(long leastBytes, long enoughBytes, boolean fitsArrays
   }
 
   /**
-   * The slots that ever take memory. Most allocators go through the whole area before they reuse a
-   * cluster, and a page can get a new slot after each access. A block may be half empty, and so may
-   * the array that replaces the blocks of a stretch.
+   * The slots whose blocks are ever used. Most allocators go through the whole area before they
+   * reuse a cluster, and a page can get a new slot after each access. A block may be half empty.
    */
   private static long usedSlots(Experiment experiment, long touched, long slots) {
     boolean unstated = !experiment.builds().isEmpty();
@@ -147,8 +151,15 @@ public record HeapEstimate(long leastBytes, long enoughBytes, boolean fitsArrays
     }
     long earlier = experiment.usedSwap().map(UsedSwapSpec::peakPages).orElse(0);
     long swapOuts = earlier + touched + Math.min(slots, experiment.foregroundAccesses());
-    long inBlocks = swapOuts * (unstated ? UNSTATED_ACCESSES : 2);
-    return Math.min(slots, inBlocks * SparseInts.MOST_GROWTH);
+    return Math.min(slots, swapOuts * (unstated ? UNSTATED_ACCESSES : 2));
+  }
+
+  /**
+   * The rows are the largest table. While their array grows, they also have one of up to half its
+   * length, and blocks for a quarter of the rest.
+   */
+  private static long whileJoining(long slots) {
+    return Math.min(slots * ROW, (long) SparseInts.MOST_JOINED * Integer.BYTES) * 5 / 8;
   }
 
   /** The arrays of {@code Frames} double until they cover the memory. */

@@ -27,15 +27,23 @@ class HeapEstimateTest {
   }
 
   @Test
-  void itCoversArraysThatReplaceHalfEmptyBlocks() {
+  void itCoversAnArrayThatReplacesFewHalfEmptyBlocks() {
     SparseInts numbers = new SparseInts();
     for (int page = 0; page < SWAP_OUTS; page++) {
-      numbers.set(page / 32 * 128L + page % 32, 1);
+      numbers.set(page / 32 * 256L + page % 32, 1);
     }
-    assertThat(numbers.part(SparseInts.FLAT)).hasSize(SparseInts.FLAT);
+    assertThat(numbers.part(SparseInts.FLAT)).hasSize(8 * SWAP_OUTS);
 
     assertThat(enoughBytes("1TiB", 1 + SWAP_OUTS) - enoughBytes("1TiB", 1))
         .isGreaterThan(NUMBERS_PER_SLOT * GraphLayout.parseInstance(numbers).totalSize());
+  }
+
+  @Test
+  void itRoundsAnAreaUpAsItsArraysDo() {
+    long whole = enoughBytes("128GiB", 1);
+
+    assertThat(enoughBytes("65GiB", 1)).isBetween(whole * 99 / 100, whole);
+    assertThat(enoughBytes("64GiB", 1)).isLessThan(whole * 95 / 100);
   }
 
   @Test

@@ -59,7 +59,7 @@ class BytesOfAPageTest {
   void ofAUsedSlot() throws IOException {
     SlotTable slots = new SlotTable(new int[] {Integer.MAX_VALUE}, new ReadaheadUse());
     DeviceQueue<Object> queue = new DeviceQueue<>(new NullBlk(1000), (at, nanos) -> nanos, 16);
-    for (int slot = PAGES; slot < 2 * PAGES; slot++) {
+    for (int slot = 0; slot < PAGES; slot++) {
       slots.layOut(slot, 0, 0);
       queue.layOut(slot, 1);
     }
@@ -75,7 +75,7 @@ class BytesOfAPageTest {
 
   private static double bytesOfANumber() {
     SparseInts numbers = new SparseInts();
-    for (int slot = PAGES; slot < 2 * PAGES; slot++) {
+    for (int slot = 0; slot < PAGES; slot++) {
       numbers.set(slot, 1);
     }
     return bytes(numbers);
