@@ -51,6 +51,11 @@ public record CpuSpec(
     return new CpuSpec(scheduler, timeSliceNanos, costs, model, scale, emulated, switchesInAging);
   }
 
+  CpuSpec withModel(CpuModel other) {
+    return new CpuSpec(
+        scheduler, timeSliceNanos, costs, other, lockScale, emulated, switchesInAging);
+  }
+
   void print(Node node) {
     model.print(node);
     if (lockScale != 1) {

@@ -279,6 +279,18 @@ public record Experiment(
         parameters);
   }
 
+  /** This on other CPUs. */
+  public Experiment withCpus(int count, CpuModel model) {
+    return with(
+        machine.withCpus(count, model),
+        groups,
+        processes,
+        seed,
+        interleaving,
+        schedule,
+        parameters);
+  }
+
   /** This with another schedule. */
   public Experiment scheduled(Schedule holds) {
     return with(machine, groups, processes, seed, interleaving, holds, parameters);

@@ -122,6 +122,7 @@ public record MachineSpec(
   /** This with so much memory, low watermarks and no {@code min_ttl_ms}. */
   MachineSpec withAmpleMemory(long pages) {
     return with(
+        cpus,
         pages,
         1,
         0,
@@ -136,6 +137,7 @@ public record MachineSpec(
   /** This with other contents, and another period of the memcg statistics. */
   public MachineSpec withRatioAndFlush(double ratio, long flushNanos) {
     return with(
+        cpus,
         memoryPages,
         watermarkScaleFactor,
         watermarkGap,
@@ -156,6 +158,7 @@ public record MachineSpec(
       int ttlMillis,
       CpuSpec scaledCpu) {
     return with(
+        cpus,
         pages,
         watermarkScaleFactor,
         watermarkGap,
@@ -167,7 +170,22 @@ public record MachineSpec(
         scaledCpu);
   }
 
+  MachineSpec withCpus(int count, CpuModel model) {
+    return with(
+        count,
+        memoryPages,
+        watermarkScaleFactor,
+        watermarkGap,
+        minFreeKib,
+        compressionRatio,
+        waitsForSwapWrites,
+        statsFlushNanos,
+        minTtlMillis,
+        cpu.withModel(model));
+  }
+
   private MachineSpec with(
+      int count,
       long pages,
       int scaleFactor,
       int gap,
@@ -178,7 +196,7 @@ public record MachineSpec(
       int ttlMillis,
       CpuSpec otherCpu) {
     return new MachineSpec(
-        cpus,
+        count,
         pages,
         pageCluster,
         swappiness,

@@ -32,6 +32,7 @@ public final class ScaledComparison {
   private final Predicate<String> kept;
   private final Scales scales;
   private final boolean mayGrow;
+  private final long stepsOfRepeats;
   private final List<Cell> cells;
   private final ScaledStudy.Question question = new Question();
   private final @Nullable BudgetedStudy budgeted;
@@ -55,6 +56,8 @@ public final class ScaledComparison {
     this.named = plan.named(alsoNamed);
     this.kept = alsoKept.or(plan.needed(named));
     this.mayGrow = scale.divisor() == null;
+    this.stepsOfRepeats =
+        budget == null ? MachineRepeats.STEPS : Math.min(MachineRepeats.STEPS, budget.steps() / 10);
     Scales wanted = scale.scales(List.copyOf(plan.experiments().values()), tell);
     Optional<String> unscalable = metrics().filter(name -> !Extrapolation.covers(name)).findFirst();
     this.scales =
@@ -86,6 +89,10 @@ public final class ScaledComparison {
             ? new ScaledStudy(question, runner).measure(scales, plan.sampling(), check())
             : budgeted.measure(scales.search(), mayGrow);
     ComparisonResult result = result(answer.sides()).checkedWithNoise(runner);
+    // The repeats are scaled too, so they would share the doubts.
+    if (answer.sizing().doubts().isEmpty()) {
+      result = new MachineRepeats(runner, stepsOfRepeats).addedTo(result);
+    }
     return new Answer(
         new ComparisonResult(
             result.workloads(),

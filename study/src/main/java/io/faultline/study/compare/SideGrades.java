@@ -43,7 +43,15 @@ public record SideGrades(Side base, Side other) {
     if (subject != Subject.KILL && !(isWhole(base) && isWhole(other))) {
       unrecorded.add(Unrecorded.SURVIVORS);
     }
-    return Grading.of(subject, claim(effect), shift, unrecorded);
+    Grade grade = Grading.of(subject, claim(effect), shift, unrecorded);
+    MachineRepeats.Attached made = other.repeats();
+    return made != null
+            && made.metric().equals(metric)
+            && made.base().equals(base.settings())
+            && grade.claim() == Claim.CHANGED
+            && Unrecorded.isOnlyMachine(unrecorded)
+        ? grade.with(made.repeats())
+        : grade;
   }
 
   /** The grade of the verdict that only one side has a kill; null if that is not so. */
@@ -51,7 +59,7 @@ public record SideGrades(Side base, Side other) {
     return (base.kills() == 0) == (other.kills() == 0) ? null : Grading.ofKill(unrecorded());
   }
 
-  private Set<Unrecorded> unrecorded() {
+  Set<Unrecorded> unrecorded() {
     return Unrecorded.union(unrecorded(base), unrecorded(other));
   }
 

@@ -38,6 +38,7 @@ public record WorkloadRuns(String name, List<Side> sides) {
    * @param refusal why the settings do not apply to the workload; null if they do
    * @param unrecorded what no recording covers, besides what the experiment and the runs show
    * @param shareOfLevel see {@link Effect#withShareOfLevel}; 1 if the seeds were fixed in advance
+   * @param repeats null unless its change was repeated on other machines
    */
   public record Side(
       Map<String, String> settings,
@@ -45,7 +46,19 @@ public record WorkloadRuns(String name, List<Side> sides) {
       List<Reading> runs,
       @Nullable String refusal,
       Set<Unrecorded> unrecorded,
-      double shareOfLevel) {
+      double shareOfLevel,
+      MachineRepeats.@Nullable Attached repeats) {
+
+    /** A side without repeats. */
+    public Side(
+        Map<String, String> settings,
+        @Nullable Experiment experiment,
+        List<Reading> runs,
+        @Nullable String refusal,
+        Set<Unrecorded> unrecorded,
+        double shareOfLevel) {
+      this(settings, experiment, runs, refusal, unrecorded, shareOfLevel, null);
+    }
 
     /** A side whose number of seeds was fixed in advance. */
     public Side(
@@ -79,7 +92,12 @@ public record WorkloadRuns(String name, List<Side> sides) {
           runs,
           refusal,
           Unrecorded.union(unrecorded, Set.of(reason)),
-          shareOfLevel);
+          shareOfLevel,
+          repeats);
+    }
+
+    Side with(MachineRepeats.Attached made) {
+      return new Side(settings, experiment, runs, refusal, unrecorded, shareOfLevel, made);
     }
 
     /** The settings as {@code KEY=VALUE}, or "base" if there are none. */

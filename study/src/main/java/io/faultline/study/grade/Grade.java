@@ -1,5 +1,6 @@
 package io.faultline.study.grade;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonValue;
 import java.util.Collection;
@@ -16,8 +17,14 @@ import org.jspecify.annotations.Nullable;
  * #explanation} are the keys of {@code grade} in JSON.
  *
  * @param needs sentences that say why it is not firm, and what to do next
+ * @param repeats null unless only the machine keeps a change from being validated
  */
-public record Grade(Level level, Subject subject, Claim claim, List<String> needs) {
+public record Grade(
+    Level level,
+    Subject subject,
+    Claim claim,
+    List<String> needs,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Repeats repeats) {
 
   /** The best level comes first. */
   public enum Level {
@@ -65,6 +72,16 @@ public record Grade(Level level, Subject subject, Claim claim, List<String> need
   public Grade {
     Stream.of(level, subject, claim).forEach(Objects::requireNonNull);
     needs = List.copyOf(needs);
+  }
+
+  /** A grade without repeats. */
+  public Grade(Level level, Subject subject, Claim claim, List<String> needs) {
+    this(level, subject, claim, needs, null);
+  }
+
+  /** The same grade with its repeats, which never raise the level. */
+  public Grade with(Repeats made) {
+    return new Grade(level, subject, claim, needs, made);
   }
 
   /** Says how often real kernels confirmed such a verdict, and what would raise its grade. */

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Says how often real kernels confirmed a grade, and what would raise it. */
 public final class GradeText {
@@ -30,9 +31,18 @@ public final class GradeText {
   static String line(List<Grade> ofLevel) {
     Grade first = ofLevel.get(0);
     String word = first.level().toString();
-    return "%s: %s. %s"
+    String level = word.substring(0, 1).toUpperCase(Locale.ROOT) + word.substring(1);
+    List<Repeats> repeats =
+        ofLevel.stream().flatMap(each -> Stream.ofNullable(each.repeats())).toList();
+    String repeated = repeats.isEmpty() ? "" : " " + RepeatsText.of(repeats);
+    List<String> needs = needs(ofLevel.stream());
+    List<String> answered = needs(ofLevel.stream().filter(GradeText::wasRepeated));
+    if (!answered.isEmpty() && answered.containsAll(needs)) {
+      return level + ": no recording covers this machine." + repeated;
+    }
+    return "%s: %s. %s%s"
         .formatted(
-            word.substring(0, 1).toUpperCase(Locale.ROOT) + word.substring(1),
+            level,
             TrackRecord.BLIND.stream()
                 .filter(each -> each.includes(first) && each.level() != Level.NOT_VALIDATED)
                 .findFirst()
@@ -40,10 +50,17 @@ public final class GradeText {
                 .orElse("the blind test of the grades does not cover this"),
             first.level() == Level.FIRM
                 ? "The direction can be quoted, but the size is an estimate."
-                : ofLevel.stream()
-                    .flatMap(each -> each.needs().stream())
-                    .distinct()
-                    .collect(Collectors.joining(" ")));
+                : String.join(" ", needs),
+            repeated);
+  }
+
+  private static List<String> needs(Stream<Grade> grades) {
+    return grades.flatMap(each -> each.needs().stream()).distinct().toList();
+  }
+
+  private static boolean wasRepeated(Grade grade) {
+    Repeats repeats = grade.repeats();
+    return repeats != null && repeats.outcome() != Repeats.Outcome.UNKNOWN;
   }
 
   private static String confirmed(TrackRecord record) {

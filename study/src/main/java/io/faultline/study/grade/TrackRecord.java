@@ -31,6 +31,15 @@ public record TrackRecord(
           new TrackRecord(Subject.COUNTER, Claim.UNCHANGED, Level.TENTATIVE, 114, 108, 6),
           new TrackRecord(Subject.KILL, Claim.CHANGED, Level.TENTATIVE, 2, 1, 1));
 
+  /** How often a published time had the direction of a verdict whose repeats had one outcome. */
+  public record Published(Repeats.Outcome outcome, long verdicts, long confirmed) {}
+
+  /** The score of the repeats on the published tables. {@code RepeatsCampaignTest} measures it. */
+  public static final List<Published> PUBLISHED =
+      List.of(
+          new Published(Repeats.Outcome.HOLDS, 5, 5),
+          new Published(Repeats.Outcome.DOES_NOT_HOLD, 6, 6));
+
   /** Whether a verdict is of this kind. */
   public boolean includes(Grade grade) {
     return subject == grade.subject() && claim == grade.claim() && level == grade.level();

@@ -84,6 +84,16 @@ public enum Unrecorded {
     return found;
   }
 
+  /** Whether there are reasons, and all of them are the machine's size or its CPU model. */
+  public static boolean isOnlyMachine(Set<Unrecorded> reasons) {
+    return !reasons.isEmpty() && EnumSet.of(CPUS, MEMORY, SCALED).containsAll(reasons);
+  }
+
+  /** The least divisor that scales an experiment into the memory that the recordings cover. */
+  public static int divisorIntoMemory(Experiment experiment) {
+    return (int) Math.max(1, (pagesInUse(experiment) + MOST_PAGES - 1) / MOST_PAGES);
+  }
+
   /** What either of two sides has. */
   public static Set<Unrecorded> union(Set<Unrecorded> some, Set<Unrecorded> others) {
     Set<Unrecorded> both = EnumSet.noneOf(Unrecorded.class);

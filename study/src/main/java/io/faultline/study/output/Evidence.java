@@ -47,7 +47,7 @@ public record Evidence(
       new Evidence(Source.UNKNOWN, 0, false, List.of(), List.of(), false, List.of(), List.of());
 
   private static final int MOST_NAMED = 2;
-  private static final int RECORDED_CPUS = 8;
+  public static final int RECORDED_CPUS = 8;
 
   /**
    * Where the accesses come from. A trace is measured. A pattern is assumed, even in a snapshot.
