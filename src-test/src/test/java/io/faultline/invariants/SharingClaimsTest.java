@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.config.Experiment;
 import io.faultline.study.compare.Effect;
-import io.faultline.study.compare.Rule;
 import io.faultline.study.compare.Sample;
 import io.faultline.study.compare.Unit;
+import io.faultline.study.grade.Rule;
 import io.faultline.study.report.Headline;
 import io.faultline.study.report.SharingSummary;
 import io.faultline.study.report.SharingVerdict;

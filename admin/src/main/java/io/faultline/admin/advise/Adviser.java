@@ -6,7 +6,7 @@ import io.faultline.admin.advise.Verdict.Effect;
 import io.faultline.admin.advise.Verdict.Sensitivity;
 import io.faultline.admin.diagnosis.Note;
 import io.faultline.config.Experiment;
-import io.faultline.study.compare.Rule;
+import io.faultline.study.grade.Rule;
 import io.faultline.validation.record.Recorder;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.faultline.admin.advise;
 
-import io.faultline.study.compare.Rule;
+import io.faultline.study.grade.Rule;
 
 /**
  * How far emulated elapsed times are from those of a real kernel, as shares of the real time.

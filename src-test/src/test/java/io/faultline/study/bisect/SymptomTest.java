@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.study.compare.Effect;
 import io.faultline.study.compare.Metrics;
-import io.faultline.study.compare.Rule;
 import io.faultline.study.compare.Sample;
+import io.faultline.study.grade.Rule;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -3,6 +3,7 @@ package io.faultline.study.compare;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import io.faultline.study.grade.Rule;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.within;
 import io.faultline.config.Experiment;
 import io.faultline.config.ExperimentReader;
 import io.faultline.config.pattern.SplitMix64;
+import io.faultline.study.grade.Rule;
 import io.faultline.study.runs.Runner;
 import java.util.List;
 import java.util.stream.IntStream;

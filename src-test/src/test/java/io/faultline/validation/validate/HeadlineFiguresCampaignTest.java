@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.faultline.app.Typed;
-import io.faultline.study.compare.Rule;
+import io.faultline.study.grade.Rule;
 import io.faultline.study.output.Figures;
 import java.io.IOException;
 import java.nio.file.Path;

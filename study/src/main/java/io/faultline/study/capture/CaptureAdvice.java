@@ -3,6 +3,7 @@ package io.faultline.study.capture;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.fasterxml.jackson.annotation.JsonValue;
 import io.faultline.config.Experiment;
+import io.faultline.study.grade.Rule;
 import io.faultline.study.output.Figures;
 import io.faultline.trace.Capture;
 import java.util.Comparator;
@@ -110,9 +111,9 @@ public record CaptureAdvice(
     if (tried.isEmpty()) {
       return "Keep the readahead settings.";
     }
-    return tried.get(0).waitChange() > -Prediction.LEAST_GAIN
+    return !Prediction.gains(Rule.REPLAY, tried.get(0).waitChange())
         ? "None of the tried readahead settings helps: each saves less than %s of the wait."
-            .formatted(Figures.wholePercent(Prediction.LEAST_GAIN))
+            .formatted(Figures.wholePercent(Rule.REPLAY.smallestEffect()))
         : "None of the tried readahead settings helps reliably: those that save waiting also lose in some replays, or delay the slowest thread.";
   }
 

@@ -3,6 +3,7 @@ package io.faultline.study.capture;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import io.faultline.study.grade.Grade;
 import io.faultline.study.grade.Grading;
+import io.faultline.study.grade.Rule;
 import io.faultline.study.grade.Shift;
 import io.faultline.study.grade.Unrecorded;
 import java.util.Comparator;
@@ -37,16 +38,12 @@ public record Prediction(
     Grade grade,
     @JsonIgnore Change change) {
 
-  /** A smaller share of the wait is not worth a change to the whole machine. */
-  static final double LEAST_GAIN = 0.1;
-
   /** This gain of a trapped, scattered or capped group is enough, if the total wait falls too. */
-  private static final double CURE = 0.25;
+  private static final Rule CURE = Rule.ofMeans(0.25);
+
+  private static final Rule WITH_CURE = Rule.ofMeans(0.01);
 
   private static final double WASTE = 0.25;
-
-  /** A smaller difference is within the error of a replay. */
-  private static final double NOTABLE = 0.05;
 
   /** A group with less of the wait is left out. Its elapsed time is mostly that of the capture. */
   private static final double LEAST_SHARE = 0.01;
@@ -72,7 +69,7 @@ public record Prediction(
     Grade grade(ToLongFunction<Replay> time, Set<Unrecorded> unrecorded) {
       return Grading.of(
           Grade.Subject.TIME,
-          Math.abs(change(time)) <= NOTABLE ? Grade.Claim.UNCHANGED : Grade.Claim.CHANGED,
+          Rule.REPLAY.exceedsError(change(time)) ? Grade.Claim.CHANGED : Grade.Claim.UNCHANGED,
           Shift.between(
               before.stream().mapToDouble(time::applyAsLong).toArray(),
               after.stream().mapToDouble(time::applyAsLong).toArray(),
@@ -91,7 +88,8 @@ public record Prediction(
           .anyMatch(
               seed ->
                   after.get(seed).waitNanos()
-                      > (1 + NOTABLE) * Math.max(usual, (double) before.get(seed).waitNanos()));
+                      > (1 + Rule.REPLAY.modelError())
+                          * Math.max(usual, (double) before.get(seed).waitNanos()));
     }
 
     private static double mean(List<Replay> replays, ToLongFunction<Replay> time) {
@@ -111,23 +109,27 @@ public record Prediction(
     List<NamedThreads> waiting =
         NamedThreads.withShare(groups, Math.min(LEAST_SHARE, 0.5 / groups.size()));
     Comparator<OfGroup> byChange = Comparator.comparingDouble(OfGroup::waitChange);
-    List<OfGroup> effects = waiting.stream().map(sides::effectOn).sorted(byChange).toList();
+    List<OfGroup> effects =
+        waiting.stream()
+            .map(sides::effectOn)
+            .filter(each -> Rule.REPLAY.exceedsError(each.waitChange))
+            .sorted(byChange)
+            .toList();
     double waitChange = sides.change(Replay::waitNanos);
-    boolean cures = groups.get(0).suffers() && sides.effectOn(groups.get(0)).waitChange <= -CURE;
+    boolean cures =
+        groups.get(0).suffers() && gains(CURE, sides.effectOn(groups.get(0)).waitChange);
     return new Prediction(
         String.join(" ", change.keys()),
         waitChange,
         sides.bySeed(),
         sides.change(replay -> elapsed(waiting, replay).sum()),
         sides.change(Replay::pagesRead),
-        effects.stream().filter(each -> each.waitChange < -NOTABLE).toList(),
-        effects.stream()
-            .filter(each -> each.waitChange > NOTABLE)
-            .sorted(byChange.reversed())
-            .toList(),
-        waitChange <= (cures ? -LEAST_SHARE : -LEAST_GAIN)
+        effects.stream().filter(each -> each.waitChange < 0).toList(),
+        effects.stream().filter(each -> each.waitChange > 0).sorted(byChange.reversed()).toList(),
+        gains(cures ? WITH_CURE : Rule.REPLAY, waitChange)
             && !sides.losesWithSomeSeed()
-            && sides.change(replay -> elapsed(waiting, replay).max().orElseThrow()) <= NOTABLE,
+            && sides.change(replay -> elapsed(waiting, replay).max().orElseThrow())
+                <= Rule.REPLAY.modelError(),
         sides.grade(Replay::waitNanos, unrecorded),
         change);
   }
@@ -138,6 +140,10 @@ public record Prediction(
    */
   public boolean gainsByWaste() {
     return helps && readChange > WASTE;
+  }
+
+  static boolean gains(Rule rule, double change) {
+    return change < 0 && rule.isLarge(change);
   }
 
   private static LongStream elapsed(List<NamedThreads> groups, Replay replay) {

@@ -2,6 +2,7 @@ package io.faultline.study.compare;
 
 import io.faultline.config.Experiment;
 import io.faultline.config.ExperimentReader;
+import io.faultline.study.grade.Rule;
 import io.faultline.study.report.BottleneckSummary;
 import io.faultline.study.report.BottleneckSummary.Round;
 import io.faultline.study.report.BottleneckSummary.Row;

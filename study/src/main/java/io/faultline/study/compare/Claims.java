@@ -4,6 +4,7 @@ import io.faultline.config.Experiment;
 import io.faultline.config.ProcessSpec;
 import io.faultline.config.TaskSpec;
 import io.faultline.config.pattern.Sequential;
+import io.faultline.study.grade.Rule;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;

@@ -1,6 +1,7 @@
 package io.faultline.study.compare;
 
 import io.faultline.study.grade.Grade;
+import io.faultline.study.grade.Rule;
 import io.faultline.study.output.Block;
 import io.faultline.study.output.Block.Section;
 import io.faultline.study.output.Block.Sentences;
@@ -314,7 +315,7 @@ public final class ComparedTables {
         Compared.Change change = column.difference();
 
         cells.add(isBase ? "baseline" : change == null ? "-" : Figures.change(change.relative()));
-        cells.add(change == null ? Objects.toString(column.result(), "") : certainty(change));
+        cells.add(change == null ? obstacle(column) : certainty(change));
         cells.add(ComparedFindings.isStarred(column) ? "*" : "");
         if (graded) {
           cells.add(change == null ? "" : Grade.cell(change.grade()));
@@ -324,6 +325,13 @@ public final class ComparedTables {
       table.row(cells.toArray());
     }
     return Section.of(metric.name(), table);
+  }
+
+  /** A missing value needs no word, because its side has a dash. */
+  private static String obstacle(Compared.Column column) {
+    return column.result() == Difference.Result.NO_VALUE
+        ? ""
+        : Objects.toString(column.result(), "");
   }
 
   static String certainty(Compared.Change change) {

@@ -2,6 +2,7 @@ package io.faultline.study.compare;
 
 import io.faultline.study.compare.Statistics.Estimate;
 import io.faultline.study.compare.Statistics.Interval;
+import io.faultline.study.grade.Rule;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -147,7 +148,7 @@ public record Effect(
 
   /** Whether the change reaches the smallest effect of the rule. */
   public boolean isLarge() {
-    return change != 0 && Math.abs(change) >= rule.smallestEffect();
+    return rule.isLarge(change);
   }
 
   /** Whether the lock model cannot establish the change, however well the seeds agree. */
@@ -157,7 +158,7 @@ public record Effect(
 
   /** Whether the emulation is too inexact to establish the change. */
   public boolean isWithinModelError() {
-    return change != 0 && Math.abs(change) <= rule.modelError();
+    return Math.abs(change) > 0 && !rule.exceedsError(change);
   }
 
   /** Whether the change is large, beyond both errors, and significant or deterministic. */

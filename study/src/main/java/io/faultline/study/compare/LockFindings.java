@@ -1,5 +1,6 @@
 package io.faultline.study.compare;
 
+import io.faultline.study.grade.Rule;
 import io.faultline.study.grade.Unrecorded;
 import io.faultline.study.output.Figures;
 import java.util.Map;

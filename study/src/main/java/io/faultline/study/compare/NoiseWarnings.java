@@ -65,7 +65,7 @@ final class NoiseWarnings {
       double ratio = side.sample(metric).average() / base.sample(metric).average();
       if (ratio > 0
           && Double.isFinite(ratio)
-          && SharingVerdict.factor(ratio) >= SharingVerdict.LARGE
+          && SharingVerdict.isLarge(ratio)
           && (changesCollapse(base, side) || side.effect(base, metric).counts())) {
         return NoiseCheck.of(
                 after,

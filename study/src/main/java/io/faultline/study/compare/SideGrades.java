@@ -6,6 +6,7 @@ import io.faultline.study.grade.Grade;
 import io.faultline.study.grade.Grade.Claim;
 import io.faultline.study.grade.Grade.Subject;
 import io.faultline.study.grade.Grading;
+import io.faultline.study.grade.Rule;
 import io.faultline.study.grade.Shift;
 import io.faultline.study.grade.Unrecorded;
 import io.faultline.study.runs.CheckedReplays;

@@ -3,6 +3,7 @@ package io.faultline.study.compare;
 import io.faultline.config.pattern.SplitMix64;
 import io.faultline.study.compare.Statistics.Estimate;
 import io.faultline.study.compare.Statistics.Interval;
+import io.faultline.study.grade.Rule;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.Optional;

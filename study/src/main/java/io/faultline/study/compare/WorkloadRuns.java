@@ -3,6 +3,7 @@ package io.faultline.study.compare;
 import io.faultline.actors.machine.Absence;
 import io.faultline.config.Experiment;
 import io.faultline.study.grade.Grade;
+import io.faultline.study.grade.Rule;
 import io.faultline.study.grade.Unrecorded;
 import io.faultline.study.output.Evidence;
 import io.faultline.study.report.StartText;

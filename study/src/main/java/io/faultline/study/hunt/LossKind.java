@@ -7,6 +7,7 @@ import io.faultline.study.compare.Metrics;
 import io.faultline.study.compare.PressureMetrics;
 import io.faultline.study.compare.Reading;
 import io.faultline.study.compare.WorkloadRuns.Side;
+import io.faultline.study.grade.Rule;
 import io.faultline.study.output.Failures;
 import java.util.Comparator;
 import java.util.List;
@@ -23,12 +24,12 @@ import org.jspecify.annotations.Nullable;
  * a ratio, or the added share of runs with a kill.
  */
 enum LossKind {
-  KILLS(0.5),
-  TIME(Math.log(1.25)),
+  KILLS(Rule.ofMeans(0.5)),
+  TIME(Rule.ofLogarithms(0.25)),
   /** The tasks take as long, but less of that counts as pressure, so daemons act too late. */
-  LESS_PRESSURE(Math.log(1.5)),
+  LESS_PRESSURE(Rule.ofLogarithms(0.5)),
   /** The tasks take as long, but more of that counts as pressure. */
-  MORE_PRESSURE(Math.log(1.5));
+  MORE_PRESSURE(Rule.ofLogarithms(0.5));
 
   private static final String SLOWEST = "slowest";
   private static final String PRESSURE = "pressure";
@@ -50,12 +51,12 @@ enum LossKind {
   /** A time counts if it is this share of the longest. */
   private static final double NOTICEABLE = 0.25;
 
-  private static final double SAME_TIME = Math.log(1.1);
+  private static final Rule SAME_TIME = Rule.ofLogarithms(0.1);
 
   private final double smallest;
 
-  LossKind(double smallest) {
-    this.smallest = smallest;
+  LossKind(Rule rule) {
+    this.smallest = rule.smallestSize();
   }
 
   /** The kinds that {@code --metric} selects; all without it. */
@@ -156,8 +157,7 @@ enum LossKind {
       case LESS_PRESSURE, MORE_PRESSURE ->
           times.stream()
                   .allMatch(
-                      time ->
-                          Math.abs(Math.log(mean(time, after) / mean(time, before))) < SAME_TIME)
+                      time -> SAME_TIME.isSmall(Math.log(mean(time, after) / mean(time, before))))
               ? List.of(PRESSURE)
               : List.of();
     };

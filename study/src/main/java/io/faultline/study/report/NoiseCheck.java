@@ -5,6 +5,7 @@ import static io.faultline.actors.observe.Measured.Quantity.COUNT;
 import io.faultline.actors.observe.Measured;
 import io.faultline.config.Experiment;
 import io.faultline.config.LatencySpread;
+import io.faultline.study.output.ChangeText;
 import io.faultline.study.output.Figures;
 import io.faultline.study.output.ShellWords;
 import java.util.List;
@@ -51,10 +52,10 @@ public record NoiseCheck(
    */
   public static <E extends Exception> Optional<NoiseCheck> of(
       Experiment one, Experiment other, double ratio, int mostSeeds, Ratio<E> runs) throws E {
-    double factor = SharingVerdict.factor(ratio);
+    double factor = ChangeText.factor(ratio);
     Optional<Experiment> first = LatencySpread.ordinaryNoise(one);
     Optional<Experiment> second = LatencySpread.ordinaryNoise(other);
-    if (factor < SharingVerdict.LARGE
+    if (!SharingVerdict.isLarge(ratio)
         || first.isEmpty()
         || second.isEmpty()
         || !overrides(one, first.get()).equals(overrides(other, second.get()))) {
@@ -92,7 +93,9 @@ public record NoiseCheck(
         "%s %s with the ordinary noise of a real drive. With %s, the mean factor falls from %s to %s (%s seeds)."
             .formatted(
                 subject,
-                noisyFactor < 1 / SharingVerdict.LARGE ? "is reversed" : "mostly vanishes",
+                noisyFactor < 1 && SharingVerdict.isLarge(noisyFactor)
+                    ? "is reversed"
+                    : "mostly vanishes",
                 ShellWords.line(set.stream().flatMap(each -> Stream.of("--set", each)).toList()),
                 Figures.decimal(factor, factor < 2 ? 2 : 1),
                 Figures.decimal(noisyFactor, factor < 2 ? 2 : 1),

@@ -6,6 +6,7 @@ import static io.faultline.actors.observe.Measured.Quantity.NANOS;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonValue;
 import io.faultline.actors.observe.Measured;
+import io.faultline.study.output.ChangeText;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -93,7 +94,7 @@ public record SharingSummary(
         Comparator.comparing(Effect::perAccess)
             .thenComparing(each -> !each.verdict.hasDirection())
             .thenComparing(each -> each.verdict == SharingVerdict.SAME)
-            .thenComparingDouble(each -> -SharingVerdict.factor(each.meanRatio()));
+            .thenComparingDouble(each -> -ChangeText.factor(each.meanRatio()));
 
     /** Judges the times of all seeds, unless the sample is incomplete. */
     public static Effect of(
@@ -107,7 +108,7 @@ public record SharingSummary(
       boolean unequal =
           who.background()
               && verdict != SharingVerdict.SAME
-              && SharingVerdict.factor(longer) >= SharingVerdict.LARGE
+              && SharingVerdict.isLarge(longer)
               && (longer > 1) == (shared.get(0).nanos() < own.get(0).nanos());
       return new Effect(
           who.name(),

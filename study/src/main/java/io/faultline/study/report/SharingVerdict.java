@@ -1,6 +1,8 @@
 package io.faultline.study.report;
 
 import com.fasterxml.jackson.annotation.JsonValue;
+import io.faultline.study.grade.Rule;
+import io.faultline.study.output.ChangeText;
 import java.util.Arrays;
 import java.util.Locale;
 import org.apache.commons.math3.stat.inference.TTest;
@@ -15,33 +17,22 @@ public enum SharingVerdict {
   /** With fewer seeds, the variation between seeds is unknown. */
   public static final int FEWEST_SEEDS = 3;
 
-  /** From this factor on, an effect is large. One seed can decide only a large effect. */
-  public static final double LARGE = 1.1;
-
-  /** A smaller factor is no effect. */
-  private static final double SMALLEST = 1.02;
-
-  /** Two times are not the same if any seed separates them by this factor. */
-  private static final double WIDEST_SAME = 1.05;
-
-  private static final double LEVEL = 0.05;
-
   /** Takes the positive times of each seed. The first seed is that of the run that is shown. */
   public static SharingVerdict of(double[] shared, double[] own) {
     double[] logs = new double[shared.length];
     Arrays.setAll(logs, seed -> Math.log(shared[seed] / own[seed]));
     double mean = Arrays.stream(logs).average().orElseThrow();
-    if (Math.abs(mean) < Math.log(SMALLEST)) {
-      return Arrays.stream(logs).allMatch(each -> Math.abs(each) < Math.log(WIDEST_SAME))
-          ? SAME
-          : UNDECIDED;
+    if (Rule.SHARING.isSmall(mean)) {
+      return Arrays.stream(logs).allMatch(Rule.SAME_SEED::isSmall) ? SAME : UNDECIDED;
     }
     boolean holds =
         logs.length < FEWEST_SEEDS
-            ? Math.abs(mean) >= Math.log(LARGE)
-            : isAbove(shared, own) || isAbove(own, shared) || new TTest().tTest(0, logs, LEVEL);
+            ? !Rule.ONE_SEED.isSmall(mean)
+            : isAbove(shared, own)
+                || isAbove(own, shared)
+                || new TTest().tTest(0, logs, Rule.LEVEL);
     // The sentence has the figures of the first seed, so these must show the effect.
-    if (!holds || Math.signum(mean) * logs[0] < Math.log(SMALLEST) / 2) {
+    if (!holds || Math.signum(mean) * logs[0] < Rule.SHARING.smallestSize() / 2) {
       return UNDECIDED;
     }
     return mean > 0 ? SLOWER : FASTER;
@@ -49,12 +40,12 @@ public enum SharingVerdict {
 
   private static boolean isAbove(double[] high, double[] low) {
     return Arrays.stream(high).min().orElseThrow()
-        > SMALLEST * Arrays.stream(low).max().orElseThrow();
+        > (1 + Rule.SHARING.smallestEffect()) * Arrays.stream(low).max().orElseThrow();
   }
 
-  /** The factor between two times, at least 1, given their ratio. */
-  public static double factor(double ratio) {
-    return Math.max(ratio, 1 / ratio);
+  /** Whether a ratio of two times is large enough for one seed to decide. */
+  public static boolean isLarge(double ratio) {
+    return Rule.ONE_SEED.isLarge(ChangeText.factor(ratio) - 1);
   }
 
   public boolean hasDirection() {

@@ -5,8 +5,8 @@ import io.faultline.config.ConfigError;
 import io.faultline.config.hocon.NearestName;
 import io.faultline.study.compare.Effect;
 import io.faultline.study.compare.Metrics;
-import io.faultline.study.compare.Rule;
 import io.faultline.study.compare.Sample;
+import io.faultline.study.grade.Rule;
 import io.faultline.study.output.Failures;
 import java.util.List;
 

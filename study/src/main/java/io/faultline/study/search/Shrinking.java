@@ -1,6 +1,6 @@
 package io.faultline.study.search;
 
-import io.faultline.study.compare.Rule;
+import io.faultline.study.grade.Rule;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;

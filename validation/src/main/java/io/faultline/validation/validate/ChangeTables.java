@@ -1,11 +1,11 @@
 package io.faultline.validation.validate;
 
-import io.faultline.study.compare.Rule;
 import io.faultline.study.grade.Grade;
 import io.faultline.study.grade.Grade.Claim;
 import io.faultline.study.grade.Grade.Level;
 import io.faultline.study.grade.Grade.Subject;
 import io.faultline.study.grade.Grading;
+import io.faultline.study.grade.Rule;
 import io.faultline.study.output.Block;
 import io.faultline.study.output.Block.Section;
 import io.faultline.study.output.Block.Sentences;

@@ -1,4 +1,4 @@
-package io.faultline.study.compare;
+package io.faultline.study.grade;
 
 /**
  * How a difference is judged.
@@ -30,9 +30,21 @@ public record Rule(
   /** The rule of {@code compare}, {@code curve} and {@code report}. */
   public static final Rule COMPARE = ofMeans(0.01);
 
+  /** The effect of sharing readahead state, which {@code run} judges from a few seeds. */
+  public static final Rule SHARING = ofLogarithms(0.02);
+
+  /** Two times are not the same if any one seed separates them by this much. */
+  public static final Rule SAME_SEED = ofLogarithms(0.05);
+
+  /** An effect that one seed can decide. */
+  public static final Rule ONE_SEED = ofLogarithms(0.1);
+
+  /** A smaller share of a capture's wait is not worth a change to the whole machine. */
+  public static final Rule REPLAY = ofMeans(0.1).withModelError(0.05);
+
   /** Which averages of two samples are compared. */
   public enum Averaging {
-    /** Arithmetic means, or harmonic means for a rate, tested by {@link Significance}. */
+    /** Arithmetic means, or harmonic means for a rate, tested by a permutation test. */
     MEANS,
     /** Geometric means, tested by a t-test. The samples hold natural logarithms. */
     LOGARITHMS
@@ -44,6 +56,26 @@ public record Rule(
 
   public static Rule ofLogarithms(double smallestEffect) {
     return new Rule(Averaging.LOGARITHMS, smallestEffect, false, 0);
+  }
+
+  /** The smallest effect on the scale of the averages: a share, or the logarithm of a ratio. */
+  public double smallestSize() {
+    return averaging == Averaging.LOGARITHMS ? Math.log(1 + smallestEffect) : smallestEffect;
+  }
+
+  /** Whether a size on the scale of the averages, in either direction, is below the smallest. */
+  public boolean isSmall(double size) {
+    return Math.abs(size) < smallestSize();
+  }
+
+  /** Whether a change, as a share of the base, reaches the smallest effect. */
+  public boolean isLarge(double change) {
+    return change != 0 && Math.abs(change) >= smallestEffect;
+  }
+
+  /** Whether a change, as a share of the base, is larger than the model error. */
+  public boolean exceedsError(double change) {
+    return Math.abs(change) > modelError;
   }
 
   /** This rule for two sides of which a lock may limit one. */
