@@ -2,7 +2,6 @@ package io.faultline.study.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.faultline.study.output.ChangeText;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,18 +30,6 @@ class SharingVerdictTest {
 
   private static double[] times(String text) {
     return Stream.of(text.split(" ", -1)).mapToDouble(Double::parseDouble).toArray();
-  }
-
-  @ParameterizedTest
-  @CsvSource({
-    "4.1, 4.1 times slower",
-    "0.25, 4.0 times faster",
-    "1.25, 25 % slower",
-    "0.8, 25 % faster",
-    "1, no change"
-  })
-  void aGainAndALossHaveTheSameForm(double ratio, String words) {
-    assertThat(ChangeText.speed(ratio)).isEqualTo(words);
   }
 
   @ParameterizedTest

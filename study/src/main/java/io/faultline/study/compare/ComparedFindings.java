@@ -12,7 +12,6 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** What a comparison found, in sentences. */
 final class ComparedFindings {
@@ -36,12 +35,16 @@ final class ComparedFindings {
     if (metrics.isEmpty()) {
       return "No run produced a result.\n";
     }
-    return compared.headline().stream().map(line -> line + "\n").collect(Collectors.joining())
+    return lines(compared.headline().stream())
         + differences()
         + doubted(Result.WITHIN_LOCK_ERROR)
         + doubted(Result.WITHIN_MODEL_ERROR)
         + locks()
-        + compared.grades().stream().map(line -> line + "\n").collect(Collectors.joining());
+        + lines(compared.grades().stream());
+  }
+
+  private static String lines(Stream<String> lines) {
+    return lines.map(line -> line + "\n").collect(Collectors.joining());
   }
 
   private String differences() {
@@ -213,31 +216,25 @@ final class ComparedFindings {
       Compared.Column column = metric.combinations().get(combination);
       Compared.Change change = column.difference();
       if (change != null && change.differs()) {
-        parts.add(change(metric, column, change.relative()) + Grade.suffix(change.grade()));
+        Double relative = change.relative();
+        double average = Objects.requireNonNullElse(column.average(), 0.0);
+        String size =
+            relative == null
+                ? Metrics.printed(average, metric.unit()) + " instead of 0"
+                : ChangeText.level(relative);
+        parts.add(metric.name() + " is " + size + Grade.suffix(change.grade()));
       }
     }
     int more = parts.size() - MOST_NAMED;
-    return parts.stream()
-            .limit(MOST_NAMED)
-            .map(line -> "  " + line + "\n")
-            .collect(Collectors.joining())
-        + (more > 0
-            ? "  %d %s too (see the tables)\n"
-                .formatted(more, more == 1 ? "metric differs" : "metrics differ")
-            : "");
+    if (more > 0) {
+      parts.subList(MOST_NAMED, parts.size()).clear();
+      parts.add(
+          more + (more == 1 ? " metric differs" : " metrics differ") + " too (see the tables)");
+    }
+    return lines(parts.stream().map(line -> "  " + line));
   }
 
-  private static String change(
-      Compared.Metric metric, Compared.Column column, @Nullable Double relative) {
-    return metric.name()
-        + " is "
-        + (relative == null
-            ? Metrics.printed(Objects.requireNonNullElse(column.average(), 0.0), metric.unit())
-                + " instead of 0"
-            : ChangeText.level(relative));
-  }
-
-  private static String named(Map<String, String> values, Map<String, String> known) {
+  static String named(Map<String, String> values, Map<String, String> known) {
     return values.entrySet().stream()
         .filter(value -> !value.getValue().equals(known.get(value.getKey())))
         .map(value -> value.getKey() + "=" + value.getValue())

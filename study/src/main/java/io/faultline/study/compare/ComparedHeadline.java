@@ -6,7 +6,6 @@ import io.faultline.study.output.Failures;
 import io.faultline.study.output.Figures;
 import java.util.Comparator;
 import java.util.List;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The sentences with which a comparison of one workload's time opens. */
@@ -42,10 +41,7 @@ public final class ComparedHeadline {
     double before = difference.before().average();
     double after = difference.after().average();
     String settings =
-        difference.other().settings().entrySet().stream()
-            .filter(each -> !workload.side(0).settings().entrySet().contains(each))
-            .map(Object::toString)
-            .collect(Collectors.joining(" and "));
+        ComparedFindings.named(difference.other().settings(), difference.base().settings());
     return "%s %s with %s: %s instead of %s%s."
         .formatted(
             subject(workload),

@@ -10,7 +10,7 @@ import java.util.function.DoubleFunction;
 import java.util.stream.IntStream;
 
 /**
- * The judgment of a difference between two samples. Every command takes its verdicts from here.
+ * The test of a difference between two samples by a {@link Rule}.
  *
  * @param change a share of the base; infinite if only the base is 0, and NaN if a sample is empty
  * @param intervals gives the confidence interval of the change for a level
