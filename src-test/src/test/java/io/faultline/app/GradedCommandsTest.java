@@ -136,7 +136,8 @@ class GradedCommandsTest {
         5,b,3,fifo,,200,0
         """);
     assertThat(printed("report " + sweep + " --metric slowest"))
-        .contains("without the killed or failed runs");
+        .contains("avoids OOM kill")
+        .doesNotContain("+100.0 %");
 
     Files.writeString(
         sweep.resolve("results.csv"),
