@@ -11,6 +11,7 @@ import io.faultline.config.scaling.Scaling;
 import io.faultline.study.compare.WorkloadRuns.Side;
 import io.faultline.study.grade.Grade;
 import io.faultline.study.grade.Repeats;
+import io.faultline.study.grade.Rule;
 import io.faultline.study.grade.Unrecorded;
 import io.faultline.study.output.Evidence;
 import io.faultline.study.runs.Budget;
