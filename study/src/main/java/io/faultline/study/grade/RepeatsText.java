@@ -8,6 +8,7 @@ import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Says whether the direction of some changes holds on other machines. */
 final class RepeatsText {
@@ -41,7 +42,7 @@ final class RepeatsText {
               .formatted(
                   which,
                   some.stream()
-                      .map(Repeats::obstacle)
+                      .flatMap(each -> Stream.ofNullable(each.obstacle()))
                       .distinct()
                       .collect(Collectors.joining(" or ")));
     };
