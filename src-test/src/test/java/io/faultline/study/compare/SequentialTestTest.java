@@ -1,0 +1,111 @@
+package io.faultline.study.compare;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.DoubleStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+class SequentialTestTest {
+
+  /** A study whose times are known in advance. */
+  static final class Times implements SequentialTest.Study {
+
+    final List<Integer> looks = new ArrayList<>();
+    double spentLevel;
+    private final double[] base;
+    private final double[] other;
+
+    Times(double[] base, double[] other) {
+      this.base = base;
+      this.other = other;
+    }
+
+    @Override
+    public int affordable(int seeds) {
+      return base.length;
+    }
+
+    @Override
+    public List<Effect> look(int seeds, double shareOfLevel) {
+      looks.add(seeds);
+      spentLevel += shareOfLevel;
+      Unit unit = Metrics.unit("slowest");
+      return List.of(
+          Effect.between(
+                  Sample.of(unit, Arrays.copyOf(base, seeds)),
+                  Sample.of(unit, Arrays.copyOf(other, seeds)),
+                  Rule.COMPARE.withModelError(Rule.MODEL_ERROR))
+              .withShareOfLevel(shareOfLevel));
+    }
+  }
+
+  private static Times lognormal(long seed, int seeds, double factor, double spread) {
+    Random random = new Random(seed);
+    double[] all =
+        DoubleStream.generate(() -> Math.exp(spread * random.nextGaussian()))
+            .limit(2L * seeds)
+            .toArray();
+    return new Times(
+        Arrays.copyOf(all, seeds),
+        Arrays.stream(all, seeds, all.length).map(time -> factor * time).toArray());
+  }
+
+  @Test
+  void aClearChangeNeedsOneLook() throws InterruptedException {
+    Times study = lognormal(1, 160, 2, 0.02);
+
+    assertThat(SequentialTest.run(study).get(0).counts()).isTrue();
+    assertThat(study.looks).containsExactly(5);
+  }
+
+  @Test
+  void anIntervalWithinTheModelErrorSettlesThatNothingChanges() throws InterruptedException {
+    Times study = lognormal(1, 160, 1, 0.005);
+
+    Effect effect = SequentialTest.run(study).get(0);
+
+    assertThat(effect.counts()).isFalse();
+    assertThat(SequentialTest.isOpen(effect)).isFalse();
+    assertThat(study.looks).containsExactly(5);
+  }
+
+  @Test
+  void noiseGetsSeedsWhileEnoughMoreAreAffordable() throws InterruptedException {
+    Times more = lognormal(1, 32, 1, 0.5);
+    Times hardlyMore = lognormal(1, 22, 1, 0.5);
+
+    assertThat(SequentialTest.run(more)).allMatch(SequentialTest::isOpen);
+    assertThat(SequentialTest.run(hardlyMore)).allMatch(SequentialTest::isOpen);
+    assertThat(more.looks).containsExactly(5, 10, 20, 32);
+    assertThat(hardlyMore.looks).containsExactly(5, 10, 20);
+    assertThat(more.spentLevel).isLessThan(1);
+  }
+
+  @Test
+  void aShareOfTheLevelWidensTheIntervalAsItRaisesP() {
+    Effect whole = lognormal(2, 10, 1.2, 0.1).look(10, 1).get(0);
+    Effect strict = whole.withShareOfLevel(whole.p() / Rule.LEVEL / 2);
+
+    assertThat(whole.isSignificant()).isTrue();
+    assertThat(whole.interval().orElseThrow().low()).isPositive();
+    assertThat(strict.isSignificant()).isFalse();
+    assertThat(strict.interval().orElseThrow().low()).isNotPositive();
+  }
+
+  @Tag("integration")
+  @Test
+  void stoppingEarlyFindsFewFalseDifferences() throws InterruptedException {
+    int found = 0;
+    for (int trial = 0; trial < 400; trial++) {
+      Times study = lognormal(7919L * trial, SequentialTest.MOST_SEEDS, 1, 0.5);
+      found += SequentialTest.run(study).get(0).isSignificant() ? 1 : 0;
+    }
+
+    assertThat(found).isLessThanOrEqualTo(20);
+  }
+}

@@ -1,0 +1,53 @@
+package io.faultline.study.compare;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.stream.DoubleStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class SizingTest {
+
+  private static Sizing.Check check(double change, double spread, double atSecondSize) {
+    Unit unit = Metrics.unit("slowest");
+    double[] other =
+        DoubleStream.of(-2, -1, 0, 1, 2).map(step -> 1 + change + step * spread).toArray();
+    Effect effect =
+        Effect.between(
+            Sample.of(unit, 1, 1, 1, 1, 1),
+            Sample.of(unit, other),
+            Rule.COMPARE.withModelError(Rule.MODEL_ERROR));
+    return Sizing.Check.of(new ScaledStudy.Pair(0, 1, "slowest", ""), effect, 5, atSecondSize, 1);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    " 0.30, 0.001,  0.10, true",
+    " 0.30, 0.001,  0.02, false",
+    " 0.30, 0.001, -0.30, false",
+    " 0.30, 0.08,  -0.01, false",
+    " 0.30, 0.08,   0.04, true",
+    " 0.06, 0.001,  0.05, true",
+    " 0.01, 0.001, -0.03, true",
+    " 0.01, 0.001,  0.20, false"
+  })
+  void aVerdictHoldsUnlessTheSecondSizeClearlyGivesAnother(
+      double change, double spread, double atSecondSize, boolean holds) {
+    assertThat(check(change, spread, atSecondSize).holds()).isEqualTo(holds);
+  }
+
+  @Test
+  void theSentencesLeadWithTheDoubtAndNameTheCheckThatFails() {
+    List<Sizing.Check> checks = List.of(check(0.3, 0.001, 0.9), check(0.3, 0.001, 0.01));
+    Sizing sizing = new Sizing("2m", 64, 5, 16, 1, checks, List.of("It depends."));
+
+    assertThat(sizing.decided()).isFalse();
+    assertThat(sizing.sentences())
+        .containsExactly(
+            "The answer is undecided. It depends.",
+            "The budget of 2m was used for 5 seeds at 1/64 of the size, with values for the full size.",
+            "With 1 seed at 1/16 of the size, the change is +1.0 % instead of +30.0 %, which is the worst of 2.");
+  }
+}
