@@ -9,7 +9,9 @@ import io.faultline.study.runs.Ending;
 import io.faultline.study.runs.Runner;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 
 /**
  * Chooses the sizes and the seeds of a {@link ScaledStudy}, so that it fits into a budget. A
@@ -141,8 +143,8 @@ final class BudgetedStudy {
     @Override
     public int affordable(int seeds) {
       double more = (left() - checkCost(Scales.of(divisor).confirmation())) / cost();
-      // The first look goes before a check at four times the size, which can take a smaller one.
-      double least = seeds > 0 ? 0 : Math.min(SequentialTest.FIRST_SEEDS - 1, left() / cost() - 2);
+      // The first look matters more than the size of the check, which can be a smaller one.
+      double least = seeds > 0 ? 0 : Math.min(SequentialTest.FIRST_SEEDS - 1, left() / cost());
       int all = rounds + (int) Math.max(more, Math.max(0, least));
       return Math.min(most.seeds(), Math.max(all, fewestRounds()));
     }
@@ -164,28 +166,30 @@ final class BudgetedStudy {
     }
   }
 
-  /** Spends what is left on the largest second size that fits. */
+  /** Spends what is left on a second size, which is a smaller one only if no larger one fits. */
   private Answer checked(Search search, List<String> doubts) throws InterruptedException {
-    int second = Scales.of(search.divisor).confirmation();
-    while (second < search.divisor && search.checkCost(second) > 1 - budget.shareSpent()) {
-      second *= 2;
+    int divisor = search.divisor;
+    OptionalInt second =
+        IntStream.of(Scales.of(divisor).confirmation(), (divisor + 1) / 2, 4 * divisor)
+            .filter(each -> divisor > 1 && search.checkCost(each) < 1 - budget.shareSpent())
+            .findFirst();
+    List<Side> checked = List.of();
+    if (second.isPresent()) {
+      int rounds = (int) Math.min(MOST_CHECK_ROUNDS, left() / search.checkCost(second.getAsInt()));
+      checked =
+          measured(study.at(second.getAsInt()), study.question::checks, Math.max(1, rounds), 1);
     }
-    List<Side> larger = List.of();
-    if (second < search.divisor) {
-      int rounds = (int) Math.min(MOST_CHECK_ROUNDS, left() / search.checkCost(second));
-      larger = measured(study.at(second), study.question::checks, Math.max(1, rounds), 1);
-    }
-    if (search.divisor > 1
-        && (larger.isEmpty() || larger.stream().anyMatch(BudgetedStudy::wasStopped))) {
-      larger = List.of();
+    if (divisor > 1
+        && (checked.isEmpty() || checked.stream().anyMatch(BudgetedStudy::wasStopped))) {
+      checked = List.of();
       doubts.add("A check at a second size did not fit. Use a larger --budget.");
     }
     return study.answer(
         allowed.typed(),
-        new Scales(search.divisor, second),
+        new Scales(divisor, second.orElse(divisor)),
         search.pairs,
         search.sides,
-        larger,
+        checked,
         doubts);
   }
 

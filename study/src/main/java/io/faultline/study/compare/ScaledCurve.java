@@ -128,7 +128,7 @@ record ScaledCurve(
               plan.policies().get(index / columns).name(),
               plan.axis().points().get(index % columns).label(),
               value(answer.sides().get(index)),
-              value(answer.larger().get(index))));
+              value(answer.checked().get(index))));
     }
     return new ScaleError(
         answer.sizing().scale(),

@@ -12,7 +12,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Measures the sides of a comparison or curve at one size, and checks them at a larger one. */
+/** Measures the sides of a comparison or curve at one size, and checks them at a second one. */
 final class ScaledStudy {
 
   static final IntPredicate ALL = side -> true;
@@ -50,9 +50,9 @@ final class ScaledStudy {
   /**
    * The results for the full size.
    *
-   * @param larger the sides at the second size; empty if there was none
+   * @param checked the sides at the second size; empty if there was none
    */
-  record Answer(List<Side> sides, List<Side> larger, Sizing sizing) {}
+  record Answer(List<Side> sides, List<Side> checked, Sizing sizing) {}
 
   final Question question;
   private final Runner runner;
@@ -98,20 +98,20 @@ final class ScaledStudy {
       Scales scales,
       List<Pair> pairs,
       List<Side> sides,
-      List<Side> larger,
+      List<Side> checked,
       List<String> known) {
     int seeds = seeds(sides);
     List<Effect> effects = effects(pairs, sides);
     List<Sizing.Check> checks = new ArrayList<>();
-    for (int i = 0; i < pairs.size() && !larger.isEmpty(); i++) {
-      double change = pairs.get(i).effect(larger).change();
+    for (int i = 0; i < pairs.size() && !checked.isEmpty(); i++) {
+      double change = pairs.get(i).effect(checked).change();
       if (Double.isFinite(change) && Double.isFinite(effects.get(i).change())) {
-        checks.add(Sizing.Check.of(pairs.get(i), effects.get(i), seeds, change, seeds(larger)));
+        checks.add(Sizing.Check.of(pairs.get(i), effects.get(i), seeds, change, seeds(checked)));
       }
     }
     List<String> doubts = new ArrayList<>();
     if (!scales.isFull()) {
-      distrust(scales.search(), Stream.concat(sides.stream(), larger.stream()))
+      distrust(scales.search(), Stream.concat(sides.stream(), checked.stream()))
           .ifPresent(doubts::add);
     }
     if (!checks.stream().allMatch(Sizing.Check::holds)) {
@@ -120,13 +120,13 @@ final class ScaledStudy {
     doubts.addAll(known);
     return new Answer(
         sides,
-        larger,
+        checked,
         new Sizing(
             budget,
             scales.search(),
             seeds,
-            larger.isEmpty() ? null : scales.confirmation(),
-            seeds(larger),
+            checked.isEmpty() ? null : scales.confirmation(),
+            seeds(checked),
             checks,
             doubts));
   }
