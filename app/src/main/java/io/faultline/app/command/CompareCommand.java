@@ -234,7 +234,11 @@ public final class CompareCommand implements Callable<Integer> {
       Runner runner = Runner.reportingRefusals(cores.count()).caching(cache);
       if (allowed == null && (scale == null || scale == 1)) {
         try (Progress progress =
-            Progress.of(err, "runs", plan.runs(), () -> Math.min(plan.runs(), runner.progress()))) {
+            Progress.of(
+                err,
+                "runs",
+                plan.runs(),
+                () -> Math.min((double) plan.runs(), runner.progress()))) {
           result = plan.run(runner, distributions, saved);
         }
       } else {

@@ -133,8 +133,7 @@ class RepeatsCampaignTest {
   void publishedTablesGiveTheStoredRecord() throws IOException, InterruptedException {
     Path directory = Path.of(System.getProperty(DIRECTORY, scratch.toString()));
     List<Scored> scored = new ArrayList<>();
-    try (ResultCache cache =
-        ResultCache.at(directory, BuildIdentity.running(), System.out::println)) {
+    try (ResultCache cache = ResultCache.at(directory, BuildIdentity.running(), note -> {})) {
       Runner runner = new Runner().caching(cache);
       for (Pair pair : COLUMNS.stream().flatMap(Column::pairs).toList()) {
         scored.add(pair.score(runner));

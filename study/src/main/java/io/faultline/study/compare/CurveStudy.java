@@ -95,7 +95,7 @@ public final class CurveStudy {
 
   /** The part of {@link #work} that is done. Any thread may ask. */
   public double workDone() {
-    return scales.isFull() ? Math.min(work(), runs.runner().progress()) : workDone.get();
+    return scales.isFull() ? Math.min((double) work(), runs.runner().progress()) : workDone.get();
   }
 
   /** The share of the budget that is spent, or 0 without one. Any thread may ask. */

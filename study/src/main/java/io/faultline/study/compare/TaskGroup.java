@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -31,7 +32,7 @@ record TaskGroup(String name, List<String> tasks, boolean background) {
       List<Integer> both = work.keySet().stream().filter(other.work::containsKey).toList();
       return stem(process).equals(stem(other.process))
           && (!both.isEmpty() || stem(name).equals(stem(other.name)))
-          && both.stream().allMatch(side -> work.get(side).equals(other.work.get(side)));
+          && both.stream().allMatch(side -> Objects.equals(work.get(side), other.work.get(side)));
     }
   }
 
