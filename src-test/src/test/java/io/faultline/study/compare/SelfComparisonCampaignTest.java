@@ -3,6 +3,7 @@ package io.faultline.study.compare;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.config.ExperimentReader;
+import io.faultline.study.grade.Rule;
 import io.faultline.study.runs.Plan;
 import io.faultline.study.runs.Runner;
 import java.util.ArrayList;

@@ -2,6 +2,7 @@ package io.faultline.study.compare;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.faultline.study.grade.Rule;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

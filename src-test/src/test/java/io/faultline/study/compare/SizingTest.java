@@ -2,6 +2,7 @@ package io.faultline.study.compare;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.faultline.study.grade.Rule;
 import java.util.List;
 import java.util.stream.DoubleStream;
 import org.junit.jupiter.api.Test;
