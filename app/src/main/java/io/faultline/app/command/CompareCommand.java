@@ -267,7 +267,9 @@ public final class CompareCommand implements Callable<Integer> {
         variations.stream().map(typed -> Variation.parse(VARY, typed)).toList(),
         patch.patch(),
         baseline,
-        several && seeds == null ? Integer.valueOf(ComparisonPlan.SEEDS_PER_WORKLOAD) : seeds,
+        several && seeds == null && budget.budget() == null
+            ? Integer.valueOf(ComparisonPlan.SEEDS_PER_WORKLOAD)
+            : seeds,
         interleavings,
         metrics);
   }

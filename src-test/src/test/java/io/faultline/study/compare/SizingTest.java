@@ -39,6 +39,17 @@ class SizingTest {
     assertThat(check(change, spread, atSecondSize).holds()).isEqualTo(holds);
   }
 
+  @ParameterizedTest
+  @CsvSource({"Infinity, true", "4, true", "0, false", "-1, false", "NaN, false"})
+  void aRiseFromZeroMustBeARiseAtTheSecondSize(double atSecondSize, boolean holds) {
+    Unit unit = Metrics.unit("pswpout");
+    Effect rise =
+        Effect.between(
+            Sample.of(unit, 0, 0, 0, 0, 0), Sample.of(unit, 500, 501, 502, 503, 504), Rule.COMPARE);
+
+    assertThat(Sizing.Check.holdsInDirection(rise, atSecondSize)).isEqualTo(holds);
+  }
+
   @Test
   void theSentencesLeadWithTheDoubtAndNameTheCheckThatFails() {
     List<Sizing.Check> checks = List.of(check(0.3, 0.001, 0.9), check(0.3, 0.001, 0.01));

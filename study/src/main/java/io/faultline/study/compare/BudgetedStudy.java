@@ -63,14 +63,7 @@ final class BudgetedStudy {
    * @throws ConfigError if the budget gives no answer
    */
   Answer measure(int smallest, boolean mayGrow) throws InterruptedException {
-    stepsOfRun = allowed.steps() / 2 / study.question.combinations().size() / most.interleavings();
-    Pilot pilot = pilot(smallest);
-    if (budget.stoppedRuns() > 0) {
-      throw noAnswer(smallest, true, 0.5);
-    }
-    if (left() < (fewestRounds() - 1) * pilot.cost()) {
-      throw noAnswer(smallest, false, pilot.cost());
-    }
+    Pilot pilot = firstRound(smallest);
     List<Pair> pairs = study.question.pairs(pilot.sides());
     stepsOfRun = (long) (LONGEST_RUN * allowed.steps());
     Search search = new Search(mayGrow ? grown(pilot) : pilot, pairs);
@@ -79,6 +72,27 @@ final class BudgetedStudy {
       throw noAnswer(search.divisor, true, LONGEST_RUN);
     }
     return checked(search, doubts(effects, search));
+  }
+
+  /** Makes the first round, and ends the study unless the fewest rounds fit. */
+  private Pilot firstRound(int divisor) throws InterruptedException {
+    int runs = study.question.combinations().size() * most.interleavings();
+    if (fewestRounds() * budget.shareOfSetup(runs) > USABLE) {
+      throw noAnswer(divisor, true, budget.shareOfSetup(runs));
+    }
+    stepsOfRun = allowed.steps() / 2 / runs;
+    Pilot pilot = pilot(divisor);
+    double spare = left() / fewestRounds() - pilot.cost();
+    if (budget.stoppedRuns() > 0 && spare > 0) {
+      // The sides differ in cost, so the long ones get what the others did not need.
+      stepsOfRun += (long) (spare * allowed.steps() / budget.stoppedRuns());
+      pilot = pilot(divisor);
+    }
+    boolean stopped = pilot.sides().stream().anyMatch(BudgetedStudy::wasStopped);
+    if (stopped || left() < (fewestRounds() - 1) * pilot.cost()) {
+      throw noAnswer(divisor, stopped, pilot.cost());
+    }
+    return pilot;
   }
 
   private Pilot pilot(int divisor) throws InterruptedException {
@@ -220,7 +234,7 @@ final class BudgetedStudy {
                 allowed.typed(),
                 Scales.inWords(divisor),
                 atLeast ? "more than " : "about ",
-                Math.round(100 * costOfRound),
+                atLeast ? (long) (100 * costOfRound) : Math.round(100 * costOfRound),
                 TimeBudget.OPTION,
                 TimeBudget.covering(PLANNED_ROUNDS * costOfRound * allowed.steps()),
                 atLeast ? " or more" : ""));

@@ -1,6 +1,7 @@
 package io.faultline.study.compare;
 
 import io.faultline.config.Experiment;
+import io.faultline.study.grade.Unrecorded;
 import io.faultline.study.output.Block;
 import io.faultline.study.output.Block.Section;
 import io.faultline.study.output.Block.Sentences;
@@ -54,6 +55,14 @@ final class ComparedExperiments {
             "To repeat a row of the chart, save its text as experiment.conf and run this command."
                 + " If the text names a trace or a class that is not bundled, you need that too."));
     blocks.add(new Block.Command(command));
+    if (result.workloads().stream()
+        .flatMap(workload -> workload.sides().stream())
+        .anyMatch(side -> side.unrecorded().contains(Unrecorded.SCALED))) {
+      blocks.add(
+          Sentences.of(
+              "These texts describe the scaled-down machine that was emulated. The times and counts"
+                  + " on this page are for the full size, so those of a repeat are smaller."));
+    }
     long characters = 0;
     int omitted = 0;
     for (WorkloadRuns workload : result.baseFirst()) {

@@ -66,7 +66,10 @@ public record ScaleChoice(@Nullable Integer divisor) {
    * @throws ConfigError if the user asked for a smaller size
    */
   Scales fullFor(String metric, Consumer<String> tell) {
-    String reason = "Faultline does not know how " + metric + " changes with the size";
+    String reason =
+        metric.contains("*")
+            ? metric + " may match a metric that cannot be extrapolated; name each metric instead"
+            : "Faultline does not know how " + metric + " changes with the size";
     if (isRequested()) {
       throw new ConfigError("--scale must be 1, because " + reason);
     }

@@ -103,10 +103,15 @@ final class ScaledStudy {
     int seeds = seeds(sides);
     List<Effect> effects = effects(pairs, sides);
     List<Sizing.Check> checks = new ArrayList<>();
+    boolean holds = true;
     for (int i = 0; i < pairs.size() && !checked.isEmpty(); i++) {
-      double change = pairs.get(i).effect(checked).change();
-      if (Double.isFinite(change) && Double.isFinite(effects.get(i).change())) {
-        checks.add(Sizing.Check.of(pairs.get(i), effects.get(i), seeds, change, seeds(checked)));
+      Pair pair = pairs.get(i);
+      Effect effect = effects.get(i);
+      double change = pair.effect(checked).change();
+      if (Double.isFinite(change) && Double.isFinite(effect.change())) {
+        checks.add(Sizing.Check.of(pair, effect, seeds, change, seeds(checked)));
+      } else if (question.checks(pair.other()) && !Double.isNaN(effect.change())) {
+        holds &= Sizing.Check.holdsInDirection(effect, change);
       }
     }
     List<String> doubts = new ArrayList<>();
@@ -114,7 +119,7 @@ final class ScaledStudy {
       distrust(scales.search(), Stream.concat(sides.stream(), checked.stream()))
           .ifPresent(doubts::add);
     }
-    if (!checks.stream().allMatch(Sizing.Check::holds)) {
+    if (!holds || !checks.stream().allMatch(Sizing.Check::holds)) {
       doubts.add("The verdict depends on the size, so check it with --scale 1.");
     }
     doubts.addAll(known);

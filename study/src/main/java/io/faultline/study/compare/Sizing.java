@@ -50,6 +50,14 @@ public record Sizing(
       return new Check(pair.label(), pair.metric(), change, checkChange, holds);
     }
 
+    /** Whether the verdict holds if a change has no size, as after a rise from 0. */
+    static boolean holdsInDirection(Effect effect, double checkChange) {
+      double margin = SequentialTest.margin(effect);
+      return effect.counts()
+          ? Math.signum(effect.change()) * checkChange > margin
+          : Math.abs(checkChange) <= margin;
+    }
+
     private String inWords() {
       return "the change%s is %s instead of %s"
           .formatted(
@@ -71,7 +79,9 @@ public record Sizing(
   /** What was emulated, what the second size gave, and each doubt. */
   public List<String> sentences() {
     List<String> sentences = new ArrayList<>();
-    doubts.forEach(doubt -> sentences.add("The answer is undecided. " + doubt));
+    for (String doubt : doubts) {
+      sentences.add(sentences.isEmpty() ? "The answer is undecided. " + doubt : doubt);
+    }
     sentences.add(
         "%s %s seeds %s%s."
             .formatted(

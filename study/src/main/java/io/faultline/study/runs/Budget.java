@@ -53,6 +53,11 @@ public final class Budget {
     return (double) spent / total;
   }
 
+  /** The share that so many runs cost even if they emulate nothing. */
+  public double shareOfSetup(int runs) {
+    return (double) runs * SETUP_STEPS / total;
+  }
+
   /** How many runs have exceeded their own budget. */
   public synchronized int stoppedRuns() {
     return stoppedRuns;
