@@ -41,6 +41,16 @@ class UnusualBudgetsTest {
   }
 
   @Test
+  void theSecondSizeIsNotOneThatScaleWouldRefuse() {
+    Typed curve =
+        typed(
+            "curve random --x vm.page-cluster=0,3 --line a:readahead=cluster --line b:readahead=vma"
+                + " --scale 16 --budget 1s");
+
+    assertThat(curve.out()).contains("A check at a second size did not fit").doesNotContain("1/64");
+  }
+
+  @Test
   void aPatternThatCannotBeScaledSaysWhatToTypeInstead() {
     assertThat(typed(RANDOM + "--scale 8 --metric pswp*").err())
         .contains("--scale must be 1, because pswp* may match", "name each metric instead");

@@ -186,6 +186,7 @@ final class BudgetedStudy {
     OptionalInt second =
         IntStream.of(Scales.of(divisor).confirmation(), (divisor + 1) / 2, 4 * divisor)
             .filter(each -> divisor > 1 && search.checkCost(each) < 1 - budget.shareSpent())
+            .filter(this::leavesEnough)
             .findFirst();
     List<Side> checked = List.of();
     if (second.isPresent()) {
@@ -205,6 +206,11 @@ final class BudgetedStudy {
         search.sides,
         checked,
         doubts);
+  }
+
+  private boolean leavesEnough(int divisor) {
+    return study.question.combinations().stream()
+        .allMatch(side -> divisor <= ScaleChoice.mostDivisor(side.experiment()));
   }
 
   private List<String> doubts(List<Effect> effects, Search search) {

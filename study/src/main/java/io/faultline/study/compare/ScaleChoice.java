@@ -46,13 +46,11 @@ public record ScaleChoice(@Nullable Integer divisor) {
       throw new ConfigError("--scale must be at least 1, not " + divisor);
     }
     for (Experiment experiment : experiments) {
-      Footprint footprint = new Footprint(experiment);
-      long pages = Math.min(footprint.pages(), footprint.tightestLimitPages());
-      long most = Math.max(1, pages / LEAST_PAGES);
+      long most = mostDivisor(experiment);
       if (divisor > most) {
         throw new ConfigError(
             "--scale must be at most %s, not %s, so that at least 1 MiB of %s is left"
-                .formatted(most, divisor, Sizes.inWords(pages)));
+                .formatted(most, divisor, Sizes.inWords(pages(experiment))));
       }
     }
     distortions(experiments, divisor)
@@ -95,6 +93,16 @@ public record ScaleChoice(@Nullable Integer divisor) {
               + (forFolios > 1 ? " or less" : ""));
     }
     return reasons;
+  }
+
+  /** The divisor of the smallest size that may be emulated. */
+  static long mostDivisor(Experiment experiment) {
+    return Math.max(1, pages(experiment) / LEAST_PAGES);
+  }
+
+  private static long pages(Experiment experiment) {
+    Footprint footprint = new Footprint(experiment);
+    return Math.min(footprint.pages(), footprint.tightestLimitPages());
   }
 
   private static boolean dependOnAverages(List<Experiment> experiments) {
