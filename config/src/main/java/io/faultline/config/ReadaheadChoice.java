@@ -28,7 +28,7 @@ public final class ReadaheadChoice {
   private static final String MARKING = "marking";
 
   /** The words that stand for an object. */
-  private static final Map<String, ConfigObject> WORDS = words();
+  private static final LinkedHashMap<String, ConfigObject> WORDS = new LinkedHashMap<>(words());
 
   private final Section section;
   private final ReadaheadSpec kernels;

@@ -59,7 +59,7 @@ class HelpTest {
             "  bisect ",
             "  why ",
             "  advise ",
-            "--class-path");
+            "\nOptions:");
   }
 
   @Test

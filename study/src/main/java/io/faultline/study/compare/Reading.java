@@ -41,30 +41,7 @@ public record Reading(
 
   private static final Pattern LEFT = Pattern.compile("leftInMemory\\.(.*)\\.pages");
 
-  /** A run whose kill, if it had one, was for lack of memory. */
-  public Reading(
-      long seed,
-      String interleaving,
-      Map<String, Double> figures,
-      @Nullable String failure,
-      boolean killed,
-      @Nullable LockLimit limit,
-      List<String> leftInMemory,
-      @Nullable HeuristicUse heuristic,
-      @Nullable Long fingerprint) {
-    this(
-        seed,
-        interleaving,
-        figures,
-        failure,
-        ending(failure, killed),
-        limit,
-        leftInMemory,
-        heuristic,
-        fingerprint);
-  }
-
-  /** A run that started as its experiment says. */
+  /** A run that started as its experiment says, and whose kill was for lack of memory. */
   public Reading(
       long seed,
       String interleaving,
@@ -72,7 +49,16 @@ public record Reading(
       @Nullable String failure,
       boolean killed,
       @Nullable LockLimit limit) {
-    this(seed, interleaving, figures, failure, killed, limit, List.of(), null, null);
+    this(
+        seed,
+        interleaving,
+        figures,
+        failure,
+        ending(failure, killed),
+        limit,
+        List.of(),
+        null,
+        null);
   }
 
   /** A run that no lock limits. */

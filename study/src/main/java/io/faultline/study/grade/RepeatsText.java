@@ -97,7 +97,9 @@ final class RepeatsText {
                     .formatted(
                         each.confirmed(),
                         each.verdicts(),
-                        each.outcome() == Outcome.HOLDS ? "directions that held" : "that did not"))
-        .collect(Collectors.joining(", and ", " Published times confirmed ", "."));
+                        each.outcome() == Outcome.HOLDS
+                            ? "directions that held in such repeats"
+                            : "that did not hold"))
+        .collect(Collectors.joining(", but also ", " Published times confirmed ", "."));
   }
 }
