@@ -195,7 +195,7 @@ record SharingText(SharingSummary sharing, Summary run) {
             .left("verdict");
     int seeds = sharing.judgedSeeds();
     if (seeds > 1) {
-      table.left("mean of " + seeds + " seeds").left("range");
+      table.left("mean (" + seeds + " seeds)").left("range");
     }
     for (Effect each : sharing.effects()) {
       List<String> cells = new ArrayList<>();
