@@ -10,6 +10,7 @@ import io.faultline.study.runs.Runner;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
@@ -38,14 +39,14 @@ final class BudgetedStudy {
   private final Sampling most;
 
   /** Changes only between batches. */
-  private volatile long stepsOfRun;
+  private final AtomicLong stepsOfRun = new AtomicLong();
 
   /** A size of which one round has been made, and the share of the budget that it took. */
   private record Pilot(ScaledSides runs, List<Side> sides, double cost) {}
 
   BudgetedStudy(ScaledStudy.Question question, Runner runner, TimeBudget allowed, Sampling most) {
     this.allowed = allowed;
-    this.budget = new Budget(allowed.steps(), run -> stepsOfRun);
+    this.budget = new Budget(allowed.steps(), run -> stepsOfRun.get());
     this.study = new ScaledStudy(question, runner.spending(budget));
     this.most = most;
   }
@@ -65,7 +66,7 @@ final class BudgetedStudy {
   Answer measure(int smallest, boolean mayGrow) throws InterruptedException {
     Pilot pilot = firstRound(smallest);
     List<Pair> pairs = study.question.pairs(pilot.sides());
-    stepsOfRun = (long) (LONGEST_RUN * allowed.steps());
+    stepsOfRun.set((long) (LONGEST_RUN * allowed.steps()));
     Search search = new Search(mayGrow ? grown(pilot) : pilot, pairs);
     List<Effect> effects = SequentialTest.run(search);
     if (search.sides.stream().anyMatch(BudgetedStudy::wasStopped)) {
@@ -80,12 +81,12 @@ final class BudgetedStudy {
     if (fewestRounds() * budget.shareOfSetup(runs) > USABLE) {
       throw noAnswer(divisor, true, budget.shareOfSetup(runs));
     }
-    stepsOfRun = allowed.steps() / 2 / runs;
+    stepsOfRun.set(allowed.steps() / 2 / runs);
     Pilot pilot = pilot(divisor);
     double spare = left() / fewestRounds() - pilot.cost();
     if (budget.stoppedRuns() > 0 && spare > 0) {
       // The sides differ in cost, so the long ones get what the others did not need.
-      stepsOfRun += (long) (spare * allowed.steps() / budget.stoppedRuns());
+      stepsOfRun.addAndGet((long) (spare * allowed.steps() / budget.stoppedRuns()));
       pilot = pilot(divisor);
     }
     boolean stopped = pilot.sides().stream().anyMatch(BudgetedStudy::wasStopped);
