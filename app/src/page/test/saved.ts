@@ -37,9 +37,10 @@ test("a sweep has lines along numbers and bars for categories, and a link brings
     ),
   );
   await open(save("sweep", "results.csv", ["run.point,cluster,kernel,run.seed,pswpout,pswpin", ...rows].join("\n")));
+  // With cluster=0, the change of 10 in 1003 is below the 1 % that a difference needs to count.
   assert.equal(
     await answer(),
-    "With kernel=6.12 instead of 6.8, pswpin is clearly lower in 3 and clearly higher in 0 of 3 comparisons.",
+    "With kernel=6.12 instead of 6.8, pswpin is clearly lower in 2 and clearly higher in 0 of 3 comparisons.",
   );
   assert.equal(await table("pswpin by kernel").locator(".bars-run").count(), 8);
   await page.getByRole("combobox", { name: "Compare along" }).selectOption("cluster");

@@ -92,7 +92,7 @@ class SharingStudyTest {
         .containsOnlyOnce("times slower")
         .contains("the first of " + seeds + " seeds", "assumed workload, " + seeds + " seeds");
     assertThat(tables.document().text())
-        .containsPattern("mean of " + seeds + " seeds +range\n a.scan .* slower to .* slower\n");
+        .containsPattern("mean \\(" + seeds + " seeds\\) +range\n a.scan .* slower to .* slower\n");
   }
 
   @Test
