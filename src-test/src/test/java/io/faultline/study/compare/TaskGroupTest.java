@@ -46,6 +46,33 @@ class TaskGroupTest {
   }
 
   @Test
+  void copiesWithPhasesAreOneGroup() {
+    String phases = "{object=table,pattern=random},{object=table,pattern=sequential}";
+
+    assertThat(names(trap("processes.report.tasks.t={copies=3,phases=[" + phases + "]}")))
+        .contains("report.t-*");
+  }
+
+  @Test
+  void theUnevenPartsOfASplitRegionAreOneGroup() {
+    assertThat(
+            names(
+                trap(
+                    "processes.report.tasks.t={object=table,pattern=sequential,copies=7,split=true}")))
+        .containsExactlyInAnyOrder("backend.*", "report.scan", "report.t-*");
+  }
+
+  @Test
+  void copiesOfAProcessWhoseTasksWaitForEachOtherAreGrouped() {
+    assertThat(
+            names(
+                trap(
+                    "processes.report.copies=2",
+                    "processes.report.tasks.t={object=table,pattern=random,after=scan}")))
+        .containsExactlyInAnyOrder("backend.*", "report-*.scan", "report-*.t");
+  }
+
+  @Test
   void theNumberOfCopiesMayVary() {
     String copies = "processes.backend.tasks.more.copies=";
 

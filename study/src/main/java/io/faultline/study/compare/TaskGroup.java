@@ -2,6 +2,7 @@ package io.faultline.study.compare;
 
 import io.faultline.config.Experiment;
 import io.faultline.config.ProcessSpec;
+import io.faultline.config.TaskLife;
 import io.faultline.config.TaskSpec;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -14,6 +15,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * Tasks that do the same work, in one process or in its copies.
@@ -32,27 +34,59 @@ record TaskGroup(String name, List<String> tasks, boolean background) {
       List<Integer> both = work.keySet().stream().filter(other.work::containsKey).toList();
       return stem(process).equals(stem(other.process))
           && (!both.isEmpty() || stem(name).equals(stem(other.name)))
-          && both.stream().allMatch(side -> Objects.equals(work.get(side), other.work.get(side)));
+          && both.stream().allMatch(side -> on(side).isLike(other.on(side)));
+    }
+
+    private Work on(int side) {
+      return Objects.requireNonNull(work.get(side));
     }
   }
 
   /** What copies have in common. Each has its own seed, and may have its own part of a VMA. */
-  private record Work(boolean background, List<Object> rest) {
+  private record Work(boolean background, List<Object> rest, List<TaskSpec> phases) {
 
     static Work of(ProcessSpec process, TaskSpec task) {
+      TaskLife life = task.life();
       return new Work(
           task.background(),
           List.of(
               process.group(),
-              task.vma(),
-              task.pages(),
-              task.pattern(),
-              task.write(),
-              task.accesses(),
-              task.thinkNanos(),
-              task.burst(),
-              task.target(),
-              task.life()));
+              life.startNanos(),
+              life.after().map(other -> other.replace(process.name() + ".", ".")),
+              life.repeat(),
+              life.warmUp(),
+              task.phases().stream().map(Work::withoutSize).toList()),
+          task.phases().stream().map(TaskLife.Phase::work).toList());
+    }
+
+    private static List<Object> withoutSize(TaskLife.Phase phase) {
+      TaskSpec work = phase.work();
+      return List.of(
+          work.vma(),
+          work.pattern(),
+          work.write(),
+          work.thinkNanos(),
+          work.burst(),
+          work.target(),
+          phase.sleepNanos(),
+          phase.giveBack(),
+          phase.chunks(),
+          phase.advice());
+    }
+
+    boolean isLike(Work other) {
+      return background == other.background
+          && rest.equals(other.rest)
+          && IntStream.range(0, phases.size())
+              .allMatch(i -> isOfOneSize(phases.get(i), other.phases.get(i)));
+    }
+
+    /** The parts of a split region can differ by a page, and so can each pass through them. */
+    private static boolean isOfOneSize(TaskSpec one, TaskSpec other) {
+      return Math.abs(one.pages() - other.pages()) <= 1
+          && (one.accesses() == other.accesses()
+              || (double) one.accesses() / one.pages()
+                  == (double) other.accesses() / other.pages());
     }
   }
 
