@@ -44,7 +44,7 @@ class MachineRepeatsTest {
     assertThat(result.gradeLines(result.workloads().get(0)))
         .singleElement()
         .asString()
-        .startsWith("Not validated: no recording covers this machine. The direction holds");
+        .startsWith("Not validated: no recording covers these CPUs. The direction holds");
   }
 
   @Test

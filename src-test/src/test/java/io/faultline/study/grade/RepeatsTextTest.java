@@ -37,7 +37,7 @@ class RepeatsTextTest {
   void onlyAnAnswerQuotesTheRecord() {
     assertThat(RepeatsText.of(List.of(REVERSES)))
         .containsPattern(
-            "confirmed \\d+ of \\d+ directions that held in such repeats, but also \\d+ of \\d+ that did not hold");
+            "direction in \\d+ of \\d+ cases where it held in such repeats, but also in \\d+ of \\d+ where it did not");
     assertThat(RepeatsText.of(List.of(Repeats.unknown("a=1", 1, "why"))))
         .doesNotContain("confirmed");
   }

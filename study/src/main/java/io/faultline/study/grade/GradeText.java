@@ -6,6 +6,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -38,7 +39,7 @@ public final class GradeText {
     List<String> needs = needs(ofLevel.stream());
     List<String> answered = needs(ofLevel.stream().filter(GradeText::wasRepeated));
     if (!answered.isEmpty() && answered.containsAll(needs)) {
-      return level + ": no recording covers this machine." + repeated;
+      return "%s: no recording covers %s.%s".formatted(level, machine(needs), repeated);
     }
     return "%s: %s. %s%s"
         .formatted(
@@ -52,6 +53,17 @@ public final class GradeText {
                 ? "The direction can be quoted, but the size is an estimate."
                 : String.join(" ", needs),
             repeated);
+  }
+
+  /** Names what is not recorded, because the repeats take the place of these needs. */
+  private static String machine(List<String> needs) {
+    return Stream.of(
+            Map.entry(Unrecorded.CPUS, "these CPUs"),
+            Map.entry(Unrecorded.MEMORY, "over 2 GiB of memory in use"),
+            Map.entry(Unrecorded.SCALED, "a scaled-down machine"))
+        .filter(each -> needs.contains(each.getKey().need()))
+        .map(Map.Entry::getValue)
+        .collect(Collectors.joining(" or "));
   }
 
   private static List<String> needs(Stream<Grade> grades) {

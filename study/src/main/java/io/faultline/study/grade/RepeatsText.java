@@ -98,8 +98,10 @@ final class RepeatsText {
                         each.confirmed(),
                         each.verdicts(),
                         each.outcome() == Outcome.HOLDS
-                            ? "directions that held in such repeats"
-                            : "that did not hold"))
-        .collect(Collectors.joining(", but also ", " Published times confirmed ", "."));
+                            ? "cases where it held in such repeats"
+                            : "where it did not"))
+        .collect(
+            Collectors.joining(
+                ", but also in ", " Published benchmarks had the emulated direction in ", "."));
   }
 }
