@@ -61,7 +61,12 @@ record ComparedRow(String label, String metric, WorkloadRuns runs, @Nullable Tas
       }
       sides.add(
           new Side(
-              side.settings(), side.experiment(), readings, side.refusal(), side.unrecorded()));
+              side.settings(),
+              side.experiment(),
+              readings,
+              side.refusal(),
+              side.unrecorded(),
+              side.shareOfLevel()));
     }
     String what =
         measure.equals(TIME)
