@@ -3,6 +3,7 @@ package io.faultline.actors.memory;
 import akka.actor.typed.ActorRef;
 import io.faultline.config.KernelRule;
 import io.faultline.config.Sizes;
+import io.faultline.protocol.KillCause;
 import io.faultline.protocol.MemoryMessage;
 import io.faultline.protocol.OomMessage;
 import io.faultline.protocol.OomMessage.Invoke;
@@ -161,7 +162,7 @@ final class Shortage {
     } else if (swapIsFull) {
       return "swap was full";
     } else if (isMostlyUnderWriteback(job)) {
-      return "reclaim used up its retries while the pages were still being written to swap";
+      return KillCause.PENDING_WRITES.clause();
     } else if (job.refusedLargeFolio
         && neighbours.zswap() != null
         && pool.ofZram() == 0
@@ -175,7 +176,7 @@ final class Shortage {
     } else if (state.unwritable().fill(job, state.frames())) {
       return "although swap had room, reclaim could not free the unused pages that were read ahead from zswap";
     } else if (job.missedActive) {
-      return "although swap had room, reclaim found no inactive page, and deactivated none because its statistics were out of date";
+      return KillCause.STALE_STATISTICS.clause();
     } else if (atLimit && largest.compressed() > largest.listed()) {
       return "its pages in zswap used " + Sizes.inWords(largest.compressed()) + " of that";
     } else if (largest.protection(job.target()).minPages() > 0) {

@@ -54,7 +54,7 @@ public record Reading(
         interleaving,
         figures,
         failure,
-        ending(failure, killed),
+        killed ? Ending.OUT_OF_MEMORY : failure == null ? Ending.COMPLETED : Ending.FAILED,
         limit,
         List.of(),
         null,
@@ -96,11 +96,7 @@ public record Reading(
   /** A row of a sweep. Its format records a kill only in the message or in the metric. */
   public static Reading stored(
       long seed, String interleaving, Map<String, Double> figures, @Nullable String failure) {
-    boolean killed =
-        (failure != null && failure.startsWith("out of memory"))
-            || figures.getOrDefault(PressureMetrics.KILLS, 0.0) > 0;
-    Ending ending =
-        failure != null && failure.startsWith("SIGBUS") ? Ending.SIGBUS : ending(failure, killed);
+    Ending ending = Ending.stored(failure, figures.getOrDefault(PressureMetrics.KILLS, 0.0) > 0);
     List<String> left = new ArrayList<>();
     figures.forEach(
         (metric, value) -> {
@@ -110,10 +106,6 @@ public record Reading(
         });
     return new Reading(
         seed, interleaving, figures, failure, ending, LockLimit.stored(figures), left, null, null);
-  }
-
-  private static Ending ending(@Nullable String failure, boolean killed) {
-    return killed ? Ending.OUT_OF_MEMORY : failure == null ? Ending.COMPLETED : Ending.FAILED;
   }
 
   /** Whether a process was killed. */

@@ -10,6 +10,7 @@ import io.faultline.config.Lru;
 import io.faultline.config.Release;
 import io.faultline.config.hocon.Section;
 import io.faultline.device.Zram;
+import io.faultline.protocol.KillCause;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -230,8 +231,8 @@ public enum KnownBug {
           run.memory().unwritableScans()
               > (killed ? 0 : LEAST_SCANS * (double) run.vmstat().get(VmstatItem.PGSCAN_ANON));
       case NONFULL_CLUSTERS_FIRST -> ScatteredReader.suspects(run).findAny().isPresent();
-      case PLUG_TESTS_OLDEST, PLUGGED_WRITES -> killedBecause(run, "written to swap");
-      case EMPTY_INACTIVE_LIST -> killedBecause(run, "out of date");
+      case PLUG_TESTS_OLDEST, PLUGGED_WRITES -> killedBecause(run, KillCause.PENDING_WRITES);
+      case EMPTY_INACTIVE_LIST -> killedBecause(run, KillCause.STALE_STATISTICS);
       case REFUSED_LARGE_FOLIOS ->
           killed
               && exposes(run.experiment())
@@ -250,7 +251,7 @@ public enum KnownBug {
     };
   }
 
-  private static boolean killedBecause(MachineReport run, String reason) {
-    return run.killed().stream().anyMatch(victim -> victim.why().endsWith(reason));
+  private static boolean killedBecause(MachineReport run, KillCause cause) {
+    return run.killed().stream().anyMatch(victim -> cause.explains(victim.why()));
   }
 }

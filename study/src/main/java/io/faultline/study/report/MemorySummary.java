@@ -10,7 +10,6 @@ import io.faultline.actors.swap.ZramPool;
 import io.faultline.actors.workload.OomKiller;
 import io.faultline.config.Kernel;
 import io.faultline.config.KernelRule;
-import io.faultline.protocol.OomMessage.Killer;
 import io.faultline.study.output.Figures;
 import io.faultline.study.output.TextTable;
 import java.util.ArrayList;
@@ -76,18 +75,6 @@ public record MemorySummary(
               values.put("incomplete_writebacks", backing.incomplete());
             });
     return values;
-  }
-
-  /** Why the figures of a run cannot stand beside those of others; empty if nobody was killed. */
-  public static Optional<String> firstKill(MachineReport report) {
-    return report.killed().stream()
-        .findFirst()
-        .map(
-            victim ->
-                (victim.killer() == Killer.SIGBUS ? "SIGBUS: " : "out of memory: ")
-                    + victim.process()
-                    + " was killed because "
-                    + victim.why());
   }
 
   /** Who was slowed down, and how much is free if kswapd had to work. */

@@ -5,7 +5,6 @@ import io.faultline.actors.machine.MachineReport;
 import io.faultline.config.ConfigError;
 import io.faultline.config.Experiment;
 import io.faultline.study.output.Failures;
-import io.faultline.study.report.MemorySummary;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -32,9 +31,10 @@ public sealed interface RunResult {
               "an invariant does not hold: " + first.name() + ": " + first.detail());
       return new Failed(report.experiment(), Optional.of(report), cause, violated);
     }
-    return MemorySummary.firstKill(report)
-        .<RunResult>map(kill -> new Killed(report.experiment(), Optional.of(report), kill))
-        .orElseGet(() -> new Completed(report));
+    return report.killed().isEmpty()
+        ? new Completed(report)
+        : new Killed(
+            report.experiment(), Optional.of(report), Ending.problem(report.killed().get(0)));
   }
 
   /** Classifies a run that ended with an exception. */
