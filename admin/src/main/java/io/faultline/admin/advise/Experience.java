@@ -11,6 +11,7 @@ import io.faultline.study.compare.Scales;
 import io.faultline.study.report.SwapTraffic;
 import io.faultline.study.runs.Observation;
 import io.faultline.study.runs.Observation.Pressure;
+import io.faultline.study.runs.Observation.Victim;
 import io.faultline.study.runs.RunResult;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -21,32 +22,28 @@ import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What the processes of a run went through.
  *
- * @param nanos how long each took; of one that runs in the background, a million accesses
- * @param causes figures that may explain it, by their words
+ * @param observed their times, kills and pressure
+ * @param causes figures that may explain those, by their words
  * @param paged whether any page left memory or came back
  * @param messages that it took to emulate
- * @param killed who was killed
- * @param why why the first of them was
- * @param victims by whom and when each of them was killed
+ * @param why why the first victim was killed
  * @param usage the pages of each cgroup at the end
- * @param waits of each process with tasks, by the same names and in the same unit as {@code nanos}
+ * @param waits of each process with tasks, by the same names and in the same unit as its time
  * @param limitedByLock whether a lock limits the run
  * @param swappedOutPages those that went to a swap area or to zswap, or were filled with zeros
  */
 record Experience(
-    Map<String, Double> nanos,
+    Observation observed,
     Map<String, Double> causes,
     boolean paged,
     long messages,
-    List<String> killed,
     String why,
-    Map<String, Death> victims,
     Map<String, Wait> waits,
-    Pressure pressure,
     Map<String, Long> usage,
     Hang hang,
     boolean limitedByLock,
@@ -65,13 +62,9 @@ record Experience(
     }
   }
 
-  /** Who killed a process, and when; before the measured phase, the time is negative. */
-  record Death(Killer killer, long atNanos) {}
-
   static final String MAJOR_FAULTS = "major faults";
 
   static final String REFAULTS = "file pages read again";
-  private static final String OOM_KILLER = Killer.MACHINE.subject();
 
   private static final double MIB = 1 << 20;
 
@@ -84,33 +77,26 @@ record Experience(
     MachineReport report = result.report().orElse(null);
     if (report == null) {
       return new Experience(
-          Map.of(),
+          new Observation(Map.of(), List.of(Victim.named("the machine")), Pressure.NONE),
           Map.of(),
           true,
           0,
-          List.of("the machine"),
           "no process was left to kill",
           Map.of(),
-          Map.of(),
-          Pressure.NONE,
           Map.of(),
           Hang.NONE,
           false,
           0);
     }
-    Observation observed = Observation.of(report);
     return new Experience(
-        observed.nanos(),
+        Observation.of(report),
         causes(report),
         report.vmstat().get(VmstatItem.PGSTEAL_ANON) + report.vmstat().get(VmstatItem.PGSTEAL_FILE)
                 > 0
             || SwapTraffic.in(report.vmstat()::get) > 0,
         report.messages(),
-        observed.killed(),
         report.killed().isEmpty() ? "" : report.killed().get(0).why(),
-        victims(report),
         waits(report),
-        observed.pressure(),
         report.memory().groups().stream()
             .collect(Collectors.toMap(GroupReport::name, GroupReport::currentPages)),
         Hang.of(report),
@@ -121,15 +107,15 @@ record Experience(
   /** What this run stands for on a machine that is so many times as large. */
   Experience times(int factor) {
     return new Experience(
-        changed(nanos, (name, took) -> took * lengthening(name, factor)),
+        new Observation(
+            changed(nanos(), (name, took) -> took * lengthening(name, factor)),
+            observed.victims().stream().map(victim -> victim.times(factor)).toList(),
+            pressure()),
         changed(causes, (name, count) -> count * factor),
         paged,
         messages,
-        killed,
         factor > 1 && why.matches(".*[0-9].*") ? why + " (" + Scales.inWords(factor) + ")" : why,
-        changed(victims, (name, death) -> new Death(death.killer, death.atNanos * factor)),
         changed(waits, (name, wait) -> wait.times(lengthening(name, factor))),
-        pressure,
         changed(usage, (name, pages) -> pages * factor),
         hang,
         limitedByLock,
@@ -145,17 +131,6 @@ record Experience(
     Map<String, T> copy = new LinkedHashMap<>(map);
     copy.replaceAll(change);
     return copy;
-  }
-
-  private static Map<String, Death> victims(MachineReport report) {
-    Map<String, Death> victims = new TreeMap<>();
-    report
-        .killed()
-        .forEach(
-            victim ->
-                victims.putIfAbsent(
-                    victim.process(), new Death(victim.killer(), victim.atNanos())));
-    return victims;
   }
 
   private static Map<String, Wait> waits(MachineReport report) {
@@ -202,24 +177,47 @@ record Experience(
     return causes;
   }
 
+  Map<String, Double> nanos() {
+    return observed.nanos();
+  }
+
+  List<String> killed() {
+    return observed.killed();
+  }
+
+  Pressure pressure() {
+    return observed.pressure();
+  }
+
+  /** The first kill of a process. */
+  Optional<Victim> victim(String process) {
+    return observed.victims().stream().filter(each -> each.process().equals(process)).findFirst();
+  }
+
+  /** The names of those whose first kill was by this killer, sorted. */
+  Stream<String> killedBy(Killer killer) {
+    return killed().stream()
+        .distinct()
+        .sorted()
+        .filter(name -> victim(name).orElseThrow().killer() == killer);
+  }
+
   /** Who killed a process, as the subject of a sentence. */
   String killer(String process) {
-    return Optional.ofNullable(victims.get(process))
-        .map(victim -> victim.killer().subject())
-        .orElse(OOM_KILLER);
+    return victim(process).map(Victim::killer).orElse(Killer.MACHINE).subject();
   }
 
   /** When a process was killed; negative in the setup phase. */
   double killedAtNanos(String process) {
-    return Optional.ofNullable(victims.get(process)).map(Death::atNanos).orElse(0L);
+    return victim(process).map(Victim::atNanos).orElse(0L);
   }
 
   /** Why the first process was killed, as a sentence. */
   String cause() {
-    String killer = killer(killed.get(0));
-    return (killer.equals(OOM_KILLER)
+    Killer killer = observed.victims().get(0).killer();
+    return (killer == null || killer.isKernel()
             ? "The OOM killer ran"
-            : "The first kill was by " + killer + ",")
+            : "The first kill was by " + killer.subject() + ",")
         + " because "
         + why
         + ".";

@@ -134,8 +134,7 @@ public record Goal(Kind kind, String process, Predicate<String> counts, List<Str
     }
     long finished = Math.round(end);
     return !isDefeated(run)
-        && run.victims().values().stream()
-            .anyMatch(victim -> victim.killer() == Killer.MACHINE && victim.atNanos() > finished);
+        && run.killedBy(Killer.MACHINE).anyMatch(name -> run.killedAtNanos(name) > finished);
   }
 
   /** The error that a gain must exceed, given that of elapsed times. */

@@ -33,10 +33,8 @@ record LongerRun(Trials trials) {
     // A list that runs empty within a shorter period also does so within the real one.
     long flushNanos = Math.min(period, times * nanos / PERIODS);
     Experience run = trials.prolonged(setting, times, flushNanos);
-    for (Map.Entry<String, Experience.Death> victim : run.victims().entrySet()) {
-      String name = victim.getKey();
-      if (victim.getValue().killer() == Killer.CGROUP
-          && !usual.killed().contains(name)
+    for (String name : run.killedBy(Killer.CGROUP).toList()) {
+      if (!usual.killed().contains(name)
           && !trials.prolonged(Map.of(), times, flushNanos).killed().contains(name)) {
         return Optional.of(run.killer(name) + " kills " + name + " in a longer run");
       }

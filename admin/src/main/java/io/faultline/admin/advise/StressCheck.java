@@ -4,6 +4,7 @@ import io.faultline.admin.advise.StressReport.Failure;
 import io.faultline.config.Experiment;
 import io.faultline.config.Footprint;
 import io.faultline.config.SwapAreaSpec;
+import io.faultline.protocol.OomMessage.Killer;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -183,12 +184,11 @@ final class StressCheck {
     List<String> lost = new ArrayList<>(current.killed());
     lost.addAll(current.hang().throttled());
     for (String name : run.killed()) {
-      Experience.Death death = run.victims().get(name);
-      if (death == null) {
+      Killer killer = run.victim(name).orElseThrow().killer();
+      if (killer == null) {
         return Optional.of("the machine runs out of memory");
       }
-      boolean intended =
-          goal.sacrifices(name) && !death.killer().isKernel() && announced.contains(name);
+      boolean intended = goal.sacrifices(name) && !killer.isKernel() && announced.contains(name);
       if (!lost.contains(name) && !intended) {
         return Optional.of(run.killer(name) + " kills " + name);
       }

@@ -13,6 +13,7 @@ import io.faultline.protocol.OomMessage.Killer;
 import io.faultline.study.compare.Scales;
 import io.faultline.study.runs.CheckedReplays;
 import io.faultline.study.runs.Observation;
+import io.faultline.study.runs.Observation.Victim;
 import io.faultline.study.runs.Runner;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +26,7 @@ import org.junit.jupiter.api.Test;
 class StressCheckTest {
 
   private static final Goal RESPONSIVE = new Goal(Goal.Kind.RESPONSIVE, "p", "p"::equals);
-  private static final Experience CALM = run(1e9, Map.of(), Hang.NONE);
+  private static final Experience CALM = run(1e9, List.of(), Hang.NONE);
 
   private static Trials trials(Goal goal, Scales scales, String more) {
     return new Trials(
@@ -44,17 +45,14 @@ class StressCheckTest {
     return Map.of(MachineKnob.COMPRESSION, "zram with lz4", MachineKnob.SIZE, percent);
   }
 
-  private static Experience run(double nanosOfQ, Map<String, Experience.Death> victims, Hang hang) {
+  private static Experience run(double nanosOfQ, List<Victim> victims, Hang hang) {
     return new Experience(
-        Map.of("p", 1e9, "q", nanosOfQ),
+        new Observation(Map.of("p", 1e9, "q", nanosOfQ), victims, Observation.Pressure.NONE),
         Map.of(),
         true,
         0,
-        List.copyOf(victims.keySet()),
         "",
-        victims,
         Map.of(),
-        Observation.Pressure.NONE,
         Map.of(),
         hang,
         false,
@@ -62,7 +60,7 @@ class StressCheckTest {
   }
 
   private static Experience killing(String name, Killer killer) {
-    return run(1e9, Map.of(name, new Experience.Death(killer, 0)), Hang.NONE);
+    return run(1e9, List.of(new Victim(name, 0L, killer, "")), Hang.NONE);
   }
 
   @Tag("integration")
@@ -154,7 +152,7 @@ class StressCheckTest {
             StressCheck.harm(
                 Goal.FASTEST,
                 CALM,
-                run(1e9, Map.of(), new Hang(405.0 / 464, List.of())),
+                run(1e9, List.of(), new Hang(405.0 / 464, List.of())),
                 List.of()))
         .contains("zram fills 87 % of memory, which can hang a real machine");
   }
@@ -174,8 +172,8 @@ class StressCheckTest {
 
   @Test
   void anotherProcessMayBeSlowedButHaltedOnlyIfItIsLostAnyway() {
-    Experience slow = run(20e9, Map.of(), Hang.NONE);
-    Experience halted = run(20e9, Map.of(), new Hang(0, List.of("q")));
+    Experience slow = run(20e9, List.of(), Hang.NONE);
+    Experience halted = run(20e9, List.of(), new Hang(0, List.of("q")));
     assertThat(StressCheck.harm(RESPONSIVE, CALM, slow, List.of())).isEmpty();
     assertThat(StressCheck.harm(Goal.FASTEST, CALM, slow, List.of())).isPresent();
     assertThat(StressCheck.harm(RESPONSIVE, CALM, halted, List.of())).isPresent();

@@ -45,6 +45,11 @@ public record Observation(Map<String, Double> nanos, List<Victim> victims, Press
       return new Victim(process, null, null, "");
     }
 
+    /** The same in a run that takes so many times as long. */
+    public Victim times(int factor) {
+      return atNanos == null ? this : new Victim(process, atNanos * factor, killer, cgroup);
+    }
+
     /** Drops the time of a kill in the setup phase, which a recording does not have. */
     public Victim asRecorded() {
       return atNanos != null && atNanos < 0 ? new Victim(process, null, killer, cgroup) : this;
