@@ -20,10 +20,13 @@ record Assumptions(String machine, String workload) {
   private static final int MOST_NAMED = 6;
 
   static Assumptions of(Experiment experiment) {
-    return new Assumptions(machine(experiment), workload(experiment));
+    String pages =
+        "pages that zstd compresses " + experiment.machine().compressionRatio() + " to 1";
+    return new Assumptions(machineOf(experiment) + ", " + pages, workload(experiment));
   }
 
-  private static String machine(Experiment experiment) {
+  /** The machine without the contents of its pages. */
+  static String machineOf(Experiment experiment) {
     MachineSpec machine = experiment.machine();
     List<String> parts = new ArrayList<>();
     parts.add("Linux " + experiment.kernel().release());
@@ -39,7 +42,6 @@ record Assumptions(String machine, String workload) {
       parts.add("no swap");
     }
     experiment.zswap().ifPresent(zswap -> parts.add(MachineKnob.COMPRESSION.in(experiment)));
-    parts.add("pages that zstd compresses " + machine.compressionRatio() + " to 1");
     return String.join(", ", parts);
   }
 

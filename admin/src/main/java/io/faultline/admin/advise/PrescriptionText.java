@@ -134,7 +134,7 @@ record PrescriptionText(Diagnosis diagnosis, Prescription found) {
   private List<String> basis() {
     Verdict verdict = found.verdict();
     List<String> said = new ArrayList<>();
-    said.add(new VerdictText(verdict).machine().replaceFirst(", pages that zstd .*", "."));
+    said.add("Assumed machine: " + Assumptions.machineOf(found.example().baseline().stated) + ".");
     for (Suspect suspect : found.suspects()) {
       said.add("Assumed workload: " + suspect.variant().description() + ".");
     }

@@ -81,27 +81,28 @@ record VerdictText(Verdict verdict, List<String> alreadySaid) {
     }
     List<String> said = new ArrayList<>();
     if (!verdict.killedNow().isEmpty()) {
-      said.add("With the current settings, " + kills(verdict.pressure().now().kills()) + ".");
+      said.add(
+          "With the current settings, " + kills(verdict.pressure().now().kills(), " kills ") + ".");
     }
     if (!verdict.killedNow().isEmpty() && !verdict.set().isEmpty()) {
       said.add(
           verdict.killedThen().isEmpty()
               ? "With the recommendation, every process completes."
               : "With the recommendation, "
-                  + kills(verdict.pressure().advised().kills())
-                      .replaceFirst(" kills ", " still kills ")
+                  + kills(verdict.pressure().advised().kills(), " still kills ")
                   + ".");
     }
     return said;
   }
 
   /** Such as "the OOM killer kills a, b and systemd-oomd kills c". */
-  private static String kills(List<Kill> kills) {
+  private static String kills(List<Kill> kills, String firstVerb) {
     Map<String, String> victims = new LinkedHashMap<>();
     kills.forEach(kill -> victims.merge(kill.by(), kill.process(), (a, b) -> a + ", " + b));
-    return victims.entrySet().stream()
-        .map(each -> each.getKey() + " kills " + each.getValue())
-        .collect(Collectors.joining(" and "));
+    List<String> parts = new ArrayList<>();
+    victims.forEach(
+        (by, names) -> parts.add(by + (parts.isEmpty() ? firstVerb : " kills ") + names));
+    return String.join(" and ", parts);
   }
 
   private List<String> answer() {

@@ -90,7 +90,7 @@ public final class Wording {
 
   /** The same at the start of a sentence. */
   static String subject(Figures cgroup) {
-    return name(cgroup).replaceFirst("^the cgroup$", "The cgroup");
+    return cgroup.reading().cgroup().equals(".") ? "The cgroup" : name(cgroup);
   }
 
   static String rates(Figures figures) {

@@ -94,22 +94,13 @@ final class Inquiry implements Jobs.Job {
             posted.aim(),
             ScaleChoice.AUTOMATIC);
     if (!triage.assumesWorkload()) {
-      check(triage.consultation().largestRun());
+      limits.check(triage.consultation().largestRun(), "advise");
     }
   }
 
   static boolean isAboutCapture(Posted posted, Folders folders) {
     String source = Choice.source(Objects.requireNonNullElse(posted.source(), ""), folders);
     return !source.isEmpty() && CaptureExperiment.isIn(Choice.reader(source, folders));
-  }
-
-  private void check(Experiment run) {
-    try {
-      limits.check(run);
-    } catch (Refusal refusal) {
-      String why = String.valueOf(refusal.getMessage());
-      throw new Refusal(refusal.status, why.replace("faultline run", "faultline advise"));
-    }
   }
 
   Preview preview() {
@@ -158,7 +149,7 @@ final class Inquiry implements Jobs.Job {
   /** A larger load or more swap can exceed a limit that the question itself keeps. */
   private void admit(Experiment run) {
     try {
-      check(run);
+      limits.check(run, "advise");
     } catch (Refusal refusal) {
       throw new ConfigError(String.valueOf(refusal.getMessage()));
     }

@@ -37,6 +37,11 @@ record Limits(int runs, long accesses) {
   }
 
   void check(Experiment experiment) {
+    check(experiment, "run");
+  }
+
+  /** Refuses a run that is too large, and names the command that has no such limit. */
+  void check(Experiment experiment, String command) {
     if (experiment.interleaving() instanceof Interleaving.Parallel) {
       throw new Refusal(
           Refusal.WRONG,
@@ -59,22 +64,17 @@ record Limits(int runs, long accesses) {
       pages += (long) build.jobs() * build.mostPages();
       tasks += build.jobs();
     }
-    atMost(accesses, experiment.totalAccesses(), "accesses (--max-accesses)");
-    atMost(PAGES, pages, "pages of VMAs, files and swap");
-    atMost(TASKS, tasks, "tasks");
+    atMost(accesses, experiment.totalAccesses(), "accesses (--max-accesses)", command);
+    atMost(PAGES, pages, "pages of VMAs, files and swap", command);
+    atMost(TASKS, tasks, "tasks", command);
   }
 
-  private static void atMost(long most, long asked, String what) {
+  private static void atMost(long most, long asked, String what, String command) {
     if (asked > most) {
       throw new Refusal(
           Refusal.TOO_LARGE,
-          "the web UI allows at most "
-              + most
-              + " "
-              + what
-              + " per run, but this run has "
-              + asked
-              + "; use 'faultline run' instead");
+          "the web UI allows at most %s %s per run, but this run has %s; use 'faultline %s' instead"
+              .formatted(most, what, asked, command));
     }
   }
 }

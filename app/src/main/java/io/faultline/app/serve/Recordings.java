@@ -36,12 +36,7 @@ final class Recordings {
               .formatted(MOST_RUNS, recording.runs().size()));
     }
     StepwiseValidation validation = new StepwiseValidation(directory, recording, folders::guard);
-    try {
-      validation.experiments().forEach(limits::check);
-    } catch (Refusal refusal) {
-      String why = String.valueOf(refusal.getMessage());
-      throw new Refusal(refusal.status, why.replace("faultline run", "faultline validate"));
-    }
+    validation.experiments().forEach(run -> limits.check(run, "validate"));
     return progress -> {
       try {
         return validation.run(progress);

@@ -51,13 +51,18 @@ public final class ElapsedTime {
 
   /** One of those metrics in words. */
   static String described(String metric) {
+    return "the time of " + timed(metric);
+  }
+
+  /** What one of those metrics times, with its name. */
+  static String timed(String metric) {
     String what =
         OF_SWAPOFF.test(metric)
             ? "swapoff"
             : OF_BUILD.test(metric)
                 ? "build"
                 : metric.equals(OF_CAPTURE) ? "swap-ins of all threads" : "slowest task";
-    return "the time of the " + what + " (" + metric + ")";
+    return "the " + what + " (" + metric + ")";
   }
 
   /** What one of those metrics times, as the subject of a sentence. */

@@ -249,8 +249,9 @@ final class PatchFindings {
       String workloads =
           rows.stream().map(Row::workload).distinct().collect(Collectors.joining(", "));
       lines.add(
-          (lines.isEmpty() ? "The time is " : "On " + workloads + ", it is ")
-              + ElapsedTime.described(rows.get(0).metric()).replaceFirst("^the time", "that")
+          (lines.isEmpty() ? "The time is" : "On " + workloads + ", it is")
+              + " that of "
+              + ElapsedTime.timed(rows.get(0).metric())
               + ".");
     }
     return lines;
