@@ -273,11 +273,7 @@ public final class Consultation {
     AtomicLong done = new AtomicLong();
     Headroom headroom;
     try (StudyListener.Count count =
-        follower.count(
-            "loads",
-            USUAL_LOADS,
-            () -> Math.min(USUAL_LOADS - 1, done.get()),
-            () -> " (the total is an estimate)")) {
+        follower.countAbout("loads", USUAL_LOADS, () -> done.get() + runner.underWay())) {
       headroom =
           Headroom.of(
               stated,
@@ -317,15 +313,7 @@ public final class Consultation {
     int checked = seeds != null ? seeds : scales.isFull() ? USUAL_SEEDS : SCALED_SEEDS;
     long total =
         USUAL_RUNS + (scales.isFull() ? 0 : (long) scales.weight() * USUAL_FINALISTS * checked);
-    try (StudyListener.Count count =
-        follower.count(
-            "runs",
-            total,
-            () -> Math.min(total - 1, trials.progress()),
-            () ->
-                trials.progress() < total
-                    ? " (the total is an estimate)"
-                    : " (past the estimate: " + trials.progress() + " runs so far)")) {
+    try (StudyListener.Count count = follower.countAbout("runs", total, trials::progress)) {
       if (hasInferredWorkload() && goal.kind() != Goal.Kind.SMALL) {
         SnapshotRange range = new SnapshotRange(subject, trials, runner);
         Verdict found = adviser(trials, units, strain, checked).heeding(range).verdict();

@@ -2,6 +2,7 @@ package io.faultline.admin.advise;
 
 import io.faultline.study.runs.StudyListener;
 import java.util.List;
+import java.util.function.DoubleSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +26,15 @@ public interface Follower extends StudyListener {
     Stage(String words) {
       this.words = words;
     }
+  }
+
+  /** Counts work that may go beyond its usual total. */
+  default Count countAbout(String what, long usual, DoubleSupplier done) {
+    return count(
+        what,
+        usual,
+        done,
+        () -> done.getAsDouble() < usual ? " (the total is an estimate)" : " (past the estimate)");
   }
 
   default void reach(Stage stage) {}

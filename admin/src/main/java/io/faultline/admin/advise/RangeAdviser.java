@@ -73,12 +73,7 @@ final class RangeAdviser {
   Optional<Prescription> advice(Runner runner, Follower follower, int seeds)
       throws InterruptedException {
     int usual = workloads.symptom().needsRoom() ? RUNS_FOR_ROOM : RUNS_FOR_SPEED;
-    try (StudyListener.Count count =
-        follower.count(
-            "runs",
-            usual,
-            () -> Math.min(usual - 1, runner.progress()),
-            () -> " (the total is an estimate)")) {
+    try (StudyListener.Count count = follower.countAbout("runs", usual, runner::progress)) {
       follower.reach(Stage.FIT);
       for (Symptom symptom : symptoms()) {
         List<Suspect> suspects = new ArrayList<>();

@@ -60,7 +60,7 @@ public final class SearchProgress implements Follower {
         new Standing(
             List.copyOf(stages),
             runner.runsDone(),
-            (double) (long) done.getAsDouble() / total,
+            (double) Math.min(total - 1, (long) done.getAsDouble()) / total,
             best,
             change,
             List.copyOf(notes)));

@@ -59,6 +59,11 @@ final class Trials {
   private final ScaledRuns<Experience> runs;
   private final @Nullable Trials larger;
   private final AtomicLong done = new AtomicLong();
+  private final Runner runner;
+
+  /** Whether the runs under way have this size, because the other trials share the runner. */
+  private volatile boolean awaiting;
+
   private final ExperimentReader reader;
   private @Nullable Experience current;
   private Set<String> doomed = Set.of();
@@ -78,6 +83,7 @@ final class Trials {
       ExperimentReader reader, Runner runner, Goal goal, Host host, Scales scales, int divisor) {
     this.scales = scales;
     this.divisor = divisor;
+    this.runner = runner;
     this.runs = new ScaledRuns<>(runner, divisor, batch -> runner.enqueue(batch, this::experience));
     this.larger =
         divisor == scales.confirmation()
@@ -94,9 +100,11 @@ final class Trials {
     return larger == null ? this : larger;
   }
 
-  /** The runs that have ended, weighted by their size. Any thread may ask. */
-  long progress() {
-    return done.get() + (larger == null ? 0 : scales.weight() * larger.progress());
+  /** The runs so far, with fractions, weighted by their size. Any thread may ask. */
+  double progress() {
+    return done.get()
+        + (awaiting ? runner.underWay() : 0)
+        + (larger == null ? 0 : scales.weight() * larger.progress());
   }
 
   /** Runs the current settings. From then on, a kill that they have too adds nothing to a cost. */
@@ -309,17 +317,25 @@ final class Trials {
 
   private List<List<Experience>> emulate(List<Experiment> experiments, int firstSeed, int seeds)
       throws InterruptedException {
-    List<Experience> all =
-        runs.get(
-            experiments.stream().flatMap(each -> seeded(each, firstSeed, seeds).stream()).toList());
-    return IntStream.range(0, experiments.size())
-        .mapToObj(i -> all.subList(i * seeds, (i + 1) * seeds))
-        .toList();
+    awaiting = true;
+    try {
+      List<Experience> all =
+          runs.get(
+              experiments.stream()
+                  .flatMap(each -> seeded(each, firstSeed, seeds).stream())
+                  .toList());
+      return IntStream.range(0, experiments.size())
+          .mapToObj(i -> all.subList(i * seeds, (i + 1) * seeds))
+          .toList();
+    } finally {
+      awaiting = false;
+    }
   }
 
   private Experience experience(RunResult result) {
+    Experience experience = Experience.of(result).times(divisor);
     done.incrementAndGet();
-    return Experience.of(result).times(divisor);
+    return experience;
   }
 
   double[] costs(List<Experience> runs) {

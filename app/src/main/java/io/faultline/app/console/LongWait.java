@@ -17,6 +17,11 @@ public final class LongWait {
   private static final String BUDGET = "--budget";
   private static final String SCALE = "--scale";
   private static final String SEEDS = "--seeds";
+  private static final String PART = "--part";
+  private static final String JOIN = "--join";
+
+  /** With one of these, the user has already bounded or divided the work. */
+  private static final List<String> ENOUGH = List.of(BUDGET, PART, JOIN);
 
   private static final Map<String, List<String>> OPTIONS =
       Map.of(
@@ -28,6 +33,7 @@ public final class LongWait {
           "reproduce", List.of(SCALE),
           "calibrate", List.of(SCALE),
           "search", List.of("--workloads", SEEDS),
+          "sweep", List.of(PART, JOIN),
           "validate", List.of("--rows"));
 
   private static volatile LongWait ofProcess = new LongWait(List.of());
@@ -48,13 +54,13 @@ public final class LongWait {
     return ofProcess;
   }
 
-  /** Leaves out the options that were given, and all of them if a budget bounds the time. */
+  /** Leaves out the options that were given, and all of them after one of {@link #ENOUGH}. */
   static LongWait of(ParseResult command) {
     return new LongWait(
         OPTIONS.getOrDefault(command.commandSpec().name(), List.of()).stream()
             .filter(option -> command.commandSpec().findOption(option) != null)
             .filter(option -> !command.hasMatchedOption(option))
-            .filter(option -> !command.hasMatchedOption(BUDGET))
+            .filter(option -> ENOUGH.stream().noneMatch(command::hasMatchedOption))
             .toList());
   }
 
@@ -84,6 +90,8 @@ public final class LongWait {
     return switch (option) {
       case BUDGET -> BUDGET + " 2m";
       case SCALE -> SCALE + " " + (scale.isPresent() ? String.valueOf(scale.getAsInt()) : "N");
+      case PART -> "several machines with " + PART;
+      case JOIN -> JOIN;
       default -> "fewer " + option;
     };
   }

@@ -42,6 +42,8 @@ final class Pace {
    */
   private static final long MANY = 10_000;
 
+  private static final double HIGHEST_SHARE = 0.999;
+
   private record Seen(long elapsedNanos, double count) {
 
     double rateSince(Seen earlier) {
@@ -77,16 +79,24 @@ final class Pace {
     recent.add(start);
   }
 
-  /** How far it is, given how many are done after so long. The count may include fractions. */
-  String after(long elapsedNanos, double count) {
+  /**
+   * How far it is, given how many are done after so long. The count may include fractions. It never
+   * says 100 %, because the work has not ended while it is asked.
+   */
+  String after(long elapsedNanos, double reported) {
+    // A run that has just ended may be missing from both the whole runs and the fractions.
+    double count = Math.max(reported, last.count);
     if (count == 0) {
       return total <= 1 ? "working" : "preparing " + total + " " + what;
     }
-    if (total == 0) {
+    see(new Seen(elapsedNanos, count));
+    if (total == 0 || count >= total + 1) {
       return (long) count + " " + what;
     }
-    see(new Seen(elapsedNanos, count));
-    double share = count / total;
+    if (count >= total) {
+      return "finishing";
+    }
+    double share = Math.min(HIGHEST_SHARE, count / total);
     String done =
         (share < 0.01 ? Figures.finePercent(share) : Figures.percent(share))
             + (total == 1 ? " done" : " of " + total + " " + what);

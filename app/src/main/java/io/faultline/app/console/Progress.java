@@ -35,10 +35,13 @@ public final class Progress implements AutoCloseable {
 
   private final boolean onTerminal;
   private final PrintWriter err;
-  private final Pace pace;
+  private final LongSupplier cpuNanos;
   private final Work work;
   private final LongWait longWait;
   private final ScheduledExecutorService ticker;
+  private Pace pace;
+  private String step = "";
+  private long stepBegan;
   private long nextLine = FIRST_LINE_NANOS;
   private String lastLine = "";
   private boolean shown;
@@ -47,9 +50,19 @@ public final class Progress implements AutoCloseable {
    * What is reported on.
    *
    * @param scale a value of {@code --scale} that suits it, if one is known
+   * @param step is empty at first; with each new name, {@code done} counts from 0 again
    */
   record Work(
-      String what, long total, DoubleSupplier done, Supplier<String> note, OptionalInt scale) {
+      String what,
+      long total,
+      DoubleSupplier done,
+      Supplier<String> note,
+      OptionalInt scale,
+      Supplier<String> step) {
+
+    Work(String what, long total, DoubleSupplier done, Supplier<String> note, OptionalInt scale) {
+      this(what, total, done, note, scale, () -> "");
+    }
 
     String inWords() {
       return total == 1 ? "this" : total + " " + what;
@@ -61,6 +74,7 @@ public final class Progress implements AutoCloseable {
     this.err = err;
     this.onTerminal = onTerminal;
     this.pace = new Pace(work.what, work.total, work.done.getAsDouble(), cpuNanos);
+    this.cpuNanos = cpuNanos;
     this.work = work;
     this.longWait = longWait;
     this.ticker =
@@ -121,7 +135,9 @@ public final class Progress implements AutoCloseable {
    */
   public static Progress of(PrintWriter err, SingleRun run, OptionalInt scale) {
     return start(
-        err, new Work("runs", 1, run::share, run::progressNote, scale), LongWait.current());
+        err,
+        new Work("runs", 1, run::share, run::progressNote, scale, run::step),
+        LongWait.current());
   }
 
   @SuppressWarnings("FutureReturnValueIgnored") // a line that is not shown fails no run
@@ -167,7 +183,16 @@ public final class Progress implements AutoCloseable {
     if (ticker.isShutdown()) {
       return;
     }
-    String line = pace.after(elapsed, work.done.getAsDouble()) + work.note.get();
+    String present = work.step.get();
+    if (!present.equals(step)) {
+      step = present;
+      stepBegan = elapsed;
+      pace = new Pace(work.what, work.total, 0, cpuNanos);
+    }
+    String line =
+        (step.isEmpty() ? "" : step + ": ")
+            + pace.after(elapsed - stepBegan, work.done.getAsDouble())
+            + work.note.get();
     pace.left()
         .flatMap(left -> longWait.sentence(work.inWords(), elapsed, left, work.scale))
         .ifPresent(sentence -> tell(err, onTerminal, sentence));

@@ -141,7 +141,7 @@ record PartRun(
 
   /** Returns false if it is interrupted. */
   private boolean runRest(
-      PointRunner runner, SweepPlan plan, PartFile file, Interruption interruption)
+      PointEmulation runner, SweepPlan plan, PartFile file, Interruption interruption)
       throws InterruptedException, IOException {
     int[] left = part.points(plan.points()).filter(point -> !file.isDone(point)).toArray();
     AtomicInteger next = new AtomicInteger();
@@ -162,7 +162,11 @@ record PartRun(
             .toArray(CompletableFuture<?>[]::new);
     CompletableFuture<Void> all = CompletableFuture.allOf(cores);
     try (Progress unused =
-        Progress.of(commandLine.getErr(), "runs", part.size(plan.points()), file::done)) {
+        Progress.of(
+            commandLine.getErr(),
+            "runs",
+            part.size(plan.points()),
+            () -> file.done() + runner.underWay())) {
       while (!all.isDone()) {
         // After a failed write, the runs of the other cores could not be stored either.
         Arrays.stream(cores)

@@ -217,7 +217,8 @@ public final class SweepCommand implements Callable<Integer> {
       long pause = connection.isRemote() ? REMOTE_EVERY_MILLIS : EVERY_MILLIS;
       try (StatusFile file = new StatusFile(directory.file(SweepDirectory.STATUS));
           SweepProgress progress =
-              new SweepProgress(err, submitted(plan, before), connection.isRemote())) {
+              new SweepProgress(
+                  err, submitted(plan, before), connection.isRemote(), connection::underWay)) {
         do {
           connection.status(plan).ifPresentOrElse(progress::update, progress::silent);
           status = progress.status();

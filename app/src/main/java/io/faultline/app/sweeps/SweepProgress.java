@@ -6,6 +6,7 @@ import io.faultline.sweep.SweepStatus;
 import java.io.PrintWriter;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.function.DoubleSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Tells the submitter how far a sweep is. While nothing can run, it says why instead. */
@@ -13,12 +14,14 @@ final class SweepProgress implements AutoCloseable {
 
   private final PrintWriter err;
   private final boolean remote;
+  private final DoubleSupplier underWay;
   private final Set<SweepStatus.Unfit> named = new HashSet<>();
   private volatile SweepStatus status;
   private @Nullable Progress progress;
   private String awaited = "";
 
-  SweepProgress(PrintWriter err, SweepStatus first, boolean remote) {
+  SweepProgress(PrintWriter err, SweepStatus first, boolean remote, DoubleSupplier underWay) {
+    this.underWay = underWay;
     this.err = err;
     this.remote = remote;
     this.status = first;
@@ -64,7 +67,8 @@ final class SweepProgress implements AutoCloseable {
   }
 
   private Progress start() {
-    return Progress.of(err, "runs", status.points(), () -> status.done(), this::failures);
+    return Progress.of(
+        err, "runs", status.points(), () -> status.done() + underWay.getAsDouble(), this::failures);
   }
 
   private String failures() {

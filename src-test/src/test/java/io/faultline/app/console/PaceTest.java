@@ -69,6 +69,21 @@ class PaceTest {
   }
 
   @Test
+  void workThatHasNotEndedIsNeverAtAHundredPercent() {
+    assertThat(pace.after(SECOND, 99.99)).isEqualTo("99.9 % of 100 runs");
+    assertThat(pace.after(5 * SECOND, 100)).isEqualTo("finishing");
+    assertThat(pace.after(9 * SECOND, 130.5)).isEqualTo("130 runs");
+    assertThat(pace.left()).isEmpty();
+  }
+
+  @Test
+  void aRunThatHasEndedButIsNotCountedYetDoesNotLowerTheShare() {
+    pace.after(SECOND, 3.9);
+
+    assertThat(pace.after(2 * SECOND, 3)).isEqualTo("3.9 % of 100 runs");
+  }
+
+  @Test
   void theSetupPhaseIsNoPartOfTheRate() {
     Pace accesses = new Pace("accesses", 101_000, 0, () -> cpuNanos);
     accesses.after(59 * SECOND, 0);

@@ -17,6 +17,7 @@ class ProgressTest {
   private static final long SECOND = 1_000_000_000;
 
   private double done;
+  private String step = "";
 
   /** The lines of the first 20 seconds of work that proceeds evenly. */
   private List<String> lines(boolean onTerminal, long total, int seconds, LongWait wait) {
@@ -53,6 +54,28 @@ class ProgressTest {
   }
 
   @Test
+  void aControlRunHasItsOwnShareAndEstimate() {
+    StringWriter err = new StringWriter();
+    Progress.Work work =
+        new Progress.Work("runs", 1, () -> done, () -> "", OptionalInt.empty(), () -> step);
+    try (Progress progress =
+        new Progress(
+            new PrintWriter(err), true, work, new LongWait(List.of()), () -> 60 * SECOND)) {
+      done = 1;
+      progress.show(10 * SECOND);
+      step = "control run 1";
+      for (int second = 0; second <= 4; second++) {
+        done = second / 10.0;
+        progress.show((11 + second) * SECOND);
+      }
+    }
+
+    assertThat(err.toString())
+        .contains("finishing", "control run 1: 40.0 % done, about 6 s left")
+        .doesNotContain("100");
+  }
+
+  @Test
   void shortWorkIsNotAnnounced() {
     assertThat(lines(false, 1, 25, new LongWait(List.of("--scale"))))
         .isNotEmpty()
@@ -65,6 +88,8 @@ class ProgressTest {
     "run trap --scale 4, take about 2 h.",
     "advise trap, use --scale N or fewer --seeds.",
     "advise trap --seeds 3, use --scale N.",
+    "sweep x --out y, use several machines with --part or --join.",
+    "sweep x --out y --part 1/4, take about 2 h.",
     "validate x, use fewer --rows.",
     "search, use fewer --workloads or fewer --seeds."
   })

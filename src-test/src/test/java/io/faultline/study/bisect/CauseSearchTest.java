@@ -10,11 +10,14 @@ import io.faultline.config.Release;
 import io.faultline.config.RuleDependency;
 import io.faultline.study.compare.Sample;
 import io.faultline.study.compare.Unit;
+import io.faultline.study.runs.StudyListener;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import java.util.function.DoubleSupplier;
+import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -34,6 +37,23 @@ class CauseSearchTest {
       MglruArrival.upgrade(ExperimentReader.of("mixed"), "5.4", "7.3", note -> {});
   private final Set<Kernel> tried = new LinkedHashSet<>();
   private long noiseSeed;
+  private double runs;
+  private final List<DoubleSupplier> counts = new ArrayList<>();
+
+  /** What the open counts say after each half of a run. */
+  private final List<List<Double>> shown = new ArrayList<>();
+
+  private final StudyListener listener =
+      new StudyListener() {
+        @Override
+        public void tell(String note) {}
+
+        @Override
+        public Count count(String what, long total, DoubleSupplier done, Supplier<String> note) {
+          counts.add(done);
+          return () -> counts.remove(done);
+        }
+      };
 
   private interface Formula {
     double time(Kernel kernel, Random noise);
@@ -45,6 +65,10 @@ class CauseSearchTest {
           Kernel kernel = variant.kernel();
           assertThat(RuleDependency.unmetIn(kernel)).allMatch(RuleDependency::lapses);
           tried.add(kernel);
+          for (int half = 0; half < 2 * count; half++) {
+            runs += 0.5;
+            shown.add(counts.stream().map(DoubleSupplier::getAsDouble).toList());
+          }
           Random noise =
               new Random(kernel.settingsOver(Release.V5_4).hashCode() + (noiseSeed << 32));
           return Sample.of(
@@ -57,7 +81,8 @@ class CauseSearchTest {
                     probe.sample(Variant.of(Release.V5_4), seeds),
                     probe.sample(Variant.of(Release.V7_3), seeds),
                     probe,
-                    note -> {})
+                    () -> runs,
+                    listener)
                 .causes())
         .stream()
         .<KernelRule<?>>map(change -> change.edits().get(0).rule())
@@ -79,6 +104,16 @@ class CauseSearchTest {
     // The two ends, the steps of one bisection, and the two checks.
     int steps = Integer.SIZE - Integer.numberOfLeadingZeros(upgrade.size() - 1);
     assertThat(tried).hasSizeLessThanOrEqualTo(2 + steps + 2);
+  }
+
+  @Test
+  void eachRunOfTheSearchShowsInOneCountBeforeItEnds() throws InterruptedException {
+    assertThat(blamed(kernel -> 100 + cost(B, kernel, 50))).containsExactly(B);
+
+    // The two ends, with ten seeds each, are run before the search.
+    assertThat(shown.subList(2 * 2 * 10, shown.size()))
+        .startsWith(List.of(0.25), List.of(0.5), List.of(0.75), List.of(0.95))
+        .allMatch(open -> open.size() == 1 && open.get(0) > 0);
   }
 
   @Test

@@ -39,6 +39,18 @@ class RunnerTest {
   private final Runner runner = new Runner();
 
   @Test
+  void aRunIsUnderWayOnlyUntilItEnds() {
+    List<Double> seen = new ArrayList<>();
+
+    var unused =
+        runner.runHere(SMALL, machine -> machine.onMeasuring(() -> seen.add(runner.underWay())));
+
+    assertThat(seen).singleElement().matches(share -> share > 0 && share < 1);
+    assertThat(runner.underWay()).isZero();
+    assertThat(runner.progress()).isEqualTo(1);
+  }
+
+  @Test
   void resultsKeepTheOrderOfThePlanAndEqualCasesRunOnce() throws InterruptedException {
     Plan<Integer> plan = Plan.of(Stream.of(7, 3, 7), first -> Plan.seeded(SMALL, first, 2));
     Results<Integer, Long> seeds = runner.run(plan, run -> run.reportOrThrow().experiment().seed());

@@ -149,7 +149,8 @@ public final class BisectStudy {
     CauseSearch.Probe probe =
         (variant, count) -> runs.side(variant, new Seeds(0, count)).sample(symptom.metric());
     List<Suspect> causes =
-        new CauseSearch(upgrade, symptom.good(), symptom.bad(), probe, listener).causes();
+        new CauseSearch(upgrade, symptom.good(), symptom.bad(), probe, runner::progress, listener)
+            .causes();
 
     listener.tell(
         "checking %s with %d new seeds"

@@ -4,7 +4,8 @@ import io.faultline.study.compare.Sample;
 import io.faultline.study.runs.StudyListener;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.DoubleSupplier;
 import java.util.stream.Stream;
 
 /**
@@ -28,14 +29,33 @@ final class CauseSearch {
     Sample sample(Variant variant, int seeds) throws InterruptedException;
   }
 
+  /** A step of a bisection, after so many steps and runs. */
+  private record Step(int before, double runsBefore) {
+
+    /** Most steps need only the fewest seeds. One that needs more stays nearly done. */
+    double done(double runs) {
+      return before + Math.min(0.95, (runs - runsBefore) / FEWEST_SEEDS);
+    }
+  }
+
   private final Upgrade upgrade;
   private final Sample good;
   private final Sample bad;
   private final int seeds;
   private final Probe probe;
   private final StudyListener listener;
+  private final DoubleSupplier runs;
+  private boolean bisecting;
 
-  CauseSearch(Upgrade upgrade, Sample good, Sample bad, Probe probe, StudyListener listener) {
+  /** Prepares a search. {@code runs} counts the runs of the probe, with fractions. */
+  CauseSearch(
+      Upgrade upgrade,
+      Sample good,
+      Sample bad,
+      Probe probe,
+      DoubleSupplier runs,
+      StudyListener listener) {
+    this.runs = runs;
     this.upgrade = upgrade;
     this.good = good;
     this.bad = bad;
@@ -77,9 +97,12 @@ final class CauseSearch {
     double ofFound = share(way, found, Gap.ENOUGH);
     double lowShare = Double.isNaN(ofFound) ? 0 : ofFound;
     double highShare = 1;
-    AtomicInteger done = new AtomicInteger();
+    AtomicReference<Step> step = new AtomicReference<>(new Step(0, runs.getAsDouble()));
     int steps = Integer.SIZE - Integer.numberOfLeadingZeros(high - 1);
-    try (var progress = listener.count("steps of the bisection", steps, done::get)) {
+    bisecting = true;
+    try (var progress =
+        listener.count(
+            "steps of the bisection", steps, () -> step.get().done(runs.getAsDouble()))) {
       while (high - low > 1) {
         int middle = (low + high) / 2;
         double halfway = (lowShare + highShare) / 2;
@@ -103,9 +126,10 @@ final class CauseSearch {
           low = middle;
           lowShare = share;
         }
-        done.updateAndGet(count -> Math.min(steps, count + 1));
+        step.set(new Step(step.get().before() + 1, runs.getAsDouble()));
       }
     }
+    bisecting = false;
     return chain.get(high - 1);
   }
 
@@ -152,11 +176,22 @@ final class CauseSearch {
       return gap.start();
     }
     Variant variant = upgrade.variant(way, chosen);
+    int made = 0;
     for (int count = FEWEST_SEEDS; ; count = Math.min(seeds, 2 * count)) {
-      Sample sample = probe.sample(variant, count);
-      if (count == seeds || sample.seeds() == 0 || gap.isCertain(sample, threshold)) {
-        return sample;
+      try (var progress = countOutsideBisection(count - made)) {
+        Sample sample = probe.sample(variant, count);
+        if (count == seeds || sample.seeds() == 0 || gap.isCertain(sample, threshold)) {
+          return sample;
+        }
       }
+      made = count;
     }
+  }
+
+  private StudyListener.Count countOutsideBisection(int total) {
+    double before = runs.getAsDouble();
+    return bisecting
+        ? () -> {}
+        : listener.count("runs of a candidate", total, () -> runs.getAsDouble() - before);
   }
 }

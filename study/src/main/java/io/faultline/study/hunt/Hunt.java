@@ -32,6 +32,7 @@ final class Hunt implements Exploration<KernelWorkload> {
   private final HuntLog log;
   private final Budgets budgets;
   private final StudyListener listener;
+  private final JobProgress jobs = new JobProgress();
   private final Map<KernelWorkload, HuntLog.Entry> ofParts = new HashMap<>();
 
   Hunt(
@@ -86,19 +87,20 @@ final class Hunt implements Exploration<KernelWorkload> {
 
   /** The number of runs shows progress while a long job has not ended. */
   private StudyListener.Count count(String what, int total) {
-    int before = log.size();
+    double before = jobs.done();
     return listener.count(
-        what, total, () -> log.size() - before, () -> " (" + runner.runsDone() + " runs so far)");
+        what, total, () -> jobs.done() - before, () -> " (" + runner.runsDone() + " runs so far)");
   }
 
   private HuntLog.Entry investigation(int number, List<HuntLog.Case> cases)
       throws InterruptedException {
-    Budget budget = budgets.ofSuspect();
+    Budget budget = jobs.begin(budgets.ofSuspect());
     List<Investigation> candidates =
         mostPromising(cases, budget).stream()
             .map(each -> new Investigation(each, settings.search().seeds(), range, runner, budget))
             .toList();
     Regression confirmed = CaseChoice.among(candidates).orElse(null);
+    jobs.end(budget);
     return new HuntLog.Entry(
         number, null, cases.get(0).lead().subject(), confirmed, Overrun.of(budget));
   }
@@ -170,12 +172,14 @@ final class Hunt implements Exploration<KernelWorkload> {
 
   private HuntLog.Entry screening(int number, KernelWorkload workload) throws InterruptedException {
     HuntLog.Entry known = ofParts.get(workload);
+    Budget budget = jobs.begin(budgets.ofWorkload());
     if (known != null) {
+      jobs.end(budget);
       return known.numbered(number);
     }
-    Budget budget = budgets.ofWorkload();
     Screening screening =
         new Screener(workload, range, runner.spending(budget)).screen(settings.kinds());
+    jobs.end(budget);
     return new HuntLog.Entry(number, screening, null, null, Overrun.of(budget));
   }
 }

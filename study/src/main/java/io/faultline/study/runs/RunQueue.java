@@ -77,11 +77,14 @@ final class RunQueue {
 
   /** The runs that count as done, and the finished shares of the awaited ones that are running. */
   synchronized double progress() {
-    return done.get()
-        + running.stream()
-            .filter(run -> run.awaited)
-            .mapToDouble(run -> run.progress.share())
-            .sum();
+    return done.get() + underWay();
+  }
+
+  synchronized double underWay() {
+    return running.stream()
+        .filter(run -> run.awaited)
+        .mapToDouble(run -> run.progress.share())
+        .sum();
   }
 
   /** Returns false if the run has already started. */

@@ -13,7 +13,6 @@ import io.faultline.config.Footprint;
 import io.faultline.config.KernelRule;
 import io.faultline.config.scaling.Scaling;
 import io.faultline.study.capture.CaptureSummary;
-import io.faultline.study.output.Figures;
 import io.faultline.study.report.Answer;
 import io.faultline.study.report.BugSummary;
 import io.faultline.study.report.ControlSummary;
@@ -58,7 +57,7 @@ public final class SingleRun {
   private SharingSummary.Commands commands = SharingSummary.Commands.UNKNOWN;
   private volatile @Nullable Machine running;
   private final RunProgress progress;
-  private volatile @Nullable RunProgress ofControl;
+  private volatile @Nullable RunProgress latest;
   private final AtomicInteger controls = new AtomicInteger();
   private long measuringSince;
   private long measuringUntil;
@@ -73,6 +72,7 @@ public final class SingleRun {
     experiment = divisor == 1 ? full : new Scaling(1.0 / divisor).of(full);
     scale = divisor == 1 ? null : ScaleSummary.of(divisor, full, experiment);
     progress = new RunProgress(experiment);
+    latest = progress;
   }
 
   /** The experiment that is emulated. */
@@ -170,13 +170,13 @@ public final class SingleRun {
 
   /** The phase for a line of progress, unless it is the measured one. Any thread may ask. */
   public String progressNote() {
-    if (controls.get() == 0) {
-      return progress.isInSetup() ? " (setup)" : "";
-    }
-    RunProgress control = ofControl;
-    return ", control run "
-        + controls.get()
-        + (control == null ? "" : " at " + Figures.percent(control.share()));
+    return progress.isInSetup() ? " (setup)" : "";
+  }
+
+  /** The latest control run; empty until the first one starts. Any thread may ask. */
+  public String step() {
+    int started = controls.get();
+    return started == 0 ? "" : "control run " + started;
   }
 
   /** The interleaving as a table, once the run has ended; empty unless it has a schedule. */
@@ -185,9 +185,10 @@ public final class SingleRun {
     return machine == null || experiment.schedule().isEmpty() ? "" : machine.interleaving();
   }
 
-  /** The share of the run that is done, without its control runs. Any thread may ask. */
+  /** The share of the latest {@link #step} that is done; 0 if unknown. Any thread may ask. */
   public double share() {
-    return progress.share();
+    RunProgress present = latest;
+    return present == null ? 0 : present.share();
   }
 
   /**
@@ -264,7 +265,7 @@ public final class SingleRun {
   }
 
   private CaptureSummary study(Capture capture, MachineReport report) {
-    return new CaptureStudy(capture, Runner.within(threads, next -> controls.incrementAndGet()))
+    return new CaptureStudy(capture, Runner.within(threads, next -> controlStarts(null)))
         .summary(report);
   }
 
@@ -291,14 +292,15 @@ public final class SingleRun {
   /** A failure of a control is a result, because the first run stays valid. */
   private RunResult emulate(Experiment other, SpareRuntimes spares) {
     RunProgress control = new RunProgress(other);
-    ofControl = control;
+    controlStarts(control);
+    return Runner.reportingRefusals()
+        .emulate(other, control, machine -> machine.deliveredBy(delivery), spares);
+  }
+
+  /** In this order, so that a reader who sees the new step never gets the share of the old one. */
+  private void controlStarts(@Nullable RunProgress control) {
+    latest = control;
     controls.incrementAndGet();
-    try {
-      return Runner.reportingRefusals()
-          .emulate(other, control, machine -> machine.deliveredBy(delivery), spares);
-    } finally {
-      ofControl = null;
-    }
   }
 
   private Supplier<MachineReport> secondRun(Experiment other) {

@@ -55,6 +55,11 @@ public final class PointEmulation implements PointRunner, AutoCloseable {
     return running.get();
   }
 
+  /** The sum of the finished shares of those points. Any thread may ask. */
+  public double underWay() {
+    return runner.underWay();
+  }
+
   @Override
   public Outcome run(SweepPlan plan, int number) {
     running.incrementAndGet();

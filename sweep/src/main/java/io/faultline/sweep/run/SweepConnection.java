@@ -177,6 +177,11 @@ public final class SweepConnection implements AutoCloseable {
     return remote;
   }
 
+  /** The sum of the finished shares of the runs that this process is making. Any thread may ask. */
+  public double underWay() {
+    return emulation.underWay();
+  }
+
   /** The actor system, which changes if a cluster is joined again. */
   public SweepSystem system() {
     return system;

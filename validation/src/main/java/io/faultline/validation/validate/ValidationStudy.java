@@ -319,7 +319,8 @@ public final class ValidationStudy {
         settings.interleaving() instanceof Interleaving.Parallel parallel ? parallel.carriers() : 1;
     AtomicInteger done = new AtomicInteger();
     Runner runner = Runner.within(Math.max(1, cores / carriers));
-    try (StudyListener.Count count = listener.count(unit, emulations.size(), done::get)) {
+    try (StudyListener.Count count =
+        listener.count(unit, emulations.size(), () -> done.get() + runner.underWay())) {
       return runner.map(
           emulations,
           emulation -> {
