@@ -38,6 +38,9 @@ public final class LongWait {
 
   private static volatile LongWait ofProcess = new LongWait(List.of());
 
+  /** A divisor that was given may still leave the work long. */
+  private static final String LARGER_SCALE = "a larger " + SCALE;
+
   private final List<String> options;
   private boolean said;
 
@@ -54,11 +57,17 @@ public final class LongWait {
     return ofProcess;
   }
 
-  /** Leaves out the options that were given, and all of them after one of {@link #ENOUGH}. */
+  /**
+   * Leaves out the options that were given, except the scale, and all of them after one of {@link
+   * #ENOUGH}.
+   */
   static LongWait of(ParseResult command) {
     return new LongWait(
         OPTIONS.getOrDefault(command.commandSpec().name(), List.of()).stream()
             .filter(option -> command.commandSpec().findOption(option) != null)
+            .map(
+                option ->
+                    option.equals(SCALE) && command.hasMatchedOption(SCALE) ? LARGER_SCALE : option)
             .filter(option -> !command.hasMatchedOption(option))
             .filter(option -> ENOUGH.stream().noneMatch(command::hasMatchedOption))
             .toList());
@@ -91,7 +100,7 @@ public final class LongWait {
       case BUDGET -> BUDGET + " 2m";
       case SCALE -> SCALE + " " + (scale.isPresent() ? String.valueOf(scale.getAsInt()) : "N");
       case PART -> "several machines with " + PART;
-      case JOIN -> JOIN;
+      case JOIN, LARGER_SCALE -> option;
       default -> "fewer " + option;
     };
   }

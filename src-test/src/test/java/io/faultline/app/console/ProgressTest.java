@@ -85,7 +85,7 @@ class ProgressTest {
   @ParameterizedTest
   @CsvSource({
     "run trap, use --scale N.",
-    "run trap --scale 4, take about 2 h.",
+    "run trap --scale 4, use a larger --scale.",
     "advise trap, use --scale N or fewer --seeds.",
     "advise trap --seeds 3, use --scale N.",
     "sweep x --out y, use several machines with --part or --join.",
@@ -93,7 +93,7 @@ class ProgressTest {
     "validate x, use fewer --rows.",
     "search, use fewer --workloads or fewer --seeds."
   })
-  void onlyOptionsThatWereNotGivenAreSuggested(String command, String end) {
+  void onlyOptionsThatCanStillHelpAreSuggested(String command, String end) {
     LongWait wait = LongWait.of(Main.commandLine().parseArgs(command.split(" ", -1)).subcommand());
     Estimate left = new Estimate(7200.0 * SECOND, false);
 

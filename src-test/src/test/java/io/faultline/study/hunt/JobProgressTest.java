@@ -29,7 +29,7 @@ class JobProgressTest {
   @Test
   void aLongJobCountsInPartAndDoesNotHoldBackALaterOne() throws InterruptedException {
     Budget first = afterOneRun(1_000_000);
-    jobs.end(afterOneRun(1_000_000));
+    jobs.countWhole();
 
     assertThat(jobs.done()).isGreaterThan(1).isEqualTo(1 + first.shareSpent());
   }

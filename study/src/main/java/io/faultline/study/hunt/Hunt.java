@@ -172,14 +172,14 @@ final class Hunt implements Exploration<KernelWorkload> {
 
   private HuntLog.Entry screening(int number, KernelWorkload workload) throws InterruptedException {
     HuntLog.Entry known = ofParts.get(workload);
-    Budget budget = jobs.begin(budgets.ofWorkload());
     if (known != null) {
-      jobs.end(budget);
+      jobs.countWhole();
       return known.numbered(number);
     }
+    Budget budget = budgets.ofWorkload();
     Screening screening =
         new Screener(workload, range, runner.spending(budget)).screen(settings.kinds());
-    jobs.end(budget);
+    jobs.countWhole();
     return new HuntLog.Entry(number, screening, null, null, Overrun.of(budget));
   }
 }

@@ -27,6 +27,11 @@ final class JobProgress {
     ended++;
   }
 
+  /** A job has ended whose budget is too generous to say how far it was. */
+  synchronized void countWhole() {
+    ended++;
+  }
+
   /** The jobs that have ended, plus the share of its budget that each other one has spent. */
   synchronized double done() {
     return ended
