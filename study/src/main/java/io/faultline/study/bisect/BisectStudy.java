@@ -18,6 +18,7 @@ import io.faultline.study.compare.WorkloadRuns;
 import io.faultline.study.compare.WorkloadRuns.Side;
 import io.faultline.study.known.Candidate;
 import io.faultline.study.known.KnownChanges;
+import io.faultline.study.output.Figures;
 import io.faultline.study.runs.CheckedReplays;
 import io.faultline.study.runs.Runner;
 import io.faultline.study.runs.StudyListener;
@@ -144,8 +145,7 @@ public final class BisectStudy {
       return answer(withoutSearch(symptom), symptom, first, List.of());
     }
     listener.tell(
-        "bisecting %s for %s"
-            .formatted(BisectionText.count(upgrade.size(), "change"), symptom.metric()));
+        "bisecting %s for %s".formatted(Figures.count(upgrade.size(), "change"), symptom.metric()));
     CauseSearch.Probe probe =
         (variant, count) -> runs.side(variant, new Seeds(0, count)).sample(symptom.metric());
     List<Suspect> causes =
@@ -154,7 +154,7 @@ public final class BisectStudy {
 
     listener.tell(
         "checking %s with %d new seeds"
-            .formatted(BisectionText.count(causes.size(), "change"), seeds.count()));
+            .formatted(Figures.count(causes.size(), "change"), seeds.count()));
     Checks checks = new Checks(upgrade, runs, seeds.following(), symptom.metric());
     checks.prepare(
         Stream.concat(Stream.of(causes), causes.stream().map(List::of)).toList(),

@@ -218,7 +218,9 @@ public final class BisectionText {
     String subject =
         "%d of %s %s"
             .formatted(
-                causes, count(result.changes(), "change"), causes == 1 ? "explains" : "explain");
+                causes,
+                Figures.count(result.changes(), "change"),
+                causes == 1 ? "explains" : "explain");
     return switch (result.verdict()) {
       case EXPLAINED -> "%s this %s:".formatted(subject, what);
       case PARTLY_EXPLAINED -> "%s only a part of this %s:".formatted(subject, what);
@@ -388,9 +390,5 @@ public final class BisectionText {
 
   private static String share(double share) {
     return Double.isNaN(share) ? "unknown" : Math.round(100 * share) + " %";
-  }
-
-  static String count(int number, String noun) {
-    return number + " " + noun + (number == 1 ? "" : "s");
   }
 }

@@ -13,7 +13,7 @@ import org.jfree.chart.plot.XYPlot;
 import org.jfree.chart.ui.RectangleInsets;
 
 /** What all charts have in common: no background of their own, quiet axes, legible texts. */
-final class ChartFrame {
+public final class ChartFrame {
 
   static final Font FONT = new Font(Font.SANS_SERIF, Font.PLAIN, 12);
 
@@ -74,7 +74,7 @@ final class ChartFrame {
   }
 
   /** The same on every machine, whatever its language. */
-  static DecimalFormat figures() {
+  public static DecimalFormat figures() {
     return new DecimalFormat("#,##0.####", DecimalFormatSymbols.getInstance(Locale.ROOT));
   }
 }

@@ -1,14 +1,12 @@
 package io.faultline.study.compare;
 
+import io.faultline.study.chart.ChartFrame;
 import io.faultline.study.chart.SvgChart;
 import java.awt.BasicStroke;
 import java.awt.Color;
 import java.awt.geom.Ellipse2D;
-import java.text.DecimalFormat;
-import java.text.DecimalFormatSymbols;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import org.jfree.chart.ChartFactory;
 import org.jfree.chart.JFreeChart;
@@ -118,13 +116,13 @@ final class CurveChart {
         axis.setStandardTickUnits(NumberAxis.createIntegerTickUnits());
       }
 
-      axis.setNumberFormatOverride(figures());
+      axis.setNumberFormatOverride(ChartFrame.figures());
     }
     if (plot.getRangeAxis() instanceof NumberAxis axis) {
       if (scale.isCount() && most >= 1) {
         axis.setStandardTickUnits(NumberAxis.createIntegerTickUnits());
       }
-      axis.setNumberFormatOverride(figures());
+      axis.setNumberFormatOverride(ChartFrame.figures());
     }
     DeviationRenderer renderer = new DeviationRenderer(true, true);
     renderer.setAlpha(1); // what is drawn into SVG has no composite, but colours may be transparent
@@ -195,10 +193,5 @@ final class CurveChart {
     arrow.setPaint(colour);
     arrow.setArrowPaint(colour);
     return Optional.of(arrow);
-  }
-
-  /** The same on every machine, whatever its language. */
-  private static DecimalFormat figures() {
-    return new DecimalFormat("#,##0.####", DecimalFormatSymbols.getInstance(Locale.ROOT));
   }
 }

@@ -40,7 +40,7 @@ public record DiagramHtml(Diagram diagram, Map<String, String> colorGroups) impl
       page.element(
           "p",
           "The diagram leaves out %s between these."
-              .formatted(FaultSteps.count(diagram.omitted(), "other fault")),
+              .formatted(Figures.count(diagram.omitted(), "other fault")),
           "class",
           "data");
     }

@@ -16,6 +16,7 @@ import io.faultline.protocol.observation.ZswapEvent;
 import io.faultline.study.fault.Message.Actor;
 import io.faultline.study.fault.Message.Role;
 import io.faultline.study.fault.Message.Words;
+import io.faultline.study.output.Figures;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -158,7 +159,7 @@ final class FaultSteps {
             .with("slot", lookup.page().slot())
             .with("cause", inObject ? "object" : fault.access.write() ? "store" : "load");
     if (largestFolio > 0) {
-      words.with("largest folio", count(largestFolio, "page"));
+      words.with("largest folio", Figures.count(largestFolio, "page"));
     }
     largestFolio = 0;
     return words;
@@ -196,7 +197,7 @@ final class FaultSteps {
     if (decision == null) {
       return message.says("Readahead is off, because page-cluster is 0.");
     }
-    String window = count(decision.window(), "page");
+    String window = Figures.count(decision.window(), "page");
     if (fault.counter.state().get().isEmpty()) {
       return message.says("Your statistics actor chooses a window of %s.".formatted(window));
     }
@@ -205,7 +206,7 @@ final class FaultSteps {
           "The heuristic updates the shared state and the thread's own, and chooses a window of %s."
               .formatted(window));
     }
-    String hits = count(decision.hits(), "hit");
+    String hits = Figures.count(decision.hits(), "hit");
     return message.says(
         hits,
         "%s %s and chooses a window of %s."
@@ -215,7 +216,7 @@ final class FaultSteps {
 
   private @Nullable Words zswap(ZswapEvent event) {
     int size = event.pages().size();
-    String pages = count(size, "page");
+    String pages = Figures.count(size, "page");
     boolean dirty = experiment.zswap().orElseThrow().exclusiveLoads();
     if (event instanceof ZswapEvent.Load) {
       return CACHE
@@ -252,7 +253,7 @@ final class FaultSteps {
   private Words read(DriveEvent.Read read) {
     Actor device = Actor.named(Role.DEVICE, read.actor());
     DeviceModel model = experiment.device(device.name()).model();
-    String pages = count(read.addresses().size(), "page");
+    String pages = Figures.count(read.addresses().size(), "page");
     String sentence =
         switch (model) {
           case ZRAM -> "zram reads %s.".formatted(pages);
@@ -273,7 +274,7 @@ final class FaultSteps {
 
   private Words completed(DriveEvent.ReadCompleted done) {
     Actor device = Actor.named(Role.DEVICE, done.actor());
-    String pages = count(done.addresses().size(), "page");
+    String pages = Figures.count(done.addresses().size(), "page");
     boolean queued = experiment.device(device.name()).model().queued();
     return device
         .tells(CACHE, "ReadCompleted", queued ? KernelFunction.READ_END : KernelFunction.UNLOCK)
@@ -294,7 +295,7 @@ final class FaultSteps {
             "I/O error",
             "The device has failed to read %s, %s the faulting one."
                 .formatted(
-                    count(failed.addresses().size(), "page"),
+                    Figures.count(failed.addresses().size(), "page"),
                     fault.isFor(failed.pages()) ? "including" : "but not"))
         .with("pages", addresses(failed.addresses()));
   }
@@ -309,7 +310,7 @@ final class FaultSteps {
       return reclaim(reclaims.cause(), entry);
     } else if (detail instanceof FaultStep.Backing io) {
       Actor drive = Actor.named(Role.DEVICE, io.drive());
-      String pages = count(io.addresses().size(), "page");
+      String pages = Figures.count(io.addresses().size(), "page");
       Words words =
           io.completed()
               ? drive
@@ -326,7 +327,7 @@ final class FaultSteps {
       return MEMORY
           .tells(CACHE, "Charged", none ? KernelFunction.ALLOCATE_FOLIO : KernelFunction.READ)
           .says(
-              count(got.frames(), "frame"),
+              Figures.count(got.frames(), "frame"),
               none
                   ? "There is no memory for a folio of this size, so the fault tries a smaller one."
                   : "The frames stay locked while the swap cache fills them.")
@@ -352,11 +353,12 @@ final class FaultSteps {
 
   private Words window(FaultStep.Window window) {
     int ahead = fault.window.ahead().size();
-    String size = count(window.size(), window.bySlots() ? "slot" : "swapped page");
+    String size = Figures.count(window.size(), window.bySlots() ? "slot" : "swapped page");
     String takes =
         window.size() > FaultStep.Window.MOST_SLOTS
             ? "those that are in use and not cached"
-            : "the faulting page and " + (ahead == 0 ? "no other" : count(ahead, "neighbor"));
+            : "the faulting page and "
+                + (ahead == 0 ? "no other" : Figures.count(ahead, "neighbor"));
     Words words =
         window.bySlots()
             ? statistics
@@ -396,7 +398,7 @@ final class FaultSteps {
             "%s, so the task has to reclaim first. It frees %s%s."
                 .formatted(
                     cause,
-                    count(freed, "folio"),
+                    Figures.count(freed, "folio"),
                     writing == 0 ? "" : " and starts to write " + writing));
   }
 
@@ -427,7 +429,7 @@ final class FaultSteps {
     copying |= hop == Hop.CHARGE_COPY;
     largestFolio = hop == Hop.FOLIO_WANTED ? value : 0;
     Actor mm = Actor.named(Role.MM, actor);
-    String pages = count(value, "page");
+    String pages = Figures.count(value, "page");
     return switch (hop) {
       case TOUCH, TOUCHED, FOLIO_WANTED, LOST -> null;
       case ENTERED ->
@@ -524,14 +526,14 @@ final class FaultSteps {
       case MAP_FOLIO ->
           vma.tells(CACHE, "MapFolio", KernelFunction.SWAP_PAGE)
               .says(
-                  count(value, "more page"),
+                  Figures.count(value, "more page"),
                   "The page is part of a large folio, so the VMA asks for the other pages too.")
               .with("exclusive", flag);
       case FOLIO_MAPPED ->
           CACHE
               .tells(vma, "FolioMapped", KernelFunction.MAP)
               .says(
-                  count(value, "more page"),
+                  Figures.count(value, "more page"),
                   value == 0
                       ? "The folio has been split meanwhile, so the VMA maps only the faulting page."
                       : "The VMA maps the folio's other pages too, so they will not fault.")
@@ -589,9 +591,5 @@ final class FaultSteps {
   private static String addresses(List<Integer> all) {
     List<String> first = all.stream().limit(8).map(String::valueOf).toList();
     return String.join(", ", first) + (all.size() > first.size() ? ", …" : "");
-  }
-
-  static String count(long number, String noun) {
-    return number + " " + noun + (number == 1 ? "" : "s");
   }
 }

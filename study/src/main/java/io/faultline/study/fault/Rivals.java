@@ -6,6 +6,7 @@ import io.faultline.protocol.observation.ReadaheadEvent;
 import io.faultline.study.fault.Fault.Kind;
 import io.faultline.study.fault.ObservedFault.Entry;
 import io.faultline.study.fault.Rivalry.Blame;
+import io.faultline.study.output.Figures;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -121,7 +122,7 @@ final class Rivals {
                 "%s earned %s that opened this window of %s."
                     .formatted(
                         hit.fault().access.task(),
-                        FaultSteps.count(taken.getValue(), "hit"),
+                        Figures.count(taken.getValue(), "hit"),
                         fault.access.task()));
       }
     }
@@ -148,10 +149,7 @@ final class Rivals {
             .getOrDefault(view.row(fault.thread), 0);
     return "%s spent %s that %s had earned for %s."
         .formatted(
-            robbery.fault().access.task(),
-            FaultSteps.count(hits, "hit"),
-            fault.access.task(),
-            window);
+            robbery.fault().access.task(), Figures.count(hits, "hit"), fault.access.task(), window);
   }
 
   /**

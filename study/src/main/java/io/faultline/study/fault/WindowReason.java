@@ -6,6 +6,7 @@ import io.faultline.actors.readahead.SwapinNrPages;
 import io.faultline.actors.readahead.VmaReadahead;
 import io.faultline.config.Experiment;
 import io.faultline.config.ReadaheadSpec;
+import io.faultline.study.output.Figures;
 
 /** Says why a window has its size, by the arithmetic of {@code __swapin_nr_pages}. */
 final class WindowReason {
@@ -54,7 +55,7 @@ final class WindowReason {
                     : ", but a miss in zswap does not borrow that window";
     return "The thread's own state gives %s. %s The shared state gives %s%s."
         .formatted(
-            FaultSteps.count(own, "page"),
+            Figures.count(own, "page"),
             before.hits() == 0
                 ? withoutHits(
                     own,
@@ -62,13 +63,13 @@ final class WindowReason {
                     before.window(),
                     byAddresses ? "fault of this thread" : "miss of this thread")
                 : withHits(before.hits(), own, cluster, byAddresses),
-            FaultSteps.count(shared, "page"),
+            Figures.count(shared, "page"),
             outcome);
   }
 
   private static String withHits(int hits, int window, int cluster, boolean byAddresses) {
     int wanted = SwapinNrPages.pages(0, 0, hits, Integer.MAX_VALUE, 0);
-    String sum = FaultSteps.count(hits, "hit") + " + 2, rounded up to a power of two, is " + wanted;
+    String sum = Figures.count(hits, "hit") + " + 2, rounded up to a power of two, is " + wanted;
     if (window == wanted) {
       return sum + ".";
     } else if (window > wanted) {

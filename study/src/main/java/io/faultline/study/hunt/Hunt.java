@@ -2,6 +2,7 @@ package io.faultline.study.hunt;
 
 import io.faultline.config.pattern.SplitMix64;
 import io.faultline.study.bisect.KernelRuns;
+import io.faultline.study.output.Figures;
 import io.faultline.study.runs.Budget;
 import io.faultline.study.runs.Runner;
 import io.faultline.study.runs.StudyListener;
@@ -163,7 +164,7 @@ final class Hunt implements Exploration<KernelWorkload> {
             .formatted(
                 log.size(),
                 settings.search().tried(),
-                HuntReport.count(log.cases(log.size()).size(), "suspect")));
+                Figures.count(log.cases(log.size()).size(), "suspect")));
   }
 
   private void screen(List<KernelWorkload> batch) throws InterruptedException {

@@ -185,14 +185,14 @@ final class HuntReport {
         List.of(
             "Tried %s and %s on Linux %s to %s."
                 .formatted(
-                    count(settings.search().mixtures(), "random workload"),
-                    count(settings.search().refinements(), "mutation"),
+                    Figures.count(settings.search().mixtures(), "random workload"),
+                    Figures.count(settings.search().refinements(), "mutation"),
                     settings.good(),
                     settings.bad()),
             byCause.isEmpty()
                 ? withoutLoss()
                 : "%s of them had a loss. Bisection confirmed %s."
-                    .formatted(losing, count(byCause.size(), "cause"))));
+                    .formatted(losing, Figures.count(byCause.size(), "cause"))));
   }
 
   private String withoutLoss() {
@@ -362,7 +362,7 @@ final class HuntReport {
     if (!invalid.isEmpty()) {
       notes.add(
           "Skipped "
-              + count(invalid.size(), "workload")
+              + Figures.count(invalid.size(), "workload")
               + " that these kernels or your settings do not allow."
               + range
                   .refusal(invalid.get(0).workload().text())
@@ -374,7 +374,7 @@ final class HuntReport {
     if (!failures.isEmpty()) {
       notes.add(
           "A run failed for %s. The first error was: %s"
-              .formatted(count(failures.size(), "workload"), failures.get(0)));
+              .formatted(Figures.count(failures.size(), "workload"), failures.get(0)));
     }
     notes.add(
         "Evidence: emulation of generated workloads, with %s seeds, and %s at %s MiB. The search knows only the changes that Faultline models."
@@ -393,9 +393,5 @@ final class HuntReport {
 
   private static String fileName(Regression regression) {
     return regression.lead().subject() + ".conf";
-  }
-
-  static String count(long number, String noun) {
-    return number + " " + noun + (number == 1 ? "" : "s");
   }
 }

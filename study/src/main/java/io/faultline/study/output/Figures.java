@@ -120,6 +120,11 @@ public final class Figures {
     return percentage("%+.1f %%", share);
   }
 
+  /** Such as {@code 1 page} or {@code 3 pages}. */
+  public static String count(long number, String noun) {
+    return number + " " + noun + (number == 1 ? "" : "s");
+  }
+
   private static String percentage(String format, @Nullable Double share) {
     return share == null || share.isNaN() ? "-" : String.format(Locale.ROOT, format, 100 * share);
   }

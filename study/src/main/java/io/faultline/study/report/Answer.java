@@ -12,6 +12,7 @@ import io.faultline.config.ProcessSpec;
 import io.faultline.config.TraceExperiment;
 import io.faultline.config.TracedFiles;
 import io.faultline.config.TracedObjects;
+import io.faultline.study.output.Figures;
 import io.faultline.trace.Trace;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -104,14 +105,14 @@ public record Answer(
     String inCalls =
         slow.shmemWaits() == 0
             ? ""
-            : " and " + counted(slow.shmemWaits(), "swap-in") + " in system calls";
+            : " and " + Figures.count(slow.shmemWaits(), "swap-in") + " in system calls";
     long swapReads = slow.majorFaults() - slow.fileMajorFaults();
     List<Cause> causes = new ArrayList<>();
     causes.add(
         new Cause(
             "swap-reads",
             "waiting for pages to be read from swap: "
-                + counted(swapReads, "major fault")
+                + Figures.count(swapReads, "major fault")
                 + inCalls
                 + whose,
             slow.readingNanos() - fast.readingNanos(),
@@ -120,7 +121,7 @@ public record Answer(
         new Cause(
             "swap-cache",
             "mapping pages that were read ahead or still in flight: "
-                + counted(found, "swap cache hit"),
+                + Figures.count(found, "swap cache hit"),
             slow.swapCacheNanos() - fast.swapCacheNanos(),
             found));
     causes.add(
@@ -155,7 +156,7 @@ public record Answer(
           new Cause(
               "files",
               "waiting for pages of files, and freeing memory for them: "
-                  + counted(waits, "wait")
+                  + Figures.count(waits, "wait")
                   + whose,
               inFiles,
               waits));
@@ -200,9 +201,5 @@ public record Answer(
         + task.memoryNanos()
         + task.minorNanos()
         + task.fileNanos();
-  }
-
-  private static String counted(long count, String what) {
-    return count + " " + what + (count == 1 ? "" : "s");
   }
 }

@@ -5,6 +5,7 @@ import io.faultline.config.Experiment;
 import io.faultline.config.ExperimentReader;
 import io.faultline.config.Kernel;
 import io.faultline.config.Release;
+import io.faultline.study.output.Figures;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -115,7 +116,8 @@ public final class Recorder {
         }
       }
       said.forEach(notes);
-      notes.accept("recording " + count(runs, "run") + " in " + count(boots.size(), "boot"));
+      notes.accept(
+          "recording " + Figures.count(runs, "run") + " in " + Figures.count(boots.size(), "boot"));
       return boot(
           scripts, baseline.orderedByDefault(baseline.read().order()), List.copyOf(boots.values()));
     } catch (IOException e) {
@@ -138,10 +140,6 @@ public final class Recorder {
     }
     rows.sort(Comparator.comparingInt(row -> Integer.parseInt(row.id())));
     return new TimedRecording(baseline, rows, consoles.toString(), GuestTrace.join(traces));
-  }
-
-  static String count(int number, String noun) {
-    return number + " " + noun + (number == 1 ? "" : "s");
   }
 
   /** Whether the features and sizes of an experiment are within the recorder's limits. */

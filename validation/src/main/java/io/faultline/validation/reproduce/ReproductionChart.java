@@ -1,13 +1,11 @@
 package io.faultline.validation.reproduce;
 
+import io.faultline.study.chart.ChartFrame;
 import io.faultline.study.chart.SvgChart;
 import java.awt.BasicStroke;
 import java.awt.Color;
-import java.text.DecimalFormat;
-import java.text.DecimalFormatSymbols;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import org.jfree.chart.ChartFactory;
@@ -121,9 +119,9 @@ public final class ReproductionChart {
       plot.setRangeAxis(axis);
     }
     if (plot.getRangeAxis() instanceof LogAxis axis) {
-      axis.setNumberFormatOverride(figures());
+      axis.setNumberFormatOverride(ChartFrame.figures());
     } else if (plot.getRangeAxis() instanceof NumberAxis axis) {
-      axis.setNumberFormatOverride(figures());
+      axis.setNumberFormatOverride(ChartFrame.figures());
     }
     if (rows.size() > FEW_ROWS) {
       plot.getDomainAxis().setCategoryLabelPositions(CategoryLabelPositions.UP_45);
@@ -132,11 +130,6 @@ public final class ReproductionChart {
     return SvgChart.noted(
         chart,
         "Dark series were measured on real kernels. Light series are emulated by Faultline.");
-  }
-
-  /** The same on every machine, whatever its language. */
-  private static DecimalFormat figures() {
-    return new DecimalFormat("#,##0.####", DecimalFormatSymbols.getInstance(Locale.ROOT));
   }
 
   private static void colour(CategoryPlot plot, int columns) {

@@ -59,7 +59,7 @@ record ChangeTables(TimedValidation validation) {
                 "machine",
                 RecordedChange::machine)),
         Section.of(
-            "Verdicts on " + TimedTables.count(totals.pairs(), "pair") + " of settings",
+            "Verdicts on " + Figures.count(totals.pairs(), "pair") + " of settings",
             byGrade(totals),
             method,
             large(totals)));

@@ -70,7 +70,7 @@ final class HeadlineTable {
             points("PSI some under constant pressure", all.constantPressureSomePoints()),
             percent(
                 "kills agree, of "
-                    + TimedTables.count(all.shareOfKillsAgreeing().count(), "setting")
+                    + Figures.count(all.shareOfKillsAgreeing().count(), "setting")
                     + " with a kill",
                 all.shareOfKillsAgreeing()))
         .filter(line -> line.figure().count() > 0)
@@ -104,7 +104,7 @@ final class HeadlineTable {
       if (repeated < all.settings()) {
         notes.add(
             "Its figures leave out "
-                + TimedTables.count(all.settings() - repeated, "setting")
+                + Figures.count(all.settings() - repeated, "setting")
                 + " with one recorded run.");
       }
     }

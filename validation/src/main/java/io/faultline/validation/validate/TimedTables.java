@@ -336,7 +336,7 @@ final class TimedTables {
     if (all.times() > 0) {
       lines.add(
           "The median absolute error of "
-              + count(all.times(), "elapsed time")
+              + Figures.count(all.times(), "elapsed time")
               + " is "
               + Figures.percent(all.medianError())
               + KernelSpread.beside(repeated, Figures.percent(own.medianError())));
@@ -398,7 +398,7 @@ final class TimedTables {
     if (all.asideLeftOut() > 0) {
       lines.add(
           "These totals leave out "
-              + count(all.asideLeftOut(), "setting")
+              + Figures.count(all.asideLeftOut(), "setting")
               + " of mode aside, in which one CPU stood for several");
     } else if (rows.stream().anyMatch(TimedComparison::wasAside)) {
       lines.add(
@@ -449,10 +449,6 @@ final class TimedTables {
       return kills > 0 ? Observation.fateOf(name) : "-";
     }
     return Figures.duration(nanos);
-  }
-
-  static String count(long number, String noun) {
-    return number + " " + noun + (number == 1 ? "" : "s");
   }
 
   static String share(long part, long whole) {
