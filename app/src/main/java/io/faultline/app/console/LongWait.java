@@ -20,8 +20,8 @@ public final class LongWait {
   private static final String PART = "--part";
   private static final String JOIN = "--join";
 
-  /** With one of these, the user has already bounded or divided the work. */
-  private static final List<String> ENOUGH = List.of(BUDGET, PART, JOIN);
+  /** With one of these, the user has already divided the work. */
+  private static final List<String> ENOUGH = List.of(PART, JOIN);
 
   private static final Map<String, List<String>> OPTIONS =
       Map.of(
@@ -62,15 +62,21 @@ public final class LongWait {
    * #ENOUGH}.
    */
   static LongWait of(ParseResult command) {
-    return new LongWait(
-        OPTIONS.getOrDefault(command.commandSpec().name(), List.of()).stream()
-            .filter(option -> command.commandSpec().findOption(option) != null)
-            .map(
-                option ->
-                    option.equals(SCALE) && command.hasMatchedOption(SCALE) ? LARGER_SCALE : option)
-            .filter(option -> !command.hasMatchedOption(option))
-            .filter(option -> ENOUGH.stream().noneMatch(command::hasMatchedOption))
-            .toList());
+    LongWait wait =
+        new LongWait(
+            OPTIONS.getOrDefault(command.commandSpec().name(), List.of()).stream()
+                .filter(option -> command.commandSpec().findOption(option) != null)
+                .map(
+                    option ->
+                        option.equals(SCALE) && command.hasMatchedOption(SCALE)
+                            ? LARGER_SCALE
+                            : option)
+                .filter(option -> !command.hasMatchedOption(option))
+                .filter(option -> ENOUGH.stream().noneMatch(command::hasMatchedOption))
+                .toList());
+    // A budget has stated the time already, and an early estimate could only contradict it.
+    wait.said = command.hasMatchedOption(BUDGET);
+    return wait;
   }
 
   /**

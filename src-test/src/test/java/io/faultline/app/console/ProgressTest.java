@@ -82,6 +82,19 @@ class ProgressTest {
         .noneMatch(line -> line.contains("will take"));
   }
 
+  @Test
+  void aBudgetNeedsNoAnnouncement() {
+    LongWait wait =
+        LongWait.of(
+            Main.commandLine()
+                .parseArgs("compare", "trap", "--vary", "readahead=cluster,vma", "--budget", "2m")
+                .subcommand());
+
+    assertThat(lines(false, 1, 200, wait))
+        .isNotEmpty()
+        .noneMatch(line -> line.contains("will take"));
+  }
+
   @ParameterizedTest
   @CsvSource({
     "run trap, use --scale N.",
